@@ -82,9 +82,6 @@ const (
 	notConfigured = "the actor's node is not configured for this call"
 )
 
-// callKeyPrefix begins the idempotency keys of calls that gateways make.
-const callKeyPrefix = "gateway:"
-
 // fullStore is part of the errors of a store without free space. These errors also contain the
 // address of the store.
 const fullStore = "the store is full"
@@ -100,7 +97,7 @@ func publicText(code connect.Code, message string, limit cajunv1.Limit) string {
 	switch code {
 	case connect.CodeInvalidArgument:
 		// The client knows its own key, but not the key that callKey returns.
-		if rest, ok := strings.CutPrefix(message, `call key:"`+callKeyPrefix); ok {
+		if rest, ok := strings.CutPrefix(message, `call key:"`+rpc.GatewayKeyPrefix); ok {
 			_, rest, _ = strings.Cut(rest, `"`)
 			return "a call with this " + cajun.IdempotencyKeyHeader + rest
 		}

@@ -11,7 +11,7 @@ import (
 )
 
 // CallKey returns the key under which an actor remembers a call.
-func CallKey(principal, key string) string { return callKey(principal, key) }
+func CallKey(principal, key string) string { return rpc.GatewayKey(principal, key) }
 
 // KindServers returns the number of kinds for which a handler of NewHandler has a server.
 func KindServers(h http.Handler) int {

@@ -62,6 +62,12 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	if c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()) {
 		return nil
 	}
+	if c.origin == originMessage && e.durable.tasks().WillCancel(c.storedTask) { // a call has let it pass the job that cancels it
+		var n process.Notices
+		n.DropStart(row)
+		e.changes = append(e.changes, a.shard.processes.Post(n)...)
+		return nil
+	}
 	if row.Awaiter = c.awaiter(); c.awaitsProcess() {
 		if found, fail := c.attach(e.durable); found {
 			return fail

@@ -2,10 +2,10 @@ package actor
 
 import (
 	"bytes"
+	"slices"
 	"sync"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -37,17 +37,16 @@ func (c *call) awaitsProcess() bool {
 	return c.method.process != nil && c.method.spec.Replies() && c.task.Kind == link.TaskCall && c.origin == originCaller
 }
 
-// prepareAwait gives a call of a process with a reply an idempotency key, unless it has one.
+// prepareAwait checks the call of a process with a reply. The node of its caller has given it a key, if the program has not.
 func (c *call) prepareAwait() *rpc.Failure {
 	switch {
 	case c.transaction != nil || len(c.Chain) > 0:
 		return rpc.HandlerAwaitsProcess(c.method.spec)
-	case c.CallID.IsZero():
-		return rpc.Refuse(connect.CodeInvalidArgument, "%s is a process, and needs an EXACTLY_ONCE call", c.method.spec.Path())
-	case c.CallID.Key == "":
-		c.CallID, c.extras().watermark = guarantee.CallID{Key: "cajun call " + c.CallID.String()}, 0
+	case c.CallID.Key == "" || c.Level != guarantee.ExactlyOnce:
+		return rpc.FailedPrecondition("%s was not called, because it is a process on the actor's node, and the caller has another version "+
+			"of the service", c.method.spec.Path())
 	}
-	c.Level, c.inline = guarantee.ExactlyOnce, false
+	c.inline = false
 	return nil
 }
 
@@ -201,8 +200,12 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	}
 	var w journal.Write
 	d.participant.Lock()
-	// The turn of a process writes its row again.
-	fail := d.tasks().Cancel(&w, q, c.origin == originProcess || c.sort() == hookTurn || len(e.changes) > storedtask.MaxSends/2)
+	// The turn of a process writes its row again, and the journal lacks the starts that this turn has made.
+	isLater := c.origin == originProcess || c.sort() == hookTurn || len(e.changes) > storedtask.MaxSends/2
+	fail := d.tasks().Cancel(&w, q, isLater)
+	if fail == nil && !isLater && slices.ContainsFunc(e.changes, journal.Change.Accepts) {
+		w.Change(d.tasks().CancelLater(q)...)
+	}
 	d.participant.Unlock()
 	if fail != nil {
 		return fail

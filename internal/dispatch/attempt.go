@@ -177,7 +177,7 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		if !o.mayRetry(fail) {
 			return r
 		}
-		if !waiting {
+		if !waiting && (!o.Method.IsSlow() || fail.Outcome == guarantee.NotExecuted) { // otherwise it waits for its process
 			if waiting = true; s.waitingCalls.Add(1) > maxWaitingCalls {
 				fail.Code = connect.CodeResourceExhausted
 				fail.Message = "too many calls wait for owners of their actors: " + fail.Message

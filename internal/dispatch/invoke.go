@@ -125,7 +125,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "before the call was made")
 	}
 	switch turn, scope := actor.Inside(ctx); {
-	case (turn != nil || scope != nil) && spec.Options.Process && !spec.OneWay:
+	case (turn != nil || scope != nil) && spec.IsSlow():
 		return rpc.HandlerAwaitsProcess(spec)
 	case turn != nil:
 		o.turn = turn
@@ -149,6 +149,9 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 	if o.Level < guarantee.ExactlyOnce {
 		o.CallID = guarantee.CallID{Session: cmp.Or(o.CallID.Session, d.session), Sequence: d.sequencer.Next()}
 		return nil
+	}
+	if o.CallID.Key == "" && o.Method.IsSlow() { // with a number, it would hold back the calls that its process waits for
+		o.CallID = guarantee.CallID{Key: "cajun call " + guarantee.CallID{Session: d.session, Sequence: d.sequencer.Next()}.String()}
 	}
 	if o.CallID.Key != "" || o.joined != nil || o.isStored() {
 		return nil // the key, or the commit of the caller, makes it take effect once

@@ -69,7 +69,7 @@ func Cancel(ctx context.Context, method any) error {
 		if fail := (&callKey{key: key.key}).bind(""); fail != nil {
 			return fail.Err()
 		}
-		q.Awaiter = &statev1.Awaiter{CallKey: key.key}
+		q.CallKeys = []string{key.key, rpc.GatewayKey(Principal(ctx), key.key)}
 	}
 	q.Method = queueName(Queue{c.pid, c.spec})
 	_, err := c.pid.invokeTask(ctx, rpc.TaskMethod(c.spec.Kind), process.TaskRequest(q), link.Task{Kind: link.TaskChildRequest})

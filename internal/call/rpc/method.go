@@ -200,9 +200,12 @@ func TaskMethod(kind *Kind) *Method {
 // TaskMethodName is the name of each TaskMethod.
 const TaskMethodName = "(task)"
 
+// IsSlow reports whether the callers of the method wait for the reply of a process.
+func (s *Method) IsSlow() bool { return s.Options.Process && !s.OneWay }
+
 // CallTimeout returns how long a call may take whose context has no deadline. The timeout of a process is that of its steps.
 func (s *Method) CallTimeout(otherwise time.Duration) time.Duration {
-	if s.Options.Process && !s.OneWay {
+	if s.IsSlow() {
 		return guarantee.MaxCallTime
 	}
 	return orDefault(s.Options.Timeout, otherwise)

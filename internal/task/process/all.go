@@ -62,7 +62,10 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 	case !isStored && !s.isPast:
 		s.save(s.ended(nil, nil)) // each run finds that again, so it needs no commit
 	}
-	s.settle(nil)
+	if g.hasCompensated && failure != nil {
+		r.noteCompensated(failure)
+	}
+	s.settle(g)
 	return failure, true
 }
 
@@ -113,7 +116,7 @@ func (s *step) runLanes(g *group, limit int, branches []func(*Branch) error) (la
 			room++
 		default:
 			if b.hasReturned && s.row.GetEndedNanos() == 0 && !s.isLost() {
-				if s.run.search != nil || !s.decide(b.index) {
+				if s.run.search != nil || !s.decide(b.index, nil) {
 					return nil, false
 				}
 				hasFailed = true

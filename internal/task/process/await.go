@@ -111,7 +111,7 @@ func (s *step) startChild(start Start) bool {
 	r, p := s.run, s.run.process
 	var next *statev1.Step
 	err := r.commitStep(s, func(ctx context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-		if next = a.Step(p.number, s.name); next.GetChild().GetStartedNanos() > s.began {
+		if next = a.Step(p.number, s.name); next.GetChild().GetStartedNanos() > max(s.began, s.row.GetChild().GetStartedNanos()) {
 			return nil, nil // an earlier attempt was stored, although its commit has reported nothing
 		}
 		if s.isCancelledIn(a, row) {

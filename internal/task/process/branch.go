@@ -24,8 +24,8 @@ type Branch struct {
 	index uint32
 	// isChosen is true if the branch has returned in an earlier run, and that is stored.
 	isChosen bool
-	// isLane is true if the steps of the branch have an order of their own, see lane.go.
-	isLane bool
+	// isLane is true if the steps of the branch have an order of their own, see lane.go. isOfAll is true if first is an All.
+	isLane, isOfAll bool
 	// isCompensation is true in a compensation and in all its branches. isPast is true if the compensations of the branch have ended in
 	// an earlier run.
 	isCompensation, isPast bool
@@ -83,6 +83,7 @@ func (b *Branch) isWithin(other *Branch) bool {
 // branch returns a branch of a First or All, which is cancelled with the branch around it.
 func (s *step) branch(index int) *Branch {
 	return &Branch{run: s.run, over: s.over, ctx: s.ctx, outer: s.Branch, first: s.name, index: uint32(index), isLane: s.isLane,
+		isOfAll:        s.kind == statev1.Step_KIND_ALL,
 		isCompensation: s.isCompensation, isPast: s.isPast || s.row.GetEndedNanos() != 0 && !s.row.GetIsCompensating()}
 }
 
@@ -99,6 +100,8 @@ type group struct {
 	running map[*Branch]bool
 	// isStuck is true if next has given up.
 	isStuck bool
+	// isHasty lets next give up early. hasCompensated is true if a compensation has run.
+	isHasty, hasCompensated bool
 
 	// run.mu guards the other fields. ended has the branches that have ended, and wake a token after each of them.
 	rest  resting
@@ -188,7 +191,7 @@ func (g *group) hasWaitedInVain(since time.Time) bool {
 		return false
 	}
 	for b := range g.running {
-		isPatient := b.hasActed || !b.hasLost
+		isPatient := !b.isSilent && !g.isHasty
 		if isPatient && min(waited, time.Since(b.stepEnded)) < stuckTime || r.hasStepIn(b) {
 			return false
 		}
@@ -218,7 +221,7 @@ func (b *Branch) runBranch(f func(*Branch) error, g *group) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		switch {
-		case r.over != nil, b.isCut && cause == nil, !hasReturned && !b.hasActed && b.isLost():
+		case r.over != nil, b.isCut && cause == nil, !hasReturned && b.isSilent:
 		case cause != nil:
 			r.finishLocked(r.panicked(cause))
 		case !hasReturned:

@@ -34,10 +34,12 @@ var (
 // cancellation is what a branch needs for its cancellation.
 type cancellation struct {
 	compensations []compensation
-	// hasActed is true if the branch has a compensation, or has come to a step with effects.
+	// hasActed is true if the branch has a compensation, has got a result, or has come to a step with effects.
 	hasActed bool
 	// hasLost is true if First has chosen in this run. isCut is true if a step has had no result because the branch is cancelled.
 	hasLost, isCut bool
+	// isSilent is true if the branch had not acted by then. Later runs leave it out, so it gets no result any more.
+	isSilent bool
 	// cuts counts these steps.
 	cuts int
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
@@ -54,12 +56,21 @@ type compensation struct {
 
 // Compensate adds a function that runs if the branch is cancelled, or returns an error. If it returns nil, the branch around it takes over.
 func (b *Branch) Compensate(f func(*Branch) error) {
-	r := b.run
+	r, c := b.run, identify()
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	switch {
+	case c.role == inStep, c.role == inTurn:
+		r.finishLocked(Mistake("Compensate is called inside of a step, which later runs skip: call it before the step"))
+	case c.role == inBranch && b.shield == nil && b.isOutside():
+		r.finishLocked(Mistake("Compensate is called in a branch of First or All, but with the Process from outside: use the one that the branch gets"))
+	}
 	b.compensations, r.compensates = append(b.compensations, compensation{f, b}), true
 	b.noteAct()
 }
+
+// isOutside reports whether the goroutine of a branch that uses this one must be that of another branch. r.mu is held.
+func (b *Branch) isOutside() bool { return b.outer == nil || b.inAll > 0 }
 
 // noteAct notes that the branch may have effects. r.mu is held.
 func (b *Branch) noteAct() {
@@ -106,8 +117,8 @@ func (b *Branch) newShield() *Branch {
 // isShield reports whether newShield has made the branch.
 func (b *Branch) isShield() bool { return b.isCompensation && b.first == "" }
 
-// compensate starts the compensations of a branch that has ended, the latest one first.
-func (g *group) compensate(b *Branch) {
+// compensate starts the compensations of a branch that has ended, the latest one first. It reports whether there are any.
+func (g *group) compensate(b *Branch) bool {
 	r := b.run
 	r.mu.Lock()
 	all, shield := b.compensations, b.newShield()
@@ -116,8 +127,9 @@ func (g *group) compensate(b *Branch) {
 	}
 	r.mu.Unlock()
 	if len(all) == 0 {
-		return
+		return false
 	}
+	g.hasCompensated = true
 	g.start(shield, func(shield *Branch) error {
 		b.awaitAttempts()
 		for _, c := range slices.Backward(all) {
@@ -128,6 +140,7 @@ func (g *group) compensate(b *Branch) {
 		}
 		return nil
 	})
+	return true
 }
 
 // awaitAttempts returns when the goroutines that a cancelled branch has left behind run no attempt any more.
@@ -158,6 +171,13 @@ func (r *Run) hasAttemptIn(b *Branch) bool {
 	return false
 }
 
+// noteCompensated notes that compensations have followed the error of a branch. A process that returns it has nothing left to do.
+func (r *Run) noteCompensated(err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.compensated = append(r.compensated, err)
+}
+
 // finish waits for the goroutines of the group, and reports whether the run goes on.
 func (g *group) finish() bool {
 	for len(g.running) > 0 && g.next() != nil {
@@ -182,9 +202,11 @@ func (g *group) goesOn() bool {
 // isRefused reports whether the cancellation of its branch ends the step before its work. r.mu is held.
 func (s *step) isRefused() bool {
 	switch {
+	case s.isSilenced():
+		return true
 	case !s.isLost():
 		return false
-	case s.isSilenced(), s.row.GetIsCancelled() && s.row.GetEndedNanos() != 0:
+	case s.row.GetIsCancelled() && s.row.GetEndedNanos() != 0:
 		return true
 	case s.row.GetEndedNanos() != 0:
 		return false
@@ -202,11 +224,10 @@ func (s *step) isRefused() bool {
 	return true
 }
 
-// isSilenced reports whether the step belongs to a branch that has lost, and has only waited. Later runs leave such a branch out, so
-// it gets no result any more. r.mu is held.
+// isSilenced reports whether the step is in a silent branch. r.mu is held.
 func (s *step) isSilenced() bool {
 	for b := s.Branch; b != nil && !b.isShield(); b = b.outer {
-		if b.hasLost && !b.hasActed {
+		if b.isSilent {
 			return true
 		}
 	}
@@ -271,15 +292,16 @@ func (s *step) isCancelledIn(a Actor, process *statev1.StoredTask) bool {
 	return s.isLost() || isCancelled(s.row, process, func(name string) *statev1.Step { return a.Step(s.run.process.number, name) })
 }
 
-// decide stores the result of a First or All before its branches are cancelled, and reports whether that has succeeded.
-func (s *step) decide(branch uint32) bool {
+// decide stores the result of a First or All before its branches are cancelled, and reports whether that has succeeded. replayed
+// has the branches that have lost, and that later runs go through.
+func (s *step) decide(branch uint32, replayed []uint32) bool {
 	r := s.run
 	r.mu.Lock()
 	s.setWorking(true)
 	r.mu.Unlock()
 	row, err := r.storeStep(s.name, func() *statev1.Step {
 		row := s.ended(strconv.AppendUint(nil, uint64(branch), 10), nil)
-		row.IsCompensating = true
+		row.IsCompensating, row.Replayed = true, replayed
 		return row
 	})
 	r.mu.Lock()
@@ -293,15 +315,18 @@ func (s *step) decide(branch uint32) bool {
 	return true
 }
 
-// settle notes that the compensations behind a First or All have ended, so that no later code adds some. replayed has the branches
-// that have lost, and that later runs go through.
-func (s *step) settle(replayed []uint32) {
+// settle notes that the compensations behind a First or All have ended, so that no later code adds some. Later runs leave out the branches
+// that the group has given up.
+func (s *step) settle(g *group) {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if s.depart(); s.row.GetIsCompensating() && !s.isPast {
 		s.row = proto.CloneOf(s.row)
-		s.row.IsCompensating, s.row.Replayed = false, replayed
+		s.row.IsCompensating = false
+		for stuck := range g.running {
+			s.row.Replayed = slices.DeleteFunc(s.row.Replayed, func(i uint32) bool { return i == stuck.index })
+		}
 		r.unsaved[s.name] = s.row
 	}
 }

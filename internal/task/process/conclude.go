@@ -101,6 +101,7 @@ func (r *Run) conclude(end error) error {
 			case isPause:
 				changes, dead, err = r.pauseChanges(a, row, pause)
 			case end == errDone:
+				r.process.keepOnly(nil) // after Continue, an old wait could end a new one with its name
 				var n Notices
 				changes = append(a.ForgetPast(), r.process.ended(r.process.key, r.process.number, row, steps, r.ending, &n)...)
 				changes = append(changes, r.process.Post(n)...)

@@ -60,7 +60,7 @@ func (b *Branch) Continue(req proto.Message) error {
 const maxReply = MaxResult - 4<<10
 
 // endingOf returns how the process ends after its code has returned. If it does not end, the error is the failure of the run.
-// isCompensated is true if the compensations of the method have run.
+// isCompensated is true if compensations have followed the error.
 func (r *Run) endingOf(reply proto.Message, err error, isCompensated bool) (ending, error) {
 	final, _ := errors.AsType[*Final](err)
 	switch next, continues := errors.AsType[*continuation](err); {
@@ -69,11 +69,7 @@ func (r *Run) endingOf(reply proto.Message, err error, isCompensated bool) (endi
 	case final != nil && final.mistake, err != nil && !isCompensated && r.row.GetAwaiter() == nil:
 		return ending{}, err
 	case err != nil:
-		failure := storedFailure(err)
-		if final != nil { // the code gets the error of a step as one for callers
-			failure.InternalText = failure.InternalText || r.allSteps()[final.step].GetFailure().GetInternalText()
-		}
-		return ending{failure: failure}, errDone
+		return ending{failure: storedFailure(err)}, errDone
 	case !r.method.Spec.Replies():
 		return ending{}, errDone
 	case reply == nil || !reply.ProtoReflect().IsValid():
@@ -148,6 +144,13 @@ func (n *Notices) answer(row *statev1.StoredTask, e ending) {
 		n.Answers = append(n.Answers, &statev1.Answer{Awaiter: to, Payload: e.reply, Failure: e.failure})
 	}
 }
+
+// DropStart adds the answer for an accepted start that is cancelled, if a parent has sent it.
+func (n *Notices) DropStart(row *statev1.StoredTask) {
+	n.answer(&statev1.StoredTask{Awaiter: DecodeAwaiter(row.GetMessage().GetHeaders()[AwaiterHeader])}, cancelled(neverBegun))
+}
+
+const neverBegun = "the process was cancelled before it had begun"
 
 // cancelChildren adds the cancellations of the children that a process still waits for.
 func (n *Notices) cancelChildren(parent *statev1.Awaiter, steps map[string]*statev1.Step) {

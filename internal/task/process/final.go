@@ -115,9 +115,12 @@ func failureOf(err error) *rpc.Failure {
 		whole = whole.WithDetail(d)
 	}
 	f := rpc.HandlerError(whole)
-	f.InternalText = f.InternalText || text != coded.Message()
+	f.InternalText = f.InternalText || text != coded.Message() || coded.Unwrap() == errInternalText
 	return f
 }
+
+// errInternalText is the cause of the error of a step whose text no client of a gateway may see.
+var errInternalText = errors.New("the text of the error is internal")
 
 // errorOf returns the final error of a stored step, or nil. The first run gets the same error as all later ones.
 func (r *Run) errorOf(name string, s *statev1.Step) error {
@@ -128,6 +131,9 @@ func (r *Run) errorOf(name string, s *statev1.Step) error {
 	err := connect.NewError(connect.Code(f.GetCode()), f.GetMessage())
 	for _, d := range f.GetDetails() {
 		err = err.WithDetail(&connect.ErrorDetail{Type: d.GetType(), Value: d.GetValue()})
+	}
+	if f.GetInternalText() {
+		err = err.WithCause(errInternalText)
 	}
 	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, all: f.GetCauses()}}
 }

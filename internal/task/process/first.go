@@ -64,22 +64,21 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 		return nil
 	}
 	chosen := s.earliest(all)
-	if chosen != nil && (r.search != nil || !s.decide(chosen.index)) || r.hasEnded() {
+	if chosen != nil && (r.search != nil || !s.decide(chosen.index, s.noteChoice(all, chosen))) || r.hasEnded() {
 		return nil
-	}
-	if chosen != nil {
-		s.noteChoice(all)
 	}
 	g.cancel()
 	for b := first; b != nil; b = g.nextIfAny() {
 		if b != chosen && !b.isShield() || b == chosen && b.hasFailed() {
-			g.compensate(b)
+			if g.compensate(b) && b == chosen {
+				r.noteCompensated(b.result)
+			}
 		}
 	}
 	if !g.goesOn() || chosen == nil {
 		return nil
 	}
-	s.settleChoice(chosen, all, g)
+	s.settleChoice(chosen, g)
 	return chosen
 }
 
@@ -103,14 +102,17 @@ func (g *group) nextIfAny() *Branch {
 	return g.next()
 }
 
-// noteChoice takes the steps of the branches out of the order of the run, because later runs have only the chosen one in it.
-func (s *step) noteChoice(all []*Branch) {
+// noteChoice takes the steps of the branches out of the order of the run, because later runs have only the chosen one in it. It returns the
+// others that these runs go through.
+func (s *step) noteChoice(all []*Branch, chosen *Branch) (replayed []uint32) {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, b := range all {
-		if b.hasLost = true; r.lanes.hasEffects[b.branchID()] { // it may be on its way to these steps
-			b.noteAct()
+		b.hasLost = true
+		b.isSilent = !b.hasActed && !r.lanes.hasEffects[b.branchID()] // it may be on its way to these steps
+		if b != chosen && !b.isSilent {
+			replayed = append(replayed, b.index)
 		}
 	}
 	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool {
@@ -120,21 +122,15 @@ func (s *step) noteChoice(all []*Branch) {
 		}
 		return isApart
 	})
+	return replayed
 }
 
 // settleChoice ends a First after the compensations of its branches.
-func (s *step) settleChoice(chosen *Branch, all []*Branch, g *group) {
-	r := s.run
-	var replayed []uint32
-	r.mu.Lock()
-	for _, b := range all {
-		if b != chosen && b.hasActed && !g.running[b] {
-			replayed = append(replayed, b.index)
-		}
-	}
+func (s *step) settleChoice(chosen *Branch, g *group) {
+	s.run.mu.Lock()
 	s.adopt(chosen)
-	r.mu.Unlock()
-	s.settle(replayed)
+	s.run.mu.Unlock()
+	s.settle(g)
 }
 
 // repeatChoice runs the branches of a First whose choice is stored. The others come first, so the variables of the chosen one
@@ -143,40 +139,37 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 	g := s.newGroup(s.role)
 	defer g.close()
 	g.cancel()
-	var losers []*Branch
 	for i, f := range branches {
-		if i != index && (s.row.GetIsCompensating() || slices.Contains(s.row.GetReplayed(), uint32(i))) {
+		if isReplayed := slices.Contains(s.row.GetReplayed(), uint32(i)); i != index && (isReplayed || s.row.GetIsCompensating()) {
 			b := g.add(s, i)
-			b.isLane, b.hasLost, b.hasActed, losers = true, true, s.hasStoredEffects(i), append(losers, b)
+			b.isLane, b.hasLost, b.isSilent = true, true, !isReplayed // a silent one may have deferred steps
 			g.start(b, f)
 		}
 	}
+	g.isHasty = true // one may wait at a channel for the chosen branch
+	if g.endLosers(); s.run.hasEnded() {
+		return nil
+	}
+	chosen := s.branch(index)
+	chosen.isChosen = true
+	s.runChosen(chosen, branches[index])
+	if g.isHasty, g.isStuck = false, false; chosen.hasFailed() && g.compensate(chosen) {
+		s.run.noteCompensated(chosen.result)
+	}
+	if g.endLosers(); !g.goesOn() {
+		return nil
+	}
+	s.settleChoice(chosen, g)
+	return chosen
+}
+
+// endLosers waits for the branches of the group, and for their compensations.
+func (g *group) endLosers() {
 	for b := g.nextIfAny(); b != nil; b = g.nextIfAny() {
 		if !b.isShield() {
 			g.compensate(b)
 		}
 	}
-	if !g.goesOn() {
-		return nil
-	}
-	chosen := s.branch(index)
-	chosen.isChosen = true
-	if s.runChosen(chosen, branches[index]); chosen.hasFailed() {
-		failed := s.newGroup(s.role)
-		defer failed.close()
-		if failed.compensate(chosen); !failed.finish() {
-			return nil
-		}
-	}
-	s.settleChoice(chosen, losers, g)
-	return chosen
-}
-
-// hasStoredEffects reports whether a branch of a First whose choice is stored may have effects.
-func (s *step) hasStoredEffects(index int) bool {
-	s.run.mu.Lock()
-	defer s.run.mu.Unlock()
-	return s.run.lanes.hasEffects[branchID{s.name, uint32(index)}] || slices.Contains(s.row.GetReplayed(), uint32(index))
 }
 
 // runChosen runs the branch of a stored choice on the goroutine of First.
@@ -204,10 +197,12 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 		r.mu.Lock()
 		isBusy := make(map[*Branch]bool)
 		for other := range r.active {
-			if other.isWaiting || other.isFailing || other.isAtGate || other.isWorking && isAttempted(other.row.GetKind()) || other.hasBranches() {
-				for b := other.Branch; b != nil && !isBusy[b]; b = b.outer {
-					isBusy[b] = true
-				}
+			b := other.Branch
+			for b != nil && b.gate != all[0].gate {
+				b = b.outer
+			}
+			if b != nil && (other.isWaiting || other.isFailing || other.isAtGate || other.isWorking && isAttempted(other.row.GetKind()) || other.hasBranches()) {
+				isBusy[b] = true
 			}
 		}
 		isClear := true

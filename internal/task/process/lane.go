@@ -2,6 +2,8 @@ package process
 
 import (
 	"cmp"
+	"fmt"
+	"hash/crc32"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
@@ -67,6 +69,17 @@ func (b *Branch) isApart() bool {
 	return false
 }
 
+// laneSuffix returns what makes a name unique to the nearest branch of an All around this one, or "". These branches often have the same code,
+// but each has come to another place.
+func (b *Branch) laneSuffix() string {
+	for ; b != nil; b = b.outer {
+		if b.isOfAll {
+			return fmt.Sprintf(" (branch %d of %08x)", b.index, crc32.ChecksumIEEE([]byte(b.first)))
+		}
+	}
+	return ""
+}
+
 // laneBlocker returns the stored step that keeps an unknown one of a lane from running, or "". r.mu is held.
 func (s *step) laneBlocker() string {
 	r := s.run
@@ -87,7 +100,7 @@ func (s *step) enterLane() {
 	switch {
 	case s.row != nil && s.row.GetEndedNanos() == 0:
 		s.resume()
-	case s.row != nil, s.kind == statev1.Step_KIND_MARK, r.search != nil, s.isLost() && (s.isPast || s.isSilenced()):
+	case s.row != nil, s.kind == statev1.Step_KIND_MARK, r.search != nil, s.isLost() && s.isPast, s.isSilenced():
 	default:
 		if blocker := s.laneBlocker(); blocker != "" {
 			r.finishLocked(stoppedBefore(s.name, blocker))

@@ -56,7 +56,7 @@ func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journa
 
 // Drop returns the changes that cancel a process whose code has not begun.
 func (s *Processes) Drop(key string, number uint64, row *statev1.StoredTask, n *Notices) []journal.Change {
-	return s.ended(key, number, row, nil, cancelled("the process was cancelled before it had begun"), n)
+	return s.ended(key, number, row, nil, cancelled(neverBegun), n)
 }
 
 // Retry returns the change that brings the next run of a failed process forward to now, and the next attempts of its steps.
@@ -92,8 +92,11 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 	if failed := dead.GetFailedStep(); failed != "" {
 		changes := []journal.Change{journal.PutProcess(number, restartedRow(dead, latestPlace(number, j), restarted)), journal.RemoveStep(number, failed)}
 		for s := j.Step(number, failed); s.GetFirst() != "" && len(changes) < maxForgotten; s = j.Step(number, s.GetFirst()) {
-			if j.Step(number, s.GetFirst()).GetKind() == statev1.Step_KIND_ALL { // the branches that it has cancelled go on
+			if outer := proto.CloneOf(j.Step(number, s.GetFirst())); outer.GetKind() == statev1.Step_KIND_ALL { // the branches that it has cancelled go on
 				changes = append(changes, journal.RemoveStep(number, s.GetFirst()))
+			} else if outer.GetEndedNanos() != 0 { // its branch may fail again, and then has compensations
+				outer.IsCompensating = true
+				changes = append(changes, journal.PutStep(number, s.GetFirst(), &statev1.StoredTask{Step: outer}))
 			}
 		}
 		return changes

@@ -49,7 +49,7 @@ func placeOf(s *statev1.Step) int64 { return max(s.GetBeganNanos(), s.GetResumed
 func (s *step) strandOf() int64 {
 	r, isApart := s.run, s.isApart()
 	switch {
-	case isApart && s.role.isOwn():
+	case isApart && s.role.isOwn() && s.first != "":
 		return laneStrand
 	case isApart, s.role == inStep:
 		return stepStrand

@@ -76,9 +76,11 @@ func plansOf(row *statev1.StoredTask, steps map[string]*statev1.Step) (plans map
 // retriesOf returns the retries of the first run of a stored process. latest is that of the run.
 func retriesOf(row *statev1.StoredTask, steps map[string]*statev1.Step, latest int64) retries {
 	t := retries{plans: plansOf(row, steps), retried: row.GetRetriedNanos(), admitted: latest}
-	for name := range t.plans {
-		if t.counted = append(t.counted, name); len(t.counted) == 2 {
-			break
+	for name, s := range steps {
+		// The process may still repeat the plan of a step that is cancelled.
+		isRepeated := s.GetRetry() != nil && s.GetRetry().GetFailedNanos() > row.GetRestartedNanos() && s.GetRetry().GetState().GetReason() == row.GetRetry().GetReason()
+		if len(t.counted) < 2 && (t.plans[name] != nil || isRepeated && isCancelled(s, row, in(steps))) {
+			t.counted = append(t.counted, name)
 		}
 	}
 	return t
@@ -194,7 +196,7 @@ func (s *step) earlierFailures() *statev1.RetryState {
 	defer r.mu.Unlock()
 	own, all := r.plans[s.name].GetState(), r.row.GetRetry()
 	isAlone := len(r.counted) == 0 || slices.Equal(r.counted, []string{s.name})
-	if isAlone && !r.hasProgressed && all.GetAttempts() > own.GetAttempts() {
+	if isAlone && !r.hasProgressed && !s.isCompensation && all.GetAttempts() > own.GetAttempts() {
 		return all
 	}
 	return own
@@ -203,7 +205,7 @@ func (s *step) earlierFailures() *statev1.RetryState {
 // firstPlan returns the plan that is due first, or nil. It leaves out the steps that the code has passed without reaching them. r.mu is held.
 func (r *Run) firstPlan() (first *statev1.StepRetry) {
 	for name, plan := range r.plans {
-		if (first == nil || dueOf(plan, r.retried) < dueOf(first, r.retried)) && (r.used[name] || r.isAhead(name) || r.steps[name].GetStrand() == laneStrand) {
+		if (first == nil || dueOf(plan, r.retried) < dueOf(first, r.retried)) && (r.used[name] || r.isAhead(name) || r.steps[name].GetStrand() == laneStrand || r.steps[name].GetIsCompensation()) {
 			first = plan
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -72,6 +73,8 @@ type Run struct {
 	lanes lanes
 	// compensates is true if the code has added a compensation.
 	compensates bool
+	// compensated has the errors of branches that compensations have followed.
+	compensated []error
 	// ending is how the process ends after errDone.
 	ending ending
 	// active has the steps that have begun and not returned. working counts those that run code or a turn, waits those that wait for
@@ -229,7 +232,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	r := b.run
 	final, _ := errors.AsType[*Final](err)
 	r.mu.Lock()
-	isCut, hasReturned := b.isCut, b.hasReturned
+	isCut, hasReturned, compensated := b.isCut, b.hasReturned, r.compensated
 	compensates := len(b.compensations) > 0 && r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
 	r.mu.Unlock()
 	if compensates {
@@ -245,7 +248,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	case !hasReturned:
 		return ending{}, err
 	}
-	return r.endingOf(reply, err, compensates)
+	return r.endingOf(reply, err, compensates || slices.ContainsFunc(compensated, func(e error) bool { return errors.Is(err, e) }))
 }
 
 func (r *Run) panicked(cause any) error {

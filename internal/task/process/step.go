@@ -103,7 +103,7 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 
 // mayGoOn returns false if the cancellation of its branch ends the step.
 func (s *step) mayGoOn() bool {
-	if !s.isLost() {
+	if s.outer == nil && !s.isLost() {
 		return true
 	}
 	s.run.mu.Lock()
@@ -133,7 +133,7 @@ func (s *step) enter() error {
 		r.isLate = r.isLate || !s.isLost() && r.result == nil && time.Since(r.unwound) > shortHold
 		return ErrRunEnded
 	}
-	if s.isLost() && (s.isCut && !s.role.isOwn() && s.row == nil || s.isSilenced()) {
+	if s.isLost() && s.isCut && !s.role.isOwn() && s.row == nil {
 		return ErrRunEnded
 	}
 	if s.panics && r.over == nil && !r.recovers && s.row.GetEndedNanos() == 0 {
@@ -177,7 +177,7 @@ func (s *step) check() error {
 		return again{lessons{recovers: true}}
 	case s.role == inTurn:
 		return Mistake("the step %q begins inside of a turn, which would wait for itself: begin it after the turn", s.name)
-	case s.role == inBranch && (s.outer == nil || s.inAll > 0):
+	case s.role == inBranch && s.isOutside():
 		return Mistake("the step %q begins in a branch of First or All, but with the Process from outside: use the one that the branch gets", s.name)
 	case s.kind == statev1.Step_KIND_MARK && r.used[s.name] && s.row.GetKind() == s.kind:
 		return nil // it has the same answer each time
@@ -316,7 +316,12 @@ func (s *step) exit(ran bool) bool {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s.Branch.noteResult(s.row)
+	if s.isSilenced() {
+		return false
+	}
+	if s.Branch.noteResult(s.row); s.kind != statev1.Step_KIND_MARK {
+		s.noteAct()
+	}
 	for b, now := s.Branch, time.Now(); b.outer != nil; b = b.outer {
 		b.stepEnded = now
 	}

@@ -282,7 +282,7 @@ func (s *step) isPassed() bool {
 
 // IsNew reports whether the process had not passed this place when it first reached it with code that asks.
 func (b *Branch) IsNew(name string) (isNew bool) {
-	_, _ = b.newStep(markPrefix+name, statev1.Step_KIND_MARK, func(result []byte) error {
+	_, _ = b.newStep(markPrefix+name+b.laneSuffix(), statev1.Step_KIND_MARK, func(result []byte) error {
 		isNew = string(result) == "true"
 		return nil
 	}).do(func(s *step) bool {

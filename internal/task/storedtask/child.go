@@ -2,6 +2,7 @@ package storedtask
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"time"
 
@@ -20,7 +21,8 @@ import (
 // maxCancelled is how many processes one write cancels at most. A notice cancels the others.
 const maxCancelled = 12
 
-// Cancel adds the cancellation of the processes that a request names to a write. If isLater is true, it leaves all of them to a notice.
+// Cancel adds the cancellation of the processes that a request names to a write. That includes the starts that the actor has accepted.
+// If isLater is true, it leaves all of them to a notice.
 func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *rpc.Failure {
 	var n process.Notices
 	var marked []uint64
@@ -30,24 +32,28 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	for number := range r.Journal.NextProcesses {
 		mayHaveBegun[number] = true
 	}
-	count, found := 0, false
-	for number, row := range r.Journal.Processes {
-		if !r.isAbout(q, number, row) {
-			continue
-		}
+	count, bytes, found := 0, 0, false
+	for number, row := range r.named(q) {
 		if found = true; !q.GetCancels() || row.GetCancelledNanos() != 0 {
 			continue
 		}
-		if count++; isLater || count > maxCancelled {
+		if count, bytes = count+1, bytes+proto.Size(row); isLater || count > maxCancelled || count > 1 && bytes > journal.MaxItem {
 			n.Requests = append(n.Requests, q)
 			break
 		}
-		if mayHaveBegun[number] || r.hasBegun(number, row) {
+		switch {
+		case row.GetStartedNanos() == 0:
+			n.DropStart(row)
+			w.Change(journal.RemoveInbox(number))
+		case mayHaveBegun[number] || r.hasBegun(number, row):
 			w.Change(r.Processes.Compensate(number, row, r.Journal)...)
 			marked = append(marked, number)
-		} else {
+		default:
 			w.Change(r.Processes.Drop(r.Key, number, row, &n)...)
 		}
+	}
+	if isLater && !found {
+		n.Requests = append(n.Requests, q) // the write may add a start
 	}
 	if !found && q.GetMethod() != "" && r.Processes.Method(q.GetMethod()) == nil {
 		return rpc.FailedPrecondition("nothing was cancelled, because the method %.100q of %s is no process on the actor's node", q.GetMethod(), r.Kind)
@@ -61,15 +67,50 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	return nil
 }
 
-// isAbout reports whether a request names a process.
-func (r Rules) isAbout(q *statev1.ChildRequest, number uint64, row *statev1.StoredTask) bool {
-	switch want, have := q.GetAwaiter(), row.GetAwaiter(); {
-	case want.GetStep() != "":
-		return have.GetStartedNanos() == want.GetStartedNanos() && proto.Equal(have, want)
-	case want != nil && have.GetCallKey() != want.GetCallKey():
-		return false
+// CancelLater returns the notice that cancels what an earlier Cancel of the same write could not see.
+func (r Rules) CancelLater(q *statev1.ChildRequest) []journal.Change {
+	q = proto.CloneOf(q)
+	q.Below = r.NextNumber()
+	return r.Processes.Post(process.Notices{Requests: []*statev1.ChildRequest{q}})
+}
+
+// WillCancel reports whether a notice has yet to cancel the start that an accepted message is.
+func (r Rules) WillCancel(start Attempt) bool {
+	return slices.ContainsFunc(r.Journal.Line(process.NoticeMethod), func(number uint64) bool {
+		return slices.ContainsFunc(r.Journal.Process(number).GetChildRequests(), func(q *statev1.ChildRequest) bool {
+			return q.GetKind() == "" && len(q.GetCallKeys()) == 0 && start.Inbox < q.GetBelow() && r.IsSameMethod(start.Method, q.GetMethod())
+		})
+	})
+}
+
+// named returns the accepted starts and the processes that a request names. The starts come first, because each would get a new number
+// as a process.
+func (r Rules) named(q *statev1.ChildRequest) iter.Seq2[uint64, *statev1.StoredTask] {
+	step := ""
+	if q.GetAwaiter() != nil {
+		step = process.EncodeAwaiter(q.GetAwaiter())
 	}
-	return number < q.GetBelow() && r.IsSameMethod(row.GetMessage().GetMethod(), q.GetMethod())
+	isNamed := func(number uint64, row *statev1.StoredTask) bool {
+		m, have := row.GetMessage(), row.GetAwaiter()
+		switch {
+		case step != "" && row.GetStartedNanos() == 0:
+			return link.TaskKind(m.GetTask()) == link.TaskDeliver && m.GetHeaders()[process.AwaiterHeader] == step
+		case step != "":
+			return have.GetStartedNanos() == q.GetAwaiter().GetStartedNanos() && proto.Equal(have, q.GetAwaiter())
+		case len(q.GetCallKeys()) > 0 && !slices.Contains(q.GetCallKeys(), have.GetCallKey()):
+			return false
+		}
+		return number < q.GetBelow() && r.IsSameMethod(m.GetMethod(), q.GetMethod()) && (row.GetStartedNanos() != 0 || r.Processes.Method(m.GetMethod()) != nil)
+	}
+	return func(yield func(uint64, *statev1.StoredTask) bool) {
+		for _, all := range []iter.Seq2[uint64, *statev1.StoredTask]{r.Journal.Received, r.Journal.Processes} {
+			for number, row := range all {
+				if isNamed(number, row) && !yield(number, row) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // isAnswering reports whether an answer for an awaiter has yet to leave the actor.

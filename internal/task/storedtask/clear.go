@@ -105,7 +105,9 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 			kept, bytes = append(kept, journal.PutProcess(number, row)), bytes+proto.Size(row)
 			continue
 		}
-		r.Processes.NoteDeleted(r.Key, number, row, r.Journal, &notices)
+		if !isDropped {
+			r.Processes.NoteDeleted(r.Key, number, row, r.Journal, &notices)
+		}
 		if cleared.Processes = append(cleared.Processes, number); waits {
 			cleared.Unhandled++
 		}
@@ -116,7 +118,8 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 			"end its waiting processes with \"cajun processes cancel\"",
 			r.Kind, len(kept), bytes, maxKept, maxKeptBytes)
 	}
-	return append(kept, r.Processes.Post(notices)...), cleared, nil
+	posted := slices.DeleteFunc(slices.Clone(changes), func(c journal.Change) bool { return !c.PostsNotices() })
+	return slices.Concat(kept, posted, r.Processes.Post(notices)), cleared, nil
 }
 
 // hasBegun reports whether the code of a process runs, or has left a trace.

@@ -13,6 +13,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // each returns n branches.
@@ -91,7 +93,7 @@ func TestNewStepInBranchOfAll(t *testing.T) {
 				var isNew atomic.Bool
 				c, pid := startOne(t, func(p *process) error {
 					return cajun.All(p, "all", 1, each(2, func(p *process, i int) (err error) {
-						if isNew.Load() && (!asks || p.IsNew(fmt.Sprint("fee ", i))) {
+						if isNew.Load() && (!asks || p.IsNew("fee")) {
 							err = d.step(p, fmt.Sprint("fee ", i), 0)
 						}
 						err = errors.Join(err, d.step(p, fmt.Sprint("charge ", i), 0))
@@ -143,6 +145,12 @@ func TestMistakesWithAll(t *testing.T) {
 				return cajun.All(p, "inner", 0, func(*process) error { return newServices().note(p, "a") })
 			})
 		},
+		"Compensate is called inside": func(p *process) error {
+			return p.Step("a", func(context.Context, string) error { p.Compensate(stopped); return nil })
+		},
+		"Compensate is called in a branch": func(p *process) error {
+			return cajun.All(p, "all", 0, func(*process) error { p.Compensate(stopped); return nil })
+		},
 		"the limit of the step":   func(p *process) error { return cajun.All(p, "all", -1) },
 		"the options of the step": func(p *process) error { return newServices().note(p.With(cajun.StepOptions{Timeout: -1}), "a") },
 		"Continue has got":        func(p *process) error { return p.Continue(new(wrappedBool)) },
@@ -168,10 +176,10 @@ func TestStepOptions(t *testing.T) {
 			}
 			s.call(name, "")
 			<-ctx.Done()
-			return connect.NewError(connect.CodeUnavailable, "no answer").WithCause(errBusy)
+			return cajun.RetryIn(connect.NewError(connect.CodeUnavailable, "no answer").WithCause(errBusy), 2*time.Second)
 		}
 		c, pid := startOne(t, func(p *process) error {
-			quick := p.With(cajun.StepOptions{Timeout: time.Second, Retry: guarantee.RetryPolicy{MaxAttempts: 3, InitialBackoff: 2 * time.Second}})
+			quick := p.With(cajun.StepOptions{Timeout: time.Second, Retry: guarantee.RetryPolicy{MaxAttempts: 3}})
 			step := quick.Step("step", func(ctx context.Context, _ string) error { return deaf(ctx, "step") })
 			turn := quick.Turn("turn", func(ctx context.Context, _ *order) error { return deaf(ctx, "turn") })
 			return errors.Join(s.failing(p, "other", 4, time.Second), setEnd(p, fmt.Sprint(connect.CodeOf(step), errors.Is(step, errBusy), turn != nil)))
@@ -203,4 +211,36 @@ func TestContinue(t *testing.T) {
 		d.want(t, time.Minute, "4200, 4201, 4202, 11, 12")
 		wantNoProcess(t, c, pid)
 	})
+}
+
+// TestWaitsAfterContinue changes the state while the commit of a continuation is on its way.
+func TestWaitsAfterContinue(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		_, pid := start(t, func(p *process, n *wrappedInt) error {
+			seen := n.GetValue() % 4200
+			cajun.Wait(p, "message", day, func(o *order) (bool, bool) { return true, o.number("signals") > float64(seen) })
+			if err := d.step(p, fmt.Sprint(seen), 0); err != nil {
+				return err
+			}
+			return p.Continue(number(seen + 1))
+		}, mode, cajun.WithState(&slowRemovals{Store: memstate.New()}))
+		time.Sleep(5 * time.Second)
+		if _, err := signal.Call(t.Context(), pid, new(wrappedBool)); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(500 * time.Millisecond)
+		answer(t, pid, true)
+		d.want(t, time.Minute, "0")
+	})
+}
+
+// slowRemovals takes a second for the commits that remove steps.
+type slowRemovals struct{ state.Store }
+
+func (s *slowRemovals) Commit(ctx context.Context, commits []state.Commit) error {
+	if len(commits[0].DeletePrefixes) > 0 {
+		time.Sleep(time.Second)
+	}
+	return s.Store.Commit(ctx, commits)
 }

@@ -11,10 +11,12 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // diary has the names of the steps that have had their effect, in that order and once for each key.
@@ -294,6 +296,9 @@ func TestCompensationsAfterError(t *testing.T) {
 			_, other := cajun.First(p, "first", func(p *process) error { return d.book(p, "c", 0) })
 			return errors.Join(err, other, declined(p))
 		},
+		"a, undo a": func(d *diary, p *process) error {
+			return cajun.All(p, "all", 0, func(p *process) error { return errors.Join(d.book(p, "a", 0), declined(p)) })
+		},
 		"a, b, undo b, end": func(d *diary, p *process) error {
 			err := d.book(p, "a", 0)
 			_, _ = cajun.First(p, "first", func(p *process) error { return errors.Join(d.book(p, "b", 0), declined(p)) })
@@ -360,4 +365,101 @@ func TestCancelsItsLine(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestFailingCompensationOfBackup has a loser without a stored step of its own, whose compensation needs a second run. It has the
+// attempts of a step before it, but not their count.
+func TestFailingCompensationOfBackup(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d, s := new(diary), newServices()
+		startWith(t, limit(3), func(p *process) error {
+			_, err := cajun.First(p, "hedge", func(p *process) error { return d.step(p, "primary", 10*time.Second) },
+				func(p *process) error {
+					p.Sleep("delay", time.Second)
+					p.Compensate(func(p *process) error { return s.failing(p, "undo backup", 2, time.Second) })
+					return d.step(p, "backup", time.Minute)
+				}, func(p *process) error { return s.failing(p, "third", 9, 6*time.Second) })
+			return errors.Join(err, d.step(p, "end", 0))
+		}, mode)
+		d.want(t, time.Minute, "primary, end")
+		s.want(t, 0, map[string]int{"undo backup": 3})
+	})
+}
+
+func TestCompensationHasOwnAttempts(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c := startWith(t, limit(3), func(p *process) error {
+			p.Compensate(func(p *process) error { return s.failing(p, "undo", 2, time.Second) })
+			return s.failing(p, "book", 9, 10*time.Second)
+		}, mode)
+		s.want(t, 15*time.Second, map[string]int{"book": 2})
+		cancellations()["program"].cancel(t, c, cajun.NewPid(c.Client(), orders, "17"))
+		s.want(t, time.Minute, map[string]int{"book": 2, "undo": 3})
+	})
+}
+
+// TestVariablesOfWaitingLoser has a branch that gets one result, and loses at its second wait.
+func TestVariablesOfWaitingLoser(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		_, pid := startOne(t, func(p *process) error {
+			var isApproved bool
+			_, err := cajun.First(p, "work", func(p *process) error {
+				isApproved, _ = cajun.Wait(p, "approval", day, approved)
+				p.Sleep("payment", day)
+				return nil
+			}, func(p *process) error { p.Sleep("limit", 10*time.Second); return nil })
+			s.call(fmt.Sprint(isApproved), "")
+			return errors.Join(err, s.failing(p, "end", 2, time.Second))
+		}, mode)
+		answer(t, pid, true)
+		s.want(t, time.Minute, map[string]int{"end": 3, "false": 0})
+	})
+}
+
+// TestCancelsStarts has starts in the turn that cancels, processes with large requests, and a deletion.
+func TestCancelsStarts(t *testing.T) {
+	type text = wrapperspb.StringValue
+	for _, way := range []string{"start", "large", "delete"} {
+		t.Run(way, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d, kind := new(diary), &cajun.Kind{Name: "shop.v1.Job", Delivery: guarantee.ExactlyOnce}
+				run := cajun.NewOneWay[*text](kind, "Run", cajun.MethodOptions{Queue: map[string]*cajun.QueueOptions{"large": {AtOnce: 16}}[way]})
+				stop := cajun.NewMethod[*text, *text](kind, "Stop", cajun.MethodOptions{})
+				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder,
+					cajun.HandleProcess(run, func(p *process, _ *text) error { return d.step(p, "work", time.Minute) }),
+					cajun.Handle(stop, func(o *order, ctx context.Context, r *text) (*text, error) {
+						own := jobPid{cajun.NewPid(o.self, kind, "a"), run}
+						switch way {
+						case "start":
+							return r, errors.Join(own.Run(ctx, r), cajun.Cancel(ctx, own.Run))
+						case "delete":
+							return r, errors.Join(cajun.Cancel(ctx, own.Run), o.self.Delete(ctx))
+						}
+						return r, cajun.Cancel(ctx, own.Run)
+					})))
+				pid := jobPid{cajun.NewPid(c.Client(), kind, "a"), run}
+				for range 16 {
+					if err := pid.Run(t.Context(), wrapperspb.String(strings.Repeat("x", map[string]int{"large": 100_000}[way]))); err != nil {
+						t.Fatal(err)
+					}
+				}
+				time.Sleep(time.Second)
+				if _, err := stop.Call(t.Context(), pid.Pid, new(text)); err != nil {
+					t.Fatal(err)
+				}
+				d.want(t, 3*time.Minute, "")
+			})
+		})
+	}
+}
+
+type jobPid struct {
+	cajun.Pid
+	run *cajun.OneWay[*wrapperspb.StringValue]
+}
+
+func (p jobPid) Run(ctx context.Context, r *wrapperspb.StringValue) error {
+	return p.run.Send(ctx, p.Pid, r)
 }

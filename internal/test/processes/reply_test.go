@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // Agents have processes with replies, and the Go type of orders.
@@ -282,6 +283,64 @@ func TestRefusedAwaits(t *testing.T) {
 		}
 		if status, err := cajun.QueueOfCall(agent(c.Client(), "a").Shared).Status(t.Context()); err != nil || status.Length != 0 {
 			t.Errorf("the queue has %+v, %v", status, err)
+		}
+	})
+}
+
+// TestPostponedChildBesideStep lets the run of the parent stay while the queue of its children is full.
+func TestPostponedChildBesideStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c := startAgents(t, func(p *process, _ int64) (int64, error) {
+			return 1, cajun.All(p, "all", 0, append(each(12, func(p *process, i int) error {
+				_, err := cajun.Await(p, fmt.Sprint("child ", i), agent(p, "model").Shared, number(0))
+				return err
+			}), func(p *process) error { return d.step(p, "slow", time.Minute) })...)
+		}, func(p *process, _ int64) (int64, error) { return 0, d.step(p, "work", time.Second) }, mode)
+		result := later(t.Context(), agent(c.Client(), "parent").Plan, 0)
+		d.want(t, 30*time.Second, strings.Repeat("work, ", 11)+"work")
+		result()
+	})
+}
+
+// TestCancelBesideManyCallers has more callers than a node has numbers for the calls to one actor. One came through a gateway.
+func TestCancelBesideManyCallers(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		c := startAgents(t, nil, func(p *process, _ int64) (int64, error) { p.Sleep("long", day); return 0, nil })
+		pid := agent(c.Client(), "a")
+		var results []func() string
+		for range 100 {
+			results = append(results, later(t.Context(), pid.Research, 0))
+		}
+		keyed := later(cajun.WithIdempotencyKey(t.Context(), rpc.GatewayKey("ann", "k")), pid.Research, 0)
+		time.Sleep(time.Second)
+		if err := cajun.Cancel(cajun.WithPrincipal(cajun.WithIdempotencyKey(t.Context(), "k"), "ann"), pid.Research); err != nil || !strings.Contains(keyed(), "canceled") {
+			t.Fatal(err)
+		}
+		if err := cajun.Cancel(t.Context(), pid.Research); err != nil {
+			t.Fatal(err)
+		}
+		for _, result := range results {
+			if got := result(); !strings.Contains(got, "canceled") {
+				t.Fatalf("the result is %s", got)
+			}
+		}
+	})
+}
+
+// TestInternalTextStaysInternal passes the error of a step through a turn, and returns the connect error in it.
+func TestInternalTextStaysInternal(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
+			cause := []error{errBusy, connect.NewError(connect.CodeOutOfRange, "too far")}[n]
+			err := failWith(p, "a", cajun.Final(cause))
+			coded, _ := errors.AsType[*connect.Error](p.Turn("b", func(context.Context, *order) error { return err }))
+			return 0, coded
+		})
+		for n, want := range []bool{true, false} {
+			if _, err := agent(c.Client(), "a").Research(t.Context(), number(int64(n))); rpc.HandlerError(err).InternalText != want {
+				t.Errorf("the text of %v is internal: %v", err, !want)
+			}
 		}
 	})
 }
