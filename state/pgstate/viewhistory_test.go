@@ -173,7 +173,7 @@ func TestViewOfHistoryWithRemovedRows(t *testing.T) {
 	without := declareHistory(t, "message State { int32 a = 1; }")
 	s.putRows(without, "go", `number: 1 changes {field: "a" new: "1"} changes {field: "cards[7]" new: "{\"pin\":1}"}`)
 	s.show(without)
-	without.Collection.RemovedNames = []string{"cards"}
+	without.Collection.Removed = map[string]uint32{"cards": 1}
 	s.wantRest(s.show(without), without)
 	s.want(s.db, query, "a 1\ncards (hidden)")
 	with := declareHistory(t, `message State { int32 a = 1; } message Card { int32 n = 1; int32 pin = 2 [debug_redact = true]; }
@@ -182,4 +182,9 @@ message Rows { repeated Card cards = 1 [(cajun.v1.rows).key = "n"]; }`)
 	s.wantRest(s.show(without), without)
 	s.check(running, with)
 	s.want(s.db, query, "a 1\ncards[7] {\"pin\":(hidden)}")
+	reused := declareHistory(t, `message State { int32 a = 1; } message Other { int32 n = 1; int32 code = 2 [debug_redact = true]; }
+message Rows { repeated Other cards = 2 [(cajun.v1.rows).key = "n"]; }`)
+	reused.Collection.Removed = without.Collection.Removed
+	s.wantRest(s.show(reused), reused)
+	s.want(s.db, query, "a 1\ncards (hidden)")
 }

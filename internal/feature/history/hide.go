@@ -122,7 +122,7 @@ func (h *Hider) follow(name string) (shown string, f protoreflect.FieldDescripto
 			end = valueEnd(rest)
 		}
 		f = h.find(rest[:end], in...)
-		if f == nil && rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] }) {
+		if rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] }) {
 			return name[:end], nil, true
 		} else if f == nil {
 			return name, nil, strings.HasSuffix(rest[:end], "…")

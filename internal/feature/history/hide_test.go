@@ -33,7 +33,8 @@ func TestHideRemoved(t *testing.T) {
 	schemas := func(m proto.Message) []*statev1.StateSchema {
 		return []*statev1.StateSchema{stateschema.Describe(m.ProtoReflect().Descriptor())}
 	}
-	h := NewHider(nil, nil, schemas(new(auditv1.AccountState)), schemas(new(auditv1.AccountRows)))
+	now := protosource.Compile(t, `syntax = "proto3"; message State { string by_token = 20; }`).Messages().Get(0) // with the name of one
+	h := NewHider(now, nil, schemas(new(auditv1.AccountState)), schemas(new(auditv1.AccountRows)))
 	for field, want := range map[string]string{`by_token["§"]`: "by_token (hidden)", "address.door_code": "address (hidden)", "owner": "owner 1"} {
 		c := &historyv1.Change{Field: field, New: new("1")}
 		if h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}}); c.GetField()+" "+c.GetNew() != want {

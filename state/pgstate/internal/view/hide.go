@@ -66,9 +66,12 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 		g.hidden = append(g.hidden, pathPrefix+key+" "+p[key])
 	}
 	for _, entry := range g.alsoHidden {
-		name, isRemoved := strings.CutPrefix(entry, removedPrefix)
-		if isRemoved && !slices.ContainsFunc(steps, func(s step) bool { return s.isRoot && s.field.TextName() == name }) {
+		field, isRemoved := strings.CutPrefix(entry, removedPrefix)
+		name, number, _ := strings.Cut(field, " ")
+		isPresent := func(s step) bool { return s.isRoot && s.field.TextName() == name && fmt.Sprint(s.field.Number()) == number }
+		if isRemoved && !slices.ContainsFunc(steps, isPresent) { // it also wins against a new field with its name
 			p.add("", name, toHidden)
+			delete(p, "[] "+name)
 			fields += entry + "\n"
 		}
 	}
@@ -172,11 +175,12 @@ const removedPrefix = "removed "
 // older program also takes the new fields for removed ones, and must keep its ID.
 func Removed(t state.Table) (entries []string) {
 	if t.Collection != nil {
-		for _, name := range t.Collection.RemovedNames {
-			entries = append(entries, removedPrefix+name)
+		for name, number := range t.Collection.Removed {
+			entries = append(entries, fmt.Sprint(removedPrefix, name, " ", number))
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(entries)))
+	slices.Sort(entries)
+	return entries
 }
 
 // FieldName returns a field in the form of Definition.Shown.
