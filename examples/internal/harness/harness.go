@@ -1,4 +1,4 @@
-// Package harness contains what the demonstrations of greeter, bank and order share: flags, stores, child processes and
+// Package harness contains what the demonstrations of the examples share: flags, stores, child processes and
 // the rounds of kills. Package audit has the frame of their reports. An application needs neither of them.
 package harness
 
