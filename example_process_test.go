@@ -163,3 +163,97 @@ func ExampleFirst() {
 	c.Advance(72 * time.Hour)
 	// Output: the offer has ended
 }
+
+// A process asks three dealers, at most two at the same time. Each branch sets its own element of a slice.
+func ExampleAll() {
+	dealers := []string{"Ash", "Birch", "Chestnut"}
+	buy := func(p *cajun.Process[*purchase], _ *libraryv1.BuyRequest) error {
+		prices := make([]int, len(dealers))
+		var branches []func(*cajun.Process[*purchase]) error
+		for i, name := range dealers {
+			branches = append(branches, func(p *cajun.Process[*purchase]) (err error) {
+				prices[i], err = cajun.Step(p, "ask "+name, func(context.Context, string) (int, error) { return 100 * len(name), nil })
+				return err
+			})
+		}
+		if err := cajun.All(p, "prices", 2, branches...); err != nil {
+			return err
+		}
+		return p.Step("report", func(context.Context, string) error {
+			fmt.Println(prices)
+			return nil
+		})
+	}
+
+	t := new(exampleT) // in a test, this is its *testing.T
+	defer t.end()
+	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)))
+	check(libraryv1cajun.NewPurchasePid(c.Node(0), "17").Buy(t.Context(), &libraryv1.BuyRequest{}))
+	c.Advance(time.Hour)
+	// Output: [300 500 800]
+}
+
+// dealer implements the service Dealer of examples/proto/library/v1/library.proto. It needs a day for an offer.
+type dealer struct{}
+
+func newDealer(*cajun.Self) (dealer, error) { return dealer{}, nil }
+
+func (dealer) Quote(p *cajun.Process[dealer], _ *libraryv1.BuyRequest) (*libraryv1.Offer, error) {
+	p.Sleep("search", 24*time.Hour)
+	return &libraryv1.Offer{Cents: 1250}, nil
+}
+
+// A process waits for the reply of a process in another actor.
+//
+//	rpc Quote(BuyRequest) returns (Offer) {
+//	  option (cajun.v1.method) = {process: true};
+//	}
+func ExampleAwait() {
+	buy := func(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error {
+		offer, err := cajun.Await(p, "offer", libraryv1cajun.NewDealerPid(p, "Ash").Quote, r)
+		if err != nil {
+			return err
+		}
+		return p.Step("report", func(context.Context, string) error {
+			fmt.Println(r.GetTitle(), "costs", offer.GetCents())
+			return nil
+		})
+	}
+
+	t := new(exampleT) // in a test, this is its *testing.T
+	defer t.end()
+	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)), libraryv1cajun.HostDealer(newDealer, dealer{}))
+	check(libraryv1cajun.NewPurchasePid(c.Node(0), "17").Buy(t.Context(), &libraryv1.BuyRequest{Title: "Emma"}))
+	c.Advance(48 * time.Hour)
+	// Output: Emma costs 1250
+}
+
+// A purchase is cancelled while it waits for the delivery. Its compensation gets the money back.
+func ExampleProcess_Compensate() {
+	say := func(text string) func(context.Context, string) error {
+		return func(context.Context, string) error {
+			fmt.Println(text)
+			return nil
+		}
+	}
+	buy := func(p *cajun.Process[*purchase], _ *libraryv1.BuyRequest) error {
+		p.Compensate(func(p *cajun.Process[*purchase]) error { return p.Step("refund", say("get the money back")) })
+		if err := p.Step("pay", say("pay")); err != nil {
+			return err
+		}
+		p.Sleep("delivery", 3*24*time.Hour)
+		return p.Step("fetch", say("fetch the book"))
+	}
+
+	t := new(exampleT) // in a test, this is its *testing.T
+	defer t.end()
+	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)))
+	order := libraryv1cajun.NewPurchasePid(c.Node(0), "17")
+	check(order.Buy(t.Context(), &libraryv1.BuyRequest{}))
+	c.Advance(time.Hour)
+	check(cajun.Cancel(t.Context(), order.Buy))
+	c.Advance(7 * 24 * time.Hour)
+	// Output:
+	// pay
+	// get the money back
+}

@@ -754,6 +754,50 @@ func (*ApproveResponse) Descriptor() ([]byte, []int) {
 	return file_library_v1_library_proto_rawDescGZIP(), []int{17}
 }
 
+type Offer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Cents         int64                  `protobuf:"varint,1,opt,name=cents,proto3" json:"cents,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Offer) Reset() {
+	*x = Offer{}
+	mi := &file_library_v1_library_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Offer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Offer) ProtoMessage() {}
+
+func (x *Offer) ProtoReflect() protoreflect.Message {
+	mi := &file_library_v1_library_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Offer.ProtoReflect.Descriptor instead.
+func (*Offer) Descriptor() ([]byte, []int) {
+	return file_library_v1_library_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *Offer) GetCents() int64 {
+	if x != nil {
+		return x.Cents
+	}
+	return 0
+}
+
 var File_library_v1_library_proto protoreflect.FileDescriptor
 
 const file_library_v1_library_proto_rawDesc = "" +
@@ -789,7 +833,9 @@ const file_library_v1_library_proto_rawDesc = "" +
 	"\x05title\x18\x01 \x01(\tR\x05title\".\n" +
 	"\x0eApproveRequest\x12\x1c\n" +
 	"\tlibrarian\x18\x01 \x01(\tR\tlibrarian\"\x11\n" +
-	"\x0fApproveResponse2\xa2\x02\n" +
+	"\x0fApproveResponse\"\x1d\n" +
+	"\x05Offer\x12\x14\n" +
+	"\x05cents\x18\x01 \x01(\x03R\x05cents2\xa2\x02\n" +
 	"\x04Book\x129\n" +
 	"\x04Lend\x12\x17.library.v1.LendRequest\x1a\x18.library.v1.LendResponse\x12?\n" +
 	"\x06Return\x12\x19.library.v1.ReturnRequest\x1a\x1a.library.v1.ReturnResponse\x12A\n" +
@@ -805,7 +851,9 @@ const file_library_v1_library_proto_rawDesc = "" +
 	"\bPurchase\x12=\n" +
 	"\x03Buy\x12\x16.library.v1.BuyRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x12B\n" +
 	"\aApprove\x12\x1a.library.v1.ApproveRequest\x1a\x1b.library.v1.ApproveResponse\x1a#\xaa\xfd\x1b\x1f\n" +
-	"\x18library.v1.PurchaseState\x10\x03\x80\x01\x01B=Z;github.com/cajun-go/cajun/examples/gen/library/v1;libraryv1b\x06proto3"
+	"\x18library.v1.PurchaseState\x10\x03\x80\x01\x012L\n" +
+	"\x06Dealer\x12:\n" +
+	"\x05Quote\x12\x16.library.v1.BuyRequest\x1a\x11.library.v1.Offer\"\x06\xb2\xfd\x1b\x028\x01\x1a\x06\xaa\xfd\x1b\x02\x10\x03B=Z;github.com/cajun-go/cajun/examples/gen/library/v1;libraryv1b\x06proto3"
 
 var (
 	file_library_v1_library_proto_rawDescOnce sync.Once
@@ -819,7 +867,7 @@ func file_library_v1_library_proto_rawDescGZIP() []byte {
 	return file_library_v1_library_proto_rawDescData
 }
 
-var file_library_v1_library_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_library_v1_library_proto_msgTypes = make([]protoimpl.MessageInfo, 19)
 var file_library_v1_library_proto_goTypes = []any{
 	(*BookState)(nil),        // 0: library.v1.BookState
 	(*LendRequest)(nil),      // 1: library.v1.LendRequest
@@ -839,7 +887,8 @@ var file_library_v1_library_proto_goTypes = []any{
 	(*BuyRequest)(nil),       // 15: library.v1.BuyRequest
 	(*ApproveRequest)(nil),   // 16: library.v1.ApproveRequest
 	(*ApproveResponse)(nil),  // 17: library.v1.ApproveResponse
-	(*emptypb.Empty)(nil),    // 18: google.protobuf.Empty
+	(*Offer)(nil),            // 18: library.v1.Offer
+	(*emptypb.Empty)(nil),    // 19: google.protobuf.Empty
 }
 var file_library_v1_library_proto_depIdxs = []int32{
 	1,  // 0: library.v1.Book.Lend:input_type -> library.v1.LendRequest
@@ -851,17 +900,19 @@ var file_library_v1_library_proto_depIdxs = []int32{
 	13, // 6: library.v1.Reader.Notify:input_type -> library.v1.NotifyRequest
 	15, // 7: library.v1.Purchase.Buy:input_type -> library.v1.BuyRequest
 	16, // 8: library.v1.Purchase.Approve:input_type -> library.v1.ApproveRequest
-	2,  // 9: library.v1.Book.Lend:output_type -> library.v1.LendResponse
-	4,  // 10: library.v1.Book.Return:output_type -> library.v1.ReturnResponse
-	6,  // 11: library.v1.Book.Like:output_type -> library.v1.LikeResponse
-	0,  // 12: library.v1.Book.Watch:output_type -> library.v1.BookState
-	10, // 13: library.v1.Reader.Register:output_type -> library.v1.RegisterResponse
-	12, // 14: library.v1.Reader.Leave:output_type -> library.v1.LeaveResponse
-	18, // 15: library.v1.Reader.Notify:output_type -> google.protobuf.Empty
-	18, // 16: library.v1.Purchase.Buy:output_type -> google.protobuf.Empty
-	17, // 17: library.v1.Purchase.Approve:output_type -> library.v1.ApproveResponse
-	9,  // [9:18] is the sub-list for method output_type
-	0,  // [0:9] is the sub-list for method input_type
+	15, // 9: library.v1.Dealer.Quote:input_type -> library.v1.BuyRequest
+	2,  // 10: library.v1.Book.Lend:output_type -> library.v1.LendResponse
+	4,  // 11: library.v1.Book.Return:output_type -> library.v1.ReturnResponse
+	6,  // 12: library.v1.Book.Like:output_type -> library.v1.LikeResponse
+	0,  // 13: library.v1.Book.Watch:output_type -> library.v1.BookState
+	10, // 14: library.v1.Reader.Register:output_type -> library.v1.RegisterResponse
+	12, // 15: library.v1.Reader.Leave:output_type -> library.v1.LeaveResponse
+	19, // 16: library.v1.Reader.Notify:output_type -> google.protobuf.Empty
+	19, // 17: library.v1.Purchase.Buy:output_type -> google.protobuf.Empty
+	17, // 18: library.v1.Purchase.Approve:output_type -> library.v1.ApproveResponse
+	18, // 19: library.v1.Dealer.Quote:output_type -> library.v1.Offer
+	10, // [10:20] is the sub-list for method output_type
+	0,  // [0:10] is the sub-list for method input_type
 	0,  // [0:0] is the sub-list for extension type_name
 	0,  // [0:0] is the sub-list for extension extendee
 	0,  // [0:0] is the sub-list for field type_name
@@ -878,9 +929,9 @@ func file_library_v1_library_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_library_v1_library_proto_rawDesc), len(file_library_v1_library_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   18,
+			NumMessages:   19,
 			NumExtensions: 0,
-			NumServices:   3,
+			NumServices:   4,
 		},
 		GoTypes:           file_library_v1_library_proto_goTypes,
 		DependencyIndexes: file_library_v1_library_proto_depIdxs,

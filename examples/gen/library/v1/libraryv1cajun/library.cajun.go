@@ -2,7 +2,7 @@
 // source: library/v1/library.proto
 
 // Package libraryv1cajun contains the actors of library/v1/library.proto:
-// Book, Reader and Purchase.
+// Book, Reader, Purchase and Dealer.
 package libraryv1cajun
 
 import (
@@ -460,5 +460,109 @@ type purchasePidMethods struct{}
 func (purchasePidMethods) List() []any {
 	return []any{
 		PurchasePid{}.Buy,
+	}
+}
+
+// DealerKind is the full name of the service Dealer.
+const DealerKind = "library.v1.Dealer"
+
+// Dealer sells books to the library. Its key is its name.
+//
+// Implement [DealerHandlers] and [DealerProcesses], and register both types
+// with [HostDealer]. Call actors with [DealerPid]. The runtime runs one call
+// of an actor at a time. An error that a method returns goes to the caller.
+type Dealer interface {
+	// Quote is a process with a reply.
+	//
+	// The method starts a process, which runs beside the actor, and returns its
+	// reply. If the call ends before, the process goes on, and a call with the
+	// same idempotency key waits for it again. Another process uses [cajun.Await].
+	// A handler cannot call it.
+	Quote(context.Context, *libraryv1.BuyRequest) (*libraryv1.Offer, error)
+}
+
+// DealerHandlers has the methods of [Dealer] that run in the actor.
+type DealerHandlers interface{}
+
+// DealerProcesses has the processes of Dealer actors of the Go type A. They
+// run beside the actor: see [cajun.Process].
+type DealerProcesses[A any] interface {
+	Quote(*cajun.Process[A], *libraryv1.BuyRequest) (*libraryv1.Offer, error)
+}
+
+// HostDealer returns the option for a node that hosts Dealer actors. The
+// runtime calls spawn each time it loads an actor into memory. The fields of
+// the value that spawn returns are lost when the actor is passivated or moved.
+// If spawn returns an error, no handler runs, and the next call runs spawn
+// again.
+//
+//	node, err := cajun.Start(ctx, libraryv1cajun.HostDealer(newDealer, processes), ...)
+func HostDealer[A DealerHandlers](spawn func(*cajun.Self) (A, error), processes DealerProcesses[A]) cajun.Option {
+	return cajun.Host(dealerKind, spawn,
+		cajun.HandleProcessWithReply(dealer_Quote, processes.Quote),
+	)
+}
+
+// DealerPid is the address of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
+// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
+// to raise the delivery level of a call. A handler that ignores its context
+// can block callers on the same node; see [cajun.Pid].
+type DealerPid struct {
+	cajun.Pid
+}
+
+var _ Dealer = DealerPid{}
+
+// NewDealerPid returns the address of the actor with the given key. The
+// argument from is a node, or the [cajun.Self] of the actor that makes the
+// calls.
+//
+//	reply, err := libraryv1cajun.NewDealerPid(node, key).Quote(ctx, req)
+func NewDealerPid(from cajun.Caller, key string) DealerPid {
+	return DealerPid{cajun.NewPid(from, dealerKind, key)}
+}
+
+// Quote calls [Dealer.Quote] with exactly-once delivery.
+func (p DealerPid) Quote(ctx context.Context, req *libraryv1.BuyRequest) (*libraryv1.Offer, error) {
+	return dealer_Quote.Call(ctx, p.Pid, req)
+}
+
+// UnimplementedDealer returns an error with the code unimplemented from every
+// method. Embed it to satisfy [Dealer] before all methods are written, and
+// when the service gets new methods.
+type UnimplementedDealer struct{}
+
+func (UnimplementedDealer) Quote(context.Context, *libraryv1.BuyRequest) (*libraryv1.Offer, error) {
+	return nil, cajun.Unimplemented(DealerKind, "Quote")
+}
+
+// These variables describe the actor Dealer and its methods to the runtime, as
+// declared in library/v1/library.proto.
+var (
+	dealerKind = &cajun.Kind{
+		Name:       DealerKind,
+		Schema:     &libraryv1.File_library_v1_library_proto,
+		PidMethods: dealerPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments: map[string]string{
+			"library.v1.Dealer":       "Dealer sells books to the library. Its key is its name.",
+			"library.v1.Dealer.Quote": "Quote is a process with a reply.",
+		},
+	}
+	dealer_Quote = cajun.NewMethod[*libraryv1.BuyRequest, *libraryv1.Offer](dealerKind, "Quote", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
+	})
+)
+
+// dealerPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// DealerPid.
+type dealerPidMethods struct{}
+
+func (dealerPidMethods) List() []any {
+	return []any{
+		DealerPid{}.Quote,
 	}
 }
