@@ -85,7 +85,8 @@
 // Some work has several steps and takes days: charge a card, wait for a person, send a parcel. A method with the option process
 // is plain Go code that runs beside its actor. Cajun stores the result of each step. After a crash, the code runs again from
 // its top, and skips the stored steps. [Step] calls the outside world, [Turn] changes the actor, [Wait] waits for its state,
-// and [First] waits for one of several events. [Process] has the rules.
+// and [Await] for the reply of another process. [All] and [First] run branches. After a [Cancel], the functions of
+// [Process.Compensate] undo the steps. [Process] has the rules.
 //
 // # Queues
 //
