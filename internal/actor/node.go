@@ -119,6 +119,8 @@ type node struct {
 	journal *journal.Journal // nil without a state store, and if the node hosts no actors
 	inbound rpc.Invoker      // nil without interceptors
 	paused  atomic.Bool      // see System.Pause
+	// hasGuard is true after guardCollections.
+	hasGuard atomic.Bool
 
 	// gate admits new work. functions is its lane for Atomically, and queries that for queries.
 	gate               *admission.Gate

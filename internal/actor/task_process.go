@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file starts processes, and runs their steps as turns. Package process runs their code.
@@ -54,6 +55,8 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	if m.Timer = c.storedTask.MadeBy; c.origin == originTimer {
 		m.Timer, row.StartedNanos = c.storedTask.Timer, c.storedTask.Due
 	}
+	row.Awaiter = c.awaiter()
+	large := c.takeLargeRequest(e.durable, m, proto.Size(row))
 	e.durable.participant.Lock()
 	defer e.durable.participant.Unlock()
 	if c.origin != originElement { // an element starts in the line of its own queue
@@ -68,7 +71,7 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 		e.changes = append(e.changes, a.shard.processes.Post(n)...)
 		return nil
 	}
-	if row.Awaiter = c.awaiter(); c.awaitsProcess() {
+	if c.awaitsProcess() {
 		if found, fail := c.attach(e.durable); found {
 			return fail
 		}
@@ -82,6 +85,9 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 		e.changes = append(e.changes, a.shard.processes.Post(process.Notices{Answers: []*statev1.Answer{postponed}})...)
 		return nil
 	} else if fail != nil {
+		return fail
+	}
+	if fail := c.putLargeRequest(e, large); fail != nil {
 		return fail
 	}
 	e.changes = append(e.changes, journal.PutProcess(a.shard.outbox.Sequencer.Next(), row))
@@ -217,7 +223,7 @@ type processShard struct{ *Shard }
 func newProcesses(s *Shard) *process.Processes {
 	n := s.node
 	return process.New(process.Config{Shard: processShard{s}, Kind: s.id.Kind, FirstNumber: s.outbox.Sequencer.Last(),
-		Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
+		HasCollections: n.State != nil && state.HasCollections(n.State), Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
 		Options: s.kind.processes, Logger: n.Logger, Trace: n.Tracer, DeadLetter: func(row *statev1.StoredTask) { s.outbox.LogDeadLetter(row, 1) }})
 }
 

@@ -220,7 +220,7 @@ func (d *durable) dueProcesses() []uint64 {
 func (d *durable) submitLateWaits() (hasStaged bool, fail *rpc.Failure) {
 	a, numbers := d.activation, d.dueProcesses()
 	for {
-		ends := process.Ends{Room: max(a.shard.node.State.Limits().Rows/2, 1), IsLate: true}
+		ends := process.Ends{Room: max(a.shard.node.State.Limits().Rows/2, 1), IsLate: true, PutsValues: true}
 		d.endWaits(d.base, numbers, &ends)
 		if len(ends.Changes) == 0 {
 			return hasStaged, nil

@@ -85,9 +85,17 @@ func foundReply(found bool) []byte { return storedtask.Reply(&statev1.DeadList{F
 // accept makes a write store the message or the timer of a call.
 func (d *durable) accept(c *call, w *journal.Write) *rpc.Failure {
 	m, from, fail := c.ownMessage()
+	if fail == nil {
+		fail = d.acceptLarge(c, m, from)
+	}
 	if fail != nil {
 		return fail
 	}
+	return d.acceptMessage(c, w, m, from)
+}
+
+// acceptMessage is accept for the message of the call. It only fills the write.
+func (d *durable) acceptMessage(c *call, w *journal.Write, m *statev1.Message, from storedtask.Origin) (fail *rpc.Failure) {
 	if c.task.Kind.SetsTimer() {
 		timer.Describe(m, c.task, d.activation.shard.node.Clock.Now())
 	} else if d.isQueued(c.method) {

@@ -98,9 +98,10 @@ func (d *durable) taskCall(o origin, task storedtask.Attempt, row *statev1.Store
 	c.turn.deadline = time.Now().Add(storedtask.Timeout(m, a.shard.node.CallTimeout))
 	var fail *rpc.Failure
 	if c.method, fail = h.methodFor(h.spec.Name, m.GetMethod(), rpc.ShapeOneWay, link.TaskDeliver); fail == nil {
-		c.req = c.method.newRequest()
-		if fail = rpc.DecodeStoredRequest(c.method.spec, m.GetPayload(), c.req); fail == nil {
-			rpc.FillKeyField(c.method.spec, a.self.key, c.req)
+		if v, isApart := journal.ValueOf(row); isApart {
+			c.storedTask.Request = new(v) // see loadRequest
+		} else {
+			fail = c.decodeRequest(m.GetPayload())
 		}
 	}
 	if fail != nil {
@@ -147,6 +148,9 @@ func (a *activation) runTask(c *call) (done bool) {
 		a.retryBackground()
 	}()
 	r := rpc.Failed(c.loadFailure)
+	if r.Fail == nil {
+		r.Fail = c.loadRequest()
+	}
 	if r.Fail == nil {
 		r = c.execute()
 	}

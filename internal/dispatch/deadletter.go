@@ -12,6 +12,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
@@ -42,7 +43,11 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 		var failed error
 		err := d.eachWithDeadLetters(ctx, kind, func(a state.Actor, _ uint32) bool {
 			for row, err := range journal.ReadDeadLetters(ctx, d.State, a, 0) {
-				if failed = cmp.Or(err, ctx.Err()); failed != nil || !yield(d.decodeDeadLetter(kind, a.Key, row), nil) {
+				if failed = cmp.Or(err, ctx.Err()); failed != nil {
+					return false
+				}
+				l := d.decodeDeadLetter(kind, a.Key, row)
+				if failed = d.readLargeRequest(ctx, a, &l); failed != nil || !yield(l, nil) {
 					return false
 				}
 			}
@@ -107,6 +112,23 @@ func (d *Dispatcher) decodeDeadLetter(kind, key string, row *statev1.StoredTask)
 		l.NextAttempt = time.Unix(0, next)
 	}
 	return l
+}
+
+// readLargeRequest gives a dead letter its request, if that is stored apart.
+func (d *Dispatcher) readLargeRequest(ctx context.Context, of state.Actor, l *DeadLetter) (err error) {
+	v, isApart := collection.ValueIn(l.Request)
+	if !isApart {
+		return nil
+	}
+	l.Request, err = v.Read(ctx, func(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+		q.Actor = of
+		return state.RowsOf(ctx, d.State, q)
+	})
+	if errors.Is(err, collection.ErrNoValue) { // for example, because the dead letter has just been discarded
+		l.Reason += " (its request is missing: " + err.Error() + ")"
+		return nil
+	}
+	return err
 }
 
 // Resend makes the call of a dead letter again at once. It returns nil also if there is no such dead letter.

@@ -22,7 +22,7 @@ func BacklogOf(method string) uint32 {
 	return firstBacklog | hash.Sum32()%firstBacklog
 }
 
-// IsBacklog reports whether the collection is the backlog of a queue.
+// IsBacklog reports whether the collection is the backlog of a queue, or has the pieces of values.
 func (h Header) IsBacklog() bool { return h.Number() >= firstBacklog }
 
 // isDeclared reports whether a field declares the collection.

@@ -126,6 +126,7 @@ func (a *Actor) BeginRows(beforeWait func()) *collection.Turn {
 // addRows makes the changes of a turn visible to all later turns. c may be nil.
 func (a *Actor) addRows(c *collection.Changes) {
 	if c != nil {
+		a.noteValues(a.collections.headers, c)
 		a.collections.rows.Add(c)
 		a.collections.headers = c.Headers()
 	}

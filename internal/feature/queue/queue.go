@@ -122,6 +122,9 @@ func Check(methods iter.Seq2[*rpc.Method, bool], hasStore bool) error {
 			return fmt.Errorf("cajun: %s has a queue, and the node has no state store: add cajunpg.With, cajunetcd.With or WithState", m.Path())
 		}
 		for _, name := range append([]string{m.Name}, m.Aliases...) {
+			if collection.BacklogOf(name) == collection.ValuesNumber {
+				return fmt.Errorf("cajun: the name %s of a queue of %s has a reserved hash: rename it", name, m.Kind.Name)
+			}
 			if other := backlogs[collection.BacklogOf(name)]; other != "" {
 				return fmt.Errorf("cajun: the names %s and %s of queues of %s have the same hash: rename the new one", name, other, m.Kind.Name)
 			}

@@ -216,7 +216,8 @@ func (s *step) conclude(value []byte, err error) bool {
 		s.fail(err)
 		return s.row.GetEndedNanos() != 0
 	case len(value) > MaxResult:
-		return s.succeeded(tooLarge(s.name, value))
+		s.value = value
+		return s.succeeded(s.run.process.checkResult(s.name, value)) && s.store(value, nil)
 	case s.hold(value):
 		return true
 	}
@@ -229,11 +230,6 @@ func (s *step) isAbandoned(err error) bool {
 	s.run.mu.Lock()
 	defer s.run.mu.Unlock()
 	return errors.Is(err, context.Canceled) && s.role.isOfProgram() && s.run.hasRefusal
-}
-
-func tooLarge(name string, value []byte) error {
-	return Mistake("the result of the step %q has %d bytes, at most %d are stored: return where the data are", name,
-		len(value), MaxResult)
 }
 
 // ErrTurnIsFull is the cause of a refusal because a turn has sent too many messages. Each further attempt would send them again.
@@ -263,8 +259,8 @@ func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
 		if runInTurn(func() { value, err = f(s.withAttempt(ctx), a.Instance()) }); err != nil {
 			return nil, err
 		}
-		if len(value) > MaxResult {
-			return nil, tooLarge(s.name, value)
+		if err := r.process.checkResult(s.name, value); err != nil {
+			return nil, err
 		}
 		ended = s.ended(value, nil)
 		return r.progressChanges(a, row, s.name, ended)

@@ -65,8 +65,12 @@ func (s *step) save(row *statev1.Step) {
 }
 
 // progressChanges returns the changes that store a step. They also forget the failures of earlier runs, but not those of
-// steps that wait. It returns an error if the actor has no room for the step.
+// steps that wait. It returns an error if the actor has no room for the step. It may modify s, see putApart.
 func (r *Run) progressChanges(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) ([]journal.Change, error) {
+	isApart, err := r.process.putApart(a, name, s)
+	if err != nil {
+		return nil, err
+	}
 	if err := a.Room(proto.Size(s)); err != nil {
 		return nil, Mistake("the result of the step %q cannot be stored: %w", name, err)
 	}
@@ -75,7 +79,9 @@ func (r *Run) progressChanges(a Actor, row *statev1.StoredTask, name string, s *
 	delete(r.plans, name) // a further failure has its count from the begin of the attempt
 	retry := whileAwake(r.firstPlan(), nil)
 	r.mu.Unlock()
-	if proto.Equal(row.GetRetry(), retry) && row.GetWaitsNanos() == 0 {
+	if isApart && !isGuarded(row) {
+		row = guarded(row)
+	} else if proto.Equal(row.GetRetry(), retry) && row.GetWaitsNanos() == 0 {
 		return changes, nil
 	}
 	next := proto.CloneOf(row)

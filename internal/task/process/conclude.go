@@ -103,7 +103,11 @@ func (r *Run) conclude(end error) error {
 			case end == errDone:
 				r.process.keepOnly(nil) // after Continue, an old wait could end a new one with its name
 				var n Notices
-				changes = append(a.ForgetPast(), r.process.ended(r.process.key, r.process.number, row, steps, r.ending, &n)...)
+				e, err := r.storedEnding(a)
+				if err != nil {
+					return nil, err
+				}
+				changes = append(a.ForgetPast(), r.process.ended(r.process.key, r.process.number, row, steps, e, &n)...)
 				changes = append(changes, r.process.Post(n)...)
 			case end == errWaits:
 				changes, err = r.sleepChanges(a, row, true)

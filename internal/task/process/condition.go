@@ -34,9 +34,10 @@ func (c *condition) look(a Actor, now int64) (s *statev1.Step, err error) {
 	err = a.Read(func(instance any) {
 		var value []byte
 		var ended bool
-		if runInTurn(func() { value, ended, unstorable = c.check(instance) }); ended && len(value) > MaxResult {
-			unstorable = tooLarge(c.name, value)
-		} else if ended || now >= c.row.GetDueNanos() {
+		if runInTurn(func() { value, ended, unstorable = c.check(instance) }); ended && unstorable == nil {
+			unstorable = c.step.run.process.checkResult(c.name, value)
+		}
+		if ended || now >= c.row.GetDueNanos() {
 			s = c.ended(now, value, !ended)
 		}
 	})
@@ -104,6 +105,8 @@ type Ends struct {
 	IsLate bool
 	// InTime is Left of an earlier change. IsLate holds for these waits.
 	InTime map[WaitID]uint32
+	// PutsValues is true if large results can be written before the turn. Otherwise they have no room.
+	PutsValues bool
 
 	Changes []journal.Change
 	// Woken has the processes of queues that have to run, and whose rows had no room.
@@ -117,6 +120,8 @@ type Ends struct {
 	// Left gets a checksum of each result without room, unless it is nil. It leaves out waits whose time is over.
 	Left  map[WaitID]uint32
 	bytes int
+	// needsGuard is true if a wait of the present process has got a large result.
+	needsGuard bool
 }
 
 // WaitID identifies a wait in its actor.
@@ -138,8 +143,11 @@ func (s *Processes) EndWaits(key string, a Actor, numbers []uint64, e *Ends) {
 		row, isFull := a.Process(number), len(e.Changes) >= e.Room
 		hasEnded, wakes := s.present(key, number, a).endWaits(a, now, e)
 		retries := hasEnded && row.GetRetry().GetRetryNanos() > now
+		if e.needsGuard {
+			row = guarded(row)
+		}
 		switch {
-		case !retries && (row.GetWaitsNanos() == 0 || !hasEnded && !wakes): // it is awake, or goes on to wait
+		case !retries && !e.needsGuard && (row.GetWaitsNanos() == 0 || !hasEnded && !wakes): // it is awake, or goes on to wait
 		case isFull && s.hasQueue(row):
 			e.Woken = append(e.Woken, number)
 		default:
@@ -160,6 +168,7 @@ func (s *Processes) hasQueue(row *statev1.StoredTask) bool {
 
 // endWaits adds the results of the waits of the process to e. wakes is true if the process has to look at further ones.
 func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
+	e.needsGuard = false
 	p.mu.Lock()
 	names := slices.Collect(maps.Keys(p.conditions))
 	p.mu.Unlock()
@@ -168,13 +177,14 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 		ended, ok := p.check(name, a, now, e.IsLate || isInTime)
 		if ended != nil {
 			p.stepOf(name).expectEnd()
+			p.putWaitApart(a, name, ended, e)
 		}
 		switch size := e.bytes + proto.Size(ended); {
 		case ended == nil && ok:
 			continue
 		case ended == nil:
 			e.HasFailed = true
-		case len(e.Changes) >= e.Room || e.bytes > 0 && size > MaxResult: // the turn of a caller must not fail because of waits
+		case len(e.Changes) >= e.Room || isLarge(ended) || e.bytes > 0 && size > MaxResult: // the turn of a caller must not fail because of waits
 			if e.IsPartial = true; e.Left != nil && !ended.GetElapsed() {
 				e.Left[WaitID{p.number, name}] = crc32.ChecksumIEEE(ended.GetValue())
 			}

@@ -16,6 +16,7 @@
 //  3. A step runs a function (attempt.go), waits (wait.go), awaits a child (await.go), or runs branches (first.go, all.go, lane.go), which may
 //     be cancelled (cancel.go). Its result is stored (commit.go).
 //     The result of the last step needs no commit before the end (held.go). A step that fails waits for its next attempt (retry.go).
+//     A large result is stored apart from its row (large.go).
 //  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go).
 //  5. Run.conclude stores how it has ended (conclude.go), and who has to be told (end.go).
 //

@@ -47,11 +47,11 @@ func (b *Branch) Continue(req proto.Message) error {
 	req = proto.Clone(req)
 	rpc.FillKeyField(spec, b.Key(), req)
 	encoded, err := proto.MarshalOptions{Deterministic: true}.Marshal(req)
-	if err == nil && len(encoded) > maxReply {
-		err = fmt.Errorf("it has %d bytes, and at most %d are stored", len(encoded), maxReply)
-	}
 	if err != nil {
 		return Mistake("the request for Continue cannot be stored: %w", err)
+	}
+	if err := b.run.process.checkValue(encoded, maxReply); err != nil {
+		return Mistake("the request for Continue %w", err)
 	}
 	return &continuation{encoded}
 }

@@ -3,6 +3,8 @@ package process
 import (
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
@@ -59,12 +61,12 @@ func (r *Run) storeHeld() error {
 	r.working++
 	r.mu.Unlock()
 
-	_, err := r.storeStep(h.name, func() *statev1.Step { return h.row })
+	stored, err := r.storeStep(h.name, func() *statev1.Step { return proto.CloneOf(h.row) })
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if h.err = err; err == nil {
-		r.held = nil
+		r.held, r.steps[h.name] = nil, stored
 	} else {
 		r.finishLocked(err)
 	}

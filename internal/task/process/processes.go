@@ -22,6 +22,8 @@ type Config struct {
 	Kind string
 	// FirstNumber is where Shard.NextNumber begins under this owner.
 	FirstNumber uint64
+	// HasCollections is true if the state store can keep large values.
+	HasCollections bool
 	// Method returns the code of a process, or nil if this node does not have the method.
 	Method func(name string) *Method
 	// Context ends when the node loses the shard.

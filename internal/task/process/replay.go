@@ -171,7 +171,7 @@ func (r *Run) hasGaps() bool { return r.gaps < maxGaps*(1+r.doubts) }
 func (r *Run) dequeue() time.Duration {
 	for len(r.queue) > 0 {
 		s := r.queue[0]
-		if s.until > r.frontier() && (s.row == nil || !r.isUnordered) {
+		if s.isReading || s.until > r.frontier() && (s.row == nil || !r.isUnordered) {
 			return 0
 		}
 		if left := time.Until(r.next); left > 0 {

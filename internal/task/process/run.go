@@ -81,6 +81,8 @@ type Run struct {
 	// the actor or for a time, and atGates those whose attempts are held back.
 	active                  map[*step]bool
 	working, waits, atGates int
+	// reading counts the steps that read their stored results.
+	reading int
 	// added is the number of the used names that were not stored before the run, and stored the number of those that were.
 	added, stored int
 	// since is the time at which the latest step has begun or ended.
@@ -217,7 +219,12 @@ func (b *Branch) runCode() {
 	r.enterCode()
 	r.created = goroutinesCreated()
 	req := r.method.Spec.Request().New().Interface()
-	if fail := rpc.DecodeStoredRequest(r.method.Spec, RequestOf(r.row.GetMessage()), req); fail != nil {
+	encoded, err := r.request()
+	if err != nil {
+		result = err
+		return
+	}
+	if fail := rpc.DecodeStoredRequest(r.method.Spec, encoded, req); fail != nil {
 		result = errors.New(fail.Message) // it is retried, so a rollback lets it go on
 		return
 	}

@@ -6,6 +6,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 )
@@ -15,6 +16,8 @@ type Shard interface {
 	// Turn runs t.Run like a handler in a turn of an actor, and returns nil after everything is stored. The failure is an
 	// answer if t.Run has returned an error. It may run several times. The message has started the process.
 	Turn(ctx context.Context, key string, m *statev1.Message, t TurnWork) *rpc.Failure
+	// ReadValue reads a large value of an actor from the store. It needs no turn.
+	ReadValue(ctx context.Context, key string, v collection.Value) ([]byte, error)
 	// Wake makes the actor call Processes.Start soon.
 	Wake(key string)
 	// NextNumber returns a number that is higher than all earlier ones of the shard, also those of earlier owners.
@@ -50,6 +53,10 @@ type Actor interface {
 	ForgetPast() []journal.Change
 	// Room returns an error if the actor has no room for another result with this size.
 	Room(size int) error
+	// Bytes returns the size of the items that the actor has in memory.
+	Bytes() int
+	// PutValue stores a large value of a process, before or with the turn. It is removed again unless the turn stores the reference.
+	PutValue(process uint64, data []byte) (collection.Value, error)
 	// AddFailure returns the row of a process after one more failure, and the change of its queue if there is one.
 	AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next *statev1.StoredTask, changes []journal.Change)
 	// Store adds changes to the commit of the turn.

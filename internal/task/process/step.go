@@ -17,7 +17,7 @@ import (
 const (
 	// MaxName is the maximum length of a step's name in bytes. MaxStored is the maximum number of steps of a process.
 	MaxName, MaxStored = 256, 10_000
-	// MaxResult is the maximum size of a step's result in bytes.
+	// MaxResult is the maximum size of a result in the row of its step, in bytes.
 	MaxResult = journal.MaxItem - 1<<10
 )
 
@@ -35,6 +35,9 @@ type step struct {
 	options StepOptions
 	// row is the step as it is stored, or as it has begun. It is nil before an unknown step begins, and it is never changed.
 	row *statev1.Step
+	// value is the result for the code. isReading is true while it has to come from the store.
+	value     []byte
+	isReading bool
 	// source is the result of findSource for an unknown step.
 	source uint32
 	// began is the begin of this attempt.
@@ -77,7 +80,7 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 		return s.leave()
 	}
 	// 2. The step waits until the code has reached the stored steps that came before it.
-	if !s.awaitOrder() || !s.mayGoOn() {
+	if !s.load() || !s.awaitOrder() || !s.mayGoOn() {
 		return s.leave()
 	}
 	// 3. It runs after the step before it is stored, unless it has a result. The results of several goroutines return in the order of
@@ -87,7 +90,7 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 		leaveCode()
 		defer r.enterCode()
 	}
-	if ran && !(r.storeHeld() == nil && s.start() && work(s) && s.end() && s.awaitOrder() && s.mayGoOn()) {
+	if ran && !(r.storeHeld() == nil && s.start() && work(s) && s.load() && s.end() && s.awaitOrder() && s.mayGoOn()) {
 		return s.leave()
 	}
 	// 4. The code gets the result.
@@ -151,6 +154,7 @@ func (s *step) enter() error {
 	isApart := s.isApart()
 	if r.over == nil {
 		r.reach(s, isApart)
+		s.noteRead()
 	}
 	isSkipped := s.role == inCode && s.row.GetEndedNanos() != 0 && r.over == nil
 	if !isSkipped || r.doubts > 0 || HasStopped(r.row) {
@@ -307,7 +311,7 @@ func (s *step) deliver() error {
 	if s.read == nil || s.row.GetFailure() != nil || s.row.GetElapsed() {
 		return nil
 	}
-	return s.read(s.row.GetValue())
+	return s.read(s.value)
 }
 
 // exit lets a step return its result. It returns false if the run has ended, or ends now because a test cluster runs the

@@ -84,7 +84,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		}
 		return left <= 0
 	}
-	isSlow := len(r.active) > 0 && r.isBetweenSteps() && !hasPassed(stuckTime, r.since)
+	isSlow := r.reading > 0 || len(r.active) > 0 && r.isBetweenSteps() && !hasPassed(stuckTime, r.since)
 	isIdle := r.working+r.atGates == 0 && len(r.queue) == 0 && len(r.active) > 0 && !isSlow
 	switch {
 	case r.result != nil && r.result != errDone:

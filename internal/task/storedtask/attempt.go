@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/timer"
@@ -14,6 +15,8 @@ import (
 // Attempt names the stored task that a turn runs: a message that the actor has accepted, a dead letter of such a message, a tick of
 // a timer, or a step of a process. No caller waits for the turn.
 type Attempt struct {
+	// Request is nil unless the request of the task is stored apart.
+	Request *collection.Value
 	// Inbox is the number of the message, dead letter or element of a queue, or 0. Added is the time at which an element was added.
 	Inbox uint64
 	Added int64

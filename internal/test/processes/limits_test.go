@@ -48,16 +48,6 @@ func TestLimits(t *testing.T) {
 			all.Wait()
 			return nil
 		},
-		`the result of the step "33`: func(p *process) error { // the limit of the actor
-			for i := range 1000 {
-				if _, err := cajun.Step(p, fmt.Sprint(i), func(context.Context, string) (string, error) {
-					return strings.Repeat("x", 100_000), nil
-				}); err != nil {
-					return err
-				}
-			}
-			return nil
-		},
 		"the turn cannot be stored": func(p *process) error {
 			return p.Turn("x", func(_ context.Context, o *order) error { return o.set("x", strings.Repeat("x", 2<<20)) })
 		},

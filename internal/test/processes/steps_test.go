@@ -70,8 +70,8 @@ func TestMistakes(t *testing.T) {
 			cajun.Wait(p, "outer", day, func(o *order) (bool, bool) { _ = o.set("x", 1); return false, false })
 			return nil
 		},
-		"has 200000 bytes, at most": func(p *process) error {
-			_, err := cajun.Step(p, "x", func(context.Context, string) (string, error) { return strings.Repeat("x", 199998), nil })
+		"has 4194305 bytes, at most 4194304": func(p *process) error {
+			_, err := cajun.Step(p, "x", func(context.Context, string) (string, error) { return strings.Repeat("x", 4<<20-1), nil })
 			return err
 		},
 		"cannot be encoded": func(p *process) error {

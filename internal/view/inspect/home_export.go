@@ -117,6 +117,9 @@ func (p *homePage) actorLine(a *homeActor) homeclient.Line {
 
 // exportRows adds the rows of a collection from a key on.
 func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.Header, from string) error {
+	if h.HasPieces() { // their steps and messages have lines
+		return nil
+	}
 	var spec *rowspec.Spec
 	if kind := p.Actors.Kinds[a.id.Shard.Kind]; kind != nil {
 		specs := kind.Collections()
@@ -220,6 +223,10 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 
 // addRequest adds the request of a stored message to a line, or why it cannot be read.
 func (l *Local) addRequest(ctx context.Context, line *homeclient.Line, of state.Actor, m *statev1.Message) {
+	if v, isApart := collection.ValueIn(m.GetPayload()); isApart {
+		line.Error = fmt.Sprintf("the request has %d bytes, which is too much for an export", v.Size)
+		return
+	}
 	identity := of.Shard.Kind
 	if m.GetKind() != "" {
 		info, _ := l.Table.Kind(m.GetKind())

@@ -17,6 +17,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/base/homeclient"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -36,6 +37,9 @@ type processValues struct {
 }
 
 func (v *processValues) request(ctx context.Context, of state.Actor, m *statev1.Message) *adminv1.ProcessValue {
+	if large, isApart := collection.ValueIn(m.GetPayload()); isApart {
+		return shownValue(nil, int(large.Size))
+	}
 	var line homeclient.Line
 	v.addRequest(ctx, &line, of, m)
 	return shownValue(line.Request, len(requestIn(m)))
@@ -44,7 +48,9 @@ func (v *processValues) request(ctx context.Context, of state.Actor, m *statev1.
 // result returns the result of a step, or nil if it has none. s may be nil.
 func (v *processValues) result(ctx context.Context, s *statev1.Step) *adminv1.ProcessValue {
 	stored := s.GetValue()
-	switch {
+	switch large, isApart := collection.ValueIn(stored); {
+	case isApart:
+		return shownValue(nil, int(large.Size))
 	case len(stored) == 0 || hasBranches(s) || s.GetIsCancelled():
 		return nil
 	case s.GetKind() == statev1.Step_KIND_CALL:

@@ -1,0 +1,192 @@
+package actor
+
+import (
+	"context"
+	"errors"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file writes and reads the large results and requests of processes. The pieces of a value are writes of their own, right before the
+// one that refers to it. The group stores writes in their order, and none after a failure. So no stored row refers to a missing piece.
+
+// newValue returns the reference for data that the actor is about to store. owner is the number of a process, or 0.
+func (d *durable) newValue(owner uint64, data []byte) collection.Value {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return collection.NewValue(d.journal.Headers(), collection.ValueID{Process: owner, Number: d.activation.shard.outbox.Sequencer.Next()}, data)
+}
+
+// guardCollections prepares the store for the first value of this node.
+func (d *durable) guardCollections() *rpc.Failure {
+	s := d.activation.shard
+	if s.node.hasGuard.Load() {
+		return nil
+	}
+	s.node.workers.Yield(d.activation)
+	ctx, cancel := context.WithTimeout(s.ctx, s.node.CallTimeout)
+	defer cancel()
+	if err := collection.Guard(ctx, s.node.State); err != nil {
+		return rpc.Unavailable("%v", err)
+	}
+	s.node.hasGuard.Store(true)
+	return nil
+}
+
+// submitValue submits the pieces of a value.
+func (d *durable) submitValue(v collection.Value, data []byte) *rpc.Failure {
+	if fail := d.guardCollections(); fail != nil {
+		return fail
+	}
+	for _, piece := range v.Pieces(data) {
+		d.participant.Lock()
+		rows := collection.WithPiece(d.journal.OpenRows(), piece)
+		d.participant.Unlock()
+		if fail := d.submit(journal.Write{Cause: journal.ByUpkeep, Rows: rows, Wakes: true}); fail != nil {
+			return fail
+		}
+	}
+	return nil
+}
+
+// putValue stores a value for a turn, which runs again if that fails. A turn with calls or rows has begun its commit, so the value has to
+// fit into that one. e.mu is held.
+func (e *effects) putValue(t *Turn, v collection.Value, data []byte) (err error) {
+	d := e.durable
+	var fail *rpc.Failure
+	if e.scope.Load() == nil && d.activation.lock == nil && e.rows.Changes() == nil {
+		fail = d.submitValue(v, data)
+	} else if fail = d.guardCollections(); fail == nil {
+		return e.collections().PutValue(v, data)
+	}
+	if fail != nil {
+		t.retry(fail)
+	} else if e.rows != nil {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		e.rows.Follow(d.journal.Headers())
+	}
+	return fail.Err()
+}
+
+// PutValue implements process.Actor.
+func (a *processActor) PutValue(owner uint64, data []byte) (v collection.Value, err error) {
+	if v = a.newValue(owner, data); a.turn == nil {
+		return v, a.submitValue(v, data).Err()
+	}
+	fail := a.turn.change("a large value", func(e *effects) *rpc.Failure {
+		err = e.putValue(a.turn, v, data)
+		return nil
+	})
+	if fail != nil {
+		return v, fail.Err()
+	}
+	return v, err
+}
+
+// Bytes implements process.Actor.
+func (a *processActor) Bytes() int {
+	a.participant.Lock()
+	defer a.participant.Unlock()
+	return a.journal.Counts().Bytes
+}
+
+// ReadValue implements process.Shard.
+func (s processShard) ReadValue(ctx context.Context, key string, v collection.Value) ([]byte, error) {
+	data, err := v.Read(ctx, func(_ context.Context, q state.RowQuery) (state.RowPage, error) {
+		if err := ctx.Err(); err != nil {
+			return state.RowPage{}, err
+		}
+		return s.stored.ReadRows(s.ctx, key, q) // PostgreSQL would lose its connection at the end of ctx
+	})
+	s.noteFence(err)
+	return data, err
+}
+
+// largeRequest is a request that has left its message, and is not stored yet.
+type largeRequest struct {
+	collection.Value
+	// data is nil if there is nothing to store.
+	data []byte
+}
+
+// takeLargeRequest replaces the request in the start of a process by a reference, if its row has this size and that is too much. Where it
+// cannot, the limit of rows refuses the call.
+func (c *call) takeLargeRequest(d *durable, m *statev1.Message, size int) largeRequest {
+	data := m.GetPayload()
+	if stored := c.storedTask.Request; stored != nil && stored.Is(data) {
+		m.Payload = process.ApartRequest(*stored)
+		return largeRequest{}
+	}
+	if size <= journal.MaxItem || len(data) == 0 || c.method.process == nil || c.task.Kind.SetsTimer() || c.transaction != nil ||
+		!state.HasCollections(d.activation.shard.node.State) {
+		return largeRequest{}
+	}
+	v := d.newValue(0, data)
+	m.Payload = process.ApartRequest(v)
+	return largeRequest{v, data}
+}
+
+// putLargeRequest stores the request of a start in the turn of its call. The caller holds e.mu and the participant.
+func (c *call) putLargeRequest(e *effects, r largeRequest) (fail *rpc.Failure) {
+	if r.data == nil {
+		return nil
+	}
+	(*locked)(e.durable).Unlocked(func() {
+		if err := e.putValue(&c.turn, r.Value, r.data); err != nil {
+			fail = rpc.HandlerError(err)
+		}
+	})
+	return fail
+}
+
+// acceptLarge submits the request of a message that is too large for its row, and lets the message refer to it. It writes nothing for a
+// message that the actor refuses.
+func (d *durable) acceptLarge(c *call, m *statev1.Message, from storedtask.Origin) *rpc.Failure {
+	r := c.takeLargeRequest(d, m, proto.Size(m))
+	if r.data == nil {
+		return nil
+	}
+	if fail := d.acceptMessage(c, new(journal.Write), proto.CloneOf(m), from); fail != nil {
+		return fail
+	}
+	return d.submitValue(r.Value, r.data)
+}
+
+// loadRequest gives the call of a stored task its request, if that is stored apart.
+func (c *call) loadRequest() *rpc.Failure {
+	a, v := c.activation, c.storedTask.Request
+	if v == nil {
+		return nil
+	}
+	if err := a.durable.settle(); err != nil { // the pieces may be on their way
+		return undoneBy(err)
+	}
+	data, err := processShard{a.shard}.ReadValue(a.shard.ctx, a.self.key, *v)
+	if errors.Is(err, collection.ErrNoValue) {
+		return rpc.Refuse(connect.CodeDataLoss, "the request cannot be read: %v", err)
+	} else if err != nil {
+		a.warnOfRead(err, "the request of a message cannot be read; trying again later")
+		return rpc.Unavailable("the request cannot be read now: %v", err)
+	}
+	return c.decodeRequest(data)
+}
+
+// decodeRequest gives the call of a stored task its request.
+func (c *call) decodeRequest(encoded []byte) *rpc.Failure {
+	c.req = c.method.newRequest()
+	fail := rpc.DecodeStoredRequest(c.method.spec, encoded, c.req)
+	if fail == nil {
+		rpc.FillKeyField(c.method.spec, c.activation.self.key, c.req)
+	}
+	return fail
+}

@@ -1,0 +1,29 @@
+package rows
+
+import (
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature"
+)
+
+// RemoveValues returns the job that removes the large values of processes when no row refers to them. Their pieces and the first
+// reference are written in one turn, so the job never sees a value that is not complete yet.
+func RemoveValues() feature.Job {
+	return feature.Job{Name: "removal of large values", Sort: feature.Prompt,
+		Due: func(j *journal.Actor) feature.Due {
+			if j.MayHaveUnusedValues() {
+				return feature.Due{From: 1, Latest: 1}
+			}
+			return feature.Due{}
+		},
+		Step: func(a feature.Actor) error {
+			if a.Settle() != nil {
+				return nil
+			}
+			search := a.Journal().SearchValues()
+			if err := a.Read(search.Read); err != nil {
+				return err
+			}
+			a.Submit(journal.Write{Cause: journal.ByUpkeep, Rows: a.Journal().EndSearch(search)})
+			return nil
+		}}
+}

@@ -1,0 +1,154 @@
+package process
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+)
+
+// This file stores large results and requests apart from their rows, so that they take no memory of the actor, and reads them for a run.
+
+const (
+	// MaxValue is the maximum size of a result or a request in bytes, if the store has collections.
+	MaxValue = 4 << 20
+	// Results above minApart are also stored apart when the items of the actor have crowdedBytes.
+	minApart, crowdedBytes = 1 << 10, 16 << 20
+	// maxMisses is how often a read finds a value incomplete before its run fails. A search may ask before the commit has ended.
+	maxMisses = 6
+)
+
+// ApartRequest returns the payload of a message whose request is stored apart. It is guarded.
+func ApartRequest(v collection.Value) []byte { return append([]byte{guardByte}, v.Encode()...) }
+
+// checkValue returns why a value cannot be stored, or nil. Up to inline bytes, each store takes it.
+func (s *Processes) checkValue(value []byte, inline int) error {
+	switch {
+	case len(value) <= inline:
+		return nil
+	case !s.HasCollections:
+		return fmt.Errorf("has %d bytes, at most %d are stored in a state store without collections", len(value), inline)
+	case len(value) > MaxValue:
+		return fmt.Errorf("has %d bytes, at most %d are stored", len(value), MaxValue)
+	}
+	return nil
+}
+
+// checkResult returns the mistake of a step whose result is too large, or nil.
+func (s *Processes) checkResult(name string, value []byte) error {
+	if err := s.checkValue(value, MaxResult); err != nil {
+		return Mistake("the result of the step %q %w: return where the data are", name, err)
+	}
+	return nil
+}
+
+// isLarge reports whether a step has a result that its row cannot have.
+func isLarge(s *statev1.Step) bool { return len(s.GetValue()) > MaxResult }
+
+// putApart replaces the result in a new row of a step by a reference, if it is too large for the actor. It reports whether it has done so.
+// The commit of the row must then guard the process.
+func (p *process) putApart(a Actor, name string, s *statev1.Step) (bool, error) {
+	if !isLarge(s) && (len(s.GetValue()) <= minApart || !p.HasCollections || a.Bytes() < crowdedBytes) {
+		return false, nil
+	}
+	v, err := a.PutValue(p.number, s.GetValue())
+	switch isRefused := errors.Is(err, collection.ErrLimit); {
+	case isRefused && !isLarge(s):
+		return false, nil
+	case isRefused:
+		return false, Mistake("the result of the step %q has %d bytes, and its turn calls other actors or changes rows, so both need one "+
+			"commit: %w", name, len(s.GetValue()), err)
+	case err != nil:
+		return false, err
+	}
+	s.Value = v.Encode()
+	return true, nil
+}
+
+// putWaitApart is putApart for a wait that the turn of another call ends. Only a late turn can write before its commit.
+func (p *process) putWaitApart(a Actor, name string, ended *statev1.Step, e *Ends) {
+	if e.PutsValues && isLarge(ended) && len(e.Changes) < e.Room {
+		isApart, _ := p.putApart(a, name, ended) // after an error, the commit fails, too
+		e.needsGuard = e.needsGuard || isApart
+	}
+}
+
+// storedEnding returns the ending of the run as its turn stores it.
+func (r *Run) storedEnding(a Actor) (ending, error) {
+	e := r.ending
+	if e.next == nil || len(e.next.request) <= maxReply {
+		return e, nil
+	}
+	v, err := a.PutValue(r.process.number, e.next.request)
+	e.next = &continuation{ApartRequest(v)}
+	return e, err
+}
+
+// request returns the encoded request of the process. An error is the reason why the run must end.
+func (r *Run) request() ([]byte, error) {
+	stored := RequestOf(r.row.GetMessage())
+	v, isApart := collection.ValueIn(stored)
+	if !isApart {
+		return stored, nil
+	}
+	return r.readValue(v, "the request")
+}
+
+// noteRead notes that the step has to read its stored result. Meanwhile the run is not idle, and later results wait. r.mu is held.
+func (s *step) noteRead() {
+	if _, isApart := collection.ValueIn(s.row.GetValue()); isApart && s.read != nil && !s.isReading {
+		s.isReading = true
+		s.run.reading++
+	}
+}
+
+// load gives the step the result that its row refers to, and reports whether the run goes on.
+func (s *step) load() bool {
+	r := s.run
+	v, isApart := collection.ValueIn(s.row.GetValue())
+	if !isApart || s.read == nil {
+		s.value = s.row.GetValue()
+		return true
+	}
+	var err error
+	if !v.Is(s.value) { // otherwise its function has just returned it
+		s.value, err = r.readValue(v, fmt.Sprintf("the result of the step %q", s.name))
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if err != nil {
+		r.finishLocked(err)
+	}
+	if s.isReading {
+		s.isReading, r.reading, r.since = false, r.reading-1, time.Now()
+		r.nudge()
+	}
+	return err == nil
+}
+
+// readValue reads a value, also after an outage. It needs no turn, because one may wait for a search. An error is the reason why the
+// run must end.
+func (r *Run) readValue(v collection.Value, what string) ([]byte, error) {
+	p := r.process
+	for attempt, misses := 1, 0; ; attempt++ {
+		data, err := p.ReadValue(r.ctx, p.key, v)
+		switch {
+		case err == nil:
+			return data, nil
+		case r.ctx.Err() != nil, r.hasEnded():
+			return nil, errStopped
+		case errors.Is(err, collection.ErrNoValue):
+			if misses++; misses == maxMisses {
+				return nil, fmt.Errorf("%s cannot be read: %w", what, err)
+			}
+		default:
+			p.Logger.Warn("a large value of a process cannot be read; trying again", "kind", r.method.Spec.Kind.Name,
+				"method", r.method.Spec.Name, "error", err)
+		}
+		if !backoff.Wait(r.ctx, attempt) {
+			return nil, errStopped
+		}
+	}
+}
