@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
@@ -143,6 +144,12 @@ func (c *call) replay(stored *statev1.Reply) rpc.Result {
 		return rpc.Failed(anotherRequest(c.CallID))
 	}
 	r := storedResult(stored)
+	if _, isApart := collection.ValueIn(r.Payload); isApart {
+		if err := c.activation.durable.settle(); err != nil { // the pieces may be on their way
+			return rpc.Failed(undoneBy(err))
+		}
+		r = c.activation.shard.withLargeReply(c.activation.self.key, r)
+	}
 	r.Replayed = !c.repeat
 	return r
 }

@@ -223,7 +223,8 @@ type processShard struct{ *Shard }
 func newProcesses(s *Shard) *process.Processes {
 	n := s.node
 	return process.New(process.Config{Shard: processShard{s}, Kind: s.id.Kind, FirstNumber: s.outbox.Sequencer.Last(),
-		HasCollections: n.State != nil && state.HasCollections(n.State), Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
+		HasCollections: n.State != nil && state.HasCollections(n.State), MaxMessage: n.MaxMessage,
+		Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
 		Options: s.kind.processes, Logger: n.Logger, Trace: n.Tracer, DeadLetter: func(row *statev1.StoredTask) { s.outbox.LogDeadLetter(row, 1) }})
 }
 

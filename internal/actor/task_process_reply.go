@@ -182,7 +182,7 @@ func (c *call) answerWhenEnded() {
 		r := rpc.Failed(rpc.Lost("the process has started and goes on: call again with the same idempotency key to get its reply"))
 		select {
 		case <-w.done:
-			r = storedResult(w.reply)
+			r = s.withLargeReply(w.id.key, storedResult(w.reply))
 		case <-timer.C:
 		case <-s.ctx.Done():
 		}

@@ -8,9 +8,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
@@ -93,6 +95,19 @@ func (a *processActor) PutValue(owner uint64, data []byte) (v collection.Value, 
 	return v, err
 }
 
+// putForFeature implements notices.PutValue.
+func putForFeature(a feature.Actor, owner uint64, data []byte) (v collection.Value, fail *rpc.Failure) {
+	d := (*durable)(a.(*locked))
+	a.Unlocked(func() {
+		v = d.newValue(owner, data)
+		fail = d.submitValue(v, data)
+	})
+	return v, fail
+}
+
+// OwnerOfReply implements process.Actor.
+func (a *processActor) OwnerOfReply() uint64 { return a.journal.OwnerOfReply() }
+
 // Bytes implements process.Actor.
 func (a *processActor) Bytes() int {
 	a.participant.Lock()
@@ -171,14 +186,65 @@ func (c *call) loadRequest() *rpc.Failure {
 	if err := a.durable.settle(); err != nil { // the pieces may be on their way
 		return undoneBy(err)
 	}
-	data, err := processShard{a.shard}.ReadValue(a.shard.ctx, a.self.key, *v)
-	if errors.Is(err, collection.ErrNoValue) {
-		return rpc.Refuse(connect.CodeDataLoss, "the request cannot be read: %v", err)
-	} else if err != nil {
-		a.warnOfRead(err, "the request of a message cannot be read; trying again later")
-		return rpc.Unavailable("the request cannot be read now: %v", err)
+	data, fail := a.shard.readValue(a.self.key, *v, "request")
+	if fail != nil {
+		return fail
 	}
 	return c.decodeRequest(data)
+}
+
+// readValue reads a request or a reply. The failure is retryable unless the value is missing.
+func (s *Shard) readValue(key string, v collection.Value, what string) ([]byte, *rpc.Failure) {
+	data, err := processShard{s}.ReadValue(s.ctx, key, v)
+	switch {
+	case errors.Is(err, collection.ErrNoValue):
+		return nil, rpc.Refuse(connect.CodeDataLoss, "the stored %s cannot be read: %v", what, err)
+	case err != nil && s.ctx.Err() == nil:
+		s.node.Logger.Warn("a large value of a process cannot be read; trying again", "kind", s.id.Kind, "error", err)
+		fallthrough
+	case err != nil:
+		return nil, rpc.Unavailable("the stored %s cannot be read now: %v", what, err)
+	}
+	return data, nil
+}
+
+// addAny is add for a message that may start a child with a large request. e.mu is held.
+func (e *effects) addAny(t *Turn, o *rpc.Call, m *statev1.Message) *rpc.Failure {
+	n, data := t.call.activation.shard.node, m.GetPayload()
+	switch {
+	case t.call.origin != originProcess || m.GetHeaders()[process.AwaiterHeader] == "" || len(data) == 0 ||
+		proto.Size(m) <= journal.MaxItem || !state.HasCollections(n.State):
+		return e.add(t.call, o, m)
+	case len(data) > n.MaxMessage:
+		return rpc.RequestTooLarge(o.Method, len(data), n.MaxMessage)
+	}
+	v := e.durable.newValue(0, data)
+	if err := e.putValue(t, v, data); err != nil {
+		return rpc.HandlerError(err)
+	}
+	m.Payload = process.ApartRequest(v)
+	return e.add(t.call, o, m)
+}
+
+// loadPayload gives the delivery of a message its request, if the sender has stored that apart.
+func (s *Shard) loadPayload(sender string, o *rpc.Call) (fail *rpc.Failure) {
+	if v, isApart := collection.ValueIn(o.Payload); isApart {
+		o.Payload, fail = s.readValue(sender, v, "request")
+	}
+	return fail
+}
+
+// withLargeReply returns a stored result with its reply, if that is stored apart.
+func (s *Shard) withLargeReply(key string, r rpc.Result) rpc.Result {
+	v, isApart := collection.ValueIn(r.Payload)
+	if !isApart {
+		return r
+	}
+	data, fail := s.readValue(key, v, "reply")
+	if fail != nil {
+		return rpc.Failed(fail.WithOutcome(guarantee.MaybeExecuted))
+	}
+	return rpc.Result{Payload: data}
 }
 
 // decodeRequest gives the call of a stored task its request.

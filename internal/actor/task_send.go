@@ -40,7 +40,7 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 		if fail := e.roomToSend(); fail != nil {
 			return fail
 		}
-		fail := e.add(t.call, o, m)
+		fail := e.addAny(t, o, m)
 		if fail == nil {
 			t.call.noteTask(e, m, o.Task)
 		}
@@ -169,6 +169,9 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 			Calendar: m.GetCalendar(), Apart: attempt.IsAlone(d.Retry), HoldsMany: d.HoldsMany,
 		},
 		Payload: m.GetPayload(), Repeat: d.Repeat, IsOwn: d.IsOwn,
+	}
+	if fail := s.loadPayload(d.Sender, o); fail != nil {
+		return attempt.FailureOf(fail, 0)
 	}
 	o.CallID = d.ID
 	if o.Task.Kind != link.TaskDeliver {

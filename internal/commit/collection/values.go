@@ -26,7 +26,7 @@ const (
 // ErrNoValue means that the store does not have all pieces of a value.
 var ErrNoValue = errors.New("the state store does not have the value, or it is damaged")
 
-// ValueID identifies a value in its actor. Process is 0 for the request of a start. No number is used twice.
+// ValueID identifies a value in its actor. Process is 0 for the request of a message. No number is used twice.
 type ValueID struct{ Process, Number uint64 }
 
 func (id ValueID) prefix() []byte {

@@ -1,9 +1,11 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -21,10 +23,24 @@ import (
 type values struct {
 	// references counts the items that refer to each value.
 	references map[collection.ValueID]int
-	// doubts has the values to look at, each with the process that has had it. That is 0 for a request that has not started one.
+	// doubts has the values to look at, each with the number that its process or its sent message has as a dead letter. That is 0
+	// if it is unknown.
 	doubts map[collection.ValueID]uint64
 	// isListed is false if doubts may lack values: after a load, and after the removal of rows that were not in memory.
 	isListed bool
+	// listAgain is the time at which the first reply for callers has expired in Unix nanoseconds, or 0.
+	listAgain int64
+}
+
+// forCallers is set in the ValueID.Process of a reply for callers. The other bits have the time until which it stays, like KeyRow.Expires.
+// Only the row of an idempotency key refers to it then, and those are not in memory.
+const forCallers = 1 << 63
+
+// OwnerOfReply returns the ValueID.Process of a reply for callers. It outlives their key, also if that is stored some time later.
+// Replies of the same hour expire together.
+func (a *Actor) OwnerOfReply() uint64 {
+	const hour = int64(time.Hour / time.Second)
+	return forCallers | uint64((keyExpiry(a.shard.Journal.clock)/hour+2)*hour)
 }
 
 // ValueOf returns the reference that an item has in the place of its request or its result.
@@ -42,24 +58,35 @@ func (it *items) ownValues() *values {
 	return it.values
 }
 
+// eachValue calls f for all references of a row, which may be nil.
+func eachValue(row *statev1.StoredTask, f func(collection.ValueID)) {
+	if v, ok := ValueOf(row); ok {
+		f(v.ValueID)
+	}
+	for _, answer := range row.GetAnswers() {
+		if v, ok := collection.ValueIn(answer.GetPayload()); ok {
+			f(v.ValueID)
+		}
+	}
+}
+
 // countValues notes that a row replaces the old one with a key. Both may be nil.
 func countValues[K comparable](it *items, key K, old, row *statev1.StoredTask) {
-	if v, ok := ValueOf(row); ok {
-		it.ownValues().references[v.ValueID]++
-		delete(it.values.doubts, v.ValueID)
-	}
-	v, ok := ValueOf(old)
-	if !ok {
-		return
-	}
-	if it.values.references[v.ValueID]--; it.values.references[v.ValueID] > 0 {
-		return
-	}
-	delete(it.values.references, v.ValueID)
-	it.values.doubts[v.ValueID] = v.Process
-	if number, ok := any(key).(uint64); ok && old.GetStartedNanos() != 0 {
-		it.values.doubts[v.ValueID] = number
-	}
+	eachValue(row, func(id collection.ValueID) {
+		it.ownValues().references[id]++
+		delete(it.values.doubts, id)
+	})
+	eachValue(old, func(id collection.ValueID) {
+		if it.values.references[id]--; it.values.references[id] > 0 {
+			return
+		}
+		delete(it.values.references, id)
+		it.values.doubts[id] = id.Process
+		// Only accepted messages can enter a backlog, and these have the ID of their call.
+		if number, ok := any(key).(uint64); ok && (old.GetStartedNanos() != 0 || old.GetCallId() == "") {
+			it.values.doubts[id] = number
+		}
+	})
 }
 
 // doubtAllValues is called when rows are removed that were not in memory.
@@ -99,16 +126,22 @@ func valueInRow(encoded []byte) (collection.ValueID, bool) {
 	return v.ValueID, ok
 }
 
-// MayHaveUnusedValues reports whether a ValueSearch is due.
-func (a *Actor) MayHaveUnusedValues() bool {
-	_, exists := a.Headers().Live(collection.ValuesNumber)
-	return exists && (a.values == nil || !a.values.isListed || len(a.values.doubts) > 0)
+// ValuesDue returns the time of the next ValueSearch in Unix nanoseconds, AtOnce, or 0 for never.
+func (a *Actor) ValuesDue() int64 {
+	switch _, exists := a.Headers().Live(collection.ValuesNumber); {
+	case !exists:
+		return 0
+	case a.values == nil || !a.values.isListed || len(a.values.doubts) > 0:
+		return AtOnce
+	}
+	return a.values.listAgain
 }
 
 // ValueSearch is one search for unused values. All writes must be stored before it, and no turn may run until its end.
 type ValueSearch struct {
 	from    collection.Source
 	headers collection.Headers
+	clock   Clock
 	// known is a copy of what the actor knows. Its doubts end as the unused values.
 	known values
 	// isLast is true if the collection has no other values than these.
@@ -117,8 +150,12 @@ type ValueSearch struct {
 
 // SearchValues begins a search.
 func (a *Actor) SearchValues() *ValueSearch {
-	v := a.own().ownValues()
-	return &ValueSearch{from: a.ReadRows, headers: a.Headers(), known: values{maps.Clone(v.references), maps.Clone(v.doubts), v.isListed}}
+	v, clock := a.own().ownValues(), a.shard.Journal.clock
+	known := values{references: maps.Clone(v.references), doubts: maps.Clone(v.doubts)}
+	if v.listAgain == 0 || v.listAgain > clock.Now() {
+		known.isListed, known.listAgain = v.isListed, v.listAgain
+	}
+	return &ValueSearch{from: a.ReadRows, headers: a.Headers(), clock: clock, known: known}
 }
 
 // Read asks the store. It may be called beside the methods of the actor.
@@ -135,7 +172,8 @@ func (s *ValueSearch) Read(ctx context.Context) error {
 			}
 		}
 	}
-	if err := s.passArchivedProcesses(ctx); err != nil {
+	s.passReplies()
+	if err := s.passDeadLetters(ctx); err != nil {
 		return err
 	}
 	if err := s.passWaitingRequests(ctx); err != nil || len(s.known.references) > 0 {
@@ -146,23 +184,37 @@ func (s *ValueSearch) Read(ctx context.Context) error {
 	return err
 }
 
-// passArchivedProcesses ends the doubts about the values of the processes in the archive.
-func (s *ValueSearch) passArchivedProcesses(ctx context.Context) error {
-	isArchived := make(map[uint64]bool)
-	for _, process := range slices.Compact(slices.Sorted(maps.Values(s.known.doubts))) {
-		if process == 0 {
+// passReplies ends the doubts about the replies that callers may still ask for.
+func (s *ValueSearch) passReplies() {
+	for id := range s.known.doubts {
+		if id.Process&forCallers == 0 {
 			continue
 		}
-		err := s.from.Each(ctx, state.RowQuery{Limit: 1}, state.KeySpan(numberedName(deadRow, process)), func(row state.Row) bool {
+		if left := KeyRetention - keyAge(s.clock, int64(id.Process&^forCallers)); left >= 0 {
+			at := s.clock.Now() + int64(left+time.Minute)
+			s.known.listAgain = min(cmp.Or(s.known.listAgain, at), at)
+			delete(s.known.doubts, id)
+		}
+	}
+}
+
+// passDeadLetters ends the doubts about the values of the processes and the sent messages in the archive.
+func (s *ValueSearch) passDeadLetters(ctx context.Context) error {
+	isArchived := make(map[uint64]bool)
+	for _, number := range slices.Compact(slices.Sorted(maps.Values(s.known.doubts))) {
+		if number == 0 || number&forCallers != 0 {
+			continue
+		}
+		err := s.from.Each(ctx, state.RowQuery{Limit: 1}, state.KeySpan(numberedName(deadRow, number)), func(row state.Row) bool {
 			task, err := decodeTask(row)
-			isArchived[process] = err != nil || task.GetIsArchived()
+			isArchived[number] = err != nil || !isHeld(task)
 			return false
 		})
 		if err != nil {
 			return err
 		}
 	}
-	maps.DeleteFunc(s.known.doubts, func(_ collection.ValueID, process uint64) bool { return isArchived[process] })
+	maps.DeleteFunc(s.known.doubts, func(_ collection.ValueID, number uint64) bool { return isArchived[number] })
 	return nil
 }
 
@@ -203,7 +255,7 @@ const maxRemovedValues = 16
 // EndSearch returns the changes of rows that remove unused values, or nil. The caller must submit a write, because the agenda changes.
 func (a *Actor) EndSearch(s *ValueSearch) *collection.Changes {
 	v, hs := a.values, a.Headers()
-	if v.doubts, v.isListed = s.known.doubts, true; s.isLast {
+	if v.doubts, v.isListed, v.listAgain = s.known.doubts, true, s.known.listAgain; s.isLast {
 		clear(v.doubts)
 		return (*collection.Changes)(nil).Without(hs, collection.Header.HasPieces)
 	}

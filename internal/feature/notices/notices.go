@@ -12,6 +12,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/task/process"
@@ -63,7 +64,11 @@ func sendSome(r storedtask.Rules, number uint64, replied Replied) journal.Write 
 	case len(answers) > 0:
 		for n := 0; n < maxMessages && len(answers) > 0 && answers[0].GetAwaiter().GetCallKey() == ""; n, answers = n+1, answers[1:] {
 			to := answers[0].GetAwaiter()
-			r.Send(&w, message(to.GetKind(), to.GetKey(), link.TaskAnswer, to, answers[0]))
+			m := message(to.GetKind(), to.GetKey(), link.TaskAnswer, to, answers[0])
+			if v, isApart := collection.ValueIn(answers[0].GetPayload()); isApart {
+				m.Payload = process.ApartRequest(v)
+			}
+			r.Send(&w, m)
 		}
 	default:
 		for n := 0; n < maxMessages && len(requests) > 0 && requests[0].GetKind() != ""; n, requests = n+1, requests[1:] {
@@ -111,8 +116,11 @@ func message(kind, key string, task link.TaskKind, step *statev1.Awaiter, conten
 		Payload: payload, Headers: map[string]string{process.AwaiterHeader: process.EncodeAwaiter(step)}}
 }
 
+// PutValue submits a large value of a process.
+type PutValue func(a feature.Actor, process uint64, data []byte) (collection.Value, *rpc.Failure)
+
 // Requests returns the requests that receive notices. fetch brings a process into memory if it is in the archive.
-func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure) feature.Requests {
+func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure, put PutValue) feature.Requests {
 	return feature.Requests{
 		link.TaskAnswer: {Change: func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
 			answer := new(statev1.Answer)
@@ -123,6 +131,13 @@ func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure) feature.R
 				if fail := fetch(a, parent); fail != nil {
 					return fail
 				}
+			}
+			if a.Tasks().Processes.NeedsApart(answer.GetPayload(), func() int { return a.Journal().Counts().Bytes }) {
+				v, fail := put(a, answer.GetAwaiter().GetProcess(), answer.GetPayload())
+				if fail != nil {
+					return fail
+				}
+				answer.Payload = v.Encode()
 			}
 			w.Cause, w.UseReserve = journal.ByRequest, true
 			a.Tasks().TakeAnswer(w, answer)

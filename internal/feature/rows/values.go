@@ -10,10 +10,8 @@ import (
 func RemoveValues() feature.Job {
 	return feature.Job{Name: "removal of large values", Sort: feature.Prompt,
 		Due: func(j *journal.Actor) feature.Due {
-			if j.MayHaveUnusedValues() {
-				return feature.Due{From: 1, Latest: 1}
-			}
-			return feature.Due{}
+			at := j.ValuesDue()
+			return feature.Due{From: at, Latest: at}
 		},
 		Step: func(a feature.Actor) error {
 			if a.Settle() != nil {

@@ -50,6 +50,8 @@ type Shard interface {
 
 // Delivery is one attempt to deliver a message.
 type Delivery struct {
+	// Sender is the key of the actor that has the message.
+	Sender  string
 	Message *statev1.Message
 	// ID identifies the message at its receiver. Every attempt has the same ID.
 	ID guarantee.CallID

@@ -159,7 +159,7 @@ func (q *queue) deliver() {
 	}
 	q.full = 0
 	d := &Delivery{
-		Message: first.message, ID: o.messageID(first.sequence),
+		Sender: q.id.sender, Message: first.message, ID: o.messageID(first.sequence),
 		Repeat: first.repeat, HoldsMany: holdsMany, IsOwn: q.id == queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: o.ID.Kind, Key: q.id.sender}},
 		IsAwaited: func() bool {
 			o.mu.Lock()

@@ -103,7 +103,7 @@ func (r *Run) conclude(end error) error {
 			case end == errDone:
 				r.process.keepOnly(nil) // after Continue, an old wait could end a new one with its name
 				var n Notices
-				e, err := r.storedEnding(a)
+				e, err := r.storedEnding(a, row.GetAwaiter())
 				if err != nil {
 					return nil, err
 				}

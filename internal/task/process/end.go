@@ -2,7 +2,6 @@ package process
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -50,13 +49,13 @@ func (b *Branch) Continue(req proto.Message) error {
 	if err != nil {
 		return Mistake("the request for Continue cannot be stored: %w", err)
 	}
-	if err := b.run.process.checkValue(encoded, maxReply); err != nil {
+	if err := b.run.process.checkValue(encoded, maxReply, MaxValue); err != nil {
 		return Mistake("the request for Continue %w", err)
 	}
 	return &continuation{encoded}
 }
 
-// maxReply is the maximum size of the reply of a process in bytes. Its row also has the awaiter.
+// maxReply is the maximum size of a reply in its row, in bytes. That row also has the awaiter.
 const maxReply = MaxResult - 4<<10
 
 // endingOf returns how the process ends after its code has returned. If it does not end, the error is the failure of the run.
@@ -76,11 +75,11 @@ func (r *Run) endingOf(reply proto.Message, err error, isCompensated bool) (endi
 		return ending{}, Mistake("the process has returned neither a reply nor an error: return an empty message instead of nil")
 	}
 	encoded, err := proto.Marshal(reply)
-	if err == nil && len(encoded) > maxReply {
-		err = fmt.Errorf("it has %d bytes, and at most %d are stored", len(encoded), maxReply)
-	}
 	if err != nil {
 		return ending{}, Mistake("the reply of the process cannot be stored: %w", err)
+	}
+	if err := r.process.checkReply(encoded); err != nil {
+		return ending{}, err
 	}
 	return ending{reply: encoded}, errDone
 }

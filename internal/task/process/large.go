@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // This file stores large results and requests apart from their rows, so that they take no memory of the actor, and reads them for a run.
@@ -24,24 +27,37 @@ const (
 func ApartRequest(v collection.Value) []byte { return append([]byte{guardByte}, v.Encode()...) }
 
 // checkValue returns why a value cannot be stored, or nil. Up to inline bytes, each store takes it.
-func (s *Processes) checkValue(value []byte, inline int) error {
+func (s *Processes) checkValue(value []byte, inline, most int) error {
 	switch {
 	case len(value) <= inline:
 		return nil
 	case !s.HasCollections:
 		return fmt.Errorf("has %d bytes, at most %d are stored in a state store without collections", len(value), inline)
-	case len(value) > MaxValue:
-		return fmt.Errorf("has %d bytes, at most %d are stored", len(value), MaxValue)
+	case len(value) > most:
+		return fmt.Errorf("has %d bytes, at most %d are stored", len(value), max(inline, most))
 	}
 	return nil
 }
 
 // checkResult returns the mistake of a step whose result is too large, or nil.
 func (s *Processes) checkResult(name string, value []byte) error {
-	if err := s.checkValue(value, MaxResult); err != nil {
+	if err := s.checkValue(value, MaxResult, MaxValue); err != nil {
 		return Mistake("the result of the step %q %w: return where the data are", name, err)
 	}
 	return nil
+}
+
+// checkReply returns the mistake of a process whose reply is too large, or nil. The message to a parent also has the awaiter.
+func (s *Processes) checkReply(reply []byte) error {
+	if err := s.checkValue(reply, maxReply, min(MaxValue, s.MaxMessage)-(MaxResult-maxReply)); err != nil {
+		return Mistake("the reply of the process cannot be stored: it %w", err)
+	}
+	return nil
+}
+
+// NeedsApart reports whether a result is stored apart. bytes returns the size of the items of its actor.
+func (s *Processes) NeedsApart(result []byte, bytes func() int) bool {
+	return s.HasCollections && (len(result) > MaxResult || len(result) > minApart && bytes() >= crowdedBytes)
 }
 
 // isLarge reports whether a step has a result that its row cannot have.
@@ -50,7 +66,7 @@ func isLarge(s *statev1.Step) bool { return len(s.GetValue()) > MaxResult }
 // putApart replaces the result in a new row of a step by a reference, if it is too large for the actor. It reports whether it has done so.
 // The commit of the row must then guard the process.
 func (p *process) putApart(a Actor, name string, s *statev1.Step) (bool, error) {
-	if !isLarge(s) && (len(s.GetValue()) <= minApart || !p.HasCollections || a.Bytes() < crowdedBytes) {
+	if !p.NeedsApart(s.GetValue(), a.Bytes) {
 		return false, nil
 	}
 	v, err := a.PutValue(p.number, s.GetValue())
@@ -75,15 +91,35 @@ func (p *process) putWaitApart(a Actor, name string, ended *statev1.Step, e *End
 	}
 }
 
-// storedEnding returns the ending of the run as its turn stores it.
-func (r *Run) storedEnding(a Actor) (ending, error) {
-	e := r.ending
-	if e.next == nil || len(e.next.request) <= maxReply {
-		return e, nil
+// storedEnding returns the ending of the run as its turn stores it. For a parent, the value is the whole request of its message.
+func (r *Run) storedEnding(a Actor, to *statev1.Awaiter) (e ending, err error) {
+	var v collection.Value
+	switch e = r.ending; {
+	case e.next != nil && len(e.next.request) > maxReply:
+		v, err = a.PutValue(r.process.number, e.next.request)
+		e.next = &continuation{ApartRequest(v)}
+	case len(e.reply) <= maxReply || to == nil:
+	case to.GetCallKey() != "":
+		v, err = a.PutValue(a.OwnerOfReply(), e.reply)
+		e.reply = v.Encode()
+	default:
+		request, _ := proto.Marshal(TaskRequest(&statev1.Answer{Awaiter: to, Payload: e.reply})) // it has only bytes
+		v, err = a.PutValue(0, request)
+		e.reply = v.Encode()
 	}
-	v, err := a.PutValue(r.process.number, e.next.request)
-	e.next = &continuation{ApartRequest(v)}
 	return e, err
+}
+
+// WakeFor is Wake for a process whose step gets a result. It also guards the process if that is stored apart.
+func WakeFor(s *statev1.Step, number uint64, row *statev1.StoredTask, now int64) []journal.Change {
+	if _, isApart := collection.ValueIn(s.GetValue()); !isApart || row == nil {
+		return Wake(number, row, now)
+	}
+	row = guarded(row)
+	if changes := Wake(number, row, now); changes != nil {
+		return changes
+	}
+	return []journal.Change{journal.PutProcess(number, row)}
 }
 
 // request returns the encoded request of the process. An error is the reason why the run must end.
@@ -112,6 +148,7 @@ func (s *step) load() bool {
 		s.value = s.row.GetValue()
 		return true
 	}
+	r.needsNewNodes() // the commit of the result had no guard if the process was a dead letter
 	var err error
 	if !v.Is(s.value) { // otherwise its function has just returned it
 		s.value, err = r.readValue(v, fmt.Sprintf("the result of the step %q", s.name))

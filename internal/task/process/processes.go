@@ -24,6 +24,8 @@ type Config struct {
 	FirstNumber uint64
 	// HasCollections is true if the state store can keep large values.
 	HasCollections bool
+	// MaxMessage is the maximum size of a request or a reply between nodes.
+	MaxMessage int
 	// Method returns the code of a process, or nil if this node does not have the method.
 	Method func(name string) *Method
 	// Context ends when the node loses the shard.

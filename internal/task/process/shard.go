@@ -55,6 +55,8 @@ type Actor interface {
 	Room(size int) error
 	// Bytes returns the size of the items that the actor has in memory.
 	Bytes() int
+	// OwnerOfReply returns what PutValue needs in the place of a process for a reply to callers.
+	OwnerOfReply() uint64
 	// PutValue stores a large value of a process, before or with the turn. It is removed again unless the turn stores the reference.
 	PutValue(process uint64, data []byte) (collection.Value, error)
 	// AddFailure returns the row of a process after one more failure, and the change of its queue if there is one.

@@ -170,7 +170,7 @@ func (r Rules) TakeAnswer(w *journal.Write, a *statev1.Answer) {
 		step.IsCancelled = step.GetIsCancelled() && step.GetFailure() != nil // a reply may need a compensation
 	}
 	w.Change(journal.PutStep(to.GetProcess(), to.GetStep(), &statev1.StoredTask{Step: step}))
-	w.Change(process.Wake(to.GetProcess(), r.Journal.Process(to.GetProcess()), now)...)
+	w.Change(process.WakeFor(step, to.GetProcess(), r.Journal.Process(to.GetProcess()), now)...)
 	w.OnStored(func() { r.Processes.NoteAnswer(to, step) })
 }
 

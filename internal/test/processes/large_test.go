@@ -47,6 +47,15 @@ func content(seed, size int) *blob {
 	return &blob{Value: b}
 }
 
+// replyTo returns the reply of Measure. The first byte of the request has its size in MiB.
+func replyTo(r *blob) *blob { return content(7, max(int(r.GetValue()[0])*mib-5<<10, 0)) }
+
+type documentPid struct{ cajun.Pid }
+
+func (p documentPid) Measure(ctx context.Context, r *blob) (*blob, error) {
+	return measure.Call(ctx, p.Pid, r)
+}
+
 // valueStore watches and disturbs the writes and reads of large values.
 type valueStore struct {
 	*memstate.Store
@@ -110,7 +119,7 @@ func startLibraryOn(t *testing.T, store *valueStore, f func(*process, *blob) err
 	}
 	handlers := []cajun.Handler[*order]{cajun.HandleProcess(index, run), cajun.Handle(release, (*order).Approve), cajun.Handle(shred, (*order).Remove),
 		cajun.HandleOneWay(note, func(*order, context.Context, *blob) error { return nil }),
-		cajun.HandleProcessWithReply(measure, func(p *process, r *blob) (*blob, error) { return content(1, 10), run(p, r) })}
+		cajun.HandleProcessWithReply(measure, func(p *process, r *blob) (*blob, error) { return replyTo(r), run(p, r) })}
 	if store.hasCollections {
 		handlers = append(handlers, cajun.HandleProcess(translate, run))
 	}
@@ -344,6 +353,33 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 	})
 }
 
+// TestSlowReadIsNoWait lets the code read for long, while a goroutine waits. The run must not end as if it were idle.
+func TestSlowReadIsNoWait(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		var hasGoneOn atomic.Bool
+		var runs atomic.Int64
+		l := startLibrary(t, func(p *process, _ *blob) error {
+			runs.Add(1)
+			released := make(chan bool, 1)
+			go func() { awaitRelease(p); released <- true }()
+			err := fetch(p, "large", content(1, mib))
+			p.Sleep("pause", 10*time.Second)
+			err = errors.Join(err, p.Step("next", func(context.Context, string) error { hasGoneOn.Store(true); return nil }))
+			<-released
+			return err
+		}, cajun.WithProcessReplay(false))
+		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		sleeps(t, l.Cluster, l.pid)
+		l.store.failingReads.Store(10)
+		runs.Store(0)
+		if until(t, "the step after the pause", hasGoneOn.Load); runs.Load() != 1 || l.store.failingReads.Load() > 0 {
+			t.Errorf("%d runs, and %d reads have not failed", runs.Load(), l.store.failingReads.Load())
+		}
+		l.call(release, true)
+		l.wantEnds(1)
+	})
+}
+
 // TestKillWithinValue kills the node when the store has the first pieces of a value.
 func TestKillWithinValue(t *testing.T) {
 	for name, size := range map[string]struct{ request, result int }{"result": {1, 3 * mib}, "request": {3 * mib, 1}} {
@@ -377,7 +413,7 @@ func TestKillWithinValue(t *testing.T) {
 }
 
 func TestLargeRequests(t *testing.T) {
-	want := content(1, 4*mib-5)
+	want := content(0, 4*mib-5)
 	for name, send := range map[string]func(*library) error{
 		"one-way": func(l *library) error { return index.Send(l.Context(), l.pid, want) },
 		"queue":   func(l *library) error { return translate.Send(l.Context(), l.pid, want) },
@@ -494,6 +530,64 @@ func TestValuesOfDeadLetters(t *testing.T) {
 		l.call(shred, true)
 		l.wantEnds(2)
 	})
+}
+
+// TestLargeReply lets a caller get the reply again after a crash, for as long as its key is stored.
+func TestLargeReply(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		l, request := startLibrary(t, func(p *process, _ *blob) error { return setEnd(p, true) }), content(4, 1)
+		ask := func() {
+			t.Helper()
+			l.store.failingReads.Store(2)
+			got, err := measure.Call(cajun.WithIdempotencyKey(t.Context(), "k"), l.pid, request)
+			if l.must(errors.Join(err, same(got, replyTo(request)))); len(l.ends) != 1 {
+				t.Errorf("%d processes have run", len(l.ends))
+			}
+		}
+		ask()
+		l.wantApart(2 << 10)
+		crash(l.Cluster)
+		ask()
+		l.Advance(23 * time.Hour)
+		ask()
+		crash(l.Cluster)
+		l.Advance(4 * time.Hour)
+		l.wantEnds(1)
+		if _, err := measure.Call(t.Context(), l.pid, content(5, 1)); err == nil || !strings.Contains(l.letter().Reason, "at most 4190208") {
+			t.Errorf("a reply of 5 MiB: %v", err)
+		}
+	})
+}
+
+// TestLargeAwait has a child with a large request and a large reply, in another actor and in that of its parent.
+func TestLargeAwait(t *testing.T) {
+	for _, key := range []string{"a", "b"} {
+		t.Run(key, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				request := content(4, 4*mib-5)
+				l := startLibrary(t, func(p *process, r *blob) error {
+					if len(r.GetValue()) > 1 {
+						return same(r, request)
+					}
+					child := documentPid{cajun.NewPid(p, documents, key)}
+					if _, err := cajun.Await(p, "too large", child.Measure, content(0, 4*mib)); err == nil || !strings.Contains(err.Error(), "at most 4194304") {
+						return cajun.Final(fmt.Errorf("a request above the limit: %w", err))
+					}
+					got, err := cajun.Await(p, "child", child.Measure, request)
+					awaitRelease(p)
+					return errors.Join(err, same(got, replyTo(request)))
+				}, mode)
+				l.store.failingReads.Store(2)
+				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+				until(t, "only the reply of the parent", func() bool { return l.store.pieces.Load() >= 96 && l.store.CollectionRows() == 32 })
+				sleeps(t, l.Cluster, l.pid)
+				l.wantApart(4 << 10)
+				crash(l.Cluster)
+				l.call(release, true)
+				l.wantEnds(2)
+			})
+		})
+	}
 }
 
 // TestValueLimits exceeds each limit. The error names it at once, and nothing is stored apart.
