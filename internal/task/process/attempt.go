@@ -159,7 +159,7 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 
 // keyOf returns the key of a step. It differs after each Continue.
 func (r *Run) keyOf(step string) string {
-	if n := r.row.GetContinuations(); n > 0 {
+	if n := r.row.GetMessage().GetContinuations(); n > 0 {
 		step = fmt.Sprint(step, "\xff", n) // no name has this byte
 	}
 	return r.process.Identify(r.process.key, r.process.number, step)

@@ -267,7 +267,7 @@ const maxNesting = 256
 
 // isCancelled reports whether the stored rows of a process have the cancellation of a step's branch.
 func isCancelled(s *statev1.Step, process *statev1.StoredTask, stored func(name string) *statev1.Step) bool {
-	if process.GetCancelledNanos() != 0 && !s.GetIsCompensation() {
+	if process.GetMessage().GetCancelledNanos() != 0 && !s.GetIsCompensation() {
 		return true
 	}
 	for i := 0; s.GetFirst() != "" && i < maxNesting; i++ {

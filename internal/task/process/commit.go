@@ -139,7 +139,7 @@ func (r *Run) commitWith(unsaved map[string]*statev1.Step, t TurnWork, f changer
 				return answer
 			}
 			var changes []journal.Change
-			isCancelled = row.GetCancelledNanos() != 0
+			isCancelled = row.GetMessage().GetCancelledNanos() != 0
 			changes, answer = f(ctx, a, row)
 			if stores = answer == nil && len(changes) > 0; stores {
 				more := slices.DeleteFunc(r.stepChanges(a, unsaved), func(c journal.Change) bool {

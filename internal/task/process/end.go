@@ -93,7 +93,8 @@ func (s *Processes) ended(key string, number uint64, row *statev1.StoredTask, st
 	n.cancelChildren(s.awaiter(key, number), steps)
 	if e.next != nil {
 		next := restartedRow(row, 0, 0)
-		next.Message, next.Continuations = proto.CloneOf(row.GetMessage()), row.GetContinuations()+1
+		next.Message = proto.CloneOf(row.GetMessage())
+		next.Message.Continuations++
 		next.Message.Payload = e.next.request
 		changes[0] = journal.PutProcess(number, guarded(next)) // its steps have other keys
 		return changes

@@ -41,14 +41,14 @@ func (s *Processes) Cancel(key string, number uint64, row *statev1.StoredTask, j
 // NoteCancelled after their commit.
 func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journal.Actor) (changes []journal.Change) {
 	isDead, now := j.Dead(number) != nil, s.Clock.Now()
-	if row.GetCancelledNanos() != 0 && !isDead {
+	if row.GetMessage().GetCancelledNanos() != 0 && !isDead {
 		return nil
 	}
 	if isDead {
 		row, changes = restartedRow(row, row.GetAllowedNanos(), latestFailure(number, j)), []journal.Change{journal.RemoveDead(number)}
 	}
 	next := guarded(row)
-	if next.CancelledNanos, next.WaitsNanos = now, 0; next.GetRetry().GetRetryNanos() > now {
+	if next.Message.CancelledNanos, next.WaitsNanos = now, 0; next.GetRetry().GetRetryNanos() > now {
 		next.Retry.RetryNanos = now
 	}
 	return append(changes, journal.PutProcess(number, next))
@@ -108,8 +108,7 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 // places up to allowed.
 func restartedRow(row *statev1.StoredTask, allowed, restarted int64) *statev1.StoredTask {
 	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(),
-		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted, Awaiter: row.GetAwaiter(),
-		CancelledNanos: row.GetCancelledNanos(), Continuations: row.GetContinuations()}
+		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted, Awaiter: row.GetAwaiter()}
 }
 
 // latestPlace returns the place of the latest stored step of a process.

@@ -29,6 +29,6 @@ func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int6
 	if more := len(past.Steps) - maxPastSteps; more > 0 {
 		past.Omitted, past.Steps = uint32(more), past.Steps[more:]
 	}
-	return &statev1.StoredTask{Message: &statev1.Message{Method: row.GetMessage().GetMethod()},
-		StartedNanos: row.GetStartedNanos(), Continuations: row.GetContinuations(), Past: past}
+	return &statev1.StoredTask{Message: &statev1.Message{Method: row.GetMessage().GetMethod(), Continuations: row.GetMessage().GetContinuations()},
+		StartedNanos: row.GetStartedNanos(), Past: past}
 }

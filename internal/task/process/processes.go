@@ -116,7 +116,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 		p, at, method := s.byKey[key][number], j.ProcessDue(row), row.GetMessage().GetMethod()
 		switch {
 		case method == NoticeMethod:
-		case p != nil && p.run != nil && row.GetCancelledNanos() != 0 && !p.isCancelled:
+		case p != nil && p.run != nil && row.GetMessage().GetCancelledNanos() != 0 && !p.isCancelled:
 			ready = append(ready, func(err error) {
 				if err == nil {
 					s.NoteCancelled(key, number)

@@ -149,7 +149,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	over, endOver := context.WithCancel(context.Background())
 	ctx, endCtx := context.WithCancelCause(r.codeCtx)
 	r.root, r.cancelCode = &Branch{run: r, over: over, ctx: ctx}, func() { endOver(); endCtx(errCancelled) }
-	if r.isGuarded.Store(isGuarded(row)); row.GetCancelledNanos() != 0 {
+	if r.isGuarded.Store(isGuarded(row)); row.GetMessage().GetCancelledNanos() != 0 {
 		r.cancelCode()
 	}
 	return r

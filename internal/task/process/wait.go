@@ -235,7 +235,7 @@ func (r *Run) hasOnlyOpenWaits(a Actor, row *statev1.StoredTask, isIdle bool) bo
 	p, waits, hasEnded := r.process, make(map[string]bool), false
 	r.mu.Lock()
 	for s := range r.active {
-		if !s.hasBranches() && (s.isLost() || row.GetCancelledNanos() != 0 && !s.isCompensation) {
+		if !s.hasBranches() && (s.isLost() || row.GetMessage().GetCancelledNanos() != 0 && !s.isCompensation) {
 			hasEnded = true
 		}
 		if s.row.GetDueNanos() == 0 || s.row.GetEndedNanos() != 0 {

@@ -34,7 +34,7 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	}
 	count, bytes, found := 0, 0, false
 	for number, row := range r.named(q) {
-		if found = true; !q.GetCancels() || row.GetCancelledNanos() != 0 {
+		if found = true; !q.GetCancels() || row.GetMessage().GetCancelledNanos() != 0 {
 			continue
 		}
 		if count, bytes = count+1, bytes+proto.Size(row); isLater || count > maxCancelled || count > 1 && bytes > journal.MaxItem {

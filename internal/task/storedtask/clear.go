@@ -127,6 +127,6 @@ func (r Rules) hasBegun(number uint64, row *statev1.StoredTask) bool {
 	for range r.Journal.Steps(number) {
 		return true
 	}
-	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || row.GetContinuations() > 0 || row.GetCancelledNanos() != 0 ||
+	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || row.GetMessage().GetContinuations() > 0 || row.GetMessage().GetCancelledNanos() != 0 ||
 		r.Processes.Runs(r.Key, number)
 }

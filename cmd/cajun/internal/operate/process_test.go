@@ -219,8 +219,9 @@ func TestCancellingProcessWithChildren(t *testing.T) {
 	now := c.Now().UnixNano()
 	child := &statev1.Child{Kind: "audit.v1.Account", Key: "kid", Method: "Change"}
 	rows := map[string]*statev1.StoredTask{
-		rowName("p/", 1): {StartedNanos: now, CancelledNanos: now, Continuations: 3,
-			Message: &statev1.Message{Method: "Work", Payload: append([]byte{0}, encoded(&auditv1.Request{Function: 7})...)},
+		rowName("p/", 1): {StartedNanos: now,
+			Message: &statev1.Message{Method: "Work", CancelledNanos: now, Continuations: 3,
+				Payload: append([]byte{0}, encoded(&auditv1.Request{Function: 7})...)},
 			Awaiter: &statev1.Awaiter{Kind: "audit.v1.Account", Key: "mum", Process: 9, Step: "ask"}},
 		rowName("p/", 2): {StartedNanos: now, Message: &statev1.Message{Method: "(ended)"}, Answers: []*statev1.Answer{{}}},
 	}
