@@ -2,6 +2,8 @@ package queue
 
 import (
 	"math"
+	"slices"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -27,15 +29,31 @@ func (m *Method) SetLimits(a feature.Actor, changes journal.Pending, l queuespec
 	r, own := a.Tasks(), &statev1.OwnLimits{AtOnce: uint32(l.AtOnce), RateCount: uint32(l.Rate), RatePerNanos: int64(l.Per)}
 	for _, name := range m.Names {
 		next := r.EditQueue(changes, name)
-		isSame := proto.Equal(next.GetOwnLimits(), own) || l == queuespec.Limits{} && next.GetOwnLimits() == nil
+		isSame := limitsOf(next.GetOwnLimits()) == l
 		if isSame || next.GetRules() == nil && name != m.NameInUse(r.Journal) {
 			continue
 		}
 		// Limits without values stay in the row, because the processes that have started keep their places then, too.
-		next.OwnLimits, next.Rules, next.RatedNanos = own, m.rulesToStore(r.Journal, name, own), 0
+		next.OwnLimits = proto.CloneOf(own)
+		next.OwnLimits.LastPlaced = lastPlaced(r.Journal, name)
+		next.Rules, next.RatedNanos = m.rulesToStore(r.Journal, name, next.GetOwnLimits()), 0
 		changes = changes.WithQueue(name, next)
 	}
 	return changes, m.rulesWith(own), nil
+}
+
+// limitsOf returns stored limits, which may be nil.
+func limitsOf(own *statev1.OwnLimits) queuespec.Limits {
+	return queuespec.Limits{AtOnce: int(own.GetAtOnce()), Rate: int(own.GetRateCount()), Per: time.Duration(own.GetRatePerNanos())}
+}
+
+// lastPlaced returns the number of the last process that has a place in a queue, or 0. Those with a reply wait behind it in the same line.
+func lastPlaced(j *journal.Actor, name string) uint64 {
+	line := j.Line(name)
+	if len(line) == 0 {
+		return 0
+	}
+	return line[min(len(line), j.Queue(name).AtOnce())-1]
 }
 
 // checkLimits refuses limits that the option of the method could not have.
@@ -102,7 +120,8 @@ func (m *Method) allowsSeveral() bool {
 func (m *Method) rulesToStore(j *journal.Actor, name string, own *statev1.OwnLimits) *statev1.QueueRules {
 	rules := m.rulesWith(own)
 	if own != nil && m.allowsSeveral() {
-		rules.AtOnce = max(rules.GetAtOnce(), uint32(min(len(j.Line(name)), j.Queue(name).AtOnce())))
+		placed, _ := slices.BinarySearch(j.Line(name), own.GetLastPlaced()+1)
+		rules.AtOnce = max(rules.GetAtOnce(), uint32(min(placed, j.Queue(name).AtOnce())))
 	}
 	return rules
 }
