@@ -58,6 +58,8 @@ type receiver struct {
 	kind    *schema.Kind
 	method  *schema.Method
 	request protoreflect.Message
+	// cancel is set if the message cancels processes of the method.
+	cancel *statev1.ChildRequest
 }
 
 func newDescription(ctx context.Context, kinds *schema.Registry, parts []transaction.Part, request proto.Message, began time.Time) (*description, error) {
@@ -111,14 +113,28 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 		if to.kind, err = kinds.Kind(ctx, m.GetKind()); err != nil {
 			return a, err
 		}
-		if to.method, _ = to.kind.Method(cmp.Or(task.GetQueue(), m.GetMethod())); to.method != nil {
-			to.request = to.method.NewRequest(false).ProtoReflect()
-			if err := difference.Decode(m.GetPayload(), to.request); err != nil {
-				return a, err
-			}
+		if err := to.decode(task); err != nil {
+			return a, err
 		}
 	}
 	return a, nil
+}
+
+// decode sets the method and the request of a receiver with a kind.
+func (to *receiver) decode(task *linkv1.ShownTask) error {
+	m := task.GetMessage()
+	if link.TaskKind(m.GetTask()) == link.TaskChildRequest {
+		outer := new(statev1.Message)
+		to.cancel = new(statev1.ChildRequest)
+		err := errors.Join(proto.Unmarshal(m.GetPayload(), outer), proto.Unmarshal(outer.GetPayload(), to.cancel))
+		to.method, _ = to.kind.Method(to.cancel.GetMethod())
+		return err
+	}
+	if to.method, _ = to.kind.Method(cmp.Or(task.GetQueue(), m.GetMethod())); to.method == nil {
+		return nil
+	}
+	to.request = to.method.NewRequest(false).ProtoReflect()
+	return difference.Decode(m.GetPayload(), to.request)
 }
 
 // learn reads what the attempt has begun with.
@@ -239,7 +255,14 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 		w.IsIncomplete = true
 		return t
 	}
-	t.Method, t.Request = string(to.method.Descriptor().Name()), w.Message(to.request)
+	if t.Method = string(to.method.Descriptor().Name()); to.cancel != nil {
+		if key := to.cancel.GetAwaiter().GetCallKey(); key != "" {
+			t.Request = secrets.show(w, key)
+		}
+		t.Type = effectv1.Task_TYPE_CANCEL_PROCESSES
+		return t
+	}
+	t.Request = w.Message(to.request)
 	if rules := previewed.GetQueueRules(); rules != nil {
 		t.Type, t.Request, t.Limits = effectv1.Task_TYPE_SET_QUEUE_LIMITS, "", describeLimits(rules)
 		return t
@@ -281,15 +304,22 @@ func describeLimits(rules *statev1.QueueRules) string {
 func describeStatement(w *difference.Writer, s *linkv1.Statement, secrets secrets) *effectv1.Task {
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_STATEMENT, Sql: strings.ToValidUTF8(s.GetSql(), "?")}
 	for _, arg := range s.GetArgs() {
-		text := w.String(string(arg.GetValue()))
+		text := secrets.show(w, string(arg.GetValue()))
 		if arg.GetIsNull() {
 			text = "null"
-		} else if secrets.areIn(string(arg.GetValue())) {
-			text = difference.Hidden
 		}
 		t.Arguments = append(t.Arguments, text)
 	}
 	return t
+}
+
+// show writes a text, and hides it if it contains a secret.
+func (s secrets) show(w *difference.Writer, text string) string {
+	shown := w.String(text)
+	if s.areIn(text) {
+		return difference.Hidden
+	}
+	return shown
 }
 
 // Show returns a message as people see it in an effect.

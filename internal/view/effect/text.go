@@ -93,6 +93,12 @@ func taskLine(t *effectv1.Task) string {
 		return "removes the timer " + quoteUnlessWord(t.GetTimer()) + " of " + call
 	case effectv1.Task_TYPE_SET_QUEUE_LIMITS:
 		return "sets the limits of its queue " + t.GetMethod() + ": " + t.GetLimits()
+	case effectv1.Task_TYPE_CANCEL_PROCESSES:
+		text := "cancels the processes of " + cmp.Or(t.GetMethod(), "a method") + " in " + ActorName(t.GetKind(), t.GetKey())
+		if t.GetRequest() != "" {
+			text += " with the idempotency key " + t.GetRequest()
+		}
+		return text
 	case effectv1.Task_TYPE_STATEMENT:
 		return "runs " + strconv.Quote(strings.Join(strings.Fields(t.GetSql()), " ")) + " with [" + strings.Join(t.GetArguments(), ", ") + "]"
 	}

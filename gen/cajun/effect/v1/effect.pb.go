@@ -33,6 +33,8 @@ const (
 	Task_TYPE_REMOVE_TIMER     Task_Type = 4
 	Task_TYPE_STATEMENT        Task_Type = 5
 	Task_TYPE_SET_QUEUE_LIMITS Task_Type = 6
+	// The request is empty for all processes of the method. Otherwise it has the idempotency key of one.
+	Task_TYPE_CANCEL_PROCESSES Task_Type = 7
 )
 
 // Enum value maps for Task_Type.
@@ -45,6 +47,7 @@ var (
 		4: "TYPE_REMOVE_TIMER",
 		5: "TYPE_STATEMENT",
 		6: "TYPE_SET_QUEUE_LIMITS",
+		7: "TYPE_CANCEL_PROCESSES",
 	}
 	Task_Type_value = map[string]int32{
 		"TYPE_UNSPECIFIED":      0,
@@ -54,6 +57,7 @@ var (
 		"TYPE_REMOVE_TIMER":     4,
 		"TYPE_STATEMENT":        5,
 		"TYPE_SET_QUEUE_LIMITS": 6,
+		"TYPE_CANCEL_PROCESSES": 7,
 	}
 )
 
@@ -490,7 +494,7 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x06Change\x12\x14\n" +
 	"\x05field\x18\x01 \x01(\tR\x05field\x12\x16\n" +
 	"\x06before\x18\x02 \x01(\tR\x06before\x12\x14\n" +
-	"\x05after\x18\x03 \x01(\tR\x05after\"\xb9\x03\n" +
+	"\x05after\x18\x03 \x01(\tR\x05after\"\xd4\x03\n" +
 	"\x04Task\x12.\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1a.cajun.effect.v1.Task.TypeR\x04type\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
@@ -503,7 +507,7 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\targuments\x18\t \x03(\tR\targuments\x12\x1c\n" +
 	"\treceivers\x18\n" +
 	" \x01(\tR\treceivers\x12\x16\n" +
-	"\x06limits\x18\v \x01(\tR\x06limits\"\x9a\x01\n" +
+	"\x06limits\x18\v \x01(\tR\x06limits\"\xb5\x01\n" +
 	"\x04Type\x12\x14\n" +
 	"\x10TYPE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fTYPE_MESSAGE\x10\x01\x12\x10\n" +
@@ -511,7 +515,8 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x0eTYPE_SET_TIMER\x10\x03\x12\x15\n" +
 	"\x11TYPE_REMOVE_TIMER\x10\x04\x12\x12\n" +
 	"\x0eTYPE_STATEMENT\x10\x05\x12\x19\n" +
-	"\x15TYPE_SET_QUEUE_LIMITS\x10\x06B8Z6github.com/cajun-go/cajun/gen/cajun/effect/v1;effectv1b\x06proto3"
+	"\x15TYPE_SET_QUEUE_LIMITS\x10\x06\x12\x19\n" +
+	"\x15TYPE_CANCEL_PROCESSES\x10\aB8Z6github.com/cajun-go/cajun/gen/cajun/effect/v1;effectv1b\x06proto3"
 
 var (
 	file_cajun_effect_v1_effect_proto_rawDescOnce sync.Once

@@ -1,0 +1,48 @@
+package queues_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/approval"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/queues"
+)
+
+func TestPreviewOfCancel(t *testing.T) {
+	for _, caller := range []string{"w", "other"} {
+		t.Run(caller, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.Change(func(c *queues.Code) {
+					c.Process = func(p *cajun.Process[*queues.Worker], _ *queuesv1.Job) error { p.Sleep("work", day); return nil }
+					c.Handler = func(ctx context.Context, a *queues.Worker) error {
+						return cajun.Cancel(ctx, queuesv1cajun.NewWorkerPid(a, "w").Parallel)
+					}
+				})
+				wantStarted := func(n int) {
+					if w.Advance(0); w.status(w.worker.Parallel).Started != n {
+						w.t.Fatalf("the status is %+v, want %d processes", w.status(w.worker.Parallel), n)
+					}
+				}
+				w.send(w.worker.Parallel, 1)
+				wantStarted(1)
+				node := w.Node(0)
+				api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
+				r := &adminv1.CallActorRequest{Kind: queuesv1cajun.WorkerKind, Key: caller, Method: "Run", RequestJson: "{}"}
+				shown, err := api.CallActor(w.t.Context(), r)
+				if w.check(err); !strings.Contains(shown.GetEffect().GetText(), "cancels the processes of Parallel in queues.v1.Worker/w\n") {
+					w.t.Fatalf("the preview is %v", shown)
+				}
+				wantStarted(1)
+				r.EffectId = shown.GetEffect().GetId()
+				_, err = api.CallActor(w.t.Context(), r)
+				w.check(err)
+				wantStarted(0)
+			})
+		})
+	}
+}
