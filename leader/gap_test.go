@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 )
@@ -45,6 +46,24 @@ func TestWaitingMovesYield(t *testing.T) {
 			if r.Owner == c.nodes[0].session.ID() && (r.Phase != placement.Open || r.Epoch != before[n].Epoch) {
 				t.Fatalf("shard %d has the record %+v, want it open with the same epoch", n, r)
 			}
+		}
+	})
+}
+
+// TestWaitingMovesIgnoreClients lets members leave that have no shards.
+func TestWaitingMovesIgnoreClients(t *testing.T) {
+	run(t, 2, 2000, func(t *testing.T, c *cluster) {
+		c.startWaitingMoves()
+		client, empty := c.add(func(m *member.Member) { m.ClientOnly = true }), c.add(func(m *member.Member) { m.Kinds = nil })
+		for _, n := range c.nodes { // no leader may plan the moves again
+			n.leader.stop()
+			n.leader.work.Wait()
+		}
+		c.drain(client)
+		c.drain(empty)
+		pass(100 * time.Millisecond)
+		if _, moving := c.loads(); moving != maxMoving {
+			t.Fatalf("%d shards are moving, want %d", moving, maxMoving)
 		}
 	})
 }

@@ -42,10 +42,10 @@ func (p peers) excluded(kind string) bool {
 	})
 }
 
-// leaving returns the members that drain or are unreachable.
+// leaving returns the members that drain or are unreachable, except for those that host nothing.
 func (p peers) leaving() (sessions []string) {
 	for m := range p.view.Snapshot().All() {
-		if m.Draining || m.Unreachable != "" {
+		if (m.Draining || m.Unreachable != "") && !m.ClientOnly && len(m.Kinds) > 0 {
 			sessions = append(sessions, m.Session)
 		}
 	}
