@@ -102,7 +102,8 @@ type outcome struct {
 // without it. It keeps its place until it returns, which bounds such goroutines.
 func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []byte, err error) {
 	r, p := s.run, s.run.process
-	leave := p.enterStep(s.ctx, s.role == inStep)
+	timeout := cmp.Or(s.options.Timeout, time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
+	leave := s.passBarrier(timeout)
 	if leave == nil {
 		return nil, errStopped
 	}
@@ -120,7 +121,6 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 		return nil, errStopped
 	}
 	m, headers := r.method.Spec, r.row.GetMessage().GetHeaders()
-	timeout := cmp.Or(s.options.Timeout, time.Duration(r.row.GetMessage().GetTimeoutNanos()), DefaultTimeout)
 	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(s.ctx, headers)), timeout)
 	defer cancel()
 	began, key := time.Now(), r.keyOf(s.name)

@@ -16,48 +16,53 @@ func (s *Processes) stopSteps() {
 	s.drain.Do(func() { close(s.draining) })
 }
 
-// enterStep waits until the function of a step may run, and returns what to call after it. It returns nil if the shard moves, or if
-// ctx ends first. isInner is true for a step inside the function of another one.
-func (s *Processes) enterStep(ctx context.Context, isInner bool) (leave func()) {
-	number := s.Barrier.enter(ctx, isInner)
-	if number == 0 {
+// passBarrier waits until the function of the step may run, and returns what to call after it. It returns nil if the run has to end, or
+// if the context of the step ends first.
+func (s *step) passBarrier(timeout time.Duration) (leave func()) {
+	r, p := s.run, s.run.process
+	// The function of a step may have started this goroutine, or may have called this process or its parent.
+	e := entrant{timeout: timeout, isInner: s.role == inStep, mayBeAwaited: s.role.isOfProgram() || r.row.GetAwaiter() != nil}
+	number, wasHeld := p.Barrier.enter(s.ctx, e)
+	switch {
+	case number == 0:
 		return nil
+	case p.isDraining() && !e.isInner:
+	case wasHeld && r.method.Spec.Options.Queue != nil: // its rate has counted the run long ago
+		r.finish(errYields)
+	default:
+		return func() { p.Barrier.leave(number) }
 	}
-	if s.isDraining() && !isInner {
-		s.Barrier.leave(number)
-		return nil
-	}
-	return func() { s.Barrier.leave(number) }
+	p.Barrier.leave(number)
+	return nil
 }
 
-// firstHold is how long AwaitGap holds new steps back in its first attempt.
-const firstHold = 15 * time.Second
+const (
+	// firstHold is how long AwaitGap holds new steps back in its first attempt, and maxHold in any.
+	firstHold, maxHold = 15 * time.Second, time.Minute
+	// holdsPerTimeout bounds a hold by the timeouts of the running steps, because these may wait for a held one in a way that nobody sees.
+	holdsPerTimeout = 5
+	// holdPause is the time after an attempt with maxHold, in which no step is held.
+	holdPause = 10 * time.Minute
+)
 
 // AwaitGap returns true when no function of a step runs. No step begins after that, so Drain must follow. It returns false if ctx
 // ends first, and the processes then go on.
 //
 // Steps that overlap leave no gap, so it has to hold new ones back. It does so for a limited time, because a running step may take
-// hours. The time doubles with each attempt, so it becomes long enough for any steps.
+// hours. It uses a gap also between these attempts, so that all shards of a home find the same one.
 func (s *Processes) AwaitGap(ctx context.Context) bool {
-	for hold := firstHold; !s.tryGap(ctx, hold); hold *= 2 {
-		if ctx.Err() != nil {
-			return false
-		}
-	}
-	return true
-}
-
-// tryGap is one attempt of AwaitGap.
-func (s *Processes) tryGap(ctx context.Context, hold time.Duration) bool {
 	c := s.Barrier.close()
 	defer s.Barrier.open(c)
-	select {
-	case <-c.holds:
-		awaitSignal(ctx, c.empty, hold)
-	case <-ctx.Done():
-	}
-	if !isClosed(c.empty) {
-		return false
+	for hold := firstHold; !isClosed(c.empty); hold = min(2*hold, maxHold) {
+		select {
+		case <-s.Barrier.hold(c):
+			awaitSignal(ctx, c.empty, s.Barrier.shortened(hold))
+		case <-ctx.Done():
+			return false
+		}
+		if s.Barrier.release(c); hold == maxHold {
+			awaitSignal(ctx, c.empty, holdPause)
+		}
 	}
 	s.stopSteps()
 	return true
@@ -75,7 +80,7 @@ func (s *Processes) Drain(ctx context.Context) {
 	}
 	c := s.Barrier.close()
 	if s.hasRuns() && !s.isDraining() {
-		awaitSignal(ctx, c.holds, limit/2)
+		awaitSignal(ctx, s.Barrier.hold(c), limit/2)
 	}
 	s.stopSteps()
 	s.Barrier.open(c)
