@@ -27,10 +27,14 @@ import (
 const (
 	// processPageTime is the time after which a page reads no further actor.
 	processPageTime = 2 * time.Second
+	// processReadTime is the time after which the list of a kind skips an actor.
+	processReadTime = 3 * time.Second
 	// maxReadProcesses is how many processes an owner reads for one reply, also those with another status.
 	maxReadProcesses = 5 * maxPage
 	// maxBusySteps is the maximum number of steps of a process in a list.
 	maxBusySteps = 3
+	// maxSkipText is the maximum length of the error of a skipped actor in bytes.
+	maxSkipText = 500
 )
 
 // Processes implements cajun.admin.v1.ProcessService.
@@ -75,6 +79,7 @@ type processPage struct {
 	request *adminv1.ListProcessesRequest
 	info    placement.KindInfo
 	list    []*adminv1.Process
+	skipped []*adminv1.SkippedActor
 	// at is nil before the first actor.
 	at *adminv1.ProcessPosition
 }
@@ -96,7 +101,7 @@ func (c Processes) ListProcesses(ctx context.Context, r *adminv1.ListProcessesRe
 	if fail != nil {
 		return nil, fail.Err()
 	}
-	reply := &adminv1.ListProcessesResponse{Processes: p.list}
+	reply := &adminv1.ListProcessesResponse{Processes: p.list, Skipped: p.skipped}
 	var err error
 	if hasMore {
 		reply.NextPageToken, err = p.sealToken(ctx)
@@ -175,16 +180,25 @@ func (p *processPage) fill(ctx context.Context) (hasMore bool, fail *rpc.Failure
 	return hasMore, cmp.Or(failed, fail)
 }
 
-// addActor adds the next processes of the actor at the position, and moves the position behind them.
+// addActor adds the next processes of the actor at the position, and moves the position behind them. A list of a kind skips an actor
+// that cannot be read, because it would never come to the others.
 func (p *processPage) addActor(ctx context.Context) *rpc.Failure {
 	key, reply := p.at.GetKey(), new(adminv1.ReadProcessesReply)
 	request := &adminv1.ReadProcesses{Kind: p.info.Identity, Position: p.at, Statuses: p.request.GetStatuses(), Limit: uint32(p.room())}
-	fail := p.askOwner(ctx, p.info.Identity, key, request, reply)
-	if fail != nil && fail.Code == connect.CodeUnimplemented {
-		reply, fail = p.readFromOlder(ctx, request)
+	read, maySkip := ctx, p.request.GetKey() == ""
+	if maySkip {
+		var cancel context.CancelFunc
+		read, cancel = context.WithTimeout(ctx, processReadTime)
+		defer cancel()
 	}
-	if fail != nil {
+	fail := p.askOwner(read, p.info.Identity, key, request, reply)
+	if fail != nil && fail.Code == connect.CodeUnimplemented {
+		reply, fail = p.readFromOlder(read, request)
+	}
+	if fail != nil && (!maySkip || ctx.Err() != nil) {
 		return fail
+	} else if fail != nil {
+		reply, p.skipped = nil, append(p.skipped, &adminv1.SkippedActor{Key: key, Error: rpc.CutText(fail.Message, maxSkipText)})
 	}
 	for _, process := range reply.GetProcesses() {
 		process.Kind, process.Key = p.info.Identity, key

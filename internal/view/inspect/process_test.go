@@ -21,6 +21,8 @@ func TestSafeJSON(t *testing.T) {
 		`{"[a.v1.pin]":1,"value":"<"}`:                                               `{"value":"<"}`,
 		"\n\n1234567890":                                                             "", // a message with a string in field 1
 		"\" " + strings.Repeat("x", 31) + "\"":                                       "", // and one in field 4
+		`"c2VjcmV0IQ=="`:                                                             "", // bytes
+		`"a text"`:                                                                   `"a text"`,
 		"\x00\x01s\x02ab":                                                            "", // the exact form
 	} {
 		if got := shownValue(safeJSON([]byte(stored), map[string]bool{"doorcode": true}), 0).GetJson(); got != want {

@@ -3,6 +3,7 @@ package inspect
 import (
 	"bytes"
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"strings"
 	"unicode/utf8"
@@ -94,6 +95,9 @@ func safeJSON(stored []byte, hidden map[string]bool) []byte {
 	if decoder.UseNumber(); decoder.Decode(&value) != nil {
 		return nil
 	}
+	if text, isText := value.(string); isText && mayBeBytes(text) {
+		return nil
+	}
 	removeHidden(value, hidden)
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
@@ -101,6 +105,12 @@ func safeJSON(stored []byte, hidden map[string]bool) []byte {
 		return nil
 	}
 	return text.Bytes()
+}
+
+// mayBeBytes reports whether JSON writes some bytes as this text. These could be an encoded message, or a key.
+func mayBeBytes(text string) bool {
+	b, err := base64.StdEncoding.DecodeString(text)
+	return err == nil && len(b) > 0 && base64.StdEncoding.EncodeToString(b) == text
 }
 
 // removeHidden also removes the bytes of an Any, and extensions, which protobuf's JSON writes in brackets.

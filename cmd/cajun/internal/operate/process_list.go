@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -64,6 +65,7 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 	list.Processes, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Process, string, error) {
 		request.PageSize, request.PageToken = size, token
 		page, err := remote.Call(s.ctx, s.Client, s.ListProcesses, request)
+		list.Skipped = append(list.Skipped, page.GetSkipped()...)
 		return page.GetProcesses(), page.GetNextPageToken(), err
 	})
 	if remote.IsUnknownService(err) {
@@ -75,7 +77,7 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 	for _, p := range list.GetProcesses() {
 		var names []string
 		for _, step := range p.GetSteps() {
-			names = append(names, step.GetName())
+			names = append(names, cmp.Or(step.GetName(), "(hidden)"))
 		}
 		id := ""
 		if p.GetNumber() != 0 {
@@ -86,6 +88,10 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 	}
 	if s.output != asJSON && list.GetNextPageToken() != "" { // the token does not tell whether a further process matches
 		defer s.warn("There may be more than %d processes. Show more with --limit.", t.Len())
+	}
+	if all := list.GetSkipped(); len(all) > 0 && s.output != asJSON {
+		defer s.warn("The list lacks the actors that cannot be read: %d. The first one is %s: %s", len(all),
+			actorName(request.GetKind(), all[0].GetKey()), human.Clean(cmp.Or(all[0].GetError(), "(hidden)")))
 	}
 	return s.printTable(list, t, "No process matches.")
 }

@@ -73,11 +73,16 @@ func (sagas) Work(p *work, _ *auditv1.Request) error {
 type loadCounter struct {
 	*memstate.Store
 	loads atomic.Int64
+	// isDamaged makes one actor unreadable.
+	isDamaged atomic.Bool
 }
 
 func (s *loadCounter) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
 	if strings.HasPrefix(a.Key, "plain") {
 		s.loads.Add(1)
+	}
+	if a.Key == "waiting-damaged" && s.isDamaged.Load() {
+		return state.Snapshot{}, errors.New("bad block")
 	}
 	return s.Store.Load(ctx, a, f)
 }
@@ -140,7 +145,7 @@ func TestProcessesOfAKind(t *testing.T) {
 	}
 	c.want(0, "show Account/failing-1 -o json", `"inMemory": false`)
 	c.want(0, "processes Account --status failing -o json", `"key": "failing-1"`, `"latestError": "503 Busy"`)
-	c.want(0, "processes Account --token none", `Account/\(hidden\) Work`, "!-1", "!503")
+	c.want(0, "processes Account --token none", `Account/\(hidden\) Work`, "!-1", "!503", "!mail", "!rest")
 	c.want(4, "processes show Account/failing-1 Work --token none", "!503")
 	c.want(2, "processes Account --status stuck", "use running, waiting")
 	c.want(0, "processes show Account/failing-1 Work", `mail step \S+ - 1 failed attempt, next in 5\S+ 503 Busy`)
@@ -172,6 +177,14 @@ func TestProcessesOfAKind(t *testing.T) {
 	if _, err := api.ListProcesses(t.Context(), request); err == nil {
 		t.Error("a foreign token is accepted")
 	}
+}
+
+func TestListSkipsUnreadableActor(t *testing.T) {
+	c := startProcesses(t, "waiting-1", "waiting-2", "waiting-damaged", "waiting-3")
+	c.restart()
+	c.store.isDamaged.Store(true)
+	c.want(0, "processes Account", "waiting-1 ", "waiting-2 ", "waiting-3 ", "cannot be read: 1.*waiting-damaged: .*bad block")
+	c.want(0, "processes Account --token none", "cannot be read: 1", "!damaged", "!bad block")
 }
 
 func TestTimeline(t *testing.T) {
@@ -238,6 +251,7 @@ func TestCancellingProcessWithChildren(t *testing.T) {
 	c.want(0, "processes show Account/waiting-1 1", "Status: cancelling for", "Continued: 3 times", "Parent: audit.v1.Account/mum 9, in its step ask",
 		`Request: {"function":"7"}`, `\[0\] answer call .*result: {"cents":"5"}\n \[1\] open call \S+ - not needed; its child is Change of audit.v1.Account/kid`,
 		`undo call \S+ - compensation, waits; its child`)
+	c.want(0, "processes Account --status cancelling -o json --token none", `"parent": {`, `!"ask"`, `!"undo"`)
 	c.want(0, "processes Account --status cancelling", `waiting-1 Work 1 \S+ ago undo cancelling`)
 	for _, line := range []string{"processes Account", "processes Account/waiting-1", "show Account/waiting-1 -o json"} {
 		c.want(0, line, `!\(ended\)`)

@@ -7671,19 +7671,19 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x10STATUS_CANCELLED\x10\x06\x12\x0f\n" +
 	"\vSTATUS_DEAD\x10\a\x12\x0f\n" +
 	"\vSTATUS_HELD\x10\b\x12\x15\n" +
-	"\x11STATUS_CANCELLING\x10\t\"\x7f\n" +
+	"\x11STATUS_CANCELLING\x10\t\"\x84\x01\n" +
 	"\x0eRelatedProcess\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
 	"\x06method\x18\x03 \x01(\tR\x06method\x12\x16\n" +
-	"\x06number\x18\x04 \x01(\x04R\x06number\x12\x12\n" +
-	"\x04step\x18\x05 \x01(\tR\x04step\"R\n" +
+	"\x06number\x18\x04 \x01(\x04R\x06number\x12\x17\n" +
+	"\x04step\x18\x05 \x01(\tB\x03\x80\x01\x01R\x04step\"R\n" +
 	"\fProcessValue\x12\x17\n" +
 	"\x04json\x18\x01 \x01(\tB\x03\x80\x01\x01R\x04json\x12\x15\n" +
 	"\x06is_cut\x18\x02 \x01(\bR\x05isCut\x12\x12\n" +
-	"\x04size\x18\x03 \x01(\rR\x04size\"\xd9\b\n" +
-	"\vProcessStep\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name\x120\n" +
+	"\x04size\x18\x03 \x01(\rR\x04size\"\xe3\b\n" +
+	"\vProcessStep\x12\x17\n" +
+	"\x04name\x18\x01 \x01(\tB\x03\x80\x01\x01R\x04name\x120\n" +
 	"\x05began\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05began\x120\n" +
 	"\x05ended\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05ended\x12,\n" +
 	"\x03due\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\x03due\x12\x18\n" +
@@ -7694,8 +7694,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\bfailures\x18\t \x01(\rR\bfailures\x12&\n" +
 	"\flatest_error\x18\n" +
 	" \x01(\tB\x03\x80\x01\x01R\vlatestError\x12=\n" +
-	"\fnext_attempt\x18\v \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12\x16\n" +
-	"\x06parent\x18\f \x01(\tR\x06parent\x12\x16\n" +
+	"\fnext_attempt\x18\v \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12\x1b\n" +
+	"\x06parent\x18\f \x01(\tB\x03\x80\x01\x01R\x06parent\x12\x16\n" +
 	"\x06branch\x18\r \x01(\rR\x06branch\x12,\n" +
 	"\x0fdeciding_branch\x18\x0e \x01(\rH\x00R\x0edecidingBranch\x88\x01\x01\x124\n" +
 	"\x05child\x18\x0f \x01(\v2\x1e.cajun.admin.v1.RelatedProcessR\x05child\x12'\n" +

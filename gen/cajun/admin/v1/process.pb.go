@@ -109,6 +109,8 @@ type ListProcessesResponse struct {
 	Processes []*Process `protobuf:"bytes,1,rep,name=processes,proto3" json:"processes,omitempty"`
 	// It is empty on the last page, and does not reveal a key.
 	NextPageToken string `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// The actors of this page whose processes are missing, or some of them.
+	Skipped       []*SkippedActor `protobuf:"bytes,3,rep,name=skipped,proto3" json:"skipped,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -157,6 +159,66 @@ func (x *ListProcessesResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListProcessesResponse) GetSkipped() []*SkippedActor {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
+// SkippedActor is an actor that a list could not read.
+type SkippedActor struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Error         string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SkippedActor) Reset() {
+	*x = SkippedActor{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SkippedActor) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SkippedActor) ProtoMessage() {}
+
+func (x *SkippedActor) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SkippedActor.ProtoReflect.Descriptor instead.
+func (*SkippedActor) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *SkippedActor) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *SkippedActor) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
 type GetProcessRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
@@ -171,7 +233,7 @@ type GetProcessRequest struct {
 
 func (x *GetProcessRequest) Reset() {
 	*x = GetProcessRequest{}
-	mi := &file_cajun_admin_v1_process_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -183,7 +245,7 @@ func (x *GetProcessRequest) String() string {
 func (*GetProcessRequest) ProtoMessage() {}
 
 func (x *GetProcessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_process_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -196,7 +258,7 @@ func (x *GetProcessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProcessRequest.ProtoReflect.Descriptor instead.
 func (*GetProcessRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{2}
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *GetProcessRequest) GetKind() string {
@@ -241,7 +303,7 @@ type GetProcessResponse struct {
 
 func (x *GetProcessResponse) Reset() {
 	*x = GetProcessResponse{}
-	mi := &file_cajun_admin_v1_process_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -253,7 +315,7 @@ func (x *GetProcessResponse) String() string {
 func (*GetProcessResponse) ProtoMessage() {}
 
 func (x *GetProcessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_process_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -266,7 +328,7 @@ func (x *GetProcessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProcessResponse.ProtoReflect.Descriptor instead.
 func (*GetProcessResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{3}
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *GetProcessResponse) GetProcess() *Process {
@@ -301,10 +363,14 @@ const file_cajun_admin_v1_process_proto_rawDesc = "" +
 	"\bstatuses\x18\x03 \x03(\x0e2\x1e.cajun.admin.v1.Process.StatusR\bstatuses\x12\x1b\n" +
 	"\tpage_size\x18\x04 \x01(\rR\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x05 \x01(\tR\tpageToken\"v\n" +
+	"page_token\x18\x05 \x01(\tR\tpageToken\"\xae\x01\n" +
 	"\x15ListProcessesResponse\x125\n" +
 	"\tprocesses\x18\x01 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"y\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x126\n" +
+	"\askipped\x18\x03 \x03(\v2\x1c.cajun.admin.v1.SkippedActorR\askipped\"@\n" +
+	"\fSkippedActor\x12\x15\n" +
+	"\x03key\x18\x01 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x19\n" +
+	"\x05error\x18\x02 \x01(\tB\x03\x80\x01\x01R\x05error\"y\n" +
 	"\x11GetProcessRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -332,30 +398,32 @@ func file_cajun_admin_v1_process_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_process_proto_rawDescData
 }
 
-var file_cajun_admin_v1_process_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_cajun_admin_v1_process_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
 var file_cajun_admin_v1_process_proto_goTypes = []any{
 	(*ListProcessesRequest)(nil),  // 0: cajun.admin.v1.ListProcessesRequest
 	(*ListProcessesResponse)(nil), // 1: cajun.admin.v1.ListProcessesResponse
-	(*GetProcessRequest)(nil),     // 2: cajun.admin.v1.GetProcessRequest
-	(*GetProcessResponse)(nil),    // 3: cajun.admin.v1.GetProcessResponse
-	(Process_Status)(0),           // 4: cajun.admin.v1.Process.Status
-	(*Process)(nil),               // 5: cajun.admin.v1.Process
-	(*ProcessValue)(nil),          // 6: cajun.admin.v1.ProcessValue
+	(*SkippedActor)(nil),          // 2: cajun.admin.v1.SkippedActor
+	(*GetProcessRequest)(nil),     // 3: cajun.admin.v1.GetProcessRequest
+	(*GetProcessResponse)(nil),    // 4: cajun.admin.v1.GetProcessResponse
+	(Process_Status)(0),           // 5: cajun.admin.v1.Process.Status
+	(*Process)(nil),               // 6: cajun.admin.v1.Process
+	(*ProcessValue)(nil),          // 7: cajun.admin.v1.ProcessValue
 }
 var file_cajun_admin_v1_process_proto_depIdxs = []int32{
-	4, // 0: cajun.admin.v1.ListProcessesRequest.statuses:type_name -> cajun.admin.v1.Process.Status
-	5, // 1: cajun.admin.v1.ListProcessesResponse.processes:type_name -> cajun.admin.v1.Process
-	5, // 2: cajun.admin.v1.GetProcessResponse.process:type_name -> cajun.admin.v1.Process
-	6, // 3: cajun.admin.v1.GetProcessResponse.request:type_name -> cajun.admin.v1.ProcessValue
-	0, // 4: cajun.admin.v1.ProcessService.ListProcesses:input_type -> cajun.admin.v1.ListProcessesRequest
-	2, // 5: cajun.admin.v1.ProcessService.GetProcess:input_type -> cajun.admin.v1.GetProcessRequest
-	1, // 6: cajun.admin.v1.ProcessService.ListProcesses:output_type -> cajun.admin.v1.ListProcessesResponse
-	3, // 7: cajun.admin.v1.ProcessService.GetProcess:output_type -> cajun.admin.v1.GetProcessResponse
-	6, // [6:8] is the sub-list for method output_type
-	4, // [4:6] is the sub-list for method input_type
-	4, // [4:4] is the sub-list for extension type_name
-	4, // [4:4] is the sub-list for extension extendee
-	0, // [0:4] is the sub-list for field type_name
+	5, // 0: cajun.admin.v1.ListProcessesRequest.statuses:type_name -> cajun.admin.v1.Process.Status
+	6, // 1: cajun.admin.v1.ListProcessesResponse.processes:type_name -> cajun.admin.v1.Process
+	2, // 2: cajun.admin.v1.ListProcessesResponse.skipped:type_name -> cajun.admin.v1.SkippedActor
+	6, // 3: cajun.admin.v1.GetProcessResponse.process:type_name -> cajun.admin.v1.Process
+	7, // 4: cajun.admin.v1.GetProcessResponse.request:type_name -> cajun.admin.v1.ProcessValue
+	0, // 5: cajun.admin.v1.ProcessService.ListProcesses:input_type -> cajun.admin.v1.ListProcessesRequest
+	3, // 6: cajun.admin.v1.ProcessService.GetProcess:input_type -> cajun.admin.v1.GetProcessRequest
+	1, // 7: cajun.admin.v1.ProcessService.ListProcesses:output_type -> cajun.admin.v1.ListProcessesResponse
+	4, // 8: cajun.admin.v1.ProcessService.GetProcess:output_type -> cajun.admin.v1.GetProcessResponse
+	7, // [7:9] is the sub-list for method output_type
+	5, // [5:7] is the sub-list for method input_type
+	5, // [5:5] is the sub-list for extension type_name
+	5, // [5:5] is the sub-list for extension extendee
+	0, // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_process_proto_init() }
@@ -370,7 +438,7 @@ func file_cajun_admin_v1_process_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_process_proto_rawDesc), len(file_cajun_admin_v1_process_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   4,
+			NumMessages:   5,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -93,7 +93,7 @@ const columns = [
   { title: "Actor", cell: p => html`<${ActorName} kind=${p.kind} actorKey=${p.key} short />` },
   { title: "Process", cell: p => html`<${ProcessName} of=${p} />` },
   { title: "Began", by: p => p.started, cell: p => html`<${Ago} stored time=${p.started} />` },
-  { title: "Steps", style: "cut", cell: p => p.steps?.map(s => s.name).join(", ") },
+  { title: "Steps", style: "cut", cell: p => p.steps?.map(s => s.name ?? "(hidden)").join(", ") },
   { title: "Status", style: "breaks", cell: p => html`<${ProcessNow} of=${p} />` },
 ]
 
@@ -104,6 +104,7 @@ function ProcessesOf({ kind, status }) {
   const next = list.data?.nextPageToken
   return html`<${List} of=${list} label="Processes" columns=${columns} rows=${list.data?.processes}
       empty=${next || pageToken ? "No process matches among the actors of this page." : "No process matches."} />
+    ${list.data?.skipped?.map(a => html`<p><${Badge} tone="bad">not readable<//> ${keyText(a.key)} ${a.error}</p>`)}
     ${pages(next)}`
 }
 
