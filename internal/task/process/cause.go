@@ -12,13 +12,11 @@ import (
 	"os"
 	"reflect"
 	"slices"
-	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/task/stepresult"
 )
 
 // This file stores the errors that are in the final error of a step. cause_match.go finds them again.
@@ -26,8 +24,6 @@ import (
 const (
 	// maxCauses is the maximum size of all causes of an error in bytes, and maxCauseValue that of the value of one.
 	maxCauses, maxCauseValue = 16 << 10, 4 << 10
-	// maxCauseText is the length of the longest text that is stored as it is.
-	maxCauseText = 64
 	// maxVisits bounds the search for causes.
 	maxVisits = 10_000
 	// fieldSize is the most that the number and the length of a field add to its bytes.
@@ -57,13 +53,14 @@ const (
 type foundCause struct {
 	*statev1.Cause
 	rank rank
-	// value returns the encoded error, or nil.
-	value func() []byte
+	// value returns the encoded error or nil, and whether it lacks other errors.
+	value func() ([]byte, bool)
 }
 
 // causesOf returns the causes of an error, with at most room bytes. The first ones of each type are in the order of errors.As.
-func causesOf(err error, room int) (causes []*statev1.Cause) {
-	s := causeSearch{types: make(map[string]bool)}
+// They have no text but parts of shown.
+func causesOf(err error, shown string, room int) (causes []*statev1.Cause) {
+	s := causeSearch{shown: shown, types: make(map[string]bool)}
 	s.visit(err, nil)
 	slices.SortStableFunc(s.found, func(a, b foundCause) int { return cmp.Compare(a.rank, b.rank) })
 	seen := make(map[[3]string]bool)
@@ -73,8 +70,8 @@ func causesOf(err error, room int) (causes []*statev1.Cause) {
 			continue
 		}
 		// Values leave half of the room to the names of further causes.
-		if value := c.value(); len(value) <= maxCauseValue && size+len(value)+fieldSize <= room-maxCauses/2 {
-			c.Value = value
+		if value, lacksErrors := c.value(); len(value) <= maxCauseValue && size+len(value)+fieldSize <= room-maxCauses/2 {
+			c.Value, c.LacksErrors = value, lacksErrors
 		}
 		if key := [3]string{c.GetType(), c.GetText(), string(c.GetValue())}; !seen[key] {
 			seen[key], room, causes = true, room-proto.Size(c.Cause)-fieldSize, append(causes, c.Cause)
@@ -85,12 +82,13 @@ func causesOf(err error, room int) (causes []*statev1.Cause) {
 
 // A causeSearch goes through an error as errors.Is does.
 type causeSearch struct {
+	shown  string
 	found  []foundCause
 	types  map[string]bool
 	visits int
 }
 
-func (s *causeSearch) add(typ, text string, r rank, value func() []byte) {
+func (s *causeSearch) add(typ, text string, r rank, value func() ([]byte, bool)) {
 	if !s.types[typ] && r != common {
 		s.types[typ], r = true, firstOfType
 	}
@@ -105,7 +103,7 @@ func (s *causeSearch) visit(err, holder error) {
 	defer func() { _ = recover() }() // a method of a nil pointer, for example; the other errors still count
 	if final, ok := err.(*Final); ok && final.causes != nil {
 		for _, c := range final.causes.all {
-			s.add(c.GetType(), c.GetText(), innermost, c.GetValue)
+			s.add(c.GetType(), c.GetText(), innermost, func() ([]byte, bool) { return c.GetValue(), c.GetLacksErrors() })
 		}
 		return
 	}
@@ -121,7 +119,7 @@ func (s *causeSearch) visit(err, holder error) {
 		if len(inner) > 0 && inner[0] != nil {
 			r = wrapping
 		}
-		s.add(describeType(t), causeText(err), r, func() []byte { return causeValue(err) })
+		s.add(describeType(t), causeText(err), r, func() ([]byte, bool) { return causeValue(err, s.shown) })
 	}
 	s.askIs(err, holder)
 	if held := heldBy(err); held != nil {
@@ -140,7 +138,7 @@ func (s *causeSearch) askIs(err, holder error) {
 	}
 	for _, target := range commonErrors() {
 		if own.Is(target) && (holder == nil || errors.Is(holder, target)) {
-			s.add(typeName(reflect.TypeOf(target)), causeText(target), common, func() []byte { return nil })
+			s.add(typeName(reflect.TypeOf(target)), causeText(target), common, func() ([]byte, bool) { return nil, false })
 		}
 	}
 }
@@ -154,21 +152,10 @@ func heldBy(err error) (held error) {
 	return held
 }
 
-// causeText returns the text of an error, or a hash of it. It is only compared.
-func causeText(err error) string {
-	text := fmt.Sprint(err)
-	if len(text) <= maxCauseText && utf8.ValidString(text) {
-		return text
-	}
+// causeText returns a hash of the text of an error. It is only compared, and the error around it may hide it.
+func causeText(err error) string { return hashOf(fmt.Sprint(err)) }
+
+func hashOf(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return fmt.Sprintf("%x", sum[:16])
-}
-
-// causeValue returns an encoded error, or nil.
-func causeValue(err error) []byte {
-	if !isRestored(reflect.TypeOf(err)) {
-		return nil
-	}
-	b, _ := stepresult.EncodeValue(reflect.ValueOf(err)) // errors.As reports it, if the code needs the value
-	return b
 }

@@ -17,34 +17,50 @@ type storedCauses struct {
 	all  []*statev1.Cause
 }
 
-// is reports whether the error had target in it.
+// is reports whether the error had target in it. It ends the run if only a cause that it cannot restore could tell.
 func (s *storedCauses) is(target error) bool {
 	if target == errStopped || target == ErrRunEnded { // they are about the present run
 		return false
 	}
-	matches := slices.ContainsFunc(s.all, func(c *statev1.Cause) bool { return isCause(c, target) })
-	if matches {
-		s.run.needsNewNodes()
+	isSure := true
+	for _, c := range s.all {
+		matches, isKnown := isCause(c, target)
+		if matches {
+			s.run.needsNewNodes()
+			return true
+		}
+		isSure = isSure && isKnown
 	}
-	return matches
+	if !isSure {
+		s.refuse(Mistake("errors.Is needs the method Is of the %T in the error of the step %q, %s", target, s.step, notStored))
+	}
+	return false
 }
 
-// isCause reports whether a cause has the type, the text and the value of target. A method Is of that type is asked, too.
-func isCause(c *statev1.Cause, target error) bool {
+// notStored is the end of the reason why a value is missing.
+const notStored = "which could not be stored, because it is too large or has more than numbers, strings and times: give its other " +
+	"fields the tag json:\"-\", or ask inside of the step, and resend the process"
+
+// isCause reports whether a cause has the type, the text and the value of target. A method Is of that type is asked, too. isKnown is
+// false if that is not possible.
+func isCause(c *statev1.Cause, target error) (matches, isKnown bool) {
 	t := reflect.TypeOf(target)
 	if name, _ := parseType(c.GetType()); name != typeName(t) {
-		return false
+		return false, true
 	}
 	isEqual := t.Comparable() && c.GetText() == causeText(target)
-	if len(c.GetValue()) == 0 {
-		return isEqual
-	}
+	_, hasIs := target.(interface{ Is(error) bool })
 	value, err := stepresult.DecodeValue(c.GetValue(), t)
-	if err != nil { // the program has changed the type
-		return isEqual
+	if len(c.GetValue()) == 0 || err != nil { // or the program has changed the type
+		return isEqual, !hasIs || !isRestored(t)
 	}
-	own, hasIs := value.Interface().(interface{ Is(error) bool })
-	return isEqual && stepresult.Same(reflect.ValueOf(target), value) || hasIs && own.Is(target)
+	flat := new(flattening).copyOf(target)
+	fillHashes(value, flat)
+	if isEqual = isEqual && stepresult.Same(flat, value); isEqual || !hasIs {
+		return isEqual, true
+	}
+	defer func() { _ = recover() }() // the method may need an error that the value lacks
+	return value.Interface().(interface{ Is(error) bool }).Is(target), true
 }
 
 // as sets target to the first cause with its type. It ends the run if it cannot restore that cause.
@@ -73,29 +89,48 @@ func (s *storedCauses) restore(c *statev1.Cause, t reflect.Type) (value reflect.
 	name, methods := parseType(c.GetType())
 	switch {
 	case t.Kind() == reflect.Interface && len(methods) > 0 && mayImplement(methods, t):
-		known := commonErrors()
-		i := slices.IndexFunc(known, func(err error) bool { return isCause(c, err) })
-		if i < 0 {
-			return value, Mistake("errors.As asks the error of the step %q for the interface %v, but a stored %s comes back only as "+
-				"its own type: ask for that type, and resend the process", s.step, t, name)
-		}
-		if reflect.TypeOf(known[i]).Implements(t) {
-			value = reflect.ValueOf(known[i])
-		}
-		return value, nil
+		return s.restoreInterface(c, t)
 	case name != typeName(t):
 		return value, nil
-	case len(c.GetValue()) == 0:
-		return value, Mistake("errors.As asks the error of the step %q for its %v, which could not be stored, because it is too large "+
-			"or has a part that no result can have, such as another error: use errors.Is, or errors.As inside of the step, and "+
-			"resend the process", s.step, t)
+	case len(c.GetValue()) == 0 || c.GetLacksErrors():
+		return value, Mistake("errors.As asks the error of the step %q for its %v, %s", s.step, t, notStored)
 	}
 	value, err := stepresult.DecodeValue(c.GetValue(), t)
 	if err != nil {
 		return value, Mistake("the stored error of the step %q cannot be read as %v: %v: restore a type that fits, and resend the "+
 			"process", s.step, t, err)
 	}
+	if clearHashes(value) {
+		s.warnOnce(t, "errors.As returns the error of a step with empty strings, because only those in its text are stored; ask inside "+
+			"of the step if you need the others")
+	}
 	return value, nil
+}
+
+// restoreInterface is restore for a cause that may have the interface t.
+func (s *storedCauses) restoreInterface(c *statev1.Cause, t reflect.Type) (value reflect.Value, mistake error) {
+	known := commonErrors()
+	switch i := slices.IndexFunc(known, func(err error) bool { matches, _ := isCause(c, err); return matches }); {
+	case i >= 0 && reflect.TypeOf(known[i]).Implements(t):
+		value = reflect.ValueOf(known[i])
+	case i >= 0:
+	case slices.Contains(methodsOf(t), otherMethod):
+		s.warnOnce(t, "errors.As is false for the error of a step, because it is not stored whether it has this interface; ask for a type, "+
+			"or ask inside of the step")
+	default:
+		name, _ := parseType(c.GetType())
+		mistake = Mistake("errors.As asks the error of the step %q for the interface %v, but a stored %s comes back only as "+
+			"its own type: ask for that type, and resend the process", s.step, t, name)
+	}
+	return value, mistake
+}
+
+// warnOnce logs the first doubtful answer about a type in the method of the process.
+func (s *storedCauses) warnOnce(t reflect.Type, text string) {
+	m := s.run.method
+	if _, hasWarned := m.warned.LoadOrStore(t, true); !hasWarned {
+		s.run.process.Logger.Warn(text, "kind", m.Spec.Kind.Name, "method", m.Spec.Name, "type", t.String())
+	}
 }
 
 // refuse ends the run, so that no further step begins. The function of a step or a turn that has begun ends with a panic, because its

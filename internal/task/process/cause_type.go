@@ -52,12 +52,12 @@ func isRestored(t reflect.Type) bool {
 	return token.IsExported(t.Name()) || pkg != "errors" && pkg != "fmt" && !strings.HasPrefix(pkg, "github.com/cajun-go/cajun/internal/")
 }
 
-// methodsOf returns the methods of a type besides Error. It knows only names that are common in errors, because the linker keeps all
-// methods of a program that lists them, or that asks for a name which is no constant.
+// methodsOf returns the methods of a type besides Error, with their signatures. It knows only names that are common in errors, because
+// the linker keeps all methods of a program that lists them, or that asks for a name which is no constant.
 func methodsOf(t reflect.Type) (names []string) {
 	add := func(m reflect.Method, has bool) {
 		if has {
-			names = append(names, m.Name)
+			names = append(names, m.Name+signatureOf(m.Type, t.Kind() != reflect.Interface))
 		}
 	}
 	add(t.MethodByName("Error"))
@@ -73,7 +73,22 @@ func methodsOf(t reflect.Type) (names []string) {
 	add(t.MethodByName("GRPCStatus"))
 	add(t.MethodByName("SQLState"))
 	names = append(names, slices.Repeat([]string{otherMethod}, t.NumMethod()-len(names))...)
-	return slices.DeleteFunc(names, func(name string) bool { return name == "Error" })
+	return slices.DeleteFunc(names, func(name string) bool { return strings.HasPrefix(name, "Error(") })
+}
+
+// signatureOf returns the parameters and the results of a method, without spaces.
+func signatureOf(f reflect.Type, hasReceiver bool) string {
+	var in, out []string
+	for t := range f.Ins() {
+		in = append(in, t.String())
+	}
+	for t := range f.Outs() {
+		out = append(out, t.String())
+	}
+	if hasReceiver {
+		in = in[1:]
+	}
+	return strings.ReplaceAll("("+strings.Join(in, ",")+")"+strings.Join(out, ","), " ", "")
 }
 
 // mayImplement reports whether a type with these methods can have an interface.

@@ -75,7 +75,7 @@ func storedFailure(err error) *statev1.Failure {
 		}
 		stored.Details = append(stored.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
 	}
-	stored.Causes = causesOf(err, min(maxCauses, MaxResult-proto.Size(stored)))
+	stored.Causes = causesOf(err, fmt.Sprintln(err, f.Message), min(maxCauses, MaxResult-proto.Size(stored)))
 	return stored
 }
 
@@ -135,5 +135,5 @@ func (r *Run) errorOf(name string, s *statev1.Step) error {
 	if f.GetInternalText() {
 		err = err.WithCause(errInternalText)
 	}
-	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, all: f.GetCauses()}}
+	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, all: r.causesIn(s)}}
 }

@@ -31,6 +31,8 @@ type Method struct {
 	needsErrors atomic.Bool
 	// hasInnerSteps is true after errRepeated. Each retry then gets a new run.
 	hasInnerSteps atomic.Bool
+	// warned has the types about which errors.As has left a warning.
+	warned sync.Map
 }
 
 // Run is one run of a process. The next run begins at the top, and skips the steps that have a result.
@@ -49,6 +51,7 @@ type Run struct {
 	cancelCode func()
 	// needsGuard is true after needsNewNodes, and isGuarded if the guard is stored.
 	needsGuard, isGuarded atomic.Bool
+	causeReaders
 	// search is set in a run that only finds the conditions of waits. It runs no step, and stores nothing.
 	search *search
 	// hasWaited is true after a wait has begun. Until then, nobody needs to call wakeWaits.
@@ -141,6 +144,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 		latest: max(row.GetAllowedNanos(), row.GetRetriedNanos(), row.GetRestartedNanos())}
 	for name, s := range steps {
 		r.lanes.add(name, s, steps)
+		r.noteStored(s)
 		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetRetry().GetFailedNanos())
 	}
 	r.retries = retriesOf(row, steps, r.latest)

@@ -233,6 +233,7 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
+		s.row.KnowsCauses = r.hasCauses
 		if s.kind != statev1.Step_KIND_MARK { // see IsNew
 			s.row.Strand = s.strandOf()
 		}
@@ -284,6 +285,7 @@ func (s *step) ended(value []byte, failure *statev1.Failure) *statev1.Step {
 	defer r.mu.Unlock()
 	row := proto.CloneOf(s.row)
 	row.Value, row.Failure, row.EndedNanos, row.Retry = value, failure, r.nextTime(), nil
+	r.noteEnded(row)
 	return row
 }
 

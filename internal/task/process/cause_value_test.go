@@ -1,0 +1,98 @@
+package process
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+)
+
+type (
+	// APIError matches each APIError with its code and its reason.
+	APIError struct {
+		Code          int
+		Reason, token string
+		Err           error
+		Header        map[string]string
+		Body          []byte `json:"-"`
+	}
+	// LockedError changes while others have it.
+	LockedError struct {
+		sync.Mutex
+		Count int
+	}
+)
+
+func (e *APIError) Error() string { return fmt.Sprint("api ", e.Code) }
+func (e *APIError) Is(target error) bool {
+	other, ok := target.(*APIError)
+	return ok && other.Code == e.Code && other.Reason == e.Reason
+}
+func (*APIError) String() string   { return "" }
+func (*APIError) Timeout() int     { return 0 }
+func (*LockedError) Error() string { return "locked" }
+
+// restored returns the error of a step that has failed with a cause, with its run and its log.
+func restored(cause error) (*Run, *bytes.Buffer, error) {
+	log := new(bytes.Buffer)
+	r := &Run{closed: make(chan struct{}), method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
+		process: &process{Processes: New(Config{Logger: slog.New(slog.NewTextHandler(log, nil))})}}
+	return r, log, r.errorOf("a", &statev1.Step{Failure: storedFailure(cause)})
+}
+
+func TestOwnIs(t *testing.T) {
+	r, _, err := restored(&APIError{Code: 7, Reason: "quota", token: "secret", Err: io.EOF, Body: []byte("a")})
+	if !errors.Is(err, &APIError{Code: 7, Reason: "quota"}) || errors.Is(err, &APIError{Code: 7}) ||
+		errors.Is(err, &APIError{Code: 8, Reason: "quota"}) || r.over != nil {
+		t.Errorf("errors.Is has a wrong answer, and the run has ended with %v", r.over)
+	}
+	r, _, err = restored(&APIError{Code: 7, Header: map[string]string{}})
+	if errors.Is(err, io.EOF) || r.over != nil {
+		t.Errorf("after a question about another type, the run has ended with %v", r.over)
+	}
+	if errors.Is(err, &APIError{Code: 8}) || !strings.Contains(fmt.Sprint(r.over), "needs the method Is") {
+		t.Errorf("without a value, the run has ended with %v", r.over)
+	}
+}
+
+func TestUnknownInterfaceEndsNoRun(t *testing.T) {
+	r, log, err := restored(&APIError{Code: 7})
+	for range 2 {
+		if errors.As(err, new(interface{ RetryAfter() time.Duration })) || errors.As(err, new(interface{ Timeout() bool })) || r.over != nil {
+			t.Errorf("the run has ended with %v", r.over)
+		}
+	}
+	if strings.Count(log.String(), "\n") != 1 || !strings.Contains(log.String(), "RetryAfter") {
+		t.Errorf("the log has %q", log)
+	}
+}
+
+func TestCausesStoreNoHiddenTexts(t *testing.T) {
+	for i, cause := range []error{
+		&APIError{Reason: "secret", token: "secret", Body: []byte("secret")}, &APIError{Header: map[string]string{"a": "secret"}},
+		connect.NewError(connect.CodeAborted, "hidden").WithCause(errors.New("secret")),
+	} {
+		if stored, _ := proto.Marshal(storedFailure(cause)); bytes.Contains(stored, []byte("secret")) {
+			t.Errorf("cause %d is stored as %q", i, stored)
+		}
+	}
+	if value, _ := causeValue(&LockedError{Count: 1}, ""); value != nil {
+		t.Errorf("an error with a lock is stored as %q", value)
+	}
+	_, log, err := restored(fmt.Errorf("quota: %w", &APIError{Code: 7, Reason: "quota", token: "secret"}))
+	if api, _ := errors.AsType[*APIError](err); api == nil || api.Code != 7 || api.Reason != "quota" || api.token != "" ||
+		!strings.Contains(log.String(), "empty strings") {
+		t.Errorf("errors.As returns %#v, and the log has %q", api, log)
+	}
+}

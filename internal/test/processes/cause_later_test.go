@@ -1,0 +1,24 @@
+package processes
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/cajun-go/cajun"
+)
+
+// TestCauseIsFoundStepsLater asks about an error for the first time in a run that has not stored it.
+func TestCauseIsFoundStepsLater(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		c, pid := startOne(t, func(p *process) error {
+			err := failWith(p, "charge", errDeclined)
+			cajun.Wait(p, "answer", day, approved)
+			return setEnd(p, errors.Is(err, errDeclined))
+		}, mode)
+		sleeps(t, c, pid)
+		crash(c)
+		if answer(t, pid, true); !await(t, pid, "end").GetBoolValue() {
+			t.Error("the cause is not found")
+		}
+	})
+}
