@@ -20,6 +20,9 @@ type assistant struct {
 // Ask finds the topics of a question, lets a child research each of them, and writes the answer. The user pays only for a
 // whole answer: after a Stop or an error, the compensation gives all tokens back.
 func (a assistant) Ask(p *cajun.Process[*conversation], q *assistantv1.Question) (*assistantv1.Text, error) {
+	if q.GetUser() == "" || q.GetMaxTokens() == 0 {
+		return nil, connect.NewError(connect.CodeInvalidArgument, "the question needs a user and max_tokens")
+	}
 	p.Compensate(func(p *cajun.Process[*conversation]) error { return p.Turn("give back", pay(q, 0)) })
 	if err := p.Turn("begin", begin(q)); err != nil {
 		return nil, err

@@ -17,19 +17,29 @@ type Removed struct {
 	Hidden []protoreflect.FieldDescriptor
 }
 
-// RemovedFrom returns the fields of some stored schemas that their message lacks now, and in which the program hides something. now may be nil.
-func RemovedFrom(now protoreflect.MessageDescriptor, schemas []*statev1.StateSchema) (all []Removed) {
+// RemovedFrom returns the fields of some stored schemas that their message lacks now, and in which the program hides something. It leaves out
+// one that has moved to the other message with its name and type, as when a list of the state becomes a collection. Both messages may be nil.
+func RemovedFrom(now, other protoreflect.MessageDescriptor, schemas []*statev1.StateSchema) (all []Removed) {
 	for _, s := range schemas {
 		for _, f := range s.GetMessages()[0].GetFields() {
 			if now != nil && now.Fields().ByNumber(protoreflect.FieldNumber(f.GetNumber())) != nil {
 				continue
 			}
-			if hidden := hiddenWithin(s, f); len(hidden) > 0 {
+			if hidden := hiddenWithin(s, f); len(hidden) > 0 && !hasLike(other, s, f) {
 				all = append(all, Removed{f.GetNumber(), f.GetName(), hidden})
 			}
 		}
 	}
 	return all
+}
+
+// hasLike reports whether a message has a field with the name and the message of a stored one.
+func hasLike(m protoreflect.MessageDescriptor, s *statev1.StateSchema, stored *statev1.SchemaField) bool {
+	if m == nil {
+		return false
+	}
+	f := m.Fields().ByName(protoreflect.Name(stored.GetName()))
+	return f != nil && string(MessageName(f)) == s.GetMessages()[stored.GetIndex()].GetName()
 }
 
 // hiddenWithin returns Removed.Hidden for a field of a schema. It finds the messages by their full names.

@@ -39,7 +39,7 @@ func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofSta
 		rows = specs[i].Field.ContainingMessage()
 		h.addRoot(rows, ofRows)
 	}
-	h.removed = append(column.RemovedFrom(state, ofState), column.RemovedFrom(rows, ofRows)...)
+	h.removed = append(column.RemovedFrom(state, rows, ofState), column.RemovedFrom(rows, state, ofRows)...)
 	return h
 }
 

@@ -98,6 +98,8 @@ type group struct {
 	cancel    func()
 	// running has the branches whose end next has not returned.
 	running map[*Branch]bool
+	// losers has the branches of a First that may have lost.
+	losers []*Branch
 	// isStuck is true if next has given up.
 	isStuck bool
 	// isHasty lets next give up early. hasCompensated is true if a compensation has run.
@@ -150,7 +152,7 @@ func (g *group) start(b *Branch, f func(*Branch) error) {
 // next returns the next branch that ends. It returns nil when the run has ended, or when the cancelled branches are stuck.
 func (g *group) next() *Branch {
 	r := g.run
-	timer := time.NewTimer(lateTime)
+	timer := time.NewTimer(g.shortPatience())
 	defer timer.Stop()
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -168,7 +170,7 @@ func (g *group) next() *Branch {
 		lost := g.over.Done()
 		if g.over.Err() != nil {
 			lost = nil
-			timer.Reset(lateTime)
+			timer.Reset(g.shortPatience())
 		}
 		g.rest.set(r, true)
 		r.mu.Unlock()
@@ -184,15 +186,26 @@ func (g *group) next() *Branch {
 	return nil
 }
 
+// shortPatience returns how long next waits for a cancelled branch outside of steps if no compensation can depend on that.
+func (g *group) shortPatience() time.Duration {
+	if g.run.search != nil { // a turn waits for it
+		return settleTime
+	}
+	return lateTime
+}
+
 // hasWaitedInVain reports whether the cancelled branches have stayed outside of steps since a time. r.mu is held.
 func (g *group) hasWaitedInVain(since time.Time) bool {
 	r, waited := g.run, time.Since(since)
-	if g.over.Err() == nil || waited < lateTime {
+	if g.over.Err() == nil || waited < g.shortPatience() {
 		return false
 	}
 	for b := range g.running {
-		isPatient := !b.isSilent && !g.isHasty
-		if isPatient && min(waited, time.Since(b.stepEnded)) < stuckTime || r.hasStepIn(b) {
+		patience := g.shortPatience()
+		if !g.isHasty && (b.hasEffects || !b.hasLost) {
+			patience = stuckTime
+		}
+		if min(waited, time.Since(b.stepEnded)) < patience || r.hasStepIn(b) {
 			return false
 		}
 	}

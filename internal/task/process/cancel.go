@@ -34,8 +34,9 @@ var (
 // cancellation is what a branch needs for its cancellation.
 type cancellation struct {
 	compensations []compensation
-	// hasActed is true if the branch has a compensation, has got a result, or has come to a step with effects.
-	hasActed bool
+	// hasActed is true if the branch has done more than to begin its first wait. hasEffects is true if it has a compensation, or has come
+	// to a step with effects.
+	hasActed, hasEffects bool
 	// hasLost is true if First has chosen in this run. isCut is true if a step has had no result because the branch is cancelled.
 	hasLost, isCut bool
 	// isSilent is true if the branch had not acted by then. Later runs leave it out, so it gets no result any more.
@@ -66,16 +67,16 @@ func (b *Branch) Compensate(f func(*Branch) error) {
 		r.finishLocked(Mistake("Compensate is called in a branch of First or All, but with the Process from outside: use the one that the branch gets"))
 	}
 	b.compensations, r.compensates = append(b.compensations, compensation{f, b}), true
-	b.noteAct()
+	b.noteAct(true)
 }
 
 // isOutside reports whether the goroutine of a branch that uses this one must be that of another branch. r.mu is held.
 func (b *Branch) isOutside() bool { return b.outer == nil || b.inAll > 0 }
 
-// noteAct notes that the branch may have effects. r.mu is held.
-func (b *Branch) noteAct() {
-	for ; b != nil && !b.hasActed; b = b.outer {
-		b.hasActed = true
+// noteAct sets hasActed, and perhaps hasEffects. r.mu is held.
+func (b *Branch) noteAct(hasEffects bool) {
+	for ; b != nil && (!b.hasActed || hasEffects && !b.hasEffects); b = b.outer {
+		b.hasActed, b.hasEffects = true, b.hasEffects || hasEffects
 	}
 }
 
@@ -173,9 +174,32 @@ func (r *Run) hasAttemptIn(b *Branch) bool {
 
 // noteCompensated notes that compensations have followed the error of a branch. A process that returns it has nothing left to do.
 func (r *Run) noteCompensated(err error) {
+	step := stepOf(err)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.compensated = append(r.compensated, err)
+	if step != "" {
+		r.compensatedSteps = append(r.compensatedSteps, step)
+	} else {
+		r.compensated = append(r.compensated, err)
+	}
+}
+
+// isCompensated reports whether the method has returned an error that compensations have followed. The error of a step is known by that step.
+// Others may be sentinels, so they count only until the next step.
+func (r *Run) isCompensated(err error) bool {
+	step := stepOf(err)
+	r.mu.Lock()
+	isKnown, others := step != "" && slices.Contains(r.compensatedSteps, step), r.compensated
+	r.mu.Unlock()
+	return isKnown || slices.ContainsFunc(others, func(other error) bool { return errors.Is(err, other) })
+}
+
+// stepOf returns the name of the step whose result is in an error, or "".
+func stepOf(err error) string {
+	if final, ok := errors.AsType[*Final](err); ok {
+		return final.step
+	}
+	return ""
 }
 
 // finish waits for the goroutines of the group, and reports whether the run goes on.
@@ -324,6 +348,11 @@ func (s *step) settle(g *group) {
 	if s.depart(); s.row.GetIsCompensating() && !s.isPast {
 		s.row = proto.CloneOf(s.row)
 		s.row.IsCompensating = false
+		for _, b := range g.losers {
+			if b.isSilent && b.hasEffects && !g.running[b] {
+				s.row.Deferring = append(s.row.Deferring, b.index)
+			}
+		}
 		for stuck := range g.running {
 			s.row.Replayed = slices.DeleteFunc(s.row.Replayed, func(i uint32) bool { return i == stuck.index })
 		}

@@ -168,22 +168,9 @@ func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (cha
 	next := attempt.WithRetry(row, t)
 	if final := new(Final); errors.As(cause, &final) {
 		next.Retry.RetryNanos, next.FailedStep = 0, final.step
-		if isCompensated(final.step, r.allSteps()) {
-			next.FailedStep = ""
-		}
 	}
 	more, dead := r.retryChanges(next)
 	return append(changes, more...), dead
-}
-
-// isCompensated reports whether a compensation has followed a failed step. That step must not run again, because the ones before it do not.
-func isCompensated(failed string, steps map[string]*statev1.Step) bool {
-	for _, s := range steps {
-		if s.GetIsCompensation() && !steps[failed].GetIsCompensation() && s.GetBeganNanos() > steps[failed].GetEndedNanos() {
-			return true
-		}
-	}
-	return false
 }
 
 // addFailure returns the record of a row with one more failure, and the change of its queue if there is one.

@@ -54,6 +54,7 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 		all[i] = g.add(s, i)
 		all[i].gate = gate
 	}
+	g.losers = all
 	s.beginBranches()
 	for i, f := range branches {
 		g.start(all[i], f)
@@ -91,6 +92,7 @@ func (s *step) beginBranches() {
 		r.unsaved[s.name] = s.row
 	}
 	s.depart()
+	s.noteAct(false)
 	s.setWorking(false)
 }
 
@@ -110,7 +112,8 @@ func (s *step) noteChoice(all []*Branch, chosen *Branch) (replayed []uint32) {
 	defer r.mu.Unlock()
 	for _, b := range all {
 		b.hasLost = true
-		b.isSilent = !b.hasActed && !r.lanes.hasEffects[b.branchID()] // it may be on its way to these steps
+		b.isSilent = !b.hasActed && !r.lanes.hasActed[b.branchID()]
+		b.hasEffects = b.hasEffects || !b.hasActed && !b.isSilent // it is on its way to stored steps
 		if b != chosen && !b.isSilent {
 			replayed = append(replayed, b.index)
 		}
@@ -140,9 +143,10 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 	defer g.close()
 	g.cancel()
 	for i, f := range branches {
-		if isReplayed := slices.Contains(s.row.GetReplayed(), uint32(i)); i != index && (isReplayed || s.row.GetIsCompensating()) {
+		if isReplayed := slices.Contains(s.row.GetReplayed(), uint32(i)); i != index && (isReplayed || s.row.GetIsCompensating() || slices.Contains(s.row.GetDeferring(), uint32(i))) {
 			b := g.add(s, i)
 			b.isLane, b.hasLost, b.isSilent = true, true, !isReplayed // a silent one may have deferred steps
+			b.hasEffects, g.losers = isReplayed && !b.isPast, append(g.losers, b)
 			g.start(b, f)
 		}
 	}
@@ -151,7 +155,9 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 		return nil
 	}
 	chosen := s.branch(index)
-	chosen.isChosen = true
+	if chosen.isChosen = true; s.row.GetBeganNanos() <= s.run.row.GetAllowedNanos() { // after a Resend, it may fail in another way
+		chosen.isPast = s.isPast
+	}
 	s.runChosen(chosen, branches[index])
 	if g.isHasty, g.isStuck = false, false; chosen.hasFailed() && g.compensate(chosen) {
 		s.run.noteCompensated(chosen.result)

@@ -32,9 +32,9 @@ type laneID struct {
 type lanes struct {
 	// latest has the name of the latest step of each goroutine that keeps unknown ones from running.
 	latest map[laneID]string
-	// hasEffects is true for the branches with more than waits. counts has the number of the branches up to the last one with a step.
-	hasEffects map[branchID]bool
-	counts     map[string]int
+	// hasActed is true for the branches with more than open waits. counts has the number of the branches up to the last one with a step.
+	hasActed map[branchID]bool
+	counts   map[string]int
 }
 
 // add adds a stored step. all has the steps of its process.
@@ -47,8 +47,8 @@ func (l *lanes) add(name string, s *statev1.Step, all map[string]*statev1.Step) 
 	}
 	id, kind := laneID{branchID{s.GetFirst(), s.GetBranch()}, s.GetStrand()}, s.GetKind()
 	l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
-	if hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
-		l.hasEffects[id.branchID] = true
+	if s.GetEndedNanos() != 0 || hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
+		l.hasActed[id.branchID] = true
 	}
 	isRepairable := isAttempted(kind) && s.GetEndedNanos() == 0
 	if !isRepairable && (kind != statev1.Step_KIND_MARK || isNewSide(s)) && placeOf(s) > placeOf(all[l.latest[id]]) {

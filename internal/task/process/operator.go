@@ -92,11 +92,8 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 	if failed := dead.GetFailedStep(); failed != "" {
 		changes := []journal.Change{journal.PutProcess(number, restartedRow(dead, latestPlace(number, j), restarted)), journal.RemoveStep(number, failed)}
 		for s := j.Step(number, failed); s.GetFirst() != "" && len(changes) < maxForgotten; s = j.Step(number, s.GetFirst()) {
-			if outer := proto.CloneOf(j.Step(number, s.GetFirst())); outer.GetKind() == statev1.Step_KIND_ALL { // the branches that it has cancelled go on
+			if j.Step(number, s.GetFirst()).GetKind() == statev1.Step_KIND_ALL { // the branches that it has cancelled go on
 				changes = append(changes, journal.RemoveStep(number, s.GetFirst()))
-			} else if outer.GetEndedNanos() != 0 { // its branch may fail again, and then has compensations
-				outer.IsCompensating = true
-				changes = append(changes, journal.PutStep(number, s.GetFirst(), &statev1.StoredTask{Step: outer}))
 			}
 		}
 		return changes

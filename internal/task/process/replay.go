@@ -66,7 +66,10 @@ func (r *Run) reach(s *step, isApart bool) {
 		r.added++
 	}
 	if r.used[s.name] = true; hasEffects(s.kind) {
-		s.noteAct()
+		s.noteAct(true)
+	}
+	if s.role == inCode && !s.isCompensation {
+		r.compensated = nil
 	}
 	if s.role.isOwn() && s.row.GetStrand() != 0 {
 		s.strand = s.row.GetStrand()

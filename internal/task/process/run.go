@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -76,8 +75,9 @@ type Run struct {
 	lanes lanes
 	// compensates is true if the code has added a compensation.
 	compensates bool
-	// compensated has the errors of branches that compensations have followed.
-	compensated []error
+	// compensated has the errors of branches that compensations have followed, and compensatedSteps the steps of such errors.
+	compensated      []error
+	compensatedSteps []string
 	// ending is how the process ends after errDone.
 	ending ending
 	// active has the steps that have begun and not returned. working counts those that run code or a turn, waits those that wait for
@@ -243,7 +243,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	r := b.run
 	final, _ := errors.AsType[*Final](err)
 	r.mu.Lock()
-	isCut, hasReturned, compensated := b.isCut, b.hasReturned, r.compensated
+	isCut, hasReturned := b.isCut, b.hasReturned
 	compensates := len(b.compensations) > 0 && r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
 	r.mu.Unlock()
 	if compensates {
@@ -259,7 +259,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	case !hasReturned:
 		return ending{}, err
 	}
-	return r.endingOf(reply, err, compensates || slices.ContainsFunc(compensated, func(e error) bool { return errors.Is(err, e) }))
+	return r.endingOf(reply, err, compensates || err != nil && r.isCompensated(err))
 }
 
 func (r *Run) panicked(cause any) error {

@@ -325,9 +325,8 @@ func (s *step) exit(ran bool) bool {
 	if s.isSilenced() {
 		return false
 	}
-	if s.Branch.noteResult(s.row); s.kind != statev1.Step_KIND_MARK {
-		s.noteAct()
-	}
+	s.Branch.noteResult(s.row)
+	s.noteAct(false)
 	for b, now := s.Branch, time.Now(); b.outer != nil; b = b.outer {
 		b.stepEnded = now
 	}

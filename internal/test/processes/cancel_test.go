@@ -463,3 +463,56 @@ type jobPid struct {
 func (p jobPid) Run(ctx context.Context, r *wrapperspb.StringValue) error {
 	return p.run.Send(ctx, p.Pid, r)
 }
+
+// TestDeferredStepsOfWaitingLosers has deferred steps that need a second run, and set a variable.
+func TestDeferredStepsOfWaitingLosers(t *testing.T) {
+	for name, around := range map[string]func(*process, func(*process) error) error{
+		"plain": func(p *process, f func(*process) error) error { return f(p) },
+		"All":   func(p *process, f func(*process) error) error { return cajun.All(p, "all", 0, f) },
+		"IsNew": func(p *process, f func(*process) error) error { p.IsNew("new"); return f(p) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d, s := new(diary), newServices()
+				startOne(t, func(p *process) error {
+					isReleased := false
+					_, err := cajun.First(p, "first", func(p *process) error { return d.step(p, "work", 100*time.Millisecond) }, func(p *process) error {
+						return around(p, func(p *process) error {
+							defer func() { isReleased = s.failing(p, "release", 1, time.Second) == nil }()
+							return stopped(p)
+						})
+					})
+					s.call(fmt.Sprint(isReleased), "")
+					return errors.Join(err, s.failing(p, "end", 2, time.Second))
+				}, mode)
+				s.want(t, time.Minute, map[string]int{"release": 2, "end": 3, "false": 0})
+			})
+		})
+	}
+}
+
+// TestResendOfChosenBranch lets a branch go on whose rival has had a compensation. It then fails with a compensation of its own.
+func TestResendOfChosenBranch(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d, s := new(diary), newServices()
+		c, pid := startOne(t, func(p *process) error {
+			_, err := cajun.First(p, "work", func(p *process) error { return d.book(p, "rival", time.Minute) }, func(p *process) error {
+				if err := p.Step("check", func(_ context.Context, key string) error {
+					if s.call("check", key) == 1 {
+						return cajun.Final(errBusy)
+					}
+					return nil
+				}); err != nil {
+					return err
+				}
+				return errors.Join(d.book(p, "flight", 0), failWith(p, "hotel", cajun.Final(errBusy)))
+			})
+			return err
+		}, mode)
+		if err := c.Client().Resend(t.Context(), letter(t, c)); err != nil {
+			t.Fatal(err)
+		}
+		d.want(t, time.Minute, "undo rival, flight, undo flight")
+		wantNoProcess(t, c, pid)
+	})
+}
