@@ -55,6 +55,8 @@ type parts struct {
 	breaks []func(*client)
 	// readers run from the start until the checks are done.
 	readers []func(context.Context, *client)
+	// endings wait for work that may rest for long, right after the load.
+	endings []func(context.Context)
 	// repairs run when the work has ended, and may begin new work. waits run after its end, and inspections after them.
 	repairs, waits, inspections []func(context.Context)
 	// reasons report whether a feature explains the error of a request.

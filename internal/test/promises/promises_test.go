@@ -127,6 +127,9 @@ func (w *world) save(appendix string) string {
 	for p, v := range w.broken {
 		text += fmt.Sprintf("BROKEN: %s\n%s\n", p, fmt.Sprintf(v.format, v.arguments...))
 	}
+	if w.ledger != nil {
+		text += w.ledger.String()
+	}
 	text += w.timeline(func(moment, event) bool { return true }) + appendix
 	name := filepath.Join(*folder, fmt.Sprintf("promises-%d-%d.txt", w.seed, len(w.events)))
 	if err := errors.Join(os.MkdirAll(*folder, 0o755), os.WriteFile(name, []byte(text), 0o644)); err != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/trees"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -44,6 +45,9 @@ type world struct {
 	cluster *cajuntest.Cluster
 	stores  *faults.Stores
 	store   *store
+	// ledger is nil without the feature Sagas. turns has the request for each turn of its programs, by the name of the step.
+	ledger *trees.Ledger
+	turns  sync.Map
 	// disturb causes faults until its context ends. It is nil in a calm history.
 	disturb func(context.Context)
 	// crashes counts the faults that may have ended a node. mayBeStale is true if a node may have been declared dead wrongly.
@@ -130,6 +134,9 @@ func (w *world) play(t *testing.T) {
 		readers.Go(func() { read(ctx, w.newClient(w.clients+i)) })
 	}
 	w.load(ctx)
+	for _, await := range w.endings {
+		await(ctx)
+	}
 	hasEnded := w.settle()
 	for i := 0; i < len(w.repairs) && hasEnded; i++ {
 		w.repairs[i](ctx)

@@ -577,7 +577,7 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\x05after\x18\x01 \x01(\x03R\x05after\"_\n" +
 	"\x04Page\x12,\n" +
 	"\aentries\x18\x01 \x03(\v2\x12.promises.v1.EntryR\aentries\x12)\n" +
-	"\x04next\x18\x02 \x01(\v2\x15.promises.v1.PositionR\x04next2\xdb\x05\n" +
+	"\x04next\x18\x02 \x01(\v2\x15.promises.v1.PositionR\x04next2\xec\a\n" +
 	"\x04Cell\x129\n" +
 	"\x02Do\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\t\xb2\xfd\x1b\x05J\x03Act\x124\n" +
 	"\x03Get\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x03\x90\x02\x01\x128\n" +
@@ -588,7 +588,11 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\x04Work\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x01B\x00\x12L\n" +
 	"\x04Line\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\x16\xb2\xfd\x1b\x12\"\x04\x12\x02\b\x01B\x04\b\x01 \x04J\x04Wait\x12B\n" +
 	"\x04Flow\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x018\x01\x12K\n" +
-	"\x03Job\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\x16\xb2\xfd\x1b\x12\"\x04\x12\x02\b\x018\x01B\x02\x10\x02J\x04Task\x1a7\xaa\xfd\x1b3\n" +
+	"\x03Job\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\x16\xb2\xfd\x1b\x12\"\x04\x12\x02\b\x018\x01B\x02\x10\x02J\x04Task\x12B\n" +
+	"\x04Saga\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x018\x01\x12E\n" +
+	"\x04Tree\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x13\xb2\xfd\x1b\x0f\"\x04\x12\x02\b\x018\x01J\x05Trunk\x12D\n" +
+	"\x04Twig\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x12\xb2\xfd\x1b\x0e\"\x04\x12\x02\b\x018\x01B\x04\x10\x02 \x03\x12>\n" +
+	"\x04Leaf\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x018\x01\x1a7\xaa\xfd\x1b3\n" +
 	"\x15promises.v1.CellState\x10\x03(\bZ\x14promises.v1.CellRows`\x012\xc0\x01\n" +
 	"\x04Desk\x12.\n" +
 	"\x02Do\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\x12B\n" +
@@ -638,24 +642,32 @@ var file_promises_v1_promises_proto_depIdxs = []int32{
 	0,  // 13: promises.v1.Cell.Line:input_type -> promises.v1.Request
 	0,  // 14: promises.v1.Cell.Flow:input_type -> promises.v1.Request
 	0,  // 15: promises.v1.Cell.Job:input_type -> promises.v1.Request
-	0,  // 16: promises.v1.Desk.Do:input_type -> promises.v1.Request
-	0,  // 17: promises.v1.Desk.Tell:input_type -> promises.v1.Request
-	2,  // 18: promises.v1.Desk.Note:input_type -> promises.v1.Proof
-	1,  // 19: promises.v1.Cell.Do:output_type -> promises.v1.Reply
-	1,  // 20: promises.v1.Cell.Get:output_type -> promises.v1.Reply
-	9,  // 21: promises.v1.Cell.Entries:output_type -> promises.v1.Page
-	10, // 22: promises.v1.Cell.Tell:output_type -> google.protobuf.Empty
-	10, // 23: promises.v1.Cell.Hint:output_type -> google.protobuf.Empty
-	10, // 24: promises.v1.Cell.Try:output_type -> google.protobuf.Empty
-	10, // 25: promises.v1.Cell.Work:output_type -> google.protobuf.Empty
-	10, // 26: promises.v1.Cell.Line:output_type -> google.protobuf.Empty
-	10, // 27: promises.v1.Cell.Flow:output_type -> google.protobuf.Empty
-	10, // 28: promises.v1.Cell.Job:output_type -> google.protobuf.Empty
-	1,  // 29: promises.v1.Desk.Do:output_type -> promises.v1.Reply
-	10, // 30: promises.v1.Desk.Tell:output_type -> google.protobuf.Empty
-	10, // 31: promises.v1.Desk.Note:output_type -> google.protobuf.Empty
-	19, // [19:32] is the sub-list for method output_type
-	6,  // [6:19] is the sub-list for method input_type
+	0,  // 16: promises.v1.Cell.Saga:input_type -> promises.v1.Request
+	0,  // 17: promises.v1.Cell.Tree:input_type -> promises.v1.Request
+	0,  // 18: promises.v1.Cell.Twig:input_type -> promises.v1.Request
+	0,  // 19: promises.v1.Cell.Leaf:input_type -> promises.v1.Request
+	0,  // 20: promises.v1.Desk.Do:input_type -> promises.v1.Request
+	0,  // 21: promises.v1.Desk.Tell:input_type -> promises.v1.Request
+	2,  // 22: promises.v1.Desk.Note:input_type -> promises.v1.Proof
+	1,  // 23: promises.v1.Cell.Do:output_type -> promises.v1.Reply
+	1,  // 24: promises.v1.Cell.Get:output_type -> promises.v1.Reply
+	9,  // 25: promises.v1.Cell.Entries:output_type -> promises.v1.Page
+	10, // 26: promises.v1.Cell.Tell:output_type -> google.protobuf.Empty
+	10, // 27: promises.v1.Cell.Hint:output_type -> google.protobuf.Empty
+	10, // 28: promises.v1.Cell.Try:output_type -> google.protobuf.Empty
+	10, // 29: promises.v1.Cell.Work:output_type -> google.protobuf.Empty
+	10, // 30: promises.v1.Cell.Line:output_type -> google.protobuf.Empty
+	10, // 31: promises.v1.Cell.Flow:output_type -> google.protobuf.Empty
+	10, // 32: promises.v1.Cell.Job:output_type -> google.protobuf.Empty
+	10, // 33: promises.v1.Cell.Saga:output_type -> google.protobuf.Empty
+	1,  // 34: promises.v1.Cell.Tree:output_type -> promises.v1.Reply
+	1,  // 35: promises.v1.Cell.Twig:output_type -> promises.v1.Reply
+	1,  // 36: promises.v1.Cell.Leaf:output_type -> promises.v1.Reply
+	1,  // 37: promises.v1.Desk.Do:output_type -> promises.v1.Reply
+	10, // 38: promises.v1.Desk.Tell:output_type -> google.protobuf.Empty
+	10, // 39: promises.v1.Desk.Note:output_type -> google.protobuf.Empty
+	23, // [23:40] is the sub-list for method output_type
+	6,  // [6:23] is the sub-list for method input_type
 	6,  // [6:6] is the sub-list for extension type_name
 	6,  // [6:6] is the sub-list for extension extendee
 	0,  // [0:6] is the sub-list for field type_name

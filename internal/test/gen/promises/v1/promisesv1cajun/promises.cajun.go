@@ -99,6 +99,36 @@ type Cell interface {
 	// The call returns when the start of a process is stored. The start waits in a
 	// queue of the actor; see [cajun.QueueOf].
 	Job(context.Context, *promisesv1.Request) error
+
+	// These run the programs of package trees. Request.plan is the number of the program.
+	//
+	// The method starts a process, which runs beside the actor. The call returns
+	// when the start is stored.
+	Saga(context.Context, *promisesv1.Request) error
+
+	// Tree handles calls of the method promises.v1.Cell.Tree.
+	//
+	// The method starts a process, which runs beside the actor, and returns its
+	// reply. If the call ends before, the process goes on, and a call with the
+	// same idempotency key waits for it again. Another process uses [cajun.Await].
+	// A handler cannot call it.
+	Tree(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
+	// Twig handles calls of the method promises.v1.Cell.Twig.
+	//
+	// The method starts a process, which runs beside the actor, and returns its
+	// reply. If the call ends before, the process goes on, and a call with the
+	// same idempotency key waits for it again. Another process uses [cajun.Await].
+	// A handler cannot call it.
+	Twig(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
+	// Leaf handles calls of the method promises.v1.Cell.Leaf.
+	//
+	// The method starts a process, which runs beside the actor, and returns its
+	// reply. If the call ends before, the process goes on, and a call with the
+	// same idempotency key waits for it again. Another process uses [cajun.Await].
+	// A handler cannot call it.
+	Leaf(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
 }
 
 // CellHandlers has the methods of [Cell] that run in the actor.
@@ -118,6 +148,10 @@ type CellHandlers interface {
 type CellProcesses[A any] interface {
 	Flow(*cajun.Process[A], *promisesv1.Request) error
 	Job(*cajun.Process[A], *promisesv1.Request) error
+	Saga(*cajun.Process[A], *promisesv1.Request) error
+	Tree(*cajun.Process[A], *promisesv1.Request) (*promisesv1.Reply, error)
+	Twig(*cajun.Process[A], *promisesv1.Request) (*promisesv1.Reply, error)
+	Leaf(*cajun.Process[A], *promisesv1.Request) (*promisesv1.Reply, error)
 }
 
 // HostCell returns the option for a node that hosts Cell actors. The runtime
@@ -139,6 +173,10 @@ func HostCell[A CellHandlers](spawn func(*cajun.Self, *promisesv1.CellState) (A,
 		cajun.HandleOneWay(cell_Line, A.Line),
 		cajun.HandleProcess(cell_Flow, processes.Flow),
 		cajun.HandleProcess(cell_Job, processes.Job),
+		cajun.HandleProcess(cell_Saga, processes.Saga),
+		cajun.HandleProcessWithReply(cell_Tree, processes.Tree),
+		cajun.HandleProcessWithReply(cell_Twig, processes.Twig),
+		cajun.HandleProcessWithReply(cell_Leaf, processes.Leaf),
 	)
 }
 
@@ -217,6 +255,27 @@ func (p CellPid) Flow(ctx context.Context, req *promisesv1.Request) error {
 // handler.
 func (p CellPid) Job(ctx context.Context, req *promisesv1.Request) error {
 	return cell_Job.Send(ctx, p.Pid, req)
+}
+
+// Saga calls [Cell.Saga] with exactly-once delivery, without waiting for the
+// handler.
+func (p CellPid) Saga(ctx context.Context, req *promisesv1.Request) error {
+	return cell_Saga.Send(ctx, p.Pid, req)
+}
+
+// Tree calls [Cell.Tree] with exactly-once delivery.
+func (p CellPid) Tree(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return cell_Tree.Call(ctx, p.Pid, req)
+}
+
+// Twig calls [Cell.Twig] with exactly-once delivery.
+func (p CellPid) Twig(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return cell_Twig.Call(ctx, p.Pid, req)
+}
+
+// Leaf calls [Cell.Leaf] with exactly-once delivery.
+func (p CellPid) Leaf(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return cell_Leaf.Call(ctx, p.Pid, req)
 }
 
 // ListCells returns the Cell actors with a stored state, in the order of their
@@ -306,6 +365,22 @@ func (UnimplementedCell) Job(context.Context, *promisesv1.Request) error {
 	return cajun.Unimplemented(CellKind, "Job")
 }
 
+func (UnimplementedCell) Saga(context.Context, *promisesv1.Request) error {
+	return cajun.Unimplemented(CellKind, "Saga")
+}
+
+func (UnimplementedCell) Tree(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(CellKind, "Tree")
+}
+
+func (UnimplementedCell) Twig(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(CellKind, "Twig")
+}
+
+func (UnimplementedCell) Leaf(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(CellKind, "Leaf")
+}
+
 // These variables describe the actor Cell and its methods to the runtime, as
 // declared in promises/v1/promises.proto.
 var (
@@ -316,6 +391,7 @@ var (
 			"Do":   {"Act"},
 			"Job":  {"Task"},
 			"Line": {"Wait"},
+			"Tree": {"Trunk"},
 			"Try":  {"Attempt"},
 		},
 		Indexes: []cajun.Index{
@@ -327,6 +403,7 @@ var (
 		Comments: map[string]string{
 			"promises.v1.Cell":           "Cell has all features. Its handlers run the plan that their request names. The test changes the options of the kind for each history.",
 			"promises.v1.Cell.Do":        "The methods with an alias store their work and their replies under another name than their own.",
+			"promises.v1.Cell.Saga":      "These run the programs of package trees. Request.plan is the number of the program.",
 			"promises.v1.Request.number": "Identifies the request. It is 0 for Get, because watches only share the replies of equal requests.",
 		},
 	}
@@ -356,6 +433,29 @@ var (
 		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
 		Queue:    &cajun.QueueOptions{AtOnce: 2},
 	})
+	cell_Saga = cajun.NewOneWay[*promisesv1.Request](cellKind, "Saga", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+	})
+	cell_Tree = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](cellKind, "Tree", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Process:  true,
+	})
+	cell_Twig = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](cellKind, "Twig", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Process:  true,
+		Queue: &cajun.QueueOptions{
+			AtOnce:    2,
+			MaxLength: 3,
+		},
+	})
+	cell_Leaf = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](cellKind, "Leaf", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Process:  true,
+	})
 )
 
 // cellPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
@@ -370,6 +470,10 @@ func (cellPidMethods) List() []any {
 		CellPid{}.Line,
 		CellPid{}.Flow,
 		CellPid{}.Job,
+		CellPid{}.Saga,
+		CellPid{}.Tree,
+		CellPid{}.Twig,
+		CellPid{}.Leaf,
 	}
 }
 
