@@ -177,7 +177,7 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 	if r.over != nil || s.ctx.Err() != nil {
 		return false
 	}
-	r.hasRested = r.hasRested || r.working+r.atGates == 0
+	r.hasRested = r.hasRested || r.working+r.atGates+len(r.queue) == 0 && !r.isBetweenSteps()
 	if r.process.Clock.Now() >= s.row.GetDueNanos() {
 		s.depart()
 	}
