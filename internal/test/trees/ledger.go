@@ -3,6 +3,7 @@ package trees
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -153,6 +154,15 @@ func (l *Ledger) noteEffect(a *attempt, isStored func() bool) {
 func (l *Ledger) noteAnswer(g *Program, reply int64, err error) {
 	l.locked(func() { g.answers = append(g.answers, answer{reply, err}) })
 	l.note("program %d has answered %d, %v", g.ID, reply, err)
+}
+
+// MayStart reports whether the start of a process may be on its way to an actor.
+func (l *Ledger) MayStart(key string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.ContainsFunc(l.programs, func(g *Program) bool {
+		return g.Key == key && len(g.answers) == 0 && (g.parent == nil || g.parent.of.runs > 0)
+	})
 }
 
 // MayCancel notes that a handler tries to cancel the processes of a line.
