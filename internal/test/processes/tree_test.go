@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/faults"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -74,6 +75,8 @@ type forest struct {
 	cluster *cajuntest.Cluster
 	chance  seed.Random
 	turns   atomic.Int64
+	// events gets a token for each line of the timeline, while somebody waits for it.
+	events chan struct{}
 
 	mu       sync.Mutex
 	began    time.Time
@@ -84,6 +87,10 @@ func (f *forest) note(line string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	fmt.Fprintln(&f.timeline, time.Since(f.began), strings.TrimSpace(line))
+	select {
+	case f.events <- struct{}{}:
+	default:
+	}
 }
 
 // Write takes the warnings of the nodes.
@@ -161,18 +168,38 @@ func (f *forest) signal(ctx context.Context, r *rand.Rand) {
 	}
 }
 
-// disturb kills and adds nodes. More than three crashes could make dead letters.
-func (f *forest) disturb(r *rand.Rand) {
-	for range r.IntN(4) {
-		time.Sleep(faults.UpTo(r, 10*f.ledger.Unit, 60*f.ledger.Unit, 300*f.ledger.Unit))
+// awaitEvents returns after some events, so that most faults meet processes at work.
+func (f *forest) awaitEvents(n int) {
+	for range n {
+		select {
+		case <-f.events:
+		case <-time.After(6 * time.Second):
+			return
+		}
+	}
+}
+
+// disturb kills and adds nodes, and lets requests to the store fail. More than three crashes could make dead letters.
+func (f *forest) disturb(r *rand.Rand, stores *faults.Stores) {
+	for range faults.Pick(r, 0, 1, 2, 3, 3, 3) {
+		f.awaitEvents(1 + r.IntN(faults.Pick(r, 5, 20, 50)))
+		time.Sleep(faults.UpTo(r, 1, time.Millisecond, 3*f.ledger.Unit))
 		f.ledger.Fault(func() {
-			if i := r.IntN(f.cluster.Size()); r.IntN(4) > 0 {
+			switch i := r.IntN(f.cluster.Size()); r.IntN(6) {
+			case 0:
+				f.note("NEW node")
+				f.cluster.Add()
+			case 1:
+				trouble := (&faults.Injector{Nodes: 1}).Draw(r, faults.Store).Trouble
+				trouble.Metadata = 0
+				f.note(fmt.Sprintf("TROUBLE %+v", trouble))
+				stores.SetTrouble(trouble)
+				f.awaitEvents(20)
+				stores.SetTrouble(faults.Trouble{})
+			default:
 				f.note(fmt.Sprint("KILL of node ", i))
 				f.cluster.Kill(i)
 				f.cluster.Restart(i)
-			} else {
-				f.note("NEW node")
-				f.cluster.Add()
 			}
 		})
 	}
@@ -185,18 +212,18 @@ var treeSeeds = flag.Int("trees.seeds", 0, "the number of seeds of TestTrees, in
 func TestTrees(t *testing.T) {
 	t.Parallel()
 	for n := range seed.Range(t, cmp.Or(*treeSeeds, thorough.Rounds(40, 1000))) {
-		t.Run(fmt.Sprint("seed ", n), func(t *testing.T) { fakeTime(t, func(t *testing.T) { playForest(t, n) }) })
+		t.Run(fmt.Sprint("seed ", n), func(t *testing.T) { bubble.Test(t, func(t *testing.T) { playForest(t, n) }) })
 	}
 }
 
 func playForest(t *testing.T, n uint64) {
 	random := func(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(n, stream)) }
 	r, stores := random(0), faults.NewStores(seed.New(n, 1))
-	f := &forest{t: t, chance: seed.New(n, 2), began: time.Now()}
+	f := &forest{t: t, chance: seed.New(n, 2), began: time.Now(), events: make(chan struct{})}
 	f.ledger = trees.New(trees.Settings{Keys: []string{"a", "b", "c"}[r.IntN(3):], HasMoreKeys: true, SeesFaults: true, Note: f.note,
 		Unit: faults.Pick(r, time.Millisecond, 10*time.Millisecond, 100*time.Millisecond)})
 	t.Cleanup(func() { time.Sleep(time.Minute); stores.Wait() }) // stopped nodes do not wait for steps that ignore their context
-	f.cluster = cajuntest.Start(t, 1+r.IntN(2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
+	f.cluster = cajuntest.Start(t, faults.Pick(r, 1, 1, 2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
 		cajun.WithState(stores.Connect().State(memstate.New())),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(f, &slog.HandlerOptions{Level: slog.LevelWarn}))))
 	f.cluster.Client()
@@ -209,7 +236,7 @@ func playForest(t *testing.T, n uint64) {
 		all.Go(func() { f.ledger.Play(ctx, random(10+i), f, g) })
 	}
 	all.Go(func() { f.signal(ctx, random(3)) })
-	f.disturb(random(4))
+	f.disturb(random(4), stores)
 	all.Wait()
 	f.check()
 }

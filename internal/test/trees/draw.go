@@ -174,7 +174,7 @@ func (d draft) node() *node {
 	case sortStep, sortTurn:
 		n.failures, n.isFinal = faults.Pick(d.Rand, 0, 0, 0, 0, 1, 2), d.IntN(8) == 0
 		n.hasOptions = d.IntN(6) == 0
-		n.isStubborn = d.SeesFaults && !n.hasOptions && d.IntN(4) == 0
+		n.isStubborn = d.SeesFaults && n.sort == sortStep && !n.hasOptions && d.IntN(4) == 0
 	case sortFirst, sortAll:
 		for i := range 2 + d.IntN(2) {
 			inner := d
