@@ -161,7 +161,9 @@ func (n *node) lastEffect(skips func(key string) bool) (last int) {
 	}
 	for g := n.child; g != nil && !skips(g.Key); g = g.next {
 		for _, inner := range g.nodes {
-			last = max(last, inner.lastEffect(skips))
+			if !inner.isStubborn || inner.undo != nil { // only a compensation waits for a step that ignores its context
+				last = max(last, inner.lastEffect(skips))
+			}
 		}
 	}
 	return last
