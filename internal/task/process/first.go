@@ -121,7 +121,7 @@ func (s *step) noteChoice(all []*Branch, chosen *Branch) (replayed []uint32) {
 	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool {
 		isApart := other.isApart()
 		if isApart {
-			close(other.ready)
+			other.letGoOn()
 		}
 		return isApart
 	})

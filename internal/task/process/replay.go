@@ -181,11 +181,17 @@ func (r *Run) dequeue() time.Duration {
 			return left
 		}
 		r.queue, r.since = r.queue[1:], time.Now()
-		if close(s.ready); s.row != nil && r.hasGaps() {
+		if s.letGoOn(); s.row != nil && r.hasGaps() {
 			r.gaps, r.next = r.gaps+1, r.since.Add(gap)
 		}
 	}
 	return 0
+}
+
+// letGoOn wakes a step that leaves the queue. Its rest ends at once, or the run would seem idle until its goroutine runs. r.mu is held.
+func (s *step) letGoOn() {
+	close(s.ready)
+	s.rest.set(s.run, false)
 }
 
 // awaitOrder returns true when the step may go on, and false when its run has ended.
@@ -193,7 +199,13 @@ func (s *step) awaitOrder() bool {
 	if s.ready == nil {
 		return true
 	}
-	s.setRest(true)
+	s.run.mu.Lock()
+	select {
+	case <-s.ready:
+	default:
+		s.rest.set(s.run, true)
+	}
+	s.run.mu.Unlock()
 	defer s.setRest(false)
 	select {
 	case <-s.ready:

@@ -159,7 +159,7 @@ func (r *Run) unstall() {
 		goesOn := s.kind == statev1.Step_KIND_MARK ||
 			!slices.ContainsFunc(r.ahead, func(name string) bool { return r.isAhead(name) && r.blocks(r.steps[name], s) })
 		if goesOn {
-			close(s.ready)
+			s.letGoOn()
 		}
 		return goesOn
 	})
