@@ -51,7 +51,8 @@ func (l *Ledger) Check(j Judge) {
 		for _, n := range g.nodes {
 			j.checkAttempts(n)
 			j.checkOrder(n)
-			if b := n.in; n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasAttempt || b.isEntered && l.SeesFaults && l.faults == 0) {
+			// After a crash, the code may end before the block, unless that has a result.
+			if b := n.in; n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || b.isEntered && l.SeesFaults && l.faults == 0) {
 				j.Expect(DeferredRun, n.hasEffect(), "%s has had no effect in %v", n.name, g)
 			}
 		}

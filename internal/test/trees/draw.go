@@ -52,7 +52,7 @@ type block struct {
 	deferred *node
 	outer    *block
 	// These tell what any run has done in it.
-	isEntered, hasAttempt, hasReturned bool
+	isEntered, hasResult, hasReturned bool
 }
 
 type sort string

@@ -101,8 +101,9 @@ func (l *Ledger) Fault(f func()) {
 }
 
 // mostRuns ends a process that runs again and again, which could keep the fake time from going on.
-const mostRuns = 1000
+const mostRuns = 500
 
+// beginRun returns nil if the program has too many runs.
 func (l *Ledger) beginRun(id int64, started time.Time) (g *Program) {
 	l.locked(func() {
 		g = l.programs[id]
@@ -110,7 +111,8 @@ func (l *Ledger) beginRun(id int64, started time.Time) (g *Program) {
 			g.starts = map[time.Time]bool{}
 		}
 		if g.runs > mostRuns {
-			panic("the program has too many runs")
+			g = nil
+			return
 		}
 		g.isStarted, g.starts[started] = true, true
 	})
@@ -134,9 +136,6 @@ func (l *Ledger) beginAttempt(n *node, seen, key string) *attempt {
 		l.events++
 		n.attempts = append(n.attempts, a)
 		a.number, a.faults, a.began = len(n.attempts), l.faults, l.events
-		for b := n.in; b != nil; b = b.outer {
-			b.hasAttempt = true
-		}
 	})
 	l.note("%s begins attempt %d", n.name, a.began)
 	return a

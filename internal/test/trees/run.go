@@ -56,6 +56,9 @@ func (v *variables) String() string { return strings.Join(v.seen, " ") }
 // Run is the code of all processes. id is the request.
 func Run[A any](l *Ledger, h Host[A], p *cajun.Process[A], id int64) (int64, error) {
 	g, v := l.beginRun(id, p.Started()), new(variables)
+	if g == nil {
+		return 0, cajun.Final(errors.New("the program has too many runs"))
+	}
 	if g.Method == Saga { // otherwise an error would make it a dead letter
 		p.Compensate(func(*cajun.Process[A]) error { return nil })
 	}
@@ -115,6 +118,11 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 		r.noteAnswer(n.child, result, err)
 	}
 	v.see(n, result, err)
+	r.locked(func() {
+		for b := n.in; b != nil; b = b.outer {
+			b.hasResult = true
+		}
+	})
 	v.hasResult = true
 	return err
 }
