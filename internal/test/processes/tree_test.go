@@ -211,7 +211,11 @@ var treeSeeds = flag.Int("trees.seeds", 0, "the number of seeds of TestTrees, in
 // cancelled. Package trees has the promises. A seed does not fix the order of goroutines, so repeat a failure with -count.
 func TestTrees(t *testing.T) {
 	t.Parallel()
-	for n := range seed.Range(t, cmp.Or(*treeSeeds, thorough.Rounds(40, 1000))) {
+	seeds := thorough.Rounds(50, 1000)
+	if bubble.RaceDetector { // as in TestModel
+		seeds = thorough.Rounds(10, 50)
+	}
+	for n := range seed.Range(t, cmp.Or(*treeSeeds, seeds)) {
 		t.Run(fmt.Sprint("seed ", n), func(t *testing.T) { bubble.Test(t, func(t *testing.T) { playForest(t, n) }) })
 	}
 }
