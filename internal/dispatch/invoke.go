@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -127,6 +128,9 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	switch turn, scope := actor.Inside(ctx); {
 	case (turn != nil || scope != nil) && spec.IsSlow():
 		return rpc.HandlerAwaitsProcess(spec)
+	case spec.IsSlow() && o.options.key == nil && process.AttemptID(ctx) != 0:
+		return rpc.FailedPrecondition("%s was not called, because it is a process, and each attempt of the step would start another one: "+
+			"call cajun.Await instead of the step, or pass the key of the step with cajun.WithIdempotencyKey", spec.Path())
 	case turn != nil:
 		o.turn = turn
 		o.joined, fail = turn.Join(ctx, &o.Call)

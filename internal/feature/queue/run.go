@@ -174,7 +174,7 @@ func (qs *Queues) GrantProcesses(now int64) *rpc.Failure {
 		}
 		meter.EndUnless(runs, now)
 		for _, number := range line[:min(len(line), q.AtOnce())] {
-			if j.ProcessDue(j.Process(number)) <= now && !runs(number) {
+			if j.ProcessDue(j.Process(number)) <= now && r.Processes.NeedsAdmission(r.Key, number) {
 				due[q.Method] = append(due[q.Method], number)
 			}
 		}

@@ -137,7 +137,7 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 		return o.value, o.err
 	case <-ctx.Done():
 	}
-	if end, _ := ctx.Deadline(); s.isLost() && s.hasCompensations() { // these must not begin before its effect
+	if end, _ := ctx.Deadline(); s.isLost() && s.isAwaited() {
 		timer := time.NewTimer(time.Until(end))
 		defer timer.Stop()
 		select {

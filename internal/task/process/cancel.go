@@ -85,16 +85,21 @@ func (b *Branch) adopt(inner *Branch) {
 	b.compensations, inner.compensations = append(b.compensations, inner.compensations...), nil
 }
 
-// hasCompensations reports whether a compensation may follow the cancellation of the branch.
-func (b *Branch) hasCompensations() bool {
+// isAwaited reports whether the cancellation of the branch waits for its running steps, so that their effects come before what follows.
+// Only First does not, because it may be a time limit, unless a compensation may follow.
+func (b *Branch) isAwaited() bool {
 	b.run.mu.Lock()
 	defer b.run.mu.Unlock()
+	cancelled := b
+	for cancelled.outer != nil && cancelled.outer.isLost() {
+		cancelled = cancelled.outer
+	}
 	for ; b != nil; b = b.outer {
 		if len(b.compensations) > 0 {
 			return true
 		}
 	}
-	return false
+	return cancelled.first == "" || cancelled.isOfAll
 }
 
 func (b *Branch) isLost() bool { return b.over.Err() != nil }
@@ -130,7 +135,9 @@ func (g *group) compensate(b *Branch) bool {
 	if len(all) == 0 {
 		return false
 	}
-	g.hasCompensated = true
+	if g.hasCompensated = true; !shield.isPast {
+		r.needsNewNodes()
+	}
 	g.start(shield, func(shield *Branch) error {
 		b.awaitAttempts()
 		for _, c := range slices.Backward(all) {
@@ -323,11 +330,15 @@ func (s *step) decide(branch uint32, replayed []uint32) bool {
 	r.mu.Lock()
 	s.setWorking(true)
 	r.mu.Unlock()
-	row, err := r.storeStep(s.name, func() *statev1.Step {
-		row := s.ended(strconv.AppendUint(nil, uint64(branch), 10), nil)
-		row.IsCompensating, row.Replayed = true, replayed
-		return row
-	})
+	var row *statev1.Step
+	err := r.storeGuard()
+	if err == nil {
+		row, err = r.storeStep(s.name, func() *statev1.Step {
+			row := s.ended(strconv.AppendUint(nil, uint64(branch), 10), nil)
+			row.IsCompensating, row.Replayed = true, replayed
+			return row
+		})
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if s.setWorking(false); err != nil {

@@ -122,6 +122,9 @@ func (r *Run) conclude(end error) error {
 		case err == nil:
 			if dead != nil {
 				r.process.DeadLetter(dead)
+			} else if f := r.ending.failure; end == errDone && f != nil && !r.ending.isCancelled && r.row.GetAwaiter() == nil {
+				r.process.Logger.Warn("a process has ended with an error, after its compensations", "kind", r.method.Spec.Kind.Name,
+					"method", r.method.Spec.Name, "error", f.GetMessage()) // nobody else gets the text
 			}
 			return end
 		case errors.Is(err, errStopped), errors.As(err, new(again)):

@@ -117,6 +117,9 @@ func (s *step) noteChoice(all []*Branch, chosen *Branch) (replayed []uint32) {
 		if b != chosen && !b.isSilent {
 			replayed = append(replayed, b.index)
 		}
+		if b != chosen && len(b.compensations) > 0 {
+			r.needsNewNodes()
+		}
 	}
 	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool {
 		isApart := other.isApart()

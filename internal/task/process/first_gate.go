@@ -98,7 +98,7 @@ func (s *step) awaitRivals() bool {
 			left, wake = settleTime, g.open
 		case s.isLost():
 			return false
-		case !r.isEnding() || s.role == inStep:
+		case !r.isEnding() || s.role == inStep || s.isAdmitted && r.onlyAsks():
 			return true
 		}
 		s.setWorking(false)

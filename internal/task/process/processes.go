@@ -106,7 +106,7 @@ const LookAgain = time.Minute
 // It returns the time at which the next one is due, or 0. The caller holds the lock of j. If begin is not nil, the caller must call it
 // when everything in j is stored, or with the error if that fails. A process must not begin before its start is stored.
 //
-// admit is asked right before a run begins. If it refuses, the process stays due.
+// admit is asked right before a run begins, or a retry within one. If it refuses, the process stays due.
 func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(method string, number uint64) bool) (next int64, begin func(error)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -131,6 +131,13 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 					}
 					run.wakeWaits()
 				})
+			}
+			switch {
+			case p.run.admission.Load() != asked:
+			case at <= now && admit(method, number):
+				ready = append(ready, p.run.admitRetry())
+			case next == 0 || max(at, now) < next:
+				next = max(at, now)
 			}
 		case s.isDraining(), isCancelling:
 		case at <= now && attempt.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark

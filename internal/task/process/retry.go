@@ -21,7 +21,7 @@ import (
 // other goroutines go on. When all of them only wait, the run ends with a pause.
 //
 // The next attempt belongs to a new run, which gives its function fresh variables. Only the attempt of another step keeps a run from ending.
-// Then the retry is made in the same run, unless a queue has to admit it, or its function has steps.
+// Then the retry is made in the same run, unless its function has steps, or its queue does not admit it.
 // Such a step is overdue: the others soon begin no further attempt, so that the run can end.
 //
 // The row of the process repeats the plan that is due first. Operators, queues and nodes of v0.4.0 read only that.
@@ -230,7 +230,8 @@ func (s *step) awaitRetry(isRetry bool) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	plan := r.plans[s.name]
-	needsQueue := r.method.Spec.Options.Queue != nil && plan.GetFailedNanos() > r.admitted // its rate counts each retry
+	hasQueue := r.method.Spec.Options.Queue != nil
+	needsQueue := hasQueue && plan.GetFailedNanos() > r.admitted // its rate counts each retry
 	if plan == nil || !isRetry && !needsQueue && r.untilDue(plan) == 0 {
 		return true
 	}
@@ -242,27 +243,34 @@ func (s *step) awaitRetry(isRetry bool) bool {
 	defer s.rest.set(r, false)
 	defer s.setOverdue(false)
 	for r.over == nil && s.ctx.Err() == nil {
-		left, wake := r.untilDue(plan), r.changed
+		left, wake, isNewQuestion := r.untilDue(plan), r.changed, false
+		s.asks = false
 		switch r.nudge(); {
 		case left > 0 && left != never:
-		case left == never, r.method.Spec.Options.Queue != nil, isRetry && (len(r.ofSteps) > 0 || r.method.hasInnerSteps.Load()):
+		case left == never, isRetry && (len(r.ofSteps) > 0 || r.method.hasInnerSteps.Load()):
 			left = never
-		case isRetry && r.attempting == 0:
+		case (isRetry || hasQueue) && r.attempting == 0:
 			if r.attemptBegan == nil {
 				r.attemptBegan = make(chan struct{})
 			}
 			left, wake = never, r.attemptBegan
+		case hasQueue && !r.admission.take():
+			left, s.asks, isNewQuestion = never, true, r.admission.ask()
 		default:
 			r.failing, s.isFailing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s }), false
 			r.since, r.hasRetried, s.began = time.Now(), r.hasRetried || isRetry, r.nextTime()
+			s.isAdmitted = hasQueue
 			s.setWorking(true)
 			return true
 		}
 		s.setOverdue(left == never)
-		r.mu.Unlock()
+		if r.mu.Unlock(); isNewQuestion {
+			r.process.Wake(r.process.key)
+		}
 		s.sleep(left, wake)
 		r.mu.Lock()
 	}
+	r.dropAdmission()
 	return false
 }
 

@@ -50,6 +50,7 @@ type Run struct {
 	cancelCode func()
 	// needsGuard is true after needsNewNodes, and isGuarded if the guard is stored.
 	needsGuard, isGuarded atomic.Bool
+	admission             admission
 	causeReaders
 	// search is set in a run that only finds the conditions of waits. It runs no step, and stores nothing.
 	search *search

@@ -49,7 +49,9 @@ type step struct {
 	ready chan struct{}
 	// These say in which counter of the run the step is.
 	isWorking, isWaiting, isFailing, isOverdue, isAtGate, isAttempting bool
-	rest                                                               resting
+	// asks is true while a retry waits for its queue. isAdmitted is true for the attempt that follows.
+	asks, isAdmitted bool
+	rest             resting
 	// expectsEnd is true for a wait from expectEnd until it looks again. mayEnd is true during that look, and during the first one.
 	expectsEnd, mayEnd bool
 	// released is closed when the step may leave a run that has ended.

@@ -48,8 +48,11 @@ func holdSteps(t *testing.T, timeout time.Duration, long func(context.Context, *
 	c.Add()
 	time.Sleep(5 * time.Second)
 	start(false, func(p *process) error {
-		return p.With(cajun.StepOptions{Timeout: timeout}).Step("long", func(ctx context.Context, _ string) error {
-			long(ctx, p, func() error { _, err := reply.Call(ctx, cajun.NewPid(p, kind, p.Key()), number(0)); return err })
+		return p.With(cajun.StepOptions{Timeout: timeout}).Step("long", func(ctx context.Context, key string) error {
+			long(ctx, p, func() error {
+				_, err := reply.Call(cajun.WithIdempotencyKey(ctx, key), cajun.NewPid(p, kind, p.Key()), number(0))
+				return err
+			})
 			return nil
 		})
 	})

@@ -344,3 +344,30 @@ func TestInternalTextStaysInternal(t *testing.T) {
 		}
 	})
 }
+
+// TestCallOfProcessInStep calls a child that takes longer than an attempt of the step.
+func TestCallOfProcessInStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c := startAgents(t, func(p *process, hasKey int64) (int64, error) {
+			reply, err := cajun.Step(p.With(cajun.StepOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 5}}), "child", func(ctx context.Context, key string) (*wrappedInt, error) {
+				if hasKey == 1 {
+					ctx = cajun.WithIdempotencyKey(ctx, key)
+				}
+				return agent(p, "child").Research(ctx, number(7))
+			})
+			return reply.GetValue(), err
+		}, func(p *process, n int64) (int64, error) {
+			err := d.step(p, "charge", 0)
+			p.Sleep("long", 12*time.Minute)
+			return n, err
+		}, mode)
+		if got := later(t.Context(), agent(c.Client(), "a").Plan, 0)(); !strings.Contains(got, "call cajun.Await") {
+			t.Errorf("without a key, the result is %s", got)
+		}
+		if got := later(t.Context(), agent(c.Client(), "a").Plan, 1)(); got != "7" {
+			t.Errorf("with a key, the result is %s", got)
+		}
+		d.want(t, time.Hour, "charge")
+	})
+}

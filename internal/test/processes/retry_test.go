@@ -164,6 +164,49 @@ func TestRateCountsEachRetry(t *testing.T) {
 	})
 }
 
+// TestQueueAdmitsRetryBesideStep has a step of five minutes beside two that fail. Their retries follow the rules of the queue.
+func TestQueueAdmitsRetryBesideStep(t *testing.T) {
+	for name, c := range map[string]struct {
+		queue cajun.QueueOptions
+		// closes is the pause of the whole queue. calls are those after 10 s, and after each further minute.
+		closes time.Duration
+		calls  []int
+	}{
+		"plain":  {calls: []int{4}},
+		"rate":   {queue: cajun.QueueOptions{Rate: 1, Per: time.Minute}, calls: []int{2, 3, 4}},
+		"closed": {closes: time.Minute, calls: []int{2, 4}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s := newServices()
+				tool := func(name string) func(*process) error {
+					return func(p *process) error {
+						return p.Step(name, func(_ context.Context, key string) error {
+							if time.Sleep(time.Second); s.call(name, key) > 1 {
+								return nil
+							} else if c.closes > 0 && name == "a" {
+								return cajun.RetryAllIn(errBusy, c.closes)
+							}
+							return cajun.RetryIn(errBusy, time.Second)
+						})
+					}
+				}
+				startWith(t, cajun.MethodOptions{Queue: &c.queue}, func(p *process) error {
+					return cajun.All(p, "all", 0, tool("a"), tool("b"), func(p *process) error { return s.slow(p, "model", 4*time.Minute) })
+				}, mode)
+				time.Sleep(10 * time.Second)
+				for i, want := range c.calls {
+					if got := s.count("a") + s.count("b"); got != want {
+						t.Errorf("in minute %d, the tools have had %d calls, want %d", i, got, want)
+					}
+					time.Sleep(time.Minute)
+				}
+				s.want(t, 5*time.Minute, map[string]int{"a": 2, "b": 2, "model": 1})
+			})
+		})
+	}
+}
+
 // TestRetriesOfStepsInSteps lets the inner step fail, or the outer one after it. The function of the outer one may use a goroutine.
 func TestRetriesOfStepsInSteps(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {

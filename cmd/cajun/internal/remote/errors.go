@@ -195,7 +195,7 @@ func (c *Client) explainCode(err error) error {
 		text = fmt.Sprintf("no answer from %s within %s: try again with a longer --timeout, or call another node",
 			c.url.Host, human.Duration(c.timeout))
 	case connect.CodeUnimplemented:
-		text = fmt.Sprintf("%s does not know this request (%s): it is not the console of a node, or has another version",
+		text = fmt.Sprintf("%s does not know this request (%s): it is not the console of a node, or a node has another version",
 			c.url.Host, text)
 	case connect.CodeUnavailable:
 		text = fmt.Sprintf("%s cannot answer now: %s", c.url.Host, text)

@@ -1,0 +1,121 @@
+package processes
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+	"google.golang.org/protobuf/proto"
+)
+
+// This file tests what follows a cancellation or a compensation.
+
+// TestCancellationAwaitsDeafStep has no compensation. Only First goes on before the step has ended, also around an All.
+func TestCancellationAwaitsDeafStep(t *testing.T) {
+	for way, w := range cancellations() {
+		t.Run(way, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d := new(diary)
+				c := cajuntest.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
+					if n.GetValue() == 2 {
+						return d.step(p, "next", 0)
+					}
+					return w.run(p, func(p *process) error {
+						return cajun.All(p, "inner", 0, func(p *process) error {
+							return p.Step("charge", func(ctx context.Context, key string) error {
+								time.Sleep(time.Minute)
+								d.write("charge", key)
+								return ctx.Err()
+							})
+						})
+					})
+				}))
+				pid := cajun.NewPid(c.Client(), orders, "17")
+				begin(t, pid, 1)
+				time.Sleep(5 * time.Second)
+				w.cancel(t, c, pid)
+				begin(t, pid, 2)
+				if way == "stop" || way == "time limit" {
+					d.want(t, time.Minute, "next, charge")
+				} else {
+					d.want(t, time.Minute, "charge, next")
+				}
+			})
+		})
+	}
+}
+
+// TestCompensationsNeedNewNodes looks at the stored process during a compensation, which v0.4.0 would leave out.
+func TestCompensationsNeedNewNodes(t *testing.T) {
+	saga := func(p *process) error {
+		p.Compensate(func(p *process) error { p.Sleep("undo", time.Hour); return nil })
+		p.Sleep("work", time.Minute)
+		return cajun.Final(errBusy)
+	}
+	for name, code := range map[string]func(*process) error{"error": saga, "loser": func(p *process) error {
+		_, err := cajun.First(p, "first", saga, func(p *process) error { p.Sleep("limit", time.Second); return nil })
+		return err
+	}} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				store := memstate.New()
+				startOne(t, code, mode, cajun.WithState(store))
+				time.Sleep(2 * time.Minute)
+				if n := guardedProcesses(t, store); n != 1 {
+					t.Errorf("%d processes are guarded", n)
+				}
+			})
+		})
+	}
+}
+
+// guardedProcesses counts the processes of orders whose requests v0.4.0 cannot read.
+func guardedProcesses(t *testing.T, store state.Store) (n int) {
+	for shard := range uint32(1024) {
+		actors, err := store.Scan(t.Context(), state.Shard{Kind: orders.Name, Number: shard}, "", 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, actor := range actors {
+			for _, row := range actor.Rows {
+				task := new(statev1.StoredTask)
+				if proto.Unmarshal(row.Value, task) == nil && proto.Unmarshal(task.GetMessage().GetPayload(), new(wrappedInt)) != nil {
+					n++
+				}
+			}
+		}
+	}
+	return n
+}
+
+// logDiary takes the lines of a log.
+type logDiary struct{ diary }
+
+func (d *logDiary) Write(line []byte) (int, error) {
+	d.write(string(line), string(line))
+	return len(line), nil
+}
+
+func TestCompensatedErrorIsLogged(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		log := new(logDiary)
+		startOne(t, func(p *process) error {
+			p.Compensate(func(*process) error { return nil })
+			return failWith(p, "charge", cajun.Final(errBusy))
+		}, mode, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		time.Sleep(time.Minute)
+		log.mu.Lock()
+		defer log.mu.Unlock()
+		if text := fmt.Sprint(log.names); strings.Count(text, "after its compensations") != 1 || !strings.Contains(text, "error=429") {
+			t.Errorf("the log is %s", text)
+		}
+	})
+}
