@@ -371,3 +371,36 @@ func TestCallOfProcessInStep(t *testing.T) {
 		d.want(t, time.Hour, "charge")
 	})
 }
+
+// TestEndOfParentCancelsChild ends a parent without its code.
+func TestEndOfParentCancelsChild(t *testing.T) {
+	for name, end := range map[string]func(context.Context, *cajuntest.Cluster) error{
+		"operator": func(ctx context.Context, c *cajuntest.Cluster) error {
+			admin := c.Client().Runtime().Admin()
+			r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "parent"})
+			if err == nil {
+				_, err = admin.ChangeProcess(ctx, &adminv1.ChangeProcessRequest{Kind: agents.Name, Key: "parent", Id: r.GetProcesses()[0].GetId(),
+					Change: adminv1.ProcessChange_PROCESS_CHANGE_CANCEL})
+			}
+			return err
+		},
+		"deletion": func(ctx context.Context, c *cajuntest.Cluster) error {
+			_, err := dismiss.Call(ctx, agent(c.Client(), "parent").Pid, new(wrappedBool))
+			return err
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d := new(diary)
+				c := startAgents(t, ask, func(p *process, _ int64) (int64, error) { return 0, d.book(p, "flight", time.Minute) }, mode)
+				result := later(t.Context(), agent(c.Client(), "parent").Plan, 1)
+				time.Sleep(5 * time.Second)
+				if err := end(t.Context(), c); err != nil {
+					t.Fatal(err)
+				}
+				result()
+				d.want(t, 2*time.Minute, "undo flight")
+			})
+		})
+	}
+}
