@@ -216,7 +216,6 @@ func (s *step) conclude(value []byte, err error) bool {
 		s.fail(err)
 		return s.row.GetEndedNanos() != 0
 	case len(value) > MaxResult:
-		s.value = value
 		return s.succeeded(s.run.process.checkResult(s.name, value)) && s.store(value, nil)
 	case s.hold(value):
 		return true
@@ -247,6 +246,7 @@ func (b *Branch) Turn(name string, o StepOptions, f func(ctx context.Context, ac
 func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
 	r := s.run
 	var ended *statev1.Step
+	var value []byte
 	err := r.commitStep(s, func(ctx context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 		if ended = a.Step(r.process.number, s.name); ended.GetEndedNanos() != 0 {
 			return nil, nil // an earlier attempt was stored, although its commit has reported nothing
@@ -254,7 +254,6 @@ func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
 		if s.isCancelledIn(a, row) {
 			return nil, errCut
 		}
-		var value []byte
 		var err error
 		if runInTurn(func() { value, err = f(s.withAttempt(ctx), a.Instance()) }); err != nil {
 			return nil, err
@@ -268,6 +267,7 @@ func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
 	if err != nil { // after errStopped, the turn may still run
 		return s.conclude(nil, err)
 	}
+	s.value = value
 	s.setRow(ended)
 	return true
 }

@@ -20,6 +20,7 @@ import (
 func (s *step) store(value []byte, failure *statev1.Failure) bool {
 	ended, err := s.run.storeStep(s.name, func() *statev1.Step { return s.ended(value, failure) })
 	if err == nil {
+		s.value = value
 		s.setRow(ended)
 	}
 	return s.succeeded(err)

@@ -150,7 +150,7 @@ func (s *step) load() bool {
 	}
 	r.needsNewNodes() // the commit of the result had no guard if the process was a dead letter
 	var err error
-	if !v.Is(s.value) { // otherwise its function has just returned it
+	if !v.Is(s.value) { // otherwise this run has just made it
 		s.value, err = r.readValue(v, fmt.Sprintf("the result of the step %q", s.name))
 	}
 	r.mu.Lock()

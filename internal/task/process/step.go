@@ -92,7 +92,7 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 		leaveCode()
 		defer r.enterCode()
 	}
-	if ran && !(r.storeHeld() == nil && s.start() && work(s) && s.load() && s.end() && s.awaitOrder() && s.mayGoOn()) {
+	if ran && !(r.storeHeld() == nil && s.start() && work(s) && s.end() && s.load() && s.awaitOrder() && s.mayGoOn()) {
 		return s.leave()
 	}
 	// 4. The code gets the result.
@@ -304,7 +304,8 @@ func (s *step) end() bool {
 	delete(r.plans, s.name)
 	r.hasForeignResult = r.hasForeignResult || s.role.isOfProgram()
 	s.setWorking(false)
-	if s.role != inCode && s.role != inStep && len(r.active) > 1 && !s.isApart() {
+	s.noteRead()
+	if s.role != inCode && s.role != inStep && (len(r.active) > 1 || s.isReading) && !s.isApart() {
 		r.enqueue(s, s.row.GetEndedNanos())
 	}
 	return r.over == nil

@@ -125,6 +125,7 @@ func (s *step) look(c *condition) (bool, error) {
 		return isOver, nil
 	}
 	var ended *statev1.Step
+	var value []byte
 	err := r.commit(func(ctx context.Context, a Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
 		if ended = a.Step(p.number, s.name); ended.GetEndedNanos() != 0 {
 			return nil, nil // a turn of the actor has stored the result
@@ -140,7 +141,7 @@ func (s *step) look(c *condition) (bool, error) {
 		r.mu.Lock()
 		isAlone := len(r.unsaved) == 0 || len(r.unsaved) == 1 && r.unsaved[s.name] != nil
 		if ended != nil {
-			ended.EndedNanos = r.nextTime()
+			ended.EndedNanos, value = r.nextTime(), ended.GetValue()
 		}
 		r.mu.Unlock()
 		if ended != nil {
@@ -155,6 +156,7 @@ func (s *step) look(c *condition) (bool, error) {
 		return false, err
 	}
 	p.unregister(s.name)
+	s.value = value
 	s.setRow(ended)
 	return true, nil
 }

@@ -1,0 +1,63 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+)
+
+// This file has large values in a store that is slow, or fails.
+
+// TestFreshResultKeepsOrder ends a wait with a large result, whose read fails until a later result exists.
+func TestFreshResultKeepsOrder(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		var hasReleased atomic.Bool
+		l := startLibrary(t, func(p *process, _ *blob) error {
+			first := make(chan string, 2)
+			go func() {
+				cajun.Wait(p, "large", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return content(1, mib), yes })
+				first <- "large"
+			}()
+			go func() {
+				_ = p.Step("slow", func(context.Context, string) error {
+					until(t, "the release", hasReleased.Load)
+					return nil
+				})
+				first <- "slow"
+			}()
+			if winner, _ := <-first, <-first; winner != "large" {
+				return cajun.Final(errors.New("the later result has come first"))
+			}
+			return nil
+		}, cajun.WithProcessReplay(false))
+		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		began := time.Now()
+		until(t, "both steps have begun", func() bool { return time.Since(began) > time.Second })
+		l.store.failingReads.Store(9)
+		l.call(release, true)
+		l.call(release, false) // a late turn stores the result before it
+		until(t, "the first read", func() bool { return l.store.reads.Load() > 0 })
+		hasReleased.Store(true)
+		l.wantEnds(1)
+	})
+}
+
+// TestOwnResultIsNotRead has the steps whose results the run makes itself.
+func TestOwnResultIsNotRead(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		want := content(1, mib)
+		l := startLibrary(t, func(p *process, _ *blob) error {
+			turned, err := cajun.Turn(p, "turn", func(context.Context, *order) (*blob, error) { return want, nil })
+			seen, _ := cajun.Wait(p, "wait", day, func(*order) (*blob, bool) { return want, true })
+			return errors.Join(err, same(turned, want), same(seen, want), fetch(p, "step", want))
+		}, cajun.WithProcessReplay(false))
+		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		if l.wantEnds(1); l.store.reads.Load() > 0 {
+			t.Errorf("%d reads", l.store.reads.Load())
+		}
+	})
+}
