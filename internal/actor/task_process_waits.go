@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -223,11 +224,19 @@ func (d *durable) submitLateWaits() (hasStaged bool, fail *rpc.Failure) {
 		ends := process.Ends{Room: max(a.shard.node.State.Limits().Rows/2, 1), IsLate: true, PutsValues: true}
 		d.endWaits(d.base, numbers, &ends)
 		if len(ends.Changes) == 0 {
-			return hasStaged, nil
+			return hasStaged, failureOf(&ends)
 		}
 		w := journal.Write{Cause: journal.ByUpkeep, Changes: ends.Changes, Wakes: true}
-		if hasStaged, fail = true, d.submit(w); fail != nil || !ends.IsPartial {
-			return hasStaged, fail
+		if hasStaged, fail = true, d.submit(w); fail != nil || !ends.IsPartial || ends.Err != nil {
+			return hasStaged, cmp.Or(fail, failureOf(&ends))
 		}
 	}
+}
+
+// failureOf returns why no handler may change the state now, or nil. The call can be repeated.
+func failureOf(ends *process.Ends) *rpc.Failure {
+	if ends.Err == nil {
+		return nil
+	}
+	return rpc.Unavailable("the wait of a process has to get its result first: %v", ends.Err)
 }

@@ -117,6 +117,8 @@ type Ends struct {
 	HasFailed bool
 	// IsPartial is true if results had no room. The state must not change until a late turn has stored them.
 	IsPartial bool
+	// Err is the reason why a result cannot be found or stored now. It may pass, and IsPartial is true.
+	Err error
 	// Left gets a checksum of each result without room, unless it is nil. It leaves out waits whose time is over.
 	Left  map[WaitID]uint32
 	bytes int

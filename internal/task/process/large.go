@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"time"
@@ -86,8 +87,8 @@ func (p *process) putApart(a Actor, name string, s *statev1.Step) (bool, error) 
 // putWaitApart is putApart for a wait that the turn of another call ends. Only a late turn can write before its commit.
 func (p *process) putWaitApart(a Actor, name string, ended *statev1.Step, e *Ends) {
 	if e.PutsValues && isLarge(ended) && len(e.Changes) < e.Room {
-		isApart, _ := p.putApart(a, name, ended) // after an error, the commit fails, too
-		e.needsGuard = e.needsGuard || isApart
+		isApart, err := p.putApart(a, name, ended)
+		e.needsGuard, e.Err = e.needsGuard || isApart, cmp.Or(e.Err, err)
 	}
 }
 

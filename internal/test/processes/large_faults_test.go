@@ -61,3 +61,22 @@ func TestOwnResultIsNotRead(t *testing.T) {
 		}
 	})
 }
+
+// TestFailedValueOfShortChange cannot store the result of a wait at first. The next call must not take the change back meanwhile.
+func TestFailedValueOfShortChange(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		want := content(1, mib)
+		l := startLibrary(t, func(p *process, _ *blob) error {
+			got, _ := cajun.Wait(p, "yes", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return want, yes })
+			return same(got, want)
+		}, cajun.WithProcessReplay(false))
+		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		sleeps(t, l.Cluster, l.pid)
+		l.store.failingGuards.Store(6)
+		l.call(release, true)
+		l.call(release, false)
+		if l.wantEnds(1); l.store.failingGuards.Load() > 0 {
+			t.Error("the store has not failed")
+		}
+	})
+}

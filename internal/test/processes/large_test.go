@@ -64,6 +64,8 @@ type valueStore struct {
 	// While isCut is true, commits fail as soon as a piece is stored. cut counts them.
 	isCut atomic.Bool
 	cut   atomic.Int64
+	// The next failingGuards preparations for collections fail.
+	failingGuards atomic.Int64
 	// hasCollections is false for a store without them.
 	hasCollections bool
 }
@@ -76,6 +78,9 @@ func (s *valueStore) Commit(ctx context.Context, commits []state.Commit) error {
 		return errors.New("the store is away")
 	}
 	for _, c := range commits {
+		if c.Fence.Session == "guard" && s.failingGuards.Add(-1) >= 0 {
+			return errors.New("the store is away")
+		}
 		for _, change := range c.Collections {
 			if change.Collection>>32 == collection.ValuesNumber {
 				s.pieces.Add(int64(len(change.Put)))
