@@ -39,7 +39,9 @@ func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Fa
 	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues.Load() && all+len(turn.Changes)+otherRows <= rows {
 		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
-	d.endWaits(state, numbers, &ends)
+	if d.endWaits(state, numbers, &ends); len(before.sums) > 0 && ends.Err != nil {
+		return failureOf(&ends)
+	}
 	if fail := c.keepLeftWaits(before, &ends); fail != nil {
 		return fail
 	}
@@ -116,17 +118,20 @@ func (c *call) keepLeftWaits(before leftWaits, ends *process.Ends) *rpc.Failure 
 }
 
 // findLeftWaits returns the left waits of a locked actor, before the handler of c changes its state again.
-func (c *call) findLeftWaits() leftWaits {
+func (c *call) findLeftWaits() (leftWaits, *rpc.Failure) {
 	d := c.activation.durable
 	left, numbers := leftWaits{sums: map[process.WaitID]uint32{}}, d.dueProcesses()
-	d.endWaits(d.base, numbers, &process.Ends{IsLate: true, Left: left.sums})
+	ends := process.Ends{IsLate: true, Left: left.sums}
+	if d.endWaits(d.base, numbers, &ends); ends.Err != nil {
+		return leftWaits{}, failureOf(&ends)
+	}
 	if rest := c.activation.shard.node.State.Limits().Rows - c.rowsForWaits(); rest > 0 && len(left.sums) > 0 {
 		all := process.Ends{IsLate: true, Room: rest}
 		if d.endWaits(d.base, numbers, &all); !all.IsPartial && len(all.Woken) == 0 {
 			left.results = all.Changes
 		}
 	}
-	return left
+	return left, nil
 }
 
 // rowsForWaits returns the rows of a commit that the turn may count on. All actors of a transaction share them, so each further one that
@@ -172,7 +177,10 @@ func (c *call) settleWaits() *rpc.Failure {
 	switch {
 	case a.lock != nil && !d.areWaitsSettled: // no turn can come between the calls of a transaction
 		if !c.method.spec.Options.NoSideEffects {
-			a.lock.leftWaits = c.findLeftWaits()
+			var fail *rpc.Failure
+			if a.lock.leftWaits, fail = c.findLeftWaits(); fail != nil {
+				return fail
+			}
 		}
 		return a.lock.stopSharing(c.transaction.Place)
 	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses.Load():

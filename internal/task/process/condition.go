@@ -1,7 +1,9 @@
 package process
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"maps"
@@ -176,13 +178,15 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 	p.mu.Unlock()
 	for _, name := range names {
 		_, isInTime := e.InTime[WaitID{p.number, name}]
-		ended, ok := p.check(name, a, now, e.IsLate || isInTime)
+		ended, err := p.check(name, a, now, e.IsLate || isInTime, e.Err == nil)
 		if ended != nil {
 			p.stepOf(name).expectEnd()
 			p.putWaitApart(a, name, ended, e)
 		}
 		switch size := e.bytes + proto.Size(ended); {
-		case ended == nil && ok:
+		case err == errUnread:
+			e.IsPartial, e.Err = true, cmp.Or(e.Err, err)
+		case ended == nil && err == nil:
 			continue
 		case ended == nil:
 			e.HasFailed = true
@@ -237,10 +241,16 @@ func (p *process) isOver(name string) bool {
 // maxSearches bounds how often a turn searches for a condition that the end of a run outdates meanwhile.
 const maxSearches = 3
 
-// check returns the ended step of a wait, or nil. It returns ok as false if the process has to look itself.
-func (p *process) check(name string, a Actor, now int64, isLate bool) (ended *statev1.Step, ok bool) {
+var (
+	errUnchecked = errors.New("the condition has failed, or was not reached")
+	errUnread    = errors.New("a large value before the wait cannot be read now")
+)
+
+// check returns the ended step of a wait, or nil. After an error, the process has to look itself. After errUnread, a later turn can also
+// try again.
+func (p *process) check(name string, a Actor, now int64, isLate, maySearch bool) (*statev1.Step, error) {
 	if a.Step(p.number, name).GetEndedNanos() != 0 {
-		return nil, true
+		return nil, nil
 	}
 	for range maxSearches {
 		p.mu.Lock()
@@ -249,18 +259,22 @@ func (p *process) check(name string, a Actor, now int64, isLate bool) (ended *st
 		p.mu.Unlock()
 		switch {
 		case c == nil, isCancelled(c.row, a.Process(p.number), func(name string) *statev1.Step { return a.Step(p.number, name) }):
-			return nil, true
+			return nil, nil
 		case isLost:
-			return nil, false
+			return nil, errUnchecked
 		case isOver, !isLate && now >= c.row.GetDueNanos(): // the change comes too late, although the process has not noticed that yet
-			return c.ended(now, nil, true), true
+			return c.ended(now, nil, true), nil
 		}
-		if ended, ok, isOutdated := c.lookSafely(a, now); !isOutdated {
-			return ended, ok
+		switch ended, ok, isOutdated := c.lookSafely(a, now); {
+		case ok:
+			return ended, nil
+		case !isOutdated:
+			return nil, errUnchecked
+		case !maySearch || !p.searchConditions(a):
+			return nil, errUnread
 		}
-		p.searchConditions(a)
 	}
-	return nil, false
+	return nil, errUnchecked
 }
 
 // lookSafely is look for a turn that does not belong to the process. It returns ok as false if the code panics or fails.
@@ -290,6 +304,9 @@ type search struct {
 	// done is closed when it will find no more.
 	done   chan struct{}
 	isDone bool
+	// reads counts its running reads of large values. since is its begin, or the latest begin or end of such a read.
+	reads int
+	since time.Time
 }
 
 func (s *search) end() {
@@ -300,21 +317,23 @@ func (s *search) end() {
 }
 
 // searchConditions runs the code of the process up to its waits, because their conditions exist only in the code. The turn that has
-// changed the state waits for it, since the next turn may take the change back.
-func (p *process) searchConditions(a Actor) {
+// changed the state waits for it, since the next turn may take the change back. It returns false if it has given up because of the store.
+func (p *process) searchConditions(a Actor) bool {
 	row, steps := a.Process(p.number), a.Steps(p.number)
 	r := p.newRun(row, steps)
-	r.search = &search{missing: make(map[string]bool), done: make(chan struct{})}
+	r.search = &search{missing: make(map[string]bool), done: make(chan struct{}), since: time.Now()}
+	var sought []*condition
 	p.mu.Lock()
 	for name, c := range p.conditions {
 		if steps[name].GetEndedNanos() == 0 && !isCancelled(c.row, row, in(steps)) {
 			c.isLost, r.search.missing[name] = true, true // until the search replaces it
+			sought = append(sought, c)
 		}
 	}
 	p.mu.Unlock()
 	if r.method == nil {
 		r.cancel(nil)
-		return
+		return true
 	}
 	ended, end := context.WithCancel(p.Context)
 	p.Go(func() {
@@ -323,11 +342,44 @@ func (p *process) searchConditions(a Actor) {
 		_ = r.execute()
 	})
 	a.Yield()
-	select {
-	case <-r.search.done:
-	case <-ended.Done():
-	case <-time.After(longHold):
-		r.cancel(nil)
+	if r.awaitSearch(ended) {
+		return true
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, c := range sought {
+		c.isLost = false
+	}
+	return false
+}
+
+// awaitSearch gives up if the code or one read takes longHold. It returns false if that is a read.
+func (r *Run) awaitSearch(ended context.Context) bool {
+	for left := longHold; ; {
+		select {
+		case <-r.search.done:
+			return true
+		case <-ended.Done():
+			return true
+		case <-time.After(left):
+		}
+		r.mu.Lock()
+		left = longHold - time.Since(r.search.since)
+		isReading := r.search.reads > 0
+		r.mu.Unlock()
+		if left <= 0 {
+			r.cancel(nil)
+			return !isReading
+		}
+	}
+}
+
+// countRead tells a search that a read begins, or with -1 that it has ended.
+func (r *Run) countRead(n int) {
+	if r.search != nil {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.search.reads, r.search.since = r.search.reads+n, time.Now()
 	}
 }
 

@@ -170,6 +170,8 @@ func (s *step) load() bool {
 // run must end.
 func (r *Run) readValue(v collection.Value, what string) ([]byte, error) {
 	p := r.process
+	r.countRead(1)
+	defer r.countRead(-1)
 	for attempt, misses := 1, 0; ; attempt++ {
 		data, err := p.ReadValue(r.ctx, p.key, v)
 		switch {

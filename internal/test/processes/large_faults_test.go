@@ -3,9 +3,12 @@ package processes
 import (
 	"context"
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
 )
@@ -79,4 +82,55 @@ func TestFailedValueOfShortChange(t *testing.T) {
 			t.Error("the store has not failed")
 		}
 	})
+}
+
+// TestSearchBehindReads has a change that the next call takes back, while the search for the condition needs long for its reads.
+func TestSearchBehindReads(t *testing.T) {
+	change := func(l *library) {
+		l.call(release, true)
+		l.call(release, false)
+	}
+	for name, disturb := range map[string]func(*library){
+		"slow": func(l *library) {
+			l.store.readTime.Store(int64(time.Second))
+			l.store.reads.Store(0)
+			if l.call(release, true); l.store.reads.Load() < 5 {
+				l.Errorf("the search has ended after %d reads", l.store.reads.Load())
+			}
+			l.call(release, false)
+		},
+		"failing": func(l *library) {
+			l.store.failingReads.Store(25)
+			change(l)
+		},
+		"transaction": func(l *library) {
+			l.store.failingReads.Store(25)
+			until(l.T, "the transaction", func() bool {
+				return cajun.Atomically(l.Context(), l.Client(), func(ctx context.Context) error {
+					if _, err := release.Call(ctx, l.pid, wrapperspb.Bool(true)); err != nil {
+						return err
+					}
+					_, err := release.Call(ctx, l.pid, wrapperspb.Bool(false))
+					return err
+				}) == nil
+			})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				l := startLibrary(t, func(p *process, _ *blob) (err error) {
+					for i := range 5 {
+						err = errors.Join(err, fetch(p, fmt.Sprint(i), content(i, 120_000)))
+					}
+					cajun.Wait(p, "yes", day, func(o *order) (bool, bool) { yes, _ := approved(o); return true, yes })
+					return err
+				}, cajun.WithProcessReplay(false))
+				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+				sleeps(t, l.Cluster, l.pid)
+				crash(l.Cluster)
+				disturb(l)
+				l.wantEnds(1)
+			})
+		})
+	}
 }

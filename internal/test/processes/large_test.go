@@ -64,6 +64,8 @@ type valueStore struct {
 	// While isCut is true, commits fail as soon as a piece is stored. cut counts them.
 	isCut atomic.Bool
 	cut   atomic.Int64
+	// readTime is how long each of these reads takes.
+	readTime atomic.Int64
 	// The next failingGuards preparations for collections fail.
 	failingGuards atomic.Int64
 	// hasCollections is false for a store without them.
@@ -92,6 +94,7 @@ func (s *valueStore) Commit(ctx context.Context, commits []state.Commit) error {
 
 func (s *valueStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 	if q.Collection>>32 == collection.ValuesNumber && !q.KeysOnly {
+		time.Sleep(time.Duration(s.readTime.Load()))
 		if s.reads.Add(1); s.failingReads.Add(-1) >= 0 {
 			return state.RowPage{}, errors.New("the store is away")
 		}
@@ -344,17 +347,18 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 			go func() { _ = fetch(p, "large", content(1, mib)); first <- "large" }()
 			go func() { p.Sleep("pause", time.Second); first <- "pause" }()
 			winner, _ := <-first, <-first
-			if awaitRelease(p); winner != "large" {
+			if p.Sleep("later", 20*time.Second); winner != "large" {
 				return cajun.Final(errors.New("the results have changed their order"))
 			}
 			return nil
 		}, cajun.WithProcessReplay(false))
 		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-		sleeps(t, l.Cluster, l.pid)
-		crash(l.Cluster)
-		l.store.failingReads.Store(12)
-		l.call(release, true)
-		l.wantEnds(1)
+		began := time.Now()
+		until(t, "the end of the first run", func() bool { return time.Since(began) > 10*time.Second })
+		l.store.failingReads.Store(10)
+		if l.wantEnds(1); l.store.failingReads.Load() > 0 {
+			t.Error("the reads have not failed")
+		}
 	})
 }
 
