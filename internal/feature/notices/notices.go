@@ -132,7 +132,7 @@ func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure, put PutVa
 					return fail
 				}
 			}
-			if a.Tasks().Processes.NeedsApart(answer.GetPayload(), func() int { return a.Journal().Counts().Bytes }) {
+			if a.Tasks().NeedsApart(answer) {
 				v, fail := put(a, answer.GetAwaiter().GetProcess(), answer.GetPayload())
 				if fail != nil {
 					return fail

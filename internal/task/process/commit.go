@@ -68,11 +68,11 @@ func (s *step) save(row *statev1.Step) {
 // progressChanges returns the changes that store a step. They also forget the failures of earlier runs, but not those of
 // steps that wait. It returns an error if the actor has no room for the step. It may modify s, see putApart.
 func (r *Run) progressChanges(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) ([]journal.Change, error) {
-	isApart, err := r.process.putApart(a, name, s)
+	isApart, err := r.process.putApart(a, row, name, s)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.Room(proto.Size(s)); err != nil {
+	if err := r.process.roomFor(a, 0, s); err != nil {
 		return nil, Mistake("the result of the step %q cannot be stored: %w", name, err)
 	}
 	changes := []journal.Change{journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s})}

@@ -190,11 +190,12 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 			continue
 		case ended == nil:
 			e.HasFailed = true
-		case len(e.Changes) >= e.Room || isLarge(ended) || e.bytes > 0 && size > MaxResult: // the turn of a caller must not fail because of waits
+		case len(e.Changes) >= e.Room || e.bytes > 0 && size > MaxResult || p.NeedsApart(a, nil, ended.GetValue(), size):
+			// The turn of a caller must not fail because of waits.
 			if e.IsPartial = true; e.Left != nil && !ended.GetElapsed() {
 				e.Left[WaitID{p.number, name}] = crc32.ChecksumIEEE(ended.GetValue())
 			}
-		case a.Room(size) == nil:
+		case p.roomFor(a, e.bytes, ended) == nil:
 			e.Changes = append(e.Changes, journal.PutStep(p.number, name, &statev1.StoredTask{Step: ended}))
 			e.bytes, hasEnded = size, true
 			continue

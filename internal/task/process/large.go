@@ -18,8 +18,11 @@ import (
 const (
 	// MaxValue is the maximum size of a result or a request in bytes, if the store has collections.
 	MaxValue = 4 << 20
-	// Results above minApart are also stored apart when the items of the actor have crowdedBytes.
+	// Results above minApart are also stored apart if their actor has no room, or if it has crowdedBytes of items and their process is
+	// guarded anyway. So a process that v0.4.0 can finish gets no guard.
 	minApart, crowdedBytes = 1 << 10, 16 << 20
+	// A full actor still takes steps up to maxSmallStep, such as references, until its items have maxWithReserve.
+	maxSmallStep, maxWithReserve = 2 << 10, 40 << 20
 	// maxMisses is how often a read finds a value incomplete before its run fails. A search may ask before the commit has ended.
 	maxMisses = 6
 )
@@ -56,9 +59,30 @@ func (s *Processes) checkReply(reply []byte) error {
 	return nil
 }
 
-// NeedsApart reports whether a result is stored apart. bytes returns the size of the items of its actor.
-func (s *Processes) NeedsApart(result []byte, bytes func() int) bool {
-	return s.HasCollections && (len(result) > MaxResult || len(result) > minApart && bytes() >= crowdedBytes)
+// Space is the memory of an actor for its items. Actor has these methods.
+type Space interface {
+	Room(size int) error
+	Bytes() int
+}
+
+// NeedsApart reports whether a result is stored apart. Its step would have this size with it. row is that of its process, or nil.
+func (s *Processes) NeedsApart(a Space, row *statev1.StoredTask, result []byte, size int) bool {
+	return s.HasCollections && len(result) > minApart &&
+		(len(result) > MaxResult || a.Room(size) != nil || isGuarded(row) && a.Bytes() >= crowdedBytes)
+}
+
+// FitsReserve reports whether an actor without room, whose items have so many bytes, still takes a step of this size.
+func (s *Processes) FitsReserve(bytes, size int) bool {
+	return s.HasCollections && size <= maxSmallStep && bytes+size <= maxWithReserve
+}
+
+// roomFor returns an error if the actor has no room for a step, after other ones of the turn with so many bytes.
+func (p *process) roomFor(a Actor, others int, s *statev1.Step) error {
+	size := proto.Size(s)
+	if err := a.Room(others + size); err != nil && !p.FitsReserve(a.Bytes()+others, size) {
+		return err
+	}
+	return nil
 }
 
 // isLarge reports whether a step has a result that its row cannot have.
@@ -66,8 +90,8 @@ func isLarge(s *statev1.Step) bool { return len(s.GetValue()) > MaxResult }
 
 // putApart replaces the result in a new row of a step by a reference, if it is too large for the actor. It reports whether it has done so.
 // The commit of the row must then guard the process.
-func (p *process) putApart(a Actor, name string, s *statev1.Step) (bool, error) {
-	if !p.NeedsApart(s.GetValue(), a.Bytes) {
+func (p *process) putApart(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) (bool, error) {
+	if !p.NeedsApart(a, row, s.GetValue(), proto.Size(s)) {
 		return false, nil
 	}
 	v, err := a.PutValue(p.number, s.GetValue())
@@ -86,8 +110,8 @@ func (p *process) putApart(a Actor, name string, s *statev1.Step) (bool, error) 
 
 // putWaitApart is putApart for a wait that the turn of another call ends. Only a late turn can write before its commit.
 func (p *process) putWaitApart(a Actor, name string, ended *statev1.Step, e *Ends) {
-	if e.PutsValues && isLarge(ended) && len(e.Changes) < e.Room {
-		isApart, err := p.putApart(a, name, ended)
+	if e.PutsValues && len(e.Changes) < e.Room {
+		isApart, err := p.putApart(a, nil, name, ended)
 		e.needsGuard, e.Err = e.needsGuard || isApart, cmp.Or(e.Err, err)
 	}
 }

@@ -151,6 +151,20 @@ func (r Rules) FindMessage(task link.TaskKind, step *statev1.Awaiter) (dead uint
 	return 0, found
 }
 
+// space implements process.Space.
+type space struct{ Rules }
+
+func (s space) Room(size int) error { return s.RoomFor(size).Err() }
+func (s space) Bytes() int          { return s.Journal.Counts().Bytes }
+
+// NeedsApart reports whether the reply of a child is stored apart from the step of its parent.
+func (r Rules) NeedsApart(a *statev1.Answer) bool {
+	const endBytes = 32 // for the time of the end, and the tags
+	to := a.GetAwaiter()
+	size := proto.Size(r.Journal.Step(to.GetProcess(), to.GetStep())) + len(a.GetPayload()) + endBytes
+	return r.Processes.NeedsApart(space{r}, r.Journal.Process(to.GetProcess()), a.GetPayload(), size)
+}
+
 // TakeAnswer adds the answer of a child to a write, if its parent still waits for it.
 func (r Rules) TakeAnswer(w *journal.Write, a *statev1.Answer) {
 	to, now := a.GetAwaiter(), r.now()
@@ -164,7 +178,7 @@ func (r Rules) TakeAnswer(w *journal.Write, a *statev1.Answer) {
 		step.Child.IsPostponed, step.IsCancelled, step.DueNanos = true, false, now-now%pause+2*pause // so that many steps share a run
 	} else {
 		step.Value, step.Failure, step.EndedNanos = a.GetPayload(), a.GetFailure(), max(now, step.GetChild().GetStartedNanos()+1)
-		if fail := r.RoomFor(proto.Size(step)); fail != nil {
+		if fail := r.RoomFor(proto.Size(step)); fail != nil && !r.Processes.FitsReserve(r.Journal.Counts().Bytes, proto.Size(step)) {
 			step.Value, step.Failure = nil, &statev1.Failure{Code: uint32(fail.Code), Message: "the child has ended, but its reply is lost: " + fail.Message}
 		}
 		step.IsCancelled = step.GetIsCancelled() && step.GetFailure() != nil // a reply may need a compensation
