@@ -135,26 +135,23 @@ func (from Source) Each(ctx context.Context, q state.RowQuery, span state.Span, 
 	return nil
 }
 
-// ListValues returns the values of which the store has pieces, in their order.
-func ListValues(ctx context.Context, from Source, h Header) (ids []ValueID, err error) {
-	err = from.Each(ctx, state.RowQuery{Collection: h.ID, Limit: longPage, KeysOnly: true}, state.AllKeys(), func(row state.Row) bool {
-		if id, ok := valueIDIn(row.Name); ok {
+// ListValues returns the next values of which the store has pieces, at most so many. It begins at a key. next is the key of the
+// value after them, or "" at the end.
+func ListValues(ctx context.Context, from Source, h Header, key string, most int) (ids []ValueID, next string, err error) {
+	span := state.AllKeys()
+	span.From = max(span.From, key)
+	err = from.Each(ctx, state.RowQuery{Collection: h.ID, Limit: min(8*most, longPage), KeysOnly: true}, span, func(row state.Row) bool {
+		switch id, ok := valueIDIn(row.Name); {
+		case !ok, len(ids) > 0 && ids[len(ids)-1] == id:
+		case len(ids) == most:
+			next = row.Name
+			return false
+		default:
 			ids = append(ids, id)
 		}
 		return true
 	})
-	return slices.Compact(ids), err
-}
-
-// HasOnly reports whether matches is true for each value of which the store has pieces.
-func HasOnly(ctx context.Context, from Source, h Header, matches func(ValueID) bool) (all bool, err error) {
-	all = true
-	err = from.Each(ctx, state.RowQuery{Collection: h.ID, Limit: longPage, KeysOnly: true}, state.AllKeys(), func(row state.Row) bool {
-		id, ok := valueIDIn(row.Name)
-		all = ok && matches(id)
-		return all
-	})
-	return all, err
+	return ids, next, err
 }
 
 // HasPieces reports whether the collection is that of the values.

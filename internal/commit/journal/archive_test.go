@@ -141,7 +141,7 @@ func TestArchiveOfDeadLetters(t *testing.T) {
 			switch {
 			case random.IntN(len(next)+1) > 2:
 			case !next[n]:
-				turn.Changes = append(turn.Changes, journal.RemoveArchived(n))
+				turn.Changes = append(turn.Changes, journal.RemoveArchived(n, nil))
 				delete(next, n)
 			default:
 				turn.Changes, next[n] = append(turn.Changes, journal.PutDead(n, givenUp("other"))), false

@@ -30,8 +30,8 @@ func isHeld(row *statev1.StoredTask) bool {
 }
 
 // RemoveArchived removes a dead letter that ReadArchived has returned in the same turn.
-func RemoveArchived(sequence uint64) Change {
-	return Change{name: numberedName(deadRow, sequence), wasArchived: true}
+func RemoveArchived(sequence uint64, row *statev1.StoredTask) Change {
+	return Change{name: numberedName(deadRow, sequence), wasArchived: true, removed: row}
 }
 
 // deadLetters has the numbers of the dead letters in memory.

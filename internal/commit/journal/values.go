@@ -1,35 +1,72 @@
 package journal
 
 import (
-	"cmp"
-	"context"
-	"maps"
-	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/state"
 )
 
-// This file finds the large values of processes that no row refers to. So it does not matter which write or which release has removed
-// such a row, or whether a crash has come before it was stored.
+// This file notes which large values of processes may have no row that refers to them. values_search.go decides that. So it does not
+// matter which write or which release has removed such a row, or whether a crash has come before it was stored.
 //
 // The references in memory are counted. A value without one is in doubt, because a row of the archive or of a backlog may have one.
 
-// values is what an actor knows about its large values.
+// valueSet is a set of values.
+type valueSet = map[collection.ValueID]bool
+
+// values is what an actor knows about its large values. A value is in at most one of the maps.
 type values struct {
 	// references counts the items that refer to each value.
 	references map[collection.ValueID]int
-	// doubts has the values to look at, each with the number that its process or its sent message has as a dead letter. That is 0
-	// if it is unknown.
+	// doubts has values that only one dead letter can refer to, each with its number, and the replies for callers.
 	doubts map[collection.ValueID]uint64
-	// isListed is false if doubts may lack values: after a load, and after the removal of rows that were not in memory.
+	// requests has values that any dead letter or element of a backlog can refer to. sought has those that the present walk through
+	// these rows has not found yet, and places the rows that are left for it.
+	requests, sought valueSet
+	places           []valuePlace
+	// unused has the values to remove.
+	unused valueSet
+	// isListed is false if the maps may lack values from the key listFrom on: after a load, and after the removal of unknown rows.
 	isListed bool
+	listFrom string
 	// listAgain is the time at which the first reply for callers has expired in Unix nanoseconds, or 0.
 	listAgain int64
+}
+
+func newValues() *values {
+	return &values{references: make(map[collection.ValueID]int), doubts: make(map[collection.ValueID]uint64),
+		requests: valueSet{}, sought: valueSet{}, unused: valueSet{}}
+}
+
+// keep ends the doubts about a value. Each move of its row calls it, so a walk cannot miss a row that moves between its steps.
+func (v *values) keep(id collection.ValueID) {
+	delete(v.doubts, id)
+	delete(v.requests, id)
+	delete(v.sought, id)
+	delete(v.unused, id)
+}
+
+// doubt notes a value, unless an item refers to it. number is that of the only dead letter that can do so, or 0 if it is unknown.
+func (v *values) doubt(id collection.ValueID, number uint64) {
+	switch v.keep(id); {
+	case v.references[id] > 0:
+	case number == 0:
+		v.requests[id] = true
+	default:
+		v.doubts[id] = number
+	}
+}
+
+// open returns the number of the values that are in doubt or unused.
+func (v *values) open() int { return len(v.doubts) + len(v.requests) + len(v.sought) + len(v.unused) }
+
+// relist lets the search begin again with all values.
+func (v *values) relist() {
+	v.isListed, v.listFrom = false, ""
+	clear(v.sought)
 }
 
 // forCallers is set in the ValueID.Process of a reply for callers. The other bits have the time until which it stays, like KeyRow.Expires.
@@ -53,7 +90,7 @@ func ValueOf(row *statev1.StoredTask) (collection.Value, bool) {
 
 func (it *items) ownValues() *values {
 	if it.values == nil {
-		it.values = &values{references: make(map[collection.ValueID]int), doubts: make(map[collection.ValueID]uint64)}
+		it.values = newValues()
 	}
 	return it.values
 }
@@ -74,25 +111,31 @@ func eachValue(row *statev1.StoredTask, f func(collection.ValueID)) {
 func countValues[K comparable](it *items, key K, old, row *statev1.StoredTask) {
 	eachValue(row, func(id collection.ValueID) {
 		it.ownValues().references[id]++
-		delete(it.values.doubts, id)
+		it.values.keep(id)
 	})
 	eachValue(old, func(id collection.ValueID) {
 		if it.values.references[id]--; it.values.references[id] > 0 {
 			return
 		}
 		delete(it.values.references, id)
-		it.values.doubts[id] = id.Process
 		// Only accepted messages can enter a backlog, and these have the ID of their call.
 		if number, ok := any(key).(uint64); ok && (old.GetStartedNanos() != 0 || old.GetCallId() == "") {
-			it.values.doubts[id] = number
+			it.values.doubt(id, number)
+		} else {
+			it.values.doubt(id, id.Process)
 		}
 	})
 }
 
-// doubtAllValues is called when rows are removed that were not in memory.
+// doubtRemoved is called for a change that removes a dead letter of the archive.
+func (it *items) doubtRemoved(c Change) {
+	eachValue(c.removed, func(id collection.ValueID) { it.ownValues().doubt(id, numberInName(c.name[len(deadRow):])) })
+}
+
+// doubtAllValues is called when unknown rows are removed.
 func (it *items) doubtAllValues() {
 	if it.values != nil {
-		it.values.isListed = false
+		it.values.relist()
 	}
 }
 
@@ -106,16 +149,16 @@ func (a *Actor) noteValues(before collection.Headers, c *collection.Changes) {
 		v.isListed = true
 	}
 	for id := range c.PutValues {
-		if v.references[id] == 0 {
-			v.doubts[id] = id.Process
-		}
+		v.doubt(id, id.Process)
 	}
 	for element := range c.Pushed {
 		if id, ok := valueInRow(element); ok {
-			delete(v.doubts, id)
+			v.keep(id)
 		}
 	}
-	v.isListed = v.isListed && !c.DropsBacklog()
+	if c.DropsBacklog() {
+		v.relist()
+	}
 }
 
 // valueInRow is ValueOf for an encoded row.
@@ -131,143 +174,8 @@ func (a *Actor) ValuesDue() int64 {
 	switch _, exists := a.Headers().Live(collection.ValuesNumber); {
 	case !exists:
 		return 0
-	case a.values == nil || !a.values.isListed || len(a.values.doubts) > 0:
+	case a.values == nil || !a.values.isListed || a.values.open() > 0:
 		return AtOnce
 	}
 	return a.values.listAgain
-}
-
-// ValueSearch is one search for unused values. All writes must be stored before it, and no turn may run until its end.
-type ValueSearch struct {
-	from    collection.Source
-	headers collection.Headers
-	clock   Clock
-	// known is a copy of what the actor knows. Its doubts end as the unused values.
-	known values
-	// isLast is true if the collection has no other values than these.
-	isLast bool
-}
-
-// SearchValues begins a search.
-func (a *Actor) SearchValues() *ValueSearch {
-	v, clock := a.own().ownValues(), a.shard.Journal.clock
-	known := values{references: maps.Clone(v.references), doubts: maps.Clone(v.doubts)}
-	if v.listAgain == 0 || v.listAgain > clock.Now() {
-		known.isListed, known.listAgain = v.isListed, v.listAgain
-	}
-	return &ValueSearch{from: a.ReadRows, headers: a.Headers(), clock: clock, known: known}
-}
-
-// Read asks the store. It may be called beside the methods of the actor.
-func (s *ValueSearch) Read(ctx context.Context) error {
-	h, _ := s.headers.Live(collection.ValuesNumber)
-	if !s.known.isListed {
-		all, err := collection.ListValues(ctx, s.from, h)
-		if err != nil {
-			return err
-		}
-		for _, id := range all {
-			if _, isKnown := s.known.doubts[id]; !isKnown && s.known.references[id] == 0 {
-				s.known.doubts[id] = id.Process
-			}
-		}
-	}
-	s.passReplies()
-	if err := s.passDeadLetters(ctx); err != nil {
-		return err
-	}
-	if err := s.passWaitingRequests(ctx); err != nil || len(s.known.references) > 0 {
-		return err
-	}
-	var err error
-	s.isLast, err = collection.HasOnly(ctx, s.from, h, func(id collection.ValueID) bool { _, isUnused := s.known.doubts[id]; return isUnused })
-	return err
-}
-
-// passReplies ends the doubts about the replies that callers may still ask for.
-func (s *ValueSearch) passReplies() {
-	for id := range s.known.doubts {
-		if id.Process&forCallers == 0 {
-			continue
-		}
-		if left := KeyRetention - keyAge(s.clock, int64(id.Process&^forCallers)); left >= 0 {
-			at := s.clock.Now() + int64(left+time.Minute)
-			s.known.listAgain = min(cmp.Or(s.known.listAgain, at), at)
-			delete(s.known.doubts, id)
-		}
-	}
-}
-
-// passDeadLetters ends the doubts about the values of the processes and the sent messages in the archive.
-func (s *ValueSearch) passDeadLetters(ctx context.Context) error {
-	isArchived := make(map[uint64]bool)
-	for _, number := range slices.Compact(slices.Sorted(maps.Values(s.known.doubts))) {
-		if number == 0 || number&forCallers != 0 {
-			continue
-		}
-		err := s.from.Each(ctx, state.RowQuery{Limit: 1}, state.KeySpan(numberedName(deadRow, number)), func(row state.Row) bool {
-			task, err := decodeTask(row)
-			isArchived[number] = err != nil || !isHeld(task)
-			return false
-		})
-		if err != nil {
-			return err
-		}
-	}
-	maps.DeleteFunc(s.known.doubts, func(_ collection.ValueID, number uint64) bool { return isArchived[number] })
-	return nil
-}
-
-// passWaitingRequests ends the doubts about the requests of dead letters and of the elements of backlogs.
-func (s *ValueSearch) passWaitingRequests(ctx context.Context) error {
-	left := 0
-	for _, process := range s.known.doubts {
-		if process == 0 {
-			left++
-		}
-	}
-	pass := func(id uint64, span state.Span) error {
-		if left == 0 {
-			return nil
-		}
-		return s.from.Each(ctx, state.RowQuery{Collection: id, Limit: archivePage}, span, func(row state.Row) bool {
-			id, ok := valueInRow(row.Value)
-			if process, isInDoubt := s.known.doubts[id]; ok && isInDoubt && process == 0 {
-				delete(s.known.doubts, id)
-				left--
-			}
-			return left > 0
-		})
-	}
-	for _, h := range s.headers {
-		if h.IsBacklog() && !h.HasPieces() && !h.IsDropped {
-			if err := pass(h.ID, state.AllKeys()); err != nil {
-				return err
-			}
-		}
-	}
-	return pass(state.RecordRows, state.PrefixSpan(deadRow))
-}
-
-// maxRemovedValues is the number of values that one write removes at most.
-const maxRemovedValues = 16
-
-// EndSearch returns the changes of rows that remove unused values, or nil. The caller must submit a write, because the agenda changes.
-func (a *Actor) EndSearch(s *ValueSearch) *collection.Changes {
-	v, hs := a.values, a.Headers()
-	if v.doubts, v.isListed, v.listAgain = s.known.doubts, true, s.known.listAgain; s.isLast {
-		clear(v.doubts)
-		return (*collection.Changes)(nil).Without(hs, collection.Header.HasPieces)
-	}
-	var ids []collection.ValueID
-	for id := range v.doubts {
-		delete(v.doubts, id)
-		if ids = append(ids, id); len(ids) == maxRemovedValues {
-			break
-		}
-	}
-	if ids == nil {
-		return nil
-	}
-	return collection.WithoutPieces(hs, ids)
 }

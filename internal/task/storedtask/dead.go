@@ -80,7 +80,7 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 	}
 	removal := journal.RemoveDead(number)
 	if isArchived {
-		removal = journal.RemoveArchived(number)
+		removal = journal.RemoveArchived(number, row)
 		if kind == link.TaskResend {
 			if fail := r.roomToResend(d, row); fail != nil {
 				return fail

@@ -68,6 +68,8 @@ type valueStore struct {
 	readTime atomic.Int64
 	// The next failingGuards preparations for collections fail.
 	failingGuards atomic.Int64
+	// onRows sees each read first, and may change it.
+	onRows atomic.Pointer[func(*state.RowQuery) error]
 	// hasCollections is false for a store without them.
 	hasCollections bool
 }
@@ -93,6 +95,11 @@ func (s *valueStore) Commit(ctx context.Context, commits []state.Commit) error {
 }
 
 func (s *valueStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	if f := s.onRows.Load(); f != nil {
+		if err := (*f)(&q); err != nil {
+			return state.RowPage{}, err
+		}
+	}
 	if q.Collection>>32 == collection.ValuesNumber && !q.KeysOnly {
 		time.Sleep(time.Duration(s.readTime.Load()))
 		if s.reads.Add(1); s.failingReads.Add(-1) >= 0 {
