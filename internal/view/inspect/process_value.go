@@ -39,7 +39,7 @@ type processValues struct {
 
 func (v *processValues) request(ctx context.Context, of state.Actor, m *statev1.Message) *adminv1.ProcessValue {
 	if large, isApart := collection.ValueIn(m.GetPayload()); isApart {
-		return shownValue(nil, int(large.Size))
+		return &adminv1.ProcessValue{IsCut: true, Size: large.Size}
 	}
 	var line homeclient.Line
 	v.addRequest(ctx, &line, of, m)
@@ -51,7 +51,7 @@ func (v *processValues) result(ctx context.Context, s *statev1.Step) *adminv1.Pr
 	stored := s.GetValue()
 	switch large, isApart := collection.ValueIn(stored); {
 	case isApart:
-		return shownValue(nil, int(large.Size))
+		return &adminv1.ProcessValue{IsCut: true, Size: large.Size}
 	case len(stored) == 0 || hasBranches(s) || s.GetIsCancelled():
 		return nil
 	case s.GetKind() == statev1.Step_KIND_CALL:

@@ -2878,7 +2878,7 @@ type ProcessValue struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// JSON without the fields with debug_redact. It is empty if the value cannot be shown, because it is unknown which parts have that option.
 	Json string `protobuf:"bytes,1,opt,name=json,proto3" json:"json,omitempty"`
-	// json has only the first 2,000 bytes.
+	// json has only the first 2,000 bytes, or none if the value is stored in pieces.
 	IsCut bool `protobuf:"varint,2,opt,name=is_cut,json=isCut,proto3" json:"is_cut,omitempty"`
 	// The stored size in bytes.
 	Size          uint32 `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`

@@ -9,7 +9,7 @@ import { ProcessActions, ProcessNow, StepNow, timelineLink, word } from "./proce
 const Value = ({ of: v }) =>
   v.json
     ? html`<code class="value" tabindex="0">${v.json}${v.isCut && "…"}</code>`
-    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because parts may be secret</div>`
+    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because ${v.isCut ? "it is stored in pieces" : "parts may be secret"}</div>`
 
 const tones = { FAILING: "bad", FAILED: "bad", NOT_NEEDED: "quiet", UNFINISHED: "quiet" }
 
