@@ -130,7 +130,7 @@ func (s *step) leave() (*statev1.Step, error) {
 		return nil, ErrRunEnded // the goroutine belongs to the actor
 	case exits && !s.panics:
 		runtime.Goexit()
-	case s.row.GetEndedNanos() != 0 && s.row.GetKind() == s.kind && !s.hasBranches() && !s.row.GetIsCancelled() && s.deliver() == nil:
+	case s.row.GetEndedNanos() != 0 && s.row.GetKind() == s.kind && !s.hasBranches() && !s.row.GetIsCancelled() && s.load() && s.deliver() == nil:
 		return s.row, nil
 	}
 	return nil, ErrRunEnded

@@ -134,3 +134,27 @@ func TestSearchBehindReads(t *testing.T) {
 		})
 	}
 }
+
+// TestStoredResultAfterEndOfRun has a goroutine that reaches a stored step when its run has ended. It still gets the result.
+func TestStoredResultAfterEndOfRun(t *testing.T) {
+	for _, size := range []int{1, mib} {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				var runs atomic.Int64
+				late := make(chan error, 1)
+				l := startLibrary(t, func(p *process, _ *blob) error {
+					done, hasEnded := make(chan error, 1), make(chan bool)
+					go func() { <-hasEnded; done <- fetch(p, "stored", content(1, size)) }()
+					if runs.Add(1) == 1 {
+						close(hasEnded)
+						return errors.Join(<-done, errors.New("again"))
+					}
+					defer func() { close(hasEnded); late <- <-done }()
+					return fetch(p, "", nil) // a mistake
+				}, cajun.WithProcessReplay(false))
+				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+				l.must(<-late)
+			})
+		})
+	}
+}
