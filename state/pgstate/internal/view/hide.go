@@ -68,7 +68,9 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 	for _, entry := range g.alsoHidden {
 		field, isRemoved := strings.CutPrefix(entry, removedPrefix)
 		name, number, _ := strings.Cut(field, " ")
-		isPresent := func(s step) bool { return s.isRoot && s.field.TextName() == name && fmt.Sprint(s.field.Number()) == number }
+		isPresent := func(s step) bool {
+			return s.isRoot && s.field.TextName() == name && fmt.Sprint(s.field.Number()) == number
+		}
 		if isRemoved && !slices.ContainsFunc(steps, isPresent) { // it also wins against a new field with its name
 			p.add("", name, toHidden)
 			delete(p, "[] "+name)
