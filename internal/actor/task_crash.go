@@ -31,7 +31,8 @@ func (s *Shard) findSuspects(j *journal.Actor) *suspects {
 	}
 	found := &suspects{processes: make(map[uint64]bool)}
 	for number, row := range j.NextProcesses {
-		if s.outbox.MayHaveRun(number, j.ProcessDue(row)) {
+		// Its queue does not count, because that may have closed while the process ran.
+		if s.outbox.MayHaveRun(number, max(row.GetWaitsNanos(), row.GetRetry().GetRetryNanos())) {
 			found.processes[number] = true
 		}
 	}

@@ -219,14 +219,14 @@ func (qs *Queues) Post(now int64, isBusy bool) {
 }
 
 // unmark returns the changes that take back the marks of some elements and processes, because the rate lets them wait. Otherwise a crash
-// in that time would count as their failure.
+// in that time would count as their failure. A process that runs keeps its mark, because only a retry of it waits.
 func (r tasks) unmark(numbers []uint64) (changes []journal.Change) {
 	for _, number := range numbers {
 		row, put := r.Journal.Front(number), journal.PutFront
 		if row == nil {
 			row, put = r.Journal.Process(number), journal.PutProcess
 		}
-		if t := row.GetRetry(); attempt.IsMarked(t) && !r.Outbox.HasCrashed(t) {
+		if t := row.GetRetry(); attempt.IsMarked(t) && !r.Outbox.HasCrashed(t) && !r.Processes.Runs(r.Key, number) {
 			changes = append(changes, put(number, attempt.WithRetry(row, attempt.Unmarked(t))))
 		}
 	}

@@ -38,8 +38,10 @@ func (r *Run) admitRetry() func(error) {
 	return func(err error) {
 		if err == nil {
 			r.admission.CompareAndSwap(admitting, admitted)
-			r.wakeWaits()
+		} else {
+			r.admission.CompareAndSwap(admitting, notAsked)
 		}
+		r.wakeWaits()
 	}
 }
 

@@ -137,14 +137,9 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 		return o.value, o.err
 	case <-ctx.Done():
 	}
-	if end, _ := ctx.Deadline(); s.isLost() && s.isAwaited() {
-		timer := time.NewTimer(time.Until(end))
-		defer timer.Stop()
-		select {
-		case o := <-returned:
+	if end, _ := ctx.Deadline(); s.isLost() {
+		if o, ok := s.awaitCancelled(returned, end); ok {
 			return o.value, o.err
-		case <-timer.C:
-		case <-r.codeCtx.Done():
 		}
 	}
 	select {
@@ -155,6 +150,24 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	p.Logger.Warn("a step ignores the end of its context; its result will be dropped", "kind", m.Kind.Name, "method", m.Name)
 	return nil, fmt.Errorf("it has not returned within its timeout of %v, and may still have its effect: pass its context on to "+
 		"what it calls: %w", timeout, ctx.Err())
+}
+
+// awaitCancelled waits for the function of a cancelled step until its deadline, as long as the cancellation asks for that.
+func (s *step) awaitCancelled(returned <-chan outcome, deadline time.Time) (_ outcome, ok bool) {
+	timer := time.NewTimer(time.Until(deadline))
+	defer timer.Stop()
+	for isAwaited, further := s.isAwaited(); isAwaited; isAwaited, further = s.isAwaited() {
+		select {
+		case o := <-returned:
+			return o, true
+		case <-further:
+		case <-timer.C:
+			return outcome{}, false
+		case <-s.run.codeCtx.Done():
+			return outcome{}, false
+		}
+	}
+	return outcome{}, false
 }
 
 // keyOf returns the key of a step. It differs after each Continue.

@@ -86,8 +86,9 @@ func (b *Branch) adopt(inner *Branch) {
 }
 
 // isAwaited reports whether the cancellation of the branch waits for its running steps, so that their effects come before what follows.
-// Only First does not, because it may be a time limit, unless a compensation may follow.
-func (b *Branch) isAwaited() bool {
+// Only First does not, because it may be a time limit, unless a compensation may follow. further is closed when a cancellation further
+// outside may change the answer.
+func (b *Branch) isAwaited() (_ bool, further <-chan struct{}) {
 	b.run.mu.Lock()
 	defer b.run.mu.Unlock()
 	cancelled := b
@@ -96,10 +97,13 @@ func (b *Branch) isAwaited() bool {
 	}
 	for ; b != nil; b = b.outer {
 		if len(b.compensations) > 0 {
-			return true
+			return true, nil
 		}
 	}
-	return cancelled.first == "" || cancelled.isOfAll
+	if cancelled.outer != nil {
+		further = cancelled.outer.over.Done()
+	}
+	return cancelled.first == "" || cancelled.isOfAll, further
 }
 
 func (b *Branch) isLost() bool { return b.over.Err() != nil }

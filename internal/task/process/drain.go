@@ -27,13 +27,21 @@ func (s *step) passBarrier(timeout time.Duration) (leave func()) {
 	case number == 0:
 		return nil
 	case p.isDraining() && !e.isInner:
-	case wasHeld && r.method.Spec.Options.Queue != nil: // its rate has counted the run long ago
+	case wasHeld && r.method.Spec.Options.Queue != nil && r.hasOneAttempt(): // its rate has counted the run long ago
 		r.finish(errYields)
 	default:
 		return func() { p.Barrier.leave(number) }
 	}
 	p.Barrier.leave(number)
 	return nil
+}
+
+// hasOneAttempt reports whether no attempt runs beside that of the caller. The end of the run would wait for another one, and nothing could
+// cancel it meanwhile.
+func (r *Run) hasOneAttempt() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.attempting == 1
 }
 
 const (

@@ -179,8 +179,10 @@ func (s *step) awaitChange(changed <-chan struct{}) bool {
 	if r.over != nil || s.ctx.Err() != nil {
 		return false
 	}
-	r.hasRested = r.hasRested || r.working+r.atGates+len(r.queue) == 0 && !r.isBetweenSteps()
-	if r.process.Clock.Now() >= s.row.GetDueNanos() {
+	// Code between steps is no rest, unless it is blocked. Before its first attempt, the run may still go through stored steps.
+	isDue := r.process.Clock.Now() >= s.row.GetDueNanos()
+	isStill := len(r.queue) == 0 && !r.isBetweenSteps() || r.hasAttempted && (isDue || time.Since(r.since) >= settleTime)
+	if r.hasRested = r.hasRested || r.working+r.atGates == 0 && isStill; isDue {
 		s.depart()
 	}
 	s.setWorking(true)

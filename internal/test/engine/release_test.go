@@ -97,9 +97,9 @@ func (r *release) addMethod(d protoreflect.MethodDescriptor, isProcess bool, han
 	m.Request, m.Reply = rpc.FixedType(dynamicpb.NewMessageType(d.Input())), rpc.FixedType(dynamicpb.NewMessageType(d.Output()))
 	r.methods[m.Name] = &m
 	if isProcess {
-		return actor.NewProcess(&m, func(b *process.Branch, request proto.Message) error {
+		return actor.NewProcess(&m, func(b *process.Branch, request proto.Message) (proto.Message, error) {
 			_, _ = b.Wait("sleep", process.After(processSleep), nil, nil)
-			return b.Turn("work", func(ctx context.Context, a any) ([]byte, error) {
+			return nil, b.Turn("work", process.StepOptions{}, func(ctx context.Context, a any) ([]byte, error) {
 				return nil, handle(ctx, a.(*instance), m.Name, request.ProtoReflect(), nil)
 			}, nil)
 		})

@@ -119,3 +119,20 @@ func TestCompensatedErrorIsLogged(t *testing.T) {
 		}
 	})
 }
+
+// TestTimeLimitEndsWaitForDeafStep has an All that fails, and waits for its other step.
+func TestTimeLimitEndsWaitForDeafStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		startOne(t, func(p *process) error {
+			first, _ := cajun.First(p, "limit", func(p *process) error {
+				return cajun.All(p, "all", 0, func(p *process) error {
+					return p.Step("deaf", func(context.Context, string) error { time.Sleep(4 * time.Minute); return nil })
+				}, func(p *process) error { p.Sleep("moment", time.Second); return cajun.Final(errBusy) })
+			}, func(p *process) error { p.Sleep("time", 10*time.Second); return nil })
+			return d.step(p, fmt.Sprint("branch ", first), 0)
+		}, mode)
+		d.want(t, 15*time.Second, "branch 1")
+		time.Sleep(4 * time.Minute)
+	})
+}

@@ -1,6 +1,7 @@
 package processes
 
 import (
+	"context"
 	"fmt"
 	"sync/atomic"
 	"testing"
@@ -41,5 +42,54 @@ func TestReplayIsNoRest(t *testing.T) {
 		if got := result(); got != "1" || runs.Load() > 5 {
 			t.Errorf("the result is %s after %d runs", got, runs.Load())
 		}
+	})
+}
+
+// TestRateHoldsBesideBlockedBranch polls in one branch, while the other one waits at a channel.
+func TestRateHoldsBesideBlockedBranch(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		s := newServices()
+		startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
+			done := make(chan struct{})
+			return cajun.All(p, "all", 0, func(p *process) error {
+				defer close(done)
+				for i := range 20 {
+					if err := p.Step(fmt.Sprint("look ", i), func(context.Context, string) error { s.call("look", ""); return nil }); err != nil {
+						return err
+					}
+					p.Sleep(fmt.Sprint("pause ", i), time.Second)
+				}
+				return nil
+			}, func(*process) error { <-done; return nil })
+		}, cajun.WithProcessReplay(false))
+		s.want(t, 50*time.Second, map[string]int{"look": 1})
+	})
+}
+
+// TestCrashesCountBesideRatedRetry has a step that kills its node, while the rate lets the retry of another one wait.
+func TestCrashesCountBesideRatedRetry(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		s, kills := newServices(), make(chan struct{})
+		c := startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 1000, time.Second) }, func(p *process) error {
+				return p.Step("poison", func(ctx context.Context, _ string) error {
+					if spend(ctx, 3*time.Second); ctx.Err() == nil {
+						kills <- struct{}{}
+					}
+					<-ctx.Done()
+					return ctx.Err()
+				})
+			})
+		}, cajun.WithProcessReplay(false))
+		for range 10 {
+			select {
+			case <-kills:
+				crash(c)
+			case <-time.After(30 * time.Minute):
+				letter(t, c)
+				return
+			}
+		}
+		t.Error("the process has killed 10 nodes")
 	})
 }

@@ -143,7 +143,9 @@ func (a *audited) Try(ctx context.Context, r *promisesv1.Request) error {
 
 func (a *audited) OnActivate(ctx context.Context) error { return a.cell.OnActivate(ctx) }
 
-type noProcesses struct{}
+type noProcesses struct {
+	promisesv1cajun.CellProcesses[*audited]
+}
 
 func (noProcesses) Flow(*cajun.Process[*audited], *promisesv1.Request) error { return nil }
 func (noProcesses) Job(*cajun.Process[*audited], *promisesv1.Request) error  { return nil }

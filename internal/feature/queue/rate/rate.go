@@ -142,7 +142,7 @@ func (m *Meter) Begin(number uint64, now int64) bool {
 	if m.Granted(now) == 0 {
 		return false
 	}
-	m.End(number, now)
+	m.End(number, now+m.margin) // an earlier one with this number may go on
 	m.left, m.used, m.running[number] = m.left-1, m.used+1, now+m.margin
 	return true
 }
