@@ -33,6 +33,9 @@ func (trips) Talk(p *cajun.Process[*trip], r *benchv1.TalkRequest) (*benchv1.Tri
 func BenchmarkConversation(b *testing.B) {
 	for _, continues := range []bool{true, false} {
 		for _, rounds := range []int64{300, 3000} {
+			if !continues && rounds > 300 {
+				continue // it takes minutes
+			}
 			b.Run(fmt.Sprintf("continues=%v/%d", continues, rounds), func(b *testing.B) {
 				c := cajuntest.Start(b, 1, cajun.WithLogger(quiet()), cajun.WithProcessReplay(true), hostOfTrips())
 				count := int64(0)
