@@ -48,7 +48,7 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 		t.HasCopy = false
 		if m, _ := c.markOf(r.origin.Kind); number == rowspec.HistoryNumber {
 			t.State, t.Collection = rowspec.HistoryWith(0).Row, t.PastHistory
-		} else if slices.ContainsFunc(t.HiddenInRemoved[uint32(number)], func(f protoreflect.FieldDescriptor) bool {
+		} else if t.Removed != nil && slices.ContainsFunc(t.Removed.Hidden[uint32(number)], func(f protoreflect.FieldDescriptor) bool {
 			return slices.Contains(m.Shown, view.FieldName(f))
 		}) {
 			t.Collection = &state.CollectionTable{Number: uint32(number), Name: "removed", IsHidden: true}

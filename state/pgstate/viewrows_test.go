@@ -184,7 +184,7 @@ func TestViewOfRemovedRows(t *testing.T) {
 	rows := declareRows(t, 1, "messages", "int64 card = 1; string text = 2;")
 	kind := func(hidden ...protoreflect.FieldDescriptor) state.Table {
 		table := declare(t, rows.Kind, "string secret = 2 [debug_redact = true];") // the name and the number are equal by chance
-		table.HiddenInRemoved = map[uint32][]protoreflect.FieldDescriptor{1: hidden}
+		table.Removed = &state.RemovedCollections{Hidden: map[uint32][]protoreflect.FieldDescriptor{1: hidden}}
 		return table
 	}
 	s.putRows(rows, "go", `card: 4711 text: "a"`)
