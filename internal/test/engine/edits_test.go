@@ -115,13 +115,13 @@ func (d *draft) String() string {
 	if d.isProto2 {
 		syntax, label = "proto2", "optional"
 	}
-	fmt.Fprintf(&b, `syntax = %q; package %s; import "cajun/v1/options.proto";
+	fmt.Fprintf(&b, `syntax = %q; package %s; import "cajun/v1/options.proto"; import "google/protobuf/empty.proto";
 service %s {
 option (cajun.v1.actor) = {state: "%[2]s.%[4]s" rows: "%[2]s.$Rows" undo: UNDO_RENEW delivery: DELIVERY_EXACTLY_ONCE shards: 1%[5]s};
 rpc Data(None) returns (None);
 `, syntax, d.pkg, d.service, d.messages["State"].name, aliasesText(d.aliases))
 	for _, m := range d.methods {
-		request, reply := d.messages[m.sort].name, "None"
+		request, reply := d.messages[m.sort].name, "google.protobuf.Empty"
 		if m.sort == "Reply" {
 			request, reply = reply, request
 		}

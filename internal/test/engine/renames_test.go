@@ -30,12 +30,12 @@ func shopSource(pkg, options, suffix string, earlier ...string) string {
 		}
 		return fmt.Sprintf("rpc %s(Number) returns (%s) { option (cajun.v1.method) = {%s}; }\n", name+suffix, reply, options)
 	}
-	return fmt.Sprintf(`syntax = "proto3"; package %s; import "cajun/v1/options.proto";
+	return fmt.Sprintf(`syntax = "proto3"; package %s; import "cajun/v1/options.proto"; import "google/protobuf/empty.proto";
 service Shop { option (cajun.v1.actor) = {state: "%[1]s.State" undo: UNDO_RENEW delivery: DELIVERY_EXACTLY_ONCE shards: 8 %s};
 %s}
 message None {} message Number { int64 n = 1; } message State { int64 n = 1; }
 message Entry { int64 n = 1; } message $Rows { repeated Entry entries = 1 [(cajun.v1.rows).key = "n"]; }`, pkg, options,
-		method("Add", "Number", "")+method("Book", "None", "queue: {strict_order: true}")+method("Collect", "None", "process: true")+
+		method("Add", "Number", "")+method("Book", "None", "queue: {strict_order: true}")+method("Collect", "google.protobuf.Empty", "process: true")+
 			method("Doom", "None", "one_way: true retry: {max_attempts: 1}"))
 }
 
@@ -268,7 +268,7 @@ func TestLateAliasFindsWorkOfBothNames(t *testing.T) {
 func TestNameOfStoredWorkIsNotGivenAway(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
 		renamed := s.release(shopSource("a", "", "2", "1"))
-		reused := s.release(strings.Replace(shopSource("a", "", "2"), "rpc Doom2", "rpc Collect1(Number) returns (None) "+
+		reused := s.release(strings.Replace(shopSource("a", "", "2"), "rpc Doom2", "rpc Collect1(Number) returns (google.protobuf.Empty) "+
 			"{ option (cajun.v1.method) = {process: true}; }\nrpc Doom2", 1))
 		node := s.mustStart(renamed.host)
 		s.send(renamed, node, "a", "Collect2", 1)

@@ -57,7 +57,7 @@ func TestOptionsWithoutGeneratedCode(t *testing.T) {
 			want: rpc.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: time.Second, MaxBackoff: time.Minute, MaxAttempts: 3}}},
 		{declared: &cajunv1.Method{Immutable: true}, want: rpc.MethodOptions{Immutable: true}},
 		{declared: &cajunv1.Method{OneWay: true}, oneWay: true},
-		{declared: &cajunv1.Method{Process: true}, want: rpc.MethodOptions{Delivery: guarantee.ExactlyOnce}, oneWay: true},
+		{declared: &cajunv1.Method{Process: true}, want: rpc.MethodOptions{Delivery: guarantee.ExactlyOnce, Process: true}}, // it has a reply
 	} {
 		got := rpc.DescribeMethod(kind, service(t, actor, tt.declared).Methods().Get(0))
 		if got.Options != tt.want || got.OneWay != tt.oneWay {

@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/faults"
 )
 
-// Method is one of the processes that the actors have. A process only awaits later ones, so they never wait for each other in a circle.
+// Method is one of the processes that the actors have. A process only awaits later ones, so there is no deadlock.
 type Method int
 
 // Saga has no reply. Twig has a queue.
