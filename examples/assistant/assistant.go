@@ -27,7 +27,8 @@ func (a assistant) Ask(p *cajun.Process[*conversation], q *assistantv1.Question)
 	if err := p.Turn("begin", begin(q)); err != nil {
 		return nil, err
 	}
-	plan, err := cajun.Step(p, "plan", func(ctx context.Context, _ string) (*assistantv1.Text, error) {
+	plan, err := cajun.Step(p, "plan", func(ctx context.Context, key string) (*assistantv1.Text, error) {
+		_ = key // the model knows no keys, and a second call only costs tokens
 		return a.complete(ctx, "Name the topics:\n"+q.GetText(), unseen)
 	})
 	if err != nil {
@@ -41,7 +42,8 @@ func (a assistant) Ask(p *cajun.Process[*conversation], q *assistantv1.Question)
 	for _, f := range findings {
 		prompt, tokens = prompt+f.GetText(), tokens+f.GetTokens()
 	}
-	answer, err := cajun.Step(p, "answer", func(ctx context.Context, _ string) (*assistantv1.Text, error) {
+	answer, err := cajun.Step(p, "answer", func(ctx context.Context, key string) (*assistantv1.Text, error) {
+		_ = key // the model knows no keys, and a second call only costs tokens
 		return a.complete(ctx, prompt, func(token string) error {
 			_, err := assistantv1cajun.NewConversationPid(p, p.Key()).Write(ctx, &assistantv1.Piece{Text: token, Attempt: cajun.AttemptID(ctx)})
 			return err
@@ -70,7 +72,8 @@ func research(p *cajun.Process[*conversation], topics []string) ([]*assistantv1.
 
 // Research is the process of a child. It may run on another node.
 func (a assistant) Research(p *cajun.Process[*researcher], t *assistantv1.Topic) (*assistantv1.Text, error) {
-	return cajun.Step(p, "research", func(ctx context.Context, _ string) (*assistantv1.Text, error) {
+	return cajun.Step(p, "research", func(ctx context.Context, key string) (*assistantv1.Text, error) {
+		_ = key // the model knows no keys, and a second call only costs tokens
 		return a.complete(ctx, "Research:\n"+t.GetName(), unseen)
 	})
 }
