@@ -18,12 +18,13 @@ import (
 // TestFreshResultKeepsOrder ends a wait with a large result, whose read fails until a later result exists.
 func TestFreshResultKeepsOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		var hasReleased atomic.Bool
+		var hasReleased, hasResult atomic.Bool
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			first := make(chan string, 2)
 			go func() {
 				cajun.Wait(p, "large", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return content(1, mib), yes })
 				first <- "large"
+				hasResult.Store(true)
 			}()
 			go func() {
 				_ = p.Step("slow", func(context.Context, string) error {
@@ -42,8 +43,8 @@ func TestFreshResultKeepsOrder(t *testing.T) {
 		until(t, "both steps have begun", func() bool { return time.Since(began) > time.Second })
 		l.store.failingReads.Store(9)
 		l.call(release, true)
-		l.call(release, false) // a late turn stores the result before it
-		until(t, "the first read", func() bool { return l.store.reads.Load() > 0 })
+		l.call(release, false) // a late turn stores the result before it, unless the wait was quicker, which then reads nothing
+		until(t, "the first read", func() bool { return l.store.reads.Load() > 0 || hasResult.Load() })
 		hasReleased.Store(true)
 		l.wantEnds(1)
 	})
