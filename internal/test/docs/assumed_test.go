@@ -163,6 +163,7 @@ var (
 	self     *cajun.Self
 	customer string
 	webhook  *hookv1.Webhook
+	pid      hookv1cajun.EndpointPid
 	p        *cajun.Process[*endpoint]
 	provider interface {
 		Charge(context.Context, string) (*http.Response, error)
@@ -204,6 +205,7 @@ var (
 	p                   *cajun.Process[*order]
 	hotel, flight, bank service
 	parcels             []service
+	task                *shopv1.Task
 )
 `,
 	"preview.md": `
@@ -372,6 +374,7 @@ var imports = map[string]string{
 	"pgmeta":           "github.com/cajun-go/cajun/metadata/pgmeta",
 	"pgstate":          "github.com/cajun-go/cajun/state/pgstate",
 	"shopv1":           "example.com/bank/gen/shop/v1",
+	"guarantee":        "github.com/cajun-go/cajun/guarantee",
 	"shopv1cajun":      "example.com/bank/gen/shop/v1/shopv1cajun",
 	"spread":           "github.com/cajun-go/cajun/state/spread",
 	"state":            "github.com/cajun-go/cajun/state",

@@ -59,11 +59,14 @@ func TestSnippets(t *testing.T) {
 			f.Write("proto/hook/v1/hook.proto", b.text)
 		}
 	}
+	var shop []string // a file, and a method
 	for _, b := range blocks(t, read(t, "processes.md")) {
 		if b.language == "proto" {
-			f.Write("proto/shop/v1/shop.proto", b.text)
+			shop = append(shop, b.text)
 		}
 	}
+	f.Write("proto/shop/v1/shop.proto", shop[0]+`service Agent { option (cajun.v1.actor) = {state: "shop.v1.Task" undo: UNDO_RENEW};`+
+		shop[1]+"} message Task {} message Finding {}")
 	for _, b := range blocks(t, read(t, "tables.md")) {
 		if b.language == "proto" {
 			f.Write("proto/user/v1/user.proto", b.text)
