@@ -14,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/store/etcdfolder"
+	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -24,7 +25,8 @@ import (
 // With stores the metadata and the actors' state in the folder dir. A change is on the disk before its call returns, so it
 // survives a kill of the program. The next start does not wait for the lease of the killed node.
 //
-// Start creates the folder. Only its owner can read the data, and git ignores them. The server has no port. The node goes on after
+// Start creates the folder. Only its owner can read the data, and git ignores them. The server has no port, and the node has
+// none without an option such as [cajun.WithListen]. The node goes on after
 // any pause of the process, such as a breakpoint, because its lease has no end, whatever [cajun.WithLeaseTTL] says.
 //
 // Start fails at once if another node uses the folder, or if the folder lacks a part. It also fails after "cajun state copy" has
@@ -34,7 +36,7 @@ import (
 //go:noinline // see "Compile time" in docs/architecture.md
 func With(dir string) cajun.Option {
 	owns := cajun.WithRuntimeConfig(func(c *engine.Config) error {
-		c.OwnsStores = true
+		c.OwnsStores, c.LoneTransport = true, memlink.NewNetwork().Transport()
 		return nil
 	})
 	return cajun.Options(owns, cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,

@@ -21,7 +21,6 @@ import (
 	hellov1 "github.com/cajun-go/cajun/examples/gen/hello/v1"
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
 	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -41,7 +40,7 @@ func TestMain(m *testing.M) {
 
 // child prints the number of one visit, and of a further one for each line of its standard input.
 func child(dir string) error {
-	node, err := start(context.Background(), cajunlocal.With(dir), cajun.WithTransport(memlink.NewNetwork().Transport()))
+	node, err := start(context.Background(), cajunlocal.With(dir))
 	if err != nil {
 		return err
 	}
