@@ -126,7 +126,7 @@ func TestFullDisk(t *testing.T) {
 		t.Errorf("the status has the reason %q", got)
 	}
 	leave(24)
-	if got, err := visit(t.Context(), node); got != "2" || status() != "" || node.Close() != nil {
+	if got, err := visit(t.Context(), node); got != "2" || node.Close() != nil {
 		t.Errorf("with room, this is visit %s: %v", got, err)
 	}
 	leave(1)

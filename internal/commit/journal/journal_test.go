@@ -412,22 +412,26 @@ func TestTooLarge(t *testing.T) {
 	}
 }
 
-// TestFull checks that only stored data shows that a full store has room again.
+// TestFull checks that only stored data and a time without refusals show that a full store has room again.
 func TestFull(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
-	store := &groups{Store: b.real, poison: "refused", err: state.ErrFull}
-	j := journal.New(store, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
-	defer j.Close()
-	for _, c := range []struct {
-		key           string
-		checks, wants bool
-	}{{"refused", false, true}, {"checked", true, true}, {"stored", false, false}} {
-		_ = j.Transact([]state.Commit{{Actor: state.Actor{Shard: shard, Key: c.key}, Fence: mine, Check: c.checks}})
-		if err := j.Full(); errors.Is(err, state.ErrFull) != c.wants {
-			t.Errorf("after the actor was %s, Full = %v", c.key, err)
+	bubble.Test(t, func(t *testing.T) {
+		b := newFixture(t)
+		store := &groups{Store: b.real, poison: "refused", err: state.ErrFull}
+		j := journal.New(store, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
+		defer j.Close()
+		for i, c := range []struct {
+			key   string
+			wait  time.Duration
+			wants bool
+		}{{"refused", 0, true}, {"checked", time.Hour, true}, {"a", 0, false}, {"refused", 0, true}, {"b", 0, true}, {"c", time.Minute, false}} {
+			_ = j.Transact([]state.Commit{{Actor: state.Actor{Shard: shard, Key: c.key}, Fence: mine, Check: c.key == "checked"}})
+			<-time.After(c.wait)
+			if err := j.Full(); errors.Is(err, state.ErrFull) != c.wants {
+				t.Errorf("after commit %d, Full = %v", i, err)
+			}
 		}
-	}
+	})
 }
 
 func TestClosed(t *testing.T) {

@@ -113,7 +113,7 @@ func inCluster(c *adminv1.GetClusterResponse, atLeast time.Duration) []finding {
 		}
 		if reason := m.GetLoad().GetFullStore(); reason != "" {
 			all = append(all, finding{Type: "node", What: "node " + m.GetName(), Node: m.GetName(),
-				Why: "its latest change was refused: " + reason})
+				Why: "a recent change was refused: " + reason})
 		}
 	}
 	for _, m := range c.GetMembers() {
