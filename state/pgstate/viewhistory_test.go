@@ -64,6 +64,9 @@ func hiddenChanges() map[string]string {
 		`cards[all] = {"name":"a"}`:                       "",
 		`secrets = (changes not listed: 3)`:               "",
 		`pin = "$"`:                                       `pin = (hidden)`,
+		`cards[0].pin = "$"`:                              `cards[0].pin = (hidden)`,
+		`cards[0].name = "a"`:                             "",
+		`both["a"] = {"pin":"$"}`:                         `both = (hidden)`,
 		`inner.code = "$"`:                                `inner.code = (hidden)`,
 		`list[2].in.pin = "$"`:                            `list[2].in.pin = (hidden)`,
 		`more["a\"].b"].pin = "$"`:                        `more["a\"].b"].pin = (hidden)`,
@@ -82,9 +85,9 @@ func hiddenChanges() map[string]string {
 func TestViewOfHistoryHidesEarlierValues(t *testing.T) {
 	table := declareHistory(t, `
 message State { string name = 1; string pin = 2 [debug_redact = true]; State in = 3; repeated State list = 4; map<string, State> more = 5;
-  map<string, State> vault = 6 [debug_redact = true]; google.protobuf.Any any = 7; Plain plain = 8; }
+  map<string, State> vault = 6 [debug_redact = true]; google.protobuf.Any any = 7; Plain plain = 8; map<string, State> both = 9; }
 message Plain { string pin = 1; }
-message Rows { repeated State cards = 1 [(cajun.v1.rows).key = "name, pin"];
+message Rows { repeated State cards = 1 [(cajun.v1.rows).key = "name, pin"]; repeated State both = 3 [(cajun.v1.rows).key = "name"];
   repeated State secrets = 2 [debug_redact = true, (cajun.v1.rows).key = "name"]; }`)
 	table.Collection.EarlierNames = map[protoreflect.FullName][]string{"State.pin": {"code"}, "State.in": {"inner"}}
 	change := func(field, value string) string {
@@ -187,4 +190,32 @@ message Rows { repeated Other cards = 2 [(cajun.v1.rows).key = "n"]; }`)
 	reused.Collection.Removed = without.Collection.Removed
 	s.wantRest(s.show(reused), reused)
 	s.want(s.db, query, "a 1\ncards (hidden)")
+}
+
+// TestViewOfHistoryAfterRemovalIsUndone goes back from a program that lacks a hidden field.
+func TestViewOfHistoryAfterRemovalIsUndone(t *testing.T) {
+	s := newSite(t)
+	const query, other = "select new from {v}.room_history", "int32 a = 1 [debug_redact = true];"
+	with, without := declareHistory(t, "message State {"+other+"int32 pin = 2 [debug_redact = true]; }"), declareHistory(t, "message State {"+other+"}")
+	s.putRows(with, "go", `number: 1 changes {field: "pin" new: "4711"}`)
+	s.show(with)
+	running := s.show(without)
+	s.wantRest(s.show(with), with)
+	s.want(s.db, query, "(hidden)")
+	s.check(running, without)
+	s.want(s.db, query, "(hidden)")
+}
+
+// TestViewOfHistoryFromOlderRelease lets a node make the view that reads no changes, like one of release v0.4.0.
+func TestViewOfHistoryFromOlderRelease(t *testing.T) {
+	s := newSite(t)
+	own, older := declareHistory(t, "message State { int32 pin = 2 [debug_redact = true]; }"), declareHistory(t, "")
+	s.putRows(own, "go", `number: 1 changes {field: "pin" new: "4711"}`)
+	running := s.show(own)
+	other := s.show(older)
+	s.want(s.db, "select new from {v}.room_history", "4711")
+	s.check(running, own)
+	s.want(s.db, "select new from {v}.room_history", "(hidden)")
+	s.wantRest(running, own)
+	s.wantRest(other, older)
 }

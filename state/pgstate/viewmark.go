@@ -95,9 +95,13 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	hides := len(without(own.Hidden, m.Shown)) < len(own.Hidden)
 	showsSame := len(without(own.Shown, m.Shown))+len(without(m.Shown, own.Shown)) == 0
 	isStale, isNew := c.isBroken(t), !slices.Contains(m.Definitions, own.ID)
+	if len(own.Hidden)+len(view.Removed(t)) > 0 && view.HidesInChanges(own.Shown, own.Names) && !view.HidesInChanges(m.Shown, m.Names) {
+		// A node of release v0.4.0 has made the view. It leaves that of a newer program alone.
+		m.Definitions, isStale, isStart = withNewest(m.Definitions, own.ID), true, true
+	}
 	if isNew || isOld && (hides || showsSame) {
 		m.Definitions, m.Hidden, isStale = withNewest(m.Definitions, own.ID), own.Hidden, true
-	} else if added := without(own.Hidden, m.Hidden); isStart && len(without(added, m.Shown)) < len(added) {
+	} else if added := without(own.Hidden, m.Hidden); isStart && m.reveals(t, added) {
 		m.Hidden, isStale = append(slices.Clone(m.Hidden), added...), true
 	}
 	if added := without(view.Removed(t), m.Hidden); (isStart || isNew) && len(added) > 0 {
@@ -112,6 +116,13 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	}
 	return c.change(t, m, d, isNew)
 }
+
+// reveals reports whether the views show one of these fields. That of a history also shows the fields that its program does not know.
+func (m mark) reveals(t state.Table, fields []string) bool {
+	return len(without(fields, m.Shown)) < len(fields) || isHistory(t) && len(fields) > 0
+}
+
+func isHistory(t state.Table) bool { return t.Collection != nil && t.Collection.Recorded != nil }
 
 // change returns the change that gives the views of a table a definition.
 func (c *catalog) change(t state.Table, m mark, d view.Definition, isNew bool) *viewChange {

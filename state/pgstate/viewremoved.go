@@ -63,14 +63,15 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 // planRemoved is plan for a result of removed. The node cannot tell whether its program is newer than the one that has made the
 // view, so it only hides more. It then counts as the newest program, so that nodes of release v0.4.0 leave the view alone.
 func (c *catalog) planRemoved(t state.Table, isStart bool) *viewChange {
-	if !isStart || len(c.viewsOf(view.Identity(t))) == 0 {
+	m, _ := c.markOf(view.Identity(t))
+	hides := view.HidesInChanges(m.Shown, m.Names)
+	if !isStart && (hides || !isHistory(t)) || len(c.viewsOf(view.Identity(t))) == 0 {
 		return nil
 	}
-	m, _ := c.markOf(view.Identity(t))
 	own := c.Define(t, nil)
 	hidden := slices.Concat(own.Hidden, view.Removed(t))
 	added := without(hidden, m.Hidden)
-	if len(hidden) == 0 || len(added) == 0 && (view.HidesInChanges(m.Shown) || m.Used == c.Define(t, m.Hidden).ID) {
+	if len(hidden) == 0 || len(added) == 0 && (hides || m.Used == c.Define(t, m.Hidden).ID) {
 		return nil
 	}
 	m.Definitions, m.Hidden = withNewest(m.Definitions, own.ID), slices.Concat(m.Hidden, added)

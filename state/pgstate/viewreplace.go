@@ -99,7 +99,8 @@ func (r *replacement) createObjects(ctx context.Context) error {
 		}
 	}
 	d := r.definition
-	if r.marks[r.mark.Kind].Schema == r.Schema && !slices.ContainsFunc(d.Names, func(name string) bool { return !r.has(name) }) {
+	// The functions of a history can change under the same ID.
+	if !isHistory(r.table) && r.marks[r.mark.Kind].Schema == r.Schema && !slices.ContainsFunc(d.Names, func(name string) bool { return !r.has(name) }) {
 		return nil
 	}
 	if _, err := r.tx.Exec(ctx, d.Objects); err != nil {

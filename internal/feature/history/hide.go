@@ -19,7 +19,7 @@ import (
 
 // A Hider takes the values out of stored entries whose fields have got debug_redact since then.
 type Hider struct {
-	// roots are the messages of the state and of the rows.
+	// roots are the messages of the state, which may be nil, and of the rows.
 	roots []protoreflect.MessageDescriptor
 	specs []*rowspec.Spec
 	// earlier has the present fields by the full names that they have had.
@@ -31,9 +31,7 @@ type Hider struct {
 // NewHider returns the Hider of a kind. state may be nil. The schemas are those that programs have declared for the state and the rows.
 func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofState, ofRows []*statev1.StateSchema) *Hider {
 	h := &Hider{specs: specs, earlier: make(map[protoreflect.FullName][]protoreflect.FieldDescriptor)}
-	if state != nil {
-		h.addRoot(state, ofState)
-	}
+	h.addRoot(state, ofState)
 	var rows protoreflect.MessageDescriptor
 	if i := slices.IndexFunc(specs, func(s *rowspec.Spec) bool { return s.Field != nil }); i >= 0 {
 		rows = specs[i].Field.ContainingMessage()
@@ -49,7 +47,9 @@ func (h *Hider) addRoot(root protoreflect.MessageDescriptor, schemas []*statev1.
 		now   protoreflect.MessageDescriptor
 		index uint32
 	}
-	h.roots = append(h.roots, root)
+	if h.roots = append(h.roots, root); root == nil {
+		return
+	}
 	for _, s := range schemas {
 		for pairs, i := []pair{{root, 0}}, 0; i < len(pairs); i++ {
 			for _, old := range s.GetMessages()[pairs[i].index].GetFields() {
@@ -70,21 +70,18 @@ func (h *Hider) addRoot(root protoreflect.MessageDescriptor, schemas []*statev1.
 }
 
 // find returns the field that has or had a name, or nil. If several had it, it prefers a hidden one.
-func (h *Hider) find(name string, in ...protoreflect.MessageDescriptor) protoreflect.FieldDescriptor {
+func (h *Hider) find(name string, in protoreflect.MessageDescriptor) protoreflect.FieldDescriptor {
 	if extension, ok := strings.CutPrefix(name, "["); ok {
 		if t, err := protoregistry.GlobalTypes.FindExtensionByName(protoreflect.FullName(strings.TrimSuffix(extension, "]"))); err == nil {
 			return t.TypeDescriptor()
 		}
 	}
-	var all []protoreflect.FieldDescriptor
-	for _, m := range in {
-		if m == nil {
-			continue
-		}
-		if f := m.Fields().ByTextName(name); f != nil {
-			all = append(all, f)
-		}
-		all = append(all, h.earlier[m.FullName().Append(protoreflect.Name(name))]...)
+	if in == nil {
+		return nil
+	}
+	all := h.earlier[in.FullName().Append(protoreflect.Name(name))]
+	if f := in.Fields().ByTextName(name); f != nil {
+		all = append([]protoreflect.FieldDescriptor{f}, all...)
 	}
 	if len(all) == 0 {
 		return nil
@@ -95,34 +92,41 @@ func (h *Hider) find(name string, in ...protoreflect.MessageDescriptor) protoref
 // Hide changes an entry, so that it has no value of a field that is hidden now.
 func (h *Hider) Hide(e *historyv1.Entry) {
 	for _, c := range e.GetChanges() {
-		var f protoreflect.FieldDescriptor
-		var isHidden bool
-		c.Field, f, isHidden = h.follow(c.GetField())
-		for _, text := range []*string{c.Old, c.New} {
-			switch {
-			case text == nil || strings.HasPrefix(*text, "("): // no value, but a remark
-			case isHidden:
-				*text = difference.Hidden
-			default:
-				shown, _ := h.value(*text, f)
-				if strings.HasSuffix(*text, "…") && !strings.HasSuffix(shown, "…") {
-					shown += "…"
-				}
-				*text = shown
+		for _, root := range h.roots { // a field of the state and a collection can have the same name, so the rules of both apply
+			h.hideChange(c, root)
+		}
+	}
+}
+
+// hideChange is Hide for a change, if that is one of a field of root.
+func (h *Hider) hideChange(c *historyv1.Change, root protoreflect.MessageDescriptor) {
+	var f protoreflect.FieldDescriptor
+	var isHidden bool
+	c.Field, f, isHidden = h.follow(c.GetField(), root)
+	for _, text := range []*string{c.Old, c.New} {
+		switch {
+		case text == nil || strings.HasPrefix(*text, "("): // no value, but a remark
+		case isHidden:
+			*text = difference.Hidden
+		default:
+			shown, _ := h.value(*text, f)
+			if strings.HasSuffix(*text, "…") && !strings.HasSuffix(shown, "…") {
+				shown += "…"
 			}
+			*text = shown
 		}
 	}
 }
 
 // follow returns the name of a change without hidden keys. f is the field of its values, or nil if the program has none.
-func (h *Hider) follow(name string) (shown string, f protoreflect.FieldDescriptor, isHidden bool) {
-	for rest, in := name, h.roots; rest != ""; {
+func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown string, f protoreflect.FieldDescriptor, isHidden bool) {
+	for rest := name; rest != ""; {
 		end := strings.IndexAny(rest+".", ".[")
 		if rest[0] == '[' { // an extension
 			end = valueEnd(rest)
 		}
-		f = h.find(rest[:end], in...)
-		if rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] }) {
+		f = h.find(rest[:end], in)
+		if rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] && !r.HasMoved }) {
 			return name[:end], nil, true
 		} else if f == nil {
 			return name, nil, strings.HasSuffix(rest[:end], "…")
@@ -130,7 +134,13 @@ func (h *Hider) follow(name string) (shown string, f protoreflect.FieldDescripto
 		before := name[:len(name)-len(rest)+end]
 		rest = rest[end:]
 		if i := slices.IndexFunc(h.specs, func(s *rowspec.Spec) bool { return s.Field == f }); i >= 0 {
-			return before + hideKeys(rest, h.specs[i]), f, column.IsHidden(f)
+			// Only a list or a map of the state with this name has had more behind its key.
+			keys := rest[:valueEnd(rest)]
+			if !strings.HasPrefix(rest, "[") {
+				keys = ""
+			}
+			before, rest = before+hideKeys(keys, h.specs[i]), rest[len(keys):]
+			name = before + rest
 		}
 		if column.IsHidden(f) {
 			return before, f, true
@@ -140,7 +150,7 @@ func (h *Hider) follow(name string) (shown string, f protoreflect.FieldDescripto
 				f = f.MapValue()
 			}
 		}
-		rest, in = strings.TrimPrefix(rest, "."), []protoreflect.MessageDescriptor{f.Message()}
+		rest, in = strings.TrimPrefix(rest, "."), f.Message()
 	}
 	// If the name is cut, it may have led to any field of the message.
 	return name, f, f != nil && f.Message() != nil && strings.HasSuffix(name, "…")

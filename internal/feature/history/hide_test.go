@@ -43,6 +43,30 @@ func TestHideRemoved(t *testing.T) {
 	}
 }
 
+func TestHideRemovedAfterRenameOfPackage(t *testing.T) {
+	before := protosource.Compile(t, `syntax = "proto3"; package old; message State { Address gone = 99; } message Address { string door_code = 2; }`)
+	h := NewHider(new(auditv1.AccountState).ProtoReflect().Descriptor(), nil, []*statev1.StateSchema{stateschema.Describe(before.Messages().Get(0))}, nil)
+	c := &historyv1.Change{Field: "gone.door_code", New: new("1")}
+	if h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}}); c.GetNew() != "(hidden)" {
+		t.Errorf("the change is %v", c)
+	}
+}
+
+// TestHideUnderSharedName has a map of the state beside the collection that replaces it.
+func TestHideUnderSharedName(t *testing.T) {
+	all := protosource.Compile(t, `syntax = "proto3"; import "cajun/v1/options.proto"; message State { map<string, string> cards = 1; }
+message Rows { repeated Card cards = 1 [(cajun.v1.rows).key = "pin"]; } message Card { int32 pin = 1 [debug_redact = true]; }`).Messages()
+	spec, err := rowspec.Of(all.Get(1).Fields().Get(0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := &historyv1.Change{Field: "cards[4711]", New: new(`{"pin":4711}`)}
+	NewHider(all.Get(0), []*rowspec.Spec{spec}, nil, nil).Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}})
+	if c.GetField()+c.GetNew() != `cards[(hidden)]{"pin":(hidden)}` {
+		t.Errorf("the change is %v", c)
+	}
+}
+
 func TestHide(t *testing.T) {
 	h := testHider(t)
 	hide := func(field, value string) string {
@@ -60,6 +84,8 @@ func TestHide(t *testing.T) {
 		`cards[all] = {"name":"a"}`:                       "",
 		`secrets = (not listed: 3)`:                       "",
 		`pin = "§"`:                                       `pin = (hidden)`,
+		`cards[0].pin = "§"`:                              `cards[0].pin = (hidden)`,
+		`cards[0].name = "a"`:                             "",
 		`inner.code = "§"`:                                `inner.code = (hidden)`,
 		`list[2].in.pin = "§"`:                            `list[2].in.pin = (hidden)`,
 		`more["a].b"].pin = "§"`:                          `more["a].b"].pin = (hidden)`,

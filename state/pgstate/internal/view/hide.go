@@ -17,7 +17,7 @@ import (
 )
 
 // This file hides the values that a history has from the time before their fields got debug_redact. It is the SQL counterpart of
-// historyentry.Hider.
+// history.Hider.
 
 //go:embed hide.sql
 var hideFunctions string
@@ -40,6 +40,12 @@ func (p paths) add(from protoreflect.FullName, name, to string) {
 	if key := string(from) + " " + name; p[key] == "" || to == toHidden {
 		p[key] = to
 	}
+}
+
+// hideWholly hides the keys and values of all changes that begin with a name.
+func (p paths) hideWholly(name string) {
+	p.add("", name, toHidden)
+	delete(p, "[] "+name)
 }
 
 // step is a field of the state or of the rows, at any depth.
@@ -72,8 +78,7 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 			return s.isRoot && s.field.TextName() == name && fmt.Sprint(s.field.Number()) == number
 		}
 		if isRemoved && !slices.ContainsFunc(steps, isPresent) { // it also wins against a new field with its name
-			p.add("", name, toHidden)
-			delete(p, "[] "+name)
+			p.hideWholly(name)
 			fields += entry + "\n"
 		}
 	}
@@ -135,6 +140,7 @@ func leadingToHidden(steps []step) (found []step) {
 
 func pathsOf(all []step, history *state.CollectionTable) paths {
 	p, steps := make(paths), leadingToHidden(all)
+	var ambiguous []string
 	add := func(s step, name string) {
 		in, to := s.field.ContainingMessage(), string(column.MessageName(s.field))
 		if s.isHidden {
@@ -145,6 +151,9 @@ func pathsOf(all []step, history *state.CollectionTable) paths {
 		}
 		if p.add(in.FullName(), name, to); !s.isRoot {
 			return
+		}
+		if other := p[" "+name]; other != "" && (other != to || to == toHidden) {
+			ambiguous = append(ambiguous, name)
 		}
 		p.add("", name, to)
 		if spec, err := rowspec.Of(s.field); err == nil {
@@ -167,10 +176,13 @@ func pathsOf(all []step, history *state.CollectionTable) paths {
 			add(s, name)
 		}
 	}
+	for _, name := range ambiguous { // such as a map of the state and the collection that replaces it
+		p.hideWholly(name)
+	}
 	return p
 }
 
-// removedPrefix begins an entry of Definition.Removed.
+// removedPrefix begins an entry of Removed.
 const removedPrefix = "removed "
 
 // Removed returns the entries for alsoHidden that hide the removed fields of a history. They are not in Definition.Hidden, because an
@@ -190,7 +202,8 @@ func FieldName(f protoreflect.FieldDescriptor) string {
 	return fmt.Sprintf("%s:%d", f.ContainingMessage().Name(), f.Number())
 }
 
-// HidesInChanges reports whether a definition of a history with these shown fields is from a release that hides values in changes.
-func HidesInChanges(shown []string) bool {
-	return slices.ContainsFunc(shown, func(name string) bool { return strings.HasPrefix(name, "in ") })
+// HidesInChanges reports whether the definition of a history with this Shown and these Names is from a release that hides values in changes.
+func HidesInChanges(shown, names []string) bool {
+	return slices.ContainsFunc(shown, func(name string) bool { return strings.HasPrefix(name, "in ") }) ||
+		slices.ContainsFunc(names, func(name string) bool { return strings.HasSuffix(name, "hide_change") })
 }

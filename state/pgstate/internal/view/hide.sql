@@ -48,14 +48,19 @@ end $f$;
 
 create or replace function {f}hide_change(change jsonb) returns jsonb language plpgsql stable strict parallel safe cost 300
 set search_path = pg_catalog, pg_temp as $f$
-declare paths constant jsonb := {paths}; field text := change ->> 'field'; rest text := field; at text := ''; name text; marks text;
+declare paths constant jsonb := {paths}; field text := change ->> 'field'; rest text := field; at text := ''; name text; marks text; keys text;
 begin
   while rest <> '' and at <> '-' loop
     name := coalesce(substring(rest from $r$^(?:\[[^]]*\]?|[^.[]+)$r$), rest);
     rest := substr(rest, length(name) + 1);
     marks := case when at = '' then paths ->> ('[] ' || name) end;
     at := paths ->> (at || ' ' || name);
-    if marks is not null then field := name || {f}hide_keys(rest, marks); exit; end if;
+    if marks is not null and left(rest, 1) = '[' then -- only a list of the state with this name has had more behind its key
+      keys := coalesce(substring(rest from $r$^\[(?:"{quoted}"|[^]"])*\]$r$), rest);
+      rest := substr(rest, length(keys) + 1);
+      field := name || {f}hide_keys(keys, marks) || rest;
+      name := keys;
+    end if;
     if at = '-' then field := left(field, length(field) - length(rest)); exit; end if;
     if rest = '' and right(name, length({cut})) = {cut} then at := '-'; end if; -- a cut name may be that of any field
     if left(rest, 1) = '[' then
