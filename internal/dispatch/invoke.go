@@ -130,7 +130,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		return rpc.HandlerAwaitsProcess(spec)
 	case spec.IsSlow() && o.options.key == nil && process.AttemptID(ctx) != 0:
 		return rpc.FailedPrecondition("%s was not called, because it is a process, and each attempt of the step would start another one: "+
-			"call cajun.Await instead of the step, or pass the key of the step with cajun.WithIdempotencyKey", spec.Path())
+			"call cajun.Await instead of the step, or pass the key of the step with cajun.WithIdempotencyKey", spec.Path()).WithCause(process.ErrNeedsKey)
 	case turn != nil:
 		o.turn = turn
 		o.joined, fail = turn.Join(ctx, &o.Call)

@@ -174,7 +174,8 @@ func (qs *Queues) GrantProcesses(now int64) *rpc.Failure {
 		}
 		meter.EndUnless(runs, now)
 		for _, number := range line[:min(len(line), q.AtOnce())] {
-			if j.ProcessDue(j.Process(number)) <= now && r.Processes.NeedsAdmission(r.Key, number) {
+			row := j.Process(number)
+			if max(j.ProcessDue(row), q.Opens()) <= now && (!j.PassesQueue(row) || runs(number)) && r.Processes.NeedsAdmission(r.Key, number) {
 				due[q.Method] = append(due[q.Method], number)
 			}
 		}

@@ -55,6 +55,7 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 	case hasFailed && failed < len(lanes) && lanes[failed].result != nil:
 		failure = lanes[failed].result
 	case !isWhole && s.isLost():
+		s.endWith(lanes)
 		return nil, false
 	case hasFailed, !isWhole:
 		r.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code", s.name))
@@ -62,7 +63,7 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 	case !isStored && !s.isPast:
 		s.save(s.ended(nil, nil)) // each run finds that again, so it needs no commit
 	}
-	if g.hasCompensated && failure != nil {
+	if failure != nil && r.haveUndone(lanes) {
 		r.noteCompensated(failure)
 	}
 	s.settle(g)

@@ -223,7 +223,7 @@ func (s *step) conclude(value []byte, err error) bool {
 		return s.succeeded(fmt.Errorf("%s: %w", s.name, err))
 	case final.err != nil, s.isAbandoned(err):
 		failure = storedFailure(err)
-	case errors.Is(err, ErrTurnIsFull) && s.kind == statev1.Step_KIND_TURN:
+	case errors.Is(err, ErrTurnIsFull) && s.kind == statev1.Step_KIND_TURN, errors.Is(err, ErrNeedsKey):
 		return s.succeeded(Mistake("%s: %w", s.name, err))
 	case err != nil:
 		s.fail(err)
@@ -246,6 +246,9 @@ func (s *step) isAbandoned(err error) bool {
 
 // ErrTurnIsFull is the cause of a refusal because a turn has sent too many messages. Each further attempt would send them again.
 var ErrTurnIsFull = errors.New("the turn has sent too many messages")
+
+// ErrNeedsKey is the cause of a refusal because a step calls a process without an idempotency key. Each further attempt would do the same.
+var ErrNeedsKey = errors.New("the step calls a process without a key")
 
 // Turn runs f in a turn of the actor. The changes and the result are stored together.
 func (b *Branch) Turn(name string, o StepOptions, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {

@@ -102,8 +102,8 @@ type group struct {
 	losers []*Branch
 	// isStuck is true if next has given up.
 	isStuck bool
-	// isHasty lets next give up early. hasCompensated is true if a compensation has run.
-	isHasty, hasCompensated bool
+	// isHasty lets next give up early.
+	isHasty bool
 
 	// run.mu guards the other fields. ended has the branches that have ended, and wake a token after each of them.
 	rest  resting

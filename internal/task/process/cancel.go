@@ -37,6 +37,9 @@ type cancellation struct {
 	// hasActed is true if the branch has done more than to begin its first wait. hasEffects is true if it has a compensation, or has come
 	// to a step with effects.
 	hasActed, hasEffects bool
+	// mayCompensate is true if the branch or an inner one has added a compensation. hasUndone is true if compensations or deferred steps
+	// have followed its end, also in the inner branches that have ended with it. It can then never go on.
+	mayCompensate, hasUndone bool
 	// hasLost is true if First has chosen in this run. isCut is true if a step has had no result because the branch is cancelled.
 	hasLost, isCut bool
 	// isSilent is true if the branch had not acted by then. Later runs leave it out, so it gets no result any more.
@@ -66,8 +69,10 @@ func (b *Branch) Compensate(f func(*Branch) error) {
 	case c.role == inBranch && b.shield == nil && b.isOutside():
 		r.finishLocked(Mistake("Compensate is called in a branch of First or All, but with the Process from outside: use the one that the branch gets"))
 	}
-	b.compensations, r.compensates = append(b.compensations, compensation{f, b}), true
-	b.noteAct(true)
+	b.compensations = append(b.compensations, compensation{f, b})
+	for b.noteAct(true); b != nil && !b.mayCompensate; b = b.outer {
+		b.mayCompensate = true
+	}
 }
 
 // isOutside reports whether the goroutine of a branch that uses this one must be that of another branch. r.mu is held.
@@ -96,7 +101,7 @@ func (b *Branch) isAwaited() (_ bool, further <-chan struct{}) {
 		cancelled = cancelled.outer
 	}
 	for ; b != nil; b = b.outer {
-		if len(b.compensations) > 0 {
+		if len(b.compensations) > 0 || cancelled.mayCompensate {
 			return true, nil
 		}
 	}
@@ -133,13 +138,13 @@ func (g *group) compensate(b *Branch) bool {
 	r.mu.Lock()
 	all, shield := b.compensations, b.newShield()
 	for _, c := range all {
-		c.of.shield, b.shield, b.compensations = shield, shield, nil
+		c.of.shield, b.shield, b.compensations, b.hasUndone = shield, shield, nil, true
 	}
 	r.mu.Unlock()
 	if len(all) == 0 {
 		return false
 	}
-	if g.hasCompensated = true; !shield.isPast {
+	if !shield.isPast {
 		r.needsNewNodes()
 	}
 	g.start(shield, func(shield *Branch) error {
@@ -181,6 +186,22 @@ func (r *Run) hasAttemptIn(b *Branch) bool {
 		}
 	}
 	return false
+}
+
+// haveUndone reports whether one of some branches has undone steps.
+func (r *Run) haveUndone(branches []*Branch) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.ContainsFunc(branches, func(b *Branch) bool { return b.hasUndone })
+}
+
+// endWith is called when the cancellation of a branch has ended these inner ones.
+func (b *Branch) endWith(inner []*Branch) {
+	if b.run.haveUndone(inner) {
+		b.run.mu.Lock()
+		defer b.run.mu.Unlock()
+		b.hasUndone = true
+	}
 }
 
 // noteCompensated notes that compensations have followed the error of a branch. A process that returns it has nothing left to do.

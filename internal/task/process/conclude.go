@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -63,7 +65,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
 	next.isGuarded.Store(r.isGuarded.Load())
-	next.hasRested = r.hasRested || r.over == errWaits
+	next.hasRested, next.hasPassedQueue = r.hasRested || r.over == errWaits, r.hasPassedQueue
 	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
 	r.mu.Unlock()
 	p.mu.Lock()
@@ -111,6 +113,10 @@ func (r *Run) conclude(end error) error {
 				changes = append(changes, r.process.Post(n)...)
 			case end == errWaits:
 				changes, err = r.sleepChanges(a, row, true)
+			case end == errYields && r.hasPassedQueue:
+				next := proto.CloneOf(row)
+				next.WaitsNanos = r.process.Clock.Now() // see journal.Actor.PassesQueue
+				changes = []journal.Change{journal.PutProcess(r.process.number, next)}
 			case end == errYields:
 				changes, err = r.awakeChanges(ctx, a, row)
 			default:

@@ -77,6 +77,7 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 		}
 	}
 	if !g.goesOn() || chosen == nil {
+		s.endWith(all)
 		return nil
 	}
 	s.settleChoice(chosen, g)
@@ -188,7 +189,7 @@ func (s *step) runChosen(chosen *Branch, f func(*Branch) error) {
 		defer s.run.mu.Unlock()
 		if chosen.isCut && !chosen.hasReturned { // new code has come to a step without a result, and the branch around is cancelled
 			s.adopt(chosen)
-			s.isCut, s.shield = true, chosen.shield
+			s.isCut, s.shield, s.hasUndone = true, chosen.shield, chosen.hasUndone
 		}
 	}()
 	chosen.result = f(chosen)

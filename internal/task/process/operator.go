@@ -47,11 +47,18 @@ func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journa
 	if isDead {
 		row, changes = restartedRow(row, row.GetAllowedNanos(), latestFailure(number, j)), []journal.Change{journal.RemoveDead(number)}
 	}
-	next := guarded(row)
-	if next.Message.CancelledNanos, next.WaitsNanos = now, 0; next.GetRetry().GetRetryNanos() > now {
+	next := Cancelled(row, now)
+	if next.WaitsNanos = 0; next.GetRetry().GetRetryNanos() > now {
 		next.Retry.RetryNanos = now
 	}
 	return append(changes, journal.PutProcess(number, next))
+}
+
+// Cancelled returns a copy of the row of a process or of its dead letter, with a cancellation at this time.
+func Cancelled(row *statev1.StoredTask, now int64) *statev1.StoredTask {
+	row = guarded(row)
+	row.Message.CancelledNanos = now
+	return row
 }
 
 // Drop returns the changes that cancel a process whose code has not begun.

@@ -132,17 +132,17 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 					run.wakeWaits()
 				})
 			}
-			switch {
+			switch opens := j.Queue(method).Opens(); {
 			case p.run.admission.Load() != asked:
-			case at <= now && admit(method, number):
+			case max(at, opens) <= now && admit(method, number):
 				ready = append(ready, p.run.admitRetry())
-			case next == 0 || max(at, now) < next:
-				next = max(at, now)
+			case next == 0 || max(at, opens, now) < next:
+				next = max(at, opens, now)
 			}
 		case s.isDraining(), isCancelling:
 		case at <= now && attempt.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
 		case at <= now && running[method] >= j.Queue(method).AtOnce(): // a dead letter has come back, and the end of a run wakes the actor
-		case at <= now && s.Method(method) != nil && !s.queued[key] && !admit(method, number):
+		case at <= now && s.Method(method) != nil && !s.queued[key] && !j.PassesQueue(row) && !admit(method, number):
 			next = now
 		case at <= now && (s.Method(method) == nil || !s.takePlace(key)):
 			at = now + int64(LookAgain)
@@ -236,6 +236,7 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 		p = s.add(key, number, row, steps)
 	}
 	p.run = p.newRun(row, steps)
+	p.run.hasPassedQueue = j.PassesQueue(row)
 	p.metrics.Add(1, -1)
 	s.running++
 	return func(err error) {

@@ -74,8 +74,6 @@ type Run struct {
 	goroutines
 	retries
 	lanes lanes
-	// compensates is true if the code has added a compensation.
-	compensates bool
 	// compensated has the errors of branches that compensations have followed, and compensatedSteps the steps of such errors.
 	compensated      []error
 	compensatedSteps []string
@@ -102,6 +100,8 @@ type Run struct {
 	isAsleep bool
 	// hasRested is true if the process has only waited for a while, in this run or in one that it has replaced.
 	hasRested bool
+	// hasPassedQueue is true if the run has begun without its queue, so that it must make no attempt.
+	hasPassedQueue bool
 	// over is the reason why the run has ended, and closed is closed then.
 	over   error
 	closed chan struct{}
@@ -243,8 +243,9 @@ func (b *Branch) runCode() {
 func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	r := b.run
 	final, _ := errors.AsType[*Final](err)
+	_, continues := errors.AsType[*continuation](err)
 	r.mu.Lock()
-	isCut, hasReturned := b.isCut, b.hasReturned
+	isCut, hasReturned := b.isCut || continues && b.isLost(), b.hasReturned // the next round would lack the compensations
 	compensates := len(b.compensations) > 0 && r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
 	r.mu.Unlock()
 	if compensates {

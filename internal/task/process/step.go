@@ -125,6 +125,7 @@ func (s *step) enter() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for s.role.isOwn() && s.shield != nil {
+		s.hasUndone = s.hasUndone || hasEffects(s.kind) || s.hasBranches()
 		s.Branch = s.shield
 	}
 	if s.role == inBranch {
@@ -225,7 +226,8 @@ func (s *step) start() bool {
 	if r.process.isDraining() && r.search == nil && s.role != inStep && s.kind != statev1.Step_KIND_MARK {
 		r.finishLocked(errStopped)
 	}
-	if r.hasRested && r.working+r.atGates == 0 && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
+	needsQueue := r.hasPassedQueue || r.hasRested && r.working+r.atGates == 0
+	if needsQueue && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
 		r.finishLocked(errYields)
 	}
 	if r.over != nil || s.isRefused() || r.search != nil && s.kind != statev1.Step_KIND_MARK && !s.hasBranches() {
@@ -246,7 +248,7 @@ func (s *step) start() bool {
 		r.unsaved[s.name] = s.row
 	}
 	// A run that is cancelled after a crash must come as far as this one, or it would miss the compensation of this step.
-	saves := r.compensates && s.kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0
+	saves := r.root.mayCompensate && s.kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0
 	wakes := r.isAsleep
 	r.isAsleep = false
 	s.setWorking(true)

@@ -22,7 +22,7 @@ import (
 const maxCancelled = 12
 
 // Cancel adds the cancellation of the processes that a request names to a write. That includes the starts that the actor has accepted.
-// If isLater is true, it leaves all of them to a notice.
+// A dead letter stays one, and only compensates after a Resend. If isLater is true, it leaves all of them to a notice.
 func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *rpc.Failure {
 	var n process.Notices
 	var marked []uint64
@@ -32,16 +32,18 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	for number := range r.Journal.NextProcesses {
 		mayHaveBegun[number] = true
 	}
-	count, bytes, found := 0, 0, false
+	count, bytes, found, hasRest := 0, 0, false, false
 	for number, row := range r.named(q) {
 		if found = true; !q.GetCancels() || row.GetMessage().GetCancelledNanos() != 0 {
 			continue
 		}
 		if count, bytes = count+1, bytes+proto.Size(row); isLater || count > maxCancelled || count > 1 && bytes > journal.MaxItem {
-			n.Requests = append(n.Requests, q)
-			break
+			hasRest, marked = true, append(marked, number) // its run must not wait for the notice
+			continue
 		}
 		switch {
+		case r.Journal.Dead(number) != nil:
+			w.Change(journal.PutDead(number, process.Cancelled(row, r.now())))
 		case row.GetStartedNanos() == 0:
 			n.DropStart(row)
 			w.Change(journal.RemoveInbox(number))
@@ -52,8 +54,8 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 			w.Change(r.Processes.Drop(r.Key, number, row, &n)...)
 		}
 	}
-	if isLater && !found {
-		n.Requests = append(n.Requests, q) // the write may add a start
+	if hasRest || isLater && !found { // the write may add a start
+		n.Requests = append(n.Requests, q)
 	}
 	if !found && q.GetMethod() != "" && r.Processes.Method(q.GetMethod()) == nil {
 		return rpc.FailedPrecondition("nothing was cancelled, because the method %.100q of %s is no process on the actor's node", q.GetMethod(), r.Kind)
@@ -108,6 +110,11 @@ func (r Rules) named(q *statev1.ChildRequest) iter.Seq2[uint64, *statev1.StoredT
 				if isNamed(number, row) && !yield(number, row) {
 					return
 				}
+			}
+		}
+		for number, row := range r.Journal.DeadLetters {
+			if row.GetStartedNanos() != 0 && isNamed(number, row) && !yield(number, row) {
+				return
 			}
 		}
 	}

@@ -362,7 +362,7 @@ func TestCallOfProcessInStep(t *testing.T) {
 			p.Sleep("long", 12*time.Minute)
 			return n, err
 		}, mode)
-		if got := later(t.Context(), agent(c.Client(), "a").Plan, 0)(); !strings.Contains(got, "call cajun.Await") {
+		if got := later(t.Context(), agent(c.Client(), "a").Plan, 0)(); !strings.Contains(got, "call cajun.Await") || strings.Contains(got, "no retry left") {
 			t.Errorf("without a key, the result is %s", got)
 		}
 		if got := later(t.Context(), agent(c.Client(), "a").Plan, 1)(); got != "7" {
