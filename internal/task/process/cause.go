@@ -58,7 +58,7 @@ type foundCause struct {
 }
 
 // causesOf returns the causes of an error, with at most room bytes. The first ones of each type are in the order of errors.As.
-// They have no text but parts of shown.
+// They have no text but parts of shown, and exported fields.
 func causesOf(err error, shown string, room int) (causes []*statev1.Cause) {
 	s := causeSearch{shown: shown, types: make(map[string]bool)}
 	s.visit(err, nil)

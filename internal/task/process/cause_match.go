@@ -100,9 +100,9 @@ func (s *storedCauses) restore(c *statev1.Cause, t reflect.Type) (value reflect.
 		return value, Mistake("the stored error of the step %q cannot be read as %v: %v: restore a type that fits, and resend the "+
 			"process", s.step, t, err)
 	}
-	if clearHashes(value) {
-		s.warnOnce(t, "errors.As returns the error of a step with empty strings, because only those in its text are stored; ask inside "+
-			"of the step if you need the others")
+	if hasHashes(value) {
+		return value, Mistake("errors.As asks the error of the step %q for its %v, but a string in an unexported field was not stored, because "+
+			"it may be secret: export that field, give it the tag json:\"-\", or ask inside of the step", s.step, t)
 	}
 	return value, nil
 }

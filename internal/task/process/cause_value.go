@@ -9,7 +9,8 @@ import (
 )
 
 // This file has the values of causes. The program has not chosen to store them, and other goroutines may use what they refer to. So only
-// flat ones are read: numbers, bools, strings, times, and structs of these. A string is stored only if the text of the error shows it.
+// flat ones are read: numbers, bools, strings, times, and structs of these. A string is stored only if the error shows it, in its text or in an
+// exported field.
 
 // hashMark begins a string that is stored as a hash.
 const hashMark = "\x00"
@@ -24,8 +25,8 @@ func causeValue(err error, shown string) (value []byte, lacksErrors bool) {
 	if f.isDeep {
 		return nil, false
 	}
-	eachString(flat, flat, func(s reflect.Value, text string) {
-		if !strings.Contains(shown, text) || strings.HasPrefix(text, hashMark) {
+	eachString(flat, flat, true, func(s reflect.Value, text string, isExported bool) {
+		if !isExported && !strings.Contains(shown, text) || strings.HasPrefix(text, hashMark) {
 			s.SetString(hashMark + hashOf(text))
 		}
 	})
@@ -96,35 +97,31 @@ func fieldOf(v reflect.Value, i int) reflect.Value {
 }
 
 // eachString calls f for each string in a flat value, with the text at the same place of another one.
-func eachString(v, other reflect.Value, f func(s reflect.Value, other string)) {
+func eachString(v, other reflect.Value, isExported bool, f func(s reflect.Value, other string, isExported bool)) {
 	switch {
 	case v.Kind() == reflect.String:
-		f(v, other.String())
+		f(v, other.String(), isExported)
 	case v.Kind() == reflect.Pointer && !v.IsNil() && !other.IsNil():
-		eachString(v.Elem(), other.Elem(), f)
+		eachString(v.Elem(), other.Elem(), isExported, f)
 	case v.Kind() == reflect.Struct && v.Type() != reflect.TypeFor[time.Time]():
 		for i := range v.NumField() {
-			eachString(fieldOf(v, i), fieldOf(other, i), f)
+			field := v.Type().Field(i)
+			eachString(fieldOf(v, i), fieldOf(other, i), isExported && (field.IsExported() || field.Anonymous), f)
 		}
 	}
 }
 
 // fillHashes replaces the hashes in a stored value by the strings of a flat target, where they fit. The others differ from any string.
 func fillHashes(value, target reflect.Value) {
-	eachString(value, target, func(s reflect.Value, text string) {
+	eachString(value, target, true, func(s reflect.Value, text string, _ bool) {
 		if s.String() == hashMark+hashOf(text) {
 			s.SetString(text)
 		}
 	})
 }
 
-// clearHashes empties the strings of a stored value that are hashes, and reports whether it has some.
-func clearHashes(value reflect.Value) (has bool) {
-	eachString(value, value, func(s reflect.Value, text string) {
-		if strings.HasPrefix(text, hashMark) {
-			s.SetString("")
-			has = true
-		}
-	})
+// hasHashes reports whether a stored value has a hash in the place of a string.
+func hasHashes(value reflect.Value) (has bool) {
+	eachString(value, value, true, func(_ reflect.Value, text string, _ bool) { has = has || strings.HasPrefix(text, hashMark) })
 	return has
 }

@@ -80,7 +80,7 @@ func TestUnknownInterfaceEndsNoRun(t *testing.T) {
 
 func TestCausesStoreNoHiddenTexts(t *testing.T) {
 	for i, cause := range []error{
-		&APIError{Reason: "secret", token: "secret", Body: []byte("secret")}, &APIError{Header: map[string]string{"a": "secret"}},
+		&APIError{token: "secret", Body: []byte("secret")}, &APIError{Header: map[string]string{"a": "secret"}},
 		connect.NewError(connect.CodeAborted, "hidden").WithCause(errors.New("secret")),
 	} {
 		if stored, _ := proto.Marshal(storedFailure(cause)); bytes.Contains(stored, []byte("secret")) {
@@ -90,9 +90,15 @@ func TestCausesStoreNoHiddenTexts(t *testing.T) {
 	if value, _ := causeValue(&LockedError{Count: 1}, ""); value != nil {
 		t.Errorf("an error with a lock is stored as %q", value)
 	}
-	_, log, err := restored(fmt.Errorf("quota: %w", &APIError{Code: 7, Reason: "quota", token: "secret"}))
-	if api, _ := errors.AsType[*APIError](err); api == nil || api.Code != 7 || api.Reason != "quota" || api.token != "" ||
-		!strings.Contains(log.String(), "empty strings") {
-		t.Errorf("errors.As returns %#v, and the log has %q", api, log)
+}
+
+func TestAsReturnsAllStringsOrEndsRun(t *testing.T) {
+	_, _, err := restored(fmt.Errorf("shown: %w", &APIError{Code: 7, Reason: "quota", token: "shown"}))
+	if api, _ := errors.AsType[*APIError](err); api == nil || api.Code != 7 || api.Reason != "quota" || api.token != "shown" {
+		t.Errorf("errors.As returns %#v", api)
+	}
+	r, _, err := restored(&APIError{token: "secret"})
+	if api, _ := errors.AsType[*APIError](err); api != nil || !strings.Contains(fmt.Sprint(r.over), "unexported field") {
+		t.Errorf("errors.As returns %#v, and the run has ended with %v", api, r.over)
 	}
 }
