@@ -10,6 +10,7 @@ import (
 	"runtime/metrics"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -48,6 +49,8 @@ type caller struct {
 	// the goroutine with.
 	site  uint32
 	entry uintptr
+	// source is the result of findSource, or 0 until an unknown step needs it.
+	source uint32
 	// panics is true in a deferred function that runs because of a panic.
 	panics bool
 }
@@ -71,6 +74,38 @@ func identify() (c caller) {
 	}
 	if !c.role.isOwn() {
 		c.id = ownID()
+	}
+	return c
+}
+
+// maxStacks bounds the entries of a knownStacks.
+const maxStacks = 1024
+
+// knownStacks has the callers of a method's steps by the addresses of their whole stacks, because names and lines are slow to find.
+type knownStacks struct {
+	mu      sync.RWMutex
+	callers map[[24]uintptr]caller
+}
+
+// identify is the function identify with a cache.
+func (k *knownStacks) identify() caller {
+	var stack [24]uintptr
+	isWhole := runtime.Callers(3, stack[:]) < len(stack)
+	k.mu.RLock()
+	c, isKnown := k.callers[stack]
+	hasRoom := len(k.callers) < maxStacks
+	k.mu.RUnlock()
+	if isKnown {
+		return c
+	}
+	if c = identify(); isWhole && hasRoom && c.role.isOwn() { // the others have the number of their goroutine
+		c.source = findSource()
+		k.mu.Lock()
+		defer k.mu.Unlock()
+		if k.callers == nil {
+			k.callers = make(map[[24]uintptr]caller)
+		}
+		k.callers[stack] = c
 	}
 	return c
 }

@@ -32,6 +32,7 @@ type Method struct {
 	hasInnerSteps atomic.Bool
 	// warned has the types about which errors.As has left a warning.
 	warned sync.Map
+	stacks knownStacks
 }
 
 // Run is one run of a process. The next run begins at the top, and skips the steps that have a result.

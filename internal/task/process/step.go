@@ -38,8 +38,6 @@ type step struct {
 	// value is the result for the code. isReading is true while it has to come from the store.
 	value     []byte
 	isReading bool
-	// source is the result of findSource for an unknown step.
-	source uint32
 	// began is the begin of this attempt.
 	began int64
 	// earlier is the record of the attempts that have failed before it, or nil.
@@ -60,7 +58,7 @@ type step struct {
 
 // newStep returns a step that the calling goroutine begins.
 func (b *Branch) newStep(name string, kind statev1.Step_Kind, read Read) *step {
-	s := &step{Branch: b, caller: identify(), name: name, kind: kind, read: read}
+	s := &step{Branch: b, caller: b.run.method.stacks.identify(), name: name, kind: kind, read: read}
 	s.rest.isOwn = s.role.isOwn()
 	return s
 }
@@ -146,7 +144,7 @@ func (s *step) enter() error {
 		r.deferred = s
 		return errDeferred
 	}
-	if r.noteCaller(s.caller); s.row == nil {
+	if r.noteCaller(s.caller); s.row == nil && s.source == 0 {
 		s.source = findSource()
 	}
 	if r.over == nil {
