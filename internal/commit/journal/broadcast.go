@@ -7,9 +7,6 @@ import (
 	"strings"
 	"sync"
 
-	"google.golang.org/protobuf/encoding/protowire"
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/collection"
@@ -25,10 +22,6 @@ import (
 // broadcastSuffix ends the name of a broadcast's row, and of a shard as the caller of broadcasts. Releases before protocol 4 refuse to
 // load an actor with such a row, so they cannot misread it.
 const broadcastSuffix = "*"
-
-// maxRecorded is the number of callers whose receipts are in the record. A row beside the record would double what the store writes for a
-// small actor. But each commit writes the record, so it must not grow.
-const maxRecorded = 4
 
 // IsBroadcast reports whether a message is for many actors.
 func IsBroadcast(m *statev1.Message) bool { return m.GetAudience() != nil }
@@ -65,7 +58,7 @@ func isBroadcastCaller(session string) bool {
 // HasReceived reports whether the actor has got a broadcast of the sender with this hash. It forgets the receipts that it does not need.
 // The actor must have no prepared turns.
 func (a *Actor) HasReceived(call guarantee.CallID, sender []byte, watermark uint64) bool {
-	w := a.callers.window(call.Session)
+	w := a.window(call.Session)
 	if w.Advance(watermark); call.Sequence < w.Watermark() {
 		return true
 	}
@@ -82,70 +75,6 @@ func (a *Actor) HasReceived(call guarantee.CallID, sender []byte, watermark uint
 		w.Drop(earlier)
 	}
 	return call.Sequence <= receipts[len(receipts)-1]
-}
-
-// recorded returns the number of callers in the record.
-func (c *callers) recorded() (n int) {
-	for i := range c.sessions {
-		if c.sessions[i].isRecorded {
-			n++
-		}
-	}
-	return n
-}
-
-// isRecorded reports whether the calls of a session are stored in the record.
-func (c *callers) isRecorded(session string) bool {
-	i, found := c.find(session)
-	return found && c.sessions[i].isRecorded
-}
-
-// loadRecorded reads the callers in a record.
-func (c *callers) loadRecorded(record *statev1.ActorRecord) error {
-	for _, r := range record.GetCallers() {
-		if err := c.load(r.GetSession(), r.GetRow(), true); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// The numbers of the field statev1.ActorRecord.callers, and of its fields.
-const callersField, rowField, sessionField = 50, 1, 2
-
-// appendRecorded adds the callers to an encoded record.
-func (c *callers) appendRecorded(record []byte) []byte {
-	for i := range c.sessions {
-		if x := &c.sessions[i]; x.isRecorded {
-			row := c.row(x.session)
-			size := 2 + protowire.SizeBytes(len(row)) + protowire.SizeBytes(len(x.session))
-			record = protowire.AppendTag(slices.Grow(record, size+8), callersField, protowire.BytesType)
-			record = protowire.AppendVarint(record, uint64(size))
-			record = protowire.AppendBytes(protowire.AppendTag(record, rowField, protowire.BytesType), row)
-			record = protowire.AppendString(protowire.AppendTag(record, sessionField, protowire.BytesType), x.session)
-		}
-	}
-	return record
-}
-
-// withStoredCallers adds the callers of the stored record to the record of a probe. Those in memory may have receipts that are not
-// stored. If the stored record has another version than the probe requires, the store refuses the probe anyway.
-func (a *Actor) withStoredCallers(ctx context.Context, probe []byte) ([]byte, error) {
-	j := a.shard.Journal
-	for n := 1; ; n++ {
-		loading, cancel := context.WithTimeout(ctx, writeTimeout)
-		snapshot, err := j.store.Load(WithFirstRows(loading, j.store), a.id(), a.shard.Fence)
-		if cancel(); err == nil {
-			stored := new(statev1.ActorRecord)
-			if err := proto.Unmarshal(snapshot.Record, stored); err != nil {
-				return nil, a.corrupt("record", err)
-			}
-			return proto.MarshalOptions{}.MarshalAppend(probe, &statev1.ActorRecord{Callers: stored.GetCallers()})
-		}
-		if notWritten(err) || !resolvePause.Wait(ctx, n) {
-			return nil, err
-		}
-	}
 }
 
 // hasBroadcastTo reports whether a broadcast of the actor has yet to read rows in a span of a collection.

@@ -23,7 +23,7 @@ type callers struct {
 type caller struct {
 	session string
 	guarantee.Window[[]byte]
-	// isRecorded is true if they are stored in the actor's record, and not in a row. See maxRecorded.
+	// isRecorded is true if they are stored in the actor's record, and not in a row. See callers_recorded.go.
 	isRecorded bool
 }
 
@@ -40,9 +40,12 @@ func (c *callers) load(session string, value []byte, isRecorded bool) error {
 	if err := proto.Unmarshal(value, stored); err != nil {
 		return err
 	}
-	w := c.window(session)
-	i, _ := c.find(session)
-	c.sessions[i].isRecorded = isRecorded
+	i, found := c.find(session)
+	if !found {
+		c.sessions = slices.Insert(c.sessions, i, caller{session: session})
+	}
+	w := &c.sessions[i]
+	w.isRecorded = isRecorded
 	w.Advance(stored.GetWatermark(), stored.GetOpen()...)
 	for _, r := range stored.GetReplies() {
 		encoded, err := proto.Marshal(r)
@@ -59,23 +62,13 @@ func (c *callers) find(session string) (i int, found bool) {
 	return slices.BinarySearchFunc(c.sessions, session, func(x caller, name string) int { return strings.Compare(x.session, name) })
 }
 
-// window returns the calls of a session, and begins to remember the session if necessary. The result is valid until a session is
-// added or forgotten.
-func (c *callers) window(session string) *guarantee.Window[[]byte] {
-	i, found := c.find(session)
-	if !found {
-		c.sessions = slices.Insert(c.sessions, i, caller{session: session, isRecorded: isBroadcastCaller(session) && c.recorded() < maxRecorded})
-	}
-	return &c.sessions[i].Window
-}
-
 // The numbers of the fields of statev1.CallerRow.
 const watermarkField, repliesField, openField = 1, 2, 3
 
-// row returns the encoded statev1.CallerRow that stores the calls of a session, with all replies that the caller has not acknowledged.
-func (c *callers) row(session string) []byte {
-	w := c.window(session)
-	row := make([]byte, 0, c.replyBytes(session, nil)+(w.Len()+1)*replyOverhead)
+// callerRow returns the encoded statev1.CallerRow that stores the calls of a session, with all replies that the caller has not acknowledged.
+func (a *Actor) callerRow(session string) []byte {
+	w := a.window(session)
+	row := make([]byte, 0, a.replyBytes(session, nil)+(w.Len()+1)*replyOverhead)
 	if w.Watermark() != 0 {
 		row = protowire.AppendVarint(protowire.AppendTag(row, watermarkField, protowire.VarintType), w.Watermark())
 	}
@@ -93,8 +86,8 @@ func (c *callers) row(session string) []byte {
 }
 
 // replyBytes returns the size of the replies to a session, without those to the calls in except.
-func (c *callers) replyBytes(session string, except []callOf) (bytes int) {
-	w := c.window(session)
+func (a *Actor) replyBytes(session string, except []callOf) (bytes int) {
+	w := a.window(session)
 	for r := range w.Answers {
 		bytes += len(r)
 	}
@@ -120,6 +113,8 @@ func (c *callers) forgetEnded(sessions Sessions, written []string) (rows []strin
 		case !sessions.Over(x.session):
 		case slices.Contains(written, x.session):
 			c.generation = generation - 1
+		case x.isRecorded:
+			return true
 		default:
 			rows = append(rows, callerRow+x.session)
 			return true

@@ -25,6 +25,8 @@ type Write struct {
 	IsRecorded bool
 	// hasState is true after SetState, and deletes and clears are set by DeleteActor.
 	hasState, deletes, clears bool
+	// outgrows is the result of outgrowsRecord. It is kept, so that a prepared turn has the same commit after each Restore.
+	outgrows bool
 	// state is the argument of SetState. Within this package, it is the state to store after Actor.resolve.
 	state []byte
 	// Author is nil if no call has caused the write.
@@ -138,6 +140,7 @@ func (a *Actor) Latest() []byte {
 // resolve gives a copy of a write the state to store.
 func (a *Actor) resolve(w *Write) {
 	w.state = a.marked(a.StateAfter(w), w.Rows)
+	w.outgrows = a.outgrowsRecord(w)
 	w.UseReserve = w.UseReserve || w.Cause.rule().usesReserve
 }
 

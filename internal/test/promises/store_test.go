@@ -64,6 +64,9 @@ func (s *store) AllowsRows(state.Store) bool { return true }
 // Limits allows statements, as PostgreSQL does.
 func (s *store) Limits() state.Limits {
 	l := s.Store.Limits()
+	if s.w.seed%2 == 1 {
+		l.Bytes = 4 << 20 // as in PostgreSQL, so the replies to nodes are in the records
+	}
 	l.Statements, l.SharesStatements = 256, true
 	return l
 }

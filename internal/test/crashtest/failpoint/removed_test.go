@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -57,7 +58,7 @@ func without(protection string, store state.Store) state.Store {
 	return store
 }
 
-// rowless does not store rows whose names have the prefix.
+// rowless does not store rows whose names have the prefix, nor the replies that a record has in their place.
 type rowless struct {
 	state.Store
 	prefix string
@@ -68,6 +69,10 @@ func (s *rowless) Commit(ctx context.Context, commits []state.Commit) error {
 	kept := slices.Clone(commits)
 	for i := range kept {
 		kept[i].Put = slices.DeleteFunc(slices.Clone(kept[i].Put), func(r state.Row) bool { return strings.HasPrefix(r.Name, s.prefix) })
+		if record := new(statev1.ActorRecord); s.prefix == "c/" && proto.Unmarshal(kept[i].Record, record) == nil && len(record.GetCallers()) > 0 {
+			record.Callers = nil
+			kept[i].Record, _ = proto.Marshal(record) // it was just decoded
+		}
 	}
 	return s.Store.Commit(ctx, kept)
 }
