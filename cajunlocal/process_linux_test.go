@@ -17,6 +17,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunlocal"
+	hellov1 "github.com/cajun-go/cajun/examples/gen/hello/v1"
+	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -110,6 +112,13 @@ func TestFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	leave(4)
+	if _, err := hellov1cajun.NewVisitorPid(node, "in another shard").Greet(t.Context(), new(hellov1.GreetRequest)); err == nil {
+		t.Error("a full disk has taken a new actor")
+	}
+	cluster, _ := node.Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+	if got := cluster.GetMembers()[0].GetLoad().GetFullStore(); !strings.Contains(got, "remove other files from that disk") {
+		t.Errorf("the status has the reason %q", got)
+	}
 	_, err = visit(t.Context(), node)
 	if text := fmt.Sprint(err); !strings.Contains(text, "the disk of the folder "+dir) || strings.Contains(text, "etcdctl") ||
 		cajun.OutcomeOf(err) == guarantee.MaybeExecuted {
@@ -117,13 +126,6 @@ func TestFullDisk(t *testing.T) {
 	}
 	if text, _ := os.ReadFile(log.Name()); !strings.Contains(string(text), `level=ERROR msg="the folder refuses changes"`) {
 		t.Errorf("the log does not tell the reason:\n%s", text)
-	}
-	status := func() string {
-		cluster, _ := node.Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
-		return cluster.GetMembers()[0].GetLoad().GetFullStore()
-	}
-	if got := status(); !strings.Contains(got, "remove other files from that disk") {
-		t.Errorf("the status has the reason %q", got)
 	}
 	leave(24)
 	if got, err := visit(t.Context(), node); got != "2" || node.Close() != nil {

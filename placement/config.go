@@ -62,6 +62,8 @@ type Config struct {
 	Host  Host
 	// Endings tells which earlier owners have crashed. If it is nil, none has.
 	Endings *member.Endings
+	// OnFull gets each refusal of a full store. It may be nil.
+	OnFull func(error)
 	// Logger is optional. If it is nil, nothing is logged.
 	Logger *slog.Logger
 }

@@ -256,6 +256,9 @@ func (m *Manager) failed(sl *slot, what string, err error) {
 		sl.answerLocked(Record{}, failure)
 	}
 	m.mu.Unlock()
+	if m.cfg.OnFull != nil && (errors.Is(err, metadata.ErrFull) || errors.Is(err, state.ErrFull)) {
+		m.cfg.OnFull(err)
+	}
 	if m.ctx.Err() == nil {
 		m.cfg.Logger.Log(m.ctx, level, "a request to a store failed; retrying", "while", what, "shard", sl.shard.String(),
 			"error", err)

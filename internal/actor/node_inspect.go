@@ -379,6 +379,13 @@ const (
 	NoticeSuspended
 )
 
+// NoteFullStore takes a refusal for FullStore that no commit has met.
+func (sys *System) NoteFullStore(err error) {
+	if sys.journal != nil {
+		sys.journal.NoteFull(err)
+	}
+}
+
 // FullStore returns the error of the state store while that is full, and otherwise nil.
 func (in Inspector) FullStore() error {
 	if in.journal == nil {

@@ -22,11 +22,18 @@ func (f *fullStore) isOver() bool { return f == nil || f.hasStored && time.Since
 
 // noteRoom takes the result of a transaction. A full store can still check and remove actors.
 func (j *Journal) noteRoom(commits []state.Commit, err error) {
-	if errors.Is(err, state.ErrFull) && j.full.Swap(&fullStore{err: err, at: time.Now()}).isOver() {
-		j.logger.Error("the state store is full, so changes fail until it has room again", "error", err)
+	if errors.Is(err, state.ErrFull) {
+		j.NoteFull(err)
 	}
 	if f := j.full.Load(); err == nil && f != nil && !f.hasStored && slices.ContainsFunc(commits, func(c state.Commit) bool { return !c.Check && !c.Remove }) {
 		j.full.CompareAndSwap(f, &fullStore{f.err, f.at, true})
+	}
+}
+
+// NoteFull takes the refusal of a full store.
+func (j *Journal) NoteFull(err error) {
+	if j.full.Swap(&fullStore{err: err, at: time.Now()}).isOver() {
+		j.logger.Error("a store is full, so changes fail until it has room again", "error", err)
 	}
 }
 
