@@ -145,8 +145,8 @@ func TestProcessesOfAKind(t *testing.T) {
 	}
 	c.want(0, "show Account/failing-1 -o json", `"inMemory": false`)
 	c.want(0, "processes Account --status failing -o json", `"key": "failing-1"`, `"latestError": "503 Busy"`)
-	c.want(0, "processes Account --token none", `Account/\(hidden\) Work`, "!-1", "!503", "!mail", "!rest")
-	c.want(4, "processes show Account/failing-1 Work --token none", "!503")
+	c.want(0, "processes Account --token none", `Account/\(hidden\) Work`, "!-1", "!Busy", "!mail", "!rest")
+	c.want(4, "processes show Account/failing-1 Work --token none", "!Busy")
 	c.want(2, "processes Account --status stuck", "use running, waiting")
 	c.want(0, "processes show Account/failing-1 Work", `mail step \S+ - 1 failed attempt, next in 5\S+ 503 Busy`)
 	c.want(0, "processes show Account/ended-1 Work", "Status: ended", `mail step \S+ \S+ done`)

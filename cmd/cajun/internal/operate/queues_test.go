@@ -112,7 +112,7 @@ func TestBlockedQueue(t *testing.T) {
 	c.want(0, "waiting", finding, "!(?s)410 Gone.*410 Gone")
 	c.want(0, "status", finding)
 	c.want(0, "waiting -o json", `"status": "blocked"`, `"command": "cajun queues retry queues.v1.Worker/w StrictProcess"`)
-	c.want(0, "waiting --token changes", `Worker/\(hidden\) StrictProcess`, "!410", "!next:")
+	c.want(0, "waiting --token changes", `Worker/\(hidden\) StrictProcess`, `!\b410\b`, "!next:")
 	c.want(0, "dead", " "+first+` .* 3d 1 - \(blocks its queue\)`)
 	c.want(0, "processes Worker/w", "StrictProcess 3d ago dead letter")
 	c.want(0, "show Worker/w", `\n StrictProcess 3 3d 0 10/1s 1 `+blocked, `\n Loose 0 - 0 - - empty\n`)
