@@ -193,6 +193,9 @@ func (c *call) answerWhenEnded() {
 
 // cancelProcesses adds a request to cancel processes of the actor itself to the effects of its turn. e.mu is held.
 func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
+	if e.deletes() {
+		return rpc.FailedPrecondition("nothing was cancelled, because the handler has deleted its actor, which ends its processes without compensations")
+	}
 	m, _ := request.(*statev1.Message)
 	q, d := new(statev1.ChildRequest), e.durable
 	if err := proto.Unmarshal(m.GetPayload(), q); err != nil {

@@ -45,6 +45,9 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 		d := e.durable
 		d.participant.Lock()
 		fail := d.tasks().RoomToKeep(storedtask.KeepAccepted)
+		if fail == nil && t.call.origin != originProcess {
+			fail = d.tasks().CheckCompensated(e.changes)
+		}
 		d.participant.Unlock()
 		if fail == nil {
 			e.deletion.wanted, e.deletion.state = true, d.presentState()

@@ -304,6 +304,9 @@ func (s *step) cut() error {
 		row.EndedNanos, row.Elapsed, row.IsCancelled = r.nextTime(), true, true
 		r.unsaved[s.name] = row
 	}
+	if s.kind == statev1.Step_KIND_STEP && s.began != 0 && r.steps[s.name] == nil && r.unsaved[s.name] == nil {
+		r.unsaved[s.name] = s.row // operators must see it, because it may have had its effect
+	}
 	if s.isCut, s.cuts = true, s.cuts+1; s.role.isOwn() {
 		s.shield = s.newShield()
 	}

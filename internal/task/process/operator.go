@@ -61,6 +61,12 @@ func Cancelled(row *statev1.StoredTask, now int64) *statev1.StoredTask {
 	return row
 }
 
+// KnowsAllRuns reports whether each ended run of a process has left a trace, because it has had no other owner, and was never a
+// dead letter, which has no awaiter.
+func (s *Processes) KnowsAllRuns(number uint64, row *statev1.StoredTask) bool {
+	return number > s.FirstNumber && number < s.NextNumber() && row.GetAwaiter() != nil && !s.isDraining()
+}
+
 // Drop returns the changes that cancel a process whose code has not begun.
 func (s *Processes) Drop(key string, number uint64, row *statev1.StoredTask, n *Notices) []journal.Change {
 	return s.ended(key, number, row, nil, cancelled(neverBegun), n)

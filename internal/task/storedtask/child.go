@@ -29,8 +29,8 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	q = proto.CloneOf(q)
 	q.Kind, q.Key, q.Below = "", "", cmp.Or(q.GetBelow(), r.NextNumber())
 	mayHaveBegun := make(map[uint64]bool) // a crash leaves no trace of a first attempt
-	for number := range r.Journal.NextProcesses {
-		mayHaveBegun[number] = true
+	for number, row := range r.Journal.NextProcesses {
+		mayHaveBegun[number] = !r.Processes.KnowsAllRuns(number, row)
 	}
 	count, bytes, found, hasRest := 0, 0, false, false
 	for number, row := range r.named(q) {

@@ -49,6 +49,19 @@ func (r Rules) RoomToKeep(keep Keep) *rpc.Failure {
 	return fail
 }
 
+// CheckCompensated refuses the deletion by a handler with these changes while a cancelled process has yet to end.
+func (r Rules) CheckCompensated(changes []journal.Change) *rpc.Failure {
+	isCancelling := slices.ContainsFunc(changes, journal.Change.CancelsProcess)
+	for _, row := range r.Journal.Processes {
+		isCancelling = isCancelling || row.GetMessage().GetCancelledNanos() != 0
+	}
+	if !isCancelling {
+		return nil
+	}
+	return rpc.FailedPrecondition("%s is not deleted, because a cancelled process would lose its compensations: delete it in a later call "+
+		"after the end of the process, or in a Turn of its last compensation. Without cajun.Cancel, a deletion ends the process at once", r.Kind)
+}
+
 // Clear adds the removal of the tasks to the turn that deletes the actor.
 func (r Rules) Clear(turn *journal.Write, keep Keep) (Cleared, *rpc.Failure) {
 	if keep == KeepAll {
@@ -83,7 +96,7 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 	for number, row := range r.Journal.DeadLetters {
 		put := journal.PutDead(number, row)
 		switch isRetried := row.GetRetry().GetRetryNanos() != 0 && row.GetStartedNanos() == 0; {
-		case slices.ContainsFunc(changes, put.IsAboutSame):
+		case row.GetStartedNanos() == 0 && slices.ContainsFunc(changes, put.IsAboutSame):
 		case isRetried && (keep >= KeepSent && !row.GetInbox() || keep == KeepAccepted && !isOfTimer(row, allTimers)):
 			kept, bytes = append(kept, put), bytes+proto.Size(row)
 		default:

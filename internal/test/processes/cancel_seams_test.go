@@ -4,11 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 // This file has cancellations that meet dead letters, queues and Continue.
@@ -238,5 +242,49 @@ func TestCompensationWaitsForQueue(t *testing.T) {
 		}
 		d.want(t, time.Minute, "flight, undo flight")
 		reply()
+	})
+}
+
+// TestCancelBeforeAdmission has a process that its queue has never let begin.
+func TestCancelBeforeAdmission(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c := startAgents(t, nil, func(p *process, n int64) (int64, error) { return n, d.book(p, "flight", 0) }, mode)
+		method := agent(c.Client(), "a").Shared
+		if err := cajun.QueueOfCall(method).Pause(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		reply := later(ctx, method, 1)
+		d.want(t, time.Second, "")
+		if err, got := cajun.Cancel(t.Context(), method), reply(); err != nil || !strings.Contains(got, "before it had begun") {
+			t.Errorf("the caller gets %s, and Cancel %v", got, err)
+		}
+	})
+}
+
+func TestDeleteDuringCompensation(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c, pid := startOne(t, func(p *process) error {
+			p.Compensate(func(p *process) error { return d.step(p, "refund", time.Minute) })
+			return d.step(p, "charge", time.Minute)
+		}, mode)
+		d.want(t, time.Second, "")
+		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := remove.Call(t.Context(), pid, wrapperspb.Bool(false)); !strings.Contains(fmt.Sprint(err), "would lose its compensations") {
+			t.Errorf("the deletion returns %v", err)
+		}
+		d.want(t, 2*time.Minute, "refund")
+		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		if !strings.Contains(r.String(), `"charge"`) {
+			t.Errorf("operators do not see the cancelled step in %v: %v", r, err)
+		}
+		if _, err := remove.Call(t.Context(), pid, wrapperspb.Bool(false)); err != nil {
+			t.Error(err)
+		}
 	})
 }

@@ -435,7 +435,11 @@ func TestCancelsStarts(t *testing.T) {
 						case "start":
 							return r, errors.Join(own.Run(ctx, r), cajun.Cancel(ctx, own.Run))
 						case "delete":
-							return r, errors.Join(cajun.Cancel(ctx, own.Run), o.self.Delete(ctx))
+							err := cajun.Cancel(ctx, own.Run)
+							if o.self.Delete(ctx) == nil {
+								t.Error("the actor is deleted before the compensations")
+							}
+							return r, err
 						}
 						return r, cajun.Cancel(ctx, own.Run)
 					})))

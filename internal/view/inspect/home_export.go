@@ -27,6 +27,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature/history"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/view/table"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/stateschema"
@@ -215,7 +216,7 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 	if line.Value, err = protojson.Marshal(value); t.Damage != nil || err != nil {
 		return homeclient.Line{Type: line.Type, Error: "its row is damaged"}
 	}
-	if m := t.GetMessage(); len(requestIn(m)) > 0 {
+	if m := t.GetMessage(); len(process.RequestOf(m)) > 0 {
 		p.addRequest(ctx, &line, of, m)
 	}
 	return line
@@ -245,11 +246,8 @@ func (l *Local) addRequest(ctx context.Context, line *homeclient.Line, of state.
 		line.Error = "no node that can be asked now has the method, so the type of the request is unknown"
 		return
 	}
-	line.Request = toJSON(line, dynamicpb.NewMessage(request), requestIn(m), types)
+	line.Request = toJSON(line, dynamicpb.NewMessage(request), process.RequestOf(m), types)
 }
-
-// requestIn returns the encoded request of a message. That of a process may have a zero byte before it, with which no message begins.
-func requestIn(m *statev1.Message) []byte { return bytes.TrimPrefix(m.GetPayload(), []byte{0}) }
 
 var errNoJSON = errors.New("it has a value that JSON cannot show")
 

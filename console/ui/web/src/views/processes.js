@@ -75,6 +75,7 @@ function stepText(s) {
   const text = { TIME_OVER: "its time was over", NOT_NEEDED: "not needed", UNFINISHED: "did not end", RUNNING: "running" }
   const status = word(s.status)
   if (status === "FAILED") return html`<${Badge} tone="bad">failed<//> ${s.error}`
+  if (status === "NOT_NEEDED" && s.type === "TYPE_STEP") return "cancelled; it may have had its effect"
   if (status === "DONE") return html`done <${Ago} stored time=${s.ended} />`
   if (status === "FAILING") {
     const next = s.nextAttempt && html`, next attempt <${Until} time=${s.nextAttempt} />`
