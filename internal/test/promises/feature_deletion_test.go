@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math/rand/v2"
+	"strings"
 )
 
 const deletionEmpties promise = "data: after a deletion, calls find an empty actor"
@@ -17,7 +18,12 @@ func (catalog) Deletion() feature {
 			}
 			return &step{text: "delete", rank: 1, do: func(ctx context.Context, r *run) error {
 				w.locked(func() { r.deletes = true })
-				return cmp.Or(r.mark(ctx), r.prove(ctx), r.actor.self.Delete(ctx))
+				err := cmp.Or(r.mark(ctx), r.prove(ctx), r.actor.self.Delete(ctx))
+				if err != nil && w.has["sagas"] && strings.Contains(err.Error(), "would lose its compensations") {
+					w.locked(func() { r.deletes = false }) // the other checks now expect that the cell stays
+					return nil
+				}
+				return err
 			}}
 		})
 		w.checks = append(w.checks, func() {
