@@ -80,8 +80,10 @@ func TestViewBehindPooler(t *testing.T) {
 func TestHomeIndexBehindPooler(t *testing.T) {
 	s, _ := homeSite(t, "")
 	s.store = open(t, "cajun", pgtest.NewPooler(t), func(c *pgxpool.Config) { c.ConnConfig.Database = s.db.Config().Database })
+	s.do("drop index cajun.actors_by_key")
 	s.showHomes(withHomes(declare(t, "a.Player", "int64 n = 1;")))
 	s.want(s.db, "select indisvalid::text from pg_index where indexrelid = 'cajun.actors_by_home'::regclass", "true")
+	s.want(s.db, "select indisvalid::text from pg_index where indexrelid = 'cajun.actors_by_key'::regclass", "true")
 }
 
 func TestSharedTransactionsBehindPooler(t *testing.T) {

@@ -60,7 +60,8 @@ func schemaComment(store string) string {
 // used by a node that cannot create the right one.
 const findSchema = `
 select s.name, s.oid is not null, s.oid is not null and s.comment is null and pg_has_role(s.nspowner, 'usage'),
-  getdatabaseencoding() in ('UTF8', 'SQL_ASCII'), current_user::text
+  getdatabaseencoding() in ('UTF8', 'SQL_ASCII'), current_user::text,
+  not exists (select from pg_proc p join pg_namespace n on n.oid = p.pronamespace where n.nspname = $4::text and p.proname = 'key_of')
 from (select coalesce(n.nspname::text, c.name) as name, c.rank, n.oid, n.nspowner, obj_description(n.oid, 'pg_namespace') as comment
   from unnest($1::text[]) with ordinality c (name, rank) full join pg_namespace n on n.nspname::text = c.name) s
 where case when s.rank is null then s.comment = $2::text and not has_database_privilege(current_database(), 'create')
@@ -95,8 +96,8 @@ from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = 
 // readCatalog reads the catalog of a store.
 func readCatalog(ctx context.Context, tx pgx.Tx, store string) (*catalog, error) {
 	c := &catalog{Place: view.Place{Store: store}, marks: make(map[string]mark)}
-	err := tx.QueryRow(ctx, findSchema, view.Schemas(store), schemaComment(store), view.Prefix).
-		Scan(&c.Schema, &c.exists, &c.lacksComment, &c.IsUTF8, &c.role)
+	err := tx.QueryRow(ctx, findSchema, view.Schemas(store), schemaComment(store), view.Prefix, store).
+		Scan(&c.Schema, &c.exists, &c.lacksComment, &c.IsUTF8, &c.role, &c.LacksKeyOf)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = fmt.Errorf("the schemas %s belong to others: rename one of them", strings.Join(view.Schemas(store), ", "))
 	}

@@ -40,10 +40,10 @@ func newViews(store *Store, log *slog.Logger) *views {
 
 // keep implements Store.View.
 func (v *views) keep(ctx context.Context, tables []state.Table) {
-	var homes sync.WaitGroup
-	defer homes.Wait()
-	homes.Go(func() {
-		(&views{store: v.store, log: v.log, pause: v.pause, warned: make(map[string]string)}).keepHomes(ctx, tables)
+	var indexes sync.WaitGroup
+	defer indexes.Wait()
+	indexes.Go(func() {
+		(&views{store: v.store, log: v.log, pause: v.pause, warned: make(map[string]string)}).keepIndexes(ctx, tables)
 	})
 	isWatched := slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched })
 	backoff := sleep.Backoff{First: time.Second, Longest: v.pause}

@@ -47,7 +47,7 @@ func (s *site) showHomes(tables ...state.Table) {
 		s.Fatal(err)
 	}
 	until(s.T, "autovacuum has left the tables", func() bool {
-		err := v.checkHomes(deadline(s), tables)
+		err := v.checkIndexes(deadline(s), tables)
 		if err != nil && !errors.Is(err, errBuilding) {
 			s.Fatal(err)
 		}
@@ -154,22 +154,28 @@ func TestHomeColumnDuringUpdates(t *testing.T) {
 	s.want(s.db, "select coalesce(home, 'null') from {v}.tenants", "null")
 }
 
-// TestHomeIndexIsBuiltBesideCommits holds a build up with an open transaction, and then interrupts it.
-func TestHomeIndexIsBuiltBesideCommits(t *testing.T) {
+// TestViewIndexIsBuiltBesideCommits holds a build up with an open transaction, and then interrupts it.
+func TestViewIndexIsBuiltBesideCommits(t *testing.T) {
+	table := declare(t, "a.Player", "int64 n = 1;")
+	t.Run("key", func(t *testing.T) { interruptBuild(t, "cajun.actors_by_key", table) })
+	t.Run("home", func(t *testing.T) { interruptBuild(t, "cajun.actors_by_home", withHomes(table)) })
+}
+
+func interruptBuild(t *testing.T, index string, tables ...state.Table) {
 	s, connect := homeSite(t, "")
-	tables := []state.Table{withHomes(declare(t, "a.Player", "int64 n = 1;"))}
-	const valid = "select string_agg(indisvalid::text, ' ') from pg_index where indexrelid::regclass::text like '%by_home%'"
+	s.do("drop index if exists " + index)
+	valid := "select string_agg(indisvalid::text, ' ') from pg_index where starts_with(indexrelid::regclass::text, '" + index + "')"
 	const builder = "from pg_stat_activity where datname = current_database() and query like 'create index%' and wait_event_type = 'Lock'"
 	mustSeal(t, s.store, older)
 	open := connect()
 	open.exec("begin; lock table cajun.actors in row exclusive mode")
 	first := make(chan error, 1)
-	go func() { first <- s.keeper().checkHomes(t.Context(), tables) }()
+	go func() { first <- s.keeper().checkIndexes(t.Context(), tables) }()
 	until(t, "the build waits", func() bool { return s.db.number("select count(*) "+builder) == 1 })
 	mustCommit(t, s.store, aCommit(older, 0, "x"))
 
 	s.do("delete from {store}.meta where starts_with(name, '" + view.Prefix + "')")
-	if err := s.keeper().checkHomes(deadline(t), tables); !errors.Is(err, errBuilding) {
+	if err := s.keeper().checkIndexes(deadline(t), tables); !errors.Is(err, errBuilding) {
 		t.Errorf("a second node has not left the build alone: %v", err)
 	}
 	s.db.exec("select pg_terminate_backend(pid) " + builder)
@@ -180,7 +186,7 @@ func TestHomeIndexIsBuiltBesideCommits(t *testing.T) {
 	open.exec("commit")
 	s.showHomes(tables...)
 	s.want(s.db, valid, "true")
-	s.db.exec("drop index cajun.actors_by_home")
+	s.db.exec("drop index " + index)
 	s.showHomes(tables...)
 	s.want(s.db, valid, "true")
 }
@@ -192,11 +198,11 @@ func TestHomeIndexNeedsOwner(t *testing.T) {
 	role := s.role()
 	s.do("grant usage on schema {store} to " + role + "; grant all on all tables in schema {store} to " + role)
 	s.as(role)
-	if err := s.keeper().checkHomes(deadline(t), tables); err == nil || !strings.Contains(s.log.String(), "run a node with the role that does") {
-		t.Errorf("checkHomes has returned %v, and logged %s", err, &s.log)
+	if err := s.keeper().checkIndexes(deadline(t), tables); err == nil || !strings.Contains(s.log.String(), "run a node with the role that does") {
+		t.Errorf("checkIndexes has returned %v, and logged %s", err, &s.log)
 	}
 	tables[0].HasHomes = false
-	if err := s.keeper().checkHomes(deadline(t), tables); err != nil {
+	if err := s.keeper().checkIndexes(deadline(t), tables); err != nil {
 		t.Errorf("a program without homes wants an index: %v", err)
 	}
 }
