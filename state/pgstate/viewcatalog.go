@@ -35,6 +35,9 @@ type relation struct {
 	ReadsStore, IsBesideFunctions bool
 	// IsOwned is true if the node has the rights of the owner. IsNeeded is true if other objects depend on the relation.
 	IsOwned, IsNeeded bool
+	// HasOtherRights is true for a view that reads with other rights than those of the owner of the store's tables. Through a source,
+	// it would pass by the policies for these rights.
+	HasOtherRights bool
 	// origin has no kind if Cajun has not made the relation.
 	origin view.Origin
 }
@@ -76,7 +79,9 @@ with readers as (select r.ev_class as oid from pg_depend d join pg_rewrite r on 
     where d.classid = 'pg_class'::regclass and d.refclassid = 'pg_namespace'::regclass and n.nspname = $1::text)
 select n.nspname::text, c.relname::text, coalesce(obj_description(c.oid, 'pg_class'), ''),
   case when c.relkind = 'v' then coalesce(pg_get_viewdef(c.oid), '') else '' end, c.oid in (select oid from readers),
-  exists (select from pg_proc where pronamespace = n.oid and starts_with(proname, $3::text)), pg_has_role(c.relowner, 'usage'), ` + isNeeded + `
+  exists (select from pg_proc where pronamespace = n.oid and starts_with(proname, $3::text)), pg_has_role(c.relowner, 'usage'), ` + isNeeded + `,
+  c.relowner <> (select relowner from pg_class where oid = format('%I.actors', $2::text)::regclass)
+    or coalesce((select option_value::boolean from pg_options_to_table(c.reloptions) where option_name = 'security_invoker'), false)
 from pg_class c join pg_namespace n on n.oid = c.relnamespace
 where c.oid in (select oid from readers union select oid from neighbours) order by 1, 2`
 
@@ -186,6 +191,8 @@ func (c *catalog) leftovers() (statements []string) {
 	for _, r := range c.relations {
 		used = append(used, r.origin.ID)
 		switch m := c.marks[r.origin.Kind]; {
+		case r.Schema == c.Store && view.IsSource(r.Name) && r.IsOwned && !r.IsNeeded:
+			statements = append(statements, "drop view "+r.String())
 		case r.origin.Kind == "" || !r.IsOwned:
 		case r.origin.IsKept && !r.IsNeeded:
 			statements = append(statements, "drop view "+r.String())

@@ -151,6 +151,6 @@ func (c *catalog) isBroken(t state.Table) bool {
 		if r.isOld() {
 			return !r.ReadsStore || parseMark(r.Comment).Kind == ""
 		}
-		return !r.ReadsStore || r.origin.ID != m.Used || !isComplete
+		return !r.ReadsStore || r.origin.ID != m.Used || !isComplete || r.mustLeaveSource()
 	})
 }

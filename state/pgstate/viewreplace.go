@@ -23,6 +23,8 @@ type replacement struct {
 	table state.Table
 	// changed has the views that have got the definition, and kept those that have been renamed for other objects.
 	changed, kept []relation
+	// hasSource is true if views can read the source of the definition.
+	hasSource bool
 }
 
 const storeMark = `insert into {schema}.meta (name, value) values ($1::text, $2::bytea) on conflict (name) do update set value = excluded.value`
@@ -30,6 +32,9 @@ const storeMark = `insert into {schema}.meta (name, value) values ($1::text, $2:
 // apply gives the kind a view for its identity and one for its name, and updates all its views.
 func (r *replacement) apply(ctx context.Context) error {
 	if err := r.createObjects(ctx); err != nil {
+		return err
+	}
+	if err := r.createSource(ctx); err != nil {
 		return err
 	}
 	r.takeNames()
@@ -45,7 +50,7 @@ func (r *replacement) apply(ctx context.Context) error {
 			return fmt.Errorf("the names %s are in use: rename one of these tables", strings.Join(names, ", "))
 		}
 		added := relation{Schema: r.Schema, Name: names[free], origin: view.Origin{Kind: r.mark.Kind}}
-		if _, err := r.tx.Exec(ctx, r.create(added, "security_barrier")); err != nil {
+		if _, err := r.tx.Exec(ctx, r.create(added, nil)); err != nil {
 			return err
 		}
 		if err := r.giveToOwner(ctx, "view "+added.String()); err != nil {
@@ -131,17 +136,17 @@ func (r *replacement) giveToOwner(ctx context.Context, objects ...string) error 
 }
 
 // create returns the statements that create or replace a view. The comment of a user stays.
-func (r *replacement) create(v relation, options string) string {
+func (r *replacement) create(v relation, options []string) string {
 	comment := v.Comment
 	if comment == "" || parseMark(comment).Kind != "" {
 		comment = r.mark.comment()
 	}
-	return fmt.Sprintf("create or replace view %s with (%s) as %s; comment on view %[1]s is %[4]s", v, options, r.definition.Query(), view.Literal(comment))
+	return fmt.Sprintf("%s; comment on view %s is %s", r.define(v, options, r.definition.Query()), v, view.Literal(comment))
 }
 
-// describe returns the options of a view, and the names, types and collations of its columns.
+// describe returns the options of a view without its barrier, and the names, types and collations of its columns.
 const describe = `
-select array_to_string(array_append(array(select o from unnest(c.reloptions) o where not starts_with(o, 'security_barrier=')), 'security_barrier'), ', '),
+select array(select o from unnest(c.reloptions) o where not starts_with(o, 'security_barrier=')),
   array_agg(a.attname::text order by a.attnum), array_agg(t.typname::text order by a.attnum),
   array_agg(coalesce((select collname::text from pg_collation where oid = a.attcollation), '') order by a.attnum)
 from pg_class c join pg_attribute a on a.attrelid = c.oid join pg_type t on t.oid = a.atttypid where c.oid = $1::text::regclass group by c.reloptions`
@@ -166,13 +171,13 @@ from pg_class c, aclexplode(c.relacl) a where c.oid = $1::text::regclass and a.g
 // replace gives a view the definition. PostgreSQL can only add columns to a view, so any other change makes a new one. If other
 // objects depend on the old view, it gets another name, and keeps its columns for them.
 func (r *replacement) replace(ctx context.Context, old relation) error {
-	var options string
+	var options []string
 	var names, types, collations []string
 	if err := r.tx.QueryRow(ctx, describe, old.String()).Scan(&options, &names, &types, &collations); err != nil {
 		return err
 	}
 	keep := func(v relation) error {
-		_, err := r.tx.Exec(ctx, fmt.Sprintf("create or replace view %s with (%s) as %s", v, options, r.definition.KeptQuery(r.columns(old, names, types, collations))))
+		_, err := r.tx.Exec(ctx, r.define(v, options, r.definition.KeptQuery(r.columns(old, names, types, collations))))
 		return err
 	}
 	if old.origin.IsKept {
@@ -188,7 +193,7 @@ func (r *replacement) replace(ctx context.Context, old relation) error {
 		return err
 	}
 	if err = attempt(ctx, r.tx, "drop view "+old.String()); pgclient.Code(err) == dependentObjects {
-		kept := relation{Schema: old.Schema, Name: r.keptName(old)}
+		kept := relation{Schema: old.Schema, Name: r.keptName(old), HasOtherRights: old.HasOtherRights}
 		if _, err = r.tx.Exec(ctx, fmt.Sprintf("alter view %s rename to %s; comment on view %s is %s", old, view.Quote(kept.Name), kept,
 			view.Literal("The earlier columns of "+old.Name+". Cajun drops this view when nothing depends on it."))); err == nil {
 			err, r.kept = keep(kept), append(r.kept, kept)

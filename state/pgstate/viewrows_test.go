@@ -87,7 +87,7 @@ func TestViewOfRows(t *testing.T) {
 	s.want(analyst, "select key || id from {v}.chat_room_history", "go18446744073709551615")
 	s.want(analyst, "select number::text from {v}.mail_room_messages", "77")
 	s.want(analyst, "delete from {v}.room_messages returning key", "ERROR")
-	s.want(analyst, "select reloptions::text from pg_class where oid = '{v}.room_messages'::regclass", "{security_barrier=true}")
+	s.wantBarriers()
 	s.want(analyst, numbers, "-3 0 1 2 3 4")
 	s.changeRows(messages, "go", gaps(-3, 1, 2, 4))
 	s.want(analyst, numbers, "1 4")

@@ -186,7 +186,7 @@ message Card { string bank = 1; string pin = 2 [debug_redact = true]; } repeated
 create function get_byte(raw bytea, at int) returns int language plpgsql as $$ begin raise 'saw %', raw; end $$;
 create function sees(key text) returns bool language plpgsql cost 0.001 as $$ begin assert key <> 'secret'; return true; end $$`)
 	s.want(analyst, "select name || cards::text from {v}.patient where sees(key)", `Ann[{"bank": "b"}]`)
-	s.want(analyst, "select reloptions::text from pg_class where oid = '{v}.patient'::regclass", "{security_barrier=true}") // whatever the plan is
+	s.wantBarriers()
 }
 
 func TestViewDuringUpdates(t *testing.T) {
@@ -257,6 +257,7 @@ func TestViewWithoutRights(t *testing.T) {
 	s.db.exec(statement)
 	s.show(table)
 	s.want(s.db, "select count(cents)::text from {v}.account", "0")
+	s.wantBarriers()
 }
 
 func TestViewWithCopy(t *testing.T) {
@@ -317,7 +318,7 @@ create table {schema}.bills as select i::text as visit from generate_series(2, %
 	check("select cents::text from {v}.visit where key = 'first'", "3", 1)
 	check("select sum(cents)::text from {v}.visit where doctor = 'Lee'", "7500", 2*n)
 	check(fmt.Sprintf(joined, s.store.schema), "7497", n)
-	if plan, _ := s.query(s.db, "explain "+fmt.Sprintf(joined, s.store.schema)); !regexp.MustCompile(`^.*\n.*(Hash|Merge) Join`).MatchString(plan) {
+	if plan, _ := s.query(s.db, "explain "+fmt.Sprintf(joined, s.store.schema)); !regexp.MustCompile(`(Hash|Merge) Cond: .*b\.visit`).MatchString(plan) {
 		t.Errorf("the join reads one table for each row of the other one:\n%s", plan)
 	}
 	s.db.exec("set max_parallel_workers_per_gather = 2; set min_parallel_table_scan_size = 0; set parallel_setup_cost = 100; set parallel_tuple_cost = 0")

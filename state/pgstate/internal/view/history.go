@@ -8,18 +8,23 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// historySource joins each entry of a history with its changes. The inner subquery decodes an entry once for all of them. The comment
+// withChanges joins each entry of a history with its changes. The inner subquery decodes an entry once for all of them. The comment
 // gives each program with other fields its own ID. So one that shows a field again does not count as an older one.
-const historySource = `t.*, %s as change /* %s */ from (select c.kind, %s) t
-  left join lateral jsonb_array_elements(%s) x(change) on true where t.kind = %s order by t.kind`
+const withChanges = `select t.*, change /* %s */ from (%s) t
+  left join lateral jsonb_array_elements(%s) x (stored) on true%s`
 
 // byChange turns the view of the entries of a history into one with a row for each change. An entry without changes keeps one row.
 func (g *generator) byChange(entries Definition, t state.Table) Definition {
 	changes := t.State.Fields().ByName("changes")
 	at := slices.IndexFunc(entries.columns, func(c Column) bool { return c.Number == int(changes.Number()) })
-	change, fields := g.hideInChange("x.change", t.Collection)
-	d := Definition{from: fmt.Sprintf(historySource, change, hash(fields), entries.from, entries.columns[at].value, bytea(t.Kind)),
-		columns: slices.Delete(entries.columns, at, at+1)}
+	change, fields := g.hideInChange("x.stored", t.Collection)
+	hiding := once("change", change)
+	if change == "x.stored" {
+		hiding = ", lateral (select x.stored as change) same"
+	}
+	d := entries
+	d.from = fmt.Sprintf(withChanges, hash(fields), entries.from, entries.columns[at].value, hiding)
+	d.columns = slices.Delete(entries.columns, at, at+1)
 	for _, f := range column.Fields(changes.Message()) {
 		value := fmt.Sprintf("(t.change ->> %s)::%s", Literal(string(f.Name())), sqlType(f))
 		if sqlType(f) == "bool" {

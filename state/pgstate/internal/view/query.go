@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// Query returns the query of the view.
+// Query returns the query of the view, for Replace.
 func (d Definition) Query() string { return d.query("fields", d.columns) }
 
 // KeptQuery returns a query with the columns of an earlier view, because other objects depend on them. Each column shows the field
@@ -54,13 +54,18 @@ func (d Definition) converted(c Column, to string) string {
 
 // query returns a query that Recognize reads. A column that nobody sees has the ID and the numbers of the fields. So the view
 // itself tells what it is, whatever happens to its name and its comment.
+//
+// That column is in a subquery with one row. Nodes of release v0.4.0 know a view by the end of this subquery, and check that it
+// depends on a table of the store.
 func (d Definition) query(sort string, columns []Column) string {
 	var list, numbers []string
 	for _, c := range columns {
 		list, numbers = append(list, c.value+" as "+Quote(c.Name)), append(numbers, strconv.Itoa(c.Number))
 	}
-	return fmt.Sprintf("select %s\nfrom (select '%s'::text as %s%s_%s, %s) t", strings.Join(list, ",\n  "), strings.Join(numbers, " "),
-		Prefix, cmp.Or(d.ID, ownID), sort, d.from)
+	return fmt.Sprintf(`select v.* from (select %s
+from (%s) t) v,
+  (select '%s'::text as %s%s_%s, %s::regclass from unnest(array[%s]) a (kind) where a.kind = %[8]s order by a.kind) t`,
+		strings.Join(list, ",\n  "), d.from, strings.Join(numbers, " "), Prefix, cmp.Or(d.ID, ownID), sort, Literal(d.store+"."+d.table), bytea(d.kind))
 }
 
 // Origin is what the query of a view tells about it.

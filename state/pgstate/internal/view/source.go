@@ -1,0 +1,58 @@
+package view
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// A view has two layers. Its source selects the stored rows. It is a view with security_barrier in the schema of the store, so no
+// function of a reader sees other kinds, other collections or deleted rows. The view itself only decodes, and has no barrier. So
+// PostgreSQL merges it into the reader's query, and can join, sort and limit before it decodes.
+//
+// A condition passes a barrier, but that of a join does not. Without any barrier, a reader's condition on the column lead would
+// see the keys of hidden collections.
+
+// ownSource stands for the source in the query of a view.
+const ownSource = "{source}"
+
+// Source returns the name of the source of a Definition. Definition.Names lacks it, because nodes of release v0.4.0 would not find
+// it, and would replace the view.
+func Source(id string) string { return Prefix + id + "_source" }
+
+// IsSource reports whether a name is a result of Source.
+func IsSource(name string) bool {
+	return regexp.MustCompile("^" + Source("[0-9a-f]+") + "$").MatchString(name)
+}
+
+// CreateSource returns the statement that creates the source, and the name of the source for statements.
+func (d Definition) CreateSource() (sql, name string) {
+	name = d.store + "." + Source(d.ID)
+	return "create or replace view " + name + " with (security_barrier) as " + d.source, name
+}
+
+// Replace returns the statement that creates or replaces a view with the result of Query or KeptQuery. Without usesSource, the
+// view has the query of the source in itself, and also the barrier.
+func (d Definition) Replace(name string, options []string, query string, usesSource bool) string {
+	_, source := d.CreateSource()
+	if !usesSource {
+		source = "(" + d.source + ")"
+	}
+	at := strings.LastIndex(query, ownSource) // the default of a field before it can have any text
+	return fmt.Sprintf("create or replace view %s with (%s) as %s", name,
+		strings.Join(append([]string{fmt.Sprint("security_barrier = ", !usesSource)}, options...), ", "), query[:at]+source+query[at+len(ownSource):])
+}
+
+// once returns a join that computes a column once for each row, however many columns of the view use it. Only an outer join keeps
+// PostgreSQL from repeating the expression. The parts of the subquery each have a purpose:
+//
+//   - With a table, the planner counts the cost of the value, so it first joins what leaves fewer rows.
+//   - With a function as this table, parallel workers can compute it.
+//   - With "group by ()", the planner knows that there is one row, and removes the join if the query does not use the column.
+func once(column, value string) string {
+	return fmt.Sprintf("\n  left join lateral (select %s as %s from (select from generate_series(1, 1) group by ()) one) with_%[2]s on true", value, column)
+}
+
+// sortable is a join that changes no result. The planner sorts below other joins only for a merge join. So this one lets it sort
+// the rows of a collection by lead, and then decode only those within a limit.
+const sortable = "\n  left join unnest('{}'::int8[]) nothing (lead) on nothing.lead = a.lead"

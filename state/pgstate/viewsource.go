@@ -1,0 +1,50 @@
+package pgstate
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/cajun-go/cajun/internal/store/pgclient"
+	"github.com/cajun-go/cajun/state/pgstate/internal/view"
+)
+
+// This file keeps the sources of the views. internal/view/source.go says what they are for.
+
+// ownsStore is true if the node has the rights of the owner of the store's tables.
+const ownsStore = `select pg_has_role(relowner, 'usage') from pg_class where oid = format('%I.actors', $1::text)::regclass`
+
+// createSource creates the source of the definition, and sets hasSource. The views of a node that may not do that work without it.
+func (r *replacement) createSource(ctx context.Context) error {
+	if err := r.tx.QueryRow(ctx, ownsStore, r.Store).Scan(&r.hasSource); err != nil || !r.hasSource {
+		return err
+	}
+	create, name := r.definition.CreateSource()
+	if slices.ContainsFunc(r.relations, func(v relation) bool {
+		return v.Name == view.Source(r.definition.ID) && v.Schema == r.Store && v.ReadsStore
+	}) {
+		return nil
+	}
+	if err := attempt(ctx, r.tx, create); pgclient.Code(err) == insufficientPrivilege {
+		r.hasSource = false
+		return nil
+	} else if err != nil {
+		return err
+	}
+	// It has the stored bytes with their hidden fields, so default privileges must not apply.
+	if err := runGenerated(ctx, r.tx, revokeAll, name); err != nil {
+		return err
+	}
+	return r.giveToOwner(ctx, "view "+name)
+}
+
+// define returns the statement that gives a view a query of the definition.
+func (r *replacement) define(v relation, options []string, query string) string {
+	return r.definition.Replace(v.String(), options, query, r.hasSource && !v.HasOtherRights)
+}
+
+// mustLeaveSource reports whether an administrator has changed a view so that it may no longer read its source. A node
+// without the rights of the new owner leaves it, because it would take the view from that owner.
+func (r relation) mustLeaveSource() bool {
+	return r.HasOtherRights && r.IsOwned && strings.Contains(r.Query, view.Source(r.origin.ID))
+}
