@@ -71,8 +71,11 @@ func (g *generator) stateFunction(m protoreflect.MessageDescriptor, fields ...pr
 	if !g.ofRows {
 		parameters, raw = "stored bytea, apart bytea", fmt.Sprintf(stateBytes, function("size"), function("varint"))
 	}
+	if strings.Contains(body, "depth") {
+		raw += " depth int := 0;"
+	}
 	fmt.Fprintf(&g.out, "create or replace function %s(%s, %s) language plpgsql stable strict parallel safe cost 300\n"+
-		"%s as $f$\ndeclare depth int := 0;%s\n%send $f$;\n", name, parameters, strings.Join(results, ", "), settings, raw, body)
+		"%s as $f$\ndeclare%s\n%send $f$;\n", name, parameters, strings.Join(results, ", "), settings, raw, body)
 	return name
 }
 
@@ -148,7 +151,10 @@ func (g *generator) body(m protoreflect.MessageDescriptor, fields []protoreflect
 			fmt.Fprintf(&loop, "    if %s then c%d := %s; %s end if;\n", g.hasTag(f, wire), n, g.value(f, begin), next)
 		}
 	}
-	return fmt.Sprintf(`%s  at int := 0; before int; behind int; stop int := length(raw); used int := 0; escaped boolean;
+	if strings.Contains(loop.String()+end.String(), "used := ") { // an initial value costs as much as a statement
+		declared.WriteString("  used int := 0;\n")
+	}
+	return fmt.Sprintf(`%s  at int := 0; before int; behind int; stop int := length(raw); escaped boolean;
 begin
   raw := raw || decode(repeat('00', %d), 'hex');
   while at < stop loop
@@ -258,8 +264,11 @@ func (g *generator) value(f protoreflect.FieldDescriptor, begin int) string {
 	signed32, unsigned32 := "("+number+"::bigint << 32 >> 32)", "("+number+" & 4294967295)"
 	switch f.Kind() {
 	case protoreflect.StringKind: // a text without escapes is ASCII, and needs no check
-		return fmt.Sprintf("case when strpos(encode(%s, 'escape'), chr(92)) = 0 then encode(%[1]s, 'escape') else %s(%[1]s) end",
-			g.content(f, begin), function("text"))
+		size := fmt.Sprintf("get_byte(raw, at + %d)", begin)
+		short := fmt.Sprintf("encode(substr(raw, at + %d, %s), 'escape')", begin+2, size)
+		return fmt.Sprintf("case when %[1]s < 128 and octet_length(%[2]s) = %[1]s then %[2]s "+
+			"when %[1]s > 127 and strpos(encode(%[3]s, 'escape'), chr(92)) = 0 then encode(%[3]s, 'escape') else %[4]s(%[3]s) end",
+			size, short, g.content(f, begin), function("text"))
 	case protoreflect.BytesKind:
 		return g.content(f, begin)
 	case protoreflect.BoolKind:
