@@ -14,7 +14,6 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/store/etcdfolder"
-	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -36,7 +35,7 @@ import (
 //go:noinline // see "Compile time" in docs/architecture.md
 func With(dir string) cajun.Option {
 	owns := cajun.WithRuntimeConfig(func(c *engine.Config) error {
-		c.OwnsStores, c.LoneTransport = true, memlink.NewNetwork().Transport()
+		c.OwnsStores = true
 		return nil
 	})
 	return cajun.Options(owns, cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
