@@ -47,7 +47,15 @@ func contenders() []contender {
 	return []contender{
 		{"cajun", "cajun", false, startLocalWallets},
 		{"client", "cajun, client", true, func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }},
-		{"gateway", "cajun, gateway", true, startGatewayWallets},
+		{"gateway", "cajun, gateway", true, func(b *testing.B, db walletDatabase) system {
+			return startGatewayWallets(b, db, http2Transports(b, 16))
+		}},
+		{"http1", "cajun, HTTP/1.1", true, func(b *testing.B, db walletDatabase) system {
+			const connections = gateway.DefaultMaxConnections / 2 // which stay open, as those of a proxy
+			transport := &http.Transport{MaxConnsPerHost: connections, MaxIdleConnsPerHost: connections}
+			b.Cleanup(transport.CloseIdleConnections)
+			return startGatewayWallets(b, db, []*http.Transport{transport})
+		}},
 		{"sql", "SQL with a limit", false, startSQLWallets},
 	}
 }
@@ -164,10 +172,9 @@ func walletsOf(node *cajun.Node) system {
 	}
 }
 
-// startGatewayWallets sends the payments to the gateway of the wallets' node, with the Connect protocol over HTTP/2.
-func startGatewayWallets(b *testing.B, db walletDatabase) system {
+// startGatewayWallets sends the payments to the gateway of the wallets' node, with the Connect protocol.
+func startGatewayWallets(b *testing.B, db walletDatabase, transports []*http.Transport) system {
 	s, address := startRemoteWallets(b, db)
-	transports := http2Transports(b, 16)
 	s.pay = func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
 		body, err := proto.Marshal(p)
 		if err != nil {
