@@ -30,9 +30,11 @@ type Lane struct {
 	lastWait time.Time
 	// weight measures what the work asks of the state store.
 	weight rate
-	usual  usual
-	hasty  hastyCalls
-	called calledWaits
+	// ends measures the work that has ended, and refusals the calls that were refused for its limit.
+	ends, refusals rate
+	usual          usual
+	hasty          hastyCalls
+	called         calledWaits
 	// refused counts the refused calls. lastRefusal is the time of the latest one, and lastReason its bottleneck.
 	refused     map[Bottleneck]uint64
 	lastRefusal time.Time
@@ -236,6 +238,7 @@ func (e *Entry) Leave() {
 	case running:
 		l.running--
 		l.finished++
+		l.ends.add(1, now)
 		l.called.add(e.called)
 		l.weight.add(1+float64(e.loads.Load())+float64(e.size.Load())/bytesPerCommit, now)
 		l.usual.add(e, now.Sub(e.admitted))
@@ -274,7 +277,7 @@ func (l *Lane) sample(p *pressure) sample {
 	x := sample{pressure: *p, isQueries: l.isQueries, isFull: l.isFull(p.now), running: l.running, waiting: l.waiting, ended: l.finished,
 		handling: handling, outside: max(0, handling-int(l.calling.Load())), usual: l.usual, called: l.called, fixed: l.gate.MaxRunning}
 	if l.waiting > 0 {
-		x.weight = l.weight.perSecond(p.now)
+		x.weight, x.ends, x.refusals = l.weight.perSecond(p.now), l.ends.perSecond(p.now), l.refusals.perSecond(p.now)
 	}
 	if q := &l.queues[patient]; q.Len() > 0 {
 		x.urgency = min(1, float64(p.now.Sub(q.entries[0].Arrived))/float64(q.entries[0].timeout()))

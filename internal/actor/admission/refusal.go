@@ -47,6 +47,10 @@ func (l *Lane) Check(w Work) *Refusal {
 	if !q.isFull(now) {
 		return nil
 	}
+	// A call with far too little time would pass all others, take a place, and end too late.
+	if l.waiting > 0 && timeout < l.usual.total/2 {
+		return l.newRefusal(l.reason(), 0, now)
+	}
 	// Many calls end with one commit, so the queue must have enough to take their places.
 	ahead := q.ahead(w.Deadline)
 	if ahead <= l.limit/2 {
@@ -95,7 +99,9 @@ func (l *Lane) refuse(e *Entry, now time.Time) {
 }
 
 func (l *Lane) newRefusal(b Bottleneck, wait time.Duration, now time.Time) *Refusal {
-	l.refused[b]++
+	if l.refused[b]++; b != Mailbox {
+		l.refusals.add(1, now)
+	}
 	l.lastRefusal, l.lastReason = now, b
 	return &Refusal{Bottleneck: b, RetryAfter: min(max(wait, leastRetry), mostRetry)}
 }

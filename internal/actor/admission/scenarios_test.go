@@ -44,7 +44,7 @@ func (w *world) spin(perCore int, from, until time.Duration) {
 func scenarios() map[string]scenario {
 	all := make(map[string]scenario)
 	for _, add := range []func(map[string]scenario){loadScenarios, processorScenarios, serviceScenarios, storeScenarios, sharingScenarios,
-		transactionScenarios, queryScenarios} {
+		transactionScenarios, queryScenarios, gatewayScenarios} {
 		add(all)
 	}
 	return all
@@ -379,5 +379,33 @@ func queryScenarios(all map[string]scenario) {
 	all["queries that compute"] = func(w *world) {
 		w.store.latency = 5 * ms
 		w.add(flow{name: "query", perSecond: w.ofCores(2, 8*ms), until: 3 * second, timeout: 4 * second, does: steps(queries, computes(8*ms))})
+	}
+}
+
+// gatewayScenarios offers ten times the capacity of the store. The arrivals alone would need all processors, and wait this long for one.
+func gatewayScenarios(all map[string]scenario) {
+	flood := func(w *world, wait time.Duration, does step) {
+		w.store = narrow()
+		arrival := time.Duration(1.1 * float64(w.cores) / w.ofStore(10) * float64(second))
+		w.add(flow{name: "calls", perSecond: w.ofStore(10), until: 8 * second, timeout: second, does: does,
+			arrival: arrival, connections: w.cores * int(wait/arrival)})
+	}
+	all["refusals"] = func(w *world) { flood(w, 60*ms, fast()) }
+	all["refusals beside stale calls"] = func(w *world) { // these have used most of their time before they arrive
+		w.store = narrow()
+		w.store.latency = 40 * ms
+		w.offer("calls", w.ofStore(2), 6*second, fast())
+		w.add(flow{name: "stale", lane: "calls", perSecond: w.ofStore(4), until: 6 * second, timeout: 20 * ms, does: fast()})
+	}
+	all["refusals beside batches"] = func(w *world) {
+		flood(w, 60*ms, fast())
+		w.store.writers = 4
+	}
+	all["refusals beside transactions"] = func(w *world) { flood(w, 60*ms, steps(handler(calls(4096, computes(100*us))), commits)) }
+	all["refusals beside long handlers"] = func(w *world) { flood(w, 30*ms, steps(handler(computes(20*ms)), commits)) }
+	for name, each := range map[string]time.Duration{"large": 10 * ms, "huge": 150 * ms} {
+		all["refusals beside "+name+" states"] = func(w *world) {
+			w.add(flow{name: "calls", perSecond: w.ofCores(10, each), until: 6*second + 200*each, timeout: second + 25*each, does: steps(computes(each), fast())})
+		}
 	}
 }

@@ -207,6 +207,10 @@ type flow struct {
 	follows int
 	// query is what the first of these calls does, in the lane of queries. It may be nil.
 	query step
+	// arrival is the processor time of a request before its lane sees it, as in a gateway. At most connections of them wait for that,
+	// and further ones are lost.
+	arrival              time.Duration
+	connections, reading int
 
 	offered, good, late int
 	took                []time.Duration
@@ -249,7 +253,13 @@ type call struct {
 
 func (n *node) begin(f *flow) {
 	f.offered++
-	n.enter(f, time.Now().Add(f.timeout), 0)
+	deadline := time.Now().Add(f.timeout)
+	if f.arrival == 0 {
+		n.enter(f, deadline, 0)
+	} else if f.reading < f.connections {
+		f.reading++
+		n.wake(func() { n.compute(n.about(f.arrival), func() { f.reading--; n.enter(f, deadline, 0) }) })
+	}
 }
 
 // enter lets a call arrive, unless the lane refuses it at once.

@@ -5,8 +5,9 @@ import "time"
 // This file finds the waits that a lane causes.
 
 const (
-	// storeHops is about how often a request to the state store waits for a processor of this node.
-	storeHops = 10
+	// storeHops is about how often a request to the state store waits for a processor of this node. It does so at least
+	// leastStoreHops times.
+	storeHops, leastStoreHops = 10, 4
 	// turnCost is about the processor time that the node itself needs for a turn with its commit.
 	turnCost = 200 * time.Microsecond
 )
@@ -32,12 +33,14 @@ func (x *sample) ownWait(limit int) (w wait) {
 	if x.isQueries {
 		return x.queryWait(limit)
 	}
-	if !x.needsNoProcessors() && x.running > x.fewForProcessors() {
+	behindRefusals := x.waitBehindRefusals()
+	if behindRefusals == 0 && !x.needsNoProcessors() && x.running > x.fewForProcessors() {
 		w.add(Processor, x.processor, x.processor, x.processorTarget())
 	}
 	var store wait
 	if x.weight >= x.heaviest/2 {
 		b, least, most := x.storeWait()
+		least, most = max(0, least-leastStoreHops*behindRefusals), max(0, most-leastStoreHops*behindRefusals)
 		target := time.Duration(float64(max(x.storeTarget(), x.urgentTarget())) * x.usual.partLeft(x.outside > x.running/4))
 		store.add(b, least, most, target)
 		w.add(b, least, most, target)
@@ -50,6 +53,22 @@ func (x *sample) ownWait(limit int) (w wait) {
 		w.add(store.bottleneck, x.called.mean, x.called.mean, target)
 	}
 	return w
+}
+
+// waitBehindRefusals returns the wait for a processor if refused calls cause it, and otherwise 0. A refused request to a gateway costs
+// almost as much as a cheap turn. A lower limit would only make more of them, so this wait does not count, also as a part of others.
+func (x *sample) waitBehindRefusals() time.Duration {
+	computes := x.usual.handler
+	if x.called.mean > 0 { // the handler has waited for an actor, and then for a processor
+		computes = max(0, computes-x.called.mean-x.processor)
+	}
+	// A turn may also compute outside of its handler, such as for a large state. Goroutines then keep their processors longer.
+	kept := x.processor * time.Duration(x.processors) / time.Duration(max(x.demand, 1))
+	used := x.ends * max(computes+turnCost, leastStoreHops*kept).Seconds()
+	if x.refusals <= 2*x.ends || used > float64(x.processors)/2 || x.processor >= 4*x.processorTarget() {
+		return 0
+	}
+	return x.processor
 }
 
 // urgentTarget returns the wait that the lane accepts at the state store for callers with much time, or 0. It rises with their wait.
