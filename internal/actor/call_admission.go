@@ -46,6 +46,23 @@ func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
 	return s.node.overloaded(c.method.lane.Check(admission.Work{Arrived: c.began, Deadline: c.turn.deadline}))
 }
 
+// Refusal returns the failure with which Call would refuse the first attempt of a call from outside on arrival, or nil. It needs no
+// request. The failure counts as a refusal, so the call must not be made then.
+func (s *Shard) Refusal(o *rpc.Call) *rpc.Failure {
+	m := s.kind.methods[o.MethodName()]
+	if m == nil || m.lane == nil || !m.lane.Refuses() || o.IsOneWay() {
+		return nil
+	}
+	if o.Level < guarantee.ExactlyOnce && m.inline.isQuick() {
+		return nil // the answer would tell a client without rights whether the actor is in memory
+	}
+	c := &call{method: m, Envelope: o.Envelope, began: o.Began, callExtras: noExtras}
+	if c.turn.deadline = o.Deadline; o.Task.Kind != link.TaskCall {
+		c.setTask(o.Task)
+	}
+	return s.refuseOnArrival(o.Key, c)
+}
+
 // overloaded returns the failure for a refusal, which may be nil.
 func (n *node) overloaded(r *admission.Refusal) *rpc.Failure {
 	if r == nil {

@@ -80,7 +80,7 @@ func (o *outgoing) callUnlessThrottled(ctx context.Context, r route) rpc.Result 
 	}
 	ts := &o.target.throttles
 	if ts.any.Load() && !o.sent && o.tries == 0 && o.isThrottled() {
-		if fail := ts.check(r.to.Session, o.timeout()); fail != nil {
+		if fail := ts.check(r.to.Session, o.timeout(), 1); fail != nil {
 			return rpc.Failed(fail)
 		}
 	}

@@ -50,8 +50,8 @@ func (o *outgoing) isThrottled() bool {
 
 func (o *outgoing) timeout() time.Duration { return o.Deadline.Sub(o.Began) }
 
-// check returns the failure of a call that is not sent to the node with this session, or nil.
-func (ts *throttles) check(session string, timeout time.Duration) *rpc.Failure {
+// check returns the failure of a call that is not sent to the node with this session, or nil. Then it counts so many calls as sent.
+func (ts *throttles) check(session string, timeout time.Duration, sends int) *rpc.Failure {
 	now := time.Now()
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
@@ -71,7 +71,7 @@ func (ts *throttles) check(session string, timeout time.Duration) *rpc.Failure {
 		t.refused = now
 		return t.refusal
 	}
-	t.sent++
+	t.sent += sends
 	return nil
 }
 

@@ -92,6 +92,14 @@ func (m *Method) Descriptor() protoreflect.MethodDescriptor { return m.desc }
 // Spec returns the description of the method for its callers.
 func (m *Method) Spec() *rpc.Method { return m.spec }
 
+// SpecOf returns the description with which Call sends a request from NewRequest(binary).
+func (m *Method) SpecOf(binary bool) *rpc.Method {
+	if m.raw != nil && (binary || m.spec.Request() == (*emptypb.Empty)(nil).ProtoReflect().Type()) {
+		return m.raw
+	}
+	return m.spec
+}
+
 // OneWay reports whether the method is one-way.
 func (m *Method) OneWay() bool { return m.spec.OneWay }
 
