@@ -17,9 +17,15 @@ type Removed struct {
 	Name   string
 	// Hidden has the fields within its values, at any depth, that this program hides.
 	Hidden []protoreflect.FieldDescriptor
-	// HasMoved is true if a list of the state has become a collection with the same name and message, or the other way round. The
-	// program can then read its changes.
-	HasMoved bool
+	// hasMoved is true if the other message has a field with the same name and message.
+	hasMoved bool
+}
+
+// Unreadable returns the removed fields and collections whose changes in a history have to be hidden as a whole. It leaves out a list that has
+// become a collection. The other way round, nothing would tell the hidden fields of the keys.
+func Unreadable(state, rows protoreflect.MessageDescriptor, ofState, ofRows []*statev1.StateSchema) []Removed {
+	fields := slices.DeleteFunc(RemovedFrom(state, rows, ofState), func(r Removed) bool { return r.hasMoved })
+	return append(RemovedFrom(rows, state, ofRows), fields...)
 }
 
 // RemovedFrom returns the fields of some stored schemas that their message lacks now, and in which the program hides something. other is the

@@ -37,7 +37,7 @@ func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofSta
 		rows = specs[i].Field.ContainingMessage()
 		h.addRoot(rows, ofRows)
 	}
-	h.removed = append(column.RemovedFrom(state, rows, ofState), column.RemovedFrom(rows, state, ofRows)...)
+	h.removed = column.Unreadable(state, rows, ofState, ofRows)
 	return h
 }
 
@@ -126,7 +126,7 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 			end = valueEnd(rest)
 		}
 		f = h.find(rest[:end], in)
-		if rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] && !r.HasMoved }) {
+		if rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] }) {
 			return name[:end], nil, true
 		} else if f == nil {
 			return name, nil, strings.HasSuffix(rest[:end], "…")

@@ -67,6 +67,15 @@ message Rows { repeated Card cards = 1 [(cajun.v1.rows).key = "pin"]; } message 
 	}
 }
 
+func TestHideKeysOfFormerCollection(t *testing.T) {
+	both := protosource.Compile(t, `syntax = "proto3"; package audit.v1; message State { repeated Address doors = 1; } message Address {}`).Messages().Get(0)
+	c := &historyv1.Change{Field: `doors["4711"]`}
+	NewHider(both, nil, nil, []*statev1.StateSchema{stateschema.Describe(both)}).Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}})
+	if c.GetField() != "doors" {
+		t.Errorf("the change is %v", c)
+	}
+}
+
 func TestHide(t *testing.T) {
 	h := testHider(t)
 	hide := func(field, value string) string {

@@ -22,6 +22,7 @@ func TestSafeJSON(t *testing.T) {
 		"\n\n1234567890":                                                             "", // a message with a string in field 1
 		"\" " + strings.Repeat("x", 31) + "\"":                                       "", // and one in field 4
 		`"c2VjcmV0IQ=="`:                                                             "", // bytes
+		`{"raw":["CgNwaW4=","lamp"]}`:                                                `{"raw":["(hidden)","lamp"]}`,
 		`"a text"`:                                                                   `"a text"`,
 		"\x00\x01s\x02ab":                                                            "", // the exact form
 	} {

@@ -114,12 +114,16 @@ func mayBeBytes(text string) bool {
 	return err == nil && len(b) > 0 && base64.StdEncoding.EncodeToString(b) == text
 }
 
-// removeHidden also removes the bytes of an Any, and extensions, which protobuf's JSON writes in brackets.
-func removeHidden(value any, hidden map[string]bool) {
+// removeHidden also removes the bytes of an Any, and extensions, which protobuf's JSON writes in brackets. It replaces bytes that may be a message.
+func removeHidden(value any, hidden map[string]bool) any {
 	switch v := value.(type) {
+	case string:
+		if b, _ := base64.StdEncoding.DecodeString(v); mayBeBytes(v) && proto.Unmarshal(b, new(emptypb.Empty)) == nil {
+			return "(hidden)"
+		}
 	case []any:
-		for _, element := range v {
-			removeHidden(element, hidden)
+		for i, element := range v {
+			v[i] = removeHidden(element, hidden)
 		}
 	case map[string]any:
 		_, isAny := v["type_url"]
@@ -127,10 +131,11 @@ func removeHidden(value any, hidden map[string]bool) {
 			if hidden[plainName(name)] || isAny && name == "value" || strings.HasPrefix(name, "[") {
 				delete(v, name)
 			} else {
-				removeHidden(field, hidden)
+				v[name] = removeHidden(field, hidden)
 			}
 		}
 	}
+	return value
 }
 
 // plainName returns the same text for the names that a field has in a proto file, in Go, and in JSON.
