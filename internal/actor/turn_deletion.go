@@ -45,7 +45,7 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 		d := e.durable
 		d.participant.Lock()
 		fail := d.tasks().RoomToKeep(storedtask.KeepAccepted)
-		if fail == nil && t.call.origin != originProcess {
+		if fail == nil && !t.call.storedTask.IsCompensation {
 			fail = d.tasks().CheckCompensated(e.changes)
 		}
 		d.participant.Unlock()

@@ -90,6 +90,13 @@ func (r *Run) conclude(end error) error {
 		r.process.Logger.Warn(`a process has stopped before an unknown step; "cajun waiting" has the reason`, "kind",
 			r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 	}
+	if end == errDone && r.mayYetCompensate() {
+		if unsaved, _ := r.takeUnsaved(); len(unsaved) > 0 {
+			if err := r.insist("the last steps of a round", r.awakeChanges); err != nil {
+				return errStopped
+			}
+		}
+	}
 	var steps map[string]*statev1.Step
 	if end == errDone {
 		steps = r.allSteps()
@@ -102,6 +109,8 @@ func (r *Run) conclude(end error) error {
 			switch pause, isPause := end.(*paused); {
 			case isPause:
 				changes, dead, err = r.pauseChanges(a, row, pause)
+			case end == errDone && row.GetMessage().GetCancelledNanos() != 0 && r.mayYetCompensate():
+				return nil, again{}
 			case end == errDone:
 				r.process.keepOnly(nil) // after Continue, an old wait could end a new one with its name
 				var n Notices
@@ -142,6 +151,14 @@ func (r *Run) conclude(end error) error {
 			return errStopped
 		}
 	}
+}
+
+// mayYetCompensate reports whether a run that has ended with Continue has compensations. A cancellation may come before its commit, and
+// then needs all its steps.
+func (r *Run) mayYetCompensate() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.ending.next != nil && len(r.root.compensations) > 0
 }
 
 // warnOfPassedAttempts tells the operators if a process ends without a step that has failed, because that may have had its effect.

@@ -80,8 +80,9 @@ func (r *Run) storeHeld() error {
 // settleHeld stores the held result of a run that has ended for this reason, unless the process ends. It returns the reason, or else why
 // the result cannot be stored.
 func (r *Run) settleHeld(end error) error {
+	isLast := end == errDone && !r.mayYetCompensate()
 	r.mu.Lock()
-	if h := r.held; h != nil && h.done == nil && end == errDone {
+	if h := r.held; h != nil && h.done == nil && isLast {
 		h.timer.Stop()
 		r.held = nil
 	}

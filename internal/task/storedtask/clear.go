@@ -51,15 +51,11 @@ func (r Rules) RoomToKeep(keep Keep) *rpc.Failure {
 
 // CheckCompensated refuses the deletion by a handler with these changes while a cancelled process has yet to end.
 func (r Rules) CheckCompensated(changes []journal.Change) *rpc.Failure {
-	isCancelling := slices.ContainsFunc(changes, journal.Change.CancelsProcess)
-	for _, row := range r.Journal.Processes {
-		isCancelling = isCancelling || row.GetMessage().GetCancelledNanos() != 0
-	}
-	if !isCancelling {
+	if !r.Journal.IsCancelling(changes) {
 		return nil
 	}
 	return rpc.FailedPrecondition("%s is not deleted, because a cancelled process would lose its compensations: delete it in a later call "+
-		"after the end of the process, or in a Turn of its last compensation. Without cajun.Cancel, a deletion ends the process at once", r.Kind)
+		"after the end of the process or of its dead letter, or in a Turn of its last compensation. Without cajun.Cancel, a deletion ends the process at once", r.Kind)
 }
 
 // Clear adds the removal of the tasks to the turn that deletes the actor.

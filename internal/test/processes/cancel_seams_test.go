@@ -1,6 +1,7 @@
 package processes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -286,5 +287,55 @@ func TestDeleteDuringCompensation(t *testing.T) {
 		if _, err := remove.Call(t.Context(), pid, wrapperspb.Bool(false)); err != nil {
 			t.Error(err)
 		}
+	})
+}
+
+// TestCancelDuringContinue ends a round while the handler that cancels it still runs.
+func TestCancelDuringContinue(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c := cajuntest.Start(t, 1, mode, cajun.HostWithState(orders, newOrder,
+			cajun.HandleProcess(fulfil, func(p *process, n *wrappedInt) error {
+				p.Sleep("round", time.Second)
+				return cmp.Or(d.book(p, "flight", 10*time.Second), p.Continue(n))
+			}),
+			cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
+				defer time.Sleep(2 * time.Second)
+				return o.Halt(ctx, n)
+			})))
+		pid := cajun.NewPid(c.Client(), orders, "a")
+		begin(t, pid, 1)
+		d.want(t, 10*time.Second, "")
+		if _, err := halt.Call(t.Context(), pid, number(1)); err != nil {
+			t.Fatal(err)
+		}
+		d.want(t, time.Minute, "flight, undo flight")
+	})
+}
+
+// TestOnlyCompensationsDelete tries a deletion in the turn that cancels, beside the dead letter of a compensation, and in that compensation.
+func TestOnlyCompensationsDelete(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d, s := new(diary), newServices()
+		c, pid := startOne(t, func(p *process) error {
+			p.Compensate(func(p *process) error {
+				return p.Turn("delete", func(ctx context.Context, o *order) error {
+					s.call(fmt.Sprint("deleted ", o.self.Delete(ctx) == nil), "")
+					return nil
+				})
+			})
+			p.Compensate(declinedOnce(s, d))
+			return cmp.Or(p.Turn("close", func(ctx context.Context, o *order) error {
+				_, err := o.Halt(ctx, number(1))
+				s.call(fmt.Sprint("deleted ", o.self.Delete(ctx) == nil), "")
+				return err
+			}), d.step(p, "next", time.Minute))
+		}, mode)
+		letter(t, c)
+		if _, err := remove.Call(t.Context(), pid, wrapperspb.Bool(false)); err == nil {
+			t.Error("the actor is deleted with an open compensation")
+		}
+		resendAll(t, c)
+		s.want(t, time.Minute, map[string]int{"charge": 2, "deleted false": 1, "deleted true": 1})
 	})
 }
