@@ -17,16 +17,17 @@ const withChanges = `select t.*, change /* %s */ from (%s) t
 func (g *generator) byChange(entries Definition, t state.Table) Definition {
 	changes := t.State.Fields().ByName("changes")
 	at := slices.IndexFunc(entries.columns, func(c Column) bool { return c.Number == int(changes.Number()) })
-	change, fields := g.hideInChange("x.stored", t.Collection)
-	hiding := once("change", change)
-	if change == "x.stored" {
+	stored := tied("x.stored")
+	change, fields := g.hideInChange(stored, t.Collection)
+	hiding := once("change", change+" as change")
+	if change == stored {
 		hiding = ", lateral (select x.stored as change) same"
 	}
 	d := entries
 	d.from = fmt.Sprintf(withChanges, hash(fields), entries.from, entries.columns[at].value, hiding)
 	d.columns = slices.Delete(entries.columns, at, at+1)
 	for _, f := range column.Fields(changes.Message()) {
-		value := fmt.Sprintf("(t.change ->> %s)::%s", Literal(string(f.Name())), sqlType(f))
+		value := fmt.Sprintf("(%s ->> %s)::%s", computed("change"), Literal(string(f.Name())), sqlType(f))
 		if sqlType(f) == "bool" {
 			value = "coalesce(" + value + ", false)"
 		}

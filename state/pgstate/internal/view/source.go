@@ -43,15 +43,27 @@ func (d Definition) Replace(name string, options []string, query string, usesSou
 		strings.Join(append([]string{fmt.Sprint("security_barrier = ", !usesSource)}, options...), ", "), query[:at]+source+query[at+len(ownSource):])
 }
 
-// once returns a join that computes a column once for each row, however many columns of the view use it. Only an outer join keeps
+// once returns a join that computes columns once for each row, and only those that a query uses. Only an outer join keeps
 // PostgreSQL from repeating the expression. The parts of the subquery each have a purpose:
 //
 //   - With a table, the planner counts the cost of the value, so it first joins what leaves fewer rows.
 //   - With a function as this table, parallel workers can compute it.
-//   - With "group by ()", the planner knows that there is one row, and removes the join if the query does not use the column.
-func once(column, value string) string {
-	return fmt.Sprintf("\n  left join lateral (select %s as %s from (select from generate_series(1, 1) group by ()) one) with_%[2]s on true", value, column)
+//   - With "group by ()", the planner knows that there is one row, and removes the join if the query uses none of the columns.
+func once(name string, columns ...string) string {
+	if len(columns) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("\n  left join lateral (select %s from (select true as yes from generate_series(1, 1) group by ()) one) with_%s on true",
+		strings.Join(columns, ", "), name)
 }
+
+// tied returns an argument for a call in once, and ties it to the table there. PostgreSQL 18 would otherwise repeat the whole call as
+// the key of a cache.
+func tied(argument string) string { return "case when one.yes then " + argument + " end" }
+
+// computed returns a column of once in the row t. Without coalesce, a condition that excludes null would make the join an inner one.
+// PostgreSQL would then repeat the expression in that condition.
+func computed(column string) string { return "coalesce(t." + column + ")" }
 
 // sortable is a join that changes no result. The planner sorts below other joins only for a merge join. So this one lets it sort
 // the rows of a collection by lead, and then decode only those within a limit.
