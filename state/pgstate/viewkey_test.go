@@ -145,3 +145,30 @@ func TestViewIndexAfterUpdate(t *testing.T) {
 	s.want(s.db, valid, "2")
 	s.wantWork("select cents from mine where key = 'Jörg'", 2, 20, 1)
 }
+
+// TestViewKnowsProgramsAfterAddition adds the function for keys while a node of an older program runs.
+func TestViewKnowsProgramsAfterAddition(t *testing.T) {
+	s := newSite(t)
+	s.do("drop function {store}.key_of cascade")
+	old, next := s.programs()
+	running := s.show(old)
+	s.do(inSchema(s.store.schema, tables(s.store.schema).Additions[7]))
+	newer := s.show(next)
+	s.check(running, old)
+	s.want(s.db, account, nextRow)
+	s.wantRest(newer, next)
+}
+
+// TestViewKnowsProgramsInOtherEncoding plans as after a restore into a database with another encoding.
+func TestViewKnowsProgramsInOtherEncoding(t *testing.T) {
+	s := newSite(t)
+	history := historyOf(declare(t, "a.Account", "string pin = 1 [debug_redact = true];"))
+	c, err := s.show(history).read(deadline(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.IsUTF8 = !c.IsUTF8
+	if change := c.plan(history, true); change == nil || change.isNew {
+		t.Error("the node must replace the view, and must not count as a new program")
+	}
+}

@@ -14,7 +14,7 @@ import (
 type mark struct {
 	// Kind is the result of view.Identity.
 	Kind string `json:"kind"`
-	// Definitions has the IDs of the definitions of all programs so far, the newest one last. So a node of an older program does
+	// Definitions has the results of view.Program for all programs so far, the newest one last. So a node of an older program does
 	// not bring old columns back.
 	Definitions []string `json:"definitions"`
 	// Shown has the fields that the views show.
@@ -55,7 +55,7 @@ func (m mark) comment() string {
 	return mark{Kind: m.Kind, Definitions: withNewest(m.Definitions, m.Used), Shown: m.Shown, HasCopy: m.HasCopy}.String()
 }
 
-// newest returns the ID of the definition of the newest program, or "".
+// newest returns the result of view.Program for the newest program, or "".
 func (m mark) newest() string {
 	if len(m.Definitions) == 0 {
 		return ""
@@ -91,16 +91,16 @@ type viewChange struct {
 //     do not insist, so no two programs replace each other's views again and again.
 func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	m, isOld := c.markOf(view.Identity(t))
-	own := c.Define(t, nil)
+	own, program := c.Define(t, nil), view.Program(t)
 	hides := len(without(own.Hidden, m.Shown)) < len(own.Hidden)
 	showsSame := len(without(own.Shown, m.Shown))+len(without(m.Shown, own.Shown)) == 0
-	isStale, isNew := c.isBroken(t), !slices.Contains(m.Definitions, own.ID)
+	isStale, isNew := c.isBroken(t), !slices.Contains(m.Definitions, program)
 	if len(own.Hidden)+len(view.Removed(t)) > 0 && view.HidesInChanges(own.Shown, own.Names) && !view.HidesInChanges(m.Shown, m.Names) {
 		// A node of release v0.4.0 has made the view. It leaves that of a newer program alone.
-		m.Definitions, isStale, isStart = withNewest(m.Definitions, own.ID), true, true
+		m.Definitions, isStale, isStart = withNewest(m.Definitions, program), true, true
 	}
 	if isNew || isOld && (hides || showsSame) {
-		m.Definitions, m.Hidden, isStale = withNewest(m.Definitions, own.ID), own.Hidden, true
+		m.Definitions, m.Hidden, isStale = withNewest(m.Definitions, program), own.Hidden, true
 	} else if added := without(own.Hidden, m.Hidden); isStart && m.reveals(t, added) {
 		m.Hidden, isStale = append(slices.Clone(m.Hidden), added...), true
 	}
@@ -111,7 +111,7 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	if others := without(m.Hidden, own.Hidden); len(others) > 0 {
 		d = c.Define(t, others)
 	}
-	if !isStale && (m.newest() != own.ID || m.Used == d.ID) {
+	if !isStale && (m.newest() != program || m.Used == d.ID) {
 		return nil
 	}
 	return c.change(t, m, d, isNew)

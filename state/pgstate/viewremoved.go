@@ -74,6 +74,6 @@ func (c *catalog) planRemoved(t state.Table, isStart bool) *viewChange {
 	if len(hidden) == 0 || len(added) == 0 && (hides || m.Used == c.Define(t, m.Hidden).ID) {
 		return nil
 	}
-	m.Definitions, m.Hidden = withNewest(m.Definitions, own.ID), slices.Concat(m.Hidden, added)
+	m.Definitions, m.Hidden = withNewest(m.Definitions, view.Program(t)), slices.Concat(m.Hidden, added)
 	return c.change(t, m, c.Define(t, m.Hidden), false)
 }
