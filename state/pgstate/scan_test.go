@@ -54,7 +54,7 @@ func TestScanStopsBySize(t *testing.T) {
 	// Small actors have a size, too.
 	a := admin(t)
 	a.exec(inSchema(s.schema, `insert into {schema}.actors
-		select 'k', 1, int4send(n), 1, '' from generate_series(1, 100000) n`))
+		select 'k', 1, n::text::bytea, 1, '' from generate_series(1, 100000) n`))
 	list, err := s.Scan(deadline(t), state.Shard{Kind: "k", Number: 1}, "", math.MaxInt)
 	if err != nil || len(list) < 10_000 || len(list) > scanBytes/64 {
 		t.Errorf("a page has %d small actors: %v", len(list), err)
