@@ -128,3 +128,10 @@ create policy one on {store}.actors using (key = 'a'); alter view {v}.account `+
 		s.wantBarriers()
 	}
 }
+
+func TestViewSourcesHaveNoColumnForGrowth(t *testing.T) {
+	s := newSite(t)
+	s.showRooms(1)
+	s.want(s.db, `select count(*)::text from information_schema.columns join information_schema.views using (table_schema, table_name)
+where starts_with(table_name, '_cajun') and column_name = 'shard' and table_schema = '`+s.store.schema+"'", "0")
+}
