@@ -184,3 +184,10 @@ func (s *server) Read(ctx context.Context, r state.Range, row string, yield func
 
 // Close leaves the store to the test that has opened it.
 func (s *server) Close() error { return nil }
+
+// Limits has no watcher of failovers, because that would use the connections from inside of the bubble.
+func (s *server) Limits() state.Limits {
+	l := s.backend.Limits()
+	l.Losses = nil
+	return l
+}
