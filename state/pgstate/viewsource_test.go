@@ -108,6 +108,22 @@ func TestViewSourceIsPrivate(t *testing.T) {
 	s.want(s.db, "select has_table_privilege('"+role+"', oid, 'select')::text from pg_class where relname ~ '_source$' and relnamespace = '"+s.store.schema+"'::regnamespace", "false")
 }
 
+// TestViewHidesKeysFromOperators has a reader's operator, which PostgreSQL calls for rows and also for the values in its statistics.
+func TestViewHidesKeysFromOperators(t *testing.T) {
+	s := newSite(t)
+	table := declare(t, "a.Account", "int64 cents = 1;")
+	s.putText(table, "shown", "cents: 1")
+	s.put(table.Kind, "deleted", nil, false)
+	s.put("a.Other", "first", []byte("\x08\x09"), false)
+	s.multiply(200)
+	s.show(table)
+	analyst := s.analyst()
+	analyst.exec(`create function pg_temp.sees(a text, b text) returns bool language plpgsql cost 0.001 as $$ begin assert a = b, a; return true; end $$;
+create operator pg_temp.<<< (function = pg_temp.sees, leftarg = text, rightarg = text, restrict = scalarltsel)`)
+	s.want(analyst, "select key from {v}.account where pg_temp.sees(key, 'shown')", "shown")
+	s.want(analyst, "select key from {v}.account where key operator(pg_temp.<<<) 'shown'", "shown")
+}
+
 // TestViewWithOtherRights checks that an administrator's policy holds for a view that reads with the rights of another role.
 func TestViewWithOtherRights(t *testing.T) {
 	for _, change := range []string{"owner to {role}", "set (security_invoker = on)"} {

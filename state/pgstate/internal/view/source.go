@@ -2,7 +2,6 @@ package view
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 )
 
@@ -11,7 +10,13 @@ import (
 // PostgreSQL merges it into the reader's query, and can join, sort and limit before it decodes.
 //
 // A condition passes a barrier, but that of a join does not. Without any barrier, a reader's condition on the column lead would
-// see the keys of hidden collections.
+// see the keys of hidden collections. The column key cannot do without it either:
+//
+//   - The planner gives the statistics of the shared index to a reader's operator, whatever conditions the view has.
+//   - A column that is null for other kinds needs an index for each kind, and each commit opens them all. It still shows the keys of
+//     deleted actors, because an index that names the record would prevent HOT updates.
+//   - If a condition of the view equates such a column with the shared index, an inner join uses that index. But "key in (…)" no longer
+//     does, and the planner expects 0.5 % of the rows.
 
 // ownSource stands for the source in the query of a view.
 const ownSource = "{source}"
@@ -22,7 +27,8 @@ func Source(id string) string { return Prefix + id + "_source" }
 
 // IsSource reports whether a name is a result of Source.
 func IsSource(name string) bool {
-	return regexp.MustCompile("^" + Source("[0-9a-f]+") + "$").MatchString(name)
+	id, _, _ := strings.Cut(strings.TrimPrefix(name, Prefix), "_")
+	return name == Source(id) && id != "" && strings.Trim(id, "0123456789abcdef") == ""
 }
 
 // CreateSource returns the statement that creates the source, and the name of the source for statements.
