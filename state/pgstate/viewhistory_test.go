@@ -13,7 +13,9 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/test/lineages"
 	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/state"
 )
@@ -176,7 +178,7 @@ func TestViewOfHistoryWithRemovedRows(t *testing.T) {
 	without := declareHistory(t, "message State { int32 a = 1; }")
 	s.putRows(without, "go", `number: 1 changes {field: "a" new: "1"} changes {field: "cards[7]" new: "{\"pin\":1}"}`)
 	s.show(without)
-	without.Collection.Removed = map[string]uint32{"cards": 1}
+	without.Collection.Removed = map[string]int{"cards": -1}
 	s.wantRest(s.show(without), without)
 	s.want(s.db, query, "a 1\ncards (hidden)")
 	with := declareHistory(t, `message State { int32 a = 1; } message Card { int32 n = 1; int32 pin = 2 [debug_redact = true]; }
@@ -218,4 +220,19 @@ func TestViewOfHistoryFromOlderRelease(t *testing.T) {
 	s.want(s.db, "select new from {v}.room_history", "(hidden)")
 	s.wantRest(running, own)
 	s.wantRest(other, older)
+}
+
+func TestViewOfHistoryAfterEdits(t *testing.T) {
+	for name, c := range lineages.Cases() {
+		t.Run(name, func(t *testing.T) {
+			s, table, past := newSite(t), declareHistory(t, c.Programs[len(c.Programs)-1]), column.NewLineage(c.Deploy(t))
+			table.Collection.EarlierNames, table.Collection.Removed = past.EarlierNames, past.Unreadable
+			s.wantRest(s.show(table), table)
+			for stored, want := range c.Changes {
+				field, value, _ := strings.Cut(stored, " = ")
+				s.putRows(table, "go", fmt.Sprintf("number: 1 changes {field: %q new: %q}", field, value))
+				s.want(s.db, "select field || ' = ' || new from {v}.room_history", want)
+			}
+		})
+	}
 }

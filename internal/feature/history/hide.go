@@ -19,54 +19,26 @@ import (
 
 // A Hider takes the values out of stored entries whose fields have got debug_redact since then.
 type Hider struct {
-	// roots are the messages of the state, which may be nil, and of the rows.
+	// roots are the messages of the state and of the rows. Both may be nil.
 	roots []protoreflect.MessageDescriptor
 	specs []*rowspec.Spec
-	// earlier has the present fields by the full names that they have had.
-	earlier map[protoreflect.FullName][]protoreflect.FieldDescriptor
-	// removed has the fields and collections that the program lacks, and whose values have hidden fields.
-	removed []column.Removed
+	past  *column.Lineage
+	// isInAny is true for the content of an Any. No schema has its earlier fields, so each unknown name may be that of a hidden one.
+	isInAny bool
 }
 
 // NewHider returns the Hider of a kind. state may be nil. The schemas are those that programs have declared for the state and the rows.
 func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofState, ofRows []*statev1.StateSchema) *Hider {
-	h := &Hider{specs: specs, earlier: make(map[protoreflect.FullName][]protoreflect.FieldDescriptor)}
-	h.addRoot(state, ofState)
 	var rows protoreflect.MessageDescriptor
 	if i := slices.IndexFunc(specs, func(s *rowspec.Spec) bool { return s.Field != nil }); i >= 0 {
 		rows = specs[i].Field.ContainingMessage()
-		h.addRoot(rows, ofRows)
 	}
-	h.removed = column.Unreadable(state, rows, ofState, ofRows)
-	return h
+	return &Hider{roots: []protoreflect.MessageDescriptor{state, rows}, specs: specs, past: column.NewLineage(state, rows, ofState, ofRows)}
 }
 
-// addRoot notes the names that the fields in a message have had, at any depth.
-func (h *Hider) addRoot(root protoreflect.MessageDescriptor, schemas []*statev1.StateSchema) {
-	type pair struct {
-		now   protoreflect.MessageDescriptor
-		index uint32
-	}
-	if h.roots = append(h.roots, root); root == nil {
-		return
-	}
-	for _, s := range schemas {
-		for pairs, i := []pair{{root, 0}}, 0; i < len(pairs); i++ {
-			for _, old := range s.GetMessages()[pairs[i].index].GetFields() {
-				f := pairs[i].now.Fields().ByNumber(protoreflect.FieldNumber(old.GetNumber()))
-				if f == nil {
-					continue
-				}
-				name := pairs[i].now.FullName().Append(protoreflect.Name(old.GetName()))
-				h.earlier[name] = append(h.earlier[name], f)
-				kind := protoreflect.Kind(old.GetType())
-				next := pair{f.Message(), old.GetIndex()}
-				if (kind == protoreflect.MessageKind || kind == protoreflect.GroupKind) && next.now != nil && !slices.Contains(pairs, next) {
-					pairs = append(pairs, next)
-				}
-			}
-		}
-	}
+// isUnreadable reports whether all values under a name are hidden. in is empty for the first name of a change.
+func (h *Hider) isUnreadable(name string, in protoreflect.FullName) bool {
+	return h.past.Unreadable[string(in.Append(protoreflect.Name(name)))] != 0
 }
 
 // find returns the field that has or had a name, or nil. If several had it, it prefers a hidden one.
@@ -79,14 +51,13 @@ func (h *Hider) find(name string, in protoreflect.MessageDescriptor) protoreflec
 	if in == nil {
 		return nil
 	}
-	all := h.earlier[in.FullName().Append(protoreflect.Name(name))]
-	if f := in.Fields().ByTextName(name); f != nil {
-		all = append([]protoreflect.FieldDescriptor{f}, all...)
+	found := in.Fields().ByTextName(name)
+	for i := 0; len(h.past.EarlierNames) > 0 && i < in.Fields().Len(); i++ {
+		if f := in.Fields().Get(i); slices.Contains(h.past.EarlierNames[f.FullName()], name) && (found == nil || column.IsHidden(f)) {
+			found = f
+		}
 	}
-	if len(all) == 0 {
-		return nil
-	}
-	return all[max(0, slices.IndexFunc(all, column.IsHidden))]
+	return found
 }
 
 // Hide changes an entry, so that it has no value of a field that is hidden now.
@@ -125,13 +96,13 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 		if rest[0] == '[' { // an extension
 			end = valueEnd(rest)
 		}
-		f = h.find(rest[:end], in)
-		if rest == name && slices.ContainsFunc(h.removed, func(r column.Removed) bool { return r.Name == name[:end] }) {
-			return name[:end], nil, true
-		} else if f == nil {
+		before := name[:len(name)-len(rest)+end]
+		if rest == name && h.isUnreadable(before, "") || rest != name && in != nil && h.isUnreadable(rest[:end], in.FullName()) {
+			return before, nil, true
+		}
+		if f = h.find(rest[:end], in); f == nil {
 			return name, nil, strings.HasSuffix(rest[:end], "…")
 		}
-		before := name[:len(name)-len(rest)+end]
 		rest = rest[end:]
 		if i := slices.IndexFunc(h.specs, func(s *rowspec.Spec) bool { return s.Field == f }); i >= 0 {
 			// Only a list or a map of the state with this name has had more behind its key.
@@ -212,8 +183,8 @@ func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, r
 				packed = t.Descriptor()
 			}
 		case m.FullName() == column.Any && value[0] == '{' && packed != nil:
-			shown, rest = h.message(value, packed)
-		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f):
+			shown, rest = (&Hider{past: h.past, isInAny: true}).message(value, packed)
+		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f), f == nil && h.isInAny, h.isUnreadable(name, m.FullName()):
 			shown, rest = difference.Hidden, value[valueEnd(value):]
 		default:
 			shown, rest = h.value(value, f)

@@ -11,6 +11,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/lineages"
 	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
@@ -105,6 +106,7 @@ func TestHide(t *testing.T) {
 		`list = {"pin":"§\"}§","list":[{},{"pin":"§"}],"name":"ü"}`:                 `list = {"pin":(hidden),"list":[{},{"pin":(hidden)}],"name":"ü"}`,
 		`in = {"vault":{"§":{"name":"§"}},"more":{"a":{"pin":"§"}}}`:                `in = {"vault":(hidden),"more":{"a":{"pin":(hidden)}}}`,
 		`any = {"@type":"x/audit.v1.Address","value":{"city":"a","door_code":"§"}}`: `any = {"@type":"x/audit.v1.Address","value":{"city":"a","door_code":(hidden)}}`,
+		`any = {"@type":"x/audit.v1.AccountState","value":{"address":{"old":"§"}}}`: `any = {"@type":"x/audit.v1.AccountState","value":{"address":{"old":(hidden)}}}`,
 		`any = {"@type":"x/Unknown","value":{"pin":"§"}}`:                           `any = {"@type":"x/Unknown","value":(hidden)}`,
 	} {
 		if want == "" {
@@ -124,5 +126,25 @@ func TestHide(t *testing.T) {
 				t.Errorf("%s becomes %s", safe, hide(field, safe))
 			}
 		}
+	}
+}
+
+func TestHideAfterEdits(t *testing.T) {
+	for name, c := range lineages.Cases() {
+		t.Run(name, func(t *testing.T) {
+			state, rows, ofState, ofRows := c.Deploy(t)
+			var specs []*rowspec.Spec
+			if rows != nil {
+				specs = append(specs, &rowspec.Spec{Field: rows.Fields().Get(0)})
+			}
+			for stored, want := range c.Changes {
+				field, value, _ := strings.Cut(stored, " = ")
+				got := &historyv1.Change{Field: field, New: &value}
+				NewHider(state, specs, ofState, ofRows).Hide(&historyv1.Entry{Changes: []*historyv1.Change{got}})
+				if got.GetField()+" = "+got.GetNew() != want {
+					t.Errorf("%s becomes %v, want %s", stored, got, want)
+				}
+			}
+		})
 	}
 }

@@ -96,7 +96,7 @@ func safeJSON(stored []byte, hidden map[string]bool) []byte {
 	if decoder.UseNumber(); decoder.Decode(&value) != nil {
 		return nil
 	}
-	if text, isText := value.(string); isText && mayBeBytes(text) {
+	if text, isText := value.(string); isText && len(asBytes(text)) > 0 {
 		return nil
 	}
 	removeHidden(value, hidden)
@@ -108,17 +108,19 @@ func safeJSON(stored []byte, hidden map[string]bool) []byte {
 	return text.Bytes()
 }
 
-// mayBeBytes reports whether JSON writes some bytes as this text. These could be an encoded message, or a key.
-func mayBeBytes(text string) bool {
-	b, err := base64.StdEncoding.DecodeString(text)
-	return err == nil && len(b) > 0 && base64.StdEncoding.EncodeToString(b) == text
+// asBytes returns the bytes that JSON writes as this text, if any. These could be an encoded message, or a key.
+func asBytes(text string) []byte {
+	if b, err := base64.StdEncoding.DecodeString(text); err == nil && base64.StdEncoding.EncodeToString(b) == text {
+		return b
+	}
+	return nil
 }
 
 // removeHidden also removes the bytes of an Any, and extensions, which protobuf's JSON writes in brackets. It replaces bytes that may be a message.
 func removeHidden(value any, hidden map[string]bool) any {
 	switch v := value.(type) {
 	case string:
-		if b, _ := base64.StdEncoding.DecodeString(v); mayBeBytes(v) && proto.Unmarshal(b, new(emptypb.Empty)) == nil {
+		if b := asBytes(v); len(b) > 0 && proto.Unmarshal(b, new(emptypb.Empty)) == nil {
 			return "(hidden)"
 		}
 	case []any:

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
-	"google.golang.org/protobuf/reflect/protoregistry"
 
 	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
@@ -42,16 +41,16 @@ func (p paths) add(from protoreflect.FullName, name, to string) {
 	}
 }
 
-// hideWholly hides the keys and values of all changes that begin with a name.
-func (p paths) hideWholly(name string) {
-	p.add("", name, toHidden)
-	delete(p, "[] "+name)
+// hideWholly hides the keys and values under a name, which has the form of those in state.CollectionTable.Removed.
+func (p paths) hideWholly(name protoreflect.FullName) {
+	p.add(name.Parent(), string(name.Name()), toHidden)
+	delete(p, "[] "+string(name))
 }
 
 // step is a field of the state or of the rows, at any depth.
 type step struct {
-	field            protoreflect.FieldDescriptor
-	isRoot, isHidden bool
+	field                          protoreflect.FieldDescriptor
+	isRoot, isCollection, isHidden bool
 }
 
 // hideInChange returns a change of a history without hidden values, and a text that identifies the fields that the history records.
@@ -60,7 +59,8 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 	for _, s := range steps {
 		fields += fmt.Sprintln(s.field.FullName(), s.field.Number(), s.isHidden)
 	}
-	p := pathsOf(steps, history)
+	removed := g.removedFrom(steps)
+	p := pathsOf(steps, history, removed)
 	for _, name := range g.alsoHidden {
 		if path, ok := strings.CutPrefix(name, pathPrefix); ok {
 			from, rest, _ := strings.Cut(path, " ")
@@ -71,16 +71,9 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 	for _, key := range slices.Sorted(maps.Keys(p)) {
 		g.hidden = append(g.hidden, pathPrefix+key+" "+p[key])
 	}
-	for _, entry := range g.alsoHidden {
-		field, isRemoved := strings.CutPrefix(entry, removedPrefix)
-		name, number, _ := strings.Cut(field, " ")
-		isPresent := func(s step) bool {
-			return s.isRoot && s.field.TextName() == name && fmt.Sprint(s.field.Number()) == number
-		}
-		if isRemoved && !slices.ContainsFunc(steps, isPresent) { // it also wins against a new field with its name
-			p.hideWholly(name)
-			fields += entry + "\n"
-		}
+	for _, name := range removed {
+		p.hideWholly(name)
+		fields += fmt.Sprintln(removedPrefix, name)
 	}
 	if len(p) == 0 {
 		return change, fields
@@ -96,12 +89,30 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 	return function("hide_change") + "(" + change + ")", fields
 }
 
+// removedFrom returns the names of the entries of Removed whose fields the program lacks. They also win against new fields with these names.
+func (g *generator) removedFrom(steps []step) (names []protoreflect.FullName) {
+	for _, entry := range g.alsoHidden {
+		field, isRemoved := strings.CutPrefix(entry, removedPrefix)
+		name, number, _ := strings.Cut(field, " ")
+		isPresent := func(s step) bool {
+			if s.isCollection && s.field.TextName() == name {
+				return fmt.Sprint(-s.field.Number()) == number
+			}
+			return (s.isRoot && s.field.TextName() == name || string(s.field.FullName()) == name) && fmt.Sprint(s.field.Number()) == number
+		}
+		if isRemoved && !slices.ContainsFunc(steps, isPresent) {
+			names = append(names, protoreflect.FullName(name))
+		}
+	}
+	return names
+}
+
 // stepsIn returns the fields that the roots lead to, and notes which of them the view shows.
 func (g *generator) stepsIn(roots []protoreflect.MessageDescriptor) (steps []step) {
 	for messages, i := slices.Clone(roots), 0; i < len(messages); i++ {
-		for _, f := range append(column.AllFields(messages[i]), extensionsOf(messages[i])...) {
+		for _, f := range append(column.AllFields(messages[i]), column.Extensions(messages[i])...) {
 			name := fmt.Sprintf("in %s:%d", messages[i].Name(), f.Number()) // apart from the fields of the entry itself
-			s := step{f, i < len(roots), !column.IsShown(f) || slices.Contains(g.alsoHidden, name)}
+			s := step{f, i < len(roots), i > 0 && i < len(roots), !column.IsShown(f) || slices.Contains(g.alsoHidden, name)}
 			if steps = append(steps, s); s.isHidden {
 				g.hidden = append(g.hidden, name)
 				continue
@@ -115,19 +126,12 @@ func (g *generator) stepsIn(roots []protoreflect.MessageDescriptor) (steps []ste
 	return steps
 }
 
-// extensionsOf returns the extensions of a message that the program has, ordered by number.
-func extensionsOf(m protoreflect.MessageDescriptor) (all []protoreflect.FieldDescriptor) {
-	protoregistry.GlobalTypes.RangeExtensionsByMessage(m.FullName(), func(t protoreflect.ExtensionType) bool {
-		all = append(all, t.TypeDescriptor())
-		return true
-	})
-	slices.SortFunc(all, func(a, b protoreflect.FieldDescriptor) int { return int(a.Number() - b.Number()) })
-	return all
-}
-
-// leadingToHidden returns the steps that are hidden or lead to a hidden one. SQL leaves all other texts unread.
-func leadingToHidden(steps []step) (found []step) {
+// leadingToHidden returns the steps that are hidden or lead to a hidden or removed one. SQL leaves all other texts unread.
+func leadingToHidden(steps []step, removed []protoreflect.FullName) (found []step) {
 	hasHidden := make(map[protoreflect.FullName]bool)
+	for _, name := range removed {
+		hasHidden[name.Parent()] = name.Parent() != ""
+	}
 	for before := -1; len(found) > before; {
 		before = len(found)
 		found = slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return !s.isHidden && !hasHidden[column.MessageName(s.field)] })
@@ -138,8 +142,8 @@ func leadingToHidden(steps []step) (found []step) {
 	return found
 }
 
-func pathsOf(all []step, history *state.CollectionTable) paths {
-	p, steps := make(paths), leadingToHidden(all)
+func pathsOf(all []step, history *state.CollectionTable, removed []protoreflect.FullName) paths {
+	p, steps := make(paths), leadingToHidden(all, removed)
 	var ambiguous []string
 	add := func(s step, name string) {
 		in, to := s.field.ContainingMessage(), string(column.MessageName(s.field))
@@ -177,7 +181,7 @@ func pathsOf(all []step, history *state.CollectionTable) paths {
 		}
 	}
 	for _, name := range ambiguous { // such as a map of the state and the collection that replaces it
-		p.hideWholly(name)
+		p.hideWholly(protoreflect.FullName(name))
 	}
 	return p
 }
