@@ -1,19 +1,14 @@
 package bench
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
-	"net/http"
 	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
@@ -47,15 +42,10 @@ func contenders() []contender {
 	return []contender{
 		{"cajun", "cajun", false, startLocalWallets},
 		{"client", "cajun, client", true, func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }},
-		{"gateway", "cajun, gateway", true, func(b *testing.B, db walletDatabase) system {
-			return startGatewayWallets(b, db, http2Transports(b, 16))
-		}},
-		{"http1", "cajun, HTTP/1.1", true, func(b *testing.B, db walletDatabase) system {
-			const connections = gateway.DefaultMaxConnections / 2 // which stay open, as those of a proxy
-			transport := &http.Transport{MaxConnsPerHost: connections, MaxIdleConnsPerHost: connections}
-			b.Cleanup(transport.CloseIdleConnections)
-			return startGatewayWallets(b, db, []*http.Transport{transport})
-		}},
+		{"gateway2", "cajun, HTTP/2", true, overHTTP(2, startRemoteWallets)},
+		{"plain2", "SQL with a limit, HTTP/2", true, overHTTP(2, startPlainService)},
+		{"gateway1", "cajun, HTTP/1.1", true, overHTTP(1, startRemoteWallets)},
+		{"plain1", "SQL with a limit, HTTP/1.1", true, overHTTP(1, startPlainService)},
 		{"sql", "SQL with a limit", false, startSQLWallets},
 	}
 }
@@ -172,42 +162,40 @@ func walletsOf(node *cajun.Node) system {
 	}
 }
 
-// startGatewayWallets sends the payments to the gateway of the wallets' node, with the Connect protocol.
-func startGatewayWallets(b *testing.B, db walletDatabase, transports []*http.Transport) system {
-	s, address := startRemoteWallets(b, db)
-	s.pay = func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
-		body, err := proto.Marshal(p)
-		if err != nil {
-			return true, err
-		}
-		req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+address+"/actors/"+from+"/bench.v1.Wallet/Pay", bytes.NewReader(body))
-		if err != nil {
-			return true, err
-		}
-		end, _ := ctx.Deadline()
-		req.Header.Set("Content-Type", "application/proto")
-		// Rounded up, so that a timeout at the gateway does not look like an error before the deadline.
-		req.Header.Set("Connect-Timeout-Ms", fmt.Sprint(max(time.Until(end).Milliseconds(), 0)+1))
-		res, err := transports[p.GetId()%int64(len(transports))].RoundTrip(req)
-		if err != nil {
-			return false, err
-		}
-		defer res.Body.Close()
-		if body, err = io.ReadAll(res.Body); err != nil || res.StatusCode == http.StatusOK {
-			return false, err
-		}
-		outcome := res.Header.Get(gateway.OutcomeHeader)
-		return outcome == "NOT_EXECUTED" || outcome == "NOT_COMMITTED", fmt.Errorf("%s: %s", res.Status, body)
-	}
-	return s
-}
-
 // sqlLimit is the number of payments that the program with SQL runs at the same time.
 const sqlLimit = 32
 
 var errBusy = errors.New("too many payments are running")
 
-// startSQLWallets keeps the wallets in a table, and refuses a payment while sqlLimit others run.
+// sqlWallets is the program with SQL.
+type sqlWallets struct {
+	pool       *pgxpool.Pool
+	running    chan struct{}
+	goroutines *goroutinePeak
+}
+
+func openSQLWallets(database string) (_ sqlWallets, stop func(), err error) {
+	// Without statistics, the plan of a statement that was prepared for the empty table would read all rows.
+	pool, err := pgxpool.New(context.Background(), database+" enable_seqscan=off")
+	if err != nil {
+		return sqlWallets{}, nil, err
+	}
+	goroutines, stopWatch := watchGoroutines()
+	return sqlWallets{pool, make(chan struct{}, sqlLimit), goroutines}, func() { stopWatch(); pool.Close() }, nil
+}
+
+// limit refuses a payment while sqlLimit others run.
+func (s sqlWallets) limit(pay func() (undone bool, err error)) (undone bool, err error) {
+	select {
+	case s.running <- struct{}{}:
+		defer func() { <-s.running }()
+		return pay()
+	default:
+		return true, errBusy
+	}
+}
+
+// startSQLWallets keeps the wallets in a table.
 func startSQLWallets(b *testing.B, db walletDatabase) system {
 	direct, err := pgx.Connect(b.Context(), db.Direct)
 	if err != nil {
@@ -218,25 +206,15 @@ func startSQLWallets(b *testing.B, db walletDatabase) system {
 	if _, err := direct.Exec(b.Context(), table); err != nil {
 		b.Fatal(err)
 	}
-	// Without statistics, the plan of a statement that was prepared for the empty table would read all rows.
-	pool, err := pgxpool.New(b.Context(), db.Slow+" enable_seqscan=off")
+	wallets, stop, err := openSQLWallets(db.Slow)
 	if err != nil {
 		b.Fatal(err)
 	}
-	b.Cleanup(pool.Close)
-	goroutines, stop := watchGoroutines()
 	b.Cleanup(stop)
-	running := make(chan struct{}, sqlLimit)
 	return system{
 		limit: sqlLimit,
 		pay: func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
-			select {
-			case running <- struct{}{}:
-				defer func() { <-running }()
-				return payInSQL(ctx, pool, from, p)
-			default:
-				return true, errBusy
-			}
+			return wallets.limit(func() (bool, error) { return payInSQL(ctx, wallets.pool, from, p) })
 		},
 		stored: func(ctx context.Context) ([]*benchv1.WalletState, error) {
 			rows, _ := direct.Query(ctx, "select cents, paid from wallets") // CollectRows returns the error
@@ -245,7 +223,7 @@ func startSQLWallets(b *testing.B, db walletDatabase) system {
 				return w, row.Scan(&w.Cents, &w.Paid)
 			})
 		},
-		peak: func(*testing.B) int64 { return goroutines.take() },
+		peak: func(*testing.B) int64 { return wallets.goroutines.take() },
 	}
 }
 

@@ -35,19 +35,22 @@ type bottleneck struct {
 	cold        bool   // each payment is between two new wallets
 	settings    string // of the connections to PostgreSQL
 	path        slowPath
-	// remote is true if the callers on a client node and behind a gateway are measured by default.
+	// remote is true if the contenders with callers in another process are measured by default, in place of the others.
 	remote bool
 }
 
 func bottlenecks() []bottleneck {
 	return []bottleneck{
 		{name: "processor", title: "processor", rounds: 500_000, settings: "pool_max_conns=16"},
-		{name: "connections", title: "connections to the store", settings: "pool_max_conns=4", remote: true,
+		{name: "connections", title: "connections to the store", settings: "pool_max_conns=4",
 			path: slowPath{delay: 2 * time.Millisecond, bytesOfEach: 100_000}},
 		{name: "disk", title: "disk", note: 1000, settings: "pool_max_conns=32 commit_delay=10000 commit_siblings=0",
 			path: slowPath{bytesOfAll: 2_000_000}},
 		{name: "cold", title: "loads of cold actors", cold: true, settings: "pool_max_conns=16",
 			path: slowPath{firstRead: 700 * time.Microsecond}},
+		// Both systems have the same capacity, and two cores can send and refuse ten times as many requests.
+		{name: "remote", title: "slow disk, callers in another process", note: 1000, remote: true,
+			settings: "pool_max_conns=32 commit_delay=10000 commit_siblings=0", path: slowPath{bytesOfAll: 1_000_000}},
 	}
 }
 
@@ -67,7 +70,7 @@ func BenchmarkOverload(b *testing.B) {
 	for _, neck := range bottlenecks() {
 		b.Run(neck.name, func(b *testing.B) {
 			for _, c := range contenders() {
-				if c.remote && !neck.remote && !strings.Contains(pattern, c.name) {
+				if c.remote != neck.remote && !strings.Contains(pattern, c.name) {
 					continue
 				}
 				b.Run(c.name, func(b *testing.B) {

@@ -76,6 +76,23 @@ func reportCost(b *testing.B, load string, c tpcc.Cost) {
 	}
 }
 
+// BenchmarkTPCCFlood offers ten times its capacity to one node. The capacity is the mean of the rounds before and after that. New orders
+// are counted apart, because a node could finish more transactions by refusing the expensive ones.
+func BenchmarkTPCCFlood(b *testing.B) {
+	full := tpcc.Round{Duration: 2 * time.Second}
+	flood := tpcc.Round{Duration: 5 * time.Second, Times: 10, Profile: flag.Lookup("nodeprofile").Value.String()}
+	costs, err := tpcc.Measure(b.Context(), startTPCC(b), tpccCase(1, tpcc.Cajun), full, full, flood, full)
+	if err != nil {
+		b.Fatal(err)
+	}
+	before, during, after := costs[1], costs[2], costs[3]
+	for unit, value := range map[string]float64{"ns/op": 0, "capacity-before/s": before.PerSecond, "capacity-after/s": after.PerSecond,
+		"good-%":        200 * during.PerSecond / (before.PerSecond + after.PerSecond),
+		"good-orders-%": 200 * during.OrdersPerSecond / (before.OrdersPerSecond + after.OrdersPerSecond)} {
+		b.ReportMetric(value, unit)
+	}
+}
+
 // BenchmarkTPCCKills kills nodes under load, and measures the time until the homes are together again.
 func BenchmarkTPCCKills(b *testing.B) {
 	const nodes, kills, transactions = 3, 5, 2000
@@ -140,6 +157,10 @@ func tpccTable(f figures) string {
 		text += fmt.Sprintf("\nOne of %.0f nodes was killed and replaced, %.0f times. No transaction failed. The homes were together and even again %.1f s "+
 			"after a kill (at most %.1f s),\nand %.1f s after the start of the new process (at most %.1f s).\n",
 			of("nodes"), of("kills"), of("kill-s"), of("longest-kill-s"), of("join-s"), of("longest-join-s"))
+	}
+	if of := func(unit string) float64 { return median(f[[2]string{"TPCCFlood", unit}]) }; of("capacity-before/s") > 0 {
+		text += fmt.Sprintf("\nAt ten times its capacity, with deadlines of 1 s, one node kept %.0f %% of its transactions per second, and %.0f %% of its new orders.\n",
+			of("good-%"), of("good-orders-%"))
 	}
 	return text
 }

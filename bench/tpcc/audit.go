@@ -113,7 +113,8 @@ func (a *audit) end(acknowledged tally) []string {
 	for _, rest := range a.untaken {
 		a.want("stock", rest == 0)
 	}
-	a.stored.Transactions = acknowledged.Transactions // not all leave a trace
-	a.want("acknowledged", a.stored == acknowledged)
+	isExplained := func(more, ofEach int64) bool { return more >= 0 && more <= acknowledged.Unknown*ofEach }
+	a.want("acknowledged", isExplained(a.stored.Orders-acknowledged.Orders, 1) &&
+		isExplained(a.stored.Delivered-acknowledged.Delivered, districts) && isExplained(a.stored.Paid-acknowledged.Paid, maxPayment))
 	return slices.Sorted(maps.Keys(a.violations))
 }

@@ -189,6 +189,7 @@ func (c *cluster) tell(what command) (sum answer, err error) {
 			return sum, err
 		}
 		sum.Tally.add(a.Tally)
+		sum.Good = goodput{sum.Good.Transactions + a.Good.Transactions, sum.Good.Orders + a.Good.Orders}
 		sum.CPU, sum.Allocations = sum.CPU+a.CPU, sum.Allocations+a.Allocations
 		sum.RoundTrips, sum.Messages = sum.RoundTrips+a.RoundTrips, sum.Messages+a.Messages
 	}

@@ -25,8 +25,9 @@ type Case struct {
 type Cost struct {
 	Program, Database                 time.Duration
 	Messages, RoundTrips, Allocations float64
-	// PerSecond is the number of transactions of all nodes.
-	PerSecond float64
+	// PerSecond is the number of transactions of all nodes, and OrdersPerSecond that of the new orders among them. In a flood, only
+	// those count that end in time.
+	PerSecond, OrdersPerSecond float64
 }
 
 // Round is a time in which the terminals run.
@@ -34,6 +35,9 @@ type Round struct {
 	Duration time.Duration
 	// Think is the mean time of a terminal between two transactions. With 0, the machine limits the rate.
 	Think time.Duration
+	// Times makes the round a flood, unless it is 0: transactions with a timeout of one second arrive at so many times the rate of
+	// the round before.
+	Times float64
 	// Profile is the file for a CPU profile of one process, or empty.
 	Profile string
 }
@@ -48,7 +52,11 @@ func Measure(ctx context.Context, server string, of Case, rounds ...Round) (cost
 	}
 	var acknowledged tally
 	for _, round := range rounds {
-		cost, done, err := c.measure(command{Terminals: of.Terminals, Round: round})
+		run := command{Terminals: of.Terminals, Round: round}
+		if len(costs) > 0 {
+			run.Rate = round.Times * costs[len(costs)-1].PerSecond / float64(of.Nodes)
+		}
+		cost, done, err := c.measure(run)
 		if err != nil {
 			return nil, err
 		}
@@ -70,10 +78,14 @@ func (c *cluster) measure(run command) (Cost, tally, error) {
 		return Cost{}, tally{}, err
 	}
 	took, n := time.Since(began), max(sum.Tally.Transactions, 1)
+	good := goodput{n, sum.Tally.Orders}
+	if run.Rate > 0 {
+		good, took = sum.Good, run.Duration-floodTimeout
+	}
 	after, err := ServerCPU(backend)
 	return Cost{Program: sum.CPU / time.Duration(n), Database: (after - before) / time.Duration(n), Messages: float64(sum.Messages) / float64(n),
 		RoundTrips: float64(sum.RoundTrips) / float64(n), Allocations: float64(sum.Allocations) / float64(n),
-		PerSecond: float64(n) / took.Seconds()}, sum.Tally, err
+		PerSecond: float64(good.Transactions) / took.Seconds(), OrdersPerSecond: float64(good.Orders) / took.Seconds()}, sum.Tally, err
 }
 
 // ServerCPU returns the CPU time of all processes of a PostgreSQL on Linux, also of those that have ended. backend is one of them.

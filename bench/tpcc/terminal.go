@@ -18,6 +18,8 @@ import (
 // transactionTimeout is longer than a failover on a busy machine.
 const transactionTimeout = time.Minute
 
+const maxPayment = 500_000
+
 // errNoItem is the error of a new order that is rolled back.
 var errNoItem = errors.New("the item number is not valid")
 
@@ -44,7 +46,7 @@ func (r dice) nextInput(w int32) proto.Message {
 	case n < 45:
 		return &pb.Order{Warehouse: w, District: d, Customer: r.customer(), Entered: now, Lines: r.lines(w)}
 	case n < 88:
-		p := &pb.Payment{Warehouse: w, District: d, Customer: r.who(w, d), Amount: int64(r.between(100, 500_000)), At: now}
+		p := &pb.Payment{Warehouse: w, District: d, Customer: r.who(w, d), Amount: int64(r.between(100, maxPayment)), At: now}
 		if r.percent(15) {
 			p.Customer = r.who(r.otherThan(w), r.between(1, districts))
 		}
@@ -90,17 +92,30 @@ func (r dice) lines(w int32) []*pb.Line {
 type tally struct {
 	// Transactions includes the new orders that are rolled back, and Orders does not.
 	Transactions, Orders, Delivered, Paid int64
+	// Unknown counts the transactions that may have been stored without an acknowledgement.
+	Unknown int64
 }
 
 func (t *tally) add(other tally) {
-	*t = tally{t.Transactions + other.Transactions, t.Orders + other.Orders, t.Delivered + other.Delivered, t.Paid + other.Paid}
+	*t = tally{t.Transactions + other.Transactions, t.Orders + other.Orders, t.Delivered + other.Delivered, t.Paid + other.Paid,
+		t.Unknown + other.Unknown}
 }
 
 // transact runs a transaction and counts it. The output of a new order that is rolled back is nil.
 func (t *tally) transact(ctx context.Context, s system, input proto.Message) (output proto.Message, err error) {
 	ctx, cancel := context.WithTimeout(ctx, transactionTimeout)
 	defer cancel()
-	done := tally{Transactions: 1}
+	output, done, err := transact(ctx, s, input)
+	if err != nil {
+		return nil, fmt.Errorf("the transaction for the %s has failed: %w", input.ProtoReflect().Descriptor().Name(), err)
+	}
+	t.add(done)
+	return output, nil
+}
+
+// transact runs a transaction. done is only valid without an error.
+func transact(ctx context.Context, s system, input proto.Message) (output proto.Message, done tally, err error) {
+	done.Transactions = 1
 	switch in := input.(type) {
 	case *pb.Order:
 		if output, err = s.newOrder(ctx, in); errors.Is(err, errNoItem) {
@@ -120,11 +135,7 @@ func (t *tally) transact(ctx context.Context, s system, input proto.Message) (ou
 	case *pb.Threshold:
 		output, err = s.stockLevel(ctx, in)
 	}
-	if err != nil {
-		return nil, fmt.Errorf("the transaction for the %s has failed: %w", input.ProtoReflect().Descriptor().Name(), err)
-	}
-	t.add(done)
-	return output, nil
+	return output, done, err
 }
 
 // drive runs so many terminals for each warehouse. Each calls isOver before each transaction. A terminal stops at its first error.

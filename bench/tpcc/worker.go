@@ -108,6 +108,8 @@ type command struct {
 	Warehouses []int32
 	// Terminals is their number for each warehouse, or 0 to fill the warehouses.
 	Terminals int
+	// Rate is the number of arrivals per second in a flood, or 0.
+	Rate float64
 	Round
 }
 
@@ -115,6 +117,7 @@ type command struct {
 type answer struct {
 	Session                           string
 	Tally                             tally
+	Good                              goodput
 	CPU                               time.Duration
 	RoundTrips, Messages, Allocations int64
 	Error                             string
@@ -173,37 +176,42 @@ func (w *worker) measure(ctx context.Context, c command) (a answer) {
 	var began, ended syscall.Rusage
 	runtime.ReadMemStats(&before)
 	roundTrips, messages, first := w.roundTrips.Load(), w.messages.Load(), syscall.Getrusage(syscall.RUSAGE_SELF, &began)
-	done, err := w.obey(ctx, c)
+	done, good, err := w.obey(ctx, c)
 	if err := errors.Join(first, err, syscall.Getrusage(syscall.RUSAGE_SELF, &ended)); err != nil {
 		return answer{Error: err.Error()}
 	}
 	runtime.ReadMemStats(&after)
-	return answer{Tally: done, CPU: time.Duration(ended.Utime.Nano() + ended.Stime.Nano() - began.Utime.Nano() - began.Stime.Nano()),
+	return answer{Tally: done, Good: good, CPU: time.Duration(ended.Utime.Nano() + ended.Stime.Nano() - began.Utime.Nano() - began.Stime.Nano()),
 		RoundTrips: w.roundTrips.Load() - roundTrips, Messages: w.messages.Load() - messages, Allocations: int64(after.Mallocs - before.Mallocs)}
 }
 
-func (w *worker) obey(ctx context.Context, c command) (tally, error) {
+func (w *worker) obey(ctx context.Context, c command) (done tally, good goodput, err error) {
 	if c.Terminals == 0 {
-		return tally{}, atOnce(len(c.Warehouses), func(i int) error {
+		return done, good, atOnce(len(c.Warehouses), func(i int) error {
 			return w.system.fill(ctx, c.Warehouses[i], newWarehouseData(w.Scale, c.Warehouses[i]))
 		})
 	}
 	if c.Profile != "" {
 		f, err := os.Create(c.Profile)
 		if err != nil {
-			return tally{}, err
+			return done, good, err
 		}
 		defer f.Close()
 		if err := pprof.StartCPUProfile(f); err != nil {
-			return tally{}, err
+			return done, good, err
 		}
 		defer pprof.StopCPUProfile()
 	}
+	if c.Rate > 0 {
+		done, good = flood(ctx, w.system, w.Scale, c.Warehouses, c.Rate, c.Duration)
+		return done, good, nil
+	}
 	end := time.Now().Add(c.Duration)
-	return drive(ctx, w.system, w.Scale, c.Warehouses, c.Terminals, func() bool {
+	done, err = drive(ctx, w.system, w.Scale, c.Warehouses, c.Terminals, func() bool {
 		if c.Think > 0 {
 			time.Sleep(min(time.Duration(rand.ExpFloat64()*float64(c.Think)), time.Until(end)))
 		}
 		return !time.Now().Before(end)
 	})
+	return done, good, err
 }
