@@ -169,11 +169,12 @@ func (m *Mark) Finish(ctx context.Context, records state.Store) error {
 	return m.commit(ctx, metadata.Delete(m.space.Kind(m.identity)), metadata.Delete(m.entry.Key), metadata.Put(m.space.Kinds(), nil, 0))
 }
 
-// removeCopy removes the kind from the state store's copy.
+// removeCopy removes the kind from the state store's copy. It also writes if the copy lacks the kind, so that a node fails that is
+// about to add it.
 func (m *Mark) removeCopy(ctx context.Context, records state.Store) error {
 	for {
-		copied, version, err := loadKinds(ctx, records)
-		if err != nil || copied[m.identity] == nil {
+		_, version, err := loadKinds(ctx, records)
+		if err != nil {
 			return err
 		}
 		if err = m.Check(ctx); err == nil {

@@ -1,0 +1,69 @@
+package placement
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// heldRecords calls hold before one sort of access to the copy of the kinds.
+type heldRecords struct {
+	state.Store
+	atCommit bool
+	hold     func()
+}
+
+func (s heldRecords) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+	if a == kindsActor && !s.atCommit {
+		s.hold()
+	}
+	return s.Store.Load(ctx, a, f)
+}
+
+func (s heldRecords) Commit(ctx context.Context, commits []state.Commit) error {
+	if commits[0].Actor == kindsActor && s.atCommit {
+		s.hold()
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+// TestDropDuringRegister drops the kind b after a starting node has listed it.
+func TestDropDuringRegister(t *testing.T) {
+	for name, c := range map[string]struct {
+		isCopied bool
+		names    []string
+	}{
+		"its name becomes an alias": {true, []string{"b", "a"}},
+		"its name stays free":       {true, []string{"a"}},
+		"the node is copying it":    {false, []string{"a"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			records, own := memstate.New(), KindSpec{Names: c.names, Shards: 1}
+			store, space := newStore(t)
+			registerAs(t, store, space, records, KindSpec{Names: []string{"a"}, Shards: 1})
+			if register(t, store, space, KindSpec{Names: []string{"b"}, Shards: 1}); c.isCopied {
+				registerAs(t, store, space, records)
+			}
+			held := heldRecords{records, !c.isCopied, sync.OnceFunc(func() {
+				mark, err := MarkKind(t.Context(), store, space, "b")
+				if err == nil {
+					err = mark.Finish(t.Context(), records)
+				}
+				if err != nil {
+					t.Error(err)
+				}
+				registerAs(t, store, space, records, own)
+			})}
+			if got, err := Register(t.Context(), store, space, held, []KindSpec{own}); err != nil || !slices.Equal(got, []string{"a"}) {
+				t.Errorf("Register = %q, %v", got, err)
+			}
+			if known, _, _, err := listKinds(t.Context(), store, space); len(known) != 1 {
+				t.Errorf("the cluster has the kinds %v: %v", known, err)
+			}
+		})
+	}
+}
