@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/store/pgclient"
@@ -55,17 +56,33 @@ func (s *Store) findCommitOne(ctx context.Context) (err error) {
 
 // tryShortWay stores a commit, unless no short way fits it or the server refuses it.
 func (s *Store) tryShortWay(ctx context.Context, c *state.Commit) (isStored bool, err error) {
-	sql, args := s.shortCall(c)
-	if sql == "" {
-		return false, nil
+	r, fits := s.inlineCommit(c)
+	if !fits {
+		if r.sql, r.args = s.shortCall(c); r.sql == "" {
+			return false, nil
+		}
 	}
-	err = s.connections.Send(ctx, func(ctx context.Context, conn *pgxpool.Conn) error {
-		return conn.QueryRow(ctx, sql, args...).Scan(&isStored)
-	})
+	read := func(rows pgx.Rows) error {
+		isStored = false // an earlier attempt was rolled back
+		_, err := pgx.ForEachRow(rows, []any{&isStored}, func() error { return nil })
+		return err
+	}
+	err = s.connections.Send(ctx, func(ctx context.Context, conn *pgxpool.Conn) error { return r.send(ctx, conn, read) })
 	if err != nil {
 		return false, commitError(err)
 	}
 	return isStored, nil
+}
+
+// inlineCommit returns the plain statement that fits a commit.
+func (s *Store) inlineCommit(c *state.Commit) (_ request, fits bool) {
+	switch {
+	case !s.inlines || c.Version == 0 || c.Check || c.Remove || len(c.Collections) > 0 || c.RowCount() > len(c.Put) || len(c.Put) > 1:
+		return request{}, false
+	case len(c.Put) == 0:
+		return request{sql: s.sql.updateRecord, args: recordArgs(c), isInline: true}, true
+	}
+	return request{sql: s.sql.updateWithRow, args: append(recordArgs(c), []byte(c.Put[0].Name), notNull(c.Put[0].Value)), isInline: true}, true
 }
 
 // shortCall returns the call of the short way that fits a commit, or nothing.

@@ -12,18 +12,24 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// inBothWays runs a test of lone commits with commit_one_v6, and with the function that also stores groups.
-func inBothWays(t *testing.T, test func(*testing.T, *Store)) {
-	t.Run("short way", func(t *testing.T) { test(t, open(t, newSchema(t))) })
+// inEachWay runs a test of lone commits with plain statements, with commit_one_v6, and with the function that also stores groups.
+func inEachWay(t *testing.T, test func(*testing.T, *Store)) {
+	t.Run("inline", func(t *testing.T) { test(t, open(t, newSchema(t))) })
+	t.Run("function", func(t *testing.T) { test(t, withoutInline(open(t, newSchema(t)))) })
 	t.Run("general call", func(t *testing.T) { test(t, withoutCommitOne(open(t, newSchema(t)))) })
 }
 
 func withoutCommitOne(s *Store) *Store {
 	s.hasCommitOne = false
+	return withoutInline(s)
+}
+
+func withoutInline(s *Store) *Store {
+	s.inlines = false
 	return s
 }
 
-// TestShortWayWritesTheSame gives random commits to commit_one_v6 and to commit_v4, and compares all tables after each one.
+// TestShortWayWritesTheSame gives random commits to the short ways and to commit_v4, and compares all tables after each one.
 func TestShortWayWritesTheSame(t *testing.T) {
 	t.Parallel()
 	short, general := open(t, newSchema(t)), withoutCommitOne(open(t, newSchema(t)))
@@ -69,6 +75,10 @@ func randomCommit(dice *rand.Rand, versions map[state.Actor]uint64) state.Commit
 		c.Version = 0
 	}
 	names := []string{"a", "a\x00", "ab", "b", "\xff", "\xff\xff"}
+	if dice.IntN(3) == 0 { // for the plain statements
+		c.Put = []state.Row{{Name: names[dice.IntN(len(names))], Value: value()}}[:dice.IntN(2)]
+		return c
+	}
 	if dice.IntN(3) == 0 {
 		c.DeletePrefixes = []string{names[dice.IntN(len(names))]}
 	}
@@ -121,7 +131,7 @@ func TestShortWayIsOptional(t *testing.T) {
 	}
 	commit := func(version uint64, wantsShortWay bool) {
 		t.Helper()
-		s := open(t, "cajun", own, plain)
+		s := withoutInline(open(t, "cajun", own, plain))
 		mustSeal(t, s, older)
 		mustCommit(t, s, aCommit(older, version, "r"))
 		if s.hasCommitOne != wantsShortWay {

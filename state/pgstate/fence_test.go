@@ -59,7 +59,7 @@ func (h *held) release() { h.hold.exec("rollback") }
 
 // TestSealWaitsForCommit starts a seal while a commit under the old fence is running. The commit must be visible when
 // Seal returns, or never.
-func TestSealWaitsForCommit(t *testing.T) { inBothWays(t, testSealWaitsForCommit) }
+func TestSealWaitsForCommit(t *testing.T) { inEachWay(t, testSealWaitsForCommit) }
 
 func testSealWaitsForCommit(t *testing.T, s *Store) {
 	watch := admin(t)
@@ -111,7 +111,7 @@ func testSealWaitsForCommit(t *testing.T, s *Store) {
 
 // TestCommitWaitsForSeal checks that a commit that starts during a seal is refused, and that the error names the new
 // fence.
-func TestCommitWaitsForSeal(t *testing.T) { inBothWays(t, testCommitWaitsForSeal) }
+func TestCommitWaitsForSeal(t *testing.T) { inEachWay(t, testCommitWaitsForSeal) }
 
 func testCommitWaitsForSeal(t *testing.T, s *Store) {
 	under, watch := admin(t), admin(t)
@@ -283,7 +283,7 @@ func TestLockOrder(t *testing.T) {
 
 // TestTwoCreate runs two commits that create the same actor. An actor that does not exist cannot be locked, so the
 // second commit notices the conflict only when it writes.
-func TestTwoCreate(t *testing.T) { inBothWays(t, testTwoCreate) }
+func TestTwoCreate(t *testing.T) { inEachWay(t, testTwoCreate) }
 
 func testTwoCreate(t *testing.T, s *Store) {
 	watch := admin(t)

@@ -78,9 +78,5 @@ func (s *Store) callCommit(ctx context.Context, c *pgxpool.Conn, read func(pgx.R
 		batch.Queue(inSchema(s.schema, undoIfUnfit))
 		return c.SendBatch(ctx, &batch).Close()
 	}
-	rows, err := c.Query(ctx, sql, args...)
-	if err != nil {
-		return err
-	}
-	return read(rows)
+	return request{sql: sql, args: args}.send(ctx, c, read)
 }

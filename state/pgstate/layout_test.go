@@ -152,6 +152,7 @@ func TestReadsWaitForPartitions(t *testing.T) {
 				read  func() (any, error)
 			}{
 				{"actor_rows", func() (any, error) { return s.Load(ctx, actor, older) }},
+				{"actor_rows", func() (any, error) { return s.Load(asNode(t), actor, older) }},
 				{"actors", func() (any, error) {
 					l := &loads.Load{Actor: actor, Fence: older}
 					err := s.loadMany(ctx, []*loads.Load{l})

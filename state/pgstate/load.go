@@ -22,13 +22,17 @@ const (
 	loadLinger = time.Second
 )
 
+// loadOne returns the rows of load_v4 or load_v5.
+const loadOne = `
+select what, epoch::text, version, name, value from %s l`
+
 // loadMany returns the rows of load_v4 or load_v5 for several actors. An actor fits if it has at most $4 bytes together with the actors before
 // it. Of the others, only the fence is returned. The server knows the length of a large value without reading it.
-const loadMany = lockActors + `
+const loadMany = `
 select what, epoch::text, version, name, value, n, fits from (
   select l.*, a.n, sum(64 + coalesce(length(l.name), 0) + length(l.value)::bigint) over (order by a.n) <= $4::bigint as fits
   from unnest($1::bytea[], $2::bigint[], $3::bytea[]) with ordinality a (kind, shard, key, n),
-    lateral {schema}.%s l
+    lateral %s l
 ) found where fits or what = 0`
 
 // newLoads returns the queue of a store's loads. They use at most a quarter of the connections, because commits and seals must not
@@ -52,8 +56,8 @@ func (s *Store) loadOne(ctx context.Context, actor state.Actor, fence state.Fenc
 		_, err = pgx.ForEachRow(rows, row.columns(), func() error { found.add(row); return nil })
 		return found, err
 	}
-	sql, args := s.withCut(ctx, s.sql.load, s.sql.loadCut, []byte(actor.Shard.Kind), int64(actor.Shard.Number), []byte(actor.Key))
-	found, err := query(ctx, s, nil, "an actor of shard "+actor.Shard.String()+" could not be loaded", scan, sql, args...)
+	r := s.withCut(ctx, s.sql.load, []byte(actor.Shard.Kind), int64(actor.Shard.Number), []byte(actor.Key))
+	found, err := ask(ctx, s, nil, "an actor of shard "+actor.Shard.String()+" could not be loaded", scan, r)
 	if err != nil {
 		return state.Snapshot{}, err
 	}
@@ -77,8 +81,8 @@ func (s *Store) loadMany(ctx context.Context, all []*loads.Load) error {
 		})
 		return found, err
 	}
-	sql, args := s.withCut(ctx, s.sql.loadMany, s.sql.loadManyCut, actors.kinds, actors.shards, actors.keys, int64(loadBytes))
-	found, err := query(ctx, s, nil, "actors could not be loaded", scan, sql, args...)
+	r := s.withCut(ctx, s.sql.loadMany, actors.kinds, actors.shards, actors.keys, int64(loadBytes))
+	found, err := ask(ctx, s, nil, "actors could not be loaded", scan, r)
 	if pgclient.Code(err) != "" {
 		return loads.ErrAlone // the server works, and one actor may be the reason, such as one on a damaged page
 	}
@@ -88,13 +92,20 @@ func (s *Store) loadMany(ctx context.Context, all []*loads.Load) error {
 	return err
 }
 
-// withCut returns the statement whole, or the statement cut and its further arguments if ctx has state.FirstRows.
-func (s *Store) withCut(ctx context.Context, whole, cut string, args ...any) (string, []any) {
+// actorRead has the forms of a statement that reads actors with their rows. cut leaves out rows, and needs addition 4. inline does the
+// same without a function, or is empty.
+type actorRead struct{ whole, cut, inline string }
+
+// withCut returns the request for all rows, or for the state.FirstRows of ctx.
+func (s *Store) withCut(ctx context.Context, read actorRead, args ...any) request {
 	c := loads.CutOf(ctx)
 	if c.Limit == 0 || s.noCollections != nil {
-		return whole, args
+		return request{sql: read.whole, args: args}
 	}
-	return cut, append(args, c.Bounds, int64(c.Limit))
+	if args = append(args, c.Bounds, int64(c.Limit)); s.inlines && read.inline != "" {
+		return request{sql: read.inline, args: args, isInline: true}
+	}
+	return request{sql: read.cut, args: args}
 }
 
 // loadedRow is a row of load_v4.
@@ -145,6 +156,8 @@ func (l *loaded) result(shard state.Shard, fence state.Fence) (state.Snapshot, e
 		return state.Snapshot{}, &state.FencedError{Shard: shard, Current: current}
 	case l.isCut:
 		return state.Snapshot{}, loads.ErrAlone
+	case l.snap.Version == 0:
+		return state.Snapshot{}, nil // also if an administrator has deleted the record, and has left its rows
 	}
 	slices.SortFunc(l.snap.Rows, func(a, b state.Row) int { return strings.Compare(a.Name, b.Name) }) // loadMany promises no order
 	return l.snap, nil

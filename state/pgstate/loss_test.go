@@ -31,6 +31,7 @@ func TestConnectionCut(t *testing.T) {
 			s := open(t, newSchema(t), through)
 			mustSeal(t, s, older)
 			mustCommit(t, s, aCommit(older, 0, "first"))
+			prepareUpdate(t, s)
 			p.Next.Store(int32(c.mode))
 			err := s.Commit(deadline(t), []state.Commit{aCommit(older, 1, "second")})
 			<-p.Struck
@@ -51,6 +52,16 @@ func TestConnectionCut(t *testing.T) {
 	}
 }
 
+// prepareUpdate updates another actor. A fault then hits the next update itself, and not the preparation of its statement.
+func prepareUpdate(t *testing.T, s *Store) {
+	t.Helper()
+	for version := range uint64(2) {
+		c := aCommit(older, version, "r")
+		c.Actor.Key = "other"
+		mustCommit(t, s, c)
+	}
+}
+
 // TestFrozenClient checks that a client that freezes while it sends a commit holds no lock.
 func TestFrozenClient(t *testing.T) {
 	p, through := pgtest.NewProxy(t)
@@ -58,6 +69,7 @@ func TestFrozenClient(t *testing.T) {
 	frozen, s, watch := open(t, schema, through), open(t, schema), admin(t)
 	mustSeal(t, frozen, older)
 	mustCommit(t, frozen, aCommit(older, 0, "first"))
+	prepareUpdate(t, frozen)
 	ctx, cancel := context.WithCancel(deadline(t))
 	defer cancel()
 	done := make(chan error, 1)

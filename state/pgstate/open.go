@@ -72,6 +72,7 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 	s := &Store{schema: o.schema, sql: newStatements(o.schema), connections: conns, oldest: &oldest{connections: conns}, immediate: new(immediate),
 		slow: make(chan struct{}, max(1, cfg.MaxConns/4)), encoder: newEncoder(conns, cfg.MaxConns), hooks: hooksOf(cfg)}
 	s.prepares = !conns.Pooled && cfg.ConnConfig.DefaultQueryExecMode == pgx.QueryExecModeCacheStatement
+	s.inlines = canInline(s.prepares, cfg.ConnConfig.Tracer)
 	s.loads = newLoads(s, cfg.MaxConns)
 	if err = tables(o.schema).Prepare(ctx, conns); err == nil {
 		err = s.findCollections(ctx)

@@ -5,7 +5,7 @@
 //	store, err := pgstate.Open(ctx, "postgres://cajun@db.example.com/app")
 //	node, err := cajun.Start(ctx, cajunpg.Metadata(url), cajun.WithState(store))
 //
-// A commit, a group of seals and a group of loads are one statement and one round trip each. Commits and seals call a function
+// A commit, a group of seals and a group of loads are one round trip each: a plain statement, or the call of a function
 // that the package stores in the database. So no lock is held while the server waits for a client. A node that crashes,
 // freezes or is disconnected during a commit cannot block the seals of its shards.
 //
@@ -70,8 +70,8 @@ type Store struct {
 	immediate   *immediate
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
-	// prepares is true if the connections keep prepared statements.
-	prepares bool
+	// prepares is true if the connections keep prepared statements. inlines is the result of canInline.
+	prepares, inlines bool
 	// noCollections is the reason why the store cannot use addition 4, or nil. It does not change after Open.
 	noCollections error
 	// hasCommitOne is true if the store can use addition 6. Without it, commits are only slower.
@@ -145,9 +145,8 @@ func (s *Store) Upgrade(ctx context.Context, converted func(actors int)) error {
 // Scan implements state.Store with one statement, which sees the database at one moment. A page ends behind the actor
 // that reaches 4 MiB.
 func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	sql, args := s.withCut(ctx, s.sql.scan, s.sql.scanCut, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit), int64(scanBytes))
-	return query(ctx, s, state.CheckList(shard, limit), fmt.Sprintf("the actors of shard %s could not be listed", shard),
-		scanStored, sql, args...)
+	r := s.withCut(ctx, s.sql.scan, []byte(shard.Kind), int64(shard.Number), []byte(after), int64(limit), int64(scanBytes))
+	return ask(ctx, s, state.CheckList(shard, limit), fmt.Sprintf("the actors of shard %s could not be listed", shard), scanStored, r)
 }
 
 // Fences implements state.Store. It orders the shards by kind and number.
@@ -179,7 +178,12 @@ func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 // query returns what one statement reads. The statement sees everything that was committed before it started. The
 // parameter invalid is the error of the arguments. The text failure begins the error if the database fails.
 func query[T any](ctx context.Context, s *Store, invalid error, failure string, scan func(pgx.Rows) (T, error), sql string,
-	args ...any) (none T, err error) {
+	args ...any) (T, error) {
+	return ask(ctx, s, invalid, failure, scan, request{sql: sql, args: args})
+}
+
+// ask is query for a request.
+func ask[T any](ctx context.Context, s *Store, invalid error, failure string, scan func(pgx.Rows) (T, error), r request) (none T, err error) {
 	ctx, leave, err := s.connections.Enter(ctx)
 	if err != nil {
 		return none, err
@@ -188,7 +192,12 @@ func query[T any](ctx context.Context, s *Store, invalid error, failure string, 
 	if invalid != nil {
 		return none, invalid
 	}
-	result, err := pgclient.Query(ctx, s.connections, scan, sql, args...)
+	var result T
+	read := func(rows pgx.Rows) (err error) {
+		result, err = scan(rows)
+		return err
+	}
+	err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return r.send(ctx, c, read) })
 	if err != nil {
 		return none, fmt.Errorf("state: %s: %w", failure, err)
 	}

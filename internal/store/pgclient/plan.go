@@ -15,20 +15,16 @@ select pg_catalog.set_config('enable_seqscan', 'off', true), pg_catalog.set_conf
 // ReadByKey runs a statement that only reads, and passes its rows to read. The server finds the rows through indexes. Otherwise a
 // connection could keep a plan from the time of small tables, which reads all rows. It takes one round trip, also behind a pooler.
 func ReadByKey(ctx context.Context, c *pgxpool.Conn, read func(pgx.Rows) error, sql string, args ...any) error {
+	return SendAfter(ctx, c, byKey, read, sql, args...)
+}
+
+// SendAfter runs the statement settings and another one as one transaction in one round trip. It passes the rows of the second one
+// to read. The commit of the transaction can still fail after that.
+func SendAfter(ctx context.Context, c *pgxpool.Conn, settings string, read func(pgx.Rows) error, sql string, args ...any) error {
 	var batch pgx.Batch
-	batch.Queue(byKey)
-	batch.Queue(sql, args...)
-	results := c.SendBatch(ctx, &batch)
-	defer results.Close() // read has seen the errors of the statement
-	if _, err := results.Exec(); err != nil {
-		return err
-	}
-	rows, err := results.Query()
-	if err != nil {
-		return err
-	}
-	defer rows.Close()
-	return read(rows)
+	batch.Queue(settings)
+	batch.Queue(sql, args...).Query(read)
+	return c.SendBatch(ctx, &batch).Close()
 }
 
 // QueryByKey is Query with the plans of ReadByKey.
