@@ -207,9 +207,16 @@ func (a *activation) warnOfLoss(text string, others ...any) {
 //
 // A changed actor on another node is locked until stage 5 (transaction_lock.go). If it is busy, its node stores the transaction, and the
 // first actor is locked instead (transaction_storer.go).
-func (a *activation) runTurns() {
+//
+// runTurns returns when the actor is idle. If stage 4 was its last work, it leaves that to its caller, whose goroutine is free then.
+func (a *activation) runTurns() (store func()) {
 	for {
-		switch c, next := a.nextWork(); next {
+		c, next := a.nextWork()
+		if store != nil && next != nextNothing {
+			go store()
+			store = nil
+		}
+		switch next {
 		case nextTurn:
 			_ = a.awaitStatements() // the turn finds the error, and lets undone calls go first
 			if refusal := c.entry.Refusal(); refusal != nil && c.isNew {
@@ -229,7 +236,7 @@ func (a *activation) runTurns() {
 			finish()
 		case nextClose:
 			if !a.durable.gatherCalls() {
-				a.durable.closeGroup()
+				store = a.durable.closeGroup()
 			}
 		case nextPassivation:
 			if a.awaitStatements() != nil {
@@ -237,12 +244,12 @@ func (a *activation) runTurns() {
 			}
 			a.deactivate()
 			if a.leaveMemory() {
-				return
+				return nil
 			}
 		case nextDecision:
 			a.lock.end()
 		case nextNothing:
-			return
+			return store
 		}
 	}
 }
@@ -257,8 +264,10 @@ func (a *activation) Run() {
 		}
 		a.shard.leave()
 	}()
-	a.runTurns()
-	returned = true
+	store := a.runTurns()
+	if returned = true; store != nil {
+		store()
+	}
 }
 
 // gatherCalls lets the callers that got the last replies make their next calls. One commit for all
@@ -277,12 +286,13 @@ func (d *durable) gatherCalls() bool {
 	return false
 }
 
-// closeGroup passes the turns of the actor on to the state store, because its mailbox is empty. If earlier ones could not be
-// stored, the memory is dropped.
-func (d *durable) closeGroup() {
+// closeGroup is group.Participant.Close for an actor whose mailbox is empty. If earlier turns could not be stored, the memory is dropped.
+func (d *durable) closeGroup() (store func()) {
+	a := d.activation
 	if d.participant.HasFailed() {
-		d.activation.dropFailed()
-	} else {
-		d.participant.Close()
+		a.dropFailed()
+		return nil
 	}
+	a.shard.node.workers.Yield(a) // this worker may wait for the state store
+	return d.participant.Close()
 }

@@ -140,15 +140,11 @@ func notStaged(fail *rpc.Failure, after func(error)) *rpc.Failure {
 	return fail
 }
 
-// Go implements group.Owner. A drain waits for the flight.
-func (d *durable) Go(flight func()) {
-	s := d.activation.shard
-	s.enter()
-	go func() {
-		defer s.leave()
-		flight()
-	}()
-}
+// BeginFlight implements group.Owner.
+func (d *durable) BeginFlight() { d.activation.shard.enter() }
+
+// EndFlight implements group.Owner.
+func (d *durable) EndFlight() { d.activation.shard.leave() }
 
 // Context implements group.Owner.
 func (d *durable) Context() context.Context { return d.activation.shard.ctx }

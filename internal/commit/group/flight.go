@@ -34,10 +34,19 @@ type flight struct {
 // launch begins to store the staged turns of the group. If a participant is still on board of an earlier flight, it returns
 // that one, which launches the group after its end. The caller holds the lock.
 func (g *group) launch() *flight {
+	f, isNew := g.board()
+	if isNew {
+		go f.run()
+	}
+	return f
+}
+
+// board is launch for a caller that runs a new flight itself.
+func (g *group) board() (_ *flight, isNew bool) {
 	f := g.next
 	for _, m := range f.participants {
 		if m.flight != nil {
-			return m.flight
+			return m.flight, false
 		}
 	}
 	f.waiting = make([]*waiting, len(f.participants))
@@ -50,13 +59,14 @@ func (g *group) launch() *flight {
 		m.isOpen.Store(false)
 	}
 	f.launched, f.err = journal.Launch(actors)
-	f.participants[0].owner.Go(f.run)
+	f.participants[0].owner.BeginFlight()
 	g.sendHome()
-	return f
+	return f, true
 }
 
 // run stores the commit, and launches what the participants have staged meanwhile.
 func (f *flight) run() {
+	defer f.participants[0].owner.EndFlight()
 	var cut *cuts
 	if f.err == nil {
 		contexts := make([]context.Context, len(f.participants))
@@ -88,8 +98,9 @@ func (f *flight) run() {
 	for _, m := range f.participants {
 		g := m.lock()
 		if g.next != nil {
-			g.next.timer.Reset(maxGathering)
-			g.launchIfClosed()
+			if g.next.timer.Reset(maxGathering); g.isClosed() {
+				g.launch()
+			}
 		}
 		g.mu.Unlock()
 	}

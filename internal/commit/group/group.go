@@ -121,9 +121,7 @@ func (g *group) waitsForHandler() bool {
 	return g.next.size.Awaited == 0 && roots == 1 && isShared
 }
 
-// launchIfClosed launches the group if no participant is about to add turns.
-func (g *group) launchIfClosed() {
-	if g.next != nil && !slices.ContainsFunc(g.next.participants, func(m *Participant) bool { return m.isOpen.Load() }) {
-		g.launch()
-	}
+// isClosed reports whether the group has staged turns, and no participant is about to add more.
+func (g *group) isClosed() bool {
+	return g.next != nil && !slices.ContainsFunc(g.next.participants, func(m *Participant) bool { return m.isOpen.Load() })
 }

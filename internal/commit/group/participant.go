@@ -39,10 +39,11 @@ type failure struct {
 	crashed *flight
 }
 
-// Owner is the actor in package actor. All methods but Go and Context are called while the group is locked.
+// Owner is the actor in package actor. All methods but EndFlight and Context are called while the group is locked.
 type Owner interface {
-	// Go runs a flight.
-	Go(func())
+	// BeginFlight and EndFlight enclose a flight, so that the owner can wait for it.
+	BeginFlight()
+	EndFlight()
 	// Context ends when the node does not own the actor any more.
 	Context() context.Context
 	// LocksOthers reports whether actors of other nodes may be locked until the staged turns of this actor are stored.
@@ -219,12 +220,17 @@ func (m *Participant) After(f func(error)) bool {
 	return true
 }
 
-// Close tells that the actor has no more turns to add. The last actor of a group launches it.
-func (m *Participant) Close() {
+// Close tells that the actor has no more turns to add. The last actor of a group may get the function that stores the group. It has to
+// call that function before it waits for anything, on its own goroutine or on another one.
+func (m *Participant) Close() (store func()) {
 	g := m.lock()
 	defer g.mu.Unlock()
-	m.isOpen.Store(false)
-	g.launchIfClosed()
+	if m.isOpen.Store(false); g.isClosed() {
+		if f, isNew := g.board(); isNew {
+			return f.run
+		}
+	}
+	return nil
 }
 
 // Settle stores all turns of the actor's group, and waits until no commit has the actor on board. That includes turns that have

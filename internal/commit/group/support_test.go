@@ -156,7 +156,15 @@ func (w *world) load(key string, shard uint32) journal.Writer {
 	return j
 }
 
-func (a *actor) Go(flight func())         { a.world.flights.Go(flight) }
+// Close begins the commit, as the worker of an actor does.
+func (a *actor) Close() {
+	if store := a.Participant.Close(); store != nil {
+		go store()
+	}
+}
+
+func (a *actor) BeginFlight()             { a.world.flights.Add(1) }
+func (a *actor) EndFlight()               { a.world.flights.Done() }
 func (a *actor) Context() context.Context { return a.ctx }
 func (a *actor) LocksOthers() bool        { return false }
 func (a *actor) IsShared() bool           { return false }

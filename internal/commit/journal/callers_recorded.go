@@ -89,7 +89,11 @@ func (c *callers) recorded() (n int) {
 // isRecorded reports whether the commit of a stage stores the calls of a session in the record.
 func (c *callers) isRecorded(session string, s *stage) bool {
 	i, found := c.find(session)
-	return found && c.sessions[i].isRecorded && !slices.Contains(s.outgrown, session)
+	return found && c.sessions[i].staysInRecord(s)
+}
+
+func (x *caller) staysInRecord(s *stage) bool {
+	return x.isRecorded && !slices.Contains(s.outgrown, x.session)
 }
 
 // loadRecorded reads the callers in a record.
@@ -108,7 +112,7 @@ const callersField, rowField, sessionField = 50, 1, 2
 // appendRecorded adds the callers to the encoded record of a stage.
 func (a *Actor) appendRecorded(record []byte, s *stage) []byte {
 	for i := range a.sessions {
-		if x := &a.sessions[i]; x.isRecorded && !slices.Contains(s.outgrown, x.session) {
+		if x := &a.sessions[i]; x.staysInRecord(s) {
 			row := a.callerRow(x.session)
 			size := 2 + protowire.SizeBytes(len(row)) + protowire.SizeBytes(len(x.session))
 			record = protowire.AppendTag(slices.Grow(record, size+8), callersField, protowire.BytesType)

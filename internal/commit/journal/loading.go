@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/inflight"
 	"github.com/cajun-go/cajun/internal/commit/delay"
 	"github.com/cajun-go/cajun/state"
 )
@@ -47,5 +48,5 @@ func (j *Journal) read(ctx context.Context, shard state.Shard, load func(context
 	}
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
-	return load(ctx)
+	return load(inflight.WithPatience(ctx)) // the callers of an actor wait on other goroutines
 }

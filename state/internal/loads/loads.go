@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/inflight"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -75,10 +76,17 @@ func New(c Config) *Queue { return &Queue{config: c, sent: make(map[*request]str
 
 // Load returns the result of a request that is sent after the call, so it contains all earlier commits. The load waits only while
 // all requests are in use. If ctx ends, Load returns at once, and a load that was not sent yet is never sent.
+//
+// A caller with inflight.WithPatience sends the request itself if no other load is on its way, which saves two switches between
+// goroutines. Then Load returns at most Config.Linger after the end of ctx.
 func (q *Queue) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
 	w := &waiter{Load: Load{Actor: actor, Fence: fence}, ctx: ctx, done: make(chan struct{})}
-	if err := q.add(w); err != nil {
+	own, err := q.add(w)
+	if err != nil {
 		return state.Snapshot{}, err
+	}
+	if own != nil {
+		q.sendOwn(own)
 	}
 	select {
 	case <-w.done:
@@ -90,18 +98,38 @@ func (q *Queue) Load(ctx context.Context, actor state.Actor, fence state.Fence) 
 	}
 }
 
-func (q *Queue) add(w *waiter) error {
+// add puts a load into the queue, or returns the request that its caller has to pass to sendOwn.
+func (q *Queue) add(w *waiter) (own *request, _ error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.closed {
-		return state.ErrClosed
+		return nil, state.ErrClosed
 	}
 	if err := w.Actor.Check(); err != nil {
-		return err
+		return nil, err
+	}
+	if q.running == 0 && inflight.HasPatience(w.ctx) && w.ctx.Err() == nil {
+		q.running++
+		q.senders.Add(1)
+		return q.begin([]*waiter{w}), nil
 	}
 	w.place = q.waiting.PushBack(w)
 	q.addSender()
-	return nil
+	return nil, nil
+}
+
+// sendOwn makes a caller the sender of its own request. Loads that have had to wait meanwhile get another sender.
+func (q *Queue) sendOwn(r *request) {
+	defer q.senders.Done()
+	w := r.waiters[0]
+	defer context.AfterFunc(w.ctx, func() { q.leave(w) })()
+	q.send(r)
+	q.finish(r)
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.running--; q.waiting.Len() > 0 {
+		q.addSender()
+	}
 }
 
 // addSender starts a sender, unless all requests are in use. The caller holds q.mu.
@@ -154,6 +182,11 @@ func (q *Queue) take() *request {
 		q.running--
 		return nil
 	}
+	return q.begin(all)
+}
+
+// begin returns the request for some loads. The caller holds q.mu.
+func (q *Queue) begin(all []*waiter) *request {
 	r := &request{waiters: all, wanted: len(all)}
 	r.ctx, r.cancel = context.WithCancel(context.WithoutCancel(all[0].ctx)) // a tracer of the driver gets the values
 	for _, w := range all {

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/inflight"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/state"
@@ -121,6 +122,25 @@ func TestLoadsEndWithCallers(t *testing.T) {
 		d.want("a", "bc", "d") // it lingers
 		time.Sleep(time.Second)
 		d.want("a", "bc", "d!")
+	})
+}
+
+// TestPatientCallerSendsItself checks that such a caller waits while its request lingers, and that the queue goes on after it.
+func TestPatientCallerSendsItself(t *testing.T) {
+	withDatabase(t, 1, func(d *database) {
+		d.callers.Go(func() {
+			ctx, cancel := context.WithTimeout(inflight.WithPatience(d.t.Context()), time.Second)
+			defer cancel()
+			began := time.Now()
+			_, err := d.Load(ctx, state.Actor{Shard: state.Shard{Kind: "k"}, Key: "a"}, state.Fence{})
+			if took := time.Since(began); !errors.Is(err, context.DeadlineExceeded) || took != 2*time.Second {
+				d.t.Errorf("the load returns %v after %v", err, took)
+			}
+		})
+		d.want("a")
+		d.load("bc", time.Hour, nil)
+		d.callers.Wait()
+		d.want("a!", "bc")
 	})
 }
 
