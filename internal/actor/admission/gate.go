@@ -37,6 +37,8 @@ type Gate struct {
 
 	mu    sync.Mutex
 	lanes []*Lane
+	// refusals measures the calls of NoteRefusal.
+	refusals rate
 }
 
 // NewGate returns a gate without lanes. Call Run.
@@ -65,6 +67,13 @@ func (g *Gate) NewQueryLane(kind, method string) *Lane {
 	defer l.mu.Unlock()
 	l.isQueries = true
 	return l
+}
+
+// NoteRefusal counts a call that was refused before it met a lane of this node. It has needed a processor, too.
+func (g *Gate) NoteRefusal() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.refusals.add(1, time.Now())
 }
 
 func (g *Gate) all() []*Lane {

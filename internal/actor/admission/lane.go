@@ -277,7 +277,7 @@ func (l *Lane) sample(p *pressure) sample {
 	x := sample{pressure: *p, isQueries: l.isQueries, isFull: l.isFull(p.now), running: l.running, waiting: l.waiting, ended: l.finished,
 		handling: handling, outside: max(0, handling-int(l.calling.Load())), usual: l.usual, called: l.called, fixed: l.gate.MaxRunning}
 	if l.waiting > 0 {
-		x.weight, x.ends, x.refusals = l.weight.perSecond(p.now), l.ends.perSecond(p.now), l.refusals.perSecond(p.now)
+		x.weight, x.ends = l.weight.perSecond(p.now), l.ends.perSecond(p.now)
 	}
 	if q := &l.queues[patient]; q.Len() > 0 {
 		x.urgency = min(1, float64(p.now.Sub(q.entries[0].Arrived))/float64(q.entries[0].timeout()))
@@ -323,7 +323,7 @@ func (l *Lane) Status() Status {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := Status{Kind: l.kind, Method: l.method, Limit: l.limit, Running: l.running, Waiting: l.waiting, Refused: maps.Clone(l.refused),
-		Overloaded: now.Sub(l.lastRefusal) < overloadPeriod}
+		Overloaded: now.Sub(l.lastRefusal) < OverloadPeriod}
 	if s.Overloaded {
 		s.Bottleneck = l.lastReason
 	} else if l.waiting > 0 {

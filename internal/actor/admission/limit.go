@@ -42,10 +42,10 @@ type sample struct {
 	running, waiting, ended, handling, outside int
 	// weight is what the lane asks of the state store per second. urgency is the part of its time that the next patient call has waited.
 	weight, urgency float64
-	// ends and refusals count the calls per second.
-	ends, refusals float64
-	usual          usual
-	called         calledWaits
+	// ends counts the calls per second.
+	ends   float64
+	usual  usual
+	called calledWaits
 }
 
 // next returns the state after a sample. The limit stays while its latest change cannot have shown yet.

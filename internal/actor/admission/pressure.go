@@ -90,6 +90,9 @@ type pressure struct {
 	shortest, timeout time.Duration
 	// heaviest is the weight per second of the lane that asks most of the state store.
 	heaviest float64
+	// allRunning is the running work of the node. allEnds and allRefusals count its calls per second.
+	allRunning           int
+	allEnds, allRefusals float64
 }
 
 // requests describes one sort of requests to the state store.
@@ -147,8 +150,12 @@ func (g *Gate) measure() *pressure {
 		p.processor = (p.processor + earlier.processor) / 2
 	}
 	p.now, p.commits, p.loads = time.Now(), storeWait(g.Commits), storeWait(g.Loads)
+	g.mu.Lock()
+	p.allRefusals = g.refusals.perSecond(p.now)
+	g.mu.Unlock()
 	for _, l := range g.all() {
 		l.mu.Lock()
+		p.allRunning, p.allEnds, p.allRefusals = p.allRunning+l.running, p.allEnds+l.ends.perSecond(p.now), p.allRefusals+l.refusals.perSecond(p.now)
 		if p.now.Sub(l.hasty.latest) < calmPeriod {
 			p.shortest = min(p.shortest, max(l.hasty.timeout, shortTimeout))
 		}

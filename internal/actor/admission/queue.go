@@ -42,7 +42,7 @@ type queue struct {
 }
 
 // isFull reports whether work of this queue was refused lately. Other sorts of work may still have time.
-func (q *queue) isFull(now time.Time) bool { return now.Sub(q.lastRefusal) < overloadPeriod }
+func (q *queue) isFull(now time.Time) bool { return now.Sub(q.lastRefusal) < OverloadPeriod }
 
 // ahead returns about how many entries begin before work with this deadline. Few do if its caller has made earlier calls with the same
 // deadline. So a request that needs several calls is seldom refused halfway.

@@ -17,13 +17,15 @@ type Refusal struct {
 const (
 	// maxWaiting bounds the calls that wait in one lane. Each of them is the first of its actor.
 	maxWaiting = 1 << 18
-	// overloadPeriod is how long a lane counts as overloaded after a refusal.
-	overloadPeriod = time.Second
+	// OverloadPeriod is how long a lane or an actor counts as overloaded after a refusal.
+	OverloadPeriod = time.Second
 	// maxReserve bounds the part of its time that a call must have left for chance.
 	maxReserve = time.Second
 	// leastRetry and mostRetry bound RetryAfter.
 	leastRetry = 250 * time.Millisecond
 	mostRetry  = 30 * time.Second
+	// RetryStep divides each RetryAfter.
+	RetryStep = 10 * time.Millisecond
 	// DeepMailbox is the number of waiting calls from which a mailbox passes over calls that have too little time left.
 	DeepMailbox = 8
 )
@@ -62,6 +64,19 @@ func (l *Lane) Check(w Work) *Refusal {
 		return l.newRefusal(l.reason(), wait, now)
 	}
 	return nil
+}
+
+// CheckMailbox is Check for an actor that has refused a call lately. So many calls wait in its mailbox, and the first one has arrived at this time.
+// A short mailbox is enough to keep an actor busy.
+func (l *Lane) CheckMailbox(w Work, queued int, first time.Time) *Refusal {
+	now := time.Now()
+	wait, timeout := now.Sub(first), w.timeout()
+	if queued < DeepMailbox || wait <= max(timeout/20, timeout-2*maxReserve) || w.Deadline.IsZero() {
+		return nil
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.newRefusal(Mailbox, wait, now)
 }
 
 // isTooLate reports whether a call that waits in the lane has too little time left. The caller holds l.mu.
@@ -103,7 +118,7 @@ func (l *Lane) newRefusal(b Bottleneck, wait time.Duration, now time.Time) *Refu
 		l.refusals.add(1, now)
 	}
 	l.lastRefusal, l.lastReason = now, b
-	return &Refusal{Bottleneck: b, RetryAfter: min(max(wait, leastRetry), mostRetry)}
+	return &Refusal{Bottleneck: b, RetryAfter: min(max(wait, leastRetry), mostRetry).Round(RetryStep)}
 }
 
 // reason returns the bottleneck of a refusal. Without a known one, the node has not had the time to raise the limit.

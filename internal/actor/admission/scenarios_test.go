@@ -391,6 +391,17 @@ func gatewayScenarios(all map[string]scenario) {
 			arrival: arrival, connections: w.cores * int(wait/arrival)})
 	}
 	all["refusals"] = func(w *world) { flood(w, 60*ms, fast()) }
+	all["refusals on many connections"] = func(w *world) {
+		flood(w, 400*ms, fast())
+		w.flows[0].timeout, w.flows[0].until = 5*second, 20*second
+	}
+	for name, does := range map[string]step{"calls": fast(), "query": queries} {
+		all["refusals of the gateway beside "+name] = func(w *world) {
+			flood(w, 90*ms, nil)
+			w.flows[0].name, w.flows[0].hasNoSlots = "flood", true
+			w.offer(name, w.ofStore(0.9), 8*second, does)
+		}
+	}
 	all["refusals beside stale calls"] = func(w *world) { // these have used most of their time before they arrive
 		w.store = narrow()
 		w.store.latency = 40 * ms

@@ -211,6 +211,8 @@ type flow struct {
 	// and further ones are lost.
 	arrival              time.Duration
 	connections, reading int
+	// hasNoSlots is true if the gateway itself refuses all these requests.
+	hasNoSlots bool
 
 	offered, good, late int
 	took                []time.Duration
@@ -264,6 +266,10 @@ func (n *node) begin(f *flow) {
 
 // enter lets a call arrive, unless the lane refuses it at once.
 func (n *node) enter(f *flow, deadline time.Time, number int) {
+	if f.hasNoSlots {
+		n.gate.NoteRefusal()
+		return
+	}
 	lane, does := n.lanes[f.lane], f.does
 	if number == 0 && f.query != nil {
 		lane, does = n.lanes["query"], f.query

@@ -30,17 +30,17 @@ func (w *wait) add(b Bottleneck, least, most, target time.Duration) {
 
 // ownWait returns the waits that the lane causes.
 func (x *sample) ownWait(limit int) (w wait) {
-	if x.isQueries {
-		return x.queryWait(limit)
-	}
 	behindRefusals := x.waitBehindRefusals()
+	if x.isQueries {
+		return x.queryWait(limit, behindRefusals)
+	}
 	if behindRefusals == 0 && !x.needsNoProcessors() && x.running > x.fewForProcessors() {
 		w.add(Processor, x.processor, x.processor, x.processorTarget())
 	}
 	var store wait
 	if x.weight >= x.heaviest/2 {
 		b, least, most := x.storeWait()
-		least, most = max(0, least-leastStoreHops*behindRefusals), max(0, most-leastStoreHops*behindRefusals)
+		least, most = inStore(least, behindRefusals), inStore(most, behindRefusals)
 		target := time.Duration(float64(max(x.storeTarget(), x.urgentTarget())) * x.usual.partLeft(x.outside > x.running/4))
 		store.add(b, least, most, target)
 		w.add(b, least, most, target)
@@ -65,10 +65,17 @@ func (x *sample) waitBehindRefusals() time.Duration {
 	// A turn may also compute outside of its handler, such as for a large state. Goroutines then keep their processors longer.
 	kept := x.processor * time.Duration(x.processors) / time.Duration(max(x.demand, 1))
 	used := x.ends * max(computes+turnCost, leastStoreHops*kept).Seconds()
-	if x.refusals <= 2*x.ends || used > float64(x.processors)/2 || x.processor >= 4*x.processorTarget() {
+	// Both estimates can be too low. So a wait that is much too long counts, unless most goroutines cannot be running work.
+	isSuspect := x.processor >= 4*x.processorTarget() && x.demand <= 2*x.allRunning
+	if x.allRefusals <= 2*x.allEnds || used > float64(x.processors)/2 || isSuspect {
 		return 0
 	}
 	return x.processor
+}
+
+// inStore returns the wait of a request to the state store without its waits behind refusals.
+func inStore(wait, behindRefusals time.Duration) time.Duration {
+	return max(0, wait-leastStoreHops*behindRefusals)
 }
 
 // urgentTarget returns the wait that the lane accepts at the state store for callers with much time, or 0. It rises with their wait.
@@ -100,12 +107,15 @@ func (x *sample) storeWait() (b Bottleneck, least, most time.Duration) {
 }
 
 // queryWait is ownWait for the lane of queries. Their own time counts as a wait, because they wait for connections.
-func (x *sample) queryWait(limit int) (w wait) {
-	w.add(Processor, x.processor, x.processor, x.processorTarget())
-	w.add(Commits, x.commits.least, x.commits.most, x.storeTarget())
-	w.add(Loads, x.loads.least, x.loads.most, x.storeTarget())
+func (x *sample) queryWait(limit int, behindRefusals time.Duration) (w wait) {
+	add := func(b Bottleneck, least, most, target time.Duration) {
+		w.add(b, inStore(least, behindRefusals), inStore(most, behindRefusals), target)
+	}
+	add(Processor, x.processor, x.processor, x.processorTarget())
+	add(Commits, x.commits.least, x.commits.most, x.storeTarget())
+	add(Loads, x.loads.least, x.loads.most, x.storeTarget())
 	if limit > 2*leastLimit {
-		w.add(Queries, x.usual.total, x.usual.total, max(x.usual.timeout, shortTimeout)/4)
+		add(Queries, x.usual.total, x.usual.total, max(x.usual.timeout, shortTimeout)/4)
 	}
 	return w
 }
