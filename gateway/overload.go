@@ -3,7 +3,6 @@ package gateway
 import (
 	"maps"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -11,7 +10,6 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
@@ -22,15 +20,23 @@ import (
 // admit reports whether a call with a key in its path or header goes on. Otherwise it has written the refusal.
 func (h *handler) admit(t *transfer, r *http.Request, m *schema.Method, key string) bool {
 	f, isKnown := formOf(r)
+	d, spec := dispatch.Of(h.node), m.SpecOf(f.isBinary)
+	if !isKnown || !d.MayRefuse(spec) {
+		return true
+	}
 	timeout, isValid := f.timeout(r.Header)
 	// Interceptors see each call of the node, and may answer it or change its deadline. A client that still sends a large body could get
 	// a reset in place of the outcome.
-	if !isKnown || !isValid || len(h.config.interceptors) > 0 || f.isGet && !m.NoSideEffects() || r.ContentLength > maxDrain {
+	if !isValid || len(h.config.interceptors) > 0 || f.isGet && !m.NoSideEffects() || r.ContentLength > maxDrain {
 		return true
 	}
-	fail := dispatch.Of(h.node).Refusal(r.Context(), dispatch.Arrival{Method: m.SpecOf(f.isBinary), Key: key, Timeout: timeout})
+	fail := d.Refusal(r.Context(), dispatch.Arrival{Method: spec, Key: key, Timeout: timeout})
 	if fail != nil {
-		h.refuseForRoom(t, r, fail)
+		known := refusalKey{form: f}
+		for _, d := range fail.Details { // clients get a fixed text
+			known.details += string(d.Value)
+		}
+		h.refusals.get(known, func(w http.ResponseWriter) { h.fail(w, r, publicError(fail.Err())) }).writeTo(t)
 	}
 	return fail == nil
 }
@@ -87,27 +93,17 @@ func (f callForm) timeout(header http.Header) (time.Duration, bool) {
 	return time.Duration(n) * unit, true
 }
 
-// refuseForRoom writes the refusal of an overloaded node. If that is nil, it writes that of a request without a slot.
-func (h *handler) refuseForRoom(w http.ResponseWriter, r *http.Request, overload *rpc.Failure) {
+// refuseWithoutSlot writes the refusal of a request that has got no slot.
+func (h *handler) refuseWithoutSlot(w http.ResponseWriter, r *http.Request) {
+	dispatch.Of(h.node).Actors.NoteRefusal()
 	write := func(w http.ResponseWriter) {
-		if overload != nil {
-			h.fail(w, r, publicError(overload.Err()))
-		} else {
-			h.fail(w, r, refuse(connect.CodeResourceExhausted, "%s: try again later", noSlot))
-		}
+		h.fail(w, r, refuse(connect.CodeResourceExhausted, "%s: try again later", noSlot))
 	}
-	f, isKnown := formOf(r)
-	if !isKnown {
+	if f, isKnown := formOf(r); isKnown {
+		h.refusals.get(refusalKey{form: f}, write).writeTo(w)
+	} else {
 		write(w)
-		return
 	}
-	key := refusalKey{form: f}
-	if overload != nil {
-		for _, d := range overload.Details { // clients get a fixed text
-			key.details += string(d.Value)
-		}
-	}
-	h.refusals.get(key, write).writeTo(w)
 }
 
 // maxRefusals bounds the responses in a refusalCache. They differ in their forms, and in their times to come back.
@@ -153,9 +149,11 @@ func (e *encodedRefusal) WriteHeader(status int) {
 }
 
 func (e *encodedRefusal) writeTo(w http.ResponseWriter) {
+	header, copies := w.Header(), make([]string, 0, len(e.leading)+len(e.header))
 	add := func(from http.Header) {
 		for name, values := range from {
-			w.Header()[name] = slices.Clone(values) // a middleware may change them
+			copies = append(copies[len(copies):], values...) // a middleware may change them
+			header[name] = copies[:len(values):len(values)]
 		}
 	}
 	add(e.leading)

@@ -51,6 +51,7 @@ type rareFields struct {
 	stamp atomic.Pointer[stamp]
 	// birth names the instance of an actor without a state, once the watch of a log has read it.
 	birth atomic.Uint32
+	flood flood
 }
 
 // rareFields returns a.rare, which it creates if necessary.

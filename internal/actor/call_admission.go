@@ -1,6 +1,8 @@
 package actor
 
 import (
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
@@ -37,38 +39,69 @@ func (c *call) isQuick() bool { return c.storesNothing && c.method.inline.isQuic
 
 // refuseOnArrival returns the failure of a new call that would wait too long, or nil. Its caller waits for a result.
 func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
-	if lane := c.method.lane; lane == nil || !lane.Refuses() || !c.isNewWork() || c.repeat || c.isMessage {
+	if lane := c.method.lane; lane == nil || !lane.Refuses() && !s.kind.flood.lasts() || !c.isNewWork() || c.repeat || c.isMessage {
 		return nil
 	}
 	if c.Level < guarantee.ExactlyOnce && c.method.inline.isQuick() && s.find(key) != nil {
 		return nil // it needs no admission
 	}
-	return s.node.overloaded(c.method.lane.Check(admission.Work{Arrived: c.began, Deadline: c.turn.deadline}))
+	w := admission.Work{Arrived: c.began, Deadline: c.turn.deadline}
+	refusal := s.floodRefusal(key, c.method.lane, w)
+	if refusal == nil {
+		refusal = c.method.lane.Check(w)
+	}
+	return s.node.overloaded(refusal)
+}
+
+// MayRefuse reports whether Shard.Refusal can return a failure for a method now. It takes no lock. k may be nil.
+func (k *Hosted) MayRefuse(method string) bool {
+	if k == nil {
+		return false
+	}
+	m := k.methods[method]
+	return m != nil && m.lane != nil && (m.lane.Refuses() || k.flood.lasts())
 }
 
 // Refusal returns the failure with which Call would refuse the first attempt of a call from outside on arrival, or nil. It needs no
-// request. The failure counts as a refusal, so the call must not be made then.
-func (s *Shard) Refusal(o *rpc.Call) *rpc.Failure {
-	m := s.kind.methods[o.MethodName()]
-	if m == nil || m.lane == nil || !m.lane.Refuses() || o.IsOneWay() {
+// request. The failure counts as a refusal, so the call must not be made then. Unless isAuthorized is true, the result tells nothing about the actor.
+func (s *Shard) Refusal(o *rpc.Call, isAuthorized bool) *rpc.Failure {
+	if !s.kind.MayRefuse(o.MethodName()) || o.IsOneWay() {
 		return nil
 	}
-	if o.Level < guarantee.ExactlyOnce && m.inline.isQuick() {
-		return nil // the answer would tell a client without rights whether the actor is in memory
+	m, key := s.kind.methods[o.MethodName()], o.Key
+	if !isAuthorized {
+		if key = ""; o.Level < guarantee.ExactlyOnce && m.inline.isQuick() {
+			return nil // it depends on whether the actor is in memory
+		}
 	}
-	c := &call{method: m, Envelope: o.Envelope, began: o.Began, callExtras: noExtras}
+	c := &call{method: m, Envelope: o.Envelope, began: o.Began, nested: o.Nested, callExtras: noExtras}
 	if c.turn.deadline = o.Deadline; o.Task.Kind != link.TaskCall {
 		c.setTask(o.Task)
 	}
-	return s.refuseOnArrival(o.Key, c)
+	return s.refuseOnArrival(key, c)
 }
 
-// overloaded returns the failure for a refusal, which may be nil.
+// refusalFailures has the failures of recent refusals by their RetryAfter, because a flood repeats few of them.
+type refusalFailures [32]atomic.Pointer[refusalFailure]
+
+type refusalFailure struct {
+	of   admission.Refusal
+	fail rpc.Failure
+}
+
+// overloaded returns a new failure for a refusal, which may be nil.
 func (n *node) overloaded(r *admission.Refusal) *rpc.Failure {
 	if r == nil {
 		return nil
 	}
-	return rpc.Overloaded(n.Node, r.Bottleneck.Explain(), r.RetryAfter, r.Bottleneck == admission.Mailbox)
+	place := &n.refusals[int(r.RetryAfter/admission.RetryStep)%len(n.refusals)]
+	known := place.Load()
+	if known == nil || known.of != *r {
+		known = &refusalFailure{*r, *rpc.Overloaded(n.Node, r.Bottleneck.Explain(), r.RetryAfter, r.Bottleneck == admission.Mailbox)}
+		known.fail.Details = slices.Clip(known.fail.Details)
+		place.Store(known)
+	}
+	return new(known.fail)
 }
 
 // needsAdmission reports whether a call has to wait unless its lane admits it. Only the activation's own goroutine calls it.
@@ -97,6 +130,11 @@ func (a *activation) takeAdmitted() *call {
 		return a.takeNext()
 	}
 	if first.entry == nil {
+		if a.givesWay(first) {
+			if c := a.takeRunningWork(); c != nil {
+				return c
+			}
+		}
 		w := first.work()
 		w.Behind = int(a.queued) - 1
 		first.entry = first.method.lane.Enter(w, (*mailboxOwner)(a))
@@ -151,6 +189,9 @@ func (o *mailboxOwner) Decided() {
 // refuse answers a call that its lane has refused.
 func (c *call) refuse(r *admission.Refusal) {
 	a := c.activation
+	if r.Bottleneck == admission.Mailbox {
+		a.markFlooded()
+	}
 	if a.actor == nil && a.durable == nil {
 		a.leaveUnlessUsed()
 	}

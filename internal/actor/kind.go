@@ -52,6 +52,7 @@ type Hosted struct {
 	// canNest reports whether messages of the state's type can contain each other without a limit.
 	canNest func() bool
 	rush    rush
+	flood   flood
 	// hasGrown is true after the warning about a large state, and hasLink after that of noteLink.
 	hasGrown, hasLink atomic.Bool
 	// features computes the result of Features once.

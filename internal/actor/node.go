@@ -125,6 +125,7 @@ type node struct {
 	// gate admits new work. functions is its lane for Atomically, and queries that for queries.
 	gate               *admission.Gate
 	functions, queries *admission.Lane
+	refusals           refusalFailures
 
 	workers      workers.Pool
 	outboxes     *outbox.Workers

@@ -62,6 +62,9 @@ func (sys *System) AdmitQuery(ctx context.Context) (leave func(), fail *rpc.Fail
 	return e.Leave, fail
 }
 
+// NoteRefusal counts a request that a gateway has refused without a lane of this node, so that its cost lowers no limit.
+func (sys *System) NoteRefusal() { sys.gate.NoteRefusal() }
+
 // reportOverload tells operators that a lane refuses calls.
 func (n *node) reportOverload(s admission.Status) {
 	n.Logger.Warn("the node is overloaded, and refuses calls that it cannot finish in time", "bottleneck", string(s.Bottleneck),

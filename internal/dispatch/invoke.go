@@ -161,6 +161,9 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 		return nil // the key, or the commit of the caller, makes it take effect once
 	}
 	for {
+		if fail := d.refuseUnnumbered(o); fail != nil {
+			return fail
+		}
 		sequence, room := d.sequencer.Begin(o.ActorID)
 		if room == nil {
 			o.CallID, o.outstanding = guarantee.CallID{Session: d.session, Sequence: sequence}, true

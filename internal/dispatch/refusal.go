@@ -16,6 +16,21 @@ type Arrival struct {
 	Timeout time.Duration
 }
 
+// MayRefuse reports whether Refusal can return a failure for a method now. It takes no lock.
+func (d *Dispatcher) MayRefuse(m *rpc.Method) bool {
+	t := d.target(m)
+	return t != nil && (t.throttles.any.Load() || t.local.MayRefuse(m.Name))
+}
+
+// refuseUnnumbered returns the refusal of a call from outside to an actor of this node, or nil. A call that is refused later first waits
+// for a number, and that number takes room from others until all earlier calls to the actor have ended.
+func (d *Dispatcher) refuseUnnumbered(o *outgoing) *rpc.Failure {
+	if s := d.localShard(o); s != nil && d.outbound == nil && o.turn == nil && o.scope == nil {
+		return s.Refusal(&o.Call, true)
+	}
+	return nil
+}
+
 // Refusal returns the failure if the call would be refused on arrival because of an overload. It has no rule of its own: it asks the lane or the
 // throttle that the call would meet. A failure counts in the metrics, so the call must not be made then. Refusal does not wait.
 func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure) {
@@ -33,9 +48,11 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 	}
 	switch r, _ := d.route(o); {
 	case r.local != nil:
-		fail = r.local.Refusal(&o.Call)
+		fail = r.local.Refusal(&o.Call, false)
 	case r.peer != nil && r.hasMethod && o.isThrottled() && o.target.throttles.any.Load():
-		fail = o.target.throttles.check(r.to.Session, o.timeout(), 0)
+		if fail = o.target.throttles.check(r.to.Session, o.timeout(), 0); fail != nil {
+			d.Actors.NoteRefusal()
+		}
 	}
 	if fail != nil && d.Metrics != nil {
 		o.target.metrics.Failed(fail.Code, fail.Outcome)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
@@ -260,6 +261,33 @@ func TestBusyActorKeepsItsCapacity(t *testing.T) {
 				if r, most := l.run(t), int((l.lasts-time.Second)/turn); r.steady < most*9/10 {
 					t.Errorf("%v, want 90 %% of %d", r, most)
 				}
+			})
+		})
+	}
+}
+
+// TestFloodedActor offers ten times its capacity to one actor.
+func TestFloodedActor(t *testing.T) {
+	const turn = 25 * time.Millisecond
+	for _, level := range []guarantee.Level{guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
+		t.Run(level.String(), func(t *testing.T) {
+			narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
+				to := func(key string) func(context.Context, int) error {
+					return func(ctx context.Context, _ int) error { return w.callClerk(cajun.WithLevel(ctx, level), key, turn) }
+				}
+				w.on("call busy", func(ctx context.Context, _ *cajun.Self) error { return w.callClerk(ctx, "busy", 0) })
+				nested := func(ctx context.Context, i int) error { return addTo(ctx, w.Node(0), fmt.Sprint(i), "call busy") }
+				r := load{400, 5 * time.Second, time.Second, to("busy")}.beside(t, func() {
+					during(2 * time.Second)
+					load{10, time.Second / 2, time.Second, nested}.run(t).wantAllGood(t, "transactions", 3*turn)
+					load{100, time.Second / 4, time.Second, to("other")}.run(t).wantAllGood(t, "another actor", time.Second)
+					load{10, time.Second / 2, time.Minute, to("busy")}.run(t).wantAllGood(t, "callers with time", time.Second)
+				})
+				if r.steady < int(4*time.Second/turn)*9/10 || r.quickly < r.refused*3/4 {
+					t.Errorf("%v, want 90 %% of the capacity, and most refusals at once", r)
+				}
+				during(turn)
+				load{100, time.Second / 4, time.Second, to("busy")}.run(t).wantAllGood(t, "a burst after the flood", time.Second)
 			})
 		})
 	}

@@ -1,0 +1,66 @@
+package actor
+
+import (
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/actor/admission"
+)
+
+// This file keeps the mailbox of a flooded actor short. Otherwise each call that is refused in the end would first be copied, and would keep
+// its goroutine for most of its time. And transactions would wait behind all these calls while they lock other actors.
+
+// flood has the end of the time in which an actor, or any actor of a kind, counts as flooded. That time begins when a call has waited in the
+// mailbox for too long, and each refusal extends it.
+type flood struct{ until atomic.Pointer[time.Time] }
+
+func (f *flood) lasts() bool {
+	until := f.until.Load()
+	if until == nil || time.Until(*until) > 0 {
+		return until != nil
+	}
+	f.until.CompareAndSwap(until, nil)
+	return false
+}
+
+// markFlooded notes that a call was refused because of the mailbox.
+func (a *activation) markFlooded() {
+	until := new(time.Now().Add(admission.OverloadPeriod))
+	a.rareFields().flood.until.Store(until)
+	a.shard.kind.flood.until.Store(until)
+}
+
+func (a *activation) isFlooded() bool {
+	rare := a.rare.Load()
+	return rare != nil && rare.flood.lasts()
+}
+
+// floodRefusal returns the refusal of new work for a flooded actor, or nil. The flood is over when the actor has nothing to do.
+func (s *Shard) floodRefusal(key string, lane *admission.Lane, w admission.Work) *admission.Refusal {
+	if !s.kind.flood.lasts() {
+		return nil
+	}
+	a := s.find(key)
+	if a == nil || !a.isFlooded() {
+		return nil
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.head == nil {
+		if a.phase == phaseIdle && a.lock == nil {
+			a.rareFields().flood.until.Store(nil)
+		}
+		return nil
+	}
+	refusal := lane.CheckMailbox(w, int(a.queued), a.head.began)
+	if refusal != nil {
+		a.markFlooded()
+	}
+	return refusal
+}
+
+// givesWay reports whether running work may overtake the first call in the mailbox, which has not entered its lane. That ends after half
+// of the call's time, so that transactions cannot keep it waiting for ever.
+func (a *activation) givesWay(first *call) bool {
+	return a.isFlooded() && !first.isSent() && time.Since(first.began) < time.Until(first.turn.deadline)
+}
