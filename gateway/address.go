@@ -120,6 +120,9 @@ func isName(s string) bool {
 func originalPath(r *http.Request) string {
 	got := r.URL.EscapedPath()
 	for _, sent := range []string{r.Referer(), r.RequestURI} {
+		if sent == "" || sent == got {
+			continue
+		}
 		u, err := url.Parse(sent)
 		if err != nil {
 			continue

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"log/slog"
+	"net"
 	"net/http"
 	"time"
 
@@ -47,3 +48,9 @@ func Limits(opts ...Option) (streams, connections int) {
 
 // MaxDecisions is how many calls of the authorizer for watches run at once.
 const MaxDecisions = maxDecisions
+
+// WithIntake joins a handler and a connection as the server of a gateway does.
+func WithIntake(h http.Handler, conn net.Conn, round uint64, yield func()) (http.Handler, net.Conn) {
+	in := &intake{round: round, yield: yield}
+	return in.counting(h), in.conn(conn)
+}

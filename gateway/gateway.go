@@ -70,8 +70,9 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	}
 	base, abort := context.WithCancelCause(context.Background())
 	g := &gateway{handler: h, address: cmp.Or(c.advertise, listener.Addr().String()), serving: make(chan struct{}), abort: abort}
+	in := newIntake()
 	g.server = &http.Server{
-		Handler:           allowOrigins(c, h),
+		Handler:           in.counting(allowOrigins(c, h)),
 		ReadHeaderTimeout: c.headerTimeout,
 		IdleTimeout:       c.idleTimeout,
 		MaxHeaderBytes:    c.maxHeader,
@@ -84,7 +85,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 			WriteByteTimeout:     c.transferTimeout,
 		},
 	}
-	g.listener = netutil.LimitListener(dropSilent(listener, c.silence), c.maxConnections)
+	g.listener = netutil.LimitListener(intakeListener{dropSilent(listener, c.silence), in}, c.maxConnections)
 	go g.accept(servertls.Prepare(g.server, c.tls, "gateway", c.logger))
 	c.logger.Info("gateway started", "address", listener.Addr().String(), "tls", c.tls != nil)
 	return g, nil

@@ -60,14 +60,18 @@ func open(t testing.TB, opts ...gateway.Option) *office {
 // base returns the URL of a node's gateway.
 func (o *office) base(node int) string {
 	o.t.Helper()
-	n := o.Node(node)
+	return baseOf(o.t, o.Node(node))
+}
+
+func baseOf(t testing.TB, n *cajun.Node) string {
+	t.Helper()
 	// The node may see its own record with a delay.
-	for ctx := testContext(o.t); ctx.Err() == nil; {
+	for ctx := testContext(t); ctx.Err() == nil; {
 		if m, _ := n.Member(n.ID()); m.Gateway != "" {
 			return "http://" + m.Gateway
 		}
 	}
-	o.t.Fatalf("node %d publishes no gateway", node)
+	t.Fatal("the node publishes no gateway")
 	return ""
 }
 

@@ -1,0 +1,91 @@
+package gateway
+
+import (
+	"bufio"
+	"net"
+	"net/http"
+	"runtime"
+	"slices"
+	"sync/atomic"
+)
+
+// refusalsPerRound is how many refusals on each processor may delay another goroutine. They need about 10 ms.
+const refusalsPerRound = 128
+
+// intake keeps refusals from starving the rest of the node, such as commits and the renewal of its lease. Go runs all goroutines in turn,
+// and a flood can start any number of them. So after each round of refusals, the gateway takes no further bytes from its connections until the
+// goroutines that wait for a processor have run. That takes no time while a processor is free.
+type intake struct {
+	round   uint64
+	yield   func()
+	refused atomic.Uint64
+	// pause is closed at the end of the present pause. It is nil without one.
+	pause atomic.Pointer[chan struct{}]
+}
+
+func newIntake() *intake {
+	return &intake{round: refusalsPerRound * uint64(runtime.GOMAXPROCS(0)), yield: runtime.Gosched}
+}
+
+// counting returns a handler that counts the refusals of next. These are all responses with the outcome NOT_EXECUTED, whatever their reason is.
+func (in *intake) counting(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		header := w.Header() // after the status, this call would copy them
+		next.ServeHTTP(w, r)
+		if slices.Contains(header[OutcomeHeader], "NOT_EXECUTED") {
+			in.noteRefusal()
+		}
+	})
+}
+
+// noteRefusal counts a refusal. The last one of a round makes the pause, or extends it.
+func (in *intake) noteRefusal() {
+	if in.refused.Add(1)%in.round != 0 {
+		return
+	}
+	pause := make(chan struct{})
+	in.pause.Store(&pause)
+	in.yield()
+	in.pause.CompareAndSwap(&pause, nil)
+	close(pause)
+}
+
+// wait returns when there is no pause. It needs no context, because a pause only waits for a processor.
+func (in *intake) wait() {
+	for pause := in.pause.Load(); pause != nil; pause = in.pause.Load() {
+		<-*pause
+	}
+}
+
+// intakeListener returns connections that keep the pauses of an intake.
+type intakeListener struct {
+	net.Listener
+	intake *intake
+}
+
+// Accept implements net.Listener.
+func (l intakeListener) Accept() (net.Conn, error) {
+	conn, err := l.Listener.Accept()
+	if err != nil {
+		return nil, err
+	}
+	return l.intake.conn(conn), nil
+}
+
+type intakeConn struct {
+	net.Conn
+	intake *intake
+	// buffer is for HTTP/2 without TLS, which would make two system calls for each frame. Larger reads pass it by.
+	buffer *bufio.Reader
+}
+
+func (in *intake) conn(c net.Conn) net.Conn { return &intakeConn{c, in, bufio.NewReaderSize(c, 512)} }
+
+// Read implements net.Conn. It waits after reading, because most connections are in Read already when a pause begins.
+func (c *intakeConn) Read(p []byte) (int, error) {
+	n, err := c.buffer.Read(p)
+	if n > 0 {
+		c.intake.wait()
+	}
+	return n, err
+}
