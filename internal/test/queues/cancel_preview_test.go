@@ -6,8 +6,12 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/queues"
@@ -45,4 +49,33 @@ func TestPreviewOfCancel(t *testing.T) {
 			})
 		})
 	}
+}
+
+// canceller is a cell of which only Do is called.
+type canceller struct {
+	promisesv1cajun.CellHandlers
+	self *cajun.Self
+}
+
+func (c *canceller) Do(ctx context.Context, _ *promisesv1.Request) (*promisesv1.Reply, error) {
+	return new(promisesv1.Reply), cajun.Cancel(cajun.WithIdempotencyKey(ctx, "question 7"), promisesv1cajun.NewCellPid(c.self, "a").Tree)
+}
+
+func TestPreviewOfCancelWithKey(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		spawn := func(self *cajun.Self, _ *promisesv1.CellState) (*canceller, error) {
+			return &canceller{self: self}, nil
+		}
+		var unused struct {
+			promisesv1cajun.CellProcesses[*canceller]
+		}
+		node := cajuntest.Start(t, 1, promisesv1cajun.HostCell(spawn, unused)).Node(0)
+		api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
+		for _, caller := range []string{"a", "other"} {
+			shown, err := api.CallActor(t.Context(), &adminv1.CallActorRequest{Kind: promisesv1cajun.CellKind, Key: caller, Method: "Do", RequestJson: "{}"})
+			if !strings.Contains(shown.GetEffect().GetText(), `Cell/a with the idempotency key "question 7"`) {
+				t.Errorf("the preview in %s is %v: %v", caller, shown, err)
+			}
+		}
+	})
 }

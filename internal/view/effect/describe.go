@@ -256,8 +256,8 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 		return t
 	}
 	if t.Method = string(to.method.Descriptor().Name()); to.cancel != nil {
-		if key := to.cancel.GetAwaiter().GetCallKey(); key != "" {
-			t.Request = secrets.show(w, key)
+		if keys := to.cancel.GetCallKeys(); len(keys) > 0 { // the others are derived from the first
+			t.Request = secrets.show(w, keys[0])
 		}
 		t.Type = effectv1.Task_TYPE_CANCEL_PROCESSES
 		return t
