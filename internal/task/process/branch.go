@@ -32,6 +32,7 @@ type Branch struct {
 
 	// run.mu guards the other fields.
 	cancellation
+	moments
 	// last is the time at which the latest step of the branch has got its result. result is what the branch has returned, if
 	// hasReturned is true.
 	last        int64
@@ -241,7 +242,7 @@ func (b *Branch) runBranch(f func(*Branch) error, g *group) {
 			r.finishLocked(fmt.Errorf("a branch of %q has called runtime.Goexit: return an error instead", b.first))
 		default:
 			b.result, b.hasReturned = result, true
-			if b.gate != nil {
+			if b.noteCode(false); b.gate != nil {
 				b.depart()
 			}
 		}

@@ -80,7 +80,10 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 		s.endWith(all)
 		return nil
 	}
-	s.settleChoice(chosen, g)
+	if s.settleChoice(chosen, g); s.needsNewRun(all, chosen) {
+		s.awaitNewRun()
+		return nil
+	}
 	return chosen
 }
 

@@ -103,6 +103,9 @@ type Run struct {
 	hasRested bool
 	// hasPassedQueue is true if the run has begun without its queue, so that it must make no attempt.
 	hasPassedQueue bool
+	// moment counts the calls of noteCode. wantsNewRun is true if a First waits for the end of the run.
+	moment      uint64
+	wantsNewRun bool
 	// over is the reason why the run has ended, and closed is closed then.
 	over   error
 	closed chan struct{}

@@ -126,7 +126,7 @@ func (s *step) enter() error {
 		s.hasUndone = s.hasUndone || hasEffects(s.kind) || s.hasBranches()
 		s.Branch = s.shield
 	}
-	if s.role == inBranch {
+	if s.noteCode(false); s.role == inBranch {
 		s.id = s.goroutine()
 	}
 	s.row = cmp.Or(r.unsaved[s.name], r.steps[s.name])
@@ -224,6 +224,7 @@ func (s *step) start() bool {
 	if r.process.isDraining() && r.search == nil && s.role != inStep && s.kind != statev1.Step_KIND_MARK {
 		r.finishLocked(errStopped)
 	}
+	r.endForNewRun()
 	needsQueue := r.hasPassedQueue || r.hasRested && r.working+r.atGates == 0
 	if needsQueue && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
 		r.finishLocked(errYields)
@@ -330,6 +331,7 @@ func (s *step) exit(ran bool) bool {
 	}
 	s.Branch.noteResult(s.row)
 	s.noteAct(false)
+	s.noteCode(true)
 	for b, now := s.Branch, time.Now(); b.outer != nil; b = b.outer {
 		b.stepEnded = now
 	}

@@ -72,7 +72,7 @@ func (r *Run) byGoroutines(alone, unsure, parallel time.Duration) time.Duration 
 // decide ends the run if its time has come. Otherwise it returns when it has to look again, or 0. If act is not nil, the
 // caller runs it without the lock, and it returns that time. r.mu is held.
 func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
-	if r.over != nil {
+	if r.endForNewRun(); r.over != nil {
 		return 0, nil
 	}
 	pause = r.dequeue()
@@ -210,16 +210,21 @@ func (r *Run) interrupt() {
 		return
 	}
 	r.mu.Lock()
-	found := false
+	found := r.saveBegun()
+	r.mu.Unlock()
+	if found {
+		_ = r.commit(r.awakeChanges) // the move must not fail because of that
+	}
+}
+
+// saveBegun lets the next commit store that the running steps have begun, and reports whether that is new for one. r.mu is held.
+func (r *Run) saveBegun() (found bool) {
 	for s := range r.active {
 		if s.isWorking && s.kind == statev1.Step_KIND_STEP && s.row.GetEndedNanos() == 0 && r.steps[s.name] == nil && r.unsaved[s.name] == nil {
 			r.unsaved[s.name], found = s.row, true
 		}
 	}
-	r.mu.Unlock()
-	if found {
-		_ = r.commit(r.awakeChanges) // the move must not fail because of that
-	}
+	return found
 }
 
 // awaitSteps returns when no step of a run that has ended works any more. Their results are stored, so that they need not run
