@@ -252,7 +252,7 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 		own.Options.Timeout, spec = t.Timeout, &own
 	}
 	c := &call{nested: true, reached: true, began: time.Now(), callExtras: &callExtras{origin: originProcess,
-		storedTask: storedtask.Attempt{CallID: t.ID, Step: t.Step, IsCompensation: t.IsCompensation}}}
+		storedTask: storedtask.Attempt{CallID: t.ID, Step: t.Step, Compensates: t.Compensates}}}
 	if t.Step != "" {
 		c.Headers = of.GetHeaders() // for the span and the principal
 	}

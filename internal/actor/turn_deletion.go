@@ -44,12 +44,9 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 	return t.change("the deletion of the actor", func(e *effects) *rpc.Failure {
 		d := e.durable
 		d.participant.Lock()
-		fail := d.tasks().RoomToKeep(storedtask.KeepAccepted)
-		if fail == nil && !t.call.storedTask.IsCompensation {
-			fail = d.tasks().CheckCompensated(e.changes)
-		}
+		deletes, fail := d.tasks().MayDelete(t.call.storedTask, e.changes)
 		d.participant.Unlock()
-		if fail == nil {
+		if deletes {
 			e.deletion.wanted, e.deletion.state = true, d.presentState()
 		}
 		return fail

@@ -7,13 +7,13 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-// NoProcess is the method of a row that only has what ended processes have yet to send. Release v0.4.0 takes it for a process.
-const NoProcess = "(ended)"
+// NoticeMethod is the method of a row that only has what ended processes have yet to send. Release v0.4.0 takes it for a process.
+const NoticeMethod = "(ended)"
 
 // Complete adds to the processes in a reply of release v0.4.0 what follows from their other fields, and removes those that are none.
 // It changes no others.
 func Complete(list []*adminv1.Process) []*adminv1.Process {
-	list = slices.DeleteFunc(list, func(p *adminv1.Process) bool { return p.GetMethod() == NoProcess })
+	list = slices.DeleteFunc(list, func(p *adminv1.Process) bool { return p.GetMethod() == NoticeMethod })
 	for _, p := range list {
 		if p.GetNumber() == 0 {
 			p.Number = p.GetId()

@@ -48,9 +48,10 @@ func isInArchive(name string) bool {
 
 // file notes a change of the archive, and returns the change that is left for the items in memory.
 func (r *archive) file(c Change) Change {
-	switch prefix := c.name[:2]; {
-	case c.wasArchived:
+	if c.wasArchived {
 		r.archived--
+	}
+	switch prefix := c.name[:2]; {
 	case c.row == nil:
 	case prefix == deadRow && !isHeld(c.row):
 		r.archived, c.row = r.archived+1, nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -65,6 +66,38 @@ func (a *Actor) FetchProcess(ctx context.Context, archived *statev1.StoredTask) 
 	c = PutDead(number, row)
 	c.wasArchived, c.steps = true, fetched.steps[number]
 	return c, fetched.bytes + proto.Size(row), nil
+}
+
+// MayHaveArchivedProcesses returns false if no dead letter in the archive is a process.
+func (r *archive) MayHaveArchivedProcesses() bool { return r.mayHaveProcesses && r.archived > 0 }
+
+// ReadArchivedProcesses reads one page of the dead letters behind a number. It returns the processes in the archive up to the number last,
+// like ReadArchived. It leaves out corrupt rows, which cannot go on either.
+func (a *Actor) ReadArchivedProcesses(ctx context.Context, after uint64) (found []*statev1.StoredTask, last uint64, _ error) {
+	page, err := a.ReadRows(ctx, state.RowQuery{Spans: []state.Span{numbersAfter(deadRow, after)}, Limit: archivePage})
+	if err != nil {
+		return nil, after, err
+	}
+	for _, row := range page.Rows {
+		if task, err := decodeNumbered(row); err == nil && task.GetIsArchived() && !isHeld(task) {
+			found = append(found, task)
+		}
+	}
+	if !page.More {
+		return found, math.MaxUint64, nil
+	}
+	end := page.Rows[len(page.Rows)-1]
+	if err := checkNumbered(end, false); err != nil {
+		return nil, after, a.corrupt(fmt.Sprintf("row %q", end.Name), err)
+	}
+	return found, numberInName(end.Name[len(deadRow):]), nil
+}
+
+// ReplaceArchived changes a process from ReadArchivedProcesses, which stays in the archive. It modifies the row.
+func ReplaceArchived(row *statev1.StoredTask) Change {
+	c := PutDead(row.GetSequence(), row)
+	row.Sequence, c.wasArchived = 0, true
+	return c
 }
 
 // moveSteps lets the steps in memory follow a change that moves their process.

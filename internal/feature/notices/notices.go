@@ -5,6 +5,7 @@
 package notices
 
 import (
+	"context"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -38,9 +39,14 @@ func Send(of func(feature.Actor) Replied) feature.Job {
 				} else if blocked >= len(line) {
 					break
 				}
-				if w := sendSome(a.Tasks(), line[blocked], of(a)); !w.ChangesItems() {
+				number := line[blocked]
+				row, hasRead, err := searchArchive(a, a.Journal().Process(number))
+				if err != nil {
+					return err
+				}
+				if w := sendSome(a.Tasks(), number, row, of(a)); !w.ChangesItems() {
 					blocked++
-				} else if a.Submit(w) != nil {
+				} else if a.Submit(w) != nil || hasRead { // calls must not wait for the whole archive
 					break
 				}
 			}
@@ -48,15 +54,40 @@ func Send(of func(feature.Actor) Replied) feature.Job {
 		}}
 }
 
+// searchArchive cancels the next dead letters in the archive, if the first request of a row asks for that. It returns the row with the progress.
+func searchArchive(a feature.Actor, row *statev1.StoredTask) (_ *statev1.StoredTask, hasRead bool, _ error) {
+	if all := row.GetChildRequests(); len(all) == 0 || !a.Tasks().SearchesArchive(all[0]) {
+		return row, false, nil
+	}
+	if fail := a.Settle(); fail != nil { // so that the read sees all writes
+		return nil, false, fail.Err()
+	}
+	row = proto.CloneOf(row)
+	j, q := a.Journal(), row.GetChildRequests()[0]
+	var found []*statev1.StoredTask
+	var last uint64
+	if err := a.Read(func(ctx context.Context) (err error) {
+		found, last, err = j.ReadArchivedProcesses(ctx, q.GetSearched())
+		return err
+	}); err != nil {
+		return nil, false, err
+	}
+	w := journal.Write{Cause: journal.ByUpkeep}
+	if w.Changes, q.Searched = a.Tasks().CancelArchived(q, found, last); !w.ChangesItems() {
+		return row, true, nil
+	}
+	return row, true, a.Submit(w).Err()
+}
+
 // sendSome returns the write that sends the first notices of a row. It has no changes if these have to wait.
-func sendSome(r storedtask.Rules, number uint64, replied Replied) journal.Write {
-	w, row := journal.Write{Cause: journal.ByUpkeep, Wakes: true}, r.Journal.Process(number)
+func sendSome(r storedtask.Rules, number uint64, row *statev1.StoredTask, replied Replied) journal.Write {
+	w := journal.Write{Cause: journal.ByUpkeep, Wakes: true}
 	answers, requests := row.GetAnswers(), row.GetChildRequests()
 	switch {
 	case len(answers) > 0 && answers[0].GetAwaiter().GetCallKey() != "":
 		reply(&w, answers[0], replied)
 		answers = answers[1:]
-	case len(requests) > 0 && requests[0].GetKind() == "":
+	case len(requests) > 0 && journal.CancelsOwn(requests[0]):
 		_ = r.Cancel(&w, requests[0], false) // a later program may lack the method
 		requests = requests[1:]
 	case r.RoomInOutbox(maxMessages) != nil:
@@ -71,7 +102,7 @@ func sendSome(r storedtask.Rules, number uint64, replied Replied) journal.Write 
 			r.Send(&w, m)
 		}
 	default:
-		for n := 0; n < maxMessages && len(requests) > 0 && requests[0].GetKind() != ""; n, requests = n+1, requests[1:] {
+		for n := 0; n < maxMessages && len(requests) > 0 && !journal.CancelsOwn(requests[0]); n, requests = n+1, requests[1:] {
 			request(r, &w, proto.CloneOf(requests[0]))
 		}
 	}

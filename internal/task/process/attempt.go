@@ -247,6 +247,9 @@ func (s *step) isAbandoned(err error) bool {
 // ErrTurnIsFull is the cause of a refusal because a turn has sent too many messages. Each further attempt would send them again.
 var ErrTurnIsFull = errors.New("the turn has sent too many messages")
 
+// ErrDeletesEarly is the cause of a refusal because a compensation deletes its actor before those of another process have run.
+var ErrDeletesEarly = errors.New("another cancelled process has yet to end")
+
 // ErrNeedsKey is the cause of a refusal because a step calls a process without an idempotency key. Each further attempt would do the same.
 var ErrNeedsKey = errors.New("the step calls a process without a key")
 

@@ -113,7 +113,11 @@ func (r *Run) commit(f changer) error { return r.commitTurn(TurnWork{}, f) }
 
 // commitStep is commit for a turn that runs a function of the program.
 func (r *Run) commitStep(s *step, f changer) error {
-	return r.commitTurn(TurnWork{Step: s.name, ID: r.keyOf(s.name), IsCompensation: s.isCompensation, Timeout: s.options.Timeout}, f)
+	t := TurnWork{Step: s.name, ID: r.keyOf(s.name), Timeout: s.options.Timeout}
+	if s.isCompensation {
+		t.Compensates = r.process.number
+	}
+	return r.commitTurn(t, f)
 }
 
 func (r *Run) commitTurn(t TurnWork, f changer) error {

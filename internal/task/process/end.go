@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/processview"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
@@ -116,7 +117,10 @@ func (s *Processes) GiveUp(row *statev1.StoredTask) []journal.Change {
 	var n Notices
 	n.answer(row, ending{failure: &statev1.Failure{Code: uint32(connect.CodeInternal), InternalText: true,
 		Message: "the process is a dead letter, and may have had effects; an operator can let it go on: " + row.GetRetry().GetReason()}})
-	row.Awaiter = nil
+	if row.GetAwaiter() != nil {
+		row.Message = proto.CloneOf(row.GetMessage())
+		row.Message.FormerAwaiter, row.Awaiter = row.GetAwaiter(), nil
+	}
 	return s.Post(n)
 }
 
@@ -136,7 +140,16 @@ type Notices struct {
 }
 
 // NoticeMethod is the method of the rows with notices.
-const NoticeMethod = "(ended)"
+const NoticeMethod = processview.NoticeMethod
+
+// HasCancelNotice reports whether a notice has yet to cancel processes of its own actor. If matches is not nil, it selects the requests.
+func HasCancelNotice(j *journal.Actor, matches func(*statev1.ChildRequest) bool) bool {
+	return slices.ContainsFunc(j.Line(NoticeMethod), func(number uint64) bool {
+		return slices.ContainsFunc(j.Process(number).GetChildRequests(), func(q *statev1.ChildRequest) bool {
+			return journal.CancelsOwn(q) && (matches == nil || matches(q))
+		})
+	})
+}
 
 // answer adds the answer for the awaiter of a process, if it has one.
 func (n *Notices) answer(row *statev1.StoredTask, e ending) {

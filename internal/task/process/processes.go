@@ -4,7 +4,6 @@ import (
 	"context"
 	"log/slog"
 	"maps"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -111,7 +110,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var ready []func(error)
-	running, isCancelling := s.countRuns(key, j), isCancelling(j)
+	running, awaitsNotice := s.countRuns(key, j), HasCancelNotice(j, nil)
 	for number, row := range j.NextProcesses {
 		p, at, method := s.byKey[key][number], j.ProcessDue(row), row.GetMessage().GetMethod()
 		switch {
@@ -139,7 +138,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 			case next == 0 || max(at, opens, now) < next:
 				next = max(at, opens, now)
 			}
-		case s.isDraining(), isCancelling:
+		case s.isDraining(), awaitsNotice: // the job of the notice wakes the actor
 		case at <= now && attempt.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
 		case at <= now && running[method] >= j.Queue(method).AtOnce(): // a dead letter has come back, and the end of a run wakes the actor
 		case at <= now && s.Method(method) != nil && !s.queued[key] && !j.PassesQueue(row) && !admit(method, number):
@@ -169,13 +168,6 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 			f(err)
 		}
 	}
-}
-
-// isCancelling reports whether an actor has yet to cancel some of its processes. The job that does so wakes it.
-func isCancelling(j *journal.Actor) bool {
-	return slices.ContainsFunc(j.Line(NoticeMethod), func(number uint64) bool {
-		return slices.ContainsFunc(j.Process(number).GetChildRequests(), func(q *statev1.ChildRequest) bool { return q.GetKind() == "" })
-	})
 }
 
 // countRuns returns how many stored processes of an actor run, by method. s.mu is held.

@@ -28,9 +28,9 @@ type Attempt struct {
 	// is the time of the tick after them. See timer.Ticks.
 	Timer            string
 	Due, Ticks, Next int64
-	// Step is the name of a process's step, and IsCompensation is that of process.TurnWork.
-	Step           string
-	IsCompensation bool
+	// Step is the name of a process's step, and Compensates is that of process.TurnWork.
+	Step        string
+	Compensates uint64
 	// CallID is the ID of the call. It is empty if the turn runs no stored task.
 	CallID string
 }

@@ -34,7 +34,8 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	}
 	count, bytes, found, hasRest := 0, 0, false, false
 	for number, row := range r.named(q) {
-		if found = true; !q.GetCancels() || row.GetMessage().GetCancelledNanos() != 0 {
+		found = found || q.GetAwaiter() == nil || row.GetMessage().GetFormerAwaiter() == nil // it never answers a former awaiter
+		if !q.GetCancels() || row.GetMessage().GetCancelledNanos() != 0 {
 			continue
 		}
 		if count, bytes = count+1, bytes+proto.Size(row); isLater || count > maxCancelled || count > 1 && bytes > journal.MaxItem {
@@ -54,7 +55,10 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 			w.Change(r.Processes.Drop(r.Key, number, row, &n)...)
 		}
 	}
-	if hasRest || isLater && !found { // the write may add a start
+	if hasRest {
+		q.Searched = 0 // the rest may move to the archive meanwhile
+	}
+	if hasRest || r.SearchesArchive(q) || isLater && !found { // the write may add a start
 		n.Requests = append(n.Requests, q)
 	}
 	if !found && q.GetMethod() != "" && r.Processes.Method(q.GetMethod()) == nil {
@@ -78,22 +82,41 @@ func (r Rules) CancelLater(q *statev1.ChildRequest) []journal.Change {
 
 // WillCancel reports whether a notice has yet to cancel the start that an accepted message is.
 func (r Rules) WillCancel(start Attempt) bool {
-	return slices.ContainsFunc(r.Journal.Line(process.NoticeMethod), func(number uint64) bool {
-		return slices.ContainsFunc(r.Journal.Process(number).GetChildRequests(), func(q *statev1.ChildRequest) bool {
-			return q.GetKind() == "" && len(q.GetCallKeys()) == 0 && start.Inbox < q.GetBelow() && r.IsSameMethod(start.Method, q.GetMethod())
-		})
+	return process.HasCancelNotice(r.Journal, func(q *statev1.ChildRequest) bool {
+		return len(q.GetCallKeys()) == 0 && start.Inbox < q.GetBelow() && r.IsSameMethod(start.Method, q.GetMethod())
 	})
 }
 
-// named returns the accepted starts and the processes that a request names. The starts come first, because each would get a new number
-// as a process.
-func (r Rules) named(q *statev1.ChildRequest) iter.Seq2[uint64, *statev1.StoredTask] {
+// SearchesArchive reports whether a cancellation has yet to look at dead letters in the archive. That of a parent does not, because the
+// parent gets an answer as soon as its child is a dead letter.
+func (r Rules) SearchesArchive(q *statev1.ChildRequest) bool {
+	return q.GetAwaiter() == nil && q.GetSearched() < q.GetBelow() && r.Journal.MayHaveArchivedProcesses()
+}
+
+// CancelArchived returns the changes that cancel the first of some dead letters from the archive, as many as fit into a write. These are all
+// up to the number last. searched is how far the changes come.
+func (r Rules) CancelArchived(q *statev1.ChildRequest, rows []*statev1.StoredTask, last uint64) (changes []journal.Change, searched uint64) {
+	isNamed, bytes := r.namedBy(q), 0
+	for _, row := range rows {
+		if !isNamed(row.GetSequence(), row) || row.GetMessage().GetCancelledNanos() != 0 {
+			continue
+		}
+		changes, bytes = append(changes, journal.ReplaceArchived(process.Cancelled(row, r.now()))), bytes+proto.Size(row)
+		if len(changes) == MaxDeadChanges || bytes >= journal.MaxItem/2 {
+			return changes, row.GetSequence()
+		}
+	}
+	return changes, last
+}
+
+// namedBy returns a function that reports whether a request names an accepted start or a process.
+func (r Rules) namedBy(q *statev1.ChildRequest) func(number uint64, row *statev1.StoredTask) bool {
 	step := ""
 	if q.GetAwaiter() != nil {
 		step = process.EncodeAwaiter(q.GetAwaiter())
 	}
-	isNamed := func(number uint64, row *statev1.StoredTask) bool {
-		m, have := row.GetMessage(), row.GetAwaiter()
+	return func(number uint64, row *statev1.StoredTask) bool {
+		m, have := row.GetMessage(), cmp.Or(row.GetAwaiter(), row.GetMessage().GetFormerAwaiter())
 		switch {
 		case step != "" && row.GetStartedNanos() == 0:
 			return link.TaskKind(m.GetTask()) == link.TaskDeliver && m.GetHeaders()[process.AwaiterHeader] == step
@@ -104,6 +127,12 @@ func (r Rules) named(q *statev1.ChildRequest) iter.Seq2[uint64, *statev1.StoredT
 		}
 		return number < q.GetBelow() && r.IsSameMethod(m.GetMethod(), q.GetMethod()) && (row.GetStartedNanos() != 0 || r.Processes.Method(m.GetMethod()) != nil)
 	}
+}
+
+// named returns the accepted starts and the processes that a request names. The starts come first, because each would get a new number
+// as a process.
+func (r Rules) named(q *statev1.ChildRequest) iter.Seq2[uint64, *statev1.StoredTask] {
+	isNamed := r.namedBy(q)
 	return func(yield func(uint64, *statev1.StoredTask) bool) {
 		for _, all := range []iter.Seq2[uint64, *statev1.StoredTask]{r.Journal.Received, r.Journal.Processes} {
 			for number, row := range all {

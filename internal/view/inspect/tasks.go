@@ -196,8 +196,8 @@ func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailin
 			reply.Unserved = a.GetUnserved()
 		}
 	}
-	reply.Messages = slices.DeleteFunc(reply.Messages, func(m *adminv1.FailingMessages) bool { return m.GetMethod() == processview.NoProcess })
-	reply.Unserved = slices.DeleteFunc(slices.Clone(reply.Unserved), func(w *adminv1.StoredWork) bool { return w.GetMethod() == processview.NoProcess })
+	reply.Messages = slices.DeleteFunc(reply.Messages, func(m *adminv1.FailingMessages) bool { return m.GetMethod() == processview.NoticeMethod })
+	reply.Unserved = slices.DeleteFunc(slices.Clone(reply.Unserved), func(w *adminv1.StoredWork) bool { return w.GetMethod() == processview.NoticeMethod })
 	shortenFailing(reply)
 	return reply, nil
 }

@@ -131,7 +131,7 @@ func listFailing(s *session, c *adminv1.GetClusterResponse) (
 ) {
 	list, err = remote.Call(s.ctx, s.Client, s.ListFailingMessages, new(adminv1.ListFailingMessagesRequest))
 	if list != nil {
-		list.Messages = slices.DeleteFunc(list.Messages, func(m *adminv1.FailingMessages) bool { return m.GetMethod() == processview.NoProcess })
+		list.Messages = slices.DeleteFunc(list.Messages, func(m *adminv1.FailingMessages) bool { return m.GetMethod() == processview.NoticeMethod })
 	}
 	for _, node := range list.GetMissing() {
 		if !slices.Contains(c.GetMissing(), node) {
