@@ -87,7 +87,8 @@ func serveCustomerActors(postgres string) (address string, stop func(), err erro
 
 func createRows(ctx context.Context, db *pgx.Conn, customers int) error {
 	_, err := db.Exec(ctx, `create table customer (key text primary key, name text, email text, country text, plan text, since timestamptz,
-		cents int, orders int, address text) with (fillfactor = 80)`)
+		cents int, orders int, address text) with (fillfactor = 80);
+		create table reply (key text, request text, cents int, at timestamptz default now(), primary key (key, request))`)
 	if err != nil {
 		return err
 	}
@@ -106,13 +107,17 @@ func serveCustomerRows(postgres string) (address string, stop func(), err error)
 		return "", nil, err
 	}
 	mux := http.NewServeMux()
-	handleJSON(mux, "Charge", func(ctx context.Context, key string, in amount) (out amount, err error) {
-		err = pool.QueryRow(ctx, "update customer set cents = cents - $2, orders = orders + 1 where key = $1 and cents >= $2 returning cents",
-			key, in.Cents).Scan(&out.Cents)
+	handleJSON(mux, "Charge", func(ctx context.Context, r *http.Request, in amount) (out amount, err error) {
+		sql := "update customer set cents = cents - $2, orders = orders + 1 where key = $1 and cents >= $2 returning cents"
+		args := []any{r.PathValue("key"), in.Cents}
+		if request := r.Header.Get("Idempotency-Key"); request != "" {
+			sql, args = "with u as ("+sql+") insert into reply select $1, $3, cents from u returning cents", append(args, request)
+		}
+		err = pool.QueryRow(ctx, sql, args...).Scan(&out.Cents)
 		return out, err
 	})
-	handleJSON(mux, "Show", func(ctx context.Context, key string, _ struct{}) (c customerRow, err error) {
-		err = pool.QueryRow(ctx, "select name, email, country, plan, address, since, cents, orders from customer where key = $1", key).
+	handleJSON(mux, "Show", func(ctx context.Context, r *http.Request, _ struct{}) (c customerRow, err error) {
+		err = pool.QueryRow(ctx, "select name, email, country, plan, address, since, cents, orders from customer where key = $1", r.PathValue("key")).
 			Scan(&c.Name, &c.Email, &c.Country, &c.Plan, &c.Address, &c.Since, &c.Cents, &c.Orders)
 		return c, err
 	})
@@ -131,7 +136,7 @@ type customerRow struct {
 }
 
 // handleJSON serves a method under the path that it has at a gateway.
-func handleJSON[In, Out any](mux *http.ServeMux, method string, handle func(ctx context.Context, key string, in In) (Out, error)) {
+func handleJSON[In, Out any](mux *http.ServeMux, method string, handle func(ctx context.Context, r *http.Request, in In) (Out, error)) {
 	mux.HandleFunc("POST /keys/{key}/bench.v1.Customer/"+method, func(w http.ResponseWriter, r *http.Request) {
 		ctx, cancel := context.WithTimeout(r.Context(), 30*time.Second)
 		defer cancel()
@@ -139,7 +144,7 @@ func handleJSON[In, Out any](mux *http.ServeMux, method string, handle func(ctx 
 		var out Out
 		err := json.NewDecoder(r.Body).Decode(&in)
 		if err == nil {
-			out, err = handle(ctx, r.PathValue("key"), in)
+			out, err = handle(ctx, r, in)
 		}
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)

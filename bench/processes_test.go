@@ -175,7 +175,7 @@ func startGatewayTrips(b *testing.B) booking {
 	address, client := mustSpawn(b, "trips", ownPostgres(b)), httpClient(b)
 	return func(to string) (string, error) {
 		var reply struct{ Booked string }
-		err := postJSON(client, "http://"+address+"/keys/"+to+"/bench.v1.Trip/Book", fmt.Sprintf(`{"to":%q}`, to), &reply)
+		err := postJSON(client, "http://"+address+"/keys/"+to+"/bench.v1.Trip/Book", "", fmt.Sprintf(`{"to":%q}`, to), &reply)
 		return reply.Booked, err
 	}
 }

@@ -32,26 +32,32 @@ type requestLoad struct {
 	// One of so many customers gets a request.
 	oneOf int
 	pause time.Duration // after each request
+	// isWarm chooses customers that have got a write at the start. hasKey gives each request an idempotency key.
+	isWarm, hasKey bool
 }
 
 func requestLoads() []requestLoad {
+	const pause = 2 * time.Millisecond
 	return []requestLoad{
-		{"write", "Charge", 1, 400, 2 * time.Millisecond},
-		{"read", "Show", 1, 400, 2 * time.Millisecond},
-		{"busy", "Charge", 64, 50, 0},
+		{name: "warm", method: "Charge", callers: 1, oneOf: 400, pause: pause, isWarm: true},
+		{name: "write", method: "Charge", callers: 1, oneOf: 400, pause: pause},
+		{name: "key", method: "Charge", callers: 1, oneOf: 400, pause: pause, hasKey: true},
+		{name: "read", method: "Show", callers: 1, oneOf: 400, pause: pause},
+		{name: "busy", method: "Charge", callers: 64, oneOf: 50},
 	}
 }
 
 // customerService is a process that serves customers over HTTP, with a PostgreSQL of its own.
 type customerService struct {
-	b            *testing.B
-	name, table  string
-	db           *pgx.Conn
-	client       *http.Client
-	address      string
-	pid          int
-	order        []int // in which the customers get their only request
-	used, orders atomic.Int64
+	b           *testing.B
+	name, table string
+	db          *pgx.Conn
+	client      *http.Client
+	address     string
+	pid         int
+	order       []int // in which the customers get their requests
+	// used counts the customers with a request, and reused those with a second one.
+	used, reused, orders atomic.Int64
 }
 
 // BenchmarkRequests compares a request to an actor that is not in memory with one statement of SQL. It has rounds of its own,
@@ -81,7 +87,7 @@ func BenchmarkRequests(b *testing.B) {
 	for _, load := range requestLoads() {
 		takeTurns(load, func(*customerService) {})
 	}
-	takeTurns(requestLoad{"images", "Charge", 64, 100, 0}, func(s *customerService) {
+	takeTurns(requestLoad{name: "images", method: "Charge", callers: 64, oneOf: 100}, func(s *customerService) {
 		s.exec("alter system set full_page_writes = on", "select pg_reload_conf(), pg_sleep(0.1)", "checkpoint")
 	})
 	for _, s := range services {
@@ -161,11 +167,18 @@ func (s *customerService) send(load requestLoad) int {
 		body, price = `{"cents":1}`, 1
 		s.orders.Add(int64(n))
 	}
+	next := &s.used
+	if load.isWarm {
+		next, price = &s.reused, 2*price
+	}
 	_, err := drive(load.callers, n, func(int) error {
 		defer time.Sleep(load.pause)
-		i := s.order[s.used.Add(1)-1]
+		i, key := s.order[next.Add(1)-1], ""
+		if load.hasKey {
+			key = fmt.Sprintf("%016x%016x", rand.Uint64(), rand.Uint64())
+		}
 		var reply amount
-		err := postJSON(s.client, "http://"+s.address+"/keys/"+customerKey(i)+"/bench.v1.Customer/"+load.method, body, &reply)
+		err := postJSON(s.client, "http://"+s.address+"/keys/"+customerKey(i)+"/bench.v1.Customer/"+load.method, key, body, &reply)
 		if want := newCustomer(i).Cents - price; err == nil && reply.Cents != want {
 			return fmt.Errorf("customer %d has %d cents, want %d", i, reply.Cents, want)
 		}
@@ -184,8 +197,16 @@ func httpClient(b *testing.B) *http.Client {
 	return client
 }
 
-func postJSON(client *http.Client, url, body string, reply any) error {
-	res, err := client.Post(url, "application/json", strings.NewReader(body))
+// postJSON sends a request, with an idempotency key unless that is empty.
+func postJSON(client *http.Client, url, key, body string, reply any) error {
+	req, err := http.NewRequest(http.MethodPost, url, strings.NewReader(body))
+	if err != nil {
+		return err
+	}
+	if req.Header.Set("Content-Type", "application/json"); key != "" {
+		req.Header.Set("Idempotency-Key", key)
+	}
+	res, err := client.Do(req)
 	if err != nil {
 		return err
 	}
@@ -211,6 +232,8 @@ func requestTable(f figures) string {
 		{"write", "write, one at a time", "cpu-µs", "CPU, µs"},
 		{"write", "", "program-µs", "of it the program"},
 		{"write", "", "database-µs", "of it the database"},
+		{"key", "the same with an idempotency key", "cpu-µs", "CPU, µs"},
+		{"warm", "write to an actor in memory", "cpu-µs", "CPU, µs"},
 		{"read", "read, one at a time", "cpu-µs", "CPU, µs"},
 		{"read", "", "program-µs", "of it the program"},
 		{"read", "", "database-µs", "of it the database"},
