@@ -73,9 +73,8 @@ type Keeper struct {
 	wasFruitless bool
 	// leaverSize is the average size of the actors of that removal. An actor cannot tell its size while it leaves.
 	leaverSize int64
-	// lost is the latest time at which actors without a state have left.
-	lost   time.Time
-	warned map[string]time.Time // by the text of the warning
+	losses     losses
+	warned     map[string]time.Time // by the text of the warning
 }
 
 // New returns a Keeper. Its owner has to call Step.
@@ -210,6 +209,9 @@ func (k *Keeper) measure() (r Reading, m marks, isNew bool) {
 	r, m = k.reading, k.marks
 	k.mu.Unlock()
 	isNew, k.cycles = r.Cycles != k.cycles, r.Cycles
+	if r.Live <= m.most-m.step()/2 {
+		k.losses.verdict = verdict{}
+	}
 	if m.limit > 0 {
 		k.explain(r, m, isNew, now)
 	} else {

@@ -51,11 +51,6 @@ const (
 	fewActors = 16
 	// hotTime is how long an actor counts as hot after its use. Some hot actors stay, because they would be loaded again at once.
 	hotTime = time.Second
-	// lossDelay is how long the heap is too large before the first actors without a state leave. Other nodes of the process may
-	// make room in this time. busyDelay takes its place while actors with a state are busy, because those can leave afterwards.
-	lossDelay, busyDelay = 250 * time.Millisecond, 2 * time.Second
-	// lossPeriod is how long further actors without a state leave without that delay.
-	lossPeriod = 10 * time.Second
 	// batch is how many actors leave at the same time, because each may need a goroutine. batchTime bounds the wait for them.
 	batch, batchTime = 256, 100 * time.Millisecond
 )
@@ -106,7 +101,7 @@ func (k *Keeper) relieve(ctx context.Context, r Reading, m marks) bool {
 	if !isOver {
 		k.overSince = time.Time{}
 	} else if k.overSince.IsZero() {
-		k.overSince, k.isConfirmed = time.Now(), false
+		k.overSince, k.isConfirmed, k.losses.isOpen = time.Now(), false, false
 	}
 	removed := k.removeStored(ctx, c, r.Live, own)
 	if little := own.step() / 8; removed >= little || removed > 0 && !(isOver && k.wasFruitless) {
@@ -116,7 +111,10 @@ func (k *Keeper) relieve(ctx context.Context, r Reading, m marks) bool {
 		k.settle(k.wasFruitless && k.isFull())
 		return true
 	}
-	canLose := len(c.unstored.actors) > 0 && c.count() > fewActors
+	if k.losses.spares(r.Live, m) {
+		c.statuses[Unstored] = 0 // the node goes on as if they had left
+	}
+	canLose := c.statuses[Unstored] > 0 && c.count() > fewActors
 	switch {
 	case !isOver:
 		k.settle(false)
@@ -125,16 +123,14 @@ func (k *Keeper) relieve(ctx context.Context, r Reading, m marks) bool {
 		k.isConfirmed = false
 		k.settle(false)
 		return false
-	case !k.isConfirmed, canLose && removed > 0:
-		c.stored = candidates{}
+	case !k.isConfirmed, canLose:
+		*c = census{} // it would count as memory that the removal frees
 		k.isConfirmed = true
-		if r, _ = k.collect(ctx); r.Live > own.most && canLose { // the heap may have shrunk since the latest collection
-			k.removeUnstored(ctx, c, r.Live, m)
+		if r, _ = k.collect(ctx); r.Live > m.above(k.share.others).most && canLose { // the heap may have shrunk since the latest collection
+			k.removeUnstored(ctx, r.Live, m)
 		}
 	case c.count() <= fewActors:
 		k.share.others = r.Live
-	case canLose:
-		k.removeUnstored(ctx, c, r.Live, m)
 	default:
 		k.settle(true)
 		return false
@@ -169,40 +165,14 @@ func (k *Keeper) removeStored(ctx context.Context, c *census, live int64, own ma
 	return size
 }
 
-// mayLose reports whether the heap has been too large for so long that actors without a state have to leave.
-func (k *Keeper) mayLose(c *census) bool {
-	over := time.Since(k.overSince)
-	return time.Since(k.lost) < lossPeriod || over >= busyDelay || over >= lossDelay && c.statuses[Busy] == 0
-}
-
-// removeUnstored removes actors without a state until the heap is a bit below the mark most. The first removal is small,
-// because it shows whether these actors take any memory worth their data.
-func (k *Keeper) removeUnstored(ctx context.Context, c *census, live int64, m marks) {
-	own, idle := m.above(k.share.others), len(c.unstored.actors)
-	excess := live - max(own.most-own.step(), k.share.others+own.step()/2)
-	part := float64(excess) / float64(live-k.share.others)
-	if time.Since(k.lost) >= lossPeriod {
-		part = min(part, 1.0/16)
-	}
-	wanted := min(max(1, int(part*float64(idle))), c.count()-fewActors)
-	removed := evict(ctx, c.unstored.actors, func(Actor) bool { wanted--; return wanted >= 0 })
-	if removed == 0 {
-		sleep.For(ctx, shortestPause) // they were used meanwhile
-		return
-	}
-	k.lost = time.Now()
-	k.warn("the memory is full, so actors without a state leave it and lose their data: raise the limit, or add nodes", "actors", removed)
-	similar, held := int64(idle-removed+c.statuses[Running]), int64(c.statuses[Held])*m.step()+int64(c.statuses[Busy])*loadSize
-	isGone := !slices.ContainsFunc(c.unstored.actors, Actor.IsLeaving)
-	*c = census{} // it would keep the actors alive
-	if r, _ := k.collect(ctx); isGone {
-		k.share.learn(r.Live, max(0, live-r.Live)/int64(removed)*similar, held)
-	}
+// sortByUse puts the least recently used actors first.
+func sortByUse(actors []Actor) {
+	slices.SortFunc(actors, func(a, b Actor) int { return cmp.Compare(a.LastUsed, b.LastUsed) })
 }
 
 // evict removes actors, the least recently used first, until goes returns false. It returns their number.
 func evict(ctx context.Context, actors []Actor, goes func(Actor) bool) (removed int) {
-	slices.SortFunc(actors, func(a, b Actor) int { return cmp.Compare(a.LastUsed, b.LastUsed) })
+	sortByUse(actors)
 	if end := slices.IndexFunc(actors, func(a Actor) bool { return !goes(a) }); end >= 0 {
 		actors = actors[:end]
 	}

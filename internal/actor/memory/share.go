@@ -10,9 +10,6 @@ type share struct {
 	// level is the live heap whose parts are known. quietUntil is the latest time of the actors' clock at which the heap was not
 	// notably above it.
 	level, quietUntil int64
-	// doubt is the highest value that a removal without effect can give to others, or 0 before the first such removal. Without
-	// this bound, light actors that leave first would hide heavy ones for ever.
-	doubt int64
 }
 
 // explain updates the estimate after a reading. An actor grows only while it is used, and only by a step, so the rest of the
@@ -44,13 +41,8 @@ func (s *share) bound(c *census, live int64, m marks) {
 }
 
 // learn corrects the estimate after actors without a state have left. rest is the size of those that have stayed, by what the
-// removal has freed. held is the largest size that the other actors may have.
-func (s *share) learn(live, rest, held int64) {
-	if least := live - rest - held; least > s.others {
-		if s.doubt == 0 {
-			s.doubt = least
-		}
-		s.others = max(s.others, min(least, s.doubt))
-	}
+// removal has freed. held is the largest size that the other actors may have. The estimate does not rise above most.
+func (s *share) learn(live, rest, held, most int64) {
+	s.others = max(s.others, min(live-rest-held, most))
 	s.others = max(0, min(s.others, live-rest))
 }

@@ -126,7 +126,7 @@ func runChild(settings string) error {
 	}
 	defer c.node.Close()
 	programs := map[string]func() error{"write": c.write, "read": c.read, "grow": c.grow, "unstored": c.fillUnstored,
-		"held": c.hold}
+		"held": c.hold, "own": c.growOwn, "mixed": c.fillBehindLight}
 	if err := programs[c.Program](); err != nil {
 		return err
 	}
@@ -231,6 +231,32 @@ func (c *child) grow() error {
 // fillUnstored fills the memory with actors without a state.
 func (c *child) fillUnstored() error {
 	return c.each(func(i int) error { return c.call(c.unstored, strconv.Itoa(i), 0, c.Size) })
+}
+
+// fillBehindLight is fillUnstored after the use of many small actors.
+func (c *child) fillBehindLight() error {
+	return errors.Join(c.each(func(i int) error { return c.call(c.unstored, fmt.Sprint("small", i), 0, 10) }), c.fillUnstored())
+}
+
+// growOwn fills the memory with Size bytes of the program, while small actors without a state are in use. Most have to keep their data.
+func (c *child) growOwn() error {
+	err := c.each(func(i int) error { return c.call(c.unstored, strconv.Itoa(i), 0, 10) })
+	own := bytes.Repeat([]byte("b"), c.Size)
+	defer runtime.KeepAlive(own)
+	runtime.GC()
+	for i := 0; i < 100 && err == nil; i++ { // new actors wait until the node has found the cause
+		err = c.call(c.unstored, fmt.Sprint("late", i), 0, 10)
+	}
+	lost := 0
+	for i := range c.Actors {
+		if c.call(c.unstored, strconv.Itoa(i), 10, 0) != nil {
+			lost++
+		}
+	}
+	if lost > c.Actors/20 {
+		return fmt.Errorf("%d of %d actors have lost their data", lost, c.Actors)
+	}
+	return err
 }
 
 // hold fills the memory with actors that cannot leave, until the node refuses. Then it lets them go.

@@ -95,9 +95,10 @@ func TestWorkloads(t *testing.T) {
 	for name, w := range map[string]workload{
 		"tiny": tenTimes("read", 100, 200), "large": tenTimes("read", 700_000, 1000), "write": tenTimes("write", 100_000, 64),
 		"write large": tenTimes("write", 700_000, 500), "grow": tenTimes("grow", 300_000, 16), "unstored": tenTimes("unstored", 500_000, 64),
+		"mixed": tenTimes("mixed", 500_000, 64),
 	} {
 		warning := "least recently used"
-		if w.Program == "unstored" {
+		if w.Program == "unstored" || w.Program == "mixed" {
 			warning = "lose their data"
 		}
 		t.Run(name+"/GOMEMLIMIT", func(t *testing.T) { staysBelow(t, w, warning) })
@@ -125,4 +126,10 @@ func TestNothingCanLeave(t *testing.T) {
 // TestOwnHeapAtTheLimit checks that a program whose own data fill the memory can use actors, also those without a state.
 func TestOwnHeapAtTheLimit(t *testing.T) {
 	run(t, "64MiB", workload{Program: "write", Ballast: 56 << 20, Actors: 200, Size: 1000, Callers: 8})
+}
+
+// TestOwnHeapGrows is TestLightActorsStay with a real heap.
+func TestOwnHeapGrows(t *testing.T) {
+	thorough.Only(t, "other work of the process blurs what a removal frees")
+	run(t, "128MiB", workload{Program: "own", Actors: 3000, Size: 90 << 20, Callers: 8})
 }

@@ -208,7 +208,7 @@ func TestOwnHeap(t *testing.T) {
 		name         string
 		before, lost int
 		pause        time.Duration
-	}{{"before the actors", 0, 0, 0}, {"after the actors", 320, 0, time.Second}, {"with few actors", 10, 0, 0}, {"with many actors", 320, 20, 0}} {
+	}{{"before the actors", 0, 0, 0}, {"after the actors", 320, 0, time.Second}, {"with few actors", 10, 0, 0}, {"with many actors", 320, 1, 0}} {
 		t.Run(c.name, func(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
 				w.size = 1000
