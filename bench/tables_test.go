@@ -5,8 +5,10 @@ import (
 	"flag"
 	"fmt"
 	"log/slog"
+	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -18,8 +20,10 @@ import (
 	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
 	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
+	"github.com/cajun-go/cajun/bench/tpcc"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/internal/test/pgserver"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
@@ -52,7 +56,7 @@ type viewing struct {
 func (viewing) AllowsRows(state.Store) bool { return true }
 
 func (v viewing) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
-	tables[0].HasCopy = v.hasCopy
+	tables[0].HasCopy, tables[0].Indexes = v.hasCopy, &state.TableIndexes{Fields: [][]string{{"doctor", "starts"}}}
 	v.Store.View(ctx, tables, log)
 }
 
@@ -146,7 +150,7 @@ func BenchmarkTables(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// BenchmarkTableCopy measures reports over many actors without and with the option sql_copy. It runs only if it is named.
+// BenchmarkTableCopy measures reports over many actors without and with the option sql_copy, and beside a plain table. It runs only if it is named.
 func BenchmarkTableCopy(b *testing.B) {
 	if !strings.Contains(flag.Lookup("test.bench").Value.String(), "TableCopy") {
 		b.Skip("it takes minutes")
@@ -154,10 +158,6 @@ func BenchmarkTableCopy(b *testing.B) {
 	for _, n := range []int{10_000, 100_000, 1_000_000} {
 		b.Run(fmt.Sprint("actors=", n), func(b *testing.B) {
 			postgres, db := connectPostgres(b)
-			number := func(sql string) (n int) {
-				_ = db.QueryRow(b.Context(), sql).Scan(&n) // the table may not exist yet
-				return n
-			}
 			c := startClinic(b, postgres, "many", false)
 			c.merge(b, 64, 1000, aVisit)
 			if _, err := db.Exec(b.Context(), fmt.Sprintf(`insert into many.actors (kind, shard, key, version, record)
@@ -168,20 +168,109 @@ from many.actors, generate_series(2, %d) i where kind = 'bench.v1.Visit'; analyz
 			report := func() float64 { return groupBy(b, db, c.name, n).Seconds() * 1000 }
 			b.ReportMetric(middle(3, report), "ms/group-by")
 			c.Close()
-			began, table := time.Now(), ""
-			startClinic(b, postgres, c.name, true)
-			for ; number("select count(*) from many."+table) < n; time.Sleep(time.Duration(n) * 5 * time.Microsecond) {
-				if time.Since(began) > 10*time.Minute {
-					b.Fatalf("the copy %q has fewer than %d rows after 10 minutes", table, n)
-				}
-				_ = db.QueryRow(b.Context(), "select tablename from pg_tables where tablename ~ '_copy$'").Scan(&table)
-			}
+			began := time.Now()
+			startClinic(b, postgres, c.name, true).awaitCopy(b, db)
 			b.ReportMetric(time.Since(began).Seconds(), "s/fill")
-			number("vacuum analyze")
+			for _, sql := range []string{"create table plain as table many_actors.visit", "create index on plain (doctor, starts)", "vacuum analyze"} {
+				if _, err := db.Exec(b.Context(), sql); err != nil {
+					b.Fatal(err)
+				}
+			}
 			b.ReportMetric(middle(5, report), "ms/group-by-copy")
+			for name, table := range map[string]string{"view": "many_actors.visit", "table": "many.visit_copy"} {
+				b.ReportMetric(toPlain(b, db, 11, "select count(*), sum(cents) from %s group by doctor", table), "group-by-"+name+"/plain")
+				const page = "select key, patient, starts, cents from %s where doctor = 'doctor-7' order by "
+				b.ReportMetric(toPlain(b, db, 51, page+"cents desc limit 50", table), "sorted-page-"+name+"/plain")
+				b.ReportMetric(toPlain(b, db, 501, page+"starts desc limit 50", table), "indexed-page-"+name+"/plain")
+			}
 			b.ReportMetric(0, "ns/op")
 		})
 	}
+}
+
+// awaitCopy waits until the table of sql_copy has its declared index, which comes last.
+func (c clinic) awaitCopy(b *testing.B, db *pgx.Conn) {
+	const sql = "select count(*) = 3 from pg_index where indrelid = to_regclass($1 || '.visit_copy') and indisvalid"
+	for began, isDone := time.Now(), false; !isDone; time.Sleep(100 * time.Millisecond) {
+		if err := db.QueryRow(b.Context(), sql, c.name).Scan(&isDone); err != nil || time.Since(began) > 10*time.Minute {
+			b.Fatal("the copy is not complete: ", err)
+		}
+	}
+}
+
+// toPlain returns the time of a prepared query of a table, divided by that of the table plain.
+func toPlain(b *testing.B, db *pgx.Conn, rounds int, query, table string) float64 {
+	seconds := func(table string) float64 {
+		began := time.Now()
+		rows, _ := db.Query(b.Context(), fmt.Sprintf(query, table))
+		if rows.Close(); rows.Err() != nil || rows.CommandTag().RowsAffected() < 20 {
+			b.Fatal(rows.CommandTag(), rows.Err())
+		}
+		return time.Since(began).Seconds()
+	}
+	return middle(rounds, func() float64 { return seconds(table) / seconds("plain") })
+}
+
+// BenchmarkTableWrites measures the CPU of the program and the database for a write with the option sql_copy, and without it. The actors
+// are in memory, and no gateway is in the way, so this is the least favourable case.
+func BenchmarkTableWrites(b *testing.B) {
+	if !strings.Contains(flagValue[string]("test.bench"), "TableWrites") {
+		b.Skip("it runs only if it is named")
+	}
+	postgres, db := connectPostgres(b)
+	with, without, round := startClinic(b, postgres, "copied", true), startClinic(b, postgres, "viewed", false), int64(0)
+	with.awaitCopy(b, db)
+	cpu := func() time.Duration {
+		server, err := tpcc.ServerCPU(int(db.PgConn().PID()))
+		if err != nil {
+			b.Fatal(err)
+		}
+		return server + cpuTime(b)
+	}
+	for callers, n := range map[int]int{1: 500, 64: 4000} {
+		with.merge(b, 64, n, aVisit)
+		without.merge(b, 64, n, aVisit)
+		cost := func(c clinic) float64 {
+			round++
+			before := cpu()
+			c.merge(b, callers, n, func(int) *benchv1.VisitState { return &benchv1.VisitState{Cents: round} })
+			return float64((cpu() - before).Microseconds()) / float64(n)
+		}
+		b.ReportMetric(middle(7, func() float64 { return cost(with) / cost(without) }), fmt.Sprintf("with/without-%d-callers", callers))
+		b.ReportMetric(cost(without), fmt.Sprintf("µs/without-%d-callers", callers))
+	}
+	b.ReportMetric(0, "ns/op")
+}
+
+// BenchmarkTableGateway measures the same for the writes of BenchmarkRequests. It runs only if it is named.
+func BenchmarkTableGateway(b *testing.B) {
+	if !strings.Contains(flagValue[string]("test.bench"), "TableGateway") {
+		b.Skip("it runs only if it is named")
+	}
+	order := rand.Perm(12_000)
+	without := startCustomers(b, "cajun", "actors.customer", order, createActors)
+	with := startCustomers(b, "cajun", "actors.customer", order, createActors)
+	store, err := pgstate.Open(b.Context(), with.db.Config().ConnString())
+	if err != nil {
+		b.Fatal(err)
+	}
+	var views sync.WaitGroup
+	b.Cleanup(func() { views.Wait(); store.Close() })
+	table := state.Table{Kind: benchv1cajun.CustomerKind, Name: benchv1cajun.CustomerKind, State: new(benchv1.CustomerState).ProtoReflect().Descriptor(), HasCopy: true}
+	views.Go(func() { store.View(b.Context(), []state.Table{table}, quiet()) })
+	copies := &pgtest.Conn{TB: b, Conn: with.db}
+	copies.AwaitCopies("cajun", 1)
+	for _, load := range []requestLoad{{"write", "Charge", 1, 60, 2 * time.Millisecond}, {"busy", "Charge", 64, 10, 0}} {
+		cost := func(s *customerService) float64 {
+			program, database := s.cpu()
+			s.send(load)
+			programAfter, databaseAfter := s.cpu()
+			return programAfter - program + databaseAfter - database
+		}
+		b.ReportMetric(middle(7, func() float64 { return cost(with) / cost(without) }), "with/without-"+load.name)
+	}
+	copies.CompareCopies("cajun", 1)
+	b.ReportMetric(0, "ns/op")
 }
 
 // costOfView returns the rate of commits with the view, divided by that without it. Each goes first in half of the rounds.

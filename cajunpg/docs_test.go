@@ -79,7 +79,7 @@ func TestDocs(t *testing.T) {
 func checkCopy(t *testing.T, admin *pgtest.Conn, owner, node string) {
 	const kind = "test.v1.Counter"
 	table := state.Table{Kind: kind, Name: kind, State: new(greeterv1.GreeterState).ProtoReflect().Descriptor(), HasCopy: true}
-	const findCopy = "select max(oid::regclass::text) from pg_class where relkind = 'r' and relname ~ '^_cajun_.*_copy$'"
+	const findCopy = "select max(oid::regclass::text) from pg_class where relkind = 'r' and relname ~ '_copy$'"
 	for _, role := range []string{owner, node} {
 		store, err := pgstate.Open(t.Context(), role)
 		if err != nil {
@@ -96,6 +96,6 @@ func checkCopy(t *testing.T, admin *pgtest.Conn, owner, node string) {
 		stop()
 		views.Wait()
 		store.Close()
-		admin.Do("delete from " + name + "; delete from cajun.meta where name ~ '^_cajun_'") // the time of the last pass
+		admin.Do("delete from " + name)
 	}
 }

@@ -73,7 +73,7 @@ func TestViewBehindPooler(t *testing.T) {
 	s.store = open(t, s.store.schema, pgtest.NewPooler(t))
 	old, next := s.programs()
 	s.show(old)
-	s.want(s.db, "select count(state)::text from "+s.fill(next), "1")
+	s.want(s.db, "select count(*)::text from "+s.fill(next), "1")
 	s.want(s.db, account, nextRow)
 }
 

@@ -64,7 +64,7 @@ func (s *site) wantRest(v *views, t state.Table) {
 	if err != nil {
 		s.Fatal(err)
 	}
-	if c.plan(t, false) != nil || len(c.leftovers()) > 0 {
+	if c.plan(t, false) != nil || c.planCopy(t) != nil || len(c.leftovers()) > 0 {
 		s.Errorf("the node does not come to rest: %v", c.leftovers())
 	}
 }
@@ -79,7 +79,13 @@ func TestViewSurvivesAdministrators(t *testing.T) {
 		{action: "drop function {f}_skip"},
 		{action: "alter function {f}_2 rename to other"},
 		{action: "alter table {copy} rename to other"},
-		{action: "truncate {copy}; create index on {copy} ((state ->> 0)); cluster {store}.actors using actors_pkey"},
+		{action: "alter table {copy} set schema {v}"},
+		{action: "alter table {copy} drop cents cascade"},
+		{action: "alter table {copy} rename cents to other"},
+		{action: "alter table {copy} disable trigger all; delete from {copy}; alter table {copy} enable trigger all"},
+		{action: "truncate {store}._copy_list, {store}._copy_backlog, {copy}"},
+		{action: "drop function {store}._copy_on_actors cascade"},
+		{action: "truncate {copy}; create index on {copy} (cents); cluster {store}.actors using actors_pkey"},
 		{action: "delete from {store}.meta where starts_with(name, 'view')"},
 		{"alter view {v}.account rename to mine", "select to_jsonb(a)::text from {v}.mine a", nextRow},
 		{"create schema {v}_2; alter view {v}.account set schema {v}_2", "select to_jsonb(a)::text from {v}_2.account a", nextRow},
@@ -98,14 +104,14 @@ func TestViewSurvivesAdministrators(t *testing.T) {
 			old, next := s.programs()
 			copied := s.fill(old)
 			running := s.show(old)
-			s.do(strings.NewReplacer("{copy}", copied, "{f}", "{v}."+strings.TrimSuffix(strings.TrimPrefix(copied, s.store.schema+"."), "_copy")).Replace(c.action))
+			s.do(strings.NewReplacer("{copy}", copied, "{f}", "{v}."+view.Prefix+view.Program(old)).Replace(c.action))
 			s.check(running, old)
 			s.want(s.db, account, oldRow)
-			s.want(s.db, "select count(state)::text from "+copied, "1")
+			s.wantExact(old)
 			s.wantRest(s.show(next), next)
 			s.wantRest(s.show(old), old)
 			s.want(s.db, account, nextRow)
-			s.want(s.db, "select state::text from "+copied, "does not exist")
+			s.want(s.db, "select pin from "+s.wantExact(next), "does not exist")
 			if c.query != "" {
 				s.want(s.db, c.query, c.want)
 			}
@@ -157,11 +163,11 @@ func TestViewKeepsColumnsForOthers(t *testing.T) {
 	s := newSite(t)
 	old, next := s.programs()
 	copied := s.fill(old)
-	s.do("create view {v}.mine as select cents, pin from {v}.account; create view {v}.raw as select state from " + copied)
+	s.do("create view {v}.mine as select cents, pin from {v}.account; create view {v}.raw as select pin from " + copied)
 	analyst := s.analyst()
 	s.show(next)
 	s.want(analyst, account, nextRow)
-	s.want(analyst, "select count(*)::text from {v}.raw", "0")
+	s.want(analyst, "select count(pin)::text from {v}.raw", "0")
 	if !strings.Contains(s.log.String(), "view="+s.views+"._account_old_1") {
 		t.Errorf("the log does not name the kept view:\n%s", &s.log)
 	}
@@ -214,35 +220,20 @@ func TestViewWithRoles(t *testing.T) {
 	s.want(analyst, "select to_jsonb(a)::text from {v}_2.account a", nextRow)
 }
 
-func TestCopyForgetsDespiteRefusal(t *testing.T) {
-	s := newSite(t)
-	old, _ := s.programs()
-	s.putText(old, "b", "cents: 6")
-	copied := s.fill(old)
-	s.do("create unique index on " + copied + " ((state ->> 0)); delete from {store}.actors where key = 'a'; delete from {store}.meta where starts_with(name, '_cajun_')")
-	s.putText(old, "b", "cents: 7")
-	s.putText(old, "c", "cents: 7")
-	if _, err := s.keeper().check(deadline(t), []state.Table{old}); err == nil {
-		t.Error("the refusal is not reported")
-	}
-	s.want(s.db, "select count(*)::text from "+copied, "0")
-}
-
-// TestViewDuringBackup holds the old copy as pg_dump does.
+// TestViewDuringBackup holds the copy as pg_dump does.
 func TestViewDuringBackup(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	old, next := s.programs()
 	copied, backup, v := s.fill(old), admin(t), s.keeper()
 	backup.exec("begin; lock table " + copied + " in access share mode")
-	if _, err := v.check(deadline(t), []state.Table{next}); pgclient.Code(err) != lockNotAvailable {
+	if err := v.check(deadline(t), []state.Table{next}); pgclient.Code(err) != lockNotAvailable {
 		t.Errorf("got %v, want that the copy is locked", err)
 	}
 	s.want(s.db, account, nextRow)
-	s.want(s.db, "select count(*)::text from "+copied, "0")
 	backup.exec("commit")
 	s.check(v, next)
-	s.want(s.db, "select state::text from "+copied, "does not exist")
+	s.want(s.db, "select pin from "+copied, "does not exist")
 }
 
 // siteIn returns a site in a database of its own.
@@ -278,6 +269,7 @@ func TestViewAfterRestore(t *testing.T) {
 	s.do(`create publication everything for all tables; create table public.audit (tag text);
 create function public.audit() returns event_trigger language plpgsql as $$ begin insert into public.audit values (tg_tag); end $$;
 create event trigger audit on ddl_command_end execute function public.audit()`)
+	s.wantExact(next)
 	s.show(old)
 	s.want(s.db, account, nextRow)
 	s.want(s.db, "select distinct tag from public.audit", "COMMENT")
@@ -285,7 +277,7 @@ create event trigger audit on ddl_command_end execute function public.audit()`)
 	last.HasCopy = true
 	s.wantRest(s.show(last), last)
 	s.putText(old, "a", "cents: 6")
-	s.want(s.db, "select state::text from "+s.fill(last), "[6]")
+	s.want(s.db, "select total::text from "+s.fill(last), "6")
 	s.want(s.db, account, `{"key": "a", "total": 6}`)
 }
 
@@ -308,14 +300,16 @@ func TestViewOfRelease(t *testing.T) {
 		}
 		s.wantRest(s.show(table), table)
 		s.want(s.db, "select cents || detail::text from {v}.mine", `5{"type_url": ""}`)
-		s.want(s.db, "select state::text from "+s.store.schema+"."+view.Copy(parseMark(before).newest()), "does not exist")
+		s.want(s.db, "select state::text from "+s.store.schema+"."+view.Prefix+parseMark(before).newest()+"_copy", "does not exist")
 
-		// A node of that release finds its definition outdated, and fills the new copy. It cannot finish a replacement.
+		// A node of that release finds its definition outdated, and fills no copy. It cannot finish a replacement.
 		after, _ := s.query(s.db, comment)
 		if hasComments && parseMark(after).Definitions[0] != parseMark(before).newest() {
 			t.Errorf("the comment %s has lost the definition of %s", after, before)
 		}
-		s.do("select {v}._cajun_" + parseMark(after).newest() + "_fill(-1::bigint, ''::bytea)")
+		if strings.Contains(after, `"copy"`) {
+			t.Errorf("the comment %s announces a copy", after)
+		}
 		s.want(s.db, "drop function {v}._cajun_"+parseMark(after).newest()+"_this_view_needs_a_newer_cajun()", "is not a function")
 	}
 }

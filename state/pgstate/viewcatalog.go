@@ -25,6 +25,9 @@ type catalog struct {
 	objects   []object
 	// marks has the stored mark of each kind.
 	marks map[string]mark
+	// copies has the tables of sql_copy. hasCopyList is true if the store has what they share.
+	copies      []storedCopy
+	hasCopyList bool
 }
 
 // relation is a table or a view.
@@ -47,9 +50,9 @@ func (r relation) String() string { return view.Quote(r.Schema) + "." + view.Quo
 // isOld reports whether a view is from release v0.3.0.
 func (r relation) isOld() bool { return r.origin.Numbers == nil }
 
-// object is a function or a copy.
+// object is a function, a private view for a copy, or the copy of a release up to v0.4.0.
 type object struct {
-	// Sort is "routine" or "table". SQL is the name for statements.
+	// Sort is "routine", "view" or "table". SQL is the name for statements.
 	Sort, Name, SQL   string
 	IsOwned, IsNeeded bool
 }
@@ -95,8 +98,9 @@ const findObjects = `
 select 'routine', p.proname::text, p.oid::regprocedure::text, pg_has_role(p.proowner, 'usage'),
   exists (select from pg_depend d where d.refclassid = 'pg_proc'::regclass and d.refobjid = p.oid)
 from pg_proc p join pg_namespace n on n.oid = p.pronamespace where n.nspname = $1::text and starts_with(p.proname, $3::text)
-union all select 'table', c.relname::text, c.oid::regclass::text, pg_has_role(c.relowner, 'usage'), ` + isNeeded + `
-from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = $2::text and c.relkind = 'r' and starts_with(c.relname, $3::text)`
+union all select case c.relkind when 'r' then 'table' else 'view' end, c.relname::text, c.oid::regclass::text, pg_has_role(c.relowner, 'usage'), ` + isNeeded + `
+from pg_class c join pg_namespace n on n.oid = c.relnamespace
+where n.nspname = $2::text and (c.relkind = 'r' or c.relkind = 'v' and c.relname ~ '_(decoded|chosen)$') and starts_with(c.relname, $3::text)`
 
 // readCatalog reads the catalog of a store.
 func readCatalog(ctx context.Context, tx pgx.Tx, store string) (*catalog, error) {
@@ -122,6 +126,9 @@ func readCatalog(ctx context.Context, tx pgx.Tx, store string) (*catalog, error)
 	if c.objects, err = collect(ctx, tx, pgx.RowToStructByPos[object], findObjects, c.Schema, store, view.Prefix); err != nil {
 		return nil, err
 	}
+	if err := c.readCopies(ctx, tx); err != nil {
+		return nil, err
+	}
 	texts, err := collect(ctx, tx, pgx.RowTo[[]byte], inSchema(store, "select value from {schema}.meta where starts_with(name, $1::text)"), markPrefix)
 	for _, text := range texts {
 		m := parseMark(string(text))
@@ -143,7 +150,7 @@ func (c *catalog) viewsOf(kind string) []relation {
 	return slices.DeleteFunc(slices.Clone(c.relations), func(r relation) bool { return r.origin.Kind != kind })
 }
 
-// has reports whether a function or a copy exists.
+// has reports whether an object exists.
 func (c *catalog) has(name string) bool {
 	return slices.ContainsFunc(c.objects, func(o object) bool { return o.Name == name })
 }
@@ -171,17 +178,7 @@ func (c *catalog) missing(t state.Table) []string {
 	})
 }
 
-// copyOf returns the ID of the definition whose copy the views of a kind use, or "". They may be from another program.
-func (c *catalog) copyOf(kind string) string {
-	for _, r := range c.viewsOf(kind) {
-		if c.has(view.Copy(r.origin.ID)) {
-			return r.origin.ID
-		}
-	}
-	return ""
-}
-
-// leftovers returns the statements that drop what no view needs, and that bring lost comments back. A copy would keep deleted
+// leftovers returns the statements that drop what no view needs, and that bring lost comments back. An old copy would keep deleted
 // actors and hidden fields, so it becomes empty even if something prevents that it is dropped.
 func (c *catalog) leftovers() (statements []string) {
 	if c.lacksComment {

@@ -41,10 +41,27 @@ func (s *Store) DropViews(ctx context.Context, kind string) error {
 			strings.TrimSpace(refusal.Message+". "+refusal.Detail))
 	}
 	if err == nil {
+		err = v.dropCopies(ctx, kind)
+	}
+	if err == nil {
 		err = v.tidy(ctx)
 	}
 	if err != nil {
 		return fmt.Errorf("the views of %s cannot be dropped now: %w", kind, err)
 	}
 	return nil
+}
+
+// dropCopies drops the copies of a kind and of its collections.
+func (v *views) dropCopies(ctx context.Context, kind string) error {
+	c, err := v.read(ctx)
+	if err != nil {
+		return err
+	}
+	for _, stored := range c.copies {
+		if err == nil && string(stored.Kind) == kind {
+			err = v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error { return c.dropCopy(ctx, tx, stored) })
+		}
+	}
+	return err
 }

@@ -117,7 +117,7 @@ message Rows { repeated State cards = 1 [(cajun.v1.rows).key = "name, pin"]; rep
 			wants = append(wants, escape.Replace(want))
 		}
 		s.putRows(table, "go", entries...)
-		if _, err := s.keeper().check(deadline(t), []state.Table{table}); err != nil {
+		if err := s.keeper().check(deadline(t), []state.Table{table}); err != nil {
 			t.Fatal(err)
 		}
 		other(cfg)

@@ -62,10 +62,9 @@ var errBuilding = errors.New("the table is in use")
 // keepIndexes builds the indexes for the views of some tables, and builds them again if they are lost. It has a goroutine of its
 // own, because a build waits for all older transactions of the database.
 func (v *views) keepIndexes(ctx context.Context, tables []state.Table) {
-	isWatched := slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched })
 	backoff := sleep.Backoff{First: time.Second, Longest: v.pause}
 	for attempt := 1; ; attempt++ {
-		if v.checkIndexes(ctx, tables) == nil && !isWatched || !backoff.Wait(ctx, attempt) {
+		if v.checkIndexes(ctx, tables) == nil && !isWatched(tables) || !backoff.Wait(ctx, attempt) {
 			return
 		}
 	}
@@ -84,6 +83,11 @@ func (v *views) checkIndexes(ctx context.Context, tables []state.Table) (failure
 				"SQL reads all "+x.column+"s to find one, because an index is missing; the node tries again", err)
 		}
 		failure = cmp.Or(failure, err)
+	}
+	for _, t := range tables {
+		if t.HasCopy {
+			failure = cmp.Or(failure, v.warn(ctx, view.Identity(t), "the table of sql_copy lacks an index; the node tries again", v.indexCopy(ctx, t)))
+		}
 	}
 	return failure
 }

@@ -43,7 +43,7 @@ func (s *site) showHomes(tables ...state.Table) {
 	s.Helper()
 	s.do("delete from {store}.meta where starts_with(name, '" + view.Prefix + "')")
 	v := s.keeper()
-	if _, err := v.check(deadline(s), tables); err != nil {
+	if err := v.check(deadline(s), tables); err != nil {
 		s.Fatal(err)
 	}
 	until(s.T, "autovacuum has left the tables", func() bool {
@@ -85,6 +85,7 @@ analyze {store}.actors, {store}.actor_rows, {store}.collections, {store}.collect
 		found int
 	}
 	queries := []query{
+		{"select count(n) from {v}.user where home = '7'", each},
 		{"select count(n) from {v}.room where home = '7'", each},
 		{"select count(n) from {v}.room where home in ('7', '77')", 2 * each},
 		{"select count(n) from (values ('7'), ('8')) t (name), lateral (select n from {v}.room where home = t.name offset 0) r", 2 * each},
@@ -93,8 +94,7 @@ analyze {store}.actors, {store}.actor_rows, {store}.collections, {store}.collect
 		{"select count(text) from {v}.room join {v}.room_messages using (home, key) where home = '7'", 2 * each},
 	}
 	if s.db.number("select current_setting('server_version_num')::int") >= 140000 { // see findIndex
-		queries = append(queries, query{"select count(n) from {v}.user where home = '7'", each})
-		// With more actors, only a right estimate keeps the server from reading the whole copy.
+		// With more actors, only a right estimate keeps the server from reading a whole table.
 		if plan, _ := s.query(s.db, "explain select from cajun.actors where cajun.home_of(key) = '7'"); !strings.Contains(plan, fmt.Sprintf(" rows=%d ", 2*each)) {
 			t.Errorf("the server does not expect %d actors in a home:\n%s", 2*each, plan)
 		}

@@ -18,16 +18,17 @@ type mark struct {
 	// not bring old columns back.
 	Definitions []string `json:"definitions"`
 	// Shown has the fields that the views show.
-	Shown   []string `json:"shown"`
-	HasCopy bool     `json:"copy,omitempty"`
+	Shown []string `json:"shown"`
 
 	// Hidden has the fields that the newest program hides, and those of older programs that have started since then.
 	Hidden []string `json:"hidden,omitempty"`
-	// Used is the ID of the definition that the views have. Names has its functions and its copy, and Schema is where the
+	// Used is the ID of the definition that the views have. Names has its functions, and Schema is where the
 	// functions are.
 	Used   string   `json:"used,omitempty"`
 	Names  []string `json:"names,omitempty"`
 	Schema string   `json:"schema,omitempty"`
+	// KnowsCopies is false if a node of release v0.4.0 has written the mark. Its views cannot read the table of sql_copy.
+	KnowsCopies bool `json:"copies,omitempty"`
 }
 
 // maxDefinitions bounds mark.Definitions.
@@ -52,7 +53,7 @@ func (m mark) String() string {
 // comment returns the comment of a view. It tells nodes of release v0.3.0 which programs are outdated, and which functions
 // they must not drop.
 func (m mark) comment() string {
-	return mark{Kind: m.Kind, Definitions: withNewest(m.Definitions, m.Used), Shown: m.Shown, HasCopy: m.HasCopy}.String()
+	return mark{Kind: m.Kind, Definitions: withNewest(m.Definitions, m.Used), Shown: m.Shown}.String()
 }
 
 // newest returns the result of view.Program for the newest program, or "".
@@ -99,6 +100,9 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 		// A node of release v0.4.0 has made the view. It leaves that of a newer program alone.
 		m.Definitions, isStale, isStart = withNewest(m.Definitions, program), true, true
 	}
+	if t.HasCopy && !m.KnowsCopies && (isStart || showsSame) { // the same for a view that reads no table
+		m.Definitions, isStale, isStart = withNewest(m.Definitions, program), true, true
+	}
 	if isNew || isOld && (hides || showsSame) {
 		m.Definitions, m.Hidden, isStale = withNewest(m.Definitions, program), own.Hidden, true
 	} else if added := without(own.Hidden, m.Hidden); isStart && m.reveals(t, added) {
@@ -126,7 +130,7 @@ func isHistory(t state.Table) bool { return t.Collection != nil && t.Collection.
 
 // change returns the change that gives the views of a table a definition.
 func (c *catalog) change(t state.Table, m mark, d view.Definition, isNew bool) *viewChange {
-	m.Kind, m.Shown, m.HasCopy, m.Used, m.Names, m.Schema = view.Identity(t), d.Shown, t.HasCopy, d.ID, d.Names, c.Schema
+	m.Kind, m.Shown, m.KnowsCopies, m.Used, m.Names, m.Schema = view.Identity(t), d.Shown, true, d.ID, d.Names, c.Schema
 	return &viewChange{mark: m, definition: d, isNew: isNew}
 }
 

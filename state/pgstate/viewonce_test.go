@@ -56,7 +56,7 @@ func (s *site) showLists(n, lists int, hasCopy bool) {
 	s.putRows(historyOf(rooms), "first", entries...)
 	s.putText(rooms, "first", `number: 1 list0: "a"`)
 	s.multiply(n - 1)
-	if _, err := s.keeper().check(deadline(s), []state.Table{rooms, messages, historyOf(rooms)}); err != nil {
+	if err := s.keeper().check(deadline(s), []state.Table{rooms, messages, historyOf(rooms)}); err != nil {
 		s.Fatal(err)
 	}
 	s.do(fmt.Sprintf(`create table {v}.facts as select i::text as key, i::int8 as number from generate_series(1, %d) i, generate_series(1, 10);
@@ -75,7 +75,7 @@ func TestViewDecodesJSONOnce(t *testing.T) {
 			s.showLists(n, c.lists, c.hasCopy)
 			if c.hasCopy {
 				s.wantCalls("select * from room", 0, 0)
-				s.do("update {store}.actors set record = overlay(record placing 'outdated' from 3)")
+				s.do("truncate {store}.room_copy")
 			}
 			for _, sql := range []string{
 				"select list0 -> 0, list0 -> 1 from {t} where list0 ? 'a'",

@@ -45,7 +45,6 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 			continue
 		}
 		t := tables[at]
-		t.HasCopy = false
 		if m, _ := c.markOf(r.origin.Kind); number == rowspec.HistoryNumber {
 			t.State, t.Collection = rowspec.HistoryWith(0).Row, t.PastHistory
 		} else if t.Removed != nil && slices.ContainsFunc(t.Removed.Hidden[uint32(number)], func(f protoreflect.FieldDescriptor) bool {

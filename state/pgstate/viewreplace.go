@@ -79,18 +79,12 @@ func (r *replacement) takeNames() {
 }
 
 // allow returns the statements that give rights on new objects. Everybody may call the functions, because they read no table
-// with other rights than the caller's. A copy gets the rights of actor_rows, so all nodes can fill it. For that they also need
-// the schema of the functions.
+// with other rights than the caller's.
 const allow = `
-with rights as (select a.privilege_type as name, case a.grantee when 0 then 'public' else a.grantee::regrole::text end as role, a.grantee
-  from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a where c.oid = format('%I.actor_rows', $2::text)::regclass)
 select format('grant execute on routine %s to public', p.oid::regprocedure) from pg_proc p join pg_namespace n on n.oid = p.pronamespace
-  where n.nspname = $1::text and p.proname::text = any ($3::text[]) and not has_function_privilege('public', p.oid, 'execute')
-union all select format('grant %s on %I.%I to %s', name, $2::text, $4::text, role) from rights where $4::text = any ($3::text[])
-union all select format('grant usage on schema %I to %s', $1::text, role) from rights
-  where $4::text = any ($3::text[]) and name = 'DELETE' and grantee <> 0 and not has_schema_privilege(grantee, $1::text, 'usage')`
+  where n.nspname = $1::text and p.proname::text = any ($2::text[]) and not has_function_privilege('public', p.oid, 'execute')`
 
-// createObjects creates the schema, the functions and the copy, unless they exist.
+// createObjects creates the schema and the functions, unless they exist.
 func (r *replacement) createObjects(ctx context.Context) error {
 	if !r.exists {
 		create := fmt.Sprintf("create schema %s authorization %s; comment on schema %[1]s is %[3]s", view.Quote(r.Schema), view.Quote(r.role),
@@ -111,7 +105,7 @@ func (r *replacement) createObjects(ctx context.Context) error {
 	if _, err := r.tx.Exec(ctx, d.Objects); err != nil {
 		return err
 	}
-	if err := runGenerated(ctx, r.tx, allow, r.Schema, r.Store, d.Names, view.Copy(d.ID)); err != nil {
+	if err := runGenerated(ctx, r.tx, allow, r.Schema, d.Names); err != nil {
 		return err
 	}
 	objects, err := collect(ctx, r.tx, pgx.RowToStructByPos[object], findObjects, r.Schema, r.Store, view.Prefix+d.ID)

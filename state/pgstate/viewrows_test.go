@@ -106,7 +106,7 @@ func TestViewOfRowsHasKeysOfActors(t *testing.T) {
 			s.putRows(messages, key, "number: 1")
 		}
 		rooms.HasCopy = true
-		if _, err := s.keeper().check(deadline(t), []state.Table{rooms, messages}); err != nil {
+		if err := s.keeper().check(deadline(t), []state.Table{rooms, messages}); err != nil {
 			t.Fatal(err)
 		}
 		other(cfg)

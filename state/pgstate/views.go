@@ -13,7 +13,6 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
@@ -32,24 +31,30 @@ type views struct {
 	warned map[string]string
 	// hasNotedHidden is true after noteHidden.
 	hasNotedHidden bool
+	// wishes has the copies that this node does not want, by their IDs. It drops them after the time grace.
+	wishes map[string]wish
+	grace  time.Duration
 }
 
 func newViews(store *Store, log *slog.Logger) *views {
-	return &views{store: store, log: log, pause: viewPause, found: make(map[string]bool), warned: make(map[string]string)}
+	return &views{store: store, log: log, pause: viewPause, grace: copyGrace, found: make(map[string]bool), warned: make(map[string]string)}
 }
 
 // keep implements Store.View.
 func (v *views) keep(ctx context.Context, tables []state.Table) {
 	var indexes sync.WaitGroup
 	defer indexes.Wait()
-	indexes.Go(func() {
-		(&views{store: v.store, log: v.log, pause: v.pause, warned: make(map[string]string)}).keepIndexes(ctx, tables)
-	})
-	isWatched := slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched })
+	builder := newViews(v.store, v.log)
+	builder.pause = v.pause
+	indexes.Go(func() { builder.keepIndexes(ctx, tables) })
 	backoff := sleep.Backoff{First: time.Second, Longest: v.pause}
 	for attempt := 1; ; attempt++ {
-		if hasCopies, err := v.check(ctx, tables); err == nil {
-			if !hasCopies && !isWatched {
+		err := v.check(ctx, tables)
+		if errors.Is(err, errUnfinished) && ctx.Err() == nil {
+			continue
+		}
+		if err == nil {
+			if !isWatched(tables) {
 				return
 			}
 			backoff.First = backoff.Longest // only failures before the first success have shorter pauses
@@ -60,20 +65,25 @@ func (v *views) keep(ctx context.Context, tables []state.Table) {
 	}
 }
 
-// check changes the views that are not right, drops what they no longer need, and makes a pass over the copies. It logs and
+// isWatched reports whether a node must look at the views of some tables again and again.
+func isWatched(tables []state.Table) bool {
+	return slices.ContainsFunc(tables, func(t state.Table) bool { return t.IsWatched || t.HasCopy })
+}
+
+// check changes the views that are not right, drops what they no longer need, and works on the copies. It logs and
 // returns what fails.
-func (v *views) check(ctx context.Context, tables []state.Table) (hasCopies bool, err error) {
+func (v *views) check(ctx context.Context, tables []state.Table) error {
 	const outdated = "SQL does not see the present fields of a kind; its actors work, and the node tries again"
 	const unknown = "the SQL views of the kinds cannot be checked; the node tries again"
 	if !v.hasNotedHidden {
 		if err := v.warn(ctx, "all", unknown, v.noteHidden(ctx, tables)); err != nil {
-			return false, err
+			return err
 		}
 		v.hasNotedHidden = true
 	}
 	c, err := v.read(ctx)
 	if v.warn(ctx, "all", unknown, err) != nil {
-		return false, err
+		return err
 	}
 	var failures []error
 	for _, t := range tables {
@@ -87,16 +97,10 @@ func (v *views) check(ctx context.Context, tables []state.Table) (hasCopies bool
 	if failures = append(failures, v.hideInRemoved(ctx, c, tables)...); len(failures) > 0 || len(c.leftovers()) > 0 {
 		failures = append(failures, v.warn(ctx, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
 		if c, err = v.read(ctx); err != nil {
-			return false, errors.Join(append(failures, err)...)
+			return errors.Join(append(failures, err)...)
 		}
 	}
-	for _, t := range tables {
-		if id := c.copyOf(view.Identity(t)); id != "" {
-			hasCopies = true
-			failures = append(failures, v.warn(ctx, t.Kind+" (copy)", "the copy of a kind's states is not updated; SQL decodes them instead", v.fill(ctx, c.Place, id)))
-		}
-	}
-	return hasCopies, errors.Join(failures...)
+	return errors.Join(append(failures, v.checkCopies(ctx, c, tables)...)...)
 }
 
 // warn logs an error unless it is the same as the one before, and returns it.
@@ -182,13 +186,27 @@ func (v *views) update(ctx context.Context, t state.Table, plan func(*catalog, s
 	return nil
 }
 
+// viewLayers is the number of objects below a view: the two views for a copy, and the source.
+const viewLayers = 3
+
 // tidy runs the statements of catalog.leftovers. One that fails, such as for a table that a backup holds, does not stop the others.
+// Each round frees what the dropped views have needed.
 func (v *views) tidy(ctx context.Context) error {
 	var failure error
 	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
 		failure = nil
-		for _, sql := range c.leftovers() {
-			failure = cmp.Or(failure, attempt(ctx, tx, sql))
+		for done, round := []string{}, 0; round < viewLayers; round++ {
+			next := without(c.leftovers(), done)
+			if len(next) == 0 {
+				break
+			}
+			for _, sql := range next {
+				failure, done = cmp.Or(failure, attempt(ctx, tx, sql)), append(done, sql)
+			}
+			var err error
+			if c, err = readCatalog(ctx, tx, c.Store); err != nil {
+				return err
+			}
 		}
 		return nil
 	})
@@ -204,35 +222,4 @@ returning 1`
 // claim returns pgx.ErrNoRows unless this node may do some work: it has begun it, or no node has claimed it for the time since.
 func claim(ctx context.Context, tx pgx.Tx, store, work string, since time.Duration, hasBegun bool) error {
 	return tx.QueryRow(ctx, inSchema(store, claimWork), view.Prefix+work, hasBegun, since.Seconds()).Scan(nil)
-}
-
-// passPause is the shortest time between two passes over a copy.
-const passPause = 50 * time.Second
-
-// fill makes a pass over a copy, unless another node has just done that. The pass rests as long as it works, because commits
-// come first. If the database refuses new copies, such as for an index of a user, the pass still deletes the outdated ones.
-func (v *views) fill(ctx context.Context, p view.Place, id string) (refusal error) {
-	shard, key := new(int64(-1)), []byte{}
-	for hasBegun := false; shard != nil; hasBegun = true {
-		began, afterShard, afterKey := time.Now(), *shard, key
-		step := func(arguments string) error {
-			return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-				if err := claim(ctx, tx, p.Store, id, passPause, hasBegun); err != nil {
-					return err
-				}
-				return tx.QueryRow(ctx, "select * from "+p.Fill(id)+arguments, afterShard, afterKey).Scan(&shard, &key)
-			})
-		}
-		err := step("($1::bigint, $2::bytea)")
-		if errors.Is(err, pgx.ErrNoRows) || !hasBegun && pgclient.Code(err) == lockNotAvailable {
-			return nil // another node works on it
-		}
-		if pgclient.Code(err) != "" {
-			refusal, err = cmp.Or(refusal, err), step("($1::bigint, $2::bytea, only_delete => true)")
-		}
-		if err != nil || shard != nil && !sleep.For(ctx, time.Since(began)) {
-			return cmp.Or(refusal, err)
-		}
-	}
-	return refusal
 }

@@ -68,11 +68,11 @@ func (s *site) show(t state.Table) *views {
 	return v
 }
 
-// check lets a node look at its views, a long time after the last pass over a copy.
+// check lets a node look at its views, a long time after the last claim.
 func (s *site) check(v *views, t state.Table) {
 	s.Helper()
 	s.db.exec("delete from " + s.store.schema + ".meta where starts_with(name, '" + view.Prefix + "')")
-	if _, err := v.check(deadline(s), []state.Table{t}); err != nil {
+	if err := v.check(deadline(s), []state.Table{t}); err != nil {
 		s.Fatal(err)
 	}
 }
@@ -258,36 +258,6 @@ func TestViewWithoutRights(t *testing.T) {
 	s.show(table)
 	s.want(s.db, "select count(cents)::text from {v}.account", "0")
 	s.wantBarriers()
-}
-
-func TestViewWithCopy(t *testing.T) {
-	s := newSite(t)
-	table := declare(t, "a.Account", "int64 cents = 1;")
-	for i := range 3 {
-		s.putText(table, fmt.Sprint(i), fmt.Sprint("cents: ", i+1))
-	}
-	table.HasCopy = true
-	copied := s.fill(table)
-	s.db.exec("update " + copied + " set state = '[100]'") // shows which rows come from the copy
-	s.putText(table, "0", "cents: 7")
-	s.putText(table, "3", "cents: 8")
-	s.db.exec("delete from " + s.store.schema + ".actors where key = '1'")
-	s.want(s.db, "select key || '=' || cents from {v}.account order by 1", "0=7\n2=100\n3=8")
-	s.fill(table)
-	s.want(s.db, "select state::text from "+copied+" order by key", "[7]\n[100]\n[8]")
-	table.HasCopy = false
-	s.show(table)
-	s.want(s.db, "select state::text from "+copied, "does not exist")
-}
-
-// fill shows a table, makes a pass over its copy, and returns the name of the copy.
-func (s *site) fill(t state.Table) string {
-	s.Helper()
-	c, err := s.show(t).read(deadline(s))
-	if err != nil {
-		s.Fatal(err)
-	}
-	return s.store.schema + "." + view.Copy(c.copyOf(t.Kind))
 }
 
 // TestViewPlans checks how often PostgreSQL decodes a state, and that it expects all rows.

@@ -46,5 +46,6 @@ func (r *replacement) define(v relation, options []string, query string) string 
 // mustLeaveSource reports whether an administrator has changed a view so that it may no longer read its source. A node
 // without the rights of the new owner leaves it, because it would take the view from that owner.
 func (r relation) mustLeaveSource() bool {
-	return r.HasOtherRights && r.IsOwned && strings.Contains(r.Query, view.Source(r.origin.ID))
+	return r.HasOtherRights && r.IsOwned &&
+		(strings.Contains(r.Query, view.Source(r.origin.ID)) || strings.Contains(r.Query, view.Chosen(r.origin.ID)))
 }

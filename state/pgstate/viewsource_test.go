@@ -37,7 +37,7 @@ func (s *site) showRooms(sizes ...int) {
 		s.putText(rooms, fmt.Sprint(size), fmt.Sprintf(`n: %d text: "%d"`, size, size+1))
 	}
 	s.putText(rooms, "first", "n: 1")
-	if _, err := s.keeper().check(deadline(s), []state.Table{rooms, messages, history}); err != nil {
+	if err := s.keeper().check(deadline(s), []state.Table{rooms, messages, history}); err != nil {
 		s.Fatal(err)
 	}
 }

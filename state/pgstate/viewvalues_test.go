@@ -97,7 +97,7 @@ func TestViewReadsAnyBytes(t *testing.T) {
 		s.show(table)
 		s.want(s.db, "select count(to_jsonb(t))::text from {v}.thing t", fmt.Sprint(n))
 		table.HasCopy = true
-		s.want(s.db, "select count(state)::text from "+s.fill(table), fmt.Sprint(n))
+		s.want(s.db, "select count(*)::text from "+s.fill(table), fmt.Sprint(n))
 		s.want(s.db, "select count(to_jsonb(t))::text from {v}.thing t", fmt.Sprint(n))
 	}
 }

@@ -18,10 +18,14 @@ declare
   total int := current_setting('spread.total');
   t text;
 begin
+  -- The nodes correct the tables of sql_copy after their start, and create these triggers again.
+  drop function if exists cajun._copy_on_actors, cajun._copy_on_actor_rows, cajun._copy_on_collections, cajun._copy_on_collection_rows cascade;
   if to_regclass('cajun.collection_rows') is not null then
     delete from cajun.collection_rows where owner in (select id from cajun.collections where shard % total <> place - 1);
   end if;
-  for t in select table_name from information_schema.columns where table_schema = 'cajun' and column_name = 'shard' loop
+  for t in select table_name from information_schema.columns where table_schema = 'cajun' and column_name = 'shard'
+    and table_name in ('fences', 'actors', 'actor_rows', 'agendas', 'index_entries', 'collections')
+  loop
     execute format('delete from cajun.%I where shard %% %s <> %s', t, total, place - 1);
   end loop;
   update cajun.meta

@@ -135,7 +135,7 @@ func TestQueries(t *testing.T) {
 		case "sql":
 			statements = append(statements, strings.TrimRight(b.text, ";\n"))
 		case "sh":
-			wait := "until " + pgserver.Binaries() + "/psql '" + server + "' -c 'table actors.auction' >/dev/null 2>&1; do :; done\n"
+			wait := "until " + pgserver.Binaries() + "/psql '" + server + "' -c 'table cajun.auction_copy' >/dev/null 2>&1; do :; done\n"
 			f.Write("queries.sh", wait+strings.ReplaceAll(b.text, "127.0.0.1:8080", gateway))
 		}
 	}
@@ -148,6 +148,9 @@ func TestQueries(t *testing.T) {
 		t.Errorf("the commands print:\n%s", out)
 	}
 	db := pgtest.Connect(t, server)
+	for sql := range strings.Lines(statements[len(statements)-1]) { // for the real table
+		db.Do(sql)
+	}
 	db.Do("create role analyst; " + statements[1] + "\n; set role analyst")
 	if n := db.Number("select sum::int from (" + statements[0] + ") report"); n != 210 {
 		t.Errorf("the report has %d of 210 cents", n)

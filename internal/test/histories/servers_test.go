@@ -10,6 +10,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	historiesv1 "github.com/cajun-go/cajun/internal/test/histories/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
@@ -41,9 +43,37 @@ func onServer(t *testing.T, ways []way, open func(name string) (backend, error))
 func TestRandomRowsOnPostgres(t *testing.T) {
 	thorough.Only(t, "it starts a PostgreSQL")
 	server := pgtest.New(t, "fsync = off\n")
+	tables := copiedTables(t)
 	onServer(t, nil, func(name string) (backend, error) {
-		return pgstate.Open(t.Context(), server.Conn, pgstate.WithSchema(name))
+		store, err := pgstate.Open(t.Context(), server.Conn, pgstate.WithSchema(name))
+		if err != nil {
+			return nil, err
+		}
+		ctx, stop := context.WithCancel(t.Context())
+		var views sync.WaitGroup
+		defer views.Wait()
+		defer stop() // so only the commits write the tables
+		views.Go(func() { store.View(ctx, tables, slog.New(slog.DiscardHandler)) })
+		db := pgtest.Connect(t, server.Conn)
+		db.AwaitCopies(name, len(tables))
+		t.Cleanup(func() { db.CompareCopies(name, len(tables)) })
+		return store, nil
 	})
+}
+
+// copiedTables returns the chains and their collections with the option sql_copy.
+func copiedTables(t *testing.T) []state.Table {
+	const kind = "histories.v1.Chain"
+	tables := []state.Table{{Kind: kind, Name: kind, State: new(historiesv1.State).ProtoReflect().Descriptor(), HasCopy: true}}
+	collections, err := rowspec.All(new(historiesv1.ChainRows).ProtoReflect().Descriptor())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range collections {
+		tables = append(tables, state.Table{Kind: kind, Name: kind, State: c.Row, HasCopy: true,
+			Collection: &state.CollectionTable{Number: c.Number, Name: c.Name, Key: c.Key}})
+	}
+	return tables
 }
 
 func TestRandomRowsOnEtcd(t *testing.T) {

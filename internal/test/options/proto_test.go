@@ -11,6 +11,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"google.golang.org/protobuf/reflect/protoregistry"
+	"google.golang.org/protobuf/types/dynamicpb"
 	"google.golang.org/protobuf/types/known/durationpb"
 
 	"github.com/cajun-go/cajun"
@@ -21,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -59,6 +62,31 @@ func TestSQLCopy(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestSQLCopyOfRows checks that each collection has its own option, and that the store gets the indexes of the kind.
+func TestSQLCopyOfRows(t *testing.T) {
+	rows := protosource.Compile(t, `syntax = "proto3"; package copied; import "cajun/v1/options.proto"; message Row { int64 n = 1; }
+message Rows { repeated Row a = 1 [(cajun.v1.rows) = {key: "n" sql_copy: true}]; repeated Row b = 2 [(cajun.v1.rows).key = "n"]; }`).Messages()
+	for i := range rows.Len() {
+		if _, err := protoregistry.GlobalTypes.FindMessageByName(rows.Get(i).FullName()); err == nil {
+			continue // the test runs again
+		}
+		if err := protoregistry.GlobalTypes.RegisterMessage(dynamicpb.NewMessageType(rows.Get(i))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	bubble.Test(t, func(t *testing.T) {
+		k, store := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: "copied.Rows"}), &viewer{Store: memstate.New()}
+		k.kind.Indexes = []cajun.Index{{Name: "1:int", Fields: "value"}}
+		if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		if got := store.tables; len(got) != 3 || got[0].HasCopy || !got[1].HasCopy || got[2].HasCopy || got[0].Indexes.Fields[0][0] != "value" {
+			t.Errorf("the store gets %+v", got)
+		}
+	})
 }
 
 // TestHistory checks the options history and history_ttl. Package audit tests the entries.

@@ -204,9 +204,9 @@ func (d *differ) compareOptions() {
 		}
 	}
 	if d.now.GetSqlCopy() && !d.latest.GetSqlCopy() {
-		d.add(difference{change: "builds the copy for SQL", part: declared.State})
+		d.add(difference{change: "builds the table of sql_copy", part: declared.State})
 	} else if d.latest.GetSqlCopy() && !d.now.GetSqlCopy() {
-		d.add(difference{change: "deletes the copy for SQL", part: declared.State})
+		d.add(difference{change: "drops the table of sql_copy, with the indexes that you have added", part: declared.State})
 	}
 	if d.now.GetHasState() && !d.latest.GetHasState() {
 		d.add(difference{change: "adds a state", back: staysUnused})

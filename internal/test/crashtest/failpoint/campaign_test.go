@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
@@ -71,11 +72,21 @@ func failAt(t *testing.T, s settings, aims []aim) {
 	for _, w := range l.audit(auditTimeout) {
 		t.Error(w)
 	}
+	compareCopies(t, s)
 	t.Logf("%d calls; audited after %v", l.next.Load(), time.Since(began))
 	for _, a := range aims {
 		if d.done[a.point] == 0 {
 			t.Errorf("no node reached the point %s, so no failure was tested there", a.point)
 		}
+	}
+}
+
+// compareCopies checks that the table of sql_copy equals the actors.
+func compareCopies(t *testing.T, s settings) {
+	if s.Postgres != "" && s.Without == "" {
+		db := pgtest.Connect(t, s.Postgres)
+		defer db.Close(t.Context())
+		db.CompareCopies(cajunpg.Schema(s.Cluster), 1)
 	}
 }
 
@@ -123,7 +134,7 @@ func failAtRandom(t *testing.T, rnd *rand.Rand, chosen []point, kills int, s set
 		for _, w := range l.audit(auditTimeout) {
 			t.Errorf("round %d: %s", round, w)
 		}
-		if t.Failed() {
+		if compareCopies(t, s); t.Failed() {
 			t.Logf("the failures of round %d: %v", round, d)
 		}
 		for name, n := range d.done {

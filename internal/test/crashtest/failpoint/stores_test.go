@@ -4,6 +4,7 @@ package failpoint
 
 import (
 	"context"
+	"log/slog"
 	"slices"
 	"strings"
 
@@ -19,6 +20,16 @@ type watchedState struct {
 	wire *wire
 	// seal is a text that every request for a seal contains.
 	seal string
+}
+
+// View implements state.Viewer, with the option sql_copy for all kinds.
+func (s *watchedState) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
+	for i := range tables {
+		tables[i].HasCopy = true
+	}
+	if viewer, ok := s.Store.(state.Viewer); ok {
+		viewer.View(ctx, tables, log)
+	}
 }
 
 // Seal implements state.Store.

@@ -171,8 +171,13 @@ func (c *Conn) Number(sql string, args ...any) int {
 // Until polls a condition. The pauses grow, because each poll may be a query.
 func Until(t testing.TB, what string, holds func() bool) {
 	t.Helper()
+	within(t, 30*time.Second, what, holds)
+}
+
+func within(t testing.TB, limit time.Duration, what string, holds func() bool) {
+	t.Helper()
 	for began := time.Now(); !holds(); <-time.After(min(2*time.Millisecond+time.Since(began)/16, 50*time.Millisecond)) {
-		if time.Since(began) > 30*time.Second {
+		if time.Since(began) > limit {
 			t.Fatalf("timed out waiting until %s", what)
 		}
 	}

@@ -18,6 +18,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 )
 
 // TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns all of them to the
@@ -26,7 +28,13 @@ import (
 func TestRollingUpdate(t *testing.T) {
 	besideNewest(t, func(t *testing.T, released string) {
 		for name, open := range map[string]func(*testing.T) stores{"etcd": newEtcd, "postgres": newPostgres} {
-			t.Run(name, func(t *testing.T) { (&cluster{stores: open(t)}).update(released, compile(t, present, program)) })
+			t.Run(name, func(t *testing.T) {
+				c := &cluster{stores: open(t)}
+				if name == "postgres" {
+					c.db, c.args = pgtest.Connect(t, c.address), append(c.args, "-copies")
+				}
+				c.update(released, compile(t, present, program))
+			})
 		}
 	})
 }
@@ -49,6 +57,9 @@ func (c *cluster) update(released, current string) {
 		nodes[next.node] = c.start(next.binary, fmt.Sprintf("node-%d-%d", next.node, step))
 		c.stop(old)
 		c.await(clients)
+		if c.db != nil && step >= 2 {
+			c.checkCopies()
+		}
 	}
 	stopWeb()
 	for _, p := range clients {
@@ -62,6 +73,16 @@ func (c *cluster) update(released, current string) {
 	for _, p := range nodes {
 		c.stop(p)
 	}
+}
+
+// checkCopies checks that the views read exact tables, and that the copies of the release are gone.
+func (c *cluster) checkCopies() {
+	c.t.Helper()
+	const views = "select count(*) from pg_views where schemaname = 'actors' and viewname !~ 'history'"
+	c.db.CompareCopies("cajun", c.db.Number(views))
+	pgtest.Until(c.t, "no view and no copy of the release is left", func() bool {
+		return c.db.Number(views+" and definition !~ '_chosen'")+c.db.Number("select count(*) from pg_tables where tablename ~ '^_cajun_'") == 0
+	})
 }
 
 // pause waits for d. It returns false if ctx ends first.
@@ -79,6 +100,8 @@ func pause(ctx context.Context, d time.Duration) bool {
 // cluster is the nodes and the clients of a test.
 type cluster struct {
 	stores
+	// db is set if the nodes have the option sql_copy.
+	db *pgtest.Conn
 
 	mu       sync.RWMutex
 	gateways map[string]bool

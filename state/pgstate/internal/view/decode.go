@@ -266,9 +266,7 @@ func (g *generator) value(f protoreflect.FieldDescriptor, begin int) string {
 	case protoreflect.StringKind: // a text without escapes is ASCII, and needs no check
 		size := fmt.Sprintf("get_byte(raw, at + %d)", begin)
 		short := fmt.Sprintf("encode(substr(raw, at + %d, %s), 'escape')", begin+2, size)
-		return fmt.Sprintf("case when %[1]s < 128 and octet_length(%[2]s) = %[1]s then %[2]s "+
-			"when %[1]s > 127 and strpos(encode(%[3]s, 'escape'), chr(92)) = 0 then encode(%[3]s, 'escape') else %[4]s(%[3]s) end",
-			size, short, g.content(f, begin), function("text"))
+		return fmt.Sprintf("case when %[1]s < 128 and octet_length(%[2]s) = %[1]s then %[2]s else %[3]s end", size, short, call("string", fmt.Sprint("raw, at + ", begin)))
 	case protoreflect.BytesKind:
 		return g.content(f, begin)
 	case protoreflect.BoolKind:

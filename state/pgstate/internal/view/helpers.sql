@@ -56,6 +56,14 @@ begin
   return convert_from(raw, 'UTF8');
 end $f$;
 
+-- string returns the text whose length is at a position. It is not part of its callers, because each transaction prepares their expressions again.
+create or replace function {f}string(raw bytea, at int) returns text language plpgsql stable parallel safe as $f$
+begin
+  raw := case when get_byte(raw, at) < 128 then substr(raw, at + 2, get_byte(raw, at))
+    else substr(raw, at + 1 + {f}size(raw, at), ({f}varint(raw, at) & 1073741823)::int) end;
+  return case when octet_length(encode(raw, 'escape')) = length(raw) then encode(raw, 'escape') else {f}text(raw) end;
+end $f$;
+
 -- map returns the entries of a map as an object. A key with an escape can look like another key, and then gets a backslash.
 create or replace function {f}map(entries jsonb[]) returns jsonb language sql immutable parallel safe as $f$
 select jsonb_object_agg((e ->> 'key') || repeat(chr(92), case when (e -> 'escaped')::boolean then n::int - 1 else 0 end), e -> 'value')

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/released/forum"
+	"github.com/cajun-go/cajun/state/pgstate"
 )
 
 // grace is the time for a node to hand over its actors.
@@ -32,12 +33,22 @@ func main() {
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
 	shelves := flag.Bool("shelves", false, "also host shelves")
 	billers := flag.Bool("billers", false, "also host billers")
+	copies := flag.Bool("copies", false, "set sql_copy everywhere")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
 	store := cajunetcd.With(clientv3.Config{Endpoints: []string{*etcd}})
 	if *postgres != "" {
 		store = cajunpg.With(*postgres)
+	}
+	if *copies {
+		records, err := pgstate.Open(ctx, *postgres)
+		if err != nil {
+			fmt.Fprintln(os.Stderr, *name, err)
+			os.Exit(1)
+		}
+		defer records.Close()
+		store = cajun.Options(cajunpg.Metadata(*postgres), cajun.WithState(copying{records}))
 	}
 	opts := cajun.Options(store, cajun.WithName(*name),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(unexpected{}, &slog.HandlerOptions{Level: slog.LevelWarn}))))

@@ -1,0 +1,319 @@
+package view
+
+import (
+	_ "embed"
+	"fmt"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/state"
+)
+
+// A copy is the table of the option sql_copy. Triggers on the store's tables write it, so nodes of all releases keep it exact. It has
+// decoders of its own, with names that no older release drops. Its table is only altered, so it keeps what administrators have added.
+//
+// A commit never fails for a copy. Rows that it cannot write go to a backlog, and the nodes write them later. A new or altered copy
+// gets a pass over all rows. The views read the private view Chosen. That reads the table while it is exact, and else the view Decoded.
+
+//go:embed copy.sql
+var copySQL string
+
+// CopyPrefix begins the names of all that copies need, except for their tables and views.
+const CopyPrefix = "_copy_"
+
+// writer is the application_name with which Cajun writes a copy.
+const writer = "'cajun sql_copy'"
+
+// maxDecoded bounds the bytes that a commit decodes for a copy with JSON, because long lists would use up the time of the commit.
+const maxDecoded = 512 << 10
+
+// CopyOf names the kind or the collection of a copy.
+type CopyOf struct {
+	Kind []byte
+	// Number is that of the collection, or 0.
+	Number uint32
+}
+
+// CopyFor returns the CopyOf for a table.
+func CopyFor(t state.Table) CopyOf {
+	if t.Collection == nil {
+		return CopyOf{Kind: []byte(t.Kind)}
+	}
+	return CopyOf{[]byte(t.Kind), t.Collection.Number}
+}
+
+// ID identifies the copy in its store.
+func (o CopyOf) ID() string { return hash(fmt.Sprintf("%s/%d", o.Kind, o.Number)) }
+
+// SharedByCopies returns the statements that create or replace what all copies of a store share.
+func SharedByCopies(store string, all []CopyOf) string {
+	prefix := Quote(store) + "." + CopyPrefix
+	var kinds []string
+	calls, ofKind, ofCollection := "", "case when false then ''", "case when false then ''"
+	for _, o := range all {
+		calls += fmt.Sprintf("if id = '%s' then return %s%[1]s_write(batch, tries); end if;\n  ", o.ID(), prefix)
+		if kind := bytea(string(o.Kind)); o.Number == 0 {
+			kinds, ofKind = append(kinds, kind), ofKind+fmt.Sprintf(" when kind = %s then '%s'", kind, o.ID())
+		} else {
+			ofCollection += fmt.Sprintf(" when collection >> 32 = %d and kind = %s then '%s'", o.Number, kind, o.ID())
+		}
+	}
+	return strings.NewReplacer("{c}", prefix, "{s}", Quote(store), "{schema name}", Literal(store), "{state row}", bytea(stateRowName),
+		"{writer}", writer, "{batch}", "200", "{calls}", calls, "{kinds}", "array["+strings.Join(kinds, ", ")+"]::bytea[]",
+		"{id of kind}", ofKind+" end", "{id of collection}", ofCollection+" end",
+		"{entry}", "security definer set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off "+
+			"set plan_cache_mode = force_generic_plan").Replace(copySQL)
+}
+
+// Trigger is a trigger that a copy needs. Table is the name for statements.
+type Trigger struct{ Table, Name, Create string }
+
+// Triggers returns the six triggers on the store's tables that all copies of kinds share, or all copies of collections.
+func (o CopyOf) Triggers(store string) (all []Trigger) {
+	add := func(table, event, rest string) {
+		t := Trigger{Table: Quote(store) + "." + table, Name: CopyPrefix + strings.Fields(event)[0]}
+		if event == "truncate" {
+			table = "edit"
+		}
+		t.Create = fmt.Sprintf("create trigger %s after %s on %s %s execute function %s.%son_%s()", t.Name, event, t.Table, rest, Quote(store), CopyPrefix, table)
+		all = append(all, t)
+	}
+	if o.Number == 0 {
+		add("actors", "insert", "referencing new table as changed")
+		add("actors", "update", "referencing new table as changed old table as earlier")
+		add("actors", "delete", "referencing old table as changed")
+		add("actors", "truncate", "")
+		add("actor_rows", "insert or update", "for each row when (new.name = '"+stateRowName+"')")
+		add("actor_rows", "delete", "for each row when (old.name = '"+stateRowName+"')")
+		return all
+	}
+	add("collections", "update", "for each row")
+	add("collections", "delete", "for each row")
+	add("collection_rows", "truncate", "")
+	add("collection_rows", "insert", "referencing new table as changed")
+	add("collection_rows", "update", "referencing new table as changed")
+	add("collection_rows", "delete", "referencing old table as changed")
+	return all
+}
+
+// Watch returns the trigger that notices if others change the rows in the table of a copy.
+func (o CopyOf) Watch(store, table string) Trigger {
+	return Trigger{table, CopyPrefix + o.ID(), fmt.Sprintf("create trigger %s%s after insert or update or delete or truncate on %s "+
+		"when (current_setting('application_name') <> %s) execute function %s.%[1]son_edit('%[2]s')", CopyPrefix, o.ID(), table, writer, Quote(store))}
+}
+
+// Copy describes the table for a Definition.
+type Copy struct {
+	CopyOf
+	// Columns are those of the view. The table also has _cajun_part and _cajun_name, which are its primary key.
+	Columns []Column
+	view    Definition
+	// decoders creates the functions of calls, which decode the row a. own begins their names.
+	decoders, own string
+	calls         []string
+}
+
+// DefineCopy returns the copy for the result of Define.
+func (p Place) DefineCopy(t state.Table, d Definition) Copy {
+	g := &generator{isUTF8: p.IsUTF8, ofRows: true, alsoHidden: d.Hidden, nested: make(map[protoreflect.FullName]string)}
+	fields := g.fields(t.State)
+	decoded, values := g.columns(t.State, fields)
+	c := Copy{CopyOf: CopyFor(t), Columns: columnsOf(t, fields, values), view: d}
+	c.own = d.store + "." + CopyPrefix + c.ID() + "_"
+	// The triggers have fixed the search path.
+	placed := strings.NewReplacer(function(""), c.own, tied("a.value"), "a.value", "set search_path = pg_catalog, pg_temp", "").Replace
+	c.decoders = placed(neededHelpers(g.out.String()+strings.Join(values, " ")) + g.out.String())
+	for _, call := range append(decoded.json, decoded.plain) {
+		c.calls = append(c.calls, placed(call))
+	}
+	for i := range c.Columns {
+		c.Columns[i].value = placed(c.Columns[i].value)
+	}
+	if t.HasHomes {
+		c.Columns[1].value, c.Columns[1].Collation = HomeOfText("t.key_text"), "C"
+	}
+	if t.Collection != nil {
+		c.Columns[0].Collation = "C"
+	}
+	return c
+}
+
+// HidesKey reports whether the view of a collection hides all rows or a field of their key. The primary key of a copy would show that.
+func (d Definition) HidesKey(t state.Table) bool {
+	return t.Collection != nil && (slices.Contains(d.Hidden, wholeCollection) ||
+		slices.ContainsFunc(t.Collection.Key, func(f protoreflect.FieldDescriptor) bool { return slices.Contains(d.Hidden, FieldName(f)) }))
+}
+
+// CopyNames returns the possible names for the table of a copy, the best one first.
+func CopyNames(t state.Table) (names []string) {
+	for _, name := range Names(t.Name, t.Collection) {
+		names = append(names, fit(name+"_copy"))
+	}
+	return names
+}
+
+// copyFunctions has the two functions of a copy that copy.sql calls.
+//
+// write leaves equal rows alone. A deferrable constraint would fail at the end of the commit, where nothing can catch it. With a higher
+// isolation level, a deletion would miss a row that a pass has just added.
+const copyFunctions = `
+create function {own}write(batch {c}row[], tries int) returns boolean language plpgsql as $write$
+#variable_conflict use_column
+declare one {c}row;
+begin
+  if {has json} and tries < 2 and pg_column_size(batch) > {max decoded} then
+    raise 'the rows are too large to decode them in a commit';
+  end if;
+  insert into {table} as c (_cajun_part, _cajun_name, {names}) select t.part, t.name, {values}
+    from (select a.part, a.name, {key} as key_text, {calls} from unnest($1) a where a.value is not null offset 0) t
+    on conflict (_cajun_part, _cajun_name) do update set ({names}) = row({new}) where record_image_ne(row({old}), row({new}));
+  foreach one in array batch loop
+    continue when one.value is not null;
+    delete from {table} c where c._cajun_part = one.part and c._cajun_name = one.name;
+    if not found and current_setting('transaction_isolation') <> 'read committed' and not {c}is_exact('{copy}', null) then
+      raise 'the deletion may not see the row';
+    end if;
+  end loop;
+  perform from pg_trigger where tgrelid = {table name}::regclass and tgdeferrable;
+  if found then
+    raise 'the table has a deferrable constraint, which could make commits fail';
+  end if;
+  return true;
+end $write$;
+create function {own}choose(reads_table boolean) returns boolean language plpgsql as $choose$
+begin
+  if to_regclass('{chosen}') is null or reads_table <> exists (select from pg_rewrite r join pg_depend d on d.classid = 'pg_rewrite'::regclass
+      and d.objid = r.oid where r.ev_class = to_regclass('{chosen}') and d.refobjid = to_regclass('{decoded}')) then
+    return false;
+  elsif reads_table then
+    create or replace view {chosen} as select {shown} from {table} where (select {c}guard('{copy}', '{token}'));
+  else
+    create or replace view {chosen} as select * from {decoded};
+  end if;
+  return true;
+end $choose$;`
+
+// Functions returns the statements that create the functions of a copy. They set the retired columns to null. token must be new, so
+// that no older snapshot takes the table for exact.
+func (c Copy) Functions(table, token string, retired []Column) string {
+	var names, values []string
+	for _, one := range c.Columns {
+		names, values = append(names, Quote(one.Name)), append(values, one.value)
+	}
+	shown, key := strings.Join(names, ", "), "a.key"
+	for _, one := range retired {
+		names, values = append(names, Quote(one.Name)), append(values, "null")
+	}
+	if c.Number == 0 {
+		key = TextOfKey(c.view.store, "a.name")
+	}
+	return c.decoders + strings.NewReplacer("{own}", c.own, "{c}", c.view.store+"."+CopyPrefix, "{copy}", c.ID(), "{token}", token,
+		"$write$", "$w"+token+"$", "$choose$", "$c"+token+"$", // no name can end the body
+		"{table}", table, "{table name}", Literal(table), "{has json}", fmt.Sprint(len(c.calls) > 1), "{max decoded}", fmt.Sprint(maxDecoded),
+		"{names}", strings.Join(names, ", "), "{values}", strings.Join(values, ", "), "{key}", key, "{calls}", strings.Join(c.calls, ", "),
+		"{old}", "c."+strings.Join(names, ", c."), "{new}", "excluded."+strings.Join(names, ", excluded."), "{shown}", shown,
+		"{chosen}", c.view.store+"."+Chosen(c.view.ID), "{decoded}", c.view.store+"."+Decoded(c.view.ID)).Replace(copyFunctions)
+}
+
+// Decoded returns the name of the private view that decodes for a Definition with a copy.
+func Decoded(id string) string { return Prefix + id + "_decoded" }
+
+// Chosen returns the name of the private view that reads either the copy of a Definition or Decoded.
+func Chosen(id string) string { return Prefix + id + "_chosen" }
+
+// CreateChosen returns the statements that create Decoded, and a Chosen that reads it.
+func (d Definition) CreateChosen(usesSource bool) string {
+	decoded := d.store + "." + Decoded(d.ID)
+	return d.Replace(decoded, nil, "select * from ("+d.Query()+") decoded", usesSource) + // Recognize does not take it for a view of the kind
+		fmt.Sprintf("; create or replace view %s.%s as select * from %s", d.store, Chosen(d.ID), decoded)
+}
+
+// ReadChosen returns the statement with which a view of the definition reads Chosen.
+func (d Definition) ReadChosen(t state.Table, name string, options []string) string {
+	columns := slices.Clone(d.columns)
+	for i, c := range columns {
+		columns[i].value = "t." + Quote(c.Name)
+	}
+	if d.from = "select "; t.Collection != nil {
+		d.from += fmt.Sprintf("'%d %s'::text as %scollection, ", t.Collection.Number, t.Collection.Name, Prefix)
+	}
+	d.from += "* from " + d.store + "." + Chosen(d.ID)
+	return fmt.Sprintf("create or replace view %s with (%s) as %s", name,
+		strings.Join(append([]string{"security_barrier = false"}, options...), ", "), d.query("fields", columns))
+}
+
+// CopyIndex is an index of a copy. Its name stays if a column is renamed.
+type CopyIndex struct {
+	Name string
+	// Parts are its columns or expressions.
+	Parts []string
+}
+
+// KeyIndexes returns the indexes for the key and the home, which a new table gets at once.
+func (d Definition) KeyIndexes(t state.Table) []CopyIndex {
+	key := CopyIndex{CopyFor(t).IndexPrefix() + "key", []string{Quote(d.columns[0].Name)}}
+	if t.Collection != nil {
+		for _, f := range t.Collection.Key {
+			key.Parts = append(key.Parts, Quote(fit(string(f.Name()))))
+		}
+	}
+	if !t.HasHomes {
+		return []CopyIndex{key}
+	}
+	return []CopyIndex{key, {CopyFor(t).IndexPrefix() + "home", []string{Quote(d.columns[1].Name)}}}
+}
+
+// IndexPrefix begins the names of the results of KeyIndexes and DeclaredIndexes.
+func (o CopyOf) IndexPrefix() string { return CopyPrefix + o.ID() + "_by_" }
+
+// DeclaredIndexes returns the indexes that the kind declares, each up to its first hidden field. None is unique, because a commit can
+// exchange two values.
+func (d Definition) DeclaredIndexes(t state.Table) (all []CopyIndex) {
+	if t.Indexes == nil {
+		return nil
+	}
+	for _, fields := range t.Indexes.Fields {
+		var x CopyIndex
+		for i, path := range fields {
+			part, identity := d.indexPart(t.State, path)
+			if i == 0 && path == "home" && t.HasHomes {
+				part, identity = Quote(column.Home(t.State)), path
+			}
+			if part == "" {
+				break
+			}
+			x.Name, x.Parts = x.Name+","+identity, append(x.Parts, part)
+		}
+		if x.Name != "" && x.Name != ",home" {
+			all = append(all, CopyIndex{CopyFor(t).IndexPrefix() + hash(x.Name), x.Parts})
+		}
+	}
+	return all
+}
+
+// indexPart returns the expression for a path such as address.city, or "" if it is hidden.
+func (d Definition) indexPart(m protoreflect.MessageDescriptor, path string) (part, identity string) {
+	names := strings.Split(path, ".")
+	for i, name := range names {
+		f := m.Fields().ByName(protoreflect.Name(name))
+		if f == nil || !slices.Contains(d.Shown, FieldName(f)) {
+			return "", ""
+		}
+		isLast := i == len(names)-1 || !column.IsJSON(f)
+		switch {
+		case i == 0:
+			part, identity = Quote(fit(name)), fmt.Sprint(f.Number())
+		case isLast:
+			part, identity = "("+part+" ->> "+Literal(name)+")", identity+"."+name
+		default:
+			part, identity = part+" -> "+Literal(name), identity+"."+name
+		}
+		if m = f.Message(); isLast {
+			break
+		}
+	}
+	return part, identity
+}

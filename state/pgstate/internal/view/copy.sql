@@ -1,0 +1,251 @@
+-- What all copies of a store share. copy.go explains them. {s} is the schema of the store, and {c} is that schema with the beginning of
+-- the names here. A row of a copy has a part and a name: the shard and the key of an actor, or the ID of a collection and the key of a row.
+
+-- {c}list has a row for each copy. number is that of the collection, or 0. A pass has reached the position after_part and after_name, which is null
+-- at its end. round counts how often it had to go back.
+create table if not exists {c}list (id text primary key, kind bytea not null, number bigint not null, definition text not null,
+  columns jsonb not null, shown text[], token text not null, fingerprint text not null default '', wishes bigint not null default 0,
+  round bigint not null default 0, after_part bigint, after_name bytea not null default '', triggers oid[], trigger_versions xid[]);
+
+-- {c}backlog has the rows that could not be written. tries is 0 after a commit, 1 after an attempt with others, and 2 after one alone.
+do $do$
+begin
+  if to_regclass('{c}backlog') is null then
+    create table {c}backlog (id text, part bigint, name bytea, tries int not null, noted timestamptz not null,
+      code text not null, reason text not null, culprit text not null, primary key (id, part, name)) with (vacuum_truncate = false);
+    create index on {c}backlog (id, tries, noted);
+  end if;
+  if to_regtype('{c}row') is null then
+    create type {c}row as (part bigint, name bytea, key text, value bytea); -- value is null if the row does not exist
+  end if;
+end $do$;
+
+create or replace function {c}lead(name bytea) returns bigint language sql immutable as $f$
+select ('x' || rpad(encode(substr(name, 1, 8), 'hex'), 16, '0'))::bit(64)::bigint # (1::bigint << 63) $f$;
+
+-- state returns the state of an actor, or null.
+create or replace function {c}state(of_kind bytea, of_shard bigint, of_key bytea, stored bytea) returns bytea language plpgsql stable strict as $f$
+declare size int;
+begin
+  if substr(stored, 19, 1) <> decode('12', 'hex') then
+    return (select nullif(value, '') from {s}.actor_rows where kind = of_kind and shard = of_shard and key = of_key and name = {state row});
+  end if;
+  for at in 19 .. least(22, length(stored) - 1) loop
+    size := coalesce(size, 0) | ((get_byte(stored, at) & 127) << (7 * (at - 19)));
+    if get_byte(stored, at) < 128 then return substr(stored, at + 2, size); end if;
+  end loop;
+  return '';
+end $f$;
+
+-- is_exact reports whether a copy has all rows as they are stored, in the snapshot of the caller. A trigger that was disabled for a
+-- while has another version. A restored one is another trigger.
+create or replace function {c}is_exact(of_id text, of_token text) returns boolean language plpgsql stable parallel safe as $f$
+begin
+  return exists (select from {c}list l where l.id = of_id and l.token = coalesce(of_token, l.token) and l.after_part is null
+    and not exists (select from {c}backlog b where b.id = of_id)
+    and 6 = (select count(*) from pg_trigger t where tgname between '_copy_' and '_copy_z' and tgenabled in ('O', 'A')
+      and (t.oid <> all (l.triggers) or t.xmin = any (l.trigger_versions))
+      and tgrelid in (case l.number when 0 then '{s}.actors'::regclass else '{s}.collections' end,
+        case l.number when 0 then '{s}.actor_rows'::regclass else '{s}.collection_rows' end)));
+end $f$;
+
+-- guard is in each query that reads a copy through a view.
+create or replace function {c}guard(id text, token text) returns boolean language plpgsql stable parallel safe {entry} as $f$
+begin
+  if {c}is_exact(id, token) then return true; end if;
+  raise 'the table of sql_copy is not exact for this transaction, so the view has not read it' using errcode = 'serialization_failure',
+    hint = 'Try again in a new transaction. The nodes let the view decode the stored rows as soon as no transaction uses it.';
+end $f$;
+
+-- leave lets the views decode, unless it would have to wait. Until a node has done that, guard refuses their queries.
+create or replace function {c}leave(id text) returns void language plpgsql set lock_timeout = 1 as $f$
+begin
+  execute format('select {s}.%I(false)', '_copy_' || id || '_choose');
+exception when others then
+end $f$;
+
+-- rewind lets the pass over a copy go back to the beginning of a part.
+create or replace function {c}rewind(of_id text, part bigint) returns void language sql set lock_timeout = 0 as $f$
+update {c}list set round = round + 1, after_part = least(after_part, part - 1), after_name = '' where id = of_id;
+select {c}leave(of_id) $f$;
+
+create or replace function {c}postpone(of_id text, batch {c}row[], tries int, code text, reason text, culprit text) returns void
+language sql set lock_timeout = 0 as $f$
+insert into {c}backlog select of_id, r.part, r.name, tries, clock_timestamp(), code, reason, culprit from unnest(batch) r
+  on conflict (id, part, name) do update
+  set tries = excluded.tries, noted = excluded.noted, code = excluded.code, reason = excluded.reason, culprit = excluded.culprit;
+select {c}leave(of_id) $f$;
+
+-- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors.
+create or replace function {c}write(id text, batch {c}row[], tries int) returns boolean language plpgsql
+set lock_timeout = '50ms' set application_name = {writer} as $f$
+declare culprit text;
+begin
+  {calls}
+  return false;
+exception when others then
+  get stacked diagnostics culprit = constraint_name;
+  perform {c}postpone(id, batch, tries, sqlstate, sqlerrm, culprit);
+  return false;
+end $f$;
+
+-- The triggers for many rows run once for each statement, because each call of write is a subtransaction. A record without a state only
+-- counts if it had one before, so a large state in a row is not decoded for each step of a process.
+create or replace function {c}on_actors() returns trigger language plpgsql {entry} as $f$
+begin
+  if tg_table_schema <> {schema name} then
+  elsif tg_op = 'UPDATE' then
+    perform {c}write({id of kind}, array_agg((shard, key, null, {c}state(kind, shard, key, record))::{c}row), 0) from changed n
+      where kind = any ({kinds}) and (substr(record, 19, 1) = decode('12', 'hex')
+        or key in (select key from earlier where substr(record, 19, 1) = decode('12', 'hex'))) group by kind;
+  else
+    perform {c}write({id of kind}, array_agg((shard, key, null, case tg_op when 'INSERT' then {c}state(kind, shard, key, record) end)::{c}row), 0)
+      from changed where kind = any ({kinds}) group by kind;
+  end if;
+  return null;
+end $f$;
+
+create or replace function {c}on_actor_rows() returns trigger language plpgsql {entry} as $f$
+declare r record := coalesce(new, old);
+begin
+  perform {c}write({id of kind}, array[(shard, key, null, {c}state(kind, shard, key, record))::{c}row], 0) from {s}.actors
+    where kind = r.kind and shard = r.shard and key = r.key and r.kind = any ({kinds}) and tg_table_schema = {schema name};
+  return null;
+end $f$;
+
+create or replace function {c}on_collection_rows() returns trigger language plpgsql {entry} as $f$
+begin
+  perform {c}write(c.copy, array_agg((r.owner, r.name, c.key_text,
+      case when tg_op <> 'DELETE' and width_bucket(r.name, c.gaps) % 2 = 0 then r.value end)::{c}row), 0)
+    from changed r, lateral (select {id of collection} as copy, key_text, gaps from {s}.collections where id = r.owner offset 0) c
+    where c.copy is not null and tg_table_schema = {schema name} group by c.copy;
+  return null;
+end $f$;
+
+-- on_collections deletes the rows in new gaps, and those of a removed collection. A commit changes a collection before its rows, and
+-- ends a gap only where it purges or puts them. It leaves very many rows to a pass.
+create or replace function {c}on_collections() returns trigger language plpgsql {entry} as $f$
+declare kind bytea := old.kind; collection bigint := old.collection; id text := {id of collection}; batch {c}row[];
+begin
+  if id is null or tg_table_schema <> {schema name} then return null; end if;
+  batch := array(select (old.id, r.name, null, null)::{c}row
+    from (select bound as first, lead(bound) over (order by bound) as behind
+        from unnest(old.gaps || new.gaps || array['', decode(repeat('ff', 1024), 'hex')]) bound) s,
+      lateral (select name from {s}.collection_rows r where r.owner = old.id and r.lead between {c}lead(s.first) and {c}lead(s.behind)
+        and r.name >= s.first and r.name < s.behind offset 0) r
+    where width_bucket(s.first, old.gaps) % 2 = 0 and (tg_op = 'DELETE' or width_bucket(s.first, new.gaps) % 2 = 1) limit 20001);
+  if cardinality(batch) > 20000 then
+    perform {c}rewind(id, old.id);
+  elsif cardinality(batch) > 0 then
+    perform {c}write(id, batch, 0);
+  end if;
+  return null;
+end $f$;
+
+-- on_edit runs if somebody else changes the rows of a copy, or truncates a table of the store.
+create or replace function {c}on_edit() returns trigger language plpgsql {entry} as $f$
+begin
+  perform {c}rewind(id, 0) from {c}list where id = coalesce(tg_argv[0], id);
+  return null;
+end $f$;
+
+-- lock locks the actors of some rows in the order of commits, and returns the rows whose actors exist.
+create or replace function {c}lock(l {c}list, batch {c}row[]) returns setof {c}row language plpgsql as $f$
+begin
+  return query select r.* from (select coalesce(c.shard, r.part) as shard, coalesce(c.key, r.name) as key, array_agg(r) as its
+      from unnest(batch) r left join lateral (select shard, key from {s}.collections where l.number <> 0 and id = r.part offset 0) c on true
+      where l.number = 0 or c.key is not null group by 1, 2 order by 1, 2) o,
+    lateral (select o.its from {s}.actors a where a.kind = l.kind and a.shard = o.shard and a.key = o.key for share) a, unnest(a.its) r;
+end $f$;
+
+-- renew makes rows of a copy equal to the stored ones. It only writes a row if it has locked its actor or the row itself. So a commit
+-- that it does not see writes the row afterwards. It takes its locks in the order of commits, and then those of actors that are new.
+create or replace function {c}renew(l {c}list, copy regclass, batch {c}row[]) returns void language plpgsql as $f$
+declare locked {c}row[] := array(select {c}lock(l, batch)); one {c}row; tries int := case cardinality(batch) when 1 then 2 else 1 end;
+begin
+  if exists (select from {c}backlog where id = l.id) then
+    foreach one in array batch loop
+      delete from {c}backlog where ctid = (select ctid from {c}backlog where id = l.id and part = one.part and name between one.name and one.name
+        order by name for update);
+    end loop;
+  end if;
+  if cardinality(locked) < cardinality(batch) then
+    execute format('select array(select r from unnest($1) r union select r from unnest($2) r,
+        lateral (select from %s where _cajun_part = r.part and _cajun_name = r.name for update) c)', copy)
+      into locked using array(select {c}lock(l, batch)), batch;
+  end if;
+  if l.number = 0 then
+    batch := array(select (r.part, r.name, null, (select {c}state(a.kind, a.shard, a.key, a.record) from {s}.actors a
+      where a.kind = l.kind and a.shard = r.part and a.key = r.name))::{c}row from unnest(locked) r);
+  else
+    batch := array(select (r.part, r.name, c.key_text, (select value from {s}.collection_rows where owner = r.part and lead = {c}lead(r.name)
+        and name = r.name and width_bucket(r.name, c.gaps) % 2 = 0 and c.kind = l.kind and c.collection >> 32 = l.number))::{c}row
+      from unnest(locked) r left join lateral (select * from {s}.collections where id = r.part offset 0) c on true);
+  end if;
+  perform {c}write(l.id, batch, tries);
+end $f$;
+
+-- ahead returns the next rows of a pass, from the store and from the copy.
+create or replace function {c}ahead(l {c}list, copy regclass) returns {c}row[] language plpgsql as $f$
+declare batch {c}row[] := '{}'; one bigint;
+begin
+  if l.number = 0 then
+    batch := array(select (shard, key, null, null)::{c}row from {s}.actors
+      where kind = l.kind and (shard, key) > (l.after_part, l.after_name) order by shard, key limit {batch});
+  else
+    for one in select id from {s}.collections where id >= l.after_part and kind || '' = l.kind and collection >> 32 = l.number order by id loop
+      batch := batch || array(select (one, name, null, null)::{c}row from {s}.collection_rows where owner = one
+        and (lead, name) > ({c}lead(case one when l.after_part then l.after_name else '' end), case one when l.after_part then l.after_name else '' end)
+        order by lead, name limit {batch});
+      exit when cardinality(batch) >= {batch};
+    end loop;
+  end if;
+  execute format('select array(select r from unnest($1) r union (select (_cajun_part, _cajun_name, null, null)::{c}row from %s
+      where (_cajun_part, _cajun_name) > ($2, $3) order by _cajun_part, _cajun_name limit {batch}) order by 1 limit {batch})', copy)
+    into batch using batch, l.after_part, l.after_name;
+  return batch;
+end $f$;
+
+-- table returns the table of a copy, whatever its name is. Another store in the database can have the same ID.
+create or replace function {c}table(id text) returns regclass language sql stable {entry} as $f$
+select c.oid::regclass from pg_class c where c.relowner = quote_ident(current_user)::regrole and c.oid = coalesce(
+  (select min(conrelid) from pg_constraint where conname = ('_copy_' || id || '_pkey')::name and connamespace = '{s}'::regnamespace),
+  (select min(tgrelid) from pg_trigger where tgname = ('_copy_' || id)::name and tgfoid = to_regproc('{c}on_edit'))) $f$;
+
+-- step does a little of the work that is due for a copy, and returns false if there is none, or if another node does it. Rows that
+-- have failed alone come last, and only if that was before a time.
+create or replace function {c}step(of_id text, failed_before timestamptz) returns boolean language plpgsql {entry} set enable_sort = off as $f$
+declare l {c}list; copy regclass := {c}table(of_id); batch {c}row[]; last {c}row;
+begin
+  if copy is null or current_setting('transaction_isolation') <> 'read committed'
+    or not pg_try_advisory_xact_lock(hashtext('cajun copy'), hashtext({schema name} || of_id)) then return false; end if;
+  execute format('lock table %s in row exclusive mode', copy); -- before any actor is locked
+  select * into strict l from {c}list where id = of_id;
+  if l.after_part is not null then
+    batch := {c}ahead(l, copy);
+    last := batch[cardinality(batch)];
+    if last is null then execute format('analyze (skip_locked) %s', copy); else perform {c}renew(l, copy, batch); end if;
+    update {c}list set after_part = last.part, after_name = coalesce(last.name, '') where id = of_id and round = l.round;
+    return true;
+  end if;
+  for n in 0 .. 2 loop
+    batch := array(select (part, name, null, null)::{c}row from {c}backlog where id = of_id and tries = n
+      and noted < case n when 2 then failed_before else 'infinity' end order by noted limit case n when 0 then {batch} else 1 end);
+    if cardinality(batch) > 0 then
+      perform {c}renew(l, copy, batch);
+      return true;
+    end if;
+  end loop;
+  return false;
+end $f$;
+
+-- settle lets the views read a copy if it is exact, and else decode. It reports whether that has changed.
+create or replace function {c}settle(id text, out is_exact boolean, out has_changed boolean) language plpgsql {entry} as $f$
+begin
+  is_exact := {c}is_exact(id, null);
+  execute format('select {s}.%I($1)', '_copy_' || id || '_choose') into has_changed using is_exact;
+end $f$;
+
+-- These do nothing that is not due, and show no row. All others have the rights of their caller, or are for triggers.
+grant execute on function {c}guard, {c}table, {c}step, {c}settle to public;
+revoke execute on function {c}on_actors, {c}on_actor_rows, {c}on_collections, {c}on_collection_rows, {c}on_edit from public;

@@ -1,0 +1,282 @@
+package pgstate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/store/pgclient"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate/internal/view"
+)
+
+// This file decides what the tables of sql_copy need, and does their background work. internal/view/copy.go explains them.
+
+// storedCopy is what the database has of a copy.
+type storedCopy struct {
+	view.CopyOf
+	// Definition is the ID of the view's definition that the table follows, and Shown is from it.
+	Definition string
+	Shown      []string
+	// Columns has those that Cajun writes. Retired ones have a negative number.
+	Columns []view.Column
+	// Table is the name for statements. It is empty if somebody has dropped the table. Schema is its first part.
+	Table, Schema string
+	// IsIntact is false if somebody has changed the table, its triggers or its functions.
+	IsIntact bool
+	// Wishes grows while a node with the option runs.
+	Wishes int64
+}
+
+// fingerprint describes what keeps the copy l exact. A trigger gets another xmin if it is disabled, also for a moment.
+const fingerprint = `(select md5(concat((pg_identify_object('pg_class'::regclass, own.oid, 0)).identity,
+  array(select xmin::text from pg_trigger where starts_with(tgname, '_copy_') and tgrelid in (own.oid,
+    to_regclass('{schema}.' || case l.number when 0 then 'actors' else 'collections' end),
+    to_regclass('{schema}.' || case l.number when 0 then 'actor_rows' else 'collection_rows' end)) order by oid),
+  array(select (attname, attnum, atttypid)::text from pg_attribute
+    where attrelid = own.oid and l.columns @> jsonb_build_array(jsonb_build_object('Name', attname)) order by attnum),
+  exists (select from pg_index where indrelid = own.oid and indisprimary),
+  array(select proname from pg_proc where pronamespace = '{schema}'::regnamespace
+    and proname between ('_copy_' || l.id)::name and ('_copy_' || l.id || 'z')::name order by 1)))
+from {schema}._copy_table(l.id) own (oid))`
+
+const findCopies = `select kind, number, definition, shown, columns,
+  coalesce(o.identity, ''), coalesce(o.schema, ''), fingerprint = ` + fingerprint + `, wishes
+from {schema}._copy_list l, pg_identify_object('pg_class'::regclass, {schema}._copy_table(id), 0) o order by id`
+
+// readCopies sets copies and hasCopyList.
+func (c *catalog) readCopies(ctx context.Context, tx pgx.Tx) error {
+	const exists = "select to_regclass('{schema}._copy_list') is not null and to_regproc('{schema}._copy_table') is not null"
+	err := tx.QueryRow(ctx, inSchema(c.Store, exists)).Scan(&c.hasCopyList)
+	if err == nil && c.hasCopyList {
+		c.copies, err = collect(ctx, tx, pgx.RowToStructByPos[storedCopy], inSchema(c.Store, findCopies))
+	}
+	return err
+}
+
+// copyOf returns the copy of a table.
+func (c *catalog) copyOf(t state.Table) (stored storedCopy, exists bool) {
+	of := view.CopyFor(t)
+	if at := slices.IndexFunc(c.copies, func(s storedCopy) bool { return s.ID() == of.ID() }); at >= 0 {
+		return c.copies[at], true
+	}
+	return storedCopy{CopyOf: of}, false
+}
+
+// usedDefinition returns the definition of a table, and whether its views have it.
+func (c *catalog) usedDefinition(t state.Table) (d view.Definition, isUsed bool) {
+	m := c.marks[view.Identity(t)]
+	d = c.Define(t, m.Hidden)
+	return d, d.ID == m.Used
+}
+
+// planCopy returns what a node must change next for the copy of a table, or nil. The copy follows the views. But a node of an older
+// program that has only repaired these takes no columns away, because their indexes would be lost.
+func (c *catalog) planCopy(t state.Table) func(context.Context, pgx.Tx) error {
+	stored, exists := c.copyOf(t)
+	if !exists && !t.HasCopy {
+		return nil
+	}
+	d, isUsed := c.usedDefinition(t)
+	isNewest, hides := c.marks[view.Identity(t)].newest() == view.Program(t), len(without(stored.Shown, d.Hidden)) < len(stored.Shown)
+	switch {
+	case !isUsed, c.LacksKeyOf, !exists && d.HidesKey(t):
+	case d.HidesKey(t), !t.HasCopy && stored.Table == "":
+		return func(ctx context.Context, tx pgx.Tx) error { return c.dropCopy(ctx, tx, stored) }
+	case !stored.IsIntact || stored.Definition != d.ID && (isNewest || hides):
+		return func(ctx context.Context, tx pgx.Tx) error { return c.installCopy(ctx, tx, t, d) }
+	case stored.Definition == d.ID && len(c.detached(t)) > 0:
+		return func(ctx context.Context, tx pgx.Tx) error { return c.attach(ctx, tx, t, d) }
+	}
+	return nil
+}
+
+// errUnfinished means that a check has left work on a copy to the next one.
+var errUnfinished = errors.New("a table of sql_copy is not complete yet")
+
+// checkCopies creates, alters, fills and drops the copies. It logs and returns what fails.
+func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Table) (failures []error) {
+	const text = "the table of sql_copy is not up to date; the actors work, and the node tries again"
+	for _, t := range tables {
+		var err error
+		for n := 0; n < 2 && err == nil && c.planCopy(t) != nil; n++ { // first the table, and then the views
+			err = v.changeCopies(ctx, c, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
+				if change := c.planCopy(t); change != nil {
+					return change(ctx, tx)
+				}
+				return nil
+			})
+		}
+		if stored, exists := c.copyOf(t); exists {
+			isDone, failure := v.fill(ctx, stored, t.HasCopy, v.pause/time.Duration(len(c.copies)))
+			if err = errors.Join(err, failure); !isDone && failure == nil {
+				failures = append(failures, errUnfinished)
+			}
+		} else if t.HasCopy && c.Define(t, nil).HidesKey(t) {
+			err = errors.New("a table would show the keys of the rows, which debug_redact hides: remove sql_copy from the collection")
+		}
+		failures = append(failures, v.warn(ctx, view.Identity(t)+" (sql_copy)", text, err))
+	}
+	return append(failures, v.warn(ctx, "all (sql_copy)", "an unused table of sql_copy is not dropped; the node tries again", v.dropUnwanted(ctx, c, tables)))
+}
+
+// changeCopies calls inTurn, and then reads c again.
+func (v *views) changeCopies(ctx context.Context, c *catalog, do func(context.Context, pgx.Tx, *catalog) error) error {
+	if err := v.inTurn(ctx, do); err != nil {
+		return err
+	}
+	now, err := v.read(ctx)
+	if err == nil {
+		*c = *now
+	}
+	return err
+}
+
+// copyGrace is how long a copy stays that no node wants. So a restart during an update does not drop the indexes of administrators.
+const copyGrace = 5 * time.Minute
+
+// wish is a value of storedCopy.Wishes, and the time at which the node has first seen it.
+type wish struct {
+	count int64
+	since time.Time
+}
+
+// dropUnwanted drops the copies of the node's kinds and their collections that no node has wanted for a while.
+func (v *views) dropUnwanted(ctx context.Context, c *catalog, tables []state.Table) (err error) {
+	earlier := v.wishes
+	v.wishes = make(map[string]wish)
+	for _, stored := range c.copies {
+		if !slices.ContainsFunc(tables, func(t state.Table) bool { return t.Kind == string(stored.Kind) }) ||
+			slices.ContainsFunc(tables, func(t state.Table) bool { return t.HasCopy && view.CopyFor(t).ID() == stored.ID() }) {
+			continue
+		}
+		w, isKnown := earlier[stored.ID()]
+		if !isKnown || w.count != stored.Wishes {
+			w = wish{stored.Wishes, time.Now()}
+		} else if time.Since(w.since) >= v.grace {
+			err = errors.Join(err, v.changeCopies(ctx, c, func(ctx context.Context, tx pgx.Tx, c *catalog) error { return c.dropCopy(ctx, tx, stored) }))
+		}
+		v.wishes[stored.ID()] = w
+	}
+	if c.hasCopyList && len(c.copies) == 0 {
+		err = errors.Join(err, v.inTurn(ctx, dropShared))
+	}
+	return err
+}
+
+// fill works on the pass and on the backlog of a copy, for a limited time. It rests as long as it works, because commits come first.
+// Then it lets the views read the table if that is exact.
+func (v *views) fill(ctx context.Context, stored storedCopy, isWanted bool, limit time.Duration) (isDone bool, err error) {
+	ask := func(sql string, args []any, results ...any) error {
+		return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+			return tx.QueryRow(ctx, inSchema(v.store.schema, sql), append([]any{stored.ID()}, args...)...).Scan(results...)
+		})
+	}
+	var now time.Time
+	err = ask("update {schema}._copy_list set wishes = wishes + $2::boolean::int where id = $1::text returning now()", []any{isWanted}, &now)
+	for end := time.Now().Add(limit); err == nil; {
+		began := time.Now()
+		if err = ask("select not {schema}._copy_step($1::text, $2::timestamptz)", []any{now}, &isDone); isDone || began.After(end) {
+			break
+		}
+		sleep.For(ctx, time.Since(began))
+	}
+	var isExact, hasChanged bool
+	if err := errors.Join(err, ask("select * from {schema}._copy_settle($1::text)", nil, &isExact, &hasChanged)); err != nil {
+		return false, err
+	}
+	if isExact && hasChanged {
+		v.log.Info("the table of sql_copy is exact, and the view reads it", "kind", string(stored.Kind), "table", stored.Table)
+	}
+	var reason string
+	if err := ask("select coalesce(min(reason), '') from {schema}._copy_backlog where id = $1::text and tries = 2", nil, &reason); reason == "" {
+		return isDone, err
+	}
+	return isDone, fmt.Errorf("%s refuses rows, so it has their earlier values, and the view decodes until you remove the cause: %s", stored.Table, reason)
+}
+
+// copyIndex is a declared index that a copy has.
+type copyIndex struct {
+	// SQL is the name for statements.
+	Name, SQL string
+	// IsUseless is true after an interrupted build, and if a value may be too long for the index. Only some such errors name their index.
+	IsUseless bool
+}
+
+const findCopyIndexes = `select x.relname::text, format('%s.%I', x.relnamespace::regnamespace, x.relname), not i.indisvalid or exists (
+    select from {schema}._copy_backlog where id = $1::text and tries = 2 and code = '54000' and culprit in ('', x.relname::text))
+from pg_index i join pg_class x on x.oid = i.indexrelid where i.indrelid = {schema}._copy_table($1::text) and starts_with(x.relname, $2::text)`
+
+// planIndexes returns the statements that drop indexes of a copy, and the indexes that it lacks. Those wait until the table is exact.
+// Only a node that starts drops what it does not declare, so no two programs undo each other's work again and again.
+func (c *catalog) planIndexes(ctx context.Context, tx pgx.Tx, t state.Table, isStart bool) (drops []string, missing []view.CopyIndex, err error) {
+	stored, _ := c.copyOf(t)
+	d, _ := c.usedDefinition(t)
+	if stored.Definition != d.ID || stored.Table == "" {
+		return nil, nil, errBuilding
+	}
+	const isComplete = "select after_part is null and not exists (select from {schema}._copy_backlog where id = l.id) from {schema}._copy_list l where id = $1::text"
+	var isExact bool
+	if err := tx.QueryRow(ctx, inSchema(c.Store, isComplete), stored.ID()).Scan(&isExact); err != nil {
+		return nil, nil, err
+	}
+	present, err := collect(ctx, tx, pgx.RowToStructByPos[copyIndex], inSchema(c.Store, findCopyIndexes), stored.ID(), stored.IndexPrefix())
+	missing = append(d.KeyIndexes(t), d.DeclaredIndexes(t)...)
+	for _, x := range present {
+		isSame := func(declared view.CopyIndex) bool { return declared.Name == x.Name }
+		if x.IsUseless || isStart && !slices.ContainsFunc(missing, isSame) {
+			drops = append(drops, "drop index concurrently if exists "+x.SQL)
+		} else {
+			missing = slices.DeleteFunc(missing, isSame)
+		}
+	}
+	if !isExact {
+		missing = nil
+	}
+	return drops, missing, err
+}
+
+// indexCopy gives a copy the declared indexes, while commits go on. If a value is too long for a B-tree, a hash index of the first
+// field takes its place.
+func (v *views) indexCopy(ctx context.Context, t state.Table) error {
+	var stored storedCopy
+	var drops []string
+	var missing []view.CopyIndex
+	err := v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		c, err := readCatalog(ctx, tx, v.store.schema)
+		if err != nil {
+			return err
+		}
+		stored, _ = c.copyOf(t)
+		if drops, missing, err = c.planIndexes(ctx, tx, t, !v.found[stored.ID()]); err != nil || len(drops)+len(missing) == 0 {
+			return err
+		}
+		if _, err := tx.Exec(ctx, "lock table "+stored.Table+" in share update exclusive mode nowait"); err != nil { // as in buildPart
+			return err
+		}
+		return claim(ctx, tx, c.Store, "copy", buildClaim, false)
+	})
+	if pgclient.Code(err) == lockNotAvailable || errors.Is(err, pgx.ErrNoRows) || errors.Is(err, errBuilding) {
+		return nil
+	}
+	if err == nil && len(drops) > 0 {
+		err = v.runPatiently(ctx, drops)
+	}
+	v.found[stored.ID()] = v.found[stored.ID()] || err == nil
+	for i := 0; err == nil && i < len(missing); i++ {
+		x := missing[i]
+		create, parts := fmt.Sprintf("create index concurrently if not exists %s on %s ", x.Name, stored.Table), "("+strings.Join(x.Parts, ", ")+")"
+		if err = v.runPatiently(ctx, []string{create + parts}); strings.HasPrefix(pgclient.Code(err), programLimitExceeded) {
+			v.log.Warn("a value is too long for an index of sql_copy, so it only finds equal values of its first field; drop it when that value is gone",
+				"table", stored.Table, "index", x.Name, "fields", parts)
+			err = v.runPatiently(ctx, []string{"drop index concurrently if exists " + stored.Schema + "." + x.Name, create + "using hash (" + x.Parts[0] + ")"})
+		}
+	}
+	return err
+}
