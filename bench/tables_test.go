@@ -260,7 +260,10 @@ func BenchmarkTableGateway(b *testing.B) {
 	views.Go(func() { store.View(b.Context(), []state.Table{table}, quiet()) })
 	copies := &pgtest.Conn{TB: b, Conn: with.db}
 	copies.AwaitCopies("cajun", 1)
-	for _, load := range []requestLoad{{"write", "Charge", 1, 60, 2 * time.Millisecond}, {"busy", "Charge", 64, 10, 0}} {
+	for _, load := range []requestLoad{
+		{name: "write", method: "Charge", callers: 1, oneOf: 60, pause: 2 * time.Millisecond},
+		{name: "busy", method: "Charge", callers: 64, oneOf: 10},
+	} {
 		cost := func(s *customerService) float64 {
 			program, database := s.cpu()
 			s.send(load)
