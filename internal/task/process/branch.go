@@ -242,7 +242,7 @@ func (b *Branch) runBranch(f func(*Branch) error, g *group) {
 			r.finishLocked(fmt.Errorf("a branch of %q has called runtime.Goexit: return an error instead", b.first))
 		default:
 			b.result, b.hasReturned = result, true
-			if b.noteCode(false); b.gate != nil {
+			if b.noteCode(nil); b.gate != nil {
 				b.depart()
 			}
 		}

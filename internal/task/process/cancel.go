@@ -100,15 +100,20 @@ func (b *Branch) isAwaited() (_ bool, further <-chan struct{}) {
 	for cancelled.outer != nil && cancelled.outer.isLost() {
 		cancelled = cancelled.outer
 	}
-	for ; b != nil; b = b.outer {
-		if len(b.compensations) > 0 || cancelled.mayCompensate {
-			return true, nil
-		}
+	if b.mayBeCompensated(cancelled) {
+		return true, nil
 	}
 	if cancelled.outer != nil {
 		further = cancelled.outer.over.Done()
 	}
 	return cancelled.first == "" || cancelled.isOfAll, further
+}
+
+// mayBeCompensated reports whether a compensation may follow the steps of this branch, if it is cancelled with one around it. r.mu is held.
+func (b *Branch) mayBeCompensated(cancelled *Branch) bool {
+	for ; b != nil && len(b.compensations) == 0; b = b.outer {
+	}
+	return b != nil || cancelled.mayCompensate
 }
 
 func (b *Branch) isLost() bool { return b.over.Err() != nil }
@@ -306,6 +311,9 @@ func (s *step) cut() error {
 	}
 	if s.kind == statev1.Step_KIND_STEP && s.began != 0 && r.steps[s.name] == nil && r.unsaved[s.name] == nil {
 		r.unsaved[s.name] = s.row // operators must see it, because it may have had its effect
+	}
+	if s.isLate {
+		s.dropResult()
 	}
 	if s.isCut, s.cuts = true, s.cuts+1; s.role.isOwn() {
 		s.shield = s.newShield()

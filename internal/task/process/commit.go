@@ -215,6 +215,7 @@ func (r *Run) forgetUnsaved(saved map[string]*statev1.Step) {
 func (r *Run) stepChanges(a Actor, steps map[string]*statev1.Step) (changes []journal.Change) {
 	for name, s := range steps {
 		if stored := a.Step(r.process.number, name); stored.GetIsCompensating() && s.GetEndedNanos() != 0 ||
+			s.GetIsCancelled() && s.GetKind() == statev1.Step_KIND_STEP || // see dropResult
 			stored.GetEndedNanos() == 0 && stored.GetFailures() <= s.GetFailures() && stored.GetChild() == nil {
 			changes = append(changes, journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s}))
 		}

@@ -214,7 +214,7 @@ func (s *step) earliest(all []*Branch) (chosen *Branch) {
 			for b != nil && b.gate != all[0].gate {
 				b = b.outer
 			}
-			if b != nil && (other.isWaiting || other.isFailing || other.isAtGate || other.isWorking && isAttempted(other.row.GetKind()) || other.hasBranches()) {
+			if b != nil && (other.isLate || other.isWaiting || other.isFailing || other.isAtGate || other.isWorking && isAttempted(other.row.GetKind()) || other.hasBranches()) {
 				isBusy[b] = true
 			}
 		}

@@ -17,6 +17,7 @@ type gate struct {
 	open    chan struct{}
 	// looked is the time of the latest stopWaitingAt.
 	looked time.Time
+	lead
 }
 
 // gated calls yield for the branches around this one whose First has yet to choose, from the inside out. A cancelled branch ends the

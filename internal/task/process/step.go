@@ -52,6 +52,8 @@ type step struct {
 	rest             resting
 	// expectsEnd is true for a wait from expectEnd until it looks again. mayEnd is true during that look, and during the first one.
 	expectsEnd, mayEnd bool
+	// isLate is true if the code does not get the result, because its branch loses.
+	isLate bool
 	// released is closed when the step may leave a run that has ended.
 	released chan struct{}
 }
@@ -126,7 +128,7 @@ func (s *step) enter() error {
 		s.hasUndone = s.hasUndone || hasEffects(s.kind) || s.hasBranches()
 		s.Branch = s.shield
 	}
-	if s.noteCode(false); s.role == inBranch {
+	if s.noteCode(nil); s.role == inBranch {
 		s.id = s.goroutine()
 	}
 	s.row = cmp.Or(r.unsaved[s.name], r.steps[s.name])
@@ -326,12 +328,12 @@ func (s *step) exit(ran bool) bool {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if s.isSilenced() {
+	if s.isLate = ran && s.isTooLate(); s.isLate || s.isSilenced() {
 		return false
 	}
 	s.Branch.noteResult(s.row)
 	s.noteAct(false)
-	s.noteCode(true)
+	s.noteCode(s)
 	for b, now := s.Branch, time.Now(); b.outer != nil; b = b.outer {
 		b.stepEnded = now
 	}

@@ -169,7 +169,7 @@ func TestBesideWaitingFirst(t *testing.T) {
 			c, pid := startOne(t, func(p *process) error {
 				var answer string
 				_, err := cajun.First(p, "work", stopped, busy(23*time.Second), busy(29*time.Second),
-					func(p *process) error { return hedges(d)["late"](p, &answer) })
+					func(p *process) error { return hedges(d)["several steps"](p, &answer) })
 				return errors.Join(err, s.note(p, "use "+answer))
 			}, mode)
 			limit := 2 * time.Minute

@@ -1,0 +1,127 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+)
+
+// This file checks that the losers of a First hold nothing up, and repeat nothing.
+
+// races returns calls of First whose branches share no variable. The loser gets a result after the first one of the winner.
+func races() map[string]func(p *process, name string) error {
+	race := func(winner, loser []time.Duration) func(*process, string) error {
+		steps := func(name string, all []time.Duration) func(*process) error {
+			return func(p *process) (err error) {
+				for i := 0; i < len(all) && err == nil; i++ {
+					_, err = deaf(p, fmt.Sprint(name, i), all[i]*time.Millisecond)
+				}
+				time.Sleep(10 * time.Millisecond) // code between the result and the return
+				return err
+			}
+		}
+		return func(p *process, name string) error {
+			_, err := cajun.First(p, name, steps(name+"a", winner), steps(name+"b", loser))
+			return err
+		}
+	}
+	return map[string]func(*process, string) error{
+		"late":          race([]time.Duration{100}, []time.Duration{150}),
+		"close":         race([]time.Duration{100}, []time.Duration{105}),
+		"several steps": race([]time.Duration{100, 200}, []time.Duration{200, 150}),
+	}
+}
+
+func TestStepWaitsForCodeBehindFirst(t *testing.T) {
+	for name, race := range races() {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s, sent := newServices(), make(chan struct{})
+				startOne(t, func(p *process) error {
+					return errors.Join(cajun.All(p, "all", 0, func(p *process) error {
+						return p.Step("receive", func(ctx context.Context, _ string) error {
+							select {
+							case <-sent:
+							case <-ctx.Done():
+							}
+							return ctx.Err()
+						})
+					}, func(p *process) error {
+						return errors.Join(race(p, "race"), p.Step("send", func(context.Context, string) error { close(sent); return nil }))
+					}), s.note(p, "end"))
+				}, mode)
+				s.want(t, 5*time.Second, map[string]int{"end": 1})
+			})
+		})
+	}
+}
+
+func TestStepAroundFirstRunsOnce(t *testing.T) {
+	for name, race := range races() {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				s := newServices()
+				startOne(t, func(p *process) error {
+					return errors.Join(p.Step("outer", func(context.Context, string) error { s.call("outer", ""); return race(p, "race") }), s.note(p, "end"))
+				})
+				s.want(t, 5*time.Second, map[string]int{"outer": 1, "end": 1})
+			})
+		})
+	}
+}
+
+// TestManyRacesInOneRun counts runs, because each one goes through all earlier races.
+func TestManyRacesInOneRun(t *testing.T) {
+	for name, race := range races() {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				s, runs := newServices(), new(atomic.Int32)
+				var all []func(*process) error
+				for i := range 40 {
+					all = append(all, func(p *process) error { return race(p, fmt.Sprint(i)) })
+				}
+				startOne(t, func(p *process) error {
+					runs.Add(1)
+					return errors.Join(cajun.All(p, "all", 4, all...), s.note(p, "end"))
+				})
+				if s.want(t, time.Minute, map[string]int{"end": 1}); runs.Load() > 3 { // a test cluster adds one after All, and one at the end
+					t.Errorf("the process has had %d runs", runs.Load())
+				}
+			})
+		})
+	}
+}
+
+// TestHedgesWithResultsAtOnce checks that later runs do not get a result that the first one has dropped.
+func TestHedgesWithResultsAtOnce(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		var all []func(*process) error
+		for i := range 20 {
+			all = append(all, func(p *process) error {
+				var answers []string
+				ask := func(n int) func(*process) error {
+					return func(p *process) error {
+						answer, err := deaf(p, fmt.Sprint(i, n), time.Second)
+						answers = append(answers, answer)
+						return err
+					}
+				}
+				first, err := cajun.First(p, fmt.Sprint(i), ask(0), ask(1))
+				if answers[len(answers)-1] != fmt.Sprint(i, first) {
+					t.Errorf("the winner is %d, and the answers are %q", first, answers)
+				}
+				return errors.Join(err, s.note(p, fmt.Sprint("use ", answers)))
+			})
+		}
+		startOne(t, func(p *process) error {
+			return errors.Join(cajun.All(p, "all", 0, all...), s.failing(p, "end", 1, time.Second))
+		}, mode)
+		s.want(t, time.Minute, map[string]int{"end": 2})
+	})
+}
