@@ -23,6 +23,8 @@ type deletion struct {
 	// wanted is true if the commit of the turn deletes the actor. state is the encoded state when the handler asked for that.
 	wanted bool
 	state  []byte
+	// isPostponed is true if the process of the turn has to delete the actor at its end.
+	isPostponed bool
 }
 
 // errDeleted ends the processes of a deleted actor.
@@ -48,9 +50,22 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 		d.participant.Unlock()
 		if deletes {
 			e.deletion.wanted, e.deletion.state = true, d.presentState()
+		} else if fail == nil {
+			e.deletion.isPostponed = true
 		}
 		return fail
 	})
+}
+
+// Delete implements process.Actor.
+func (a *processActor) Delete(ctx context.Context) error {
+	return a.durable.activation.delete(ctx).Err()
+}
+
+// HasPostponedDeletion implements process.Actor.
+func (a *processActor) HasPostponedDeletion() (is bool) {
+	_ = a.turn.withEffects(func(e *effects) *rpc.Failure { is = e.deletion.isPostponed; return nil }) // a turn that has ended stores nothing
+	return is
 }
 
 // afterDelete refuses a write that the deletion of its actor in the same turn would drop.

@@ -247,14 +247,15 @@ func (s *step) isAbandoned(err error) bool {
 // ErrTurnIsFull is the cause of a refusal because a turn has sent too many messages. Each further attempt would send them again.
 var ErrTurnIsFull = errors.New("the turn has sent too many messages")
 
-// ErrDeletesEarly is the cause of a refusal because a compensation deletes its actor before those of another process have run.
-var ErrDeletesEarly = errors.New("another cancelled process has yet to end")
-
 // ErrNeedsKey is the cause of a refusal because a step calls a process without an idempotency key. Each further attempt would do the same.
 var ErrNeedsKey = errors.New("the step calls a process without a key")
 
 // Turn runs f in a turn of the actor. The changes and the result are stored together.
 func (b *Branch) Turn(name string, o StepOptions, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {
+	return b.turnOfActor(name, o, func(ctx context.Context, a Actor) ([]byte, error) { return f(ctx, a.Instance()) }, read)
+}
+
+func (b *Branch) turnOfActor(name string, o StepOptions, f func(context.Context, Actor) ([]byte, error), read Read) error {
 	s := b.newStep(name, statev1.Step_KIND_TURN, read)
 	s.options = o
 	row, err := s.do(func(s *step) bool { return s.succeeded(o.check(name)) && s.attempts(func() bool { return s.turn(f) }) })
@@ -262,7 +263,7 @@ func (b *Branch) Turn(name string, o StepOptions, f func(ctx context.Context, ac
 }
 
 // turn is the work of Turn.
-func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
+func (s *step) turn(f func(context.Context, Actor) ([]byte, error)) bool {
 	r := s.run
 	var ended *statev1.Step
 	var value []byte
@@ -274,13 +275,14 @@ func (s *step) turn(f func(context.Context, any) ([]byte, error)) bool {
 			return nil, errCut
 		}
 		var err error
-		if runInTurn(func() { value, err = f(s.withAttempt(ctx), a.Instance()) }); err != nil {
+		if runInTurn(func() { value, err = f(s.withAttempt(ctx), a) }); err != nil {
 			return nil, err
 		}
 		if err := r.process.checkResult(s.name, value); err != nil {
 			return nil, err
 		}
 		ended = s.ended(value, nil)
+		ended.WantsDeletion = a.HasPostponedDeletion()
 		return r.progressChanges(a, row, s.name, ended)
 	})
 	if err != nil { // after errStopped, the turn may still run

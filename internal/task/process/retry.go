@@ -3,7 +3,6 @@ package process
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -134,7 +133,7 @@ func (s *step) countAttempt(n int) {
 func (s *step) fail(err error) {
 	r := s.run
 	cause, row := fmt.Errorf("%s: %w", s.name, err), proto.CloneOf(s.row)
-	row.Failures, row.WantsDeletion = row.GetFailures()+1, errors.Is(err, ErrDeletesEarly)
+	row.Failures++
 	if s.role == inStep { // the next attempt needs one of the step around it, so that step gets the failure
 		s.save(row)
 		r.mu.Lock()
@@ -148,7 +147,7 @@ func (s *step) fail(err error) {
 		state, changes := r.addFailure(a, s.withOwnRetry(attempt.WithRetry(process, s.earlier)), cause)
 		if attempt.FateOf(state) == attempt.GiveUp && s.endsWithError() {
 			stored = s.ended(nil, storedFailure(NewFinal(fmt.Errorf("%q has no retry left after %d attempts: %w", s.name, state.GetAttempts(), err))))
-			stored.Failures, stored.WantsDeletion = row.GetFailures(), row.GetWantsDeletion()
+			stored.Failures = row.GetFailures()
 			more, err := r.progressChanges(a, process, s.name, stored)
 			return append(changes, more...), err
 		}

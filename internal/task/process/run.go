@@ -253,11 +253,10 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	compensates := len(b.compensations) > 0 && r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
 	r.mu.Unlock()
 	if compensates {
-		r.cancelCode() // for the goroutines that the code has left behind
-		g := b.newShield().newGroup(inCode)
-		defer g.close()
-		g.compensate(b)
-		g.finish()
+		b.compensateMethod()
+	}
+	if b.isLost() && (isCut || hasReturned) {
+		b.deleteIfOwed()
 	}
 	switch {
 	case isCut:
@@ -266,6 +265,15 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 		return ending{}, err
 	}
 	return r.endingOf(reply, err, compensates || err != nil && r.isCompensated(err))
+}
+
+// compensateMethod runs the compensations of the method's own branch.
+func (b *Branch) compensateMethod() {
+	b.run.cancelCode() // for the goroutines that the code has left behind
+	g := b.newShield().newGroup(inCode)
+	defer g.close()
+	g.compensate(b)
+	g.finish()
 }
 
 func (r *Run) panicked(cause any) error {

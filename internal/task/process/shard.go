@@ -63,6 +63,9 @@ type Actor interface {
 	PutValue(process uint64, data []byte) (collection.Value, error)
 	// AddFailure returns the row of a process after one more failure, and the change of its queue if there is one.
 	AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next *statev1.StoredTask, changes []journal.Change)
+	// Delete is Self.Delete. HasPostponedDeletion reports whether that has returned nil in this turn, although the actor stays for now.
+	Delete(ctx context.Context) error
+	HasPostponedDeletion() bool
 	// Store adds changes to the commit of the turn.
 	Store(changes ...journal.Change) error
 }

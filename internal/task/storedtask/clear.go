@@ -46,40 +46,33 @@ type Cleared struct {
 // MayDelete reports whether a turn with these changes deletes its actor when its handler asks for that. It is refused while a cancelled
 // process has yet to end, other than the one that it compensates.
 //
-// Two compensations that delete would refuse each other for ever. So the second one succeeds, and leaves the deletion to the next attempt of
-// the first.
+// Cancelled processes would refuse each other for ever. So their turns succeed, and leave the deletion to their process.DeletionStep. That one
+// leaves it to another process which has yet to pass its own.
 func (r Rules) MayDelete(turn Attempt, changes []journal.Change) (deletes bool, _ *rpc.Failure) {
 	if _, _, fail := r.divide(nil, KeepAccepted); fail != nil {
 		return false, fail
 	}
+	isLast := turn.Compensates != 0 && turn.Step == process.DeletionStep
 	hasOthers := process.HasCancelNotice(r.Journal, nil) || slices.ContainsFunc(changes, journal.Change.AddsCancellation)
-	for number, row := range r.Journal.CancelledProcesses {
+	for number := range r.Journal.CancelledProcesses {
 		if number == turn.Compensates {
 			continue
 		}
-		if hasOthers = true; turn.Compensates != 0 && r.wantsDeletion(number, row) {
+		if hasOthers = true; isLast && process.OwesDeletion(r.Journal.Steps(number)) {
 			return false, nil
 		}
 	}
 	switch {
 	case !hasOthers:
 		return true, nil
+	case turn.Compensates != 0 && !isLast && r.Journal.Process(turn.Compensates).GetMessage().GetCancelledNanos() != 0:
+		return false, nil
 	case turn.Compensates != 0:
-		return false, rpc.FailedPrecondition("%s is not deleted, because another cancelled process would lose its compensations: return this error, "+
-			"so that the Turn is retried. If that process is a dead letter, resend or discard it", r.Kind).WithCause(process.ErrDeletesEarly)
+		return false, rpc.FailedPrecondition("%s is not deleted, because another cancelled process would lose its compensations: a retry of "+
+			"the Turn deletes it after that process. If that process is a dead letter, resend or discard it", r.Kind)
 	}
 	return false, rpc.FailedPrecondition("%s is not deleted, because a cancelled process would lose its compensations: delete it in a later call "+
 		"after the end of the process or of its dead letter, or in a Turn of its last compensation. Without cajun.Cancel, a deletion ends the process at once", r.Kind)
-}
-
-// wantsDeletion reports whether a process or its dead letter goes on with a Turn that MayDelete has refused.
-func (r Rules) wantsDeletion(number uint64, row *statev1.StoredTask) bool {
-	for name, s := range r.Journal.Steps(number) {
-		if s.GetWantsDeletion() && (s.GetEndedNanos() == 0 || name == row.GetFailedStep()) {
-			return true
-		}
-	}
-	return false
 }
 
 // Clear adds the removal of the tasks to the turn that deletes the actor.

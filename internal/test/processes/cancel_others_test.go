@@ -150,3 +150,35 @@ func TestFailedCompensationOfChild(t *testing.T) {
 		d.want(t, time.Minute, "charge")
 	})
 }
+
+// TestDeleteThatReturnsNilDeletes has a compensation whose retry does not call Delete again, after another one has left the deletion to it.
+func TestDeleteThatReturnsNilDeletes(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c := startAgents(t, func(p *process, _ int64) (int64, error) {
+			return cajun.Turn(p, "read", func(_ context.Context, o *order) (int64, error) { return int64(o.number("closed")), nil })
+		}, func(p *process, n int64) (int64, error) {
+			p.Compensate(func(p *process) error {
+				return p.Turn("close", func(ctx context.Context, o *order) error {
+					if o.number("closed") == 1 {
+						return nil
+					}
+					return errors.Join(o.set("closed", 1), o.self.Delete(ctx))
+				})
+			})
+			return n, stopped(p)
+		}, mode)
+		pid := agent(c.Client(), "a")
+		for n := range int64(2) {
+			later(t.Context(), pid.Shared, n)
+		}
+		d.want(t, time.Second, "")
+		if err := cajun.Cancel(t.Context(), pid.Shared); err != nil {
+			t.Fatal(err)
+		}
+		d.want(t, time.Minute, "")
+		if closed := later(t.Context(), pid.Plan, 0)(); closed != "0" {
+			t.Errorf("the actor is not deleted: %s", closed)
+		}
+	})
+}

@@ -1,0 +1,43 @@
+package process
+
+import (
+	"context"
+	"iter"
+	"maps"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file deletes an actor for a compensation that has asked for that while other cancelled processes had yet to end.
+
+// DeletionStep is the name of the Turn that does so. It has no code of the program, which might not ask a second time.
+const DeletionStep = "(delete the actor)"
+
+// OwesDeletion reports whether a process with these steps has yet to pass its DeletionStep.
+func OwesDeletion(steps iter.Seq2[string, *statev1.Step]) (owes bool) {
+	for name, s := range steps {
+		if name == DeletionStep {
+			return s.GetEndedNanos() == 0 || s.GetFailure() != nil
+		}
+		owes = owes || s.GetWantsDeletion()
+	}
+	return owes
+}
+
+// deleteIfOwed runs the DeletionStep as the last compensation of the method.
+func (b *Branch) deleteIfOwed() {
+	r := b.run
+	r.mu.Lock()
+	owes := r.over == nil && r.deferred == nil && (r.steps[DeletionStep] != nil || OwesDeletion(maps.All(r.steps)))
+	if owes {
+		b.compensations = []compensation{{deleteActor, b}}
+	}
+	r.mu.Unlock()
+	if owes {
+		b.compensateMethod()
+	}
+}
+
+func deleteActor(b *Branch) error {
+	return b.turnOfActor(DeletionStep, StepOptions{}, func(ctx context.Context, a Actor) ([]byte, error) { return nil, a.Delete(ctx) }, nil)
+}
