@@ -28,6 +28,9 @@ func isTimestamp(f protoreflect.FieldDescriptor) bool {
 	return f.Message() != nil && f.Message().FullName() == "google.protobuf.Timestamp"
 }
 
+// HasSQLCopy reports whether the collection has the option sql_copy.
+func (s *Spec) HasSQLCopy() bool { return s.Field != nil && OptionsOf(s.Field).GetSqlCopy() }
+
 // IsLog reports whether rows can be appended.
 func (s *Spec) IsLog() bool {
 	kind := s.Key[0].Kind()

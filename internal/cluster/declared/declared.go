@@ -142,7 +142,7 @@ func (k *Kind) RowsMessage() protoreflect.MessageDescriptor {
 func (k *Kind) service(earlier Lineage) *statev1.ServiceSchema {
 	s := &statev1.ServiceSchema{Name: k.Names[0], HasState: k.State != nil, Indexes: k.Indexes, TtlNanos: int64(k.TTL), SqlCopy: k.HasSQLCopy}
 	for _, c := range k.Collections {
-		s.Collections = append(s.Collections, &statev1.SchemaCollection{Number: c.Number, Name: c.Name, TtlNanos: int64(c.TTL)})
+		s.Collections = append(s.Collections, &statev1.SchemaCollection{Number: c.Number, Name: c.Name, TtlNanos: int64(c.TTL), SqlCopy: c.HasSQLCopy()})
 	}
 	slices.SortFunc(s.Collections, func(a, b *statev1.SchemaCollection) int { return cmp.Compare(a.Number, b.Number) })
 	for _, m := range k.Methods {

@@ -203,11 +203,7 @@ func (d *differ) compareOptions() {
 			d.add(difference{change: "deletes the index over " + d.latest.Indexes[name], part: declared.State, back: "the nodes build it again"})
 		}
 	}
-	if d.now.GetSqlCopy() && !d.latest.GetSqlCopy() {
-		d.add(difference{change: "builds the table of sql_copy", part: declared.State})
-	} else if d.latest.GetSqlCopy() && !d.now.GetSqlCopy() {
-		d.add(difference{change: "drops the table of sql_copy, with the indexes that you have added", part: declared.State})
-	}
+	d.compareCopy("its actors", declared.State, d.latest.GetSqlCopy(), d.now.GetSqlCopy())
 	if d.now.GetHasState() && !d.latest.GetHasState() {
 		d.add(difference{change: "adds a state", back: staysUnused})
 	}
@@ -219,7 +215,16 @@ func (d *differ) compareOptions() {
 			d.add(difference{change: "adds " + what, back: staysUnused})
 		} else {
 			d.compareTTL(what, part, old.TtlNanos, c.TtlNanos)
+			d.compareCopy(what, part, old.SqlCopy, c.SqlCopy)
 		}
+	}
+}
+
+func (d *differ) compareCopy(what string, part declared.Part, before, now bool) {
+	if now && !before {
+		d.add(difference{change: "builds the SQL table of " + what, part: part})
+	} else if before && !now {
+		d.add(difference{change: "drops the SQL table of " + what, part: part, back: "the nodes build it again, without your indexes"})
 	}
 }
 

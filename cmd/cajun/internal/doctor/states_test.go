@@ -124,6 +124,7 @@ func TestPlan(t *testing.T) {
 		{"rpc Pay|rpc Settle", "W/W/W", `removes the method Pay, and adds Settle`},
 		{"process: true|queue: {strict_order: true}", "W//P", `queue of Close from none to {strict_order}.*has no process Close`},
 		{"history: true|ttl: {seconds: 60}", "W//W", `ttl of its actors from none to 1m0s .* is gone.*removes the history`},
+		{"history: true|history: true sql_copy: true", "//", `builds the SQL table of its actors`},
 		{"history: true|history: true shards: 2", "P/P/P", `shards from 1024 to 2`},
 		{"service Bill|service Invoice", "P//P", `is new.*is not in the project, and bill.v1.Invoice is new`},
 		{`service Bill|service Invoice|history: true|history: true aliases: "bill.v1.Bill"`, "//", `^\S+ is the new name of bill.v1.Bill 2 timers $`},

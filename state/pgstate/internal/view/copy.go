@@ -241,8 +241,10 @@ func (d Definition) ReadChosen(t state.Table, name string, options []string) str
 		d.from += fmt.Sprintf("'%d %s'::text as %scollection, ", t.Collection.Number, t.Collection.Name, Prefix)
 	}
 	d.from += "* from " + d.store + "." + Chosen(d.ID)
+	// A parallel plan reads the subquery with one row again for each row, which is slow with a function.
+	query := strings.Replace(d.query("fields", columns), "unnest(array["+bytea(d.kind)+"])", "(select "+bytea(d.kind)+")", 1)
 	return fmt.Sprintf("create or replace view %s with (%s) as %s", name,
-		strings.Join(append([]string{"security_barrier = false"}, options...), ", "), d.query("fields", columns))
+		strings.Join(append([]string{"security_barrier = false"}, options...), ", "), query)
 }
 
 // CopyIndex is an index of a copy. Its name stays if a column is renamed.
