@@ -9,8 +9,9 @@ import (
 	"sync/atomic"
 )
 
-// refusalsPerRound is how many refusals on each processor may delay another goroutine. They need about 10 ms.
-const refusalsPerRound = 128
+// refusalsPerRound is how many refusals on each processor may delay another goroutine. They need about 40 ms, which is also how long
+// handlers may delay one. With fewer, requests would pile up unread beside busy handlers, where no deadline counts.
+const refusalsPerRound = 512
 
 // intake keeps refusals from starving the rest of the node, such as commits and the renewal of its lease. Go runs all goroutines in turn,
 // and a flood can start any number of them. So after each round of refusals, the gateway takes no further bytes from its connections until the

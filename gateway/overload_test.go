@@ -1,6 +1,7 @@
 package gateway_test
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/http"
@@ -114,6 +115,12 @@ func TestRefusalBeforeDecoding(t *testing.T) {
 				}
 			}
 			awaitRefusal()
+			gone, leave := context.WithCancel(t.Context())
+			leave()
+			afterLeaving := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.ServeHTTP(w, r.WithContext(gone)) })
+			if r := call(afterLeaving, "a", json, "no JSON"); r.StatusCode != http.StatusTooManyRequests {
+				t.Errorf("the request of a client that has left was decoded: %s", shown(r))
+			}
 			const empty = "\x00\x00\x00\x00\x00"
 			bodies := map[string]string{json: "{}", "application/grpc+json": empty[1:] + "\x02{}", "application/grpc-web+json": empty[1:] + "\x02{}"}
 			if !isRemote { // otherwise these may have a throttle of their own

@@ -4,6 +4,7 @@ import (
 	"context"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -46,6 +47,8 @@ func flood(ctx context.Context, s system, scale Scale, warehouses []int32, rate 
 		}
 	}
 	var terminals sync.WaitGroup
+	const maxIdle = 512 // the garbage collector reads their stacks
+	var waiting atomic.Int32
 	idle := make(chan int)
 	for i := range int(rate * length.Seconds()) {
 		if wait := time.Until(due(i)); wait > 0 {
@@ -55,8 +58,11 @@ func flood(ctx context.Context, s system, scale Scale, warehouses []int32, rate 
 		case idle <- i:
 		default:
 			terminals.Go(func() {
-				for i, more := i, true; more; i, more = <-idle {
+				for i, more := i, true; more; waiting.Add(-1) {
 					arrive(i)
+					if more = waiting.Add(1) <= maxIdle; more {
+						i, more = <-idle
+					}
 				}
 			})
 		}

@@ -121,6 +121,16 @@ func TestMeasure(t *testing.T) {
 	}
 }
 
+// TestFlood ends with the audit, so no refused transaction may be stored.
+func TestFlood(t *testing.T) {
+	t.Parallel()
+	of := Case{System: Cajun, Nodes: 1, Scale: Scale{Warehouses: 1, Divisor: 100}, Terminals: 4}
+	_, err := Measure(t.Context(), pgtest.Server(t), of, Round{Duration: 300 * time.Millisecond}, Round{Duration: 2 * floodTimeout, Times: 10})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestKills(t *testing.T) {
 	t.Parallel()
 	of := Case{System: Cajun, Nodes: 3, Scale: Scale{Warehouses: 3, Divisor: 100}, Terminals: 3}

@@ -40,7 +40,7 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 	o := d.calls.Get().(*outgoing)
 	defer d.recycle(o)
 	o.Method, o.Key, o.Request = a.Method, a.Key, a.Method.Request().New().Interface()
-	if d.prepare(ctx, o) != nil {
+	if invalid := d.prepare(ctx, o); invalid != nil && !invalid.Interrupted { // in a flood, many clients have left already
 		return nil // the call itself reports that
 	}
 	if end := o.Began.Add(a.Timeout); a.Timeout > 0 && (o.OwnDeadline || end.Before(o.Deadline)) {
