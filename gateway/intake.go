@@ -7,19 +7,28 @@ import (
 	"runtime"
 	"slices"
 	"sync/atomic"
+	"time"
 )
 
 // refusalsPerRound is how many refusals on each processor may delay another goroutine. They need about 40 ms, which is also how long
 // handlers may delay one. With fewer, requests would pile up unread beside busy handlers, where no deadline counts.
 const refusalsPerRound = 512
 
+// Each pause above longPause halves the round, at most maxHalvings times, because the processors can be slow or shared with other programs.
+// Each pause below half of it takes one halving back.
+const (
+	longPause   = 150 * time.Millisecond
+	maxHalvings = 4
+)
+
 // intake keeps refusals from starving the rest of the node, such as commits and the renewal of its lease. Go runs all goroutines in turn,
 // and a flood can start any number of them. So after each round of refusals, the gateway takes no further bytes from its connections until the
 // goroutines that wait for a processor have run. That takes no time while a processor is free.
 type intake struct {
-	round   uint64
-	yield   func()
-	refused atomic.Uint64
+	round    uint64
+	yield    func()
+	refused  atomic.Uint64
+	halvings atomic.Int32
 	// pause is closed at the end of the present pause. It is nil without one.
 	pause atomic.Pointer[chan struct{}]
 }
@@ -41,12 +50,18 @@ func (in *intake) counting(next http.Handler) http.Handler {
 
 // noteRefusal counts a refusal. The last one of a round makes the pause, or extends it.
 func (in *intake) noteRefusal() {
-	if in.refused.Add(1)%in.round != 0 {
+	halvings := in.halvings.Load()
+	if in.refused.Add(1)%(in.round>>halvings) != 0 {
 		return
 	}
-	pause := make(chan struct{})
+	pause, began := make(chan struct{}), time.Now()
 	in.pause.Store(&pause)
 	in.yield()
+	if took := time.Since(began); took > longPause {
+		in.halvings.Store(min(halvings+1, maxHalvings))
+	} else if took < longPause/2 {
+		in.halvings.Store(max(halvings-1, 0))
+	}
 	in.pause.CompareAndSwap(&pause, nil)
 	close(pause)
 }

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"golang.org/x/net/http2"
 	"golang.org/x/net/http2/hpack"
@@ -27,9 +28,10 @@ import (
 )
 
 // TestRefusalsGiveWay takes the place of the scheduler: after a round of refusals, no request is read until other goroutines have run.
+// A long pause makes the next round shorter.
 func TestRefusalsGiveWay(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		const round = 3
+		const round = 4
 		client, server := net.Pipe()
 		defer client.Close()
 		othersRun := make(chan struct{})
@@ -42,7 +44,8 @@ func TestRefusalsGiveWay(t *testing.T) {
 				n, _ = conn.Read(make([]byte, 1))
 			}
 		}()
-		for i := int64(1); i <= 2*round; i++ {
+		pauses := map[int64]time.Duration{4: time.Millisecond, 8: time.Second, 10: time.Millisecond, 12: time.Millisecond, 16: time.Millisecond}
+		for i := int64(1); i <= 4*round; i++ {
 			if r := run(h, "a", "application/json", "{}"); r.StatusCode != http.StatusOK {
 				t.Fatal(shown(r))
 			}
@@ -50,10 +53,12 @@ func TestRefusalsGiveWay(t *testing.T) {
 			synctest.Wait()
 			client.Write([]byte{0})
 			synctest.Wait()
-			if isPaused := read.Load() < i; isPaused != (i%round == 0) {
+			if isPaused := read.Load() < i; isPaused != (pauses[i] > 0) {
 				t.Fatalf("after %d refusals, %d bytes were read", i, read.Load())
 			} else if isPaused {
+				<-time.After(pauses[i])
 				othersRun <- struct{}{}
+				synctest.Wait()
 			}
 		}
 	})
