@@ -76,7 +76,7 @@ func reportCost(b *testing.B, load string, c tpcc.Cost) {
 	}
 }
 
-// BenchmarkTPCCFlood offers ten times its capacity to one node. The capacity is the mean of the rounds before and after that. New orders
+// BenchmarkTPCCFlood offers ten times its capacity to one node. The capacity is the better of the rounds before and after that. New orders
 // are counted apart, because a node could finish more transactions by refusing the expensive ones.
 func BenchmarkTPCCFlood(b *testing.B) {
 	full := tpcc.Round{Duration: 2 * time.Second}
@@ -87,8 +87,8 @@ func BenchmarkTPCCFlood(b *testing.B) {
 	}
 	before, during, after := costs[1], costs[2], costs[3]
 	for unit, value := range map[string]float64{"ns/op": 0, "capacity-before/s": before.PerSecond, "capacity-after/s": after.PerSecond,
-		"good-%":        200 * during.PerSecond / (before.PerSecond + after.PerSecond),
-		"good-orders-%": 200 * during.OrdersPerSecond / (before.OrdersPerSecond + after.OrdersPerSecond)} {
+		"good-%":        100 * during.PerSecond / max(before.PerSecond, after.PerSecond),
+		"good-orders-%": 100 * during.OrdersPerSecond / max(before.OrdersPerSecond, after.OrdersPerSecond)} {
 		b.ReportMetric(value, unit)
 	}
 }
