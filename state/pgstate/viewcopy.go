@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/store/pgclient"
@@ -103,6 +104,7 @@ var errUnfinished = errors.New("a table of sql_copy is not complete yet")
 // checkCopies creates, alters, fills and drops the copies. It logs and returns what fails.
 func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Table) (failures []error) {
 	const text = "the table of sql_copy is not up to date; the actors work, and the node tries again"
+	v.copies = nil
 	for _, t := range tables {
 		var err error
 		for n := 0; n < 2 && err == nil && c.planCopy(t) != nil; n++ { // first the table, and then the views
@@ -114,6 +116,7 @@ func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Tabl
 			})
 		}
 		if stored, exists := c.copyOf(t); exists {
+			v.copies = append(v.copies, stored)
 			isDone, failure := v.fill(ctx, stored, t.HasCopy, v.pause/time.Duration(len(c.copies)))
 			if err = errors.Join(err, failure); !isDone && failure == nil {
 				failures = append(failures, errUnfinished)
@@ -170,32 +173,63 @@ func (v *views) dropUnwanted(ctx context.Context, c *catalog, tables []state.Tab
 	return err
 }
 
-// fill works on the pass and on the backlog of a copy, for a limited time. It rests as long as it works, because commits come first.
-// Then it lets the views read the table if that is exact.
-func (v *views) fill(ctx context.Context, stored storedCopy, isWanted bool, limit time.Duration) (isDone bool, err error) {
-	ask := func(sql string, args []any, results ...any) error {
-		return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-			return tx.QueryRow(ctx, inSchema(v.store.schema, sql), append([]any{stored.ID()}, args...)...).Scan(results...)
-		})
+// copyPause is the time after which a node notices that a copy has fallen behind.
+const copyPause = time.Second
+
+// watchCopies spends the pause between two checks. Queries can fail while a copy is behind and its views still read it, so that
+// does not wait for the next check. That check reports what fails here.
+func (v *views) watchCopies(ctx context.Context) {
+	find := inSchema(v.store.schema, "select array(select id from {schema}._copy_list l where after_part is not null "+
+		"or exists (select from {schema}._copy_backlog where id = l.id))")
+	for end := time.Now().Add(v.pause); ctx.Err() == nil && time.Now().Before(end); {
+		sleep.For(ctx, min(copyPause, v.pause))
+		var behind []string
+		_ = readSlowly(ctx, v.store, func(ctx context.Context, c *pgxpool.Conn) error { return c.QueryRow(ctx, find).Scan(&behind) })
+		for _, stored := range v.copies {
+			if slices.Contains(behind, stored.ID()) {
+				_, _ = v.catchUp(ctx, stored, time.Time{}, copyPause)
+			}
+		}
 	}
-	var now time.Time
-	err = ask("update {schema}._copy_list set wishes = wishes + $2::boolean::int where id = $1::text returning now()", []any{isWanted}, &now)
+}
+
+// ask runs a query with one row. Its first argument is the ID of a copy.
+func (v *views) ask(ctx context.Context, stored storedCopy, sql string, args []any, results ...any) error {
+	return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		return tx.QueryRow(ctx, inSchema(v.store.schema, sql), append([]any{stored.ID()}, args...)...).Scan(results...)
+	})
+}
+
+// catchUp works on the pass and on the backlog of a copy, for a limited time. It rests as long as it works, because commits come first.
+// Then it lets the views read the table if that is exact, and else decode.
+func (v *views) catchUp(ctx context.Context, stored storedCopy, failedBefore time.Time, limit time.Duration) (isDone bool, err error) {
 	for end := time.Now().Add(limit); err == nil; {
 		began := time.Now()
-		if err = ask("select not {schema}._copy_step($1::text, $2::timestamptz)", []any{now}, &isDone); isDone || began.After(end) {
+		if err = v.ask(ctx, stored, "select not {schema}._copy_step($1::text, $2::timestamptz)", []any{failedBefore}, &isDone); isDone || began.After(end) {
 			break
 		}
 		sleep.For(ctx, time.Since(began))
 	}
 	var isExact, hasChanged bool
-	if err := errors.Join(err, ask("select * from {schema}._copy_settle($1::text)", nil, &isExact, &hasChanged)); err != nil {
+	if err := errors.Join(err, v.ask(ctx, stored, "select * from {schema}._copy_settle($1::text)", nil, &isExact, &hasChanged)); err != nil {
 		return false, err
 	}
 	if isExact && hasChanged {
 		v.log.Info("the table of sql_copy is exact, and the view reads it", "kind", string(stored.Kind), "table", stored.Table)
 	}
+	return isDone, nil
+}
+
+// fill calls catchUp, also for the rows that a copy has refused, and returns why it still refuses some.
+func (v *views) fill(ctx context.Context, stored storedCopy, isWanted bool, limit time.Duration) (isDone bool, err error) {
+	var now time.Time
+	err = v.ask(ctx, stored, "update {schema}._copy_list set wishes = wishes + $2::boolean::int where id = $1::text returning now()", []any{isWanted}, &now)
+	isDone, failure := v.catchUp(ctx, stored, now, limit)
+	if err := errors.Join(err, failure); err != nil {
+		return false, err
+	}
 	var reason string
-	if err := ask("select coalesce(min(reason), '') from {schema}._copy_backlog where id = $1::text and tries = 2", nil, &reason); reason == "" {
+	if err := v.ask(ctx, stored, "select coalesce(min(reason), '') from {schema}._copy_backlog where id = $1::text and tries = 2", nil, &reason); reason == "" {
 		return isDone, err
 	}
 	return isDone, fmt.Errorf("%s refuses rows, so it has their earlier values, and the view decodes until you remove the cause: %s", stored.Table, reason)
@@ -210,11 +244,13 @@ type copyIndex struct {
 }
 
 const findCopyIndexes = `select x.relname::text, format('%s.%I', x.relnamespace::regnamespace, x.relname), not i.indisvalid or exists (
-    select from {schema}._copy_backlog where id = $1::text and tries = 2 and code = '54000' and culprit in ('', x.relname::text))
+    select from {schema}._copy_backlog where id = $1::text and tries = 2 and code = '54000' and (culprit = x.relname::text
+      or culprit = '' and x.relname !~ '_(key|home)$' and exists (select from pg_attribute where attrelid = x.oid and attlen < 0)))
 from pg_index i join pg_class x on x.oid = i.indexrelid where i.indrelid = {schema}._copy_table($1::text) and starts_with(x.relname, $2::text)`
 
 // planIndexes returns the statements that drop indexes of a copy, and the indexes that it lacks. Those wait until the table is exact.
-// Only a node that starts drops what it does not declare, so no two programs undo each other's work again and again.
+// Only a node that starts drops what it does not declare, so no two programs undo each other's work again and again. It also
+// tries to replace each substitute.
 func (c *catalog) planIndexes(ctx context.Context, tx pgx.Tx, t state.Table, isStart bool) (drops []string, missing []view.CopyIndex, err error) {
 	stored, _ := c.copyOf(t)
 	d, _ := c.usedDefinition(t)
@@ -227,12 +263,14 @@ func (c *catalog) planIndexes(ctx context.Context, tx pgx.Tx, t state.Table, isS
 		return nil, nil, err
 	}
 	present, err := collect(ctx, tx, pgx.RowToStructByPos[copyIndex], inSchema(c.Store, findCopyIndexes), stored.ID(), stored.IndexPrefix())
-	missing = append(d.KeyIndexes(t), d.DeclaredIndexes(t)...)
+	declared := append(d.KeyIndexes(t), d.DeclaredIndexes(t)...)
+	missing = slices.Clone(declared)
 	for _, x := range present {
-		isSame := func(declared view.CopyIndex) bool { return declared.Name == x.Name }
-		if x.IsUseless || isStart && !slices.ContainsFunc(missing, isSame) {
+		name, isSubstitute := strings.CutSuffix(x.Name, substitute)
+		isSame := func(declared view.CopyIndex) bool { return declared.Name == name }
+		if x.IsUseless || isStart && !slices.ContainsFunc(declared, isSame) {
 			drops = append(drops, "drop index concurrently if exists "+x.SQL)
-		} else {
+		} else if !isStart || !isSubstitute {
 			missing = slices.DeleteFunc(missing, isSame)
 		}
 	}
@@ -242,8 +280,7 @@ func (c *catalog) planIndexes(ctx context.Context, tx pgx.Tx, t state.Table, isS
 	return drops, missing, err
 }
 
-// indexCopy gives a copy the declared indexes, while commits go on. If a value is too long for a B-tree, a hash index of the first
-// field takes its place.
+// indexCopy gives a copy the declared indexes, while commits go on.
 func (v *views) indexCopy(ctx context.Context, t state.Table) error {
 	var stored storedCopy
 	var drops []string
@@ -270,13 +307,40 @@ func (v *views) indexCopy(ctx context.Context, t state.Table) error {
 	}
 	v.found[stored.ID()] = v.found[stored.ID()] || err == nil
 	for i := 0; err == nil && i < len(missing); i++ {
-		x := missing[i]
-		create, parts := fmt.Sprintf("create index concurrently if not exists %s on %s ", x.Name, stored.Table), "("+strings.Join(x.Parts, ", ")+")"
-		if err = v.runPatiently(ctx, []string{create + parts}); strings.HasPrefix(pgclient.Code(err), programLimitExceeded) {
-			v.log.Warn("a value is too long for an index of sql_copy, so it only finds equal values of its first field; drop it when that value is gone",
-				"table", stored.Table, "index", x.Name, "fields", parts)
-			err = v.runPatiently(ctx, []string{"drop index concurrently if exists " + stored.Schema + "." + x.Name, create + "using hash (" + x.Parts[0] + ")"})
-		}
+		err = v.buildCopyIndex(ctx, stored, missing[i])
 	}
 	return err
+}
+
+// substitute ends the name of an index that stands for a declared one, for which a value is too long.
+const substitute = "_substitute"
+
+// buildCopyIndex builds a declared index, or else the best substitute. A hash index is only for bytes, because many equal values
+// make each write to it slow.
+func (v *views) buildCopyIndex(ctx context.Context, stored storedCopy, x view.CopyIndex) (err error) {
+	const noOperatorClass = "42704"
+	var forms []string
+	for n := len(x.Parts); n > 0; n-- {
+		forms = append(forms, "btree ("+strings.Join(x.Parts[:n], ", ")+")")
+	}
+	name, drop := x.Name, "drop index concurrently if exists "+stored.Schema+"."
+	for _, form := range append(forms, "spgist ("+x.Parts[0]+")", "hash ("+x.Parts[0]+")") {
+		err = v.runPatiently(ctx, []string{fmt.Sprintf("create index concurrently if not exists %s on %s using %s", name, stored.Table, form)})
+		if code := pgclient.Code(err); !strings.HasPrefix(code, programLimitExceeded) && code != noOperatorClass {
+			break
+		}
+		if err := v.runPatiently(ctx, []string{drop + name}); err != nil {
+			return err
+		}
+		name = x.Name + substitute
+	}
+	if err != nil {
+		return err
+	}
+	if name == x.Name {
+		return v.runPatiently(ctx, []string{drop + name + substitute})
+	}
+	v.log.Warn("a value is too long for an index of sql_copy, so a substitute serves fewer queries; shorten the value, and restart a node",
+		"table", stored.Table, "index", name, "fields", strings.Join(x.Parts, ", "))
+	return nil
 }

@@ -120,11 +120,20 @@ func TestViewCopyOfRows(t *testing.T) {
 	s.want(s.db, numbers, "7")
 	s.wantExact(messages)
 
-	// The nodes delete more rows than a commit should.
+	// A commit deletes a long range itself. If it cannot, the nodes do that.
 	for i := 0; i < len(rows); i += 4100 {
 		s.putRows(messages, "x/many", rows[i:i+4100]...)
 	}
+	s.changeRows(messages, "x/many", gaps(-2, 20_496))
+	s.want(s.db, numbers, "-3 7 20496")
+	s.wantExact(messages)
 	s.changeRows(messages, "x/many", all)
+	s.putRows(messages, "x/more", rows[:3000]...)
+	s.putRows(messages, "x/more", rows[3000:6000]...)
+	administrator := admin(t)
+	administrator.exec("begin; lock table " + copied)
+	s.changeRows(messages, "x/more", all)
+	administrator.exec("commit")
 	s.want(s.db, "select count(*)::text from {v}.room_messages", "1")
 	s.want(s.db, "select count(*)::text from "+s.fill(messages), "1")
 
@@ -138,6 +147,8 @@ func TestViewCopyFailsNoCommit(t *testing.T) {
 		{"alter table {t} add constraint mine unique (cents)", "alter table {t} drop constraint mine", "mine"},
 		{"alter table {t} add constraint mine unique (cents) initially deferred", "alter table {t} drop constraint mine", "deferrable"},
 		{"alter table {t} add mine int generated always as (1 / (cents - 7)) stored", "alter table {t} drop mine", "division"},
+		{"create function {t}_f() returns trigger language plpgsql as 'begin assert false; end'; " +
+			"create trigger mine after insert on {t} execute function {t}_f()", "drop trigger mine on {t}", "assert"},
 		{"begin; lock table {t}", "commit", "lock"},
 	} {
 		t.Run(c.do, func(t *testing.T) {
@@ -284,7 +295,7 @@ create index on cajun.account_copy using gin (to_tsvector('simple', a)); create 
 
 func TestViewCopyWithLargeValues(t *testing.T) {
 	s := newSite(t)
-	table := withCopy(declare(t, "a.Account", "string name = 1; int64 cents = 2; repeated string notes = 3;"), []string{"name"}, []string{"cents"})
+	table := withCopy(declare(t, "a.Account", "string name = 1; int64 cents = 2; repeated string notes = 3;"), []string{"name"}, []string{"cents", "name"})
 	copied := s.fill(table)
 	s.index(table)
 	var long strings.Builder
@@ -294,12 +305,20 @@ func TestViewCopyWithLargeValues(t *testing.T) {
 	s.put(table.Kind, "a", []byte(inField(1, long.String())), false)
 	s.put(table.Kind, "b", []byte(inField(3, strings.Repeat("n", 600_000))), true)
 	s.want(s.db, balances+"{v}.account", "a=0 b=0")
-	s.want(s.db, "select count(*)::text from "+copied, "0")
+	s.want(s.db, balances+copied, "b=0")
 	s.wantRefusal(table, "index row")
 	s.index(table)
+	s.wantIndexes(copied, "btree (key)")
 	s.want(s.db, balances+s.fill(table), "a=0 b=0")
+	for range 2 {
+		s.index(table)
+		s.wantIndexes(copied, "btree (cents)\nbtree (key)\nspgist (name)")
+	}
+	s.put(table.Kind, "a", []byte(inField(1, strings.Repeat(long.String(), 25))), false)
+	s.wantExact(table)
+	s.putText(table, "a", `name: "short"`)
 	s.index(table)
-	s.wantIndexes(copied, "btree (cents)\nbtree (key)\nhash (name)")
+	s.wantIndexes(copied, "btree (cents, name)\nbtree (key)\nbtree (name)")
 }
 
 func TestViewCopyStaysWhileWanted(t *testing.T) {

@@ -102,8 +102,14 @@ func (c *catalog) others(than storedCopy) (all []view.CopyOf) {
 const shareRights = `select format('grant %s on {schema}._copy_list, {schema}._copy_backlog to %s', a.privilege_type,
   case a.grantee when 0 then 'public' else a.grantee::regrole::text end) from pg_class c, aclexplode(c.relacl) a where c.oid = '{schema}.actor_rows'::regclass`
 
-const needsTrigger = `select case when t.oid is null then $3::text else format('alter table %s enable trigger %I', $1::text, $2::text) end
-from (select) one left join pg_trigger t on t.tgrelid = $1::text::regclass and t.tgname = $2::text where t.oid is null or t.tgenabled not in ('O', 'A')`
+const needsTrigger = `select concat(case when t.oid is null then $3::text || '; ' end, format('alter table %s enable %s trigger %I', $1::text, $4::text, $2::text))
+from (select) one left join pg_trigger t on t.tgrelid = $1::text::regclass and t.tgname = $2::text
+where t.tgenabled::text is distinct from case $4::text when 'replica' then 'R' when 'always' then 'A' else 'O' end`
+
+// watchPartitions notices statements that name a partition, because those do not run the triggers of its table.
+const watchPartitions = `select format('create trigger _copy_partition after insert or update or delete or truncate on %s execute function {schema}._copy_on_edit();
+  alter table %1$s enable always trigger _copy_partition', relid) from pg_partition_tree($1::text::regclass) join pg_class c on c.oid = relid
+where level > 0 and pg_has_role(relowner, 'usage') and not exists (select from pg_trigger where tgrelid = relid and tgname = '_copy_partition')`
 
 const listCopy = `insert into {schema}._copy_list as l (id, kind, number, definition, shown, columns, token, after_part)
 values ($1::text, $2::bytea, $3::bigint, $4::text, $5::text[], $6::text::jsonb, $7::text, -1) on conflict (id) do update
@@ -113,7 +119,8 @@ const findTable = `select identity from pg_identify_object('pg_class'::regclass,
 
 const noteIntact = `update {schema}._copy_list l set fingerprint = ` + fingerprint + `,
   (triggers, trigger_versions) = (select array_agg(t.oid), array_agg(t.xmin) from pg_trigger t join pg_class c on c.oid = t.tgrelid
-    where c.relnamespace = '{schema}'::regnamespace and t.tgname in ('_copy_insert', '_copy_update', '_copy_delete', '_copy_truncate')) where id = $1::text`
+    where c.relnamespace = '{schema}'::regnamespace and t.tgname in ('_copy_insert', '_copy_update', '_copy_delete', '_copy_truncate', '_copy_replica'))
+where id = $1::text`
 
 // installCopy gives the copy of a table a definition, and begins a pass.
 func (c *catalog) installCopy(ctx context.Context, tx pgx.Tx, t state.Table, d view.Definition) error {
@@ -140,13 +147,16 @@ where not exists (select from pg_index where indrelid = $1::text::regclass and i
 	s.do(wanted.Functions(table, token, retired))
 	s.stopCommits(stored.CopyOf)
 	for _, trigger := range stored.Triggers(c.Store) {
-		for _, sql := range s.texts(needsTrigger, trigger.Table, trigger.Name, trigger.Create) {
+		if trigger.Mode != "" { // once for each table
+			s.doEach(watchPartitions, trigger.Table)
+		}
+		for _, sql := range s.texts(needsTrigger, trigger.Table, trigger.Name, trigger.Create, trigger.Mode) {
 			s.do(sql) // other copies have missed commits, too
 			s.do(s.in("select {schema}._copy_rewind(id, 0) from {schema}._copy_list where (number = 0) = $1::boolean"), stored.Number == 0)
 		}
 	}
 	watch := stored.Watch(c.Store, table)
-	s.doEach(needsTrigger, watch.Table, watch.Name, watch.Create)
+	s.doEach(needsTrigger, watch.Table, watch.Name, watch.Create, watch.Mode)
 	columns, _ := json.Marshal(slices.Concat(wanted.Columns, retired)) // it has only texts and numbers
 	s.do(s.in(listCopy), stored.ID(), stored.Kind, int64(stored.Number), d.ID, d.Shown, string(columns), token)
 	s.do(s.in(noteIntact), stored.ID())

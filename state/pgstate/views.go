@@ -20,6 +20,9 @@ import (
 // viewPause is the time after which a node looks at its views again. It waits less after its first failures.
 const viewPause = 20 * time.Second
 
+// quickAttempts is the number of failures after which the pause is nearly viewPause.
+const quickAttempts = 4
+
 // views keeps the views of a store's kinds up to date.
 type views struct {
 	store *Store
@@ -34,6 +37,8 @@ type views struct {
 	// wishes has the copies that this node does not want, by their IDs. It drops them after the time grace.
 	wishes map[string]wish
 	grace  time.Duration
+	// copies has those of the node's tables at the latest check.
+	copies []storedCopy
 }
 
 func newViews(store *Store, log *slog.Logger) *views {
@@ -59,7 +64,12 @@ func (v *views) keep(ctx context.Context, tables []state.Table) {
 			}
 			backoff.First = backoff.Longest // only failures before the first success have shorter pauses
 		}
-		if !backoff.Wait(ctx, attempt) {
+		if len(v.copies) > 0 && (err == nil || attempt > quickAttempts) {
+			v.watchCopies(ctx)
+		} else {
+			backoff.Wait(ctx, attempt)
+		}
+		if ctx.Err() != nil {
 			return
 		}
 	}

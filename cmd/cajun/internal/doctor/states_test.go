@@ -186,3 +186,30 @@ func TestRenamedMethodIsOneMethod(t *testing.T) {
 		}
 	}
 }
+
+func TestPlanOfSQLTableOfCollection(t *testing.T) {
+	project := func(hasCopy bool) string {
+		dir, files := t.TempDir(), healthy(t)
+		files["proto/bill/v1/bill.proto"] = strings.Replace(billProto, "history: true", `rows: "bill.v1.Rows"`, 1) +
+			fmt.Sprintf(`message Rows { repeated Receipt receipts = 1 [(cajun.v1.rows) = {key: "number" sql_copy: %t}]; }`, hasCopy)
+		for name, content := range files {
+			write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
+		}
+		return dir
+	}
+	for hadCopy, want := range map[bool]string{false: "builds the SQL table of .*receipts", true: "drops the SQL table of .*receipts.*without your indexes"} {
+		kinds, err := declaredKinds(t.Context(), project(hadCopy))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var before []*EarlierKind
+		for _, k := range kinds {
+			before = append(before, &EarlierKind{Names: k.Names, Lineage: make(declared.Lineage), Shards: k.shards})
+			before[len(before)-1].Lineage.Add(k.Kind)
+		}
+		got, err := CheckStates(t.Context(), project(!hadCopy), Earlier{Kinds: before})
+		if err != nil || len(got.Plan) != 1 || !regexp.MustCompile(want).MatchString(got.Plan[0].Change+got.Plan[0].Back) {
+			t.Errorf("got %+v, %v; want the plan %s", got, err, want)
+		}
+	}
+}

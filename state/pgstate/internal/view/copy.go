@@ -27,9 +27,6 @@ const CopyPrefix = "_copy_"
 // writer is the application_name with which Cajun writes a copy.
 const writer = "'cajun sql_copy'"
 
-// maxDecoded bounds the bytes that a commit decodes for a copy with JSON, because long lists would use up the time of the commit.
-const maxDecoded = 512 << 10
-
 // CopyOf names the kind or the collection of a copy.
 type CopyOf struct {
 	Kind []byte
@@ -68,31 +65,42 @@ func SharedByCopies(store string, all []CopyOf) string {
 			"set plan_cache_mode = force_generic_plan").Replace(copySQL)
 }
 
-// Trigger is a trigger that a copy needs. Table is the name for statements.
-type Trigger struct{ Table, Name, Create string }
+// Trigger is a trigger that a copy needs. Table is the name for statements. Mode is "", "replica" or "always".
+type Trigger struct{ Table, Name, Create, Mode string }
 
-// Triggers returns the six triggers on the store's tables that all copies of kinds share, or all copies of collections.
+// Triggers returns the nine triggers on the store's tables that all copies of kinds share, or all copies of collections.
+//
+// A session with session_replication_role = replica only causes a pass, because it may restore or replicate the copy itself.
 func (o CopyOf) Triggers(store string) (all []Trigger) {
 	add := func(table, event, rest string) {
 		t := Trigger{Table: Quote(store) + "." + table, Name: CopyPrefix + strings.Fields(event)[0]}
-		if event == "truncate" {
+		switch event {
+		case "truncate":
 			table = "edit"
+		case "replica":
+			table, event, t.Mode = "edit", "insert or update or delete or truncate", event
 		}
 		t.Create = fmt.Sprintf("create trigger %s after %s on %s %s execute function %s.%son_%s()", t.Name, event, t.Table, rest, Quote(store), CopyPrefix, table)
 		all = append(all, t)
 	}
+	addEdits := func(tables ...string) {
+		for _, table := range tables {
+			add(table, "truncate", "")
+			add(table, "replica", "")
+		}
+	}
 	if o.Number == 0 {
+		addEdits("actors", "actor_rows")
 		add("actors", "insert", "referencing new table as changed")
 		add("actors", "update", "referencing new table as changed old table as earlier")
 		add("actors", "delete", "referencing old table as changed")
-		add("actors", "truncate", "")
 		add("actor_rows", "insert or update", "for each row when (new.name = '"+stateRowName+"')")
 		add("actor_rows", "delete", "for each row when (old.name = '"+stateRowName+"')")
 		return all
 	}
+	addEdits("collections", "collection_rows")
 	add("collections", "update", "for each row")
 	add("collections", "delete", "for each row")
-	add("collection_rows", "truncate", "")
 	add("collection_rows", "insert", "referencing new table as changed")
 	add("collection_rows", "update", "referencing new table as changed")
 	add("collection_rows", "delete", "referencing old table as changed")
@@ -102,7 +110,7 @@ func (o CopyOf) Triggers(store string) (all []Trigger) {
 // Watch returns the trigger that notices if others change the rows in the table of a copy.
 func (o CopyOf) Watch(store, table string) Trigger {
 	return Trigger{table, CopyPrefix + o.ID(), fmt.Sprintf("create trigger %s%s after insert or update or delete or truncate on %s "+
-		"when (current_setting('application_name') <> %s) execute function %s.%[1]son_edit('%[2]s')", CopyPrefix, o.ID(), table, writer, Quote(store))}
+		"when (current_setting('application_name') <> %s) execute function %s.%[1]son_edit('%[2]s')", CopyPrefix, o.ID(), table, writer, Quote(store)), "always"}
 }
 
 // Copy describes the table for a Definition.
@@ -130,7 +138,7 @@ func (p Place) DefineCopy(t state.Table, d Definition) Copy {
 		c.calls = append(c.calls, placed(call))
 	}
 	for i := range c.Columns {
-		c.Columns[i].value = placed(c.Columns[i].value)
+		c.Columns[i].Name, c.Columns[i].value = inTable(c.Columns[i].Name), placed(c.Columns[i].value)
 	}
 	if t.HasHomes {
 		c.Columns[1].value, c.Columns[1].Collation = HomeOfText("t.key_text"), "C"
@@ -139,6 +147,14 @@ func (p Place) DefineCopy(t state.Table, d Definition) Copy {
 		c.Columns[0].Collation = "C"
 	}
 	return c
+}
+
+// inTable returns the name of a view's column in the table of a copy. Each table has some columns of PostgreSQL itself.
+func inTable(name string) string {
+	if slices.Contains([]string{"xmin", "xmax", "cmin", "cmax", "ctid", "tableoid"}, name) {
+		return Prefix + name
+	}
+	return name
 }
 
 // HidesKey reports whether the view of a collection hides all rows or a field of their key. The primary key of a copy would show that.
@@ -162,13 +178,11 @@ func CopyNames(t state.Table) (names []string) {
 const copyFunctions = `
 create function {own}write(batch {c}row[], tries int) returns boolean language plpgsql as $write$
 #variable_conflict use_column
-declare one {c}row;
+declare one {c}row; is_large boolean := {has json} and pg_column_size(batch) > 8192;
 begin
-  if {has json} and tries < 2 and pg_column_size(batch) > {max decoded} then
-    raise 'the rows are too large to decode them in a commit';
-  end if;
   insert into {table} as c (_cajun_part, _cajun_name, {names}) select t.part, t.name, {values}
-    from (select a.part, a.name, {key} as key_text, {calls} from unnest($1) a where a.value is not null offset 0) t
+    from (select a.part, a.name, {key} as key_text, {calls} from unnest($1) a
+      where a.value is not null and (not is_large or {c}in_time(tries)) offset 0) t
     on conflict (_cajun_part, _cajun_name) do update set ({names}) = row({new}) where record_image_ne(row({old}), row({new}));
   foreach one in array batch loop
     continue when one.value is not null;
@@ -199,11 +213,12 @@ end $choose$;`
 // Functions returns the statements that create the functions of a copy. They set the retired columns to null. token must be new, so
 // that no older snapshot takes the table for exact.
 func (c Copy) Functions(table, token string, retired []Column) string {
-	var names, values []string
-	for _, one := range c.Columns {
+	var names, values, shown []string
+	for i, one := range c.Columns {
+		shown = append(shown, Quote(one.Name)+" as "+Quote(c.view.columns[i].Name))
 		names, values = append(names, Quote(one.Name)), append(values, one.value)
 	}
-	shown, key := strings.Join(names, ", "), "a.key"
+	key := "a.key"
 	for _, one := range retired {
 		names, values = append(names, Quote(one.Name)), append(values, "null")
 	}
@@ -212,9 +227,9 @@ func (c Copy) Functions(table, token string, retired []Column) string {
 	}
 	return c.decoders + strings.NewReplacer("{own}", c.own, "{c}", c.view.store+"."+CopyPrefix, "{copy}", c.ID(), "{token}", token,
 		"$write$", "$w"+token+"$", "$choose$", "$c"+token+"$", // no name can end the body
-		"{table}", table, "{table name}", Literal(table), "{has json}", fmt.Sprint(len(c.calls) > 1), "{max decoded}", fmt.Sprint(maxDecoded),
+		"{table}", table, "{table name}", Literal(table), "{has json}", fmt.Sprint(len(c.calls) > 1),
 		"{names}", strings.Join(names, ", "), "{values}", strings.Join(values, ", "), "{key}", key, "{calls}", strings.Join(c.calls, ", "),
-		"{old}", "c."+strings.Join(names, ", c."), "{new}", "excluded."+strings.Join(names, ", excluded."), "{shown}", shown,
+		"{old}", "c."+strings.Join(names, ", c."), "{new}", "excluded."+strings.Join(names, ", excluded."), "{shown}", strings.Join(shown, ", "),
 		"{chosen}", c.view.store+"."+Chosen(c.view.ID), "{decoded}", c.view.store+"."+Decoded(c.view.ID)).Replace(copyFunctions)
 }
 
@@ -259,7 +274,7 @@ func (d Definition) KeyIndexes(t state.Table) []CopyIndex {
 	key := CopyIndex{CopyFor(t).IndexPrefix() + "key", []string{Quote(d.columns[0].Name)}}
 	if t.Collection != nil {
 		for _, f := range t.Collection.Key {
-			key.Parts = append(key.Parts, Quote(fit(string(f.Name()))))
+			key.Parts = append(key.Parts, Quote(inTable(fit(string(f.Name())))))
 		}
 	}
 	if !t.HasHomes {
@@ -307,7 +322,7 @@ func (d Definition) indexPart(m protoreflect.MessageDescriptor, path string) (pa
 		isLast := i == len(names)-1 || !column.IsJSON(f)
 		switch {
 		case i == 0:
-			part, identity = Quote(fit(name)), fmt.Sprint(f.Number())
+			part, identity = Quote(inTable(fit(name))), fmt.Sprint(f.Number())
 		case isLast:
 			part, identity = "("+part+" ->> "+Literal(name)+")", identity+"."+name
 		default:

@@ -43,7 +43,8 @@ create or replace function {c}is_exact(of_id text, of_token text) returns boolea
 begin
   return exists (select from {c}list l where l.id = of_id and l.token = coalesce(of_token, l.token) and l.after_part is null
     and not exists (select from {c}backlog b where b.id = of_id)
-    and 6 = (select count(*) from pg_trigger t where tgname between '_copy_' and '_copy_z' and tgenabled in ('O', 'A')
+    and 9 = (select count(*) from pg_trigger t where tgname between '_copy_' and '_copy_z'
+      and tgenabled = case tgname when '_copy_replica' then 'R' else 'O' end::"char"
       and (t.oid <> all (l.triggers) or t.xmin = any (l.trigger_versions))
       and tgrelid in (case l.number when 0 then '{s}.actors'::regclass else '{s}.collections' end,
         case l.number when 0 then '{s}.actor_rows'::regclass else '{s}.collection_rows' end)));
@@ -76,17 +77,56 @@ insert into {c}backlog select of_id, r.part, r.name, tries, clock_timestamp(), c
   set tries = excluded.tries, noted = excluded.noted, code = excluded.code, reason = excluded.reason, culprit = excluded.culprit;
 select {c}leave(of_id) $f$;
 
--- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors.
+-- in_time fails if large work on a copy would use up the time of a commit, which has 2 s if it has statements of the program.
+-- A pass has less time, because commits wait for its locks.
+create or replace function {c}in_time(tries int) returns boolean language plpgsql as $f$
+begin
+  if clock_timestamp() - statement_timestamp() > (case tries when 0 then interval '1 s' when 1 then '0.5 s' end) then
+    raise 'the rows take too long to write them together';
+  end if;
+  return true;
+end $f$;
+
+-- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors. It soon gives way to a lock on
+-- the whole table. An exact copy is worth a longer wait for other locks, such as the one with which another commit extends a file.
 create or replace function {c}write(id text, batch {c}row[], tries int) returns boolean language plpgsql
-set lock_timeout = '50ms' set application_name = {writer} as $f$
+set lock_timeout = '50ms' set row_security = off set application_name = {writer} as $f$
 declare culprit text;
 begin
-  {calls}
-  return false;
-exception when others then
-  get stacked diagnostics culprit = constraint_name;
-  perform {c}postpone(id, batch, tries, sqlstate, sqlerrm, culprit);
-  return false;
+  for attempt in 1 .. 10 loop
+    begin
+      {calls}
+      return false;
+    exception when others or assert_failure then
+      get stacked diagnostics culprit = constraint_name;
+      if sqlstate = '55P03' and attempt < 10 and {c}is_exact(id, null) then
+        continue when not exists (select from pg_locks where relation = (select {c}table(id)) and mode !~ '^(AccessShare|Row|ShareUpdate)');
+      end if;
+      perform {c}postpone(id, batch, tries, sqlstate, sqlerrm, culprit);
+      return false;
+    end;
+  end loop;
+end $f$;
+
+-- clear deletes a long range of rows from a copy, or else leaves that to a pass.
+create or replace function {c}clear(id text, part bigint, first bytea, behind bytea) returns void language plpgsql
+set lock_timeout = '50ms' set row_security = off set application_name = {writer} as $f$
+declare copy regclass := {c}table(id); next bytea;
+begin
+  if current_setting('transaction_isolation') <> 'read committed' and not {c}is_exact(id, null) then
+    raise 'the deletion may not see the rows';
+  end if;
+  while first is not null and {c}in_time(0) loop
+    execute format('select _cajun_name from %s where _cajun_part = $1 and _cajun_name >= $2 and _cajun_name < $3 order by 1 offset 20000 limit 1', copy)
+      into next using part, first, behind;
+    execute format('delete from %s where _cajun_part = $1 and _cajun_name >= $2 and _cajun_name < $3', copy) using part, first, coalesce(next, behind);
+    first := next;
+  end loop;
+  if exists (select from pg_trigger where tgrelid = copy and tgdeferrable) then
+    raise 'the table has a deferrable constraint';
+  end if;
+exception when others or assert_failure then
+  perform {c}rewind(id, part);
 end $f$;
 
 -- The triggers for many rows run once for each statement, because each call of write is a subtransaction. A record without a state only
@@ -123,26 +163,29 @@ begin
 end $f$;
 
 -- on_collections deletes the rows in new gaps, and those of a removed collection. A commit changes a collection before its rows, and
--- ends a gap only where it purges or puts them. It leaves very many rows to a pass.
+-- ends a gap only where it purges or puts them.
 create or replace function {c}on_collections() returns trigger language plpgsql {entry} as $f$
-declare kind bytea := old.kind; collection bigint := old.collection; id text := {id of collection}; batch {c}row[];
+declare kind bytea := old.kind; collection bigint := old.collection; id text := {id of collection}; batch {c}row[]; more {c}row[]; span record;
 begin
   if id is null or tg_table_schema <> {schema name} then return null; end if;
-  batch := array(select (old.id, r.name, null, null)::{c}row
-    from (select bound as first, lead(bound) over (order by bound) as behind
-        from unnest(old.gaps || new.gaps || array['', decode(repeat('ff', 1024), 'hex')]) bound) s,
-      lateral (select name from {s}.collection_rows r where r.owner = old.id and r.lead between {c}lead(s.first) and {c}lead(s.behind)
-        and r.name >= s.first and r.name < s.behind offset 0) r
-    where width_bucket(s.first, old.gaps) % 2 = 0 and (tg_op = 'DELETE' or width_bucket(s.first, new.gaps) % 2 = 1) limit 20001);
-  if cardinality(batch) > 20000 then
-    perform {c}rewind(id, old.id);
-  elsif cardinality(batch) > 0 then
+  for span in select * from (select bound as first, lead(bound) over (order by bound) as behind
+        from unnest(old.gaps || new.gaps || array['', decode(repeat('ff', 1024), 'hex')]) bound) s
+      where s.first < s.behind and width_bucket(s.first, old.gaps) % 2 = 0 and (tg_op = 'DELETE' or width_bucket(s.first, new.gaps) % 2 = 1) loop
+    more := array(select (old.id, r.name, null, null)::{c}row from {s}.collection_rows r where r.owner = old.id
+      and r.lead between {c}lead(span.first) and {c}lead(span.behind) and r.name >= span.first and r.name < span.behind limit 5001);
+    if cardinality(batch || more) > 5000 then
+      perform {c}clear(id, old.id, span.first, span.behind);
+    else
+      batch := batch || more;
+    end if;
+  end loop;
+  if cardinality(batch) > 0 then
     perform {c}write(id, batch, 0);
   end if;
   return null;
 end $f$;
 
--- on_edit runs if somebody else changes the rows of a copy, or truncates a table of the store.
+-- on_edit runs if somebody else changes the rows of a copy, truncates a table of the store, or changes it without the other triggers.
 create or replace function {c}on_edit() returns trigger language plpgsql {entry} as $f$
 begin
   perform {c}rewind(id, 0) from {c}list where id = coalesce(tg_argv[0], id);
@@ -212,11 +255,20 @@ select c.oid::regclass from pg_class c where c.relowner = quote_ident(current_us
   (select min(conrelid) from pg_constraint where conname = ('_copy_' || id || '_pkey')::name and connamespace = '{s}'::regnamespace),
   (select min(tgrelid) from pg_trigger where tgname = ('_copy_' || id)::name and tgfoid = to_regproc('{c}on_edit'))) $f$;
 
+-- admit fails unless the session may change actors. Others could keep the locks of step and settle, and so stop commits or queries.
+create or replace function {c}admit() returns void language plpgsql as $f$
+begin
+  if not has_table_privilege(coalesce(nullif(current_setting('role'), 'none'), session_user), '{s}.actors', 'update') then
+    raise 'only a role that may change the actors can work on a table of sql_copy' using errcode = 'insufficient_privilege';
+  end if;
+end $f$;
+
 -- step does a little of the work that is due for a copy, and returns false if there is none, or if another node does it. Rows that
 -- have failed alone come last, and only if that was before a time.
 create or replace function {c}step(of_id text, failed_before timestamptz) returns boolean language plpgsql {entry} set enable_sort = off as $f$
 declare l {c}list; copy regclass := {c}table(of_id); batch {c}row[]; last {c}row;
 begin
+  perform {c}admit();
   if copy is null or current_setting('transaction_isolation') <> 'read committed'
     or not pg_try_advisory_xact_lock(hashtext('cajun copy'), hashtext({schema name} || of_id)) then return false; end if;
   execute format('lock table %s in row exclusive mode', copy); -- before any actor is locked
@@ -242,10 +294,11 @@ end $f$;
 -- settle lets the views read a copy if it is exact, and else decode. It reports whether that has changed.
 create or replace function {c}settle(id text, out is_exact boolean, out has_changed boolean) language plpgsql {entry} as $f$
 begin
+  perform {c}admit();
   is_exact := {c}is_exact(id, null);
   execute format('select {s}.%I($1)', '_copy_' || id || '_choose') into has_changed using is_exact;
 end $f$;
 
--- These do nothing that is not due, and show no row. All others have the rights of their caller, or are for triggers.
+-- These show no row, and only read or call admit. All others have the rights of their caller, or are for triggers.
 grant execute on function {c}guard, {c}table, {c}step, {c}settle to public;
 revoke execute on function {c}on_actors, {c}on_actor_rows, {c}on_collections, {c}on_collection_rows, {c}on_edit from public;

@@ -1,0 +1,160 @@
+//go:build slow
+
+package pgstate
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/state"
+)
+
+// beforeInsert gives a table an administrator's trigger.
+func (s *site) beforeInsert(table, statements string) {
+	s.Helper()
+	s.do(fmt.Sprintf(`create function {store}.mine() returns trigger language plpgsql as $$ begin %s; return new; end $$;
+create trigger mine before insert on %s for each row execute function {store}.mine()`, statements, table))
+}
+
+func TestViewCopyOfLargeCommit(t *testing.T) {
+	s := newSite(t)
+	table := withCopy(declare(t, "a.Account", "repeated string notes = 1;"))
+	s.put(table.Kind, "a", []byte(strings.Repeat(inField(1, strings.Repeat("n", 1000)), 4)), false)
+	copied := s.fill(table)
+	const add = "insert into {store}.actors select kind, shard, i::text::bytea, 1, record from {store}.actors, generate_series(%d, %d) i where key = 'a'"
+	s.do(fmt.Sprintf(add, 1, 256))
+	s.want(s.db, "select count(*)::text from "+s.wantExact(table), "257")
+
+	// A commit that has used up its time leaves the rows to the nodes.
+	s.beforeInsert(copied, "perform pg_sleep(1)")
+	s.do(fmt.Sprintf(add, 257, 260))
+	s.want(s.db, "select count(*)::text from "+copied, "257")
+	s.want(s.db, "select count(*)::text from {v}.account", "261")
+}
+
+func TestViewCopyOutlastsShortLocks(t *testing.T) {
+	s := newSite(t)
+	table, copied := s.accounts()
+	s.do("create sequence {store}.waits")
+	s.beforeInsert(copied, "if nextval('{store}.waits') < 4 then raise lock_not_available; end if")
+	s.putText(table, "a", "cents: 3")
+	s.want(s.db, balances+copied, "a=3 b=2")
+}
+
+func TestViewCopyNoticesEditsWithoutTriggers(t *testing.T) {
+	s := newSite(t)
+	s.db.partition(s.store.schema, "actors key")
+	table, copied := s.accounts()
+	part, _ := s.query(s.db, "select tableoid::regclass::text from "+s.store.schema+".actors where key = 'b'")
+	s.put(table.Kind, "c", []byte("\x08\x03"), true)
+	const asReplica = "set local session_replication_role = replica; "
+	for _, c := range [][2]string{
+		{asReplica + "delete from " + copied, "a=1 b=2 c=3"},
+		{asReplica + "delete from {store}.actors where key = 'a'", "b=2 c=3"},
+		{"truncate {store}.actor_rows", "b=2"},
+		{"update " + part + " set record = set_byte(record, 21, 7) where key = 'b'", "b=7"},
+	} {
+		s.do(c[0])
+		s.want(s.db, balances+"{v}.account", c[1])
+		s.want(s.db, balances+s.fill(table), c[1])
+	}
+}
+
+// TestViewCopyWithForcedPolicy has a policy that would silently keep a deleted row.
+func TestViewCopyWithForcedPolicy(t *testing.T) {
+	s := newSite(t)
+	_, copied := s.accounts()
+	s.do(fmt.Sprintf(`grant usage on schema {store} to %s; grant all on all tables in schema {store} to %[1]s;
+alter function {store}._copy_on_actors owner to %[1]s; alter table %[2]s enable row level security, force row level security;
+delete from {store}.actors where key = 'a'`, s.role(), copied))
+	s.want(s.db, "select code from "+s.store.schema+"._copy_backlog", "42501")
+}
+
+func TestViewCopyWithNamesOfPostgreSQL(t *testing.T) {
+	s := newSite(t)
+	table := withCopy(declare(t, "a.Box", "int32 xmin = 1; int32 ctid = 2; int32 one = 3; int32 tries = 4; int32 is_large = 5; int32 excluded = 6; int32 c = 7;"),
+		[]string{"xmin"})
+	copied := s.fill(table)
+	s.index(table)
+	s.putText(table, "a", "xmin: 1 ctid: 2")
+	s.want(s.db, "select concat(xmin, ctid) from {v}.box", "12")
+	s.wantIndexes(copied, "btree (_cajun_xmin)\nbtree (key)")
+	s.do("delete from {store}.actors")
+	s.wantExact(table)
+}
+
+func TestViewCopyGivesReadersNoLocks(t *testing.T) {
+	s := newSite(t)
+	s.accounts()
+	s.do("grant usage on schema {store} to public")
+	id, _ := s.query(s.db, "select id from "+s.store.schema+"._copy_list")
+	for _, call := range []string{"select %s._copy_step('%s', now())::text", "select %s._copy_settle('%s')::text"} {
+		s.want(s.analyst(), fmt.Sprintf(call, s.store.schema, id), "only a role")
+	}
+}
+
+// TestViewCopyCatchesUpBetweenChecks has a reader that keeps the view from changing.
+func TestViewCopyCatchesUpBetweenChecks(t *testing.T) {
+	s, reader := newSite(t), admin(t)
+	table, copied := s.accounts()
+	reader.exec("begin; table " + s.views + ".account")
+	defer reader.exec("rollback")
+	v := s.keeper()
+	v.pause = time.Hour
+	var node sync.WaitGroup
+	defer node.Wait()
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	node.Go(func() { v.keep(ctx, []state.Table{table}) })
+	until(t, "the first check is over", func() bool {
+		return s.db.number("select count(*) from pg_stat_activity where starts_with(query, 'select array(select id') and application_name = $1", s.store.schema) > 0
+	})
+	s.do("delete from " + copied)
+	until(t, "the view answers", func() bool {
+		got, _ := s.query(s.db, balances+"{v}.account")
+		return got == "a=1 b=2"
+	})
+}
+
+// TestViewCopyOfPlainStatement moves a state from the record into a row in one statement, and changes it there.
+func TestViewCopyOfPlainStatement(t *testing.T) {
+	s := newSite(t)
+	table, _ := s.accounts()
+	s.do("insert into {store}.fences (kind, shard, epoch, session) values ('a.Account', 0, 1, 's')")
+	for version := range byte(2) {
+		s.db.exec(inSchema(s.store.schema, updateWithRow), []byte(table.Kind), 0, []byte("a"), "1", []byte("s"), version+1, make([]byte, 18),
+			[]byte("v/"), []byte{8, 7 + version})
+		s.want(s.db, balances+s.wantExact(table), fmt.Sprintf("a=%d b=2", 7+version))
+	}
+}
+
+func TestViewCopyReachesSubscriber(t *testing.T) {
+	publisher := pgtest.New(t, "wal_level = logical\nfsync = off\n").Conn
+	t.Setenv("CAJUN_POSTGRES", publisher)
+	s, subscriber := newSite(t), siteIn(t, database(t, ""))
+	s.do("create publication everything for all tables")
+	table, copied := s.accounts()
+	s.do("create publication mine for table " + copied)
+	s.do("select pg_create_logical_replication_slot('mine', 'pgoutput')")
+	subscriber.do(fmt.Sprintf("create schema %s; create table %s (_cajun_part bigint, _cajun_name bytea, key text, cents bigint, "+
+		"primary key (_cajun_part, _cajun_name))", s.store.schema, copied))
+	subscriber.do("create subscription mine connection $$" + publisher + "$$ publication mine with (create_slot = false)")
+	defer subscriber.do("drop subscription mine")
+	await := func(want string) {
+		until(t, "the subscriber has "+want, func() bool {
+			got, _ := s.query(subscriber.db, balances+copied)
+			return got == want
+		})
+	}
+	await("a=1 b=2")
+	s.putText(table, "b", "cents: 7")
+	s.putText(table, "c", "cents: 8")
+	s.do("delete from {store}.actors where key = 'a'")
+	await("b=7 c=8")
+	s.wantExact(table)
+}
