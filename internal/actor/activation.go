@@ -51,7 +51,8 @@ type rareFields struct {
 	stamp atomic.Pointer[stamp]
 	// birth names the instance of an actor without a state, once the watch of a log has read it.
 	birth atomic.Uint32
-	flood flood
+	// provenFlood is the part of flood in which calls are refused on arrival. See floodProof.
+	flood, provenFlood flood
 }
 
 // rareFields returns a.rare, which it creates if necessary.

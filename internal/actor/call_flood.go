@@ -23,8 +23,18 @@ func (f *flood) lasts() bool {
 	return false
 }
 
-// markFlooded notes that a call was refused because of the mailbox.
+// floodProof is how long one call that has waited for too long justifies refusals on arrival. These refusals prove nothing, because they also hit
+// calls that would end in time. Without this bound, they would never end for callers who keep an actor busy.
+const floodProof = 10 * time.Second
+
+// markFlooded notes that a call has waited in the mailbox for too long.
 func (a *activation) markFlooded() {
+	a.rareFields().provenFlood.until.Store(new(time.Now().Add(floodProof)))
+	a.extendFlood()
+}
+
+// extendFlood notes that a call was refused because of the mailbox.
+func (a *activation) extendFlood() {
 	until := new(time.Now().Add(admission.OverloadPeriod))
 	a.rareFields().flood.until.Store(until)
 	a.shard.kind.flood.until.Store(until)
@@ -41,7 +51,7 @@ func (s *Shard) floodRefusal(key string, lane *admission.Lane, w admission.Work)
 		return nil
 	}
 	a := s.find(key)
-	if a == nil || !a.isFlooded() {
+	if a == nil || !a.isFlooded() || !a.rareFields().provenFlood.lasts() {
 		return nil
 	}
 	a.mu.Lock()
@@ -54,7 +64,7 @@ func (s *Shard) floodRefusal(key string, lane *admission.Lane, w admission.Work)
 	}
 	refusal := lane.CheckMailbox(w, int(a.queued), a.head.began)
 	if refusal != nil {
-		a.markFlooded()
+		a.extendFlood()
 	}
 	return refusal
 }

@@ -410,3 +410,43 @@ func TestDrainDuringOverload(t *testing.T) {
 		wait()
 	})
 }
+
+// TestFloodEndsBesideSteadyCallers has callers who wait for their replies, and so never leave the actor idle. All of them have time.
+func TestFloodEndsBesideSteadyCallers(t *testing.T) {
+	const turn = 25 * time.Millisecond
+	narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
+		call := func(ctx context.Context, _ int) error { return w.callClerk(ctx, "busy", turn) }
+		var refused atomic.Int64
+		var callers sync.WaitGroup
+		defer callers.Wait()
+		running, stop := context.WithCancel(t.Context())
+		defer stop()
+		for range 16 {
+			callers.Go(func() {
+				for running.Err() == nil {
+					ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+					if call(ctx, 0) != nil {
+						refused.Add(1)
+						during(10 * turn)
+					}
+					cancel()
+				}
+			})
+		}
+		if during(2 * time.Second); refused.Load() > 0 {
+			t.Fatalf("%d calls were refused before the flood", refused.Load())
+		}
+		if r := (load{400, time.Second / 4, time.Second, call}).run(t); r.refused == 0 {
+			t.Fatalf("the actor was not flooded: %v", r)
+		}
+		during(15 * time.Second)
+		refused.Store(0)
+		if during(5 * time.Second); refused.Load() > 0 {
+			t.Errorf("%d calls were refused long after the flood", refused.Load())
+		}
+		stop()
+		if r := (load{400, 25 * time.Second, time.Second, call}).run(t); r.steady < int(24*time.Second/turn)*9/10 || r.quickly < r.refused*3/4 {
+			t.Errorf("a long flood: %v, want 90 %% of the capacity, and most refusals at once", r)
+		}
+	})
+}
