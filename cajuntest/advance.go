@@ -78,6 +78,7 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 		next := a.finishDue()
 		a.finishTurns()
 		if now = c.now(); now == 0 || now >= end && next > end {
+			a.pruneKeys()
 			a.passivate()
 			return
 		}
@@ -249,6 +250,15 @@ func (a *advance) keepUp(due []journal.Work) (isServed bool) {
 	case <-time.After(faultTimeout):
 	}
 	return isServed
+}
+
+// pruneKeys lets the nodes delete the expired idempotency keys that no agenda lists.
+func (a *advance) pruneKeys() {
+	ctx, cancel := context.WithTimeout(context.Background(), faultTimeout)
+	defer cancel()
+	for _, n := range a.c.reachable() {
+		engine.PartsOf(n.Runtime()).Actors().PruneKeys(ctx)
+	}
 }
 
 // passivate waits until idle actors have left memory.

@@ -30,6 +30,8 @@ type System struct {
 	began int64 // the cluster's time at New
 	// periods has the times for which the shards count the calls of homes.
 	periods trafficPeriods
+	// pruning has a token while PruneKeys runs.
+	pruning slots.Slots
 }
 
 // New returns the actors of a node. Start starts them.
@@ -51,7 +53,7 @@ func New(c Config) *System {
 		n.journal.Cache = collection.NewCache(c.rowCacheBytes())
 	}
 	n.openGate()
-	sys := &System{node: n}
+	sys := &System{node: n, pruning: make(slots.Slots, 1)}
 	if c.Clock != nil {
 		sys.began = c.Clock.Now()
 	}
@@ -72,6 +74,7 @@ func (sys *System) Start() {
 	sys.Tasks.Go(sys.watchSuspension)
 	sys.startPeriods()
 	if sys.journal != nil {
+		sys.Tasks.Go(sys.keepPruning)
 		for _, h := range sys.Kinds {
 			sys.Tasks.Go(func() { sys.keepUp(h) })
 		}

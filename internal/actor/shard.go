@@ -61,6 +61,8 @@ type Shard struct {
 	queues    queue.Board
 	processes *process.Processes
 	awaited   awaitedReplies
+	// keyPruning belongs to the holder of System.pruning.
+	keyPruning journal.KeyPruning
 
 	mu     sync.Mutex
 	actors map[string]*activation

@@ -89,7 +89,7 @@ func (p *shardPass) read(after string) ([]state.Stored, error) {
 
 // check checks a stored actor, and starts to refresh it if necessary. It returns false if the shard is gone.
 func (p *shardPass) check(stored state.Stored) bool {
-	current, hasState, err := journal.IsCurrent(stored, p.shard.kind.index)
+	current, hasState, err := p.shard.node.journal.IsCurrent(stored, p.shard.kind.index)
 	if err == nil && current {
 		current, err = p.isPlanned(stored)
 	}

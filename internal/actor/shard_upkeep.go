@@ -39,8 +39,9 @@ func (sys *System) keepUp(h *Hosted) {
 	}
 }
 
-// KeepUp is like keepUp, but it searches the shards of all kinds now, and once.
+// KeepUp is like keepUp, but it searches the shards of all kinds now, and once. It also calls PruneKeys.
 func (sys *System) KeepUp() {
+	sys.PruneKeys(sys.Context)
 	for _, h := range sys.Kinds {
 		sys.search(h)
 	}

@@ -79,6 +79,7 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"Remove", testRemove},
 		{"RemoveIsAtomic", testRemoveAtomic},
 		{"RemoveInvalid", testRemoveInvalid},
+		{"Prune", testPrune},
 		{"Scan", testScan},
 		{"ScanLargeActors", testScanLarge},
 		{"Fences", testFences},

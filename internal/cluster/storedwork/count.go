@@ -106,17 +106,17 @@ func (c *counter) add(t Target, count func(*adminv1.StoredWork)) {
 	count(c.found[t])
 }
 
-// countWork counts the work and the replies that the actors of a kind have stored. Each kind can have messages for the wanted ones.
+// countWork counts the work that the actors of a kind have stored. Each kind can have messages for the wanted ones.
 func (c *counter) countWork(ctx context.Context, kind string) error {
-	wantsWork, wantsReplies := slices.ContainsFunc(c.wanted[kind], isWork), slices.ContainsFunc(c.wanted[kind], declared.Part.IsReplies)
-	if !c.wantsMessages && !wantsReplies {
+	wantsWork := slices.ContainsFunc(c.wanted[kind], isWork)
+	if !c.wantsMessages {
 		return nil
 	}
 	loads, ctx := errgroup.WithContext(ctx)
 	loads.SetLimit(loadsAtOnce)
 	err := state.Agendas(ctx, c.store, kind, state.Actor{}, func(a state.Actor, agenda state.Agenda) bool {
 		c.silence.Reset(patience)
-		if wantsReplies || agenda.Dead > 0 || agenda.Due == journal.AtOnce || wantsWork && agenda.Due != 0 && !journal.IsUpkeep(agenda) {
+		if agenda.Dead > 0 || agenda.Due == journal.AtOnce || wantsWork && agenda.Due != 0 && !journal.IsUpkeep(agenda) {
 			loads.Go(func() error { return c.countActor(ctx, a) })
 		}
 		return ctx.Err() == nil
@@ -124,17 +124,23 @@ func (c *counter) countWork(ctx context.Context, kind string) error {
 	return cmp.Or(loads.Wait(), err)
 }
 
-func (c *counter) countActor(ctx context.Context, a state.Actor) error {
+func (c *counter) load(ctx context.Context, a state.Actor) (state.Snapshot, error) {
 	c.mu.Lock()
-	fence, kind := c.fence, a.Shard.Kind
+	fence := c.fence
 	c.mu.Unlock()
 	stored, err := state.Peek(ctx, c.store, a, &fence)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.fence = fence
+	return stored, err
+}
+
+func (c *counter) countActor(ctx context.Context, a state.Actor) error {
+	kind := a.Shard.Kind
+	stored, err := c.load(ctx, a)
 	if err != nil {
 		return err
 	}
-	c.mu.Lock()
-	c.fence = fence
-	c.mu.Unlock()
 	for method, n := range journal.Backlogs(stored) {
 		if c.wants(kind, declared.Whole, declared.Requests(method)) {
 			c.add(Target{kind, declared.Requests(method)}, func(w *adminv1.StoredWork) { w.Queued += n })
@@ -148,6 +154,16 @@ func (c *counter) countActor(ctx context.Context, a state.Actor) error {
 		if task.Damage == nil && task.Sort != journal.Step && task.Sort != journal.EndedProcess { // the others call no method
 			c.countTask(kind, task)
 		}
+	}
+	return nil
+}
+
+// countReplies loads an actor, because a store that wraps another one may decrypt only the results of Load.
+func (c *counter) countReplies(ctx context.Context, a state.Actor) error {
+	kind := a.Shard.Kind
+	stored, err := c.load(ctx, a)
+	if err != nil {
+		return err
 	}
 	for _, part := range c.wanted[kind] {
 		if !part.IsReplies() {
@@ -202,16 +218,18 @@ func (c *counter) countStates(ctx context.Context, kind string) error {
 	}
 }
 
-// scan counts the actors of a kind that have a collection, for which it reads all of them. It also looks for any actor.
+// scan counts the actors of a kind that have a collection, and their replies. Nothing lists these, so it reads all actors. It also looks for any actor.
 func (c *counter) scan(ctx context.Context, kind placement.KindInfo) error {
 	wantsAny := c.wants(kind.Identity, declared.Any)
 	wantsRows := slices.ContainsFunc(c.wanted[kind.Identity], func(p declared.Part) bool { return p == declared.Rows || p.Collection() != 0 })
-	if !wantsAny && !wantsRows {
+	wantsReplies := slices.ContainsFunc(c.wanted[kind.Identity], declared.Part.IsReplies)
+	if !wantsAny && !wantsRows && !wantsReplies {
 		return nil
 	}
 	for number := range uint32(kind.Shards) {
+		shard := state.Shard{Kind: kind.Identity, Number: number}
 		for after := ""; ; {
-			page, err := c.store.Scan(ctx, state.Shard{Kind: kind.Identity, Number: number}, after, actorsPage)
+			page, err := c.store.Scan(ctx, shard, after, actorsPage)
 			if c.silence.Reset(patience); err != nil {
 				return err
 			} else if len(page) == 0 {
@@ -220,11 +238,18 @@ func (c *counter) scan(ctx context.Context, kind placement.KindInfo) error {
 			if wantsAny {
 				c.add(Target{kind.Identity, declared.Any}, func(w *adminv1.StoredWork) { w.Actors = 1 })
 			}
-			if !wantsRows {
+			if !wantsRows && !wantsReplies {
 				return nil
 			}
+			var loads errgroup.Group
+			loads.SetLimit(loadsAtOnce)
 			for _, stored := range page {
-				c.countHeaders(kind.Identity, stored.Snapshot)
+				if c.countHeaders(kind.Identity, stored.Snapshot); wantsReplies && journal.HasKeys(stored.Rows) {
+					loads.Go(func() error { return c.countReplies(ctx, state.Actor{Shard: shard, Key: stored.Key}) })
+				}
+			}
+			if err := loads.Wait(); err != nil {
+				return err
 			}
 			after = page[len(page)-1].Key
 		}

@@ -73,11 +73,15 @@ func (a *Actor) withRowsAndKeys(agenda state.Agenda) state.Agenda {
 	if a.Headers().HaveGaps() {
 		agenda.Due = AtOnce
 	}
-	agenda = sooner(agenda, a.Headers().Due())
+	return withSweep(sooner(agenda, a.Headers().Due()), a.sweepAt())
+}
+
+// withSweep returns an agenda that also lists the due time of a sweep, unless that is 0.
+func withSweep(agenda state.Agenda, due int64) state.Agenda {
 	if agenda.Due != 0 && !IsUpkeep(agenda) { // the next owner must still see the other work
-		return sooner(agenda, wakeAfter(a.keys.plan.due))
+		return sooner(agenda, wakeAfter(due))
 	}
-	return sooner(agenda, a.keys.plan.due)
+	return sooner(agenda, due)
 }
 
 // planned returns the times of the next timer and of the next retries of both sorts of dead letters, or 0 for never.

@@ -43,6 +43,8 @@ type keys struct {
 	launched []string
 	// plan tells when expired keys are deleted, see key_sweep.go.
 	plan sweepPlan
+	// mustSweep is true if the plan holds although the store prunes: the record has it, or the actor is about to be removed.
+	mustSweep bool
 }
 
 // aged is a key with the expiry time of its row at the time when it was added.
@@ -82,6 +84,7 @@ func (a *Actor) openKeys(stored *statev1.KeySweep) {
 	}
 	j, k := a.shard.Journal, &a.own().keys
 	k.plan = sweepPlan{due: cmp.Or(stored.GetDueMillis(), sweepNow), firstExpiry: stored.GetFirstExpiry(), from: string(stored.GetFrom())}
+	k.mustSweep = stored != nil
 	if j.hasCollections && len(k.rows) >= FirstRows {
 		a.leaveKeysToStore()
 	}

@@ -63,14 +63,14 @@ func (x *indexed) follows(encoded []byte) bool {
 
 // IsCurrent reports whether a stored actor has exactly the index entries for its stored state. hasState is false for an
 // actor without a state.
-func IsCurrent(stored state.Stored, by Index) (current, hasState bool, err error) {
+func (j *Journal) IsCurrent(stored state.Stored, by Index) (current, hasState bool, err error) {
 	record := new(statev1.ActorRecord)
 	if err := proto.Unmarshal(stored.Record, record); err != nil {
 		return false, false, fmt.Errorf("%w: the record cannot be read: %w", ErrCorrupt, err)
 	}
 	x := indexed{by: by, key: stored.Key, stored: state.DecodeIndex(record.GetIndex())}
 	encoded := stateOf(record, stored.Rows)
-	return x.follows(encoded) && !lacksSweep(record, stored.Rows), len(encoded) > 0, nil
+	return x.follows(encoded) && !j.lacksSweep(record, stored.Rows), len(encoded) > 0, nil
 }
 
 // without returns the entries of list that others does not contain.

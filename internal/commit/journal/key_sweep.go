@@ -10,7 +10,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file deletes the rows of expired idempotency keys.
+// This file deletes the rows of expired idempotency keys, if the store cannot do that. See key_pruning.go for the others.
 //
 // The rows are in the order of their names, and v0.3.0 must be able to read them, so nothing lists them by age. Instead, a sweep reads
 // all of them, some time after the first one has expired. Each step of it is a turn, which deletes rows and stores where the next step
@@ -57,6 +57,14 @@ func (p sweepPlan) appendTo(record []byte) ([]byte, error) {
 		KeySweep: &statev1.KeySweep{DueMillis: p.due, FirstExpiry: p.firstExpiry, From: []byte(p.from)}})
 }
 
+// sweepAt returns the due time of the plan. It is 0 if the actor has no keys, or leaves them to the store.
+func (a *Actor) sweepAt() int64 {
+	if a.shard.Journal.pruner != nil && !a.keys.mustSweep {
+		return 0
+	}
+	return a.keys.plan.due
+}
+
 // sweepBytes returns more than the plan takes in the record after a turn.
 func (a *Actor) sweepBytes(t Write) int {
 	switch {
@@ -68,16 +76,30 @@ func (a *Actor) sweepBytes(t Write) int {
 	return 0
 }
 
-// lacksSweep reports whether a stored actor has keys, and no plan to delete them.
-func lacksSweep(record *statev1.ActorRecord, rows []state.Row) bool {
-	return record.GetKeySweep() == nil && slices.ContainsFunc(rows, func(r state.Row) bool { return isKeyRow(r.Name) })
+// lacksSweep reports whether a stored actor has keys, and needs a plan to delete them.
+func (j *Journal) lacksSweep(record *statev1.ActorRecord, rows []state.Row) bool {
+	return j.pruner == nil && record.GetKeySweep() == nil && HasKeys(rows)
+}
+
+// HasKeys reports whether the rows of a stored actor have an idempotency key.
+func HasKeys(rows []state.Row) bool {
+	return slices.ContainsFunc(rows, func(r state.Row) bool { return isKeyRow(r.Name) })
+}
+
+// AgendaIn returns the agenda for an actor that is copied to a store. If nothing would delete its keys there, it is due for a sweep.
+func AgendaIn(to state.Store, stored state.Snapshot, agenda state.Agenda) state.Agenda {
+	record := new(statev1.ActorRecord)
+	if state.PrunerOf(to) != nil || !HasKeys(stored.Rows) || proto.Unmarshal(stored.Record, record) != nil || record.GetKeySweep() != nil {
+		return agenda
+	}
+	return withSweep(agenda, sweepNow)
 }
 
 // SweepDue returns the time of the next step in Unix nanoseconds, or 0. If needsWake is false, the search for due upkeep is enough to
 // start it. So most actors with keys take no memory until then.
 func (a *Actor) SweepDue() (at int64, needsWake bool) {
 	k := &a.keys
-	if k.plan.due == 0 {
+	if a.sweepAt() == 0 {
 		return 0, false
 	}
 	return k.plan.due * int64(time.Millisecond), k.isPartial || k.plan.due == sweepNow || !a.items.isEmpty() || a.collections != nil
@@ -166,7 +188,7 @@ func (a *Actor) sweepPage(page state.RowPage) *Sweep {
 // addSweep adds a step to a stage.
 func (a *Actor) addSweep(s *stage, step *Sweep) {
 	k := &a.own().keys
-	s.sweep, k.plan = step, step.plan
+	s.sweep, k.plan, k.mustSweep = step, step.plan, step.plan.due == sweepNow
 	if step.plan.due == 0 {
 		*k = keys{} // the actor has no key left
 	}

@@ -335,7 +335,7 @@ func TestKeysOfOlderRelease(t *testing.T) {
 			t.Fatal(err)
 		}
 		stored, err := b.real.Load(t.Context(), c.Actor, mine)
-		if current, _, _ := journal.IsCurrent(state.Stored{Snapshot: stored}, nil); current || err != nil {
+		if current, _, _ := b.IsCurrent(state.Stored{Snapshot: stored}, nil); current || err != nil {
 			t.Errorf("a pass over the actors would skip this one: %v", err)
 		}
 		a = b.load("a", mine)

@@ -3,6 +3,8 @@
 // A load reads the first 128 keys of an actor. If there may be more, a call with a key reads its own. A key stays in memory until its
 // commit is stored, so that read cannot miss it. Nothing lists the keys by age, so a sweep reads all of them, some time after the first
 // one has expired. Package journal has their rows, and the plan of the sweep.
+//
+// Most actors in a state.Pruner need no sweep, because the store deletes the keys of whole shards.
 package keys
 
 import (

@@ -36,3 +36,8 @@ func QueryByKey[T any](ctx context.Context, cs *Connections, scan func(pgx.Rows)
 	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return ReadByKey(ctx, c, read, sql, args...) })
 	return result, err
 }
+
+// WriteByKey runs a statement that writes, with the plans of ReadByKey.
+func WriteByKey(ctx context.Context, c *pgxpool.Conn, sql string, args ...any) error {
+	return SendAfter(ctx, c, byKey, func(pgx.Rows) error { return nil }, sql, args...)
+}

@@ -421,19 +421,6 @@ func benchmarkKeys(b *testing.B, store state.Store, n int) {
 	copyKey(b, store, probev1cajun.NoteKind, "bench", n)
 	call("second")
 	id, actors := findStored(b, store, probev1cajun.NoteKind, "bench"), engine.PartsOf(node.Runtime()).Actors()
-	// The keys have no plan, so the actor sweeps now.
-	awaitSweep := func(isOver func(state.Agenda) bool) {
-		for tick := time.Tick(10 * time.Millisecond); ; <-tick {
-			list, err := store.Agenda(b.Context(), id.Shard, "", 1)
-			if err != nil {
-				b.Fatal(err)
-			}
-			if agenda := append(list, state.Entry{})[0].Agenda; isOver(agenda) {
-				return
-			}
-		}
-	}
-	awaitSweep(func(a state.Agenda) bool { return a.Due > time.Now().UnixMilli() })
 	b.Run("load", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {
@@ -461,11 +448,6 @@ func benchmarkKeys(b *testing.B, store state.Store, n int) {
 	if err := actors.Clock.AdvanceTo(b.Context(), actors.Clock.Now()+int64(27*time.Hour)); err != nil {
 		b.Fatal(err)
 	}
-	awaitSweep(func(a state.Agenda) bool {
-		if a.Due > time.Second.Milliseconds() { // no sweep runs
-			actors.KeepUp()
-		}
-		return a.Due == 0
-	})
+	actors.PruneKeys(b.Context())
 	b.Logf("%.0f expired keys per second", float64(int64(n)+next.Load())/time.Since(began).Seconds())
 }

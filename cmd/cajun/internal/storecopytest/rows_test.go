@@ -129,6 +129,23 @@ func TestLargeActor(t *testing.T) {
 	}
 }
 
+// TestKeysGetTheirSweep copies an idempotency key to a store that deletes it, and to one in which its actor has to do that.
+func TestKeysGetTheirSweep(t *testing.T) {
+	from := memstate.New()
+	if err := from.Seal(t.Context(), []state.Seal{{Shard: large.Shard, Fence: largeFence}})[0]; err != nil {
+		t.Fatal(err)
+	}
+	commit(t, from, state.Commit{Actor: large, Fence: largeFence, Put: []state.Row{{Name: "k/Add\x00one"}}})
+	for want, to := range []state.Store{memstate.New(), struct{ state.Store }{memstate.New()}} {
+		if read, err := storecopy.State(t.Context(), from, to, nil); err != nil || read != sumOf(t, to) {
+			t.Fatalf("the copy has read %+v: %v", read, err)
+		}
+		if list, err := to.Agenda(t.Context(), large.Shard, "", 10); err != nil || len(list) != want {
+			t.Errorf("the agendas are %v, %v, want %d", list, err, want)
+		}
+	}
+}
+
 func TestStoreWithoutCollections(t *testing.T) {
 	type without struct{ state.Store }
 	from, _ := fillLarge(t)

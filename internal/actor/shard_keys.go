@@ -1,0 +1,50 @@
+package actor
+
+import (
+	"context"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file lets the state store delete the expired idempotency keys of the node's shards.
+
+// pruneInterval is the time between two looks for shards that are due. A look does not ask the store.
+const pruneInterval = 15 * time.Minute
+
+// keepPruning calls PruneKeys until the node stops.
+func (sys *System) keepPruning() {
+	for sleep.For(sys.Context, pruneInterval) {
+		sys.PruneKeys(sys.Context)
+	}
+}
+
+// PruneKeys makes the passes that are due. They run one after the other, so they use one connection of the store.
+func (sys *System) PruneKeys(ctx context.Context) {
+	if sys.journal == nil || !sys.pruning.Take(ctx) {
+		return
+	}
+	defer sys.pruning.Release()
+	var failure error
+	for _, h := range sys.Kinds {
+		for s := range h.served {
+			if err := s.pruneKeys(ctx); err != nil {
+				failure = err
+			}
+		}
+	}
+	if failure != nil && ctx.Err() == nil {
+		sys.Logger.Warn("expired idempotency keys cannot be deleted from the state store; trying again later", "error", failure)
+	}
+}
+
+// pruneKeys makes the pass of a shard, if it is due. It rests between its steps for half of the time. The caller has System.pruning.
+func (s *Shard) pruneKeys(ctx context.Context) error {
+	for s.phase.Load() == shardServing {
+		began := time.Now()
+		if more, err := s.stored.PruneKeys(ctx, &s.keyPruning); !more || !sleep.For(ctx, time.Since(began)) {
+			return err
+		}
+	}
+	return nil
+}
