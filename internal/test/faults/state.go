@@ -69,3 +69,11 @@ func (s *stateStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage,
 	}
 	return page, err
 }
+
+// AllowsPruning implements state.Pruner.
+func (s *stateStore) AllowsPruning(state.Store) bool { return state.PrunerOf(s.Store) != nil }
+
+// Prune fails as often as Rows.
+func (s *stateStore) Prune(ctx context.Context, p state.Pruning) (state.RowPosition, error) {
+	return read(ctx, s.Connection, s.stores.Trouble().Rows, func() (state.RowPosition, error) { return state.PrunerOf(s.Store).Prune(ctx, p) })
+}

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 const (
@@ -51,12 +52,14 @@ func (catalog) Keys() feature {
 	}}
 }
 
-// repeatCall repeats a call whose handler may fail.
+// repeatCall repeats a call whose handler may fail. In between, the node looks for expired keys.
 func repeatCall(ctx context.Context, c *client) {
 	to := c.target()
 	model := request{way: wayDo, to: to, plan: c.called(to).plan(), key: fmt.Sprint("key ", c.Uint64())}
 	for _, q := range []request{model, model} {
-		_ = call(ctx, c, &q)
+		if _ = call(ctx, c, &q); c.machine >= 0 {
+			engine.PartsOf(c.node().Runtime()).Actors().PruneKeys(ctx)
+		}
 	}
 }
 

@@ -61,6 +61,9 @@ func numberAfter(text, prefix string) (number int64) {
 
 func (s *store) AllowsRows(state.Store) bool { return true }
 
+// AllowsPruning lets half of the histories treat idempotency keys as PostgreSQL does.
+func (s *store) AllowsPruning(state.Store) bool { return s.w.seed%2 == 1 }
+
 // Limits allows statements, as PostgreSQL does.
 func (s *store) Limits() state.Limits {
 	l := s.Store.Limits()
