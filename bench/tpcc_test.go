@@ -80,7 +80,7 @@ func reportCost(b *testing.B, load string, c tpcc.Cost) {
 // are counted apart, because a node could finish more transactions by refusing the expensive ones.
 func BenchmarkTPCCFlood(b *testing.B) {
 	full := tpcc.Round{Duration: 2 * time.Second}
-	flood := tpcc.Round{Duration: 5 * time.Second, Times: 10, Profile: flag.Lookup("nodeprofile").Value.String()}
+	flood := tpcc.Round{Duration: 25 * time.Second, Times: 10, Profile: flag.Lookup("nodeprofile").Value.String()}
 	costs, err := tpcc.Measure(b.Context(), startTPCC(b), tpccCase(1, tpcc.Cajun), full, full, flood, full)
 	if err != nil {
 		b.Fatal(err)
