@@ -106,6 +106,12 @@ func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Tabl
 	const text = "the table of sql_copy is not up to date; the actors work, and the node tries again"
 	v.copies = nil
 	for _, t := range tables {
+		if stored, exists := c.copyOf(t); exists && stored.Table == "" && t.HasCopy {
+			_ = v.warn(ctx, nameInLog(t)+" (table)", "the nodes create the table of sql_copy again; add your indexes, rights and publications to it",
+				errors.New("somebody has dropped the table"))
+		} else {
+			delete(v.warned, nameInLog(t)+" (table)")
+		}
 		var err error
 		for n := 0; n < 2 && err == nil && c.planCopy(t) != nil; n++ { // first the table, and then the views
 			err = v.changeCopies(ctx, c, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
@@ -124,7 +130,7 @@ func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Tabl
 		} else if t.HasCopy && c.Define(t, nil).HidesKey(t) {
 			err = errors.New("a table would show the keys of the rows, which debug_redact hides: remove sql_copy from the collection")
 		}
-		failures = append(failures, v.warn(ctx, view.Identity(t)+" (sql_copy)", text, err))
+		failures = append(failures, v.warn(ctx, nameInLog(t)+" (sql_copy)", text, err))
 	}
 	return append(failures, v.warn(ctx, "all (sql_copy)", "an unused table of sql_copy is not dropped; the node tries again", v.dropUnwanted(ctx, c, tables)))
 }
@@ -135,10 +141,16 @@ func (v *views) changeCopies(ctx context.Context, c *catalog, do func(context.Co
 		return err
 	}
 	now, err := v.read(ctx)
-	if err == nil {
-		*c = *now
+	if err != nil {
+		return err
 	}
-	return err
+	for _, old := range c.copies {
+		if old.Table != "" && !slices.ContainsFunc(now.copies, func(s storedCopy) bool { return s.ID() == old.ID() }) {
+			v.log.Info("the table of sql_copy is dropped, or emptied if other objects depend on it", "kind", string(old.Kind), "table", old.Table)
+		}
+	}
+	*c = *now
+	return nil
 }
 
 // copyGrace is how long a copy stays that no node wants. So a restart during an update does not drop the indexes of administrators.
@@ -176,7 +188,7 @@ func (v *views) dropUnwanted(ctx context.Context, c *catalog, tables []state.Tab
 // copyPause is the time after which a node notices that a copy has fallen behind.
 const copyPause = time.Second
 
-// watchCopies spends the pause between two checks. Queries can fail while a copy is behind and its views still read it, so that
+// watchCopies spends the pause between two checks. Queries are slow while a copy is behind, so that
 // does not wait for the next check. That check reports what fails here.
 func (v *views) watchCopies(ctx context.Context) {
 	find := inSchema(v.store.schema, "select array(select id from {schema}._copy_list l where after_part is not null "+

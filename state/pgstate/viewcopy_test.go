@@ -5,6 +5,7 @@ package pgstate
 import (
 	cryptorand "crypto/rand"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync"
 	"testing"
@@ -149,6 +150,10 @@ func TestViewCopyFailsNoCommit(t *testing.T) {
 		{"alter table {t} add mine int generated always as (1 / (cents - 7)) stored", "alter table {t} drop mine", "division"},
 		{"create function {t}_f() returns trigger language plpgsql as 'begin assert false; end'; " +
 			"create trigger mine after insert on {t} execute function {t}_f()", "drop trigger mine on {t}", "assert"},
+		{"create function {t}_f() returns trigger language plpgsql as 'begin return null; end'; " +
+			"create trigger mine before update on {t} for each row execute function {t}_f()", "drop trigger mine on {t}", "trigger mine"},
+		{"create rule mine as on delete to {t} do instead nothing", "drop rule mine on {t}", "rule"},
+		{"create rule mine as on insert to {t} do instead nothing", "drop rule mine on {t}", "rule"},
 		{"begin; lock table {t}", "commit", "lock"},
 	} {
 		t.Run(c.do, func(t *testing.T) {
@@ -184,14 +189,19 @@ func TestViewCopyIsNotReadWhileInexact(t *testing.T) {
 
 	reader.exec("begin isolation level repeatable read; select 1")
 	s.fill(table)
-	s.want(reader, all, "not exact")
+	s.want(reader, all, "a=1 b=2")
 
+	// A cached plan reads the table, and nobody has discarded it.
 	reader.exec("rollback")
+	s.do("prepare cached as " + all + "; execute cached; update {store}._copy_list set after_part = -1")
+	s.want(s.db, "execute cached", "not exact")
+	s.fill(table)
+
 	s.do("alter table {store}.actors disable trigger all")
 	s.putText(table, "a", "cents: 3")
-	s.want(s.db, all, "not exact")
+	s.want(s.db, all, "a=3 b=2")
 	s.do("alter table {store}.actors enable trigger all")
-	s.want(s.db, all, "not exact")
+	s.want(s.db, all, "a=3 b=2")
 	s.want(s.db, balances+s.fill(table), "a=3 b=2")
 
 	s.do("drop trigger _copy_update on {store}.actors")
@@ -302,11 +312,14 @@ func TestViewCopyWithLargeValues(t *testing.T) {
 	for range 1000 {
 		long.WriteString(cryptorand.Text())
 	}
+	reader := admin(t)
+	reader.exec("begin; table " + s.views + ".account")
 	s.put(table.Kind, "a", []byte(inField(1, long.String())), false)
 	s.put(table.Kind, "b", []byte(inField(3, strings.Repeat("n", 600_000))), true)
 	s.want(s.db, balances+"{v}.account", "a=0 b=0")
 	s.want(s.db, balances+copied, "b=0")
 	s.wantRefusal(table, "index row")
+	reader.exec("rollback")
 	s.index(table)
 	s.wantIndexes(copied, "btree (key)")
 	s.want(s.db, balances+s.fill(table), "a=0 b=0")
@@ -329,11 +342,15 @@ func TestViewCopyStaysWhileWanted(t *testing.T) {
 	s.check(v, plain)
 	s.wantExact(table)
 	s.show(table)
-	v.grace = 0
+	var log strings.Builder
+	v.grace, v.log = 0, slog.New(slog.NewTextHandler(&log, nil))
 	s.check(v, plain)
 	s.wantExact(table)
 	s.check(v, plain)
 	s.want(s.db, balances+copied, "does not exist")
+	if !strings.Contains(log.String(), "is dropped") {
+		t.Errorf("the log lacks the dropped table: %s", &log)
+	}
 	s.want(s.db, "select count(*)::text from pg_trigger where tgrelid = '"+s.store.schema+".actors'::regclass", "0")
 	s.putText(table, "a", "cents: 3")
 	s.want(s.db, balances+"{v}.account", "a=3 b=2")

@@ -18,7 +18,7 @@ import (
 func (s *site) beforeInsert(table, statements string) {
 	s.Helper()
 	s.do(fmt.Sprintf(`create function {store}.mine() returns trigger language plpgsql as $$ begin %s; return new; end $$;
-create trigger mine before insert on %s for each row execute function {store}.mine()`, statements, table))
+create trigger mine before insert on %s execute function {store}.mine()`, statements, table))
 }
 
 func TestViewCopyOfLargeCommit(t *testing.T) {
@@ -115,10 +115,39 @@ func TestViewCopyCatchesUpBetweenChecks(t *testing.T) {
 		return s.db.number("select count(*) from pg_stat_activity where starts_with(query, 'select array(select id') and application_name = $1", s.store.schema) > 0
 	})
 	s.do("delete from " + copied)
-	until(t, "the view answers", func() bool {
-		got, _ := s.query(s.db, balances+"{v}.account")
+	until(t, "the table is filled", func() bool {
+		got, _ := s.query(s.db, balances+copied)
 		return got == "a=1 b=2"
 	})
+}
+
+func TestViewCopyFallsBehindBesideReader(t *testing.T) {
+	s, reader := newSite(t), admin(t)
+	table, copied := s.accounts()
+	s.do("create unique index mine on " + copied + " (cents)")
+	s.do("prepare cached as " + balances + "{v}.account; execute cached")
+	reader.exec("begin; table " + s.views + ".account")
+	defer reader.exec("rollback")
+	s.putText(table, "a", "cents: 2")
+	s.want(s.db, "execute cached", "a=2 b=2")
+	s.want(s.analyst(), balances+"{v}.account", "a=2 b=2")
+	s.want(reader, balances+"{v}.account", "a=2 b=2")
+	s.wantRefusal(table, "mine")
+	s.putText(table, "a", "cents: 3")
+	s.want(s.db, balances+s.fill(table), "a=3 b=2")
+}
+
+func TestViewCopyExchangesUniqueValues(t *testing.T) {
+	s := newSite(t)
+	table, copied := s.accounts()
+	s.do("create unique index mine on " + copied + " (cents)")
+	s.putText(table, "a", "cents: 2")
+	s.putText(table, "b", "cents: 1")
+	s.putText(table, "c", "cents: 1")
+	s.wantRefusal(table, "mine")
+	s.want(s.db, balances+copied, "a=1 b=2")
+	s.putText(table, "c", "cents: 3")
+	s.want(s.db, balances+s.fill(table), "a=2 b=1 c=3")
 }
 
 // TestViewCopyOfPlainStatement moves a state from the record into a row in one statement, and changes it there.
@@ -157,4 +186,8 @@ func TestViewCopyReachesSubscriber(t *testing.T) {
 	s.do("delete from {store}.actors where key = 'a'")
 	await("b=7 c=8")
 	s.wantExact(table)
+
+	subscriber.do("alter table " + copied + " add total bigint")
+	s.fill(withCopy(declare(t, "a.Account", "int64 total = 1;")))
+	until(t, "the subscriber has the renamed field", func() bool { return subscriber.db.number("select count(total) from "+copied) == 2 })
 }

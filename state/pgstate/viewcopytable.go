@@ -78,12 +78,18 @@ func (s *script) stopCommits(of view.CopyOf) {
 
 // release lets the views decode, and drops the functions of a copy.
 func (s *script) release(stored storedCopy) {
-	s.doEach("select format('select %s(false)', f) from to_regproc('{schema}._copy_' || $1::text || '_choose') f where f is not null", stored.ID())
+	s.doEach(onlyDecode, stored.ID())
 	if stored.Table != "" {
 		s.do("lock table " + stored.Table + " in share update exclusive mode")
 	}
 	s.doEach(dropFunctions, view.CopyPrefix+stored.ID(), "")
 }
+
+// onlyDecode takes the table of a copy out of view.Chosen.
+const onlyDecode = `select distinct format('create or replace view {schema}.%I as select * from {schema}.%I', relname, replace(relname, '_chosen', '_decoded'))
+from pg_depend d join pg_rewrite r on d.classid = 'pg_rewrite'::regclass and r.oid = d.objid join pg_class c on c.oid = r.ev_class
+where d.refclassid = 'pg_proc'::regclass and d.refobjid = to_regproc('{schema}._copy_' || $1::text || '_reads')
+  and relnamespace = '{schema}'::regnamespace and relname ~ '^_cajun_.*_chosen$'`
 
 const dropFunctions = `select format('drop function if exists %s %s', oid::regprocedure, $2::text) from pg_proc
 where pronamespace = '{schema}'::regnamespace and starts_with(proname, $1::text)`
@@ -113,7 +119,8 @@ where level > 0 and pg_has_role(relowner, 'usage') and not exists (select from p
 
 const listCopy = `insert into {schema}._copy_list as l (id, kind, number, definition, shown, columns, token, after_part)
 values ($1::text, $2::bytea, $3::bigint, $4::text, $5::text[], $6::text::jsonb, $7::text, -1) on conflict (id) do update
-set definition = excluded.definition, shown = excluded.shown, columns = excluded.columns, token = excluded.token, after_part = -1, round = l.round + 1`
+set definition = excluded.definition, shown = excluded.shown, columns = excluded.columns, token = excluded.token, after_part = -1, round = l.round + 1,
+  is_altered = l.is_altered or l.definition <> excluded.definition`
 
 const findTable = `select identity from pg_identify_object('pg_class'::regclass, {schema}._copy_table($1::text), 0) where identity is not null`
 

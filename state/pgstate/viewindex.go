@@ -86,7 +86,7 @@ func (v *views) checkIndexes(ctx context.Context, tables []state.Table) (failure
 	}
 	for _, t := range tables {
 		if t.HasCopy {
-			failure = cmp.Or(failure, v.warn(ctx, view.Identity(t), "the table of sql_copy lacks an index; the node tries again", v.indexCopy(ctx, t)))
+			failure = cmp.Or(failure, v.warn(ctx, nameInLog(t), "the table of sql_copy lacks an index; the node tries again", v.indexCopy(ctx, t)))
 		}
 	}
 	return failure

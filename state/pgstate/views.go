@@ -102,7 +102,7 @@ func (v *views) check(ctx context.Context, tables []state.Table) error {
 			err = v.update(ctx, t, (*catalog).plan)
 			failures = append(failures, err)
 		}
-		v.found[id] = v.warn(ctx, id, outdated, err) == nil || v.found[id]
+		v.found[id] = v.warn(ctx, nameInLog(t), outdated, err) == nil || v.found[id]
 	}
 	if failures = append(failures, v.hideInRemoved(ctx, c, tables)...); len(failures) > 0 || len(c.leftovers()) > 0 {
 		failures = append(failures, v.warn(ctx, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
@@ -111,6 +111,14 @@ func (v *views) check(ctx context.Context, tables []state.Table) error {
 		}
 	}
 	return errors.Join(append(failures, v.checkCopies(ctx, c, tables)...)...)
+}
+
+// nameInLog returns the name of a kind, and for a collection also a dot and its name.
+func nameInLog(t state.Table) string {
+	if t.Collection == nil {
+		return t.Name
+	}
+	return t.Name + "." + t.Collection.Name
 }
 
 // warn logs an error unless it is the same as the one before, and returns it.

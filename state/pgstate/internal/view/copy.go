@@ -27,6 +27,10 @@ const CopyPrefix = "_copy_"
 // writer is the application_name with which Cajun writes a copy.
 const writer = "'cajun sql_copy'"
 
+// entry has the settings of the functions that other roles call.
+const entry = "security definer set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off " +
+	"set plan_cache_mode = force_generic_plan"
+
 // CopyOf names the kind or the collection of a copy.
 type CopyOf struct {
 	Kind []byte
@@ -61,8 +65,7 @@ func SharedByCopies(store string, all []CopyOf) string {
 	return strings.NewReplacer("{c}", prefix, "{s}", Quote(store), "{schema name}", Literal(store), "{state row}", bytea(stateRowName),
 		"{writer}", writer, "{batch}", "200", "{calls}", calls, "{kinds}", "array["+strings.Join(kinds, ", ")+"]::bytea[]",
 		"{id of kind}", ofKind+" end", "{id of collection}", ofCollection+" end",
-		"{entry}", "security definer set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off "+
-			"set plan_cache_mode = force_generic_plan").Replace(copySQL)
+		"{entry}", entry).Replace(copySQL)
 }
 
 // Trigger is a trigger that a copy needs. Table is the name for statements. Mode is "", "replica" or "always".
@@ -171,19 +174,35 @@ func CopyNames(t state.Table) (names []string) {
 	return names
 }
 
-// copyFunctions has the two functions of a copy that copy.sql calls.
+// copyFunctions has the functions of a copy that copy.sql and Chosen call.
 //
-// write leaves equal rows alone. A deferrable constraint would fail at the end of the commit, where nothing can catch it. With a higher
+// write leaves equal rows alone, except in the pass for a new definition: subscribers need the values of a renamed column. With a higher
 // isolation level, a deletion would miss a row that a pass has just added.
+//
+// Nobody can replace a view that a transaction has read. So Chosen has both branches, and the planner removes one:
+//
+//   - reads claims to be immutable, so the planner calls it. choose replaces it, which waits for no reader, and discards cached plans.
+//   - Both branches are right whatever reads returns, because guard runs with the snapshot of the query.
+//   - The branch of the table has no condition of its own, so joins and orders use its indexes. The order in the other branch lets the
+//     planner remove it before it plans it.
+//   - The price: PostgreSQL has no statistics for the columns of a union, so it guesses the sizes of joins and groups.
+//
+// If it need not wait, choose also takes an inexact table out of Chosen. Then no lock on the table stops a reader.
 const copyFunctions = `
 create function {own}write(batch {c}row[], tries int) returns boolean language plpgsql as $write$
 #variable_conflict use_column
-declare one {c}row; is_large boolean := {has json} and pg_column_size(batch) > 8192;
+<<own>> declare one {c}row; is_large boolean := {has json} and pg_column_size(batch) > 8192;
+  writes_all boolean := false;
 begin
+  lock table {table} in row exclusive mode;
+  perform {c}check({table name}::regclass);
+  if tries > 0 then
+    writes_all := (select is_altered from {c}list where id = '{copy}');
+  end if;
   insert into {table} as c (_cajun_part, _cajun_name, {names}) select t.part, t.name, {values}
     from (select a.part, a.name, {key} as key_text, {calls} from unnest($1) a
       where a.value is not null and (not is_large or {c}in_time(tries)) offset 0) t
-    on conflict (_cajun_part, _cajun_name) do update set ({names}) = row({new}) where record_image_ne(row({old}), row({new}));
+    on conflict (_cajun_part, _cajun_name) do update set ({names}) = row({new}) where own.writes_all or record_image_ne(row({old}), row({new}));
   foreach one in array batch loop
     continue when one.value is not null;
     delete from {table} c where c._cajun_part = one.part and c._cajun_name = one.name;
@@ -191,31 +210,46 @@ begin
       raise 'the deletion may not see the row';
     end if;
   end loop;
-  perform from pg_trigger where tgrelid = {table name}::regclass and tgdeferrable;
-  if found then
-    raise 'the table has a deferrable constraint, which could make commits fail';
-  end if;
   return true;
 end $write$;
+create function {reads} as 'begin return false; end';
+grant execute on function {own}reads to public;
 create function {own}choose(reads_table boolean) returns boolean language plpgsql as $choose$
+declare has_table boolean; is_on boolean;
 begin
-  if to_regclass('{chosen}') is null or reads_table <> exists (select from pg_rewrite r join pg_depend d on d.classid = 'pg_rewrite'::regclass
-      and d.objid = r.oid where r.ev_class = to_regclass('{chosen}') and d.refobjid = to_regclass('{decoded}')) then
-    return false;
-  elsif reads_table then
-    create or replace view {chosen} as select {shown} from {table} where (select {c}guard('{copy}', '{token}'));
-  else
-    create or replace view {chosen} as select * from {decoded};
+  for attempt in 1 .. 2 loop
+    select prosrc <> 'begin return false; end', exists (select from pg_rewrite r join pg_depend d on d.classid = 'pg_rewrite'::regclass
+        and d.objid = r.oid where r.ev_class = to_regclass('{chosen}') and d.refobjid = p.oid)
+      into is_on, has_table from pg_proc p where p.oid = '{own}reads'::regproc;
+    if to_regclass('{chosen}') is null or is_on = reads_table and has_table = reads_table then return false; end if;
+    perform pg_advisory_xact_lock(hashtext('cajun choice'), hashtext('{own}'));
+  end loop;
+  if reads_table then
+    create or replace function {reads} as $$ begin return {c}is_exact('{copy}', '{token}'); end $$;
+    if not has_table then
+      create or replace view {chosen} as select {view names} from (select true as _cajun_in_table, {shown} from {table}
+          union all select false, * from (select * from {decoded} order by null::int) d) u
+        where _cajun_in_table = {own}reads() and (not _cajun_in_table or (select {c}guard('{copy}', '{token}')));
+    end if;
+    return true;
+  elsif is_on then
+    create or replace function {reads} as 'begin return false; end';
   end if;
-  return true;
+  begin
+    set local lock_timeout = 1;
+    create or replace view {chosen} as select * from {decoded};
+  exception when lock_not_available then
+  end;
+  return is_on;
 end $choose$;`
 
 // Functions returns the statements that create the functions of a copy. They set the retired columns to null. token must be new, so
 // that no older snapshot takes the table for exact.
 func (c Copy) Functions(table, token string, retired []Column) string {
-	var names, values, shown []string
+	var names, values, shown, inView []string
 	for i, one := range c.Columns {
-		shown = append(shown, Quote(one.Name)+" as "+Quote(c.view.columns[i].Name))
+		inView = append(inView, Quote(c.view.columns[i].Name))
+		shown = append(shown, Quote(one.Name)+" as "+inView[i])
 		names, values = append(names, Quote(one.Name)), append(values, one.value)
 	}
 	key := "a.key"
@@ -230,6 +264,7 @@ func (c Copy) Functions(table, token string, retired []Column) string {
 		"{table}", table, "{table name}", Literal(table), "{has json}", fmt.Sprint(len(c.calls) > 1),
 		"{names}", strings.Join(names, ", "), "{values}", strings.Join(values, ", "), "{key}", key, "{calls}", strings.Join(c.calls, ", "),
 		"{old}", "c."+strings.Join(names, ", c."), "{new}", "excluded."+strings.Join(names, ", excluded."), "{shown}", strings.Join(shown, ", "),
+		"{reads}", c.own+"reads() returns boolean language plpgsql immutable parallel safe "+entry, "{view names}", strings.Join(inView, ", "),
 		"{chosen}", c.view.store+"."+Chosen(c.view.ID), "{decoded}", c.view.store+"."+Decoded(c.view.ID)).Replace(copyFunctions)
 }
 

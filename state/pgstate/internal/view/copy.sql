@@ -2,10 +2,11 @@
 -- the names here. A row of a copy has a part and a name: the shard and the key of an actor, or the ID of a collection and the key of a row.
 
 -- {c}list has a row for each copy. number is that of the collection, or 0. A pass has reached the position after_part and after_name, which is null
--- at its end. round counts how often it had to go back.
+-- at its end. round counts how often it had to go back. is_altered is true until all rows are written for a new definition.
 create table if not exists {c}list (id text primary key, kind bytea not null, number bigint not null, definition text not null,
   columns jsonb not null, shown text[], token text not null, fingerprint text not null default '', wishes bigint not null default 0,
-  round bigint not null default 0, after_part bigint, after_name bytea not null default '', triggers oid[], trigger_versions xid[]);
+  round bigint not null default 0, after_part bigint, after_name bytea not null default '', triggers oid[], trigger_versions xid[],
+  is_altered boolean not null default false);
 
 -- {c}backlog has the rows that could not be written. tries is 0 after a commit, 1 after an attempt with others, and 2 after one alone.
 do $do$
@@ -55,10 +56,10 @@ create or replace function {c}guard(id text, token text) returns boolean languag
 begin
   if {c}is_exact(id, token) then return true; end if;
   raise 'the table of sql_copy is not exact for this transaction, so the view has not read it' using errcode = 'serialization_failure',
-    hint = 'Try again in a new transaction. The nodes let the view decode the stored rows as soon as no transaction uses it.';
+    hint = 'Try again in a new transaction. The view decodes the stored rows until the table is exact.';
 end $f$;
 
--- leave lets the views decode, unless it would have to wait. Until a node has done that, guard refuses their queries.
+-- leave lets the views decode. If that fails, guard refuses the queries with cached plans until a node has done it.
 create or replace function {c}leave(id text) returns void language plpgsql set lock_timeout = 1 as $f$
 begin
   execute format('select {s}.%I(false)', '_copy_' || id || '_choose');
@@ -85,6 +86,18 @@ begin
     raise 'the rows take too long to write them together';
   end if;
   return true;
+end $f$;
+
+-- check fails if a table has something that makes writes unsafe. The caller has locked the table, so nobody adds such things. A deferrable
+-- constraint would fail at the end of the commit, where nothing can catch it. A cached plan that a rule has emptied would stay empty.
+create or replace function {c}check(copy regclass) returns void language plpgsql as $f$
+declare reason text;
+begin
+  select case when tgdeferrable then 'a deferrable constraint, which could make commits fail'
+      else format('the trigger %I before each row, which could skip or change rows', tgname) end
+    into reason from pg_trigger where tgrelid = copy and (tgdeferrable or tgtype & 3 = 3 and tgenabled <> 'D')
+    union all select format('the rule %I, which could skip or change rows', rulename) from pg_rewrite where ev_class = copy;
+  if found then raise 'the table has %', reason; end if;
 end $f$;
 
 -- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors. It soon gives way to a lock on
@@ -122,9 +135,7 @@ begin
     execute format('delete from %s where _cajun_part = $1 and _cajun_name >= $2 and _cajun_name < $3', copy) using part, first, coalesce(next, behind);
     first := next;
   end loop;
-  if exists (select from pg_trigger where tgrelid = copy and tgdeferrable) then
-    raise 'the table has a deferrable constraint';
-  end if;
+  perform {c}check(copy);
 exception when others or assert_failure then
   perform {c}rewind(id, part);
 end $f$;
@@ -228,6 +239,21 @@ begin
   perform {c}write(l.id, batch, tries);
 end $f$;
 
+-- exchange deletes the rows that a unique index or an exclusion has refused, and inserts them again, or else changes nothing. Each of
+-- them may only conflict with the earlier value of another one.
+create or replace function {c}exchange(l {c}list, copy regclass) returns void language plpgsql as $f$
+declare batch {c}row[] := array(select (part, name, null, null)::{c}row from {c}backlog
+  where id = l.id and tries = 2 and code in ('23505', '23P01') order by noted limit 1000);
+begin
+  if cardinality(batch) < 2 then return; end if;
+  perform {c}write(l.id, array(select {c}lock(l, batch)), 1);
+  perform {c}renew(l, copy, batch);
+  if exists (select from unnest(batch) r join {c}backlog b on (b.id, b.part, b.name) = (l.id, r.part, r.name)) then
+    raise 'the rows still conflict';
+  end if;
+exception when raise_exception then
+end $f$;
+
 -- ahead returns the next rows of a pass, from the store and from the copy.
 create or replace function {c}ahead(l {c}list, copy regclass) returns {c}row[] language plpgsql as $f$
 declare batch {c}row[] := '{}'; one bigint;
@@ -288,6 +314,8 @@ begin
       return true;
     end if;
   end loop;
+  if failed_before > 'epoch' then perform {c}exchange(l, copy); end if;
+  update {c}list set is_altered = false where id = of_id and is_altered and round = l.round and not exists (select from {c}backlog where id = of_id);
   return false;
 end $f$;
 
