@@ -49,6 +49,8 @@ type rareFields struct {
 	hasLostHook atomic.Bool
 	// stamp is nil unless a watch has read the actor since its last turn that may have changed it.
 	stamp atomic.Pointer[stamp]
+	// allocated is memory.Actor.Allocated, counted from meteredSince. The activation's mutex guards both.
+	allocated, meteredSince int64
 	// birth names the instance of an actor without a state, once the watch of a log has read it.
 	birth atomic.Uint32
 	// provenFlood is the part of flood in which calls are refused on arrival. See floodProof.

@@ -6,6 +6,8 @@ import (
 	"math"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
@@ -95,6 +97,32 @@ func (a *activation) roomToGrow(c *call) (finish func()) {
 		}
 	}
 	return a.entered()
+}
+
+// runMetered is runStages. If the memory is scarce, it notes how much the turn may have added to an actor without a state.
+func (c *call) runMetered() rpc.Result {
+	a, room := c.activation, c.activation.shard.node.room
+	if a.shard.kind.newState != nil || room.MeteredSince() == 0 {
+		return c.runStages()
+	}
+	before := room.Allocated() - int64(proto.Size(c.req)) // the actor may keep its request
+	r := c.runStages()
+	a.addAllocated(room.Allocated()-before, room.MeteredSince())
+	return r
+}
+
+// addAllocated counts bytes for memory.Actor.Allocated.
+func (a *activation) addAllocated(bytes, since int64) {
+	if bytes == 0 {
+		return
+	}
+	rare := a.rareFields()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if rare.meteredSince != since {
+		rare.allocated, rare.meteredSince = 0, since
+	}
+	rare.allocated += bytes
 }
 
 // transactionAge returns the age of the transaction that the call joins, or nil.
@@ -351,6 +379,9 @@ func (a *activation) resident() (memory.Actor, bool) {
 		r.Status = memory.Running
 	case !hasState && a.actor != nil:
 		r.Status = memory.Unstored
+		if rare := a.rare.Load(); rare != nil && rare.meteredSince == a.shard.node.room.MeteredSince() {
+			r.Allocated = rare.allocated
+		}
 	case a.durable != nil:
 		r.Size += 2 * int32(len(a.durable.base)) // the state is in memory encoded and decoded
 	}

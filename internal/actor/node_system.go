@@ -138,6 +138,7 @@ func (sys *System) CatchUp() {
 // sweep passivates idle actors several times per idle timeout, so that an idle actor needs no timer. Between these times, it
 // passivates actors if the memory is near its limit.
 func (sys *System) sweep() {
+	defer sys.room.Finish()
 	period := time.Minute
 	for _, k := range sys.Kinds {
 		period = min(period, k.spec.Idle()/sweepsPerTimeout)

@@ -142,7 +142,7 @@ func (c *call) execute() rpc.Result {
 		a.unsharedTurns.CompareAndSwap(0, 1) // the actor may have left memory since the first attempt
 	}
 	size := a.stateSize()
-	r := c.runStages()
+	r := c.runMetered()
 	if wasActive { // a new actor has reserved its room
 		a.shard.node.room.Resized(a.stateSize() - size)
 	}

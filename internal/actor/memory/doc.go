@@ -3,7 +3,7 @@
 // A Gauge tells the limits and the use. The Keeper derives three marks from them (marks.go):
 //
 //  1. Above the mark keep, actors with a state leave memory, the least recently used first (removal.go).
-//  2. Above the mark most, new actors wait (entry.go), and actors without a state leave (loss.go). If the heap stays above this
+//  2. Above the mark most, new actors wait (entry.go), and actors without a state leave (loss.go, suspects.go). If the heap stays above this
 //     mark and nothing can leave, transactions give way to the oldest one (stall.go). In the end, new actors are refused.
 //  3. The heap with its garbage stays below the mark ceiling. New actors wait for a garbage collection otherwise, because only
 //     that shows how much of the heap is live. While states grow fast, actors in memory wait, too (growth.go).

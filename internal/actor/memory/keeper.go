@@ -35,6 +35,8 @@ type Keeper struct {
 	// isLimited is false while the process has no limit. Enter then takes no lock.
 	isLimited atomic.Bool
 	states    stateGrowth
+	// meteredSince is the result of MeteredSince.
+	meteredSince atomic.Int64
 
 	mu      sync.Mutex
 	reading Reading
@@ -174,6 +176,7 @@ func (k *Keeper) Step(ctx context.Context) time.Duration {
 	if k.Gauge == nil {
 		return never
 	}
+	defer k.reportLosses()
 	r, m, isNew := k.measure()
 	if m.limit == 0 {
 		k.settle(false)
@@ -211,6 +214,9 @@ func (k *Keeper) measure() (r Reading, m marks, isNew bool) {
 	isNew, k.cycles = r.Cycles != k.cycles, r.Cycles
 	if r.Live <= m.most-m.step()/2 {
 		k.losses.verdict = verdict{}
+		if time.Since(k.losses.at) >= meterPeriod {
+			k.meteredSince.Store(0)
+		}
 	}
 	if m.limit > 0 {
 		k.explain(r, m, isNew, now)
@@ -267,12 +273,13 @@ func (k *Keeper) settle(isFull bool) {
 	}
 }
 
-// warn logs a warning, unless it was logged a short time ago.
-func (k *Keeper) warn(text string, fields ...any) {
+// warn logs a warning and returns true, unless it was logged a short time ago.
+func (k *Keeper) warn(text string, fields ...any) bool {
 	if last, ok := k.warned[text]; ok && time.Since(last) < warningPeriod {
-		return
+		return false
 	}
 	k.warned[text] = time.Now()
 	u := k.Usage()
 	k.Logger.Warn(text, append(fields, "used", u.Used, "limit", u.Limit, "limit_from", u.Source)...)
+	return true
 }

@@ -8,12 +8,13 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file removes actors without a state, which lose their data. Only a removal shows what they take, so each one is also a trial:
+// This file removes actors without a state, which lose their data. Only a removal proves what they take, so each one is also a trial.
+// Removals begin small, and go on only while they free memory:
 //
-//  1. The least recently used go first. The first removal is tiny, and the next ones grow only while they free memory.
-//  2. After a futile removal, the heap counts as the program's own. If actors that cannot leave may have it, the node would have to refuse
-//     new actors. So it first tries a sample of all ages, and spares the rest only if that is futile, too.
-//  3. If the heap then grows on, light actors may have hidden heavy ones. Those that were used meanwhile leave, because no other has grown.
+//  1. The least recently used go first. After a futile removal, the heap counts as the program's own.
+//  2. If the heap then grows on, light actors may have hidden heavy ones. The node tries a few suspects (suspects.go). Only at the
+//     very limit do all suspects leave, because the end of the process would take their data, too.
+//  3. If actors that cannot leave may have the heap, the node would have to refuse new actors. So it first tries a sample of all ages.
 
 const (
 	// lossDelay is how long the heap is too large before the first actors without a state leave. Other nodes of the process may
@@ -22,10 +23,10 @@ const (
 	// lossPeriod is how long further actors without a state leave without that delay.
 	lossPeriod = 10 * time.Second
 	// samplePeriod is the time between two samples while the heap stays too large, because a sample can miss a few heavy actors.
-	// For heavyPeriod after such actors were found, no removal counts as futile, so that the node quickly gets past light ones.
-	samplePeriod, heavyPeriod = time.Minute, time.Hour
-	// These are the parts of the actors with which the three rules begin. partGrowth is the factor from one removal to the next.
-	oldestPart, samplePart, suspectPart, partGrowth = 1.0 / 256, 1.0 / 32, 1.0 / 4, 8
+	// meterPeriod is how long turns are still measured after a trial, if the memory has room again.
+	samplePeriod, meterPeriod = time.Minute, time.Hour
+	// The removals of the oldest actors grow from oldestPart of the actors to largestPart. A sample has samplePart of them.
+	oldestPart, largestPart, samplePart = 1.0 / 256, 1.0 / 8, 1.0 / 32
 )
 
 // choice is the rule that has chosen the actors of a trial.
@@ -34,13 +35,14 @@ type choice uint8
 const (
 	oldest choice = iota
 	sample
-	someSuspects
-	allSuspects
+	suspects
 )
 
 // A trial is a removal of actors without a state.
 type trial struct {
 	choice choice
+	// hasGrown is true if the trial has to explain a growth of the heap since a futile one.
+	hasGrown bool
 	// live is the heap before it, and tick the actors' clock.
 	live, tick int64
 	// removed of the candidates have left. escaped actors could not, because they were in use.
@@ -57,17 +59,19 @@ type losses struct {
 	isOpen bool
 	// part is the largest part of the actors that the next removal of the oldest ones takes.
 	part float64
-	// foundHeavy is the latest time at which a trial has freed much memory.
-	foundHeavy time.Time
+	// best is the most that a removal has freed for each actor while part has grown.
+	best int64
+	// unreported counts the lost actors that no warning has named yet.
+	unreported int
 	verdict
 }
 
 // verdict is the part of losses that holds only until the memory has room again.
 type verdict struct {
-	// doubt is the heap after the first trial, or 0, and since is the actors' clock before it. Only the removal of all suspects
-	// raises it. Without this bound for share.others, light actors that leave first would hide heavy ones for ever.
-	doubt, since int64
-	// isFutile is true if the candidates of the latest trial take little memory. isSure is true if no further trial has to confirm that.
+	// doubt is the heap after the first trial, or 0. Only a futile trial of suspects raises it. Without this bound for share.others,
+	// light actors that leave first would hide heavy ones for ever.
+	doubt int64
+	// isFutile is true if the oldest actors take little memory. isSure is true if no further trial has to confirm that.
 	isFutile, isSure bool
 }
 
@@ -92,13 +96,13 @@ func (k *Keeper) removeUnstored(ctx context.Context, live int64, m marks) {
 		return
 	}
 	t, c := trial{live: live, tick: k.Tick()}, k.count()
+	k.meteredSince.CompareAndSwap(0, t.tick)
 	chosen := k.choose(&t, c.unstored.actors, m)
 	chosen = chosen[:max(0, min(len(chosen), c.count()-fewActors))]
 	t.removed = evict(ctx, chosen, func(Actor) bool { return true })
 	t.statuses, t.escaped = c.statuses, len(chosen)-t.removed+c.statuses[Running]
-	if t.removed > 0 {
-		k.warn("the memory is full, so actors without a state leave it and lose their data: raise the limit, or add nodes", "actors", t.removed)
-	} else if t.choice < someSuspects {
+	k.losses.unreported += t.removed
+	if t.removed == 0 && t.choice != suspects {
 		sleep.For(ctx, shortestPause) // they were used meanwhile
 		return
 	}
@@ -110,56 +114,86 @@ func (k *Keeper) removeUnstored(ctx context.Context, live int64, m marks) {
 	}
 }
 
-// choose returns the actors for a trial, and notes how it has chosen them. It overwrites idle.
+// lossWarning is the text of the warnings whose numbers add up to the lost actors.
+const lossWarning = "the memory is full, so actors without a state leave it and lose their data: raise the limit, or add nodes"
+
+// reportLosses logs the actors that were lost since the latest warning, if it is time for the next one.
+func (k *Keeper) reportLosses() {
+	if n := k.losses.unreported; n > 0 && k.warn(lossWarning, "actors", n) {
+		k.losses.unreported = 0
+	}
+}
+
+// Finish logs the remaining losses. The owner calls it after the last Step.
+func (k *Keeper) Finish() {
+	delete(k.warned, lossWarning)
+	k.reportLosses()
+}
+
+// choose returns the actors for a trial, and notes how it has chosen them. It reorders idle.
 func (k *Keeper) choose(t *trial, idle []Actor, m marks) []Actor {
 	l := &k.losses
 	sortByUse(idle)
-	var part float64
-	switch {
-	case !l.isFutile: // until the heap is a bit below the mark most
+	if t.candidates = len(idle); !l.isFutile { // until the heap is a bit below the mark most
 		if time.Since(l.at) >= lossPeriod {
 			l.part = oldestPart
 		}
 		excess := t.live - max(m.above(k.share.others).most-m.step(), k.share.others+m.step()/2)
-		part = min(l.part, float64(excess)/float64(t.live-k.share.others))
-	case l.hasGrown(t.live, m):
-		idle = slices.DeleteFunc(idle, func(a Actor) bool { return a.LastUsed < l.since })
-		if t.choice, part = someSuspects, suspectPart; l.latest.choice >= someSuspects && !l.isSure {
-			t.choice, part = allSuspects, 1
-		}
-	default:
-		t.choice, part = sample, samplePart
+		return firstPart(idle, min(l.part, float64(excess)/float64(t.live-k.share.others)))
 	}
-	t.candidates = len(idle)
-	n := min(len(idle), max(1, int(part*float64(len(idle)))))
-	if t.choice == sample {
-		n = min(len(idle), max(n, fewActors))
-		for i := range n {
-			idle[i] = idle[(i+1)*len(idle)/n-1] // with the latest one, whose use may have filled the memory
+	if t.hasGrown = l.hasGrown(t.live, m); t.hasGrown || l.latest.choice == oldest {
+		used := slices.DeleteFunc(slices.Clone(idle), func(a Actor) bool { return a.LastUsed < k.MeteredSince() })
+		if found := suspectsOf(used, m.step()/4); len(found) > 0 {
+			if t.choice, t.candidates = suspects, len(found); t.hasGrown && t.live >= m.limit/100*mostPeak {
+				return found
+			}
+			return spread(found, max(fewActors, len(firstPart(found, oldestPart))), Actor.weight)
+		}
+		if t.hasGrown { // they may grow outside of their turns
+			t.choice, t.candidates = suspects, len(used)
+			return firstPart(used, oldestPart)
 		}
 	}
-	return idle[:n]
+	t.choice = sample // with the latest actor, whose use may have filled the memory
+	return spread(idle, max(fewActors, len(firstPart(idle, samplePart))), func(Actor) int64 { return 1 })
+}
+
+// firstPart returns a part of the actors, and at least one if there is one.
+func firstPart(actors []Actor, part float64) []Actor {
+	return actors[:min(len(actors), max(1, int(part*float64(len(actors)))))]
 }
 
 // judge ends the latest trial with the heap after it.
 func (k *Keeper) judge(live int64, m marks) {
 	l, t := &k.losses, k.losses.latest
-	each := max(0, t.live-live) / int64(max(1, t.removed))
-	isLight := each*int64(t.candidates) < m.step()/2
-	if !isLight && t.live-live >= m.step()/8 {
-		l.foundHeavy = time.Now()
+	freed, little := max(0, t.live-live), m.step()/2
+	if t.choice == suspects {
+		little = m.step() / 4 // the cleared actors may have the rest
 	}
-	l.isOpen, l.isFutile = false, isLight && time.Since(l.foundHeavy) >= heavyPeriod
-	l.isSure = l.isFutile && (t.choice == allSuspects || t.choice == sample)
-	if l.part = min(1, l.part*partGrowth); l.isFutile {
-		l.part = oldestPart
+	if t.hasGrown && freed >= little { // the verdict about the oldest actors holds, so suspects are next again
+		l.isOpen, l.isSure = false, false
+		return
 	}
-	if l.doubt == 0 || l.isSure && t.choice == allSuspects {
-		l.doubt, l.since = live, t.tick
+	each := freed / int64(max(1, t.removed))
+	l.isOpen, l.isFutile = false, each*int64(t.candidates) < little
+	l.isSure = l.isFutile && (t.hasGrown || t.choice == sample)
+	switch l.best = max(l.best, each); {
+	case l.isFutile, t.choice != oldest, each <= l.best/2: // light actors have left
+		l.part, l.best = oldestPart, 0
+	case freed < m.step()/8, live <= m.above(k.share.others).most: // other work may have freed so little, or there is no hurry
+		l.part = min(largestPart, 2*l.part)
+	default:
+		l.part = min(largestPart, 8*l.part)
+	}
+	if l.doubt == 0 {
+		l.doubt = live
+	} else if l.isFutile && t.hasGrown {
+		l.doubt = min(live, t.live) // a growth during the trial may hide what it has freed
+		k.meteredSince.Store(t.tick)
 	}
 	rest := each * int64(t.statuses[Unstored]+t.statuses[Running]-t.removed)
 	held := int64(t.statuses[Held])*m.step() + int64(t.statuses[Busy])*loadSize
-	if t.choice == allSuspects {
+	if t.hasGrown {
 		held += int64(t.escaped) * m.step()
 	}
 	k.share.learn(live, rest, held, l.doubt)

@@ -1,6 +1,8 @@
 package memory
 
 import (
+	"bytes"
+	"encoding/json"
 	"log/slog"
 	"runtime"
 	"testing"
@@ -49,6 +51,44 @@ func TestCensusIsNoFreedMemory(t *testing.T) {
 		}
 		if lost := all - actors.count; lost == 0 || lost > all/20 {
 			t.Errorf("%d of %d actors have left", lost, all)
+		}
+	})
+}
+
+// TestWarningsAddUp has several removals between two warnings.
+func TestWarningsAddUp(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const all = 1000
+		var log bytes.Buffer
+		gauge, actors := new(ballastGauge), &weightless{all}
+		gauge.Collect(false)
+		logger := slog.New(slog.NewJSONHandler(&log, nil))
+		k := New(Config{Gauge: gauge, Logger: logger, Tick: func() int64 { return 0 }, Actors: func(yield func(Actor) bool) {
+			for i := 0; i < actors.count && yield(Actor{Handle: actors, Status: Unstored}); i++ {
+			}
+		}})
+		gauge.ballast = 50 << 20
+		for _, end := range []func(){func() { <-time.After(warningPeriod); k.Step(t.Context()) }, k.Finish} {
+			before, reported := actors.count, 0
+			for range 3 {
+				gauge.ballast += 5 << 20
+				gauge.Collect(false)
+				for range 5 {
+					k.Step(t.Context())
+					<-time.After(lossDelay)
+				}
+			}
+			end()
+			for lines := json.NewDecoder(&log); lines.More(); {
+				var line struct{ Actors int }
+				if err := lines.Decode(&line); err != nil {
+					t.Fatal(err)
+				}
+				reported += line.Actors
+			}
+			if lost := before - actors.count; lost == 0 || reported != lost {
+				t.Errorf("the warnings name %d of %d lost actors", reported, lost)
+			}
 		}
 	})
 }

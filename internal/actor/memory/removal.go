@@ -16,6 +16,8 @@ type Actor struct {
 	Handle
 	// LastUsed is a time of Config.Tick.
 	LastUsed int64
+	// Allocated is the most that the turns of an actor without a state have added to the heap, if it was used since Keeper.MeteredSince.
+	Allocated int64
 	// Size is an estimate of the bytes that the node has allocated for the actor. It lacks what the actor's own code has allocated.
 	Size   int32
 	Status Status

@@ -238,19 +238,21 @@ func (c *child) fillBehindLight() error {
 	return errors.Join(c.each(func(i int) error { return c.call(c.unstored, fmt.Sprint("small", i), 0, 10) }), c.fillUnstored())
 }
 
-// growOwn fills the memory with Size bytes of the program, while small actors without a state are in use. Most have to keep their data.
+// growOwn fills the memory with Size bytes of the program and then with more, while small actors without a state are in use. Most have to
+// keep their data.
 func (c *child) growOwn() error {
 	err := c.each(func(i int) error { return c.call(c.unstored, strconv.Itoa(i), 0, 10) })
-	own := bytes.Repeat([]byte("b"), c.Size)
-	defer runtime.KeepAlive(own)
-	runtime.GC()
-	for i := 0; i < 100 && err == nil; i++ { // new actors wait until the node has found the cause
-		err = c.call(c.unstored, fmt.Sprint("late", i), 0, 10)
-	}
 	lost := 0
-	for i := range c.Actors {
-		if c.call(c.unstored, strconv.Itoa(i), 10, 0) != nil {
-			lost++
+	for step, size := range []int{c.Size, c.Size / 9, c.Size / 9} {
+		defer runtime.KeepAlive(bytes.Repeat([]byte("b"), size))
+		runtime.GC()
+		for i := 0; i < 100 && err == nil; i++ { // new actors wait until the node has found the cause
+			err = c.call(c.unstored, fmt.Sprint("late", step, "/", i), 0, 10)
+		}
+		for i := range c.Actors {
+			if c.call(c.unstored, strconv.Itoa(i), 10, 10) != nil {
+				lost++
+			}
 		}
 	}
 	if lost > c.Actors/20 {

@@ -18,6 +18,16 @@ func (w *world) addLight(prefix string, n int) {
 	w.size = mib
 }
 
+// useLight runs a script in the 512 small actors, which may have lost their data.
+func (w *world) useLight(script string) {
+	w.size = 100
+	for i := range 512 {
+		if _, err := w.try(w.t.Context(), w.unstored, fmt.Sprint("light", i), script); err != nil {
+			w.t.Fatal(err)
+		}
+	}
+}
+
 // openStreams adds small actors that cannot leave.
 func (w *world) openStreams(n int) {
 	w.size = 100
@@ -35,6 +45,15 @@ func TestLightActorsStay(t *testing.T) {
 		w.Collect(false)
 		during(5 * time.Second)
 	}
+	inSteps := func(script string) func(*world) {
+		return func(w *world) {
+			for _, size := range []int64{76, 8, 8} {
+				grow(w, size*mib)
+				w.addLight(fmt.Sprint(w.Read().Live, "/"), 80)
+				w.useLight(script)
+			}
+		}
+	}
 	for name, c := range map[string]struct {
 		lost int
 		fill func(*world)
@@ -48,6 +67,16 @@ func TestLightActorsStay(t *testing.T) {
 			grow(w, 80*mib)
 			w.addLight("used meanwhile", 20)
 			grow(w, 10*mib)
+		}},
+		"own data that grow between calls":              {2 + 2 + 2, inSteps("")},
+		"own data that grow between calls with garbage": {2 + 16 + 16, inSteps("litter")},
+		"own data after heavy actors": {80 + 512/4, func(w *world) {
+			for i := range 80 {
+				w.add(w.unstored, i, "", 1)
+				w.useLight("")
+				w.size = mib
+			}
+			grow(w, 80*mib)
 		}},
 		"own data that come back": {2 + 2, func(w *world) {
 			grow(w, 80*mib)
@@ -90,6 +119,33 @@ func TestHeavyActorsBehindLightOnes(t *testing.T) {
 					w.addLight(fmt.Sprint(i, "/"), c.between)
 				}
 				w.wantPeak(95 * mib)
+			})
+		})
+	}
+}
+
+// TestFewActorsGrow has three actors that grow without end among many that are in use. Garbage hides them until the limit is near.
+func TestFewActorsGrow(t *testing.T) {
+	for script, peak := range map[string]int64{"": 90, "litter": 100} {
+		t.Run(script, func(t *testing.T) {
+			inWorld(t, func(t *testing.T, w *world) {
+				w.addLight("light", 512)
+				w.allocate(70 * mib)
+				for i := range 45 {
+					w.useLight(script)
+					during(time.Second)
+					for j, script := range []string{"grow", "", ""} {
+						if _, err := w.try(t.Context(), w.unstored, (i+j)%3, script); err != nil {
+							t.Fatal(err)
+						}
+					}
+					w.Collect(false)
+					during(time.Second)
+				}
+				w.wantPeak(peak * mib)
+				if got := w.metric("cajun_memory_losses_total"); script == "" && got > 40 {
+					t.Errorf("%v actors have lost their data", got)
+				}
 			})
 		})
 	}

@@ -131,5 +131,7 @@ func TestOwnHeapAtTheLimit(t *testing.T) {
 // TestOwnHeapGrows is TestLightActorsStay with a real heap.
 func TestOwnHeapGrows(t *testing.T) {
 	thorough.Only(t, "other work of the process blurs what a removal frees")
-	run(t, "128MiB", workload{Program: "own", Actors: 3000, Size: 90 << 20, Callers: 8})
+	for _, actors := range []int{600, 3000} {
+		run(t, "128MiB", workload{Program: "own", Actors: actors, Size: 90 << 20, Callers: 8})
+	}
 }

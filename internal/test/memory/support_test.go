@@ -146,7 +146,7 @@ func (c *cell) OnPassivate(context.Context) error {
 	return nil
 }
 
-// add runs a script: "grow", "wait DURATION", "call KEY", or "send KEY SCRIPT".
+// add runs a script: "grow", "litter", "wait DURATION", "call KEY", or "send KEY SCRIPT".
 func (c *cell) add(ctx context.Context, script *text) (_ *number, err error) {
 	c.sum.Value++
 	verb, rest, _ := strings.Cut(script.GetValue(), " ")
@@ -155,6 +155,8 @@ func (c *cell) add(ctx context.Context, script *text) (_ *number, err error) {
 	case "grow":
 		c.size += mib
 		c.w.allocate(mib)
+	case "litter":
+		c.w.change(func() { c.w.reading.Allocated += mib })
 	case "wait":
 		d, _ := time.ParseDuration(key)
 		<-time.After(d)
