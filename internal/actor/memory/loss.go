@@ -13,7 +13,7 @@ import (
 //
 //  1. The least recently used go first. After a futile removal, the heap counts as the program's own.
 //  2. If the heap then grows on, light actors may have hidden heavy ones. The node tries a few suspects (suspects.go). Only at the
-//     very limit do all suspects leave, because the end of the process would take their data, too.
+//     mark last do all actors leave, because the end of the process would take their data, too.
 //  3. If actors that cannot leave may have the heap, the node would have to refuse new actors. So it first tries a sample of all ages.
 
 const (
@@ -24,7 +24,7 @@ const (
 	lossPeriod = 10 * time.Second
 	// samplePeriod is the time between two samples while the heap stays too large, because a sample can miss a few heavy actors.
 	// meterPeriod is how long turns are still measured after a trial, if the memory has room again.
-	samplePeriod, meterPeriod = time.Minute, time.Hour
+	samplePeriod, meterPeriod = time.Minute, 10 * time.Minute
 	// The removals of the oldest actors grow from oldestPart of the actors to largestPart. A sample has samplePart of them.
 	oldestPart, largestPart, samplePart = 1.0 / 256, 1.0 / 8, 1.0 / 32
 )
@@ -50,6 +50,9 @@ type trial struct {
 	// statuses is that of the census before it.
 	statuses [Waiting + 1]int
 }
+
+// isLast reports whether the process may have no room for a further trial.
+func (t *trial) isLast(m marks) bool { return t.hasGrown && t.live >= m.last }
 
 // losses is what the trials have shown. Only Step uses it.
 type losses struct {
@@ -98,7 +101,9 @@ func (k *Keeper) removeUnstored(ctx context.Context, live int64, m marks) {
 	t, c := trial{live: live, tick: k.Tick()}, k.count()
 	k.meteredSince.CompareAndSwap(0, t.tick)
 	chosen := k.choose(&t, c.unstored.actors, m)
-	chosen = chosen[:max(0, min(len(chosen), c.count()-fewActors))]
+	if !t.isLast(m) || c.count() <= fewActors { // otherwise the few that stay could be those that grow
+		chosen = chosen[:max(0, min(len(chosen), c.count()-fewActors))]
+	}
 	t.removed = evict(ctx, chosen, func(Actor) bool { return true })
 	t.statuses, t.escaped = c.statuses, len(chosen)-t.removed+c.statuses[Running]
 	k.losses.unreported += t.removed
@@ -141,12 +146,14 @@ func (k *Keeper) choose(t *trial, idle []Actor, m marks) []Actor {
 		excess := t.live - max(m.above(k.share.others).most-m.step(), k.share.others+m.step()/2)
 		return firstPart(idle, min(l.part, float64(excess)/float64(t.live-k.share.others)))
 	}
-	if t.hasGrown = l.hasGrown(t.live, m); t.hasGrown || l.latest.choice == oldest {
+	if t.hasGrown = l.hasGrown(t.live, m); t.isLast(m) {
+		t.choice = suspects
+		return idle
+	}
+	if t.hasGrown || l.latest.choice == oldest {
 		used := slices.DeleteFunc(slices.Clone(idle), func(a Actor) bool { return a.LastUsed < k.MeteredSince() })
 		if found := suspectsOf(used, m.step()/4); len(found) > 0 {
-			if t.choice, t.candidates = suspects, len(found); t.hasGrown && t.live >= m.limit/100*mostPeak {
-				return found
-			}
+			t.choice, t.candidates = suspects, len(found)
 			return spread(found, max(fewActors, len(firstPart(found, oldestPart))), Actor.weight)
 		}
 		if t.hasGrown { // they may grow outside of their turns

@@ -69,7 +69,8 @@ func TestWarningsAddUp(t *testing.T) {
 		}})
 		gauge.ballast = 50 << 20
 		for _, end := range []func(){func() { <-time.After(warningPeriod); k.Step(t.Context()) }, k.Finish} {
-			before, reported := actors.count, 0
+			actors.count = all
+			reported := 0
 			for range 3 {
 				gauge.ballast += 5 << 20
 				gauge.Collect(false)
@@ -86,9 +87,49 @@ func TestWarningsAddUp(t *testing.T) {
 				}
 				reported += line.Actors
 			}
-			if lost := before - actors.count; lost == 0 || reported != lost {
+			if lost := all - actors.count; lost == 0 || reported != lost {
 				t.Errorf("the warnings name %d of %d lost actors", reported, lost)
 			}
 		}
 	})
+}
+
+// grower is an actor that grows outside of its turns, and the gauge of a heap that has only this actor.
+type grower struct {
+	Reading
+	weightless
+	size int64
+}
+
+func (g *grower) Read() Reading { return g.Reading }
+
+func (g *grower) Collect(bool) {
+	g.Cycles, g.Live, g.Heap = g.Cycles+1, g.size*int64(g.count), g.size*int64(g.count)
+}
+
+// TestHiddenActorLeavesInTime has one growing actor that no trial finds. It has to leave before the process reaches its limit.
+func TestHiddenActorLeavesInTime(t *testing.T) {
+	const limit = 100 << 20
+	for _, c := range []struct{ goLimit, cgroupLimit, peak int64 }{{0, limit, 85}, {limit, limit, 93}, {limit, 0, 103}} {
+		bubble.Test(t, func(t *testing.T) {
+			g := &grower{Reading: Reading{GoLimit: c.goLimit, CgroupLimit: c.cgroupLimit, Percent: 100}, weightless: weightless{1}}
+			light := &weightless{10_000}
+			k := New(Config{Gauge: g, Logger: slog.New(slog.DiscardHandler), Tick: func() int64 { return 0 }, Actors: func(yield func(Actor) bool) {
+				more := g.count == 0 || yield(Actor{Handle: &g.weightless, Status: Unstored, LastUsed: 1})
+				for i := 0; more && i < light.count; i++ {
+					more = yield(Actor{Handle: light, Status: Unstored, LastUsed: int64(i / 5003 * 2)})
+				}
+			}})
+			for g.count > 0 {
+				if g.size += 1 << 20; g.size > c.peak<<20 {
+					t.Fatalf("%+v: the actor is still in memory", c)
+				}
+				g.Collect(false)
+				for range 3 {
+					k.Step(t.Context())
+					<-time.After(lossDelay)
+				}
+			}
+		})
+	}
 }

@@ -9,6 +9,8 @@ type marks struct {
 	source string
 	// keep and most are sizes of the live heap. ceiling includes the garbage.
 	keep, most, ceiling int64
+	// last is the live heap from which further growth could soon end the process.
+	last int64
 	// isEnforced is true if the collector itself keeps the garbage below the limit.
 	isEnforced bool
 }
@@ -23,11 +25,13 @@ const (
 	ceilingUse = 85
 )
 
+const goLimitName = "GOMEMLIMIT"
+
 // marksOf returns the marks that hold for all limits. option is the limit of the node's configuration, or 0.
 func marksOf(r Reading, option int64) marks {
-	m := marks{keep: math.MaxInt64, most: math.MaxInt64, ceiling: math.MaxInt64}
+	m := marks{keep: math.MaxInt64, most: math.MaxInt64, ceiling: math.MaxInt64, last: math.MaxInt64}
 	// The program's file has no part in GOMEMLIMIT, but operators compare this limit with the size of the process.
-	m.add(r, "GOMEMLIMIT", r.GoLimit, 0)
+	m.add(r, goLimitName, r.GoLimit, 0)
 	m.add(r, "the cgroup", r.CgroupLimit, r.Foreign)
 	m.add(r, "WithMemoryLimit", option, r.Foreign)
 	return m
@@ -61,6 +65,14 @@ func (m *marks) add(r Reading, source string, limit, foreign int64) {
 		m.most = min(m.most, heapAt(mostPeak)/growth*100)
 	}
 	m.keep = min(m.keep, heapAt(keepPeak)/growth*100)
+	switch {
+	case !isEnforced:
+		m.last = min(m.last, heapAt(mostLive))
+	case source == goLimitName: // nothing ends the process at this limit
+		m.last = min(m.last, limit/100*mostPeak)
+	default:
+		m.last = min(m.last, heapAt(ceilingUse))
+	}
 }
 
 // step returns the room that the actors of a node always get, however large the rest of the heap is.
