@@ -58,11 +58,6 @@ func TestEditsAreRefusedOrHarmless(t *testing.T) {
 		t.Logf("%s: %d accepted, %d refused", name, counts[name][0], counts[name][1])
 	}
 	t.Logf("%d stored things have arrived unchanged, and %d were reported", arrived, reported)
-	for _, name := range []string{"a new field", "FIELD_NO_DELETE", "FIELD_SAME_JSON_NAME", "MESSAGE_NO_DELETE", "RPC_NO_DELETE", "options of a method"} {
-		if counts[name][1] > 0 {
-			t.Errorf("%s is refused", name)
-		}
-	}
 }
 
 // storage is one history of that test.
@@ -168,6 +163,9 @@ func (s *storage) deploy() (name string, isRefused bool) {
 		}
 		node, err := s.v.start(s.release(next).host)
 		if errors.Is(err, cajun.ErrSchemaRefused) || errors.Is(err, placement.ErrKindRefused) {
+			if s.mustAccept(name, next, err) {
+				s.t.Errorf("%s is refused after the edits %q: %v\n%s", name, s.log, err, next)
+			}
 			// The cluster keeps the aliases of a refused program. So the one before it, which lacked them, may now be refused, too.
 			s.hasLostProgram = s.hasLostProgram || name == "forgotten aliases are added" && s.mayWait("", false)
 			return name, true
@@ -177,6 +175,17 @@ func (s *storage) deploy() (name string, isRefused bool) {
 		s.must(nil, node.Close())
 		return name, false
 	}
+}
+
+// mustAccept reports whether a refusal of an edit is wrong. A plain method reads no stored requests, so its request can change. The edit that
+// lets it read them again has to be refused then.
+func (s *storage) mustAccept(edit string, next *draft, refusal error) bool {
+	if edit != "options of a method" {
+		return slices.Contains([]string{"a new field", "FIELD_NO_DELETE", "FIELD_SAME_JSON_NAME", "MESSAGE_NO_DELETE", "RPC_NO_DELETE"}, edit)
+	}
+	return !slices.ContainsFunc(workSorts, func(sort string) bool {
+		return s.draft.method(sort).options == "" && next.method(sort).options != "" && strings.Contains(refusal.Error(), "/Do"+sort+"/request:")
+	})
 }
 
 // check lets the last program finish all work. It returns how many sorts of data wait.
