@@ -75,6 +75,27 @@ delete from {store}.actors where key = 'a'`, s.role(), copied))
 	s.want(s.db, "select code from "+s.store.schema+"._copy_backlog", "42501")
 }
 
+// TestViewCopyRefusesEditsOfTriggers has triggers that change the table inside of Cajun's own writes, in commits and in passes.
+func TestViewCopyRefusesEditsOfTriggers(t *testing.T) {
+	for _, when := range []string{"after update on %s for each row", "after insert on %s", "before insert on %s"} {
+		s := newSite(t)
+		table, copied := s.accounts()
+		s.do(fmt.Sprintf(`create function {store}.mine() returns trigger language plpgsql as $$
+  begin delete from %s where key = 'b'; return null; end $$; create trigger mine `+when+" execute function {store}.mine()", copied, copied))
+		s.putText(table, "a", "cents: 3")
+		s.want(s.db, balances+"{v}.account", "a=3 b=2")
+		s.wantRefusal(table, "a trigger writes")
+		s.want(s.db, balances+copied, "a=1 b=2")
+
+		// A trigger may write other tables.
+		s.do(`create table {store}.audit (); create or replace function {store}.mine() returns trigger language plpgsql as $$
+  begin insert into {store}.audit default values; return null; end $$`)
+		s.fill(table)
+		s.putText(table, "b", "cents: 4")
+		s.want(s.db, balances+s.wantExact(table), "a=3 b=4")
+	}
+}
+
 func TestViewCopyWithNamesOfPostgreSQL(t *testing.T) {
 	s := newSite(t)
 	table := withCopy(declare(t, "a.Box", "int32 xmin = 1; int32 ctid = 2; int32 one = 3; int32 tries = 4; int32 is_large = 5; int32 excluded = 6; int32 c = 7;"),

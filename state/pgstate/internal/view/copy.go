@@ -24,8 +24,11 @@ var copySQL string
 // CopyPrefix begins the names of all that copies need, except for their tables and views.
 const CopyPrefix = "_copy_"
 
-// writer is the application_name with which Cajun writes a copy.
-const writer = "'cajun sql_copy'"
+// writer begins the application_name with which Cajun writes a copy. writerHere is that name. A trigger that such a write runs has another depth.
+const (
+	writer     = "'cajun sql_copy'"
+	writerHere = "(" + writer + " || pg_trigger_depth()::text)"
+)
 
 // entry has the settings of the functions that other roles call.
 const entry = "security definer set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off " +
@@ -63,7 +66,8 @@ func SharedByCopies(store string, all []CopyOf) string {
 		}
 	}
 	return strings.NewReplacer("{c}", prefix, "{s}", Quote(store), "{schema name}", Literal(store), "{state row}", bytea(stateRowName),
-		"{writer}", writer, "{batch}", "200", "{calls}", calls, "{kinds}", "array["+strings.Join(kinds, ", ")+"]::bytea[]",
+		"{writer}", writer, "{writer here}", writerHere, "{batch}", "200",
+		"{calls}", calls, "{kinds}", "array["+strings.Join(kinds, ", ")+"]::bytea[]",
 		"{id of kind}", ofKind+" end", "{id of collection}", ofCollection+" end",
 		"{entry}", entry).Replace(copySQL)
 }
@@ -113,7 +117,7 @@ func (o CopyOf) Triggers(store string) (all []Trigger) {
 // Watch returns the trigger that notices if others change the rows in the table of a copy.
 func (o CopyOf) Watch(store, table string) Trigger {
 	return Trigger{table, CopyPrefix + o.ID(), fmt.Sprintf("create trigger %s%s after insert or update or delete or truncate on %s "+
-		"when (current_setting('application_name') <> %s) execute function %s.%[1]son_edit('%[2]s')", CopyPrefix, o.ID(), table, writer, Quote(store)), "always"}
+		"when (current_setting('application_name') <> %s) execute function %s.%[1]son_edit('%[2]s')", CopyPrefix, o.ID(), table, writerHere, Quote(store)), "always"}
 }
 
 // Copy describes the table for a Definition.

@@ -106,6 +106,7 @@ create or replace function {c}write(id text, batch {c}row[], tries int) returns 
 set lock_timeout = '50ms' set row_security = off set application_name = {writer} as $f$
 declare culprit text;
 begin
+  perform set_config('application_name', {writer here}, true);
   for attempt in 1 .. 10 loop
     begin
       {calls}
@@ -126,6 +127,7 @@ create or replace function {c}clear(id text, part bigint, first bytea, behind by
 set lock_timeout = '50ms' set row_security = off set application_name = {writer} as $f$
 declare copy regclass := {c}table(id); next bytea;
 begin
+  perform set_config('application_name', {writer here}, true);
   if current_setting('transaction_isolation') <> 'read committed' and not {c}is_exact(id, null) then
     raise 'the deletion may not see the rows';
   end if;
@@ -197,8 +199,12 @@ begin
 end $f$;
 
 -- on_edit runs if somebody else changes the rows of a copy, truncates a table of the store, or changes it without the other triggers.
+-- It refuses a change inside of Cajun's own write, because each pass would cause that change again.
 create or replace function {c}on_edit() returns trigger language plpgsql {entry} as $f$
 begin
+  if tg_nargs > 0 and starts_with(current_setting('application_name'), {writer}) then
+    raise 'a trigger writes the table %, which could change its rows', tg_table_name;
+  end if;
   perform {c}rewind(id, 0) from {c}list where id = coalesce(tg_argv[0], id);
   return null;
 end $f$;
