@@ -43,6 +43,7 @@ const fingerprint = `(select md5(concat((pg_identify_object('pg_class'::regclass
   array(select (attname, attnum, atttypid)::text from pg_attribute
     where attrelid = own.oid and l.columns @> jsonb_build_array(jsonb_build_object('Name', attname)) order by attnum),
   exists (select from pg_index where indrelid = own.oid and indisprimary),
+  (select (relpersistence, relrowsecurity and relforcerowsecurity)::text from pg_class where oid = own.oid),
   array(select proname from pg_proc where pronamespace = '{schema}'::regnamespace
     and proname between ('_copy_' || l.id)::name and ('_copy_' || l.id || 'z')::name order by 1)))
 from {schema}._copy_table(l.id) own (oid))`

@@ -10,8 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgxpool"
+
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
 
 // beforeInsert gives a table an administrator's trigger.
@@ -93,6 +96,26 @@ func TestViewCopyRefusesEditsOfTriggers(t *testing.T) {
 		s.fill(table)
 		s.putText(table, "b", "cents: 4")
 		s.want(s.db, balances+s.wantExact(table), "a=3 b=4")
+	}
+}
+
+// TestViewCopyNoticesSettingsWithoutCommit changes the table so that a crash would empty it, or that the view would find no row.
+func TestViewCopyNoticesSettingsWithoutCommit(t *testing.T) {
+	for _, c := range []struct{ do, undo, reason string }{
+		{"set unlogged", "set logged", "unlogged"},
+		{"enable row level security, force row level security", "no force row level security", "row-level security"},
+	} {
+		s := newSite(t)
+		owner := s.role() // policies do not apply to a superuser
+		s.do(fmt.Sprintf("create schema {store}_2 authorization %s; grant create on database %s to %[1]s", owner, s.db.Config().Database))
+		s.store = open(t, s.store.schema+"_2", func(c *pgxpool.Config) { c.ConnConfig.RuntimeParams["role"] = owner })
+		s.views = view.Schemas(s.store.schema)[0]
+		table, copied := s.accounts()
+		s.do("alter table " + copied + " " + c.do)
+		s.wantRefusal(table, c.reason)
+		s.want(s.db, balances+"{v}.account", "a=1 b=2")
+		s.do("alter table " + copied + " " + c.undo)
+		s.want(s.db, balances+s.fill(table), "a=1 b=2")
 	}
 }
 

@@ -96,7 +96,8 @@ begin
   select case when tgdeferrable then 'a deferrable constraint, which could make commits fail'
       else format('the trigger %I before each row, which could skip or change rows', tgname) end
     into reason from pg_trigger where tgrelid = copy and (tgdeferrable or tgtype & 3 = 3 and tgenabled <> 'D')
-    union all select format('the rule %I, which could skip or change rows', rulename) from pg_rewrite where ev_class = copy;
+    union all select format('the rule %I, which could skip or change rows', rulename) from pg_rewrite where ev_class = copy
+    union all select 'the setting unlogged, with which a crash would empty it' from pg_class where oid = copy and relpersistence <> 'p';
   if found then raise 'the table has %', reason; end if;
 end $f$;
 
