@@ -49,7 +49,7 @@ func (k *Hosted) addFeatures(state protoreflect.MessageType) {
 // isForOperators reports whether a task is a request of operators. All kinds have the same ones.
 func (k *Hosted) isForOperators(task link.TaskKind) bool {
 	_, isRequest := k.requests[task]
-	return isRequest || task == link.TaskDelete || task == link.TaskListDead
+	return isRequest || task == link.TaskDelete || task == link.TaskImport || task == link.TaskListDead
 }
 
 // record lets the history complete a write. That is done at most once, however often it is called.

@@ -164,6 +164,12 @@ func ChangeDeadLetters(ctx context.Context, from Caller, kind, key string, chang
 	return min(max(int(reply.GetDone()), 1), len(numbers)), int(reply.GetChanged()), nil
 }
 
+// Ask brings an encoded request of an operator to an actor, and returns the encoded answer.
+func Ask(ctx context.Context, from Caller, kind, key string, task link.TaskKind, request []byte) (answer []byte, err error) {
+	reply, err := deadLetterTask(ctx, from, kind, key, link.Task{Kind: task}, request)
+	return reply.GetAnswer(), err
+}
+
 func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task, payload []byte) (*statev1.DeadList, error) {
 	k := &rpc.Kind{Name: kind}
 	reply, err := NewPid(from, k, key).invokeTask(ctx, rpc.TaskMethod(k), &statev1.Message{Payload: payload}, task)

@@ -20,6 +20,9 @@ const (
 	// Protocol 4 has added these.
 	queueRow = "q/" // + method
 	frontRow = "w/" // + sequence: an element in the front
+
+	// Protocol 5 has added this.
+	holdRow = "z/" // the hold of the actor
 )
 
 const (

@@ -54,12 +54,13 @@ var groups = []group{
 	// The engine.
 	{"commit", []string{"internal/commit"}, []string{"state"}},
 	{"cluster", []string{"internal/cluster", "placement", "leader"}, []string{"commit", "metadata", "state"}},
+	{"bulk files", []string{"internal/bulk"}, []string{"cluster", "commit", "state"}},
 	{"call", []string{"internal/call"}, []string{"cluster", "commit", "link", "state"}},
 	{"task", []string{"internal/task"}, []string{"call", "commit", "link", "state"}},
 	{"feature", []string{"internal/feature"}, []string{"task", "call", "commit", "link", "state"}},
 	{"actor", []string{"internal/actor", "internal/refresh"}, []string{"feature", "task", "call", "cluster", "commit", "link", "state"}},
 	{"dispatch", []string{"internal/dispatch"}, []string{"actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
-	{"view", []string{"internal/view"}, []string{"dispatch", "actor", "feature", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
+	{"view", []string{"internal/view"}, []string{"bulk files", "dispatch", "actor", "feature", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 	{"engine", []string{"runtime/engine"}, []string{"view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 
 	// What programs import.
@@ -71,11 +72,12 @@ var groups = []group{
 	{"gateway", []string{"gateway"}, []string{"cajun", "engine", "view", "dispatch", "call"}},
 	{"approval", []string{"internal/approval"}, []string{"cajun", "engine", "view", "call", "state"}},
 	{"mcp", []string{"mcp"}, []string{"approval", "gateway", "cajun", "engine", "view"}},
-	{"console", []string{"console"}, []string{"approval", "cajun", "call"}},
+	{"console", []string{"console"}, []string{"approval", "cajun", "engine", "view", "call"}},
+	{"bulk", []string{"bulk"}, []string{"bulk files", "cajun", "engine", "view", "dispatch", "actor", "state"}},
 
 	// Programs.
 	{"generator", []string{"cmd/protoc-gen-cajun"}, []string{"cajun", "commit", "state"}},
-	{"command", []string{"cmd/cajun"}, []string{"cluster", "commit", "clients", "metadata", "state"}},
+	{"command", []string{"cmd/cajun"}, []string{"bulk files", "cluster", "commit", "clients", "metadata", "state"}},
 	{"examples", []string{"examples"}, []string{"console", "mcp", "gateway", "stores", "cajun", "link", "metadata", "state"}},
 	{"tests", []string{"internal/test", "runtime/internal"}, []string{"examples", "gateway", "stores", "cajun", "commit", "link", "metadata", "state", "test basics"}},
 }
