@@ -1,0 +1,150 @@
+// Package tablefile reads CSV and JSON Lines from other systems as messages. docs/import-files.md has the forms that it reads and refuses.
+//
+// Some faults only show at the end of a file. So use the records only if Next has reached io.EOF without any error.
+package tablefile
+
+import (
+	"fmt"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+)
+
+const (
+	// MaxLine is the most bytes of a record as UTF-8, with the line breaks in its values.
+	MaxLine = 4 << 20
+	// MaxColumns is the most columns of a file. Spreadsheets have no more.
+	MaxColumns = 16384
+	// MaxTitleLines is the most lines above the header.
+	MaxTitleLines = 100
+	// MaxKey is the most bytes of the key of an actor, and of that of a row.
+	MaxKey = 512
+	// MaxDepth is the most messages in each other.
+	MaxDepth = 100
+)
+
+// Target says what the records of a file become.
+type Target struct {
+	// Message is a state, the row of a collection, or the request of a method.
+	Message protoreflect.MessageDescriptor
+	// Rows is the collection if Message is its row. Each record then needs the fields of the key.
+	Rows *rowspec.Spec
+	// Actor is the key of all records, if the command names one actor. The file then needs no column with keys.
+	Actor string
+	// MaxSize is the most bytes of an encoded message. With 0, only the line has a limit.
+	MaxSize int
+	// Overwrites is true if the records can change existing data. A last line without a line break is then refused if a cut could have
+	// shortened its last value.
+	Overwrites bool
+	// Types finds what an Any contains. nil stands for the types of the program.
+	Types column.Types
+}
+
+// Options settle what a file leaves open. The zero value reads all files that are not ambiguous. Bind describes each field.
+type Options struct {
+	Key       []string
+	Columns   []string
+	Ignore    []string
+	SkipLines []int
+	Format    string
+	Delimiter string
+	Encoding  string
+	Dates     string
+	Zone      string
+	Decimal   string
+	Null      string
+	Exact     bool
+	Unescape  bool
+}
+
+// Flags is the part of a pflag.FlagSet that Bind needs.
+type Flags interface {
+	StringVar(p *string, name, value, usage string)
+	StringSliceVar(p *[]string, name string, value []string, usage string)
+	StringArrayVar(p *[]string, name string, value []string, usage string)
+	IntSliceVar(p *[]int, name string, value []int, usage string)
+	BoolVar(p *bool, name string, value bool, usage string)
+}
+
+// Bind adds a flag for each option. Errors name these flags.
+func (o *Options) Bind(flags Flags) {
+	flags.StringSliceVar(&o.Key, "key", nil, "the `column` with the keys of the actors, if it is not \"key\"; several are joined with a slash")
+	flags.StringArrayVar(&o.Columns, "column", nil, "read a column into a field with another name, as `COLUMN=FIELD`; #3 is the third column")
+	flags.StringArrayVar(&o.Ignore, "ignore", nil, "read this `column` into no field")
+	flags.IntSliceVar(&o.SkipLines, "skip-line", nil, "do not read the `line` with this number, such as a total")
+	flags.StringVar(&o.Format, "format", "", "the `format` of the file: csv, jsonl, or psql for the text format of \\copy")
+	flags.StringVar(&o.Delimiter, "delimiter", "", "the `character` between columns, or tab")
+	flags.StringVar(&o.Encoding, "encoding", "", "the `encoding` of a file that is not UTF-8 or UTF-16, such as windows-1252")
+	flags.StringVar(&o.Dates, "dates", "", "the `order` of day, month and year in 03/04/2026: dmy or mdy")
+	flags.StringVar(&o.Zone, "zone", "", "the `zone` of times that have none, such as UTC or Europe/Berlin")
+	flags.StringVar(&o.Decimal, "decimal", "", "the decimal `mark` of numbers: point or comma")
+	flags.StringVar(&o.Null, "null", "", "a `text` that stands for no value, such as NULL")
+	flags.BoolVar(&o.Exact, "exact", false, "a program has written the file: take values such as '=1, NULL and 1.2E+15 as they are")
+	flags.BoolVar(&o.Unescape, "unescape", false, "--exact for the CSV of cajun: remove what makes it safe for spreadsheets")
+}
+
+// IsZero reports whether no option is set. A command refuses the others for a file that is no table.
+func (o *Options) IsZero() bool {
+	return len(o.Key)+len(o.Columns)+len(o.Ignore)+len(o.SkipLines) == 0 && !o.Exact && !o.Unescape &&
+		o.Format+o.Delimiter+o.Encoding+o.Dates+o.Zone+o.Decimal+o.Null == ""
+}
+
+// Record is a line of a file. Its bytes are valid until the next call of Next.
+type Record struct {
+	// Line is the number of its first line, from 1.
+	Line int
+	// Key is the key of the actor.
+	Key []byte
+	// RowKey is the result of Target.Rows.KeyOf, or empty.
+	RowKey []byte
+	// Value is the encoded message.
+	Value []byte
+	// Fields are the same for all records of CSV.
+	Fields *Fields
+	// Hidden is the full name of a field with debug_redact that the record names, also within a list. It is "" if there is none.
+	Hidden protoreflect.FullName
+}
+
+// Fields are the fields that a record names, ordered by their numbers. An empty cell and null name a field, and clear it. Nobody modifies them.
+type Fields struct {
+	Paths []*statev1.FieldPath
+	// Names has a name such as address.city for each path. Hidden has those that lead through a field with debug_redact.
+	Names, Hidden []string
+	// Encoded is an encoded statev1.Patch that only has the paths.
+	Encoded []byte
+}
+
+// Error is a fault at a place of a file.
+type Error struct {
+	// Line and Column count from 1. Column is 0 for a whole line, and in JSON Lines.
+	Line, Column int
+	// Name is the name of the column in the file.
+	Name string
+	// Value is the beginning of the value. It is empty for a field with debug_redact.
+	Value string
+	// Reason says what is wrong, and what to do.
+	Reason string
+	// Flag is the first flag that Reason names, such as --dates, or "".
+	Flag string
+}
+
+func (e *Error) Error() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "line %d", e.Line)
+	switch {
+	case e.Column > 0 && e.Name != "":
+		fmt.Fprintf(&b, ", column %d (%.60q)", e.Column, e.Name)
+	case e.Column > 0:
+		fmt.Fprintf(&b, ", column %d", e.Column)
+	case e.Name != "":
+		fmt.Fprintf(&b, ", column %.60q", e.Name)
+	}
+	if e.Value != "" {
+		fmt.Fprintf(&b, ", value %q", e.Value)
+	}
+	return b.String() + ": " + e.Reason
+}
