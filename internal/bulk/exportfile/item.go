@@ -1,0 +1,102 @@
+// Package exportfile writes and reads the files of "cajun export". docs/export-format.md describes their lines.
+//
+// The Writer takes what the state store has, and the Reader returns what the steps of an import need. Both use constant memory.
+package exportfile
+
+import (
+	"time"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+)
+
+// Header is the first line of a file.
+type Header struct {
+	// Selection is what was exported. Its kind is the identity in the cluster of the export.
+	Selection *adminv1.Selection
+	Time      time.Time
+	// HasHidden is true if the file has the fields with debug_redact. IsOneMoment is true if all its actors are as of one moment.
+	HasHidden, IsOneMoment bool
+	// IsOld is true for a file of "cajun home export". It has no time, and nothing tells whether it is cut off.
+	IsOld bool
+}
+
+// Sort tells what an Item is.
+type Sort uint8
+
+const (
+	// Actor is the first item of each actor. It has the State.
+	Actor Sort = iota + 1
+	// Collection has the field Collection. It comes before or after the rows of its collection.
+	Collection
+	// Row is a row of a declared collection. It and all following sorts have the field Row.
+	Row
+	History
+	Timer
+	// Message is an accepted message, or one to other actors.
+	Message
+	// Queued is an element of a queue.
+	Queued
+	Process
+	Step
+	DeadLetter
+	// Key is an idempotency key.
+	Key
+	// Other is what people do not count: the row of a queue, an ended process, or a piece of a large value.
+	Other
+)
+
+// Item is a part of an actor. The caller may keep it.
+type Item struct {
+	// Line is the number of its line, from 1.
+	Line int64
+	Sort Sort
+	// Kind is the identity in the target, and Key is the key after Options.As.
+	Kind, Key  string
+	State      []byte
+	Collection *statev1.ImportedCollection
+	Row        *statev1.ImportedRow
+}
+
+// Target is a kind of the cluster that gets the file.
+type Target struct {
+	Identity string
+	// Home is the option home.
+	Home    string
+	Service protoreflect.ServiceDescriptor
+	// Types has the messages of the service's files, as dynamicpb.NewTypes returns them.
+	Types column.Types
+}
+
+// Options configures a Reader.
+type Options struct {
+	// Target returns the kind with a full name or an alias. The Reader asks once for each name.
+	Target func(kind string) (Target, error)
+	// As is nil, or gives the home or the actor of the file another name.
+	As *adminv1.Selection
+}
+
+// Note counts the places of a file that have something in common.
+type Note struct {
+	// Text describes the places, such as "timers that lack a part of their request or their headers".
+	Text  string
+	Count int64
+	// Line is that of the first place. Example may have its value.
+	Line    int64
+	Example string
+}
+
+// Summary describes the lines that a Reader has passed. Each list has at most about 100 notes.
+type Summary struct {
+	// MayLack is true if the file may lack data that its actors had. It must not replace anything then.
+	MayLack bool
+	// Lacks names what the file does not have, such as hidden fields.
+	Lacks []Note
+	// LeftOut has the lines that give no item.
+	LeftOut []Note
+	// Unchanged has what Options.As cannot change.
+	Unchanged []Note
+}
