@@ -8,6 +8,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -45,6 +46,8 @@ type durable struct {
 	accepted atomic.Uint64
 	// hasProcesses is true while the actor has processes.
 	hasProcesses atomic.Bool
+	// hold is that of the journal.
+	hold atomic.Pointer[statev1.Hold]
 	// hasQueues is true if the actor has the row of a queue. queueing is nil until the actor has worked on one.
 	hasQueues atomic.Bool
 	queueing  *queue.Queues
@@ -143,6 +146,7 @@ func (d *durable) updateFlags() {
 	d.sends.Store(d.journal.Counts().Outbox > 0)
 	d.accepted.Store(d.journal.Unhandled())
 	d.hasProcesses.Store(d.journal.Counts().Processes > 0)
+	d.hold.Store(d.journal.Hold())
 	d.hasQueues.Store(len(d.journal.Queues()) > 0)
 	d.planLazyJobs()
 }

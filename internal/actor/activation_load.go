@@ -87,7 +87,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 	}
 	a.shard.outbox.Load(a.self.key, j)
 	a.notifyLoaded(true)
-	if have := j.Counts(); !a.inBackground && (have.Inbox+have.Timers+have.Processes+len(j.Queues()) > 0 || d.jobsDue(feature.Prompt) != 0) {
+	if have := j.Counts(); !a.inBackground && (have.Inbox+have.Timers+have.Processes+len(j.Queues()) > 0 || j.Hold() != nil || d.jobsDue(feature.Prompt) != 0) {
 		a.wakeBackground()
 	}
 	return nil

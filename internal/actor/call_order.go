@@ -310,7 +310,7 @@ func (a *activation) messageBefore(c *call) uint64 {
 	case first == 0, c.skipsHandler:
 	case first == journal.UnfinishedTask && (a.shard.IsPaused() || a.isRetryPlanned()):
 		c.loadFailure = unfinishedFirst(a.self.Kind())
-	case a.shard.IsPaused() || first > c.acceptedBefore:
+	case a.shard.IsPaused() || a.durable.hold.Load() != nil || first > c.acceptedBefore:
 	case first == a.deferredMessage && a.isRetryPlanned():
 		return a.durable.messageOfSender(c)
 	default:

@@ -54,6 +54,11 @@
 // shows them an actor. durable.runJobs runs their background work (task_job.go), and durable.answerRequest their requests
 // (task_request.go). task_queue.go, task_broadcast.go and task_broadcast_receive.go connect two of them to turns.
 //
+// # An import
+//
+// durable.answerImport makes each step (task_import.go), and package imports describes its writes. An actor that gets work is held until an
+// operator releases it (task_hold.go).
+//
 // # A message
 //
 //  1. Turn.Store adds it to the commit of its sender (task_send.go).

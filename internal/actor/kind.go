@@ -186,7 +186,7 @@ func (k *Hosted) methodFor(kind, name string, want rpc.Shape, task link.TaskKind
 		return k.method(kind, name, want)
 	case task == link.TaskListDead:
 		return nil, rpc.Refuse(connect.CodeUnimplemented, "the actors of %s do not list their dead letters: read them from the state store", kind)
-	case task == link.TaskUnschedule, task == link.TaskStore, task == link.TaskDelete, isRequest:
+	case task == link.TaskUnschedule, task == link.TaskStore, task == link.TaskDelete, task == link.TaskImport, isRequest:
 		return k.taskMethod, nil
 	case !task.NamesMethod():
 		return nil, rpc.Refuse(connect.CodeUnimplemented,

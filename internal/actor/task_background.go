@@ -153,11 +153,21 @@ func (a *activation) runBackground() {
 // the actor has just got room for its instance.
 func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d := a.durable
+	if d.hold.Load().GetUnpacking() != nil {
+		d.unpackInBackground()
+		return
+	}
 	if a.shard.IsPaused() {
 		a.shard.agenda.Set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
 		return
 	}
 	d.runJobs(feature.Urgent, feature.Prompt, feature.Lazy)
+	if d.hold.Load() != nil {
+		d.participant.Lock()
+		defer d.participant.Unlock()
+		d.planNext(0, 0)
+		return
+	}
 	c, next := d.nextTask()
 	if c != nil {
 		if *entry == nil && c.method.lane != nil {

@@ -89,6 +89,7 @@ func (a access) keepReceivers(key string, isPut bool, change func() error) error
 		return err
 	}
 	for _, b := range corrected {
+		b.Row.IsHeld = e.durable.hold.Load() != nil
 		put := journal.PutOutbox(b.Sequence, b.Row)
 		e.changes = append(slices.DeleteFunc(e.changes, put.IsAboutSame), put)
 	}

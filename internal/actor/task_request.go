@@ -40,6 +40,8 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 	switch {
 	case kind == link.TaskDelete:
 		return d.deleteForOperator(c, w)
+	case kind == link.TaskImport:
+		return d.answerImport(c, w)
 	case request.Change != nil:
 		*w, fail = d.changeForOperator(c, request, *w)
 	case kind == link.TaskUnschedule:
@@ -119,6 +121,7 @@ func (c *call) Entry() *historyv1.Entry {
 	switch request, isRequest := c.activation.shard.kind.requests[c.task.Kind]; {
 	case c.task.Kind == link.TaskDelete:
 		entry.Method = "(delete)"
+	case c.task.Kind == link.TaskImport: // package imports names the step
 	case request.IsByName:
 		entry.Method = fmt.Sprintf("(%s %q)", request.Name, c.task.Name)
 	case isRequest:

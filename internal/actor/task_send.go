@@ -111,6 +111,10 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 
 // send numbers a message for the outbox, and adds its row. e.mu is held.
 func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
+	if e.durable.hold.Load() != nil {
+		e.changes = append(e.changes, journal.PutHeld(out.Sequencer.Next(), m))
+		return
+	}
 	reserved, row := out.Sequencer.Reserve(to), &statev1.StoredTask{Message: m}
 	e.reserved = append(e.reserved, reserved)
 	e.outbox = append(e.outbox, journal.Outgoing{Sequence: reserved.Sequence, Row: row})

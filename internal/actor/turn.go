@@ -67,7 +67,10 @@ func (c *call) enter() *rpc.Failure {
 		}
 		c.activation.endStamp()
 	}
-	if fail := c.loadActor(); fail != nil || c.transaction == nil {
+	if fail := c.loadActor(); fail != nil {
+		return fail
+	}
+	if fail := c.refuseIfClosed(); fail != nil || c.transaction == nil {
 		return fail
 	}
 	return c.join()

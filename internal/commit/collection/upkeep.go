@@ -41,9 +41,9 @@ func nextSearch(s *rowspec.Spec, now time.Time) int64 {
 func (specs Specs) Due(hs Headers) (due int64) {
 	for _, h := range hs {
 		switch {
-		case len(h.Gaps) > 0 || specs.isUnplanned(h):
+		case h.needsSweep() || specs.isUnplanned(h):
 			return 1
-		case h.Due != 0 && (due == 0 || h.Due < due) && specs.searched(h) != nil:
+		case h.Due != 0 && (due == 0 || h.Due < due) && (h.IsStaged() || specs.searched(h) != nil):
 			due = h.Due
 		}
 	}
@@ -81,6 +81,10 @@ func (t *Turn) KeepUp(ctx context.Context, specs Specs, now time.Time) (*Changes
 	if c := specs.Plan(t.own.before, now); c != nil {
 		return c, nil
 	}
+	if h, exists := t.own.before.Packed(); exists && h.Due != 0 && h.Due <= now.UnixMilli() {
+		t.own.unstage()
+		return t.own, nil
+	}
 	if err := t.sweep(ctx); err != nil {
 		return nil, err
 	}
@@ -99,7 +103,7 @@ func (t *Turn) KeepUp(ctx context.Context, specs Specs, now time.Time) (*Changes
 func (t *Turn) sweep(ctx context.Context) error {
 	b := t.sweepBudget()
 	for _, h := range t.own.before {
-		if len(h.Gaps) == 0 || b.rows <= 0 || b.purges <= 0 || t.own.Size().Bytes >= sweptBytes {
+		if !h.needsSweep() || b.rows <= 0 || b.purges <= 0 || t.own.Size().Bytes >= sweptBytes {
 			continue
 		}
 		if err := t.sweepGaps(ctx, h, &b); err != nil {

@@ -86,6 +86,17 @@ func ValueIn(stored []byte) (v Value, ok bool) {
 	return *decoded, err == nil
 }
 
+// MoveValue returns what a row has in the place of data, after its pieces have moved to another generation. It returns other data unchanged.
+func MoveValue(stored []byte, generation func() uint64) []byte {
+	v, ok := ValueIn(stored)
+	if !ok {
+		return stored
+	}
+	v.Collection = generation()
+	guard := bytes.Index(stored, []byte(referencePrefix))
+	return append(slices.Clone(stored[:guard]), v.Encode()...)
+}
+
 // Is reports whether the reference is for these data.
 func (v Value) Is(data []byte) bool { return len(data) == int(v.Size) && hashOf(data) == v.Hash }
 

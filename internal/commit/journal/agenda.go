@@ -40,6 +40,9 @@ const pausedMark = 2
 
 // sooner returns an agenda that also lists a due time, unless that is 0.
 func sooner(a state.Agenda, due int64) state.Agenda {
+	if a.Due == heldDue { // otherwise operators would not find the actor
+		return a
+	}
 	if due != 0 && MayHavePaused(a) {
 		due += pausedMark
 	}
@@ -52,6 +55,10 @@ func sooner(a state.Agenda, due int64) state.Agenda {
 // agenda returns the summary of the items that the shard's next owner reads from the store.
 func (it *items) agenda() (a state.Agenda) {
 	a.Dead = uint32(min(len(it.dead)+it.archived, math.MaxInt32))
+	if it.hold != nil {
+		a.Due = it.heldDue()
+		return a
+	}
 	if len(it.outbox) > 0 || len(it.inbox) > 0 || it.unfinished != nil || !it.areAtRest() {
 		a.Due = AtOnce
 		return a

@@ -43,6 +43,9 @@ func (a *Actor) birthAfter(s *stage, t Write) uint32 {
 	if s.size.Turns == 0 {
 		birth = a.Birth()
 	}
+	if t.replaces {
+		birth = NoBirth
+	}
 	switch {
 	case t.deletes && len(t.state) == 0:
 		return NoBirth

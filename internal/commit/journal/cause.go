@@ -27,6 +27,9 @@ const (
 	ByRequest
 	// ByOperator is the request of an operator.
 	ByOperator
+	// ByPatch is an import that writes fields of the state or of rows, and ByRestore one that replaces the whole actor.
+	ByPatch
+	ByRestore
 )
 
 // rule is what a write does because of its cause.
@@ -61,7 +64,7 @@ const (
 
 func (c Cause) rule() rule {
 	switch c {
-	case ByHandler:
+	case ByHandler, ByPatch:
 		return rule{state: createsActor, renewsTTL: true, wakesWatches: true, history: ItsChanges}
 	case ByRead:
 		return rule{renewsTTL: true}
@@ -75,6 +78,8 @@ func (c Cause) rule() rule {
 		return rule{renewsTTL: true, wakesWatches: true}
 	case ByOperator:
 		return rule{renewsTTL: true, wakesWatches: true, history: ItsRequest}
+	case ByRestore:
+		return rule{state: createsActor, renewsTTL: true, wakesWatches: true, history: ItsRequest}
 	case ByExpiry:
 		return rule{isBackground: true, renewsTTL: true, wakesWatches: true}
 	case ByRefresh:

@@ -65,6 +65,14 @@ func (k *keys) remember(name string, row *statev1.KeyRow) {
 	}
 }
 
+// addKey adds the reply to a call with a key to a stage.
+func (a *Actor) addKey(s *stage, name string, reply *statev1.Reply) {
+	expires := keyExpiry(a.shard.Journal.clock)
+	a.own().keys.remember(name, &statev1.KeyRow{Reply: reply, Expires: expires})
+	a.keys.plan.cover(a.shard.Journal.clock, expires)
+	s.keys = appendNew(s.keys, name)
+}
+
 // holds reports whether a row belongs to a key that is in memory.
 func (k *keys) holds(row string) bool { return isKeyRow(row) && k.rows[row[len(keyRow):]] != nil }
 

@@ -105,6 +105,9 @@ func (it *items) reorder(c Change) {
 	case frontRow:
 		it.replaceFront(numberInName(rest), it.front[numberInName(rest)], c.row)
 	case timerRow:
+	case outboxRow:
+		it.countHeld(it.outbox[numberInName(rest)], c.row)
+		return
 	case deadRow:
 		it.replaceBlocking(numberInName(rest), it.dead[numberInName(rest)], c.row)
 		it.deadLetters.replace(numberInName(rest), it.dead[numberInName(rest)], c.row)

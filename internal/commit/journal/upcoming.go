@@ -87,7 +87,7 @@ func (c *Copy) Follow(commit *state.Commit) bool {
 	}
 	for _, name := range slices.Concat(commit.DeletePrefixes, commit.Delete) {
 		delete(c.headers, name)
-		if prefix := name[:min(2, len(name))]; prefix == timerRow || prefix == stepRow || c.items.table(prefix) != nil {
+		if prefix := name[:min(2, len(name))]; prefix == timerRow || prefix == stepRow || prefix == holdRow || c.items.table(prefix) != nil {
 			c.items.apply(Change{name: name})
 		}
 	}
@@ -139,7 +139,15 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 		}
 	}
 	for _, m := range it.Outbox() {
-		first([3]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}, m.Row)
+		if !m.Row.GetIsHeld() {
+			first([3]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}, m.Row)
+		}
+	}
+	if it.hold != nil {
+		if it.hold.GetUnpacking() != nil {
+			f(0, nil)
+		}
+		return
 	}
 	for _, row := range it.Received {
 		first([3]string{2: row.GetSender()}, row)

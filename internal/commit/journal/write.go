@@ -23,8 +23,8 @@ type Write struct {
 	Alone bool
 	// IsRecorded is true when the history has seen the write.
 	IsRecorded bool
-	// hasState is true after SetState, and deletes and clears are set by DeleteActor.
-	hasState, deletes, clears bool
+	// hasState is true after SetState, deletes and clears are set by DeleteActor, and replaces by ReplaceActor.
+	hasState, deletes, clears, replaces bool
 	// outgrows is the result of outgrowsRecord. It is kept, so that a prepared turn has the same commit after each Restore.
 	outgrows bool
 	// state is the argument of SetState. Within this package, it is the state to store after Actor.resolve.
@@ -56,7 +56,9 @@ type Write struct {
 	// have not changed. A write that has read an actor comes before a later one of this actor, also in the same commit.
 	Reads []state.Commit
 
-	then func(error)
+	// imported has the idempotency keys of Import, or is nil.
+	imported *[]ImportedRow
+	then     func(error)
 }
 
 // Author is the call that has caused a write.
@@ -83,7 +85,7 @@ func (w *Write) Clears() bool { return w.clears }
 func (w *Write) Change(changes ...Change) { w.Changes = append(w.Changes, changes...) }
 
 // ChangesItems reports whether the write changes messages, timers, dead letters, processes or queues.
-func (w *Write) ChangesItems() bool { return len(w.Changes) > 0 || w.clears }
+func (w *Write) ChangesItems() bool { return len(w.Changes) > 0 || w.clears || w.replaces }
 
 // Then adds a function that gets the result of a submitted write once, after those that were added before. It may run on any goroutine,
 // and the actor is not locked then. A nil function is ignored.

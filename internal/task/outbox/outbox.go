@@ -191,6 +191,13 @@ func (o *Outbox) Failing() (all []Failing) {
 	return all
 }
 
+// IsRetrying reports whether a dead letter of an actor is on its way.
+func (o *Outbox) IsRetrying(sender string) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.retrying[sender] > 0
+}
+
 // Started reports whether Start was called.
 func (o *Outbox) Started() bool { return o.started.Load() }
 
@@ -227,12 +234,15 @@ func (o *Outbox) Unconfirmed(sender string, reserved []Reservation) {
 }
 
 // Add queues stored messages for delivery. Set repeat if an earlier owner of the shard may have sent them.
-// Add ignores messages that are in a queue. For messages that were delivered already it removes the row again,
+// Add ignores messages that are held, or in a queue. For messages that were delivered already it removes the row again,
 // because the first attempt to remove it has failed.
 func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 	var again []Update
 	o.mu.Lock()
 	for _, m := range messages {
+		if m.Row.GetIsHeld() {
+			continue
+		}
 		to, _ := o.Shard.Receiver(m.Row.GetMessage())
 		id := queueID{sender: sender, receiver: to}
 		q := o.queues[id]

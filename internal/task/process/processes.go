@@ -300,6 +300,21 @@ func (s *Processes) End(key string, cause error, numbers ...uint64) {
 	}
 }
 
+// EndAll is End for all processes of an actor, which stay stored. It reports whether a run has yet to end.
+func (s *Processes) EndAll(key string, cause error) (isRunning bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, p := range s.byKey[key] {
+		if p.run == nil {
+			s.forget(p)
+		} else {
+			p.run.cancel(cause)
+			isRunning = true
+		}
+	}
+	return isRunning
+}
+
 // Forget removes the waiting processes of an actor that leaves memory.
 func (s *Processes) Forget(key string) {
 	s.mu.Lock()

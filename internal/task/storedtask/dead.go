@@ -113,6 +113,15 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 
 // sendNew is sendAgain for a message that gets a new number.
 func (r Rules) sendNew(d *DeadChanges, m *statev1.Message) {
+	if r.Journal.Hold() != nil {
+		d.Changes = append(d.Changes, journal.PutHeld(r.NextNumber(), m))
+		return
+	}
+	r.sendNow(d, m)
+}
+
+// sendNow is sendNew without regard to a hold.
+func (r Rules) sendNow(d *DeadChanges, m *statev1.Message) {
 	out := r.Outbox
 	to, _ := out.Shard.Receiver(m)
 	reserved := out.Sequencer.Reserve(to)

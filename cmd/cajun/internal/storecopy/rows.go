@@ -31,7 +31,7 @@ func withFirstRows(ctx context.Context, s state.Store) context.Context {
 // collections. It leaves out the rows in gaps, because they are deleted. The rows have the format of the present release, also
 // if no node of it has used the store yet.
 //
-// A broadcast may have yet to read the rows in gaps. Then they are included, and hide gets their header after them.
+// A broadcast may have yet to read the rows in gaps, or an import to show them. Then they are included, and hide gets their header after them.
 func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, rows []state.Row) error, hide func(collection.Header) error) error {
 	var headers collection.Headers
 	var kept []uint64
@@ -58,7 +58,7 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 		}
 	}
 	for i := 0; i < len(headers) && err == nil; i++ {
-		if h := headers[i]; len(h.Gaps) == 0 || !slices.Contains(kept, h.ID) {
+		if h := headers[i]; len(h.Gaps) == 0 || !h.IsStaged() && !slices.Contains(kept, h.ID) {
 			err = eachPageOf(ctx, s, a, h, do)
 		} else if err = eachPageOf(ctx, s, a, collection.Header{ID: h.ID}, do); err == nil {
 			err = hide(h)

@@ -1,0 +1,153 @@
+package actor
+
+import (
+	"errors"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/imports"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file begins and ends the hold of an actor. A hold is the pause of a cluster for one actor: calls run, and stored tasks wait. New
+// tasks wait, too, so they keep their order, and handlers can remove held timers and cancel held processes.
+
+// errHeld ends the runs of the processes of a held actor.
+var errHeld = errors.New("an import holds the actor")
+
+func (d *durable) isUnpacking() bool { return d.hold.Load().GetUnpacking() != nil }
+
+// refuseIfClosed refuses a call that would see a part of a restore.
+func (c *call) refuseIfClosed() *rpc.Failure {
+	a := c.activation
+	if a.durable == nil {
+		return nil
+	}
+	hold := a.durable.hold.Load()
+	const text = "an import restores %s now, so the call has not run: try again. If that import was interrupted, the operator has to " +
+		"run it again, or cajun release"
+	switch kind := c.task.Kind; {
+	case hold == nil, kind == link.TaskImport:
+	case hold.GetUnpacking() == nil && (!hold.GetIsClosed() || kind == link.TaskDelete || a.shard.kind.requests[kind].Read != nil):
+	case c.sort() == joinedTurn: // the import may wait for an actor that the transaction has locked
+		return retryTransaction(text, a.self.Kind())
+	default:
+		return rpc.Unavailable(text, a.self.Kind())
+	}
+	return nil
+}
+
+// stopWork ends the runs of the actor's processes. It reports whether these or its messages can still reach other actors.
+func (d *durable) stopWork() (isBusy bool) {
+	s, key := d.activation.shard, d.activation.self.key
+	isBusy = s.processes.EndAll(key, errHeld) || s.outbox.IsRetrying(key)
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	return isBusy || d.journal.Delivers()
+}
+
+// putOnHold holds the actor, and answers whether it is still busy.
+func (d *durable) putOnHold(w *journal.Write, closes bool) rpc.Result {
+	before := d.hold.Load()
+	hold := proto.CloneOf(before)
+	if hold == nil {
+		hold = imports.NewHold(w, d.activation.shard.node.Clock.Now())
+	}
+	if hold.IsClosed = closes; !proto.Equal(hold, before) {
+		if fail := d.submit(journal.Write{Cause: journal.ByRequest, UseReserve: true, Changes: []journal.Change{journal.PutHold(hold)}}); fail != nil {
+			return rpc.Failed(fail)
+		}
+	}
+	result := &statev1.ImportResult{Outcome: imports.Done, IsHeld: true}
+	if d.stopWork() {
+		result.Outcome = imports.Busy
+	}
+	return unwritten(result, nil)
+}
+
+// release ends the hold. Its messages go first, so after a crash the actor is still held, and no later message has passed one.
+func (d *durable) release(w *journal.Write) rpc.Result {
+	if d.hold.Load() == nil {
+		return unwritten(imports.Result(imports.Unchanged), nil)
+	}
+	if fail := d.submitAll(storedtask.Rules.ReleaseMessages); fail != nil {
+		return rpc.Failed(fail)
+	}
+	w.Cause, w.Author, w.UseReserve, w.Wakes = journal.ByOperator, imports.Named(w.Author, "(release)"), true, true
+	d.withImport(func(m imports.Import) {
+		if !imports.HasData(m.Journal()) {
+			w.Cause = journal.ByRequest // an actor that does not exist gets no history
+		}
+	})
+	w.Change(journal.PutHold(nil))
+	return d.submitStep(w, imports.Result(imports.Done))
+}
+
+// dropHeld ends a hold with the write of an operator's deletion. It first drops the held messages, because an operator who deletes a copy
+// does not want them to run.
+func (d *durable) dropHeld(w *journal.Write) *rpc.Failure {
+	if d.hold.Load() == nil {
+		return nil
+	}
+	w.Change(journal.PutHold(nil))
+	return d.submitAll(storedtask.Rules.DropHeldMessages)
+}
+
+// submitAll submits the writes of fill, until it returns false.
+func (d *durable) submitAll(fill func(storedtask.Rules, *journal.Write) bool) *rpc.Failure {
+	for {
+		w := journal.Write{Cause: journal.ByUpkeep}
+		d.participant.Lock()
+		isFilled := d.participant.Err() == nil && fill(d.tasks(), &w)
+		d.participant.Unlock()
+		if !isFilled {
+			return nil // the next write finds the error
+		}
+		if fail := d.submit(w); fail != nil {
+			return fail
+		}
+	}
+}
+
+// unpack stores the packed rows of an import, if the actor has any. No turn runs meanwhile.
+func (d *durable) unpack() *rpc.Failure {
+	s := d.activation.shard
+	for isFirst := true; d.isUnpacking(); isFirst = false {
+		if err := d.settle(); err != nil {
+			return undoneBy(err)
+		}
+		if s.phase.Load() != shardServing { // the next owner goes on
+			return rpc.Unavailable("the actor moves to another node")
+		}
+		if isFirst {
+			d.forgetInstance()
+		}
+		var w journal.Write
+		var err error
+		if d.withImport(func(m imports.Import) { w, err = m.Unpack() }); err != nil {
+			d.activation.warnOfRead(err, "an import cannot be completed now, so its actor takes no calls; trying again later")
+			return rpc.Unavailable("an earlier import of the actor cannot be completed now: %v", err).WithCause(err)
+		}
+		if fail := d.submit(w); fail != nil {
+			return fail
+		}
+	}
+	return nil
+}
+
+// unpackInBackground is unpack for work that no caller repeats.
+func (d *durable) unpackInBackground() {
+	a := d.activation
+	if !d.isUnpacking() {
+		return
+	}
+	if fail := d.unpack(); d.flush() != nil || fail != nil {
+		a.retryBackground()
+		return
+	}
+	d.reloadImported()
+}
