@@ -9,12 +9,13 @@ import (
 
 // This file lets the state store delete the expired idempotency keys of the node's shards.
 
-// pruneInterval is the time between two looks for shards that are due. A look does not ask the store.
-const pruneInterval = 15 * time.Minute
+// pruneInterval is the time between two looks for shards that are due. A look does not ask the store. The first one comes after
+// firstPruning, because some nodes never get old.
+const pruneInterval, firstPruning = 15 * time.Minute, time.Minute
 
 // keepPruning calls PruneKeys until the node stops.
 func (sys *System) keepPruning() {
-	for sleep.For(sys.Context, pruneInterval) {
+	for pause := firstPruning; sleep.For(sys.Context, pause); pause = pruneInterval {
 		sys.PruneKeys(sys.Context)
 	}
 }

@@ -48,3 +48,20 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 		}
 	})
 }
+
+func TestYoungNodesPruneKeys(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		store := memstate.New()
+		w := &keyedWorld{deletions: deletions{newWorld(t, 1, cajun.WithState(store)), store}}
+		w.a = w.counterOn(0, 0, "a")
+		w.add("first", 1)
+		clock := engine.PartsOf(w.Node(0).Runtime()).Actors().Clock
+		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(27*time.Hour)); err != nil {
+			t.Fatal(err)
+		}
+		if during(2 * time.Minute); w.keysLeft() != 0 {
+			t.Errorf("%d keys are left", w.keysLeft())
+		}
+	})
+}
