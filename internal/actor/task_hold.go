@@ -52,6 +52,11 @@ func (d *durable) stopWork() (isBusy bool) {
 
 // putOnHold holds the actor, and answers whether it is still busy.
 func (d *durable) putOnHold(w *journal.Write, closes bool) rpc.Result {
+	if closes { // OnPassivate must not call actors that are restored already
+		if fail := d.endInstance(); fail != nil {
+			return rpc.Failed(fail)
+		}
+	}
 	before := d.hold.Load()
 	hold := proto.CloneOf(before)
 	if hold == nil {

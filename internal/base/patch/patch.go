@@ -19,8 +19,10 @@ import (
 type Patch struct {
 	mode      statev1.Patch_Mode
 	hasHidden bool
-	message   protoreflect.MessageType
-	paths     [][]protoreflect.FieldDescriptor
+	// mayHide is true if a value can have hidden fields although it must not.
+	mayHide bool
+	message protoreflect.MessageType
+	paths   [][]protoreflect.FieldDescriptor
 }
 
 // TypeOf returns the generated type of a message if the program has it, because that is faster. Otherwise it returns a dynamic one.
@@ -37,6 +39,7 @@ func New(p *statev1.Patch, m protoreflect.MessageDescriptor) (*Patch, error) {
 		return nil, errors.New("the patch has no known mode")
 	}
 	result := &Patch{mode: p.GetMode(), hasHidden: p.GetHasHidden(), message: TypeOf(m)}
+	result.mayHide = !p.GetHasHidden() && canHide(m, map[protoreflect.FullName]bool{})
 	for _, numbers := range p.GetFields() {
 		var path []protoreflect.FieldDescriptor
 		in := m
@@ -60,6 +63,17 @@ func New(p *statev1.Patch, m protoreflect.MessageDescriptor) (*Patch, error) {
 	return result, nil
 }
 
+// canHide reports whether a message, which may be nil, can contain a hidden field.
+func canHide(m protoreflect.MessageDescriptor, seen map[protoreflect.FullName]bool) bool {
+	if m == nil || seen[m.FullName()] {
+		return false
+	}
+	seen[m.FullName()] = true
+	return m.FullName() == column.Any || slices.ContainsFunc(column.AllFields(m), func(f protoreflect.FieldDescriptor) bool {
+		return column.IsHidden(f) || canHide(f.Message(), seen)
+	})
+}
+
 func isSingleMessage(f protoreflect.FieldDescriptor) bool {
 	return f.Message() != nil && !f.IsList() && !f.IsMap()
 }
@@ -80,6 +94,8 @@ func (p *Patch) Apply(stored []byte, exists bool, row *statev1.ImportedRow) (aft
 	switch {
 	case err != nil:
 		return nil, 0, err
+	case p.mayHide && !proto.Equal(values.Interface(), p.visible(values).Interface()):
+		return nil, 0, errors.New("the value has a field with debug_redact, or one of an unknown type, so it needs --hidden")
 	case !exists && p.mode == statev1.Patch_MODE_UPDATE:
 		return nil, statev1.ImportResult_OUTCOME_MISSING, nil
 	case !exists:
@@ -127,24 +143,30 @@ func (p *Patch) judge(before, after protoreflect.Message, expected []byte) (stat
 func (p *Patch) named(m protoreflect.Message) protoreflect.Message {
 	result := p.message.New()
 	for _, path := range p.paths {
-		from, to := m, result
+		from, last := m, len(path)-1
 		for i, f := range path {
 			if o := f.ContainingOneof(); o != nil && from.WhichOneof(o) != nil && from.WhichOneof(o) != f {
-				f = from.WhichOneof(o)
-				to.Set(f, from.Get(f))
-				break
+				f, last = from.WhichOneof(o), i
 			}
 			if !from.Has(f) {
 				break
 			}
-			if i == len(path)-1 {
-				to.Set(f, from.Get(f))
+			if i == last {
+				mutable(result, path[:i]).Set(f, from.Get(f))
 				break
 			}
-			from, to = from.Get(f).Message(), to.Mutable(f).Message()
+			from = from.Get(f).Message()
 		}
 	}
 	return p.visible(result)
+}
+
+// mutable returns the message at the end of a path, which it creates if necessary.
+func mutable(m protoreflect.Message, path []protoreflect.FieldDescriptor) protoreflect.Message {
+	for _, f := range path {
+		m = m.Mutable(f).Message()
+	}
+	return m
 }
 
 // visible returns a copy of a message without what a file cannot have.

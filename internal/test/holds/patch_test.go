@@ -1,0 +1,111 @@
+package holds
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+)
+
+const insert, overwrite, update = statev1.Patch_MODE_INSERT, statev1.Patch_MODE_OVERWRITE, statev1.Patch_MODE_UPDATE
+
+func patchOf(mode statev1.Patch_Mode, collection uint32, field int32, rows ...*statev1.ImportedRow) []*statev1.ImportStep {
+	return divide(&statev1.ImportStep{Action: statev1.ImportStep_ACTION_PATCH, Rows: rows,
+		Patch: &statev1.Patch{Mode: mode, Collection: collection, Fields: []*statev1.FieldPath{{Numbers: []int32{field}}}}})
+}
+
+func stateRow(value, expected *tenantsv1.InvoiceState) *statev1.ImportedRow {
+	return &statev1.ImportedRow{Value: must(proto.Marshal(value)), Expected: must(proto.Marshal(expected))}
+}
+
+func TestUpdateOfAState(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.program.Fill(t, w.invoice("acme/1"))
+		w.pass(time.Minute)
+		var first, second *tenants.Invoice
+		w.run("acme/1", func(_ context.Context, i *tenants.Invoice) error { first = i; return nil })
+		cents := func(mode statev1.Patch_Mode, to, from int64) []*statev1.ImportStep {
+			return patchOf(mode, 0, 1, stateRow(&tenantsv1.InvoiceState{Cents: to}, &tenantsv1.InvoiceState{Cents: from}))
+		}
+		w.want(exists, "acme/1", cents(insert, 7, 0)...)
+		w.want(differs, "acme/1", cents(update, 7, 99)...)
+		w.want(statev1.ImportResult_OUTCOME_MISSING, "acme/2", cents(update, 7, 0)...)
+		w.want(done, "acme/1", cents(update, 7, 100)...)
+		w.want(unchanged, "acme/1", cents(update, 7, 100)...)
+		got := w.run("acme/1", func(_ context.Context, i *tenants.Invoice) error { second = i; return nil })
+		if got.GetCents() != 7 || got.GetIban() != tenants.Secret || first == second {
+			t.Errorf("the state is %v, and the instance is the same: %t", got, first == second)
+		}
+		if got := w.history("acme/1"); !slices.Equal(got, []string{"(import) operator:olga", "Run"}) {
+			t.Errorf("the history is %q", got)
+		}
+		if _, err := w.try("acme/2", patchOf(insert, 0, 2, stateRow(&tenantsv1.InvoiceState{Number: "acme/1"}, nil))[0]); connect.CodeOf(err) != connect.CodeAlreadyExists {
+			t.Errorf("a unique value twice: %v", err)
+		}
+		w.wantCents("acme/2", 0)
+	})
+}
+
+func TestUpdateEndsWaits(t *testing.T) {
+	for _, isUndone := range []bool{false, true} {
+		bubble.Test(t, func(t *testing.T) {
+			w := newWorld(t)
+			w.program.Fill(t, w.invoice("acme/1"))
+			w.pass(time.Minute)
+			w.restartOwner("acme/1")
+			if isUndone { // the process cannot run before the next handler
+				w.want(done, "acme/1", only(hold))
+			}
+			w.want(done, "acme/1", patchOf(overwrite, 0, 4, stateRow(&tenantsv1.InvoiceState{IsPaid: true}, nil))...)
+			if isUndone {
+				w.run("acme/1", func(_ context.Context, i *tenants.Invoice) error { i.State.IsPaid = false; return nil })
+				w.want(done, "acme/1", only(release))
+			}
+			w.pass(time.Minute)
+			w.wantCents("acme/1", 101)
+		})
+	}
+}
+
+func TestManyRowsAreWrittenAllOrNone(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		first := patchOf(insert, lines, 2, numbered(350, "tea")...)
+		w.want(done, "acme/1", first[:3]...)
+		w.wantTexts("acme/1", "map[]")
+		w.run("acme/1", func(ctx context.Context, i *tenants.Invoice) error {
+			return i.Lines.Put(ctx, &tenantsv1.Line{Number: 400, Text: "milk"})
+		})
+		w.want(unstaged, "acme/1", first[3]) // it would drop the new row
+		w.want(done, "acme/1", first...)
+		w.wantTexts("acme/1", "map[milk:1 tea:350]")
+		w.want(unchanged, "acme/1", first...)
+
+		rows := numbered(350, "coffee")
+		for _, row := range rows {
+			row.Expected = must(proto.Marshal(&tenantsv1.Line{Text: "tea"}))
+		}
+		right := rows[150].GetExpected()
+		rows[150].Expected = nil
+		if got := w.want(differs, "acme/1", patchOf(update, lines, 2, rows...)...); string(got.GetRow()) != string(rows[150].GetKey()) {
+			t.Errorf("the result names the row %q", got.GetRow())
+		}
+		w.wantTexts("acme/1", "map[milk:1 tea:350]")
+		rows[150].Expected = right
+		w.want(done, "acme/1", patchOf(update, lines, 2, rows...)...)
+		w.wantTexts("acme/1", "map[coffee:350 milk:1]")
+		w.want(unchanged, "acme/1", only(release))
+
+		w.want(done, "acme/2", first...)
+		w.wantTexts("acme/2", "map[tea:350]")
+	})
+}
