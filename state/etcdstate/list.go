@@ -275,9 +275,9 @@ func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit
 	if err := s.refuse(state.CheckList(shard, limit)); err != nil {
 		return nil, err
 	}
-	list, err := s.scan(ctx, shard, after, limit)
+	list, err := s.scan(ctx, s.latest(), shard, after, limit)
 	for errors.Is(err, rpctypes.ErrCompacted) {
-		list, err = s.scan(ctx, shard, after, limit)
+		list, err = s.scan(ctx, s.latest(), shard, after, limit)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("state: the actors of shard %s could not be read: %w", shard, err)
@@ -285,8 +285,8 @@ func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit
 	return list, nil
 }
 
-func (s *Store) scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	v, cut := s.latest(), loads.CutOf(ctx)
+func (s *Store) scan(ctx context.Context, v *view, shard state.Shard, after string, limit int) ([]state.Stored, error) {
+	cut := loads.CutOf(ctx)
 	all := s.keys.actors(shard)
 	from, end := clientv3.GetPrefixRangeEnd(all+escape(after)+terminator), clientv3.GetPrefixRangeEnd(all)
 	var list []state.Stored

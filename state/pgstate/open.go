@@ -73,7 +73,7 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 		slow: make(chan struct{}, max(1, cfg.MaxConns/4)), encoder: newEncoder(conns, cfg.MaxConns), hooks: hooksOf(cfg)}
 	s.prepares = !conns.Pooled && cfg.ConnConfig.DefaultQueryExecMode == pgx.QueryExecModeCacheStatement
 	s.inlines = canInline(s.prepares, cfg.ConnConfig.Tracer)
-	s.loads = newLoads(s, cfg.MaxConns)
+	s.loads, s.moments = newLoads(s, cfg.MaxConns), make(chan struct{}, max(1, cfg.MaxConns/8))
 	if err = tables(o.schema).Prepare(ctx, conns); err == nil {
 		err = s.findCollections(ctx)
 	}

@@ -70,6 +70,9 @@ type Store struct {
 	immediate   *immediate
 	// slow has a token for each request that can take long. See readSlowly.
 	slow chan struct{}
+	// moments has a token for each open moment. pinned is only set in the store of a moment.
+	moments chan struct{}
+	pinned  *moment
 	// prepares is true if the connections keep prepared statements. inlines is the result of canInline.
 	prepares, inlines bool
 	// noCollections is the reason why the store cannot use addition 4, or nil. It does not change after Open.
@@ -197,7 +200,11 @@ func ask[T any](ctx context.Context, s *Store, invalid error, failure string, sc
 		result, err = scan(rows)
 		return err
 	}
-	err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return r.send(ctx, c, read) })
+	if s.pinned != nil {
+		err = s.pinned.send(ctx, r, read)
+	} else {
+		err = s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return r.send(ctx, c, read) })
+	}
 	if err != nil {
 		return none, fmt.Errorf("state: %s: %w", failure, err)
 	}

@@ -2,6 +2,7 @@ package spread
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -119,4 +120,18 @@ func incomplete(clusterID string, bound []string) error {
 	return fmt.Errorf("state: database %d of %d in the list is empty, but others belong to cluster %q: check its address, "+
 		"or restore its backup; if the first start of a new cluster was interrupted, empty all databases and start again",
 		slices.Index(bound, "")+1, len(bound), clusterID)
+}
+
+// Check returns an error unless the stores are all those of one cluster, in their order. Unlike Bind, it writes nothing.
+func (s *Store) Check(ctx context.Context) error {
+	bound, err := each(s, func(one state.Store) (string, error) { return one.Cluster(ctx) })
+	if err != nil {
+		return err
+	}
+	clusterID := parsePlace(bound[0]).cluster
+	empty, err := s.checkPlaces(clusterID, bound)
+	if err == nil && empty > 0 {
+		err = errors.New("state: a store has no state of a cluster")
+	}
+	return err
 }

@@ -145,6 +145,14 @@ func (u *Unreliable) Limits() state.Limits {
 // AllowsRows implements state.Embeddable.
 func (u *Unreliable) AllowsRows(outer state.Store) bool { return outer == u }
 
+// OpenMoment implements state.MomentStore. No plan applies to its reads.
+func (u *Unreliable) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
+	if outer != u {
+		return nil, state.ErrNoMoments
+	}
+	return state.OpenMoment(ctx, u.Store)
+}
+
 // Rows implements state.RowStore according to the read plan.
 func (u *Unreliable) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 	u.mu.Lock()

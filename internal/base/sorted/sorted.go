@@ -110,3 +110,12 @@ func (s *Set[T]) Below(v T) iter.Seq[T] {
 		}
 	}
 }
+
+// Clone returns a set with the same items.
+func (s *Set[T]) Clone() Set[T] {
+	pages := make([][]T, len(s.pages))
+	for i, page := range s.pages {
+		pages[i] = slices.Clone(page)
+	}
+	return Set[T]{s.compare, pages}
+}

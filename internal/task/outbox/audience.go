@@ -1,15 +1,14 @@
 package outbox
 
 import (
-	"encoding/binary"
 	"slices"
 	"strconv"
-	"strings"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -50,7 +49,7 @@ func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
 			p.spans = len(spans)
 		}
 		for i, row := range p.rows {
-			p.keys[i] = keyIn(row.Name, to)
+			p.keys[i] = journal.ReceiverIn(row.Name, to)
 		}
 	}
 	p.open = make([]int, 0, len(p.keys))
@@ -62,24 +61,6 @@ func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
 		p.open = append(p.open, i)
 	}
 	return p, nil
-}
-
-// keyIn returns the receiver in the key of a row. See package rowspec for the encoding.
-func keyIn(row string, to *statev1.Audience) string {
-	field := row[min(len(row), int(to.GetOffset())):]
-	if to.GetEncoding() == statev1.Audience_ENCODING_STRING {
-		if field, _, _ = strings.Cut(field, "\x00"); !strings.Contains(field, "\x01") {
-			return field
-		}
-		return strings.NewReplacer("\x01\x01", "\x00", "\x01\x02", "\x01").Replace(field)
-	}
-	var b [8]byte
-	copy(b[:], field)
-	n := binary.BigEndian.Uint64(b[:])
-	if to.GetEncoding() == statev1.Audience_ENCODING_UNSIGNED {
-		return strconv.FormatUint(n, 10)
-	}
-	return strconv.FormatInt(int64(n^1<<63), 10)
 }
 
 // behind returns the broadcast without the first n receivers of the page.
@@ -128,8 +109,8 @@ func DespiteChange(m *statev1.Message, row string, isAdded bool) *statev1.Messag
 		i := spanWith(to, row)
 		parts := []state.Span{{From: string(to.Spans[i]), To: row}, {From: state.KeySpan(row).To, To: string(to.Spans[i+1])}}
 		to.Spans = slices.Replace(to.Spans, i, i+2, collection.EncodeSpans(slices.DeleteFunc(parts, state.Span.IsEmpty))...)
-	} else if at, isListed := slices.BinarySearch(to.Keys, keyIn(row, to)); !isListed {
-		to.Keys = slices.Insert(to.Keys, at, keyIn(row, to))
+	} else if at, isListed := slices.BinarySearch(to.Keys, journal.ReceiverIn(row, to)); !isListed {
+		to.Keys = slices.Insert(to.Keys, at, journal.ReceiverIn(row, to))
 	}
 	return m
 }

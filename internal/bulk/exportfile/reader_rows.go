@@ -1,0 +1,178 @@
+package exportfile
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file reads the lines of collections.
+
+const (
+	// maxBacklogs limits the backlogs of an actor that lose elements.
+	maxBacklogs = 10_000
+	// pieceKeyBytes is the size of the key of a piece.
+	pieceKeyBytes = 20
+	withoutKeys   = "rows whose keys are hidden"
+	noHistory     = "entries of histories, because their kind has no history in the cluster"
+)
+
+var errOrder = errors.New("it appears twice, or is not at its place: keep the order of the lines, and sort rows by their keys")
+
+func (r *Reader) readCollection(l *line) error {
+	a := &r.actor
+	if l.Number <= uint64(a.collection) || l.Number > math.MaxInt32 || a.beside != "" {
+		return errOrder
+	}
+	a.collection, a.row, a.last, a.skips = uint32(l.Number), "", l.Last, false
+	written, spec := specIn(a.from.specs, a.collection), specIn(a.Collections, a.collection)
+	switch {
+	case l.Last < 0:
+		return errors.New("the last number of the collection is negative")
+	case a.collection >= collection.ValuesNumber:
+	case a.collection > rowspec.HistoryNumber:
+		return errors.New("no collection can have this number")
+	case len(l.Lacks) > 0 || !r.header.HasHidden && written != nil && hidesKeys(written), spec == nil && written == nil:
+		a.skips = true
+	case spec == nil:
+		return fmt.Errorf("%s has no collection %s = %d in the cluster", a.Identity, written.Name, written.Number)
+	case spec.Field != nil:
+		if err := a.compare(declared.Rows, a.RowsMessage()); err != nil {
+			return err
+		}
+	}
+	if !a.skips {
+		r.give(Item{Sort: Collection, Collection: &statev1.ImportedCollection{Number: a.collection, Last: l.Last}})
+	}
+	return nil
+}
+
+// typeOfRows returns the type of the lines of a collection.
+func typeOfRows(number uint32) string {
+	switch {
+	case number == rowspec.HistoryNumber:
+		return historyLine
+	case number == collection.ValuesNumber:
+		return pieceLine
+	case number > collection.ValuesNumber:
+		return backlogLine
+	}
+	return rowLine
+}
+
+func (r *Reader) readRow(l *line) error {
+	a := &r.actor
+	written, spec := specIn(a.from.specs, a.collection), specIn(a.Collections, a.collection)
+	switch {
+	case a.collection == 0 || a.beside != "" || l.Type != typeOfRows(a.collection) || written != nil && l.Name != written.Name:
+		return errors.New("it does not follow the line of its collection")
+	case a.skips && l.Type == historyLine:
+		r.leaveOut(noHistory)
+		return nil
+	case a.skips && written != nil:
+		r.summary.MayLack = true
+		r.leaveOut(withoutKeys)
+		return nil
+	case a.skips:
+		r.leaveOut("rows of a collection that neither the program of the export nor that of the cluster declares")
+		return nil
+	case l.Type == backlogLine:
+		return r.readElement(l)
+	case l.Type == pieceLine:
+		if len(l.Name) != pieceKeyBytes || len(l.Encoded) == 0 {
+			return errors.New("the piece of a large value is damaged")
+		}
+		return r.giveRow(Other, l.Name, l.Encoded)
+	}
+	var from protoreflect.MessageDescriptor
+	if written != nil {
+		from = written.Row
+	} else if l.Type == historyLine {
+		from = spec.Row
+	}
+	encoded, m, err := convert(l.Value, l.Encoded, from, spec.Row)
+	if err != nil {
+		return err
+	}
+	key := spec.KeyOf(m)
+	if (a.last > 0 || l.Type == historyLine) && spec.IsLog() && spec.NumberIn(key) > a.last {
+		return errors.New(`its number is above "last" in the line of its collection, so a later row would replace it: raise "last"`)
+	}
+	return r.giveDeclared(spec, key, encoded, m)
+}
+
+// giveDeclared gives a row of a declared collection, or an entry of the history.
+func (r *Reader) giveDeclared(spec *rowspec.Spec, key string, encoded []byte, m protoreflect.Message) error {
+	r.findOldKeys(m)
+	if spec.Field == nil {
+		return r.giveRow(History, key, encoded)
+	}
+	return r.giveRow(Row, key, encoded)
+}
+
+func (r *Reader) giveRow(sort Sort, key string, value []byte) error {
+	if err := r.passRow(key); err != nil {
+		return err
+	}
+	r.give(Item{Sort: sort, Row: &statev1.ImportedRow{Collection: r.actor.collection, Key: []byte(key), Value: value}})
+	return nil
+}
+
+func (r *Reader) passRow(key string) error {
+	if len(key) > state.MaxRowKeyBytes {
+		return fmt.Errorf("the key of the row has %d bytes, and at most %d are possible", len(key), state.MaxRowKeyBytes)
+	}
+	if key <= r.actor.row {
+		return errOrder
+	}
+	r.actor.row = key
+	return nil
+}
+
+// readElement reads an element of a backlog. Those behind one that is left out move up, because a queue reports a gap as damage.
+func (r *Reader) readElement(l *line) error {
+	a := &r.actor
+	t, err := r.task(l)
+	if err != nil {
+		return err
+	}
+	if err := r.passRow(collection.BacklogKey(l.Number)); err != nil {
+		return err
+	}
+	if l.Number == 0 || collection.BacklogOf(t.GetMessage().GetMethod()) != a.collection {
+		return errors.New("the element has no position, or belongs to another queue")
+	}
+	if len(l.Lacks) > 0 {
+		if a.gaps == nil {
+			a.gaps = make(map[uint32]uint64)
+		}
+		if a.gaps[a.collection]++; len(a.gaps) > maxBacklogs {
+			return fmt.Errorf("the actor has more than %d queues", maxBacklogs)
+		}
+		r.leaveOut("elements of queues" + thatLack)
+		return nil
+	}
+	encoded, err := r.complete(l, t, true)
+	if err == nil {
+		key := collection.BacklogKey(l.Number - a.gaps[a.collection])
+		r.give(Item{Sort: Queued, Row: &statev1.ImportedRow{Collection: a.collection, Key: []byte(key), Value: encoded}})
+	}
+	return err
+}
+
+// lacksKey reports whether an old line names a field of the key as hidden.
+func lacksKey(spec *rowspec.Spec, hidden []string) bool {
+	return slices.ContainsFunc(spec.Key, func(f protoreflect.FieldDescriptor) bool {
+		return column.IsHidden(f) || slices.Contains(hidden, string(f.FullName()))
+	})
+}

@@ -1,0 +1,265 @@
+package exportfile
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file reads the lines of stored work and of idempotency keys.
+
+const thatLack = " that would run wrongly without what the file lacks"
+
+// valueOf decodes the value of a line whose type belongs to the engine.
+func valueOf(l *line, into proto.Message) (err error) {
+	switch {
+	case (l.Value == nil) == (l.Encoded == nil):
+		return errors.New(`it needs either "value" or "base64"`)
+	case l.Value != nil:
+		err = fromJSON(l.Value, into)
+	default:
+		err = decode(l.Encoded, into)
+	}
+	if err != nil {
+		return fmt.Errorf("the value is no %s: %w", into.ProtoReflect().Descriptor().FullName(), err)
+	}
+	return nil
+}
+
+// task returns the value of a line.
+func (r *Reader) task(l *line) (*statev1.StoredTask, error) {
+	t := new(statev1.StoredTask)
+	if err := valueOf(l, t); err != nil {
+		return nil, err
+	}
+	isStep, isQueue, to := l.Type == stepLine, l.Type == "queue", t.GetMessage().GetAudience()
+	switch {
+	case isStep != (t.GetStep() != nil), isQueue != (t.GetQueue() != nil), (l.Type == "ended_process") != (t.GetPast() != nil),
+		!isStep && !isQueue && t.GetMessage() == nil, t.GetHold() != nil, t.GetIsHeld(), to != nil && l.Type != "sent":
+		return nil, fmt.Errorf("the value does not fit the type %q", l.Type)
+	case to.GetCollection() != 0 || len(to.GetSpans()) > 0:
+		return nil, errors.New("the receivers of a broadcast must be a list of keys")
+	}
+	return t, nil
+}
+
+// passBeside checks the place of a row beside the record.
+func (r *Reader) passBeside(name string) error {
+	if len(name) > state.MaxNameBytes {
+		return fmt.Errorf("the name has more than %d bytes", state.MaxNameBytes)
+	}
+	if name <= r.actor.beside {
+		return errOrder
+	}
+	r.actor.beside, r.actor.step, r.actor.process = name, "", 0
+	return nil
+}
+
+func (r *Reader) giveBeside(sort Sort, name string, value []byte) {
+	r.give(Item{Sort: sort, Row: &statev1.ImportedRow{Key: []byte(name), Value: value}})
+}
+
+func (r *Reader) readTask(l *line) error {
+	of, found := findType(func(of taskType) bool { return of.name == l.Type })
+	if !found {
+		return fmt.Errorf("the type %q is unknown", cut(l.Type))
+	}
+	t, err := r.task(l)
+	if err != nil {
+		return err
+	}
+	if of.isNamed() != (l.Number == 0) || !of.isNamed() && l.Name != "" {
+		return errors.New("timers and queues have a name, and other work has a number above 0")
+	}
+	if err := r.passBeside(journal.RowOfTask(of.stored, l.Number, l.Name, nil)); err != nil {
+		return err
+	}
+	isLeftOut := len(l.Lacks) > 0 && of.stored != journal.EndedProcess
+	if of.stored == journal.Process || of.stored == journal.DeadLetter {
+		r.actor.process, r.actor.skipsSteps = l.Number, isLeftOut
+	}
+	if isLeftOut {
+		r.leaveOut(of.plural + thatLack)
+		return nil
+	}
+	if err := r.closeGaps(l.Name, t.GetQueue()); err != nil {
+		return err
+	}
+	isGivenUp := of.stored == journal.DeadLetter && t.GetRetry().GetRetryNanos() == 0
+	encoded, err := r.complete(l, t, !isGivenUp && t.GetPast() == nil)
+	if err != nil {
+		return err
+	}
+	if of.stored == journal.Process && t.GetMessage().GetMethod() == noticeMethod {
+		of.sort = Message
+	}
+	r.noteIDs(of.sort)
+	r.giveBeside(of.sort, journal.RowOfTask(of.stored, l.Number, l.Name, t.GetMessage()), encoded)
+	return nil
+}
+
+// closeGaps lets the row of a queue follow the elements that have moved up. q may be nil.
+func (r *Reader) closeGaps(method string, q *statev1.Queue) error {
+	gaps := r.actor.gaps[collection.BacklogOf(method)]
+	switch {
+	case q == nil:
+	case q.GetTaken() > q.GetAdded() || gaps > q.GetAdded()-q.GetTaken():
+		return errors.New("the positions of the queue do not fit its elements")
+	case gaps > 0 && len(q.GetRemovedTimers()) > 0:
+		return errors.New("the queue drops the calls of a timer by their positions, and the file lacks some elements: export with --hidden")
+	case gaps > 0:
+		q.Added, q.LastTick, q.TicksKnown, q.TickFilter = q.GetAdded()-gaps, 0, 0, 0
+	}
+	return nil
+}
+
+func (r *Reader) readStep(l *line) error {
+	a := &r.actor
+	t, err := r.task(l)
+	if err != nil {
+		return err
+	}
+	name := journal.RowOfTask(journal.Step, l.Number, l.Name, nil)
+	switch {
+	case l.Number == 0 || l.Number != a.process:
+		return errors.New("the step does not follow the line of its process")
+	case l.Name == "" || len(name) > state.MaxNameBytes:
+		return errors.New("the name of the step is empty or too long")
+	case name <= a.step:
+		return errOrder
+	case len(l.Lacks) > 0 && !a.skipsSteps:
+		return errors.New("the step lacks something, and the line of its process does not say so")
+	}
+	if a.step = name; a.skipsSteps {
+		return nil
+	}
+	encoded, err := r.complete(l, t, false)
+	if err == nil {
+		r.giveBeside(Step, name, encoded)
+	}
+	return err
+}
+
+// complete gives a task its request and the names of the target, and encodes it. runs is false if the task waits for nothing, so that the
+// target may lack its method.
+func (r *Reader) complete(l *line, t *statev1.StoredTask, runs bool) ([]byte, error) {
+	if m := t.GetMessage(); m != nil {
+		receiver := r.actor.pair
+		if m.GetKind() != "" {
+			receiver = r.kinds.pair(m.GetKind())
+		}
+		if receiver.err != nil && runs {
+			return nil, fmt.Errorf("its receiver: %w", receiver.err)
+		}
+		if err := r.setRequest(l, m, receiver, runs); err != nil {
+			return nil, err
+		}
+		if err := r.renameReceivers(m, receiver); err != nil {
+			return nil, err
+		}
+		if m.GetKind() != "" && receiver.err == nil && !slices.Contains(receiver.Names, m.GetKind()) {
+			m.Kind = receiver.Identity
+		}
+	} else if l.Request != nil {
+		return nil, errors.New("it has a request and no message")
+	}
+	err := reference(func(kind, key *string) (err error) {
+		p := r.kinds.pair(*kind)
+		if *key, err = r.renamed(p, *key); p.err == nil {
+			*kind = p.Identity
+		}
+		return err
+	}).inTask(t)
+	if err != nil {
+		return nil, err
+	}
+	r.findOldKeysInTask(t)
+	return encode(t)
+}
+
+func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bool) error {
+	part := declared.Requests(m.GetMethod())
+	var to protoreflect.MessageDescriptor
+	if receiver.err == nil && receiver.method(m.GetMethod()) != nil {
+		to = receiver.method(m.GetMethod()).Input()
+	}
+	request, isGuarded := bytes.CutPrefix(m.GetPayload(), []byte{0})
+	switch isEngines := m.GetMethod() == "" || strings.HasPrefix(m.GetMethod(), "("); {
+	case to == nil && runs && !isEngines:
+		return fmt.Errorf("%s has no method %s in the cluster: deploy a program that has it", receiver.Identity, cut(m.GetMethod()))
+	case l.Request != nil && len(m.GetPayload()) > 0:
+		return errors.New("it has both a request and a payload")
+	case l.Request == nil && len(request) == 0:
+		return nil
+	case to != nil:
+		if err := receiver.compare(part, to); err != nil {
+			return err
+		}
+	}
+	if _, isApart := collection.ValueIn(m.GetPayload()); isApart {
+		return nil
+	}
+	if l.Request != nil {
+		request, isGuarded = nil, l.IsGuarded
+	}
+	request, decoded, err := convert(l.Request, request, receiver.message(part), to)
+	if err != nil && l.Request == nil { // it was stored like this
+		return nil
+	}
+	if err == nil && r.as != nil && decoded != nil {
+		request, err = r.renameInRequest(request, decoded, receiver)
+	}
+	if m.Payload = request; isGuarded {
+		m.Payload = append([]byte{0}, request...)
+	}
+	return err
+}
+
+func (r *Reader) readKey(l *line) error {
+	reply, name := new(statev1.Reply), journal.RowOfKey(l.Method, l.Name)
+	if err := valueOf(l, reply); err != nil {
+		return err
+	}
+	if l.Method == "" || l.Method == TaskMethod || strings.Contains(l.Method, "\x00") || l.Name == "" {
+		return errors.New("an idempotency key needs a method and a name")
+	}
+	if err := r.passBeside(name); err != nil {
+		return err
+	}
+	if len(l.Lacks) > 0 {
+		r.leaveOut("idempotency keys that lack a part of their reply")
+		return nil
+	}
+	part := declared.Replies(l.Method)
+	var to protoreflect.MessageDescriptor
+	if method := r.actor.method(l.Method); method != nil && (l.Reply != nil || len(reply.GetPayload()) > 0) {
+		to = method.Output()
+		if err := r.actor.compare(part, to); err != nil {
+			return err
+		}
+	}
+	if l.Reply != nil {
+		payload, decoded, err := convert(l.Reply, reply.GetPayload(), r.actor.message(part), to)
+		if err != nil {
+			return err
+		}
+		reply.Payload = payload
+		r.findOldKeys(decoded)
+	}
+	encoded, err := encode(&statev1.KeyRow{Reply: reply})
+	if err == nil {
+		r.giveBeside(Key, name, encoded)
+	}
+	return err
+}

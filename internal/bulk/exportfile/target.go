@@ -1,0 +1,157 @@
+package exportfile
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/types/dynamicpb"
+
+	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/state/stateschema"
+)
+
+// This file checks the kinds of a file against those of the cluster that gets it.
+
+// maxKinds limits the names of kinds in a file.
+const maxKinds = 10_000
+
+// target is a Target with its declaration, or the reason why there is none.
+type target struct {
+	Target
+	*declared.Kind
+	err error
+}
+
+// method returns the method with a name or an alias, or nil.
+func (t *target) method(name string) protoreflect.MethodDescriptor {
+	i := slices.IndexFunc(t.Methods, func(m declared.Method) bool { return m.Name == name })
+	if i < 0 {
+		i = slices.IndexFunc(t.Methods, func(m declared.Method) bool { return slices.Contains(m.Aliases, name) })
+	}
+	if i < 0 {
+		return nil
+	}
+	return t.Service.Methods().ByName(protoreflect.Name(t.Methods[i].Name))
+}
+
+// pair is a kind in the file and in the target.
+type pair struct {
+	// from is nil if the file has no line for the kind.
+	from *source
+	*target
+	// compared has the results of compare.
+	compared map[declared.Part]error
+}
+
+// kinds has what a Reader knows about kinds, by the names in its file.
+type kinds struct {
+	ask     func(kind string) (Target, error)
+	sources map[string]*source
+	targets map[string]*target
+	pairs   map[string]*pair
+}
+
+func (k *kinds) addSource(l *line) error {
+	s, err := sourceIn(l)
+	if err != nil {
+		return err
+	}
+	for _, name := range append([]string{s.Identity}, s.Names...) {
+		if other := k.sources[name]; other != nil && other != s || k.pairs[name] != nil {
+			return fmt.Errorf("the kind %s is described twice, or after its first use", name)
+		}
+		k.sources[name] = s
+	}
+	if len(k.sources) > maxKinds {
+		return fmt.Errorf("the file has more than %d names of kinds", maxKinds)
+	}
+	return nil
+}
+
+func (k *kinds) target(name string) *target {
+	if k.targets[name] == nil {
+		t := new(target)
+		if t.Target, t.err = k.ask(name); t.err == nil {
+			t.Kind, t.err = declared.Of(t.Service, t.Types)
+		}
+		if t.err == nil && t.Kind == nil {
+			t.err = fmt.Errorf("%s is no kind of actors", name)
+		}
+		k.targets[name] = t
+	}
+	return k.targets[name]
+}
+
+// pair returns the kind with a name of the file. If the target lacks it, the pair has the error.
+func (k *kinds) pair(name string) *pair {
+	if k.pairs[name] != nil {
+		return k.pairs[name]
+	}
+	if len(k.pairs) >= maxKinds {
+		return &pair{target: &target{err: fmt.Errorf("the file has more than %d names of kinds", maxKinds)}}
+	}
+	p, names := &pair{from: k.sources[name], compared: make(map[declared.Part]error)}, []string{name}
+	if p.from != nil {
+		names = []string{p.from.Name(), p.from.Identity}
+	}
+	if p.target = k.target(names[0]); p.err != nil && k.target(names[len(names)-1]).err == nil {
+		p.target = k.target(names[len(names)-1])
+	}
+	k.pairs[name] = p
+	return p
+}
+
+// message returns the type that a part has in the file, or nil.
+func (p *pair) message(part declared.Part) protoreflect.MessageDescriptor {
+	if p.from == nil {
+		return nil
+	}
+	return p.from.messages[part]
+}
+
+// compare refuses a part that the target would read wrongly. The rules are those for the start of a node.
+func (p *pair) compare(part declared.Part, now protoreflect.MessageDescriptor) error {
+	if p.message(part) == nil {
+		return nil
+	}
+	err, isKnown := p.compared[part]
+	if !isKnown {
+		if problems := stateschema.Compare(stateschema.Describe(now), p.from.Schemas[part]...); len(problems) > 0 {
+			err = fmt.Errorf("the cluster would read the file wrongly: %s", problems[0])
+		}
+		p.compared[part] = err
+	}
+	return err
+}
+
+// convert returns the value of a line for the target. from is its type in the file, and may be nil. So may to, and then m is nil.
+func convert(text json.RawMessage, encoded []byte, from, to protoreflect.MessageDescriptor) (_ []byte, m protoreflect.Message, err error) {
+	if text != nil {
+		if encoded != nil || from == nil {
+			return nil, nil, fmt.Errorf("the value has both JSON and base64, or the file has no schema for its JSON")
+		}
+		written := dynamicpb.NewMessage(from)
+		if err := fromJSON(text, written); err != nil {
+			return nil, nil, fmt.Errorf("the value is no %s: %w", from.FullName(), err)
+		}
+		if encoded, err = encode(written); err != nil {
+			return nil, nil, err
+		}
+	}
+	if to == nil {
+		return encoded, nil, nil
+	}
+	m = dynamicpb.NewMessage(to)
+	if err = decode(encoded, m.Interface()); err == nil {
+		err = stateschema.CheckValues(encoded, to)
+	}
+	if err != nil {
+		return nil, nil, fmt.Errorf("the value is no %s of the cluster: %w", to.FullName(), err)
+	}
+	if text != nil { // the program does not store a default value that somebody has written into the file
+		encoded, err = encode(m.Interface())
+	}
+	return encoded, m, err
+}

@@ -1,0 +1,238 @@
+package difference
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+)
+
+// This file reads the texts that a Writer has written into histories. They may be cut at any place.
+
+// A Hider takes the values out of stored entries whose fields have got debug_redact since then.
+type Hider struct {
+	// roots are the messages of the state and of the rows. Both may be nil.
+	roots []protoreflect.MessageDescriptor
+	specs []*rowspec.Spec
+	past  *column.Lineage
+	// isInAny is true for the content of an Any. No schema has its earlier fields, so each unknown name may be that of a hidden one.
+	isInAny bool
+}
+
+// NewHider returns the Hider of a kind. state may be nil. The schemas are those that programs have declared for the state and the rows.
+func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofState, ofRows []*statev1.StateSchema) *Hider {
+	var rows protoreflect.MessageDescriptor
+	if i := slices.IndexFunc(specs, func(s *rowspec.Spec) bool { return s.Field != nil }); i >= 0 {
+		rows = specs[i].Field.ContainingMessage()
+	}
+	return &Hider{roots: []protoreflect.MessageDescriptor{state, rows}, specs: specs, past: column.NewLineage(state, rows, ofState, ofRows)}
+}
+
+// isUnreadable reports whether all values under a name are hidden. in is empty for the first name of a change.
+func (h *Hider) isUnreadable(name string, in protoreflect.FullName) bool {
+	return h.past.Unreadable[string(in.Append(protoreflect.Name(name)))] != 0
+}
+
+// find returns the field that has or had a name, or nil. If several had it, it prefers a hidden one.
+func (h *Hider) find(name string, in protoreflect.MessageDescriptor) protoreflect.FieldDescriptor {
+	if extension, ok := strings.CutPrefix(name, "["); ok {
+		if t, err := protoregistry.GlobalTypes.FindExtensionByName(protoreflect.FullName(strings.TrimSuffix(extension, "]"))); err == nil {
+			return t.TypeDescriptor()
+		}
+	}
+	if in == nil {
+		return nil
+	}
+	found := in.Fields().ByTextName(name)
+	for i := 0; len(h.past.EarlierNames) > 0 && i < in.Fields().Len(); i++ {
+		if f := in.Fields().Get(i); slices.Contains(h.past.EarlierNames[f.FullName()], name) && (found == nil || column.IsHidden(f)) {
+			found = f
+		}
+	}
+	return found
+}
+
+// Hide changes an entry, so that it has no value of a field that is hidden now.
+func (h *Hider) Hide(e *historyv1.Entry) {
+	for _, c := range e.GetChanges() {
+		for _, root := range h.roots { // a field of the state and a collection can have the same name, so the rules of both apply
+			h.hideChange(c, root)
+		}
+	}
+}
+
+// hideChange is Hide for a change, if that is one of a field of root.
+func (h *Hider) hideChange(c *historyv1.Change, root protoreflect.MessageDescriptor) {
+	var f protoreflect.FieldDescriptor
+	var isHidden bool
+	c.Field, f, isHidden = h.follow(c.GetField(), root)
+	for _, text := range []*string{c.Old, c.New} {
+		switch {
+		case text == nil || strings.HasPrefix(*text, "("): // no value, but a remark
+		case isHidden:
+			*text = Hidden
+		default:
+			shown, _ := h.value(*text, f)
+			if strings.HasSuffix(*text, "…") && !strings.HasSuffix(shown, "…") {
+				shown += "…"
+			}
+			*text = shown
+		}
+	}
+}
+
+// follow returns the name of a change without hidden keys. f is the field of its values, or nil if the program has none.
+func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown string, f protoreflect.FieldDescriptor, isHidden bool) {
+	for rest := name; rest != ""; {
+		end := strings.IndexAny(rest+".", ".[")
+		if rest[0] == '[' { // an extension
+			end = valueEnd(rest)
+		}
+		before := name[:len(name)-len(rest)+end]
+		if rest == name && h.isUnreadable(before, "") || rest != name && in != nil && h.isUnreadable(rest[:end], in.FullName()) {
+			return before, nil, true
+		}
+		if f = h.find(rest[:end], in); f == nil {
+			return name, nil, strings.HasSuffix(rest[:end], "…")
+		}
+		rest = rest[end:]
+		if i := slices.IndexFunc(h.specs, func(s *rowspec.Spec) bool { return s.Field == f }); i >= 0 {
+			// Only a list or a map of the state with this name has had more behind its key.
+			keys := rest[:valueEnd(rest)]
+			if !strings.HasPrefix(rest, "[") {
+				keys = ""
+			}
+			before, rest = before+hideKeys(keys, h.specs[i]), rest[len(keys):]
+			name = before + rest
+		}
+		if column.IsHidden(f) {
+			return before, f, true
+		}
+		if strings.HasPrefix(rest, "[") {
+			if rest = rest[valueEnd(rest):]; f.IsMap() {
+				f = f.MapValue()
+			}
+		}
+		rest, in = strings.TrimPrefix(rest, "."), f.Message()
+	}
+	// If the name is cut, it may have led to any field of the message.
+	return name, f, f != nil && f.Message() != nil && strings.HasSuffix(name, "…")
+}
+
+// hideKeys returns a text such as [from "ann", 5 up to "bob"] without the hidden fields of its keys.
+func hideKeys(text string, s *rowspec.Spec) string {
+	var shown strings.Builder
+	for i := 0; text != ""; {
+		n := 1
+		if text[0] == ',' {
+			i++
+		} else if !strings.ContainsAny(text[:1], "[] ") {
+			n = valueEnd(text)
+		}
+		switch word := text[:n]; {
+		case slices.Contains([]string{"all", "from", "after", "before", "up", "to"}, word):
+			i = 0
+			shown.WriteString(word)
+		case !strings.ContainsAny(word[:1], "[], ") && (column.IsHidden(s.Field) || i < len(s.Key) && column.IsHidden(s.Key[i])):
+			shown.WriteString(Hidden)
+		default:
+			shown.WriteString(word)
+		}
+		text = text[n:]
+	}
+	return shown.String()
+}
+
+// value returns the first value in a text without hidden parts, and the rest of the text. f is nil if the program lacks its field.
+func (h *Hider) value(text string, f protoreflect.FieldDescriptor) (shown, rest string) {
+	switch {
+	case f == nil || f.Message() == nil || text == "" || text[0] != '[' && text[0] != '{':
+		n := valueEnd(text)
+		return text[:n], text[n:]
+	case text[0] == '[':
+		return items(text, func(item string) (string, string) { return h.value(item, f) })
+	}
+	return h.message(text, f.Message())
+}
+
+// message is value for a message or a map.
+func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, rest string) {
+	var packed protoreflect.MessageDescriptor // the content of an Any
+	return items(text, func(item string) (shown, rest string) {
+		n := valueEnd(item)
+		name, _ := strconv.Unquote(item[:n])
+		value, hasValue := strings.CutPrefix(item[n:], ":")
+		if !hasValue || value == "" {
+			return item, ""
+		}
+		switch f := h.find(name, m); {
+		case m.IsMapEntry():
+			shown, rest = h.value(value, m.Fields().ByNumber(2))
+		case name == "@type":
+			shown, rest = h.value(value, nil)
+			url, _ := strconv.Unquote(shown)
+			if t, err := protoregistry.GlobalTypes.FindMessageByURL(url); err == nil {
+				packed = t.Descriptor()
+			}
+		case m.FullName() == column.Any && value[0] == '{' && packed != nil:
+			shown, rest = (&Hider{past: h.past, isInAny: true}).message(value, packed)
+		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f), f == nil && h.isInAny, h.isUnreadable(name, m.FullName()):
+			shown, rest = Hidden, value[valueEnd(value):]
+		default:
+			shown, rest = h.value(value, f)
+		}
+		return item[:n] + ":" + shown, rest
+	})
+}
+
+// items is value for a text in brackets or braces. It passes each item to next.
+func items(text string, next func(item string) (shown, rest string)) (shown, rest string) {
+	var all strings.Builder
+	for rest = text; rest != ""; {
+		mark := rest[0]
+		if all.Len() > 0 && mark != ',' && mark != ']' && mark != '}' { // the text is cut here
+			return all.String() + "…", ""
+		}
+		all.WriteByte(mark)
+		if rest = rest[1:]; mark == ']' || mark == '}' {
+			break
+		}
+		if rest != "" && rest[0] != ']' && rest[0] != '}' {
+			shown, rest = next(rest)
+			all.WriteString(shown)
+		}
+	}
+	return all.String(), rest
+}
+
+// valueEnd returns the length of the first value in a text.
+func valueEnd(text string) int {
+	depth, isQuoted := 0, false
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case isQuoted && c == '\\':
+			i++
+		case c == '"':
+			if isQuoted = !isQuoted; !isQuoted && depth == 0 {
+				return i + 1
+			}
+		case isQuoted:
+		case c == '[' || c == '{':
+			depth++
+		case depth == 0 && (c == ',' || c == ' ' || c == ']' || c == '}'):
+			return i
+		case c == ']' || c == '}':
+			if depth--; depth == 0 {
+				return i + 1
+			}
+		}
+	}
+	return len(text)
+}
