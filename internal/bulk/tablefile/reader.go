@@ -1,24 +1,207 @@
 package tablefile
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	"github.com/cajun-go/cajun/internal/base/column"
 )
 
 // Reader reads the records of one file.
-type Reader struct{}
+type Reader struct {
+	*source
+	encoder
+	names  names
+	target Target
+	// One of csv and lines is nil.
+	csv   *csvFile
+	lines *jsonFile
+
+	record Record
+	notes  []string
+	// late has the faults that the end of the file has shown. stop is the result after them.
+	late []*Error
+	stop error
+}
 
 // Open reads the beginning of a file, up to its header. Its error can join several of the type *Error.
-func Open(file io.Reader, target Target, options Options) (*Reader, error) {
-	return nil, errors.ErrUnsupported
+func Open(file io.Reader, target Target, options Options) (_ *Reader, err error) {
+	if target.Types == nil {
+		target.Types = protoregistry.GlobalTypes
+	}
+	r := &Reader{target: target}
+	if r.encoder, err = newEncoder(options, target.Types); err != nil {
+		return nil, err
+	}
+	if r.names, err = newNames(target, options); err != nil {
+		return nil, err
+	}
+	if r.source, err = newSource(file, options.Encoding); err != nil {
+		return nil, err
+	}
+	start := strings.TrimSpace(r.text)
+	switch format := options.Format; {
+	case format != "" && format != "csv" && format != "psql" && format != "jsonl":
+		return nil, fmt.Errorf("--format %.40q is unknown: use csv, jsonl or psql", format)
+	case start == "" && r.isEnd:
+		return nil, fault(1, "the file is empty: check the command that has written it")
+	case format == "" && regexp.MustCompile(`^\[\s*[{\]]`).MatchString(start):
+		return nil, fault(1, "the file is one JSON array: write an object in each line, for example with jq -c '.[]'")
+	case format == "jsonl", format == "" && regexp.MustCompile(`^\{\s*["}]`).MatchString(start):
+		err = r.beginJSON()
+	default:
+		err = r.readHeader()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return r, nil
 }
 
 // Next returns the next record, or io.EOF. After an *Error, the caller can go on to find more of them. Other errors are those of the file,
 // and Next returns them again. The record is valid until the next call.
-func (r *Reader) Next() (*Record, error) { return nil, io.EOF }
+func (r *Reader) Next() (*Record, error) {
+	for r.stop == nil {
+		var isRecord bool
+		var problem *Error
+		switch r.record.Line = r.line; {
+		case r.text == "" && r.isEnd:
+			if r.stop = io.EOF; r.csv != nil {
+				r.late = r.endCSV()
+			}
+		case r.csv != nil:
+			isRecord, problem = r.nextRow()
+		default:
+			isRecord, problem = r.nextObject()
+		}
+		if problem != nil {
+			return nil, problem
+		} else if isRecord {
+			return &r.record, nil
+		}
+	}
+	if len(r.late) > 0 {
+		problem := r.late[0]
+		r.late = r.late[1:]
+		return nil, problem
+	}
+	return nil, r.stop
+}
 
 // Fields returns the fields that all records name, or nil for JSON Lines.
-func (r *Reader) Fields() *Fields { return nil }
+func (r *Reader) Fields() *Fields {
+	if r.csv == nil {
+		return nil
+	}
+	return r.csv.layout.fields
+}
 
 // Notes returns what a preview should say about the file, such as the lines that are no records. It is complete after io.EOF.
-func (r *Reader) Notes() []string { return nil }
+func (r *Reader) Notes() []string { return r.notes }
+
+// takeRecord returns the text of the next record, whose size a function finds. It returns "" if the reader has stopped, or skips the line.
+func (r *Reader) takeRecord(sizeOf func(text string, isEnd bool) int) string {
+	isSkipped := slices.Contains(r.options.SkipLines, r.line)
+	if isSkipped && r.csv != nil && r.csv.isBroken(r.text, r.isEnd) {
+		sizeOf = lineSize
+	}
+	for {
+		size := sizeOf(r.text, r.isEnd)
+		switch {
+		case size > MaxLine || size < 0 && len(r.text) > MaxLine:
+			r.stop = io.EOF
+			r.late = append(r.late, fault(r.line, "the line has more than %d MiB, so the rest of the file is not read: close its quote, or shorten it", MaxLine>>20))
+			return ""
+		case size >= 0 && isSkipped:
+			r.notes = append(r.notes, fmt.Sprintf("Line %d is skipped.", r.line))
+			r.take(size)
+			return ""
+		case size >= 0:
+			return r.take(size)
+		}
+		if r.stop = r.fill(); r.stop != nil {
+			return ""
+		}
+	}
+}
+
+// build makes the record of the cells of a line.
+func (r *Reader) build(l *layout, cells []cell) *Error {
+	record := &r.record
+	r.hidden, record.Fields = l.hidden, l.fields
+	problem := r.buildKey(l, cells)
+	if problem == nil {
+		record.Value, problem = r.appendNodes(record.Value[:0], l.nodes, cells)
+	}
+	if problem == nil && r.target.Rows != nil {
+		problem = r.buildRowKey(l, cells)
+	}
+	if problem == nil && r.target.MaxSize > 0 && len(record.Value) > r.target.MaxSize {
+		problem = fault(0, "the values have %d bytes together, and the limit is %d: shorten them", len(record.Value), r.target.MaxSize)
+	}
+	if record.Hidden = r.hidden; problem != nil {
+		problem.Line = record.Line
+	}
+	return problem
+}
+
+func (r *Reader) buildKey(l *layout, cells []cell) *Error {
+	key := r.record.Key[:0]
+	for i, at := range l.key {
+		text, err := r.keyText(cells[at])
+		if err == nil && i < len(l.key)-1 && strings.Contains(text, "/") {
+			err = errors.New("a slash joins the columns of the key, so only the last one can have one")
+		}
+		if err != nil {
+			return l.columns[at].fault(cells[at].text, err)
+		}
+		if i > 0 {
+			key = append(key, '/')
+		}
+		key = append(key, text...)
+	}
+	if len(l.key) == 0 {
+		key = append(key, r.target.Actor...)
+	} else if at := l.key[0]; len(key) > MaxKey {
+		return l.columns[at].fault(cells[at].text, fmt.Errorf("the key has more than %d bytes: take a hash as the key", MaxKey))
+	} else if r.target.Actor != "" && string(key) != r.target.Actor {
+		return l.columns[at].fault(cells[at].text, fmt.Errorf("the command names the actor %.60q: remove this line, or name only the kind", r.target.Actor))
+	}
+	if r.record.Key = key; l.home >= 0 {
+		home, err := r.keyText(cells[l.home])
+		if before, _, _ := strings.Cut(string(key), "/"); err != nil || home != before {
+			return l.columns[l.home].fault(cells[l.home].text, fmt.Errorf("the key does not begin with this home: join both with --key %s,%s",
+				l.columns[l.home].name, cmp.Or(strings.Join(r.options.Key, ","), column.Key(r.target.Message))))
+		}
+	}
+	return nil
+}
+
+// fault returns an error with the first flag in its reason.
+func fault(line int, format string, args ...any) *Error {
+	e := &Error{Line: line, Reason: fmt.Sprintf(format, args...)}
+	if _, rest, found := strings.Cut(e.Reason, " --"); found {
+		e.Flag = "--" + rest[:len(rest)-len(strings.TrimLeft(rest, "abcdefghijklmnopqrstuvwxyz-"))]
+	}
+	return e
+}
+
+// parseZone returns the zone with a name or an offset. It refuses Local, because a file must give the same result on each machine.
+func parseZone(name string) (*time.Location, error) {
+	if offset, ok := parseOffset(name); ok {
+		return time.FixedZone(name, offset), nil
+	}
+	zone, err := time.LoadLocation(name)
+	if err != nil || name == "Local" {
+		return nil, fmt.Errorf("--zone %.40q is unknown: use UTC, an offset such as +01:00, or a name such as Europe/Berlin", name)
+	}
+	return zone, nil
+}
