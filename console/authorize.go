@@ -20,15 +20,20 @@ type Operator struct {
 	// Changes allows the operator to resend and discard dead letters, to passivate actors and to stop nodes. With Data, the operator
 	// can also call actors, watch their methods, and approve calls.
 	Changes bool
+	// Bulk allows the operator to export, together with Data. With Changes, too, the operator can import, repair, release held work,
+	// and erase values from histories. Only your own Authorizer gives this right.
+	Bulk bool
+	// Hidden extends Bulk to the fields with debug_redact. Only your own Authorizer gives this right.
+	Hidden bool
 }
 
 // Authorizer returns the operator that has sent a request. If it returns an error, the console refuses the request. The
 // client gets the error if it is a *connect.Error, and otherwise PermissionDenied. After Unauthenticated, a browser
 // asks its user for a name and a password. The Authorizer must not change or read the body of the request. While an operator watches
-// a method, the console asks again before each result, and at least every 5 s.
+// a method, the console asks again before each result, and at least every 5 s. It also asks before each piece of an export.
 type Authorizer func(r *http.Request) (Operator, error)
 
-// Password returns an Authorizer for operators with all rights. Browsers send the password with HTTP Basic
+// Password returns an Authorizer for operators with the rights Data and Changes. Browsers send the password with HTTP Basic
 // authentication, and the name that the user enters is the name of the operator. Programs such as Prometheus can also
 // send it as a bearer token. An empty password refuses all requests.
 func Password(password string) Authorizer {

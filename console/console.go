@@ -21,6 +21,8 @@ import (
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/base/servertls"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/view/bulkapi"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 const (
@@ -51,6 +53,7 @@ type server struct {
 	// abort cancels all requests. serving waits until the server accepts no more connections.
 	abort   context.CancelFunc
 	serving sync.WaitGroup
+	runs    runs
 }
 
 // listen starts the console of a node.
@@ -105,6 +108,9 @@ func (s *server) handler() http.Handler {
 	adminv1connect.RegisterProcessServiceHandler(api, s.node.Runtime().Processes())
 	adminv1connect.RegisterLiveServiceHandler(api, s.node.Runtime().Live())
 	adminv1connect.RegisterDropServiceHandler(api, s.node.Runtime().Drops())
+	bulk := bulkapi.New(engine.InspectorOf(s.node.Runtime()))
+	bulk.CheckHidden = checkHidden
+	adminv1connect.RegisterBulkServiceHandler(api, bulk)
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
 		connecthttp.WithGRPCWeb())

@@ -31,6 +31,9 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 	if a.err != nil {
 		return a.err
 	}
+	if needsBulk(spec.Procedure) {
+		return s.serveBulk(ctx, next, spec, stream)
+	}
 	changes := spec.IdempotencyLevel != connect.IdempotencyNoSideEffects
 	if changes && !a.operator.Changes {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+a.operator.Name+" may not change the cluster")

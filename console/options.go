@@ -47,7 +47,7 @@ func WithTLS(t *tls.Config) Option {
 }
 
 // WithAuthorize calls f for each request, except /livez and /readyz. Without this option, each client is an operator
-// with all rights.
+// with the rights Data and Changes.
 func WithAuthorize(f Authorizer) Option {
 	return optionFunc(func(c *config) {
 		if f == nil {

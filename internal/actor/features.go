@@ -41,7 +41,7 @@ func (k *Hosted) addFeatures(state protoreflect.MessageType) {
 		notices.Send(func(a feature.Actor) notices.Replied { return a.(*locked).activation.replied }), queue.Refill(queuesOf), k.queues.Upkeep()}
 	k.requests = make(feature.Requests)
 	for _, some := range []feature.Requests{timers.Requests(), archive.Requests(k.recorder.IsOn()), queue.Requests(queuesOf),
-		notices.Requests(archive.FetchForAnswer, putForFeature)} {
+		notices.Requests(archive.FetchForAnswer, putForFeature), k.recorder.Requests()} {
 		maps.Copy(k.requests, some)
 	}
 }

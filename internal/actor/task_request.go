@@ -122,6 +122,7 @@ func (c *call) Entry() *historyv1.Entry {
 	case c.task.Kind == link.TaskDelete:
 		entry.Method = "(delete)"
 	case c.task.Kind == link.TaskImport: // package imports names the step
+	case c.task.Kind == link.TaskEraseHistory: // package history names the fields
 	case request.IsByName:
 		entry.Method = fmt.Sprintf("(%s %q)", request.Name, c.task.Name)
 	case isRequest:

@@ -10,6 +10,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/view/inspect"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
@@ -60,3 +61,6 @@ func (n *Node) Dispatcher() dispatch.Ref {
 
 // PartsOf returns the parts of a node.
 func PartsOf(n *Node) *Parts { return n.Front.(*Parts) }
+
+// InspectorOf returns what answers operators on a node. Package bulkapi builds on it, so only programs that use that package link it.
+func InspectorOf(n *Node) *inspect.Local { return PartsOf(n).inspector }

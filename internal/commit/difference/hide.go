@@ -93,7 +93,7 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 	for rest := name; rest != ""; {
 		end := strings.IndexAny(rest+".", ".[")
 		if rest[0] == '[' { // an extension
-			end = valueEnd(rest)
+			end = ValueEnd(rest)
 		}
 		before := name[:len(name)-len(rest)+end]
 		if rest == name && h.isUnreadable(before, "") || rest != name && in != nil && h.isUnreadable(rest[:end], in.FullName()) {
@@ -105,7 +105,7 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 		rest = rest[end:]
 		if i := slices.IndexFunc(h.specs, func(s *rowspec.Spec) bool { return s.Field == f }); i >= 0 {
 			// Only a list or a map of the state with this name has had more behind its key.
-			keys := rest[:valueEnd(rest)]
+			keys := rest[:ValueEnd(rest)]
 			if !strings.HasPrefix(rest, "[") {
 				keys = ""
 			}
@@ -116,7 +116,7 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 			return before, f, true
 		}
 		if strings.HasPrefix(rest, "[") {
-			if rest = rest[valueEnd(rest):]; f.IsMap() {
+			if rest = rest[ValueEnd(rest):]; f.IsMap() {
 				f = f.MapValue()
 			}
 		}
@@ -134,7 +134,7 @@ func hideKeys(text string, s *rowspec.Spec) string {
 		if text[0] == ',' {
 			i++
 		} else if !strings.ContainsAny(text[:1], "[] ") {
-			n = valueEnd(text)
+			n = ValueEnd(text)
 		}
 		switch word := text[:n]; {
 		case slices.Contains([]string{"all", "from", "after", "before", "up", "to"}, word):
@@ -154,10 +154,10 @@ func hideKeys(text string, s *rowspec.Spec) string {
 func (h *Hider) value(text string, f protoreflect.FieldDescriptor) (shown, rest string) {
 	switch {
 	case f == nil || f.Message() == nil || text == "" || text[0] != '[' && text[0] != '{':
-		n := valueEnd(text)
+		n := ValueEnd(text)
 		return text[:n], text[n:]
 	case text[0] == '[':
-		return items(text, func(item string) (string, string) { return h.value(item, f) })
+		return Items(text, func(item string) (string, string) { return h.value(item, f) })
 	}
 	return h.message(text, f.Message())
 }
@@ -165,8 +165,8 @@ func (h *Hider) value(text string, f protoreflect.FieldDescriptor) (shown, rest 
 // message is value for a message or a map.
 func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, rest string) {
 	var packed protoreflect.MessageDescriptor // the content of an Any
-	return items(text, func(item string) (shown, rest string) {
-		n := valueEnd(item)
+	return Items(text, func(item string) (shown, rest string) {
+		n := ValueEnd(item)
 		name, _ := strconv.Unquote(item[:n])
 		value, hasValue := strings.CutPrefix(item[n:], ":")
 		if !hasValue || value == "" {
@@ -184,7 +184,7 @@ func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, r
 		case m.FullName() == column.Any && value[0] == '{' && packed != nil:
 			shown, rest = (&Hider{past: h.past, isInAny: true}).message(value, packed)
 		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f), f == nil && h.isInAny, h.isUnreadable(name, m.FullName()):
-			shown, rest = Hidden, value[valueEnd(value):]
+			shown, rest = Hidden, value[ValueEnd(value):]
 		default:
 			shown, rest = h.value(value, f)
 		}
@@ -192,8 +192,8 @@ func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, r
 	})
 }
 
-// items is value for a text in brackets or braces. It passes each item to next.
-func items(text string, next func(item string) (shown, rest string)) (shown, rest string) {
+// Items returns the first value in a text, which begins with a bracket or a brace, and the rest. next does the same for each item in it.
+func Items(text string, next func(item string) (shown, rest string)) (shown, rest string) {
 	var all strings.Builder
 	for rest = text; rest != ""; {
 		mark := rest[0]
@@ -212,8 +212,8 @@ func items(text string, next func(item string) (shown, rest string)) (shown, res
 	return all.String(), rest
 }
 
-// valueEnd returns the length of the first value in a text.
-func valueEnd(text string) int {
+// ValueEnd returns the length of the first value in a text.
+func ValueEnd(text string) int {
 	depth, isQuoted := 0, false
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {

@@ -28,7 +28,7 @@ func Concerns(changed, wanted string) bool {
 func standsForAny(step string) bool {
 	word, _, isRange := strings.Cut(step, " ")
 	return isRange && slices.Contains([]string{"[from", "[after", "[up", "[before"}, word) ||
-		step == "[all" || step == "["+difference.Hidden || strings.HasSuffix(step, "…")
+		step == "[all" || step == "["+difference.Hidden || step == "["+erasedKey || strings.HasSuffix(step, "…")
 }
 
 // stepsOf divides a name such as usage["cpu", 7].text into .usage, [cpu, [7 and .text. A person may leave out the quotes and the spaces.

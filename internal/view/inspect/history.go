@@ -98,9 +98,9 @@ func (alreadySealed) Seal(_ context.Context, seals []state.Seal) []error {
 	return make([]error, len(seals))
 }
 
-// schemasOf returns the schemas of the state and the rows of a hosted kind. It also works on a full store, because the node has sealed
+// SchemasOf returns the schemas of the state and the rows of a hosted kind. It also works on a full store, because the node has sealed
 // their shard at its start.
-func (l *Local) schemasOf(ctx context.Context, kind string) (map[string]stateschema.History, error) {
+func (l *Local) SchemasOf(ctx context.Context, kind string) (map[string]stateschema.History, error) {
 	names := []string{kind, stateschema.RowsOf(kind)}
 	known, err := stateschema.Load(ctx, alreadySealed{l.State}, names)
 	if errors.As(err, new(*state.FencedError)) {
@@ -111,7 +111,7 @@ func (l *Local) schemasOf(ctx context.Context, kind string) (map[string]statesch
 
 // historyHider returns what hides the fields that have got debug_redact after their entries were stored.
 func (l *Local) historyHider(ctx context.Context, kind string) (*history.Hider, error) {
-	known, err := l.schemasOf(ctx, kind)
+	known, err := l.SchemasOf(ctx, kind)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (l *Local) historyHider(ctx context.Context, kind string) (*history.Hider, 
 // namesOfField returns the names that a field such as address.city has had in the programs of a kind, because an entry keeps the name
 // of its time.
 func (l *Local) namesOfField(ctx context.Context, kind, field string) (names []string, fail *rpc.Failure) {
-	known, err := l.schemasOf(ctx, kind)
+	known, err := l.SchemasOf(ctx, kind)
 	if err != nil {
 		return nil, rpc.Unavailable("the history cannot be read now: %v", err)
 	}

@@ -1232,7 +1232,9 @@ type Kind struct {
 	Actors  uint64   `protobuf:"varint,4,opt,name=actors,proto3" json:"actors,omitempty"`
 	Methods []string `protobuf:"bytes,5,rep,name=methods,proto3" json:"methods,omitempty"`
 	// All names that the kind has had.
-	Names         []string `protobuf:"bytes,6,rep,name=names,proto3" json:"names,omitempty"`
+	Names []string `protobuf:"bytes,6,rep,name=names,proto3" json:"names,omitempty"`
+	// The option home. Since protocol 5.
+	Home          string `protobuf:"bytes,7,opt,name=home,proto3" json:"home,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1307,6 +1309,13 @@ func (x *Kind) GetNames() []string {
 		return x.Names
 	}
 	return nil
+}
+
+func (x *Kind) GetHome() string {
+	if x != nil {
+		return x.Home
+	}
+	return ""
 }
 
 type Shard struct {
@@ -7505,14 +7514,15 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x120\n" +
 	"\x05since\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x14\n" +
-	"\x05error\x18\x04 \x01(\tR\x05error\"\x90\x01\n" +
+	"\x05error\x18\x04 \x01(\tR\x05error\"\xa4\x01\n" +
 	"\x04Kind\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x14\n" +
 	"\x05owned\x18\x03 \x01(\rR\x05owned\x12\x16\n" +
 	"\x06actors\x18\x04 \x01(\x04R\x06actors\x12\x18\n" +
 	"\amethods\x18\x05 \x03(\tR\amethods\x12\x14\n" +
-	"\x05names\x18\x06 \x03(\tR\x05names\"w\n" +
+	"\x05names\x18\x06 \x03(\tR\x05names\x12\x12\n" +
+	"\x04home\x18\a \x01(\tR\x04home\"w\n" +
 	"\x05Shard\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\rR\x06number\x12\x14\n" +

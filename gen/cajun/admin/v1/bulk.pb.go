@@ -694,17 +694,18 @@ func (x *CheckedRow) GetRefusal() string {
 
 // StoredActor counts what an actor has.
 type StoredActor struct {
-	state       protoimpl.MessageState `protogen:"open.v1"`
-	Kind        string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Key         string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	HasState    bool                   `protobuf:"varint,3,opt,name=has_state,json=hasState,proto3" json:"has_state,omitempty"`
-	HasRows     bool                   `protobuf:"varint,4,opt,name=has_rows,json=hasRows,proto3" json:"has_rows,omitempty"`
-	HasHistory  bool                   `protobuf:"varint,5,opt,name=has_history,json=hasHistory,proto3" json:"has_history,omitempty"`
-	Timers      uint64                 `protobuf:"varint,6,opt,name=timers,proto3" json:"timers,omitempty"`
-	Messages    uint64                 `protobuf:"varint,7,opt,name=messages,proto3" json:"messages,omitempty"`
-	Queued      uint64                 `protobuf:"varint,8,opt,name=queued,proto3" json:"queued,omitempty"`
-	Processes   uint64                 `protobuf:"varint,9,opt,name=processes,proto3" json:"processes,omitempty"`
-	DeadLetters uint64                 `protobuf:"varint,10,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The identity of the kind. In the list of held actors, a console gives the present name.
+	Kind        string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key         string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	HasState    bool   `protobuf:"varint,3,opt,name=has_state,json=hasState,proto3" json:"has_state,omitempty"`
+	HasRows     bool   `protobuf:"varint,4,opt,name=has_rows,json=hasRows,proto3" json:"has_rows,omitempty"`
+	HasHistory  bool   `protobuf:"varint,5,opt,name=has_history,json=hasHistory,proto3" json:"has_history,omitempty"`
+	Timers      uint64 `protobuf:"varint,6,opt,name=timers,proto3" json:"timers,omitempty"`
+	Messages    uint64 `protobuf:"varint,7,opt,name=messages,proto3" json:"messages,omitempty"`
+	Queued      uint64 `protobuf:"varint,8,opt,name=queued,proto3" json:"queued,omitempty"`
+	Processes   uint64 `protobuf:"varint,9,opt,name=processes,proto3" json:"processes,omitempty"`
+	DeadLetters uint64 `protobuf:"varint,10,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	// Set if the work is held: since when in Unix nanoseconds, by whom, and whether the actor also refuses calls.
 	HeldNanos     int64  `protobuf:"varint,11,opt,name=held_nanos,json=heldNanos,proto3" json:"held_nanos,omitempty"`
 	HeldBy        string `protobuf:"bytes,12,opt,name=held_by,json=heldBy,proto3" json:"held_by,omitempty"`
@@ -1263,10 +1264,12 @@ func (x *BulkFailure) GetIsTransient() bool {
 }
 
 type CallEachRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Method        string                 `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
-	Calls         []*KeyedCall           `protobuf:"bytes,3,rep,name=calls,proto3" json:"calls,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Kind   string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Method string                 `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
+	Calls  []*KeyedCall           `protobuf:"bytes,3,rep,name=calls,proto3" json:"calls,omitempty"`
+	// The same in all requests of one import, so that the log and the events have one entry for them.
+	Run           uint64 `protobuf:"fixed64,4,opt,name=run,proto3" json:"run,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1320,6 +1323,13 @@ func (x *CallEachRequest) GetCalls() []*KeyedCall {
 		return x.Calls
 	}
 	return nil
+}
+
+func (x *CallEachRequest) GetRun() uint64 {
+	if x != nil {
+		return x.Run
+	}
+	return 0
 }
 
 // KeyedCall is a call with an idempotency key.
@@ -1485,7 +1495,7 @@ type EraseHistoryRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	// Such as "email", "address.city" or the name of a collection.
+	// Such as "email", "address.city", the name of a collection, or "entries.note" for a field of its rows.
 	Fields []string `protobuf:"bytes,3,rep,name=fields,proto3" json:"fields,omitempty"`
 	// The number of the entry behind which the erasure goes on, or 0.
 	After         int64 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`
@@ -1556,7 +1566,9 @@ type EraseHistoryResponse struct {
 	// The number of the entries that this request has changed.
 	Erased uint64 `protobuf:"varint,1,opt,name=erased,proto3" json:"erased,omitempty"`
 	// The field after of the next request, or 0 at the end.
-	Next          int64 `protobuf:"varint,2,opt,name=next,proto3" json:"next,omitempty"`
+	Next int64 `protobuf:"varint,2,opt,name=next,proto3" json:"next,omitempty"`
+	// At the end: the fields that the state still has a value in, or whose collections have rows. Hidden fields are left out.
+	StillSet      []string `protobuf:"bytes,3,rep,name=still_set,json=stillSet,proto3" json:"still_set,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1601,6 +1613,130 @@ func (x *EraseHistoryResponse) GetErased() uint64 {
 func (x *EraseHistoryResponse) GetNext() int64 {
 	if x != nil {
 		return x.Next
+	}
+	return 0
+}
+
+func (x *EraseHistoryResponse) GetStillSet() []string {
+	if x != nil {
+		return x.StillSet
+	}
+	return nil
+}
+
+// HistoryErasure is the request of link.TaskEraseHistory. Its answer is an EraseHistoryResponse.
+type HistoryErasure struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The fields and the position of the EraseHistoryRequest.
+	Fields        []string      `protobuf:"bytes,1,rep,name=fields,proto3" json:"fields,omitempty"`
+	After         int64         `protobuf:"varint,2,opt,name=after,proto3" json:"after,omitempty"`
+	Paths         []*ErasedPath `protobuf:"bytes,3,rep,name=paths,proto3" json:"paths,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HistoryErasure) Reset() {
+	*x = HistoryErasure{}
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HistoryErasure) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HistoryErasure) ProtoMessage() {}
+
+func (x *HistoryErasure) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HistoryErasure.ProtoReflect.Descriptor instead.
+func (*HistoryErasure) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *HistoryErasure) GetFields() []string {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+func (x *HistoryErasure) GetAfter() int64 {
+	if x != nil {
+		return x.After
+	}
+	return 0
+}
+
+func (x *HistoryErasure) GetPaths() []*ErasedPath {
+	if x != nil {
+		return x.Paths
+	}
+	return nil
+}
+
+// ErasedPath is how one program has named an erased field.
+type ErasedPath struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// "*" stands for the keys of a map.
+	Names []string `protobuf:"bytes,1,rep,name=names,proto3" json:"names,omitempty"`
+	// If the field is a part of the key of a collection: its position there, from 1.
+	KeyPosition   uint32 `protobuf:"varint,2,opt,name=key_position,json=keyPosition,proto3" json:"key_position,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ErasedPath) Reset() {
+	*x = ErasedPath{}
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ErasedPath) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ErasedPath) ProtoMessage() {}
+
+func (x *ErasedPath) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ErasedPath.ProtoReflect.Descriptor instead.
+func (*ErasedPath) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *ErasedPath) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
+func (x *ErasedPath) GetKeyPosition() uint32 {
+	if x != nil {
+		return x.KeyPosition
 	}
 	return 0
 }
@@ -1700,11 +1836,12 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\vBulkFailure\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1d\n" +
 	"\amessage\x18\x02 \x01(\tB\x03\x80\x01\x01R\amessage\x12!\n" +
-	"\fis_transient\x18\x03 \x01(\bR\visTransient\"n\n" +
+	"\fis_transient\x18\x03 \x01(\bR\visTransient\"\x80\x01\n" +
 	"\x0fCallEachRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12/\n" +
-	"\x05calls\x18\x03 \x03(\v2\x19.cajun.admin.v1.KeyedCallR\x05calls\"\\\n" +
+	"\x05calls\x18\x03 \x03(\v2\x19.cajun.admin.v1.KeyedCallR\x05calls\x12\x10\n" +
+	"\x03run\x18\x04 \x01(\x06R\x03run\"\\\n" +
 	"\tKeyedCall\x12\x15\n" +
 	"\x03key\x18\x01 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x1d\n" +
 	"\arequest\x18\x02 \x01(\fB\x03\x80\x01\x01R\arequest\x12\x19\n" +
@@ -1718,10 +1855,19 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
 	"\x06fields\x18\x03 \x03(\tR\x06fields\x12\x14\n" +
-	"\x05after\x18\x04 \x01(\x03R\x05after\"B\n" +
+	"\x05after\x18\x04 \x01(\x03R\x05after\"_\n" +
 	"\x14EraseHistoryResponse\x12\x16\n" +
 	"\x06erased\x18\x01 \x01(\x04R\x06erased\x12\x12\n" +
-	"\x04next\x18\x02 \x01(\x03R\x04next2\xbe\x05\n" +
+	"\x04next\x18\x02 \x01(\x03R\x04next\x12\x1b\n" +
+	"\tstill_set\x18\x03 \x03(\tR\bstillSet\"p\n" +
+	"\x0eHistoryErasure\x12\x16\n" +
+	"\x06fields\x18\x01 \x03(\tR\x06fields\x12\x14\n" +
+	"\x05after\x18\x02 \x01(\x03R\x05after\x120\n" +
+	"\x05paths\x18\x03 \x03(\v2\x1a.cajun.admin.v1.ErasedPathR\x05paths\"E\n" +
+	"\n" +
+	"ErasedPath\x12\x14\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\x12!\n" +
+	"\fkey_position\x18\x02 \x01(\rR\vkeyPosition2\xbe\x05\n" +
 	"\vBulkService\x12N\n" +
 	"\x06Export\x12\x1d.cajun.admin.v1.ExportRequest\x1a\x1e.cajun.admin.v1.ExportResponse\"\x03\x90\x02\x010\x01\x12a\n" +
 	"\rPrepareImport\x12$.cajun.admin.v1.PrepareImportRequest\x1a%.cajun.admin.v1.PrepareImportResponse\"\x03\x90\x02\x01\x12[\n" +
@@ -1745,7 +1891,7 @@ func file_cajun_admin_v1_bulk_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_bulk_proto_rawDescData
 }
 
-var file_cajun_admin_v1_bulk_proto_msgTypes = make([]protoimpl.MessageInfo, 26)
+var file_cajun_admin_v1_bulk_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
 var file_cajun_admin_v1_bulk_proto_goTypes = []any{
 	(*Selection)(nil),             // 0: cajun.admin.v1.Selection
 	(*ExportRequest)(nil),         // 1: cajun.admin.v1.ExportRequest
@@ -1773,51 +1919,54 @@ var file_cajun_admin_v1_bulk_proto_goTypes = []any{
 	(*KeyedCallResult)(nil),       // 23: cajun.admin.v1.KeyedCallResult
 	(*EraseHistoryRequest)(nil),   // 24: cajun.admin.v1.EraseHistoryRequest
 	(*EraseHistoryResponse)(nil),  // 25: cajun.admin.v1.EraseHistoryResponse
-	(*v1.ImportStep)(nil),         // 26: cajun.state.v1.ImportStep
-	(v1.ImportResult_Outcome)(0),  // 27: cajun.state.v1.ImportResult.Outcome
-	(*v1.ImportResult)(nil),       // 28: cajun.state.v1.ImportResult
+	(*HistoryErasure)(nil),        // 26: cajun.admin.v1.HistoryErasure
+	(*ErasedPath)(nil),            // 27: cajun.admin.v1.ErasedPath
+	(*v1.ImportStep)(nil),         // 28: cajun.state.v1.ImportStep
+	(v1.ImportResult_Outcome)(0),  // 29: cajun.state.v1.ImportResult.Outcome
+	(*v1.ImportResult)(nil),       // 30: cajun.state.v1.ImportResult
 }
 var file_cajun_admin_v1_bulk_proto_depIdxs = []int32{
 	0,  // 0: cajun.admin.v1.ExportRequest.selection:type_name -> cajun.admin.v1.Selection
 	5,  // 1: cajun.admin.v1.PrepareImportResponse.kinds:type_name -> cajun.admin.v1.ImportKind
-	26, // 2: cajun.admin.v1.ActorSteps.steps:type_name -> cajun.state.v1.ImportStep
+	28, // 2: cajun.admin.v1.ActorSteps.steps:type_name -> cajun.state.v1.ImportStep
 	6,  // 3: cajun.admin.v1.CheckImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
 	9,  // 4: cajun.admin.v1.CheckImportResponse.actors:type_name -> cajun.admin.v1.CheckedActor
 	10, // 5: cajun.admin.v1.CheckedActor.rows:type_name -> cajun.admin.v1.CheckedRow
 	11, // 6: cajun.admin.v1.CheckedActor.stored:type_name -> cajun.admin.v1.StoredActor
-	27, // 7: cajun.admin.v1.CheckedRow.outcome:type_name -> cajun.state.v1.ImportResult.Outcome
+	29, // 7: cajun.admin.v1.CheckedRow.outcome:type_name -> cajun.state.v1.ImportResult.Outcome
 	0,  // 8: cajun.admin.v1.ListStoredRequest.selection:type_name -> cajun.admin.v1.Selection
 	11, // 9: cajun.admin.v1.ListStoredResponse.actors:type_name -> cajun.admin.v1.StoredActor
 	0,  // 10: cajun.admin.v1.ListHeldRequest.selection:type_name -> cajun.admin.v1.Selection
 	11, // 11: cajun.admin.v1.ListHeldResponse.actors:type_name -> cajun.admin.v1.StoredActor
 	6,  // 12: cajun.admin.v1.ImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
 	18, // 13: cajun.admin.v1.ImportResponse.actors:type_name -> cajun.admin.v1.ImportedActor
-	28, // 14: cajun.admin.v1.ImportedActor.result:type_name -> cajun.state.v1.ImportResult
+	30, // 14: cajun.admin.v1.ImportedActor.result:type_name -> cajun.state.v1.ImportResult
 	19, // 15: cajun.admin.v1.ImportedActor.failure:type_name -> cajun.admin.v1.BulkFailure
 	21, // 16: cajun.admin.v1.CallEachRequest.calls:type_name -> cajun.admin.v1.KeyedCall
 	23, // 17: cajun.admin.v1.CallEachResponse.results:type_name -> cajun.admin.v1.KeyedCallResult
 	19, // 18: cajun.admin.v1.KeyedCallResult.failure:type_name -> cajun.admin.v1.BulkFailure
-	1,  // 19: cajun.admin.v1.BulkService.Export:input_type -> cajun.admin.v1.ExportRequest
-	3,  // 20: cajun.admin.v1.BulkService.PrepareImport:input_type -> cajun.admin.v1.PrepareImportRequest
-	7,  // 21: cajun.admin.v1.BulkService.CheckImport:input_type -> cajun.admin.v1.CheckImportRequest
-	12, // 22: cajun.admin.v1.BulkService.ListStored:input_type -> cajun.admin.v1.ListStoredRequest
-	14, // 23: cajun.admin.v1.BulkService.ListHeld:input_type -> cajun.admin.v1.ListHeldRequest
-	16, // 24: cajun.admin.v1.BulkService.Import:input_type -> cajun.admin.v1.ImportRequest
-	20, // 25: cajun.admin.v1.BulkService.CallEach:input_type -> cajun.admin.v1.CallEachRequest
-	24, // 26: cajun.admin.v1.BulkService.EraseHistory:input_type -> cajun.admin.v1.EraseHistoryRequest
-	2,  // 27: cajun.admin.v1.BulkService.Export:output_type -> cajun.admin.v1.ExportResponse
-	4,  // 28: cajun.admin.v1.BulkService.PrepareImport:output_type -> cajun.admin.v1.PrepareImportResponse
-	8,  // 29: cajun.admin.v1.BulkService.CheckImport:output_type -> cajun.admin.v1.CheckImportResponse
-	13, // 30: cajun.admin.v1.BulkService.ListStored:output_type -> cajun.admin.v1.ListStoredResponse
-	15, // 31: cajun.admin.v1.BulkService.ListHeld:output_type -> cajun.admin.v1.ListHeldResponse
-	17, // 32: cajun.admin.v1.BulkService.Import:output_type -> cajun.admin.v1.ImportResponse
-	22, // 33: cajun.admin.v1.BulkService.CallEach:output_type -> cajun.admin.v1.CallEachResponse
-	25, // 34: cajun.admin.v1.BulkService.EraseHistory:output_type -> cajun.admin.v1.EraseHistoryResponse
-	27, // [27:35] is the sub-list for method output_type
-	19, // [19:27] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	27, // 19: cajun.admin.v1.HistoryErasure.paths:type_name -> cajun.admin.v1.ErasedPath
+	1,  // 20: cajun.admin.v1.BulkService.Export:input_type -> cajun.admin.v1.ExportRequest
+	3,  // 21: cajun.admin.v1.BulkService.PrepareImport:input_type -> cajun.admin.v1.PrepareImportRequest
+	7,  // 22: cajun.admin.v1.BulkService.CheckImport:input_type -> cajun.admin.v1.CheckImportRequest
+	12, // 23: cajun.admin.v1.BulkService.ListStored:input_type -> cajun.admin.v1.ListStoredRequest
+	14, // 24: cajun.admin.v1.BulkService.ListHeld:input_type -> cajun.admin.v1.ListHeldRequest
+	16, // 25: cajun.admin.v1.BulkService.Import:input_type -> cajun.admin.v1.ImportRequest
+	20, // 26: cajun.admin.v1.BulkService.CallEach:input_type -> cajun.admin.v1.CallEachRequest
+	24, // 27: cajun.admin.v1.BulkService.EraseHistory:input_type -> cajun.admin.v1.EraseHistoryRequest
+	2,  // 28: cajun.admin.v1.BulkService.Export:output_type -> cajun.admin.v1.ExportResponse
+	4,  // 29: cajun.admin.v1.BulkService.PrepareImport:output_type -> cajun.admin.v1.PrepareImportResponse
+	8,  // 30: cajun.admin.v1.BulkService.CheckImport:output_type -> cajun.admin.v1.CheckImportResponse
+	13, // 31: cajun.admin.v1.BulkService.ListStored:output_type -> cajun.admin.v1.ListStoredResponse
+	15, // 32: cajun.admin.v1.BulkService.ListHeld:output_type -> cajun.admin.v1.ListHeldResponse
+	17, // 33: cajun.admin.v1.BulkService.Import:output_type -> cajun.admin.v1.ImportResponse
+	22, // 34: cajun.admin.v1.BulkService.CallEach:output_type -> cajun.admin.v1.CallEachResponse
+	25, // 35: cajun.admin.v1.BulkService.EraseHistory:output_type -> cajun.admin.v1.EraseHistoryResponse
+	28, // [28:36] is the sub-list for method output_type
+	20, // [20:28] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_bulk_proto_init() }
@@ -1831,7 +1980,7 @@ func file_cajun_admin_v1_bulk_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_bulk_proto_rawDesc), len(file_cajun_admin_v1_bulk_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   26,
+			NumMessages:   28,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,0 +1,190 @@
+package console
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+)
+
+// This file enforces the rights for BulkService. An import has thousands of large requests, so they are neither copied nor logged one by one.
+
+// grantAdvice tells how a program gives a right to its operators.
+const grantAdvice = `No console gives it by default. Pass this option to console.With, and start the node again:
+
+	password := console.Password(os.Getenv("CONSOLE_PASSWORD"))
+	console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
+		operator, err := password(r) // on a loopback address, console.Operator{Name: "local", Data: true, Changes: true} is enough
+		operator.%s = true
+		return operator, err
+	})`
+
+// needsBulk reports whether a procedure needs the right Bulk. The list of held actors belongs to cajun waiting, so it does not.
+func needsBulk(procedure string) bool {
+	return strings.HasPrefix(procedure, "/"+adminv1connect.BulkServiceName+"/") && procedure != adminv1connect.BulkServiceListHeldProcedure
+}
+
+func denied(o Operator, format string, args ...any) error {
+	return connect.NewError(connect.CodePermissionDenied, "nothing was done, because the operator "+o.Name+" "+fmt.Sprintf(format, args...))
+}
+
+// checkBulk refuses an operator who lacks a right for BulkService.
+func checkBulk(o Operator, changes bool) error {
+	switch {
+	case !o.Data:
+		return denied(o, "may not see the data of actors: this needs the rights Data and Bulk")
+	case changes && !o.Changes:
+		return denied(o, "may not change the cluster: this needs the rights Changes and Bulk")
+	case !o.Bulk:
+		return denied(o, "lacks the right Bulk, which is for exports, imports, releases and erasures. "+grantAdvice, "Bulk")
+	}
+	return nil
+}
+
+// checkHidden is bulkapi.Service.CheckHidden.
+func checkHidden(ctx context.Context, reason string) error {
+	if o := admissionFrom(ctx).operator; !o.Hidden {
+		return denied(o, "lacks the right Hidden, and %s. "+grantAdvice, reason, "Hidden")
+	}
+	return nil
+}
+
+// serveBulk is serve for a procedure that needs the right Bulk.
+func (s *server) serveBulk(ctx context.Context, next connect.ServerFunc, spec connect.Spec, stream connect.ServerStream) error {
+	a := admissionFrom(ctx)
+	if err := checkBulk(a.operator, spec.IdempotencyLevel != connect.IdempotencyNoSideEffects); err != nil {
+		return err
+	}
+	b := &bulkStream{ServerStream: stream, server: s, admission: a, isLong: spec.StreamType != connect.StreamTypeUnary}
+	err := next(cajun.WithPrincipal(ctx, rpc.OperatorPrincipal(cut(a.operator.Name))), spec, b)
+	if err != nil && b.event != nil {
+		s.log.Warn("the request of an operator failed", "operator", a.operator.Name, "error", err)
+		b.event.Text, b.event.Detail = b.event.GetText()+", and gets an error", cut(err.Error())
+		s.node.Runtime().Announce(b.event)
+		s.runs.forget(b.run) // the next request may be the first one that succeeds
+	}
+	return err
+}
+
+// bulkStream is the stream of a call of BulkService.
+type bulkStream struct {
+	connect.ServerStream
+	admission
+	server *server
+	isLong bool
+	// event is nil unless the request has got one.
+	event *adminv1.Event
+	run   run
+}
+
+// Receive receives a request. An export, an erasure and the first request of a run leave a line in the log, and an event.
+func (b *bulkStream) Receive(msg any) error {
+	if err := b.ServerStream.Receive(msg); err != nil {
+		return err
+	}
+	var method, facts string
+	var public proto.Message
+	b.run = run{operator: b.operator.Name}
+	switch r := msg.(type) {
+	case *adminv1.ExportRequest:
+		method, public = "Export", r
+	case *adminv1.EraseHistoryRequest:
+		method, public, facts = "EraseHistory", r, cut(strings.Join(r.GetFields(), ", "))
+		if b.run.what = cut(r.GetKind()) + "/" + cut(r.GetKey()) + " " + facts; !b.server.runs.isNew(b.run) && r.GetAfter() > 0 {
+			return nil
+		}
+	case *adminv1.CallEachRequest:
+		method, public = "CallEach", &adminv1.CallEachRequest{Kind: r.GetKind(), Method: r.GetMethod()}
+		if b.run.number, b.run.what = r.GetRun(), cut(r.GetKind())+"/"+cut(r.GetMethod()); !b.server.runs.isNew(b.run) {
+			return nil
+		}
+	case *adminv1.ImportRequest:
+		i := slices.IndexFunc(r.GetActors(), func(a *adminv1.ActorSteps) bool { return len(a.GetSteps()) > 0 })
+		if i < 0 {
+			return nil
+		}
+		first := r.GetActors()[i]
+		method, public = "Import", &adminv1.ActorSteps{Kind: first.GetKind()}
+		if first.GetSteps()[0].GetAction() == statev1.ImportStep_ACTION_RELEASE {
+			method = "ReleaseWork"
+		}
+		if b.run.number, b.run.what = first.GetSteps()[0].GetRun(), method; !b.server.runs.isNew(b.run) {
+			return nil
+		}
+	default:
+		return nil
+	}
+	b.announce(method, public, facts)
+	return nil
+}
+
+func (b *bulkStream) announce(method string, request proto.Message, facts string) {
+	if b.event = eventOf(b.admission, method, request); facts != "" {
+		b.event.Text += ": " + facts
+	}
+	text := "an operator changes the cluster"
+	if b.isLong {
+		text = "an operator exports data"
+	}
+	b.server.log.Info(text, "operator", b.operator.Name, "method", method, "user", cut(b.user), "request", b.event.GetText())
+	b.server.node.Runtime().Announce(b.event)
+}
+
+// Send sends a reply. It ends an export whose operator has lost a right.
+func (b *bulkStream) Send(msg any) error {
+	if b.isLong && b.again != nil {
+		if a := b.again(); a.err != nil {
+			return a.err
+		} else if a.operator != b.operator {
+			return connect.NewError(connect.CodePermissionDenied, "the operator "+b.operator.Name+" has lost the right to export")
+		}
+	}
+	return b.ServerStream.Send(msg)
+}
+
+const (
+	// runSilence is the time without a request after which a run counts as a new one.
+	runSilence = 10 * time.Minute
+	maxRuns    = 256
+)
+
+// run identifies the requests of one command.
+type run struct {
+	operator, what string
+	number         uint64
+}
+
+// runs remembers the recent runs with the times of their latest requests.
+type runs struct {
+	mu     sync.Mutex
+	latest map[run]time.Time
+}
+
+// isNew notes a request, and reports whether it is the first one of its run.
+func (r *runs) isNew(of run) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	latest, isKnown := r.latest[of]
+	if r.latest == nil || !isKnown && len(r.latest) == maxRuns {
+		r.latest = make(map[run]time.Time)
+	}
+	r.latest[of] = time.Now()
+	return !isKnown || time.Since(latest) > runSilence
+}
+
+func (r *runs) forget(of run) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.latest, of)
+}

@@ -1,0 +1,89 @@
+// Package operator has what the command cajun and package bulk share as clients of BulkService: the text of a selection, the release of
+// held work, and the erasure from histories.
+package operator
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// ParseSelection reads a home such as tenant/acme, a kind such as Account, or an actor such as Account/alice. After a colon in the place
+// of the slash, the key has percent-encoding. The fields Name, Names and Home of the kinds count, and the result has a Name.
+//
+// A kind may be the end of its name, an earlier name, or have another letter case. An option home comes before a kind, whose full name
+// always means the kind.
+func ParseSelection(text string, kinds []*adminv1.Kind) (*adminv1.Selection, error) {
+	name, key, hasKey := text, "", false
+	if end := strings.IndexAny(text, "/:"); end >= 0 {
+		name, key, hasKey = text[:end], text[end+1:], true
+		if text[end] == ':' {
+			var err error
+			if key, err = url.PathUnescape(key); err != nil {
+				return nil, fmt.Errorf("the key in %q has a wrong escape: write %%25 for a percent sign, or a slash and no escapes", text)
+			}
+		}
+	}
+	if name == "" || hasKey && key == "" || !utf8.ValidString(key) {
+		return nil, fmt.Errorf("%q selects nothing: write a home such as tenant/acme, a kind such as Account, or an actor such as Account/alice", text)
+	}
+	isHome := slices.ContainsFunc(kinds, func(k *adminv1.Kind) bool { return k.GetHome() == name })
+	switch {
+	case isHome && !hasKey:
+		return nil, fmt.Errorf("%s is the option home of some kinds: add the name of a home, as in %s/acme, or write the full name of a kind", name, name)
+	case isHome && strings.Contains(key, "/"):
+		return nil, fmt.Errorf("%q is no home, because the name of a home has no slash: write KIND/KEY for one actor", text)
+	case isHome:
+		return &adminv1.Selection{Option: name, Name: key}, nil
+	}
+	kind, err := FindKind(name, kinds)
+	if err != nil {
+		return nil, err
+	}
+	return &adminv1.Selection{Kind: kind.GetName(), Key: key}, nil
+}
+
+// FindKind returns the only kind with this name, or else with this end of its name, or else without regard to case. Present names come
+// before earlier ones.
+func FindKind(text string, kinds []*adminv1.Kind) (*adminv1.Kind, error) {
+	isSame := func(name string) bool { return name == text }
+	ends := func(name string) bool { return strings.HasSuffix(name, "."+text) }
+	resembles := func(name string) bool { return strings.HasSuffix("."+strings.ToLower(name), "."+strings.ToLower(text)) }
+	for _, rule := range []struct {
+		fits       func(string) bool
+		wasEarlier bool
+	}{{isSame, false}, {isSame, true}, {ends, false}, {resembles, false}, {ends, true}, {resembles, true}} {
+		found := slices.DeleteFunc(slices.Clone(kinds), func(k *adminv1.Kind) bool {
+			return !rule.fits(k.GetName()) && !(rule.wasEarlier && slices.ContainsFunc(k.GetNames(), rule.fits))
+		})
+		if len(found) == 1 {
+			return found[0], nil
+		} else if len(found) > 1 {
+			return nil, fmt.Errorf("several kinds are called %q: write one of %s", text, enumerate(found))
+		}
+	}
+	return nil, fmt.Errorf("there is no kind and no option home %q: there are %s", text, enumerate(kinds))
+}
+
+// enumerate returns the first options home and kinds, because a cluster may have hundreds.
+func enumerate(kinds []*adminv1.Kind) string {
+	const most = 10
+	var names []string
+	for _, k := range kinds {
+		if home := k.GetHome() + "/NAME"; k.GetHome() != "" && !slices.Contains(names, home) {
+			names = slices.Insert(names, 0, home)
+		}
+		names = append(names, k.GetName())
+	}
+	switch {
+	case len(names) == 0:
+		return "none"
+	case len(names) > most:
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}

@@ -1,0 +1,154 @@
+package bulkapi
+
+import (
+	"context"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/patch"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/history"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/stateschema"
+)
+
+// This file prepares the erasure of values from a history, which package history makes at the owner.
+
+const (
+	// maxErased and maxErasedBytes bound the names of the fields of one erasure, so that its entry has them all.
+	maxErased, maxErasedBytes = 32, 900
+	// entriesPerRead is the number of entries that one read of the search for a name asks for.
+	entriesPerRead = 1000
+)
+
+// EraseHistory implements the API. The entries name the principal of ctx.
+func (s *Service) EraseHistory(ctx context.Context, r *adminv1.EraseHistoryRequest) (*adminv1.EraseHistoryResponse, error) {
+	if err := s.checkWrites(ctx); err != nil {
+		return nil, err
+	}
+	k, err := s.kind(ctx, r.GetKind())
+	if err != nil {
+		return nil, err
+	}
+	if fail := checkKey(k.KindInfo, r.GetKey()); fail != nil {
+		return nil, fail.Err()
+	}
+	id := idOf(k.KindInfo, r.GetKey())
+	stored, err := s.peek(ctx, id)
+	if err != nil {
+		return nil, unread(err)
+	}
+	has, err := journal.ContentsOf(stored)
+	if err != nil {
+		return nil, unread(err)
+	}
+	if has.Headers.History().Last == 0 {
+		return nil, refused("this actor of %s has no history: check its key with cajun actors", r.GetKind())
+	}
+	paths, err := s.erasedPaths(ctx, r, id, has.Headers.History())
+	if err != nil {
+		return nil, err
+	}
+	reply := new(adminv1.EraseHistoryResponse)
+	erasure := &adminv1.HistoryErasure{Fields: r.GetFields(), After: r.GetAfter(), Paths: slices.Concat(paths...)}
+	if err := s.ask(ctx, k.Identity, id.Key, link.TaskEraseHistory, erasure, reply); err != nil {
+		return nil, err
+	}
+	for i := 0; i < len(paths) && reply.GetNext() == 0; i++ {
+		if slices.ContainsFunc(paths[i], func(p *adminv1.ErasedPath) bool { return k.hasValue(has, p.GetNames()) }) {
+			reply.StillSet = append(reply.StillSet, r.GetFields()[i])
+		}
+	}
+	return reply, nil
+}
+
+// erasedPaths returns the paths of each field. It refuses a name that no schema and no entry knows, because that is probably mistyped.
+func (s *Service) erasedPaths(ctx context.Context, r *adminv1.EraseHistoryRequest, id state.Actor, h collection.Header) (all [][]*adminv1.ErasedPath, _ error) {
+	if n := len(r.GetFields()); n == 0 || n > maxErased || proto.Size(&adminv1.HistoryErasure{Fields: r.GetFields()}) > maxErasedBytes {
+		return nil, invalid("an erasure needs 1 to %d fields, whose names have at most %d bytes together", maxErased, maxErasedBytes)
+	}
+	known, err := s.node.SchemasOf(ctx, id.Shard.Kind)
+	if err != nil {
+		return nil, unread(err)
+	}
+	for _, field := range r.GetFields() {
+		names, ok := history.ParseField(field)
+		if !ok {
+			return nil, invalid("%q is not the name of a whole field: write it as in the proto file, such as address.city", field)
+		}
+		paths := slices.Concat(history.PathsOf(names, known[id.Shard.Kind].Schemas),
+			history.PathsOf(names, known[stateschema.RowsOf(id.Shard.Kind)].Schemas))
+		if paths == nil {
+			paths = []*adminv1.ErasedPath{{Names: names}}
+			if isUsed, err := s.isInHistory(ctx, id, h, paths); err != nil {
+				return nil, unread(err)
+			} else if !isUsed {
+				return nil, invalid("the kind has never had the field %s, and no entry has it: write it as in the proto file", field)
+			}
+		}
+		all = append(all, paths)
+	}
+	return all, nil
+}
+
+// isInHistory reports whether an entry has a field.
+func (s *Service) isInHistory(ctx context.Context, id state.Actor, h collection.Header, field []*adminv1.ErasedPath) (bool, error) {
+	for span := state.AllKeys(); ; {
+		page, err := collection.Read(ctx, s.node.State, h, state.RowQuery{Actor: id, Spans: []state.Span{span}, Limit: entriesPerRead})
+		if err != nil {
+			return false, err
+		}
+		for _, row := range page.Rows {
+			e := new(historyv1.Entry)
+			if proto.Unmarshal(row.Value, e) == nil && history.Has(e, field) {
+				return true, nil
+			}
+			span.From = state.KeySpan(row.Name).To
+		}
+		if !page.More {
+			return false, nil
+		}
+	}
+}
+
+// hasValue reports whether the state has a value in a field that is not hidden, or whether the field belongs to a live collection.
+func (k *kind) hasValue(has journal.Contents, names []string) bool {
+	for _, spec := range k.collections {
+		if _, isLive := has.Headers.Live(spec.Number); isLive && spec.Name == names[0] && !column.IsHidden(spec.Field) {
+			return true
+		}
+	}
+	if k.state == nil {
+		return false
+	}
+	m := patch.TypeOf(k.state).New()
+	return proto.Unmarshal(has.State, m.Interface()) == nil && isSet(m, names)
+}
+
+func isSet(m protoreflect.Message, names []string) (is bool) {
+	f := m.Descriptor().Fields().ByTextName(names[0])
+	switch {
+	case f == nil || !m.Has(f) || column.IsHidden(f):
+	case len(names) == 1:
+		return true
+	case f.IsMap():
+		for _, v := range m.Get(f).Map().Range {
+			is = is || len(names) > 2 && f.MapValue().Message() != nil && isSet(v.Message(), names[2:])
+		}
+	case f.Message() == nil:
+	case f.IsList():
+		for i := range m.Get(f).List().Len() {
+			is = is || isSet(m.Get(f).List().Get(i).Message(), names[1:])
+		}
+	default:
+		return isSet(m.Get(f).Message(), names[1:])
+	}
+	return is
+}

@@ -1,0 +1,214 @@
+package bulkapi
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file brings steps and calls to the owners of their actors.
+
+const (
+	// writtenAtOnce is the number of actors that all requests write at the same time. They share store transactions.
+	writtenAtOnce = 256
+	// A request begins no work after workTime, and stops waiting for its work after answerTime.
+	workTime, answerTime = 2 * time.Second, 8 * time.Second
+	// While the callers of this node wait, a request writes burst actors at a time, and then rests for as long, but at least for shortRest.
+	burst, shortRest = 16, 10 * time.Millisecond
+)
+
+// each calls work for the numbers up to n at the same time, until the time of the request is over. It always begins the first one.
+func (s *Service) each(ctx context.Context, n int, work func(ctx context.Context, i int, isLate func() bool)) {
+	began := time.Now()
+	isLate := func() bool { return time.Since(began) > workTime }
+	ctx, cancel := context.WithTimeout(ctx, answerTime)
+	defer cancel()
+	var running sync.WaitGroup
+	defer running.Wait()
+	for i := range n {
+		if i > 0 && i%burst == 0 && s.callersWait() {
+			since := time.Now()
+			running.Wait()
+			sleep.For(ctx, max(min(time.Since(since), workTime-time.Since(began)), shortRest))
+		}
+		if i > 0 && isLate() {
+			return
+		}
+		select {
+		case s.slots <- struct{}{}:
+		case <-ctx.Done():
+			return
+		}
+		running.Go(func() {
+			defer func() { <-s.slots }()
+			work(ctx, i, isLate)
+		})
+	}
+}
+
+// callersWait reports whether other work than that of operators waits for room on this node.
+func (s *Service) callersWait() bool {
+	return slices.ContainsFunc(s.node.Actors.Lanes(), func(l admission.Status) bool { return l.Method != rpc.TaskMethodName })
+}
+
+// failureOf describes the error of a step or call. The answer of a handler is final, because its key keeps it.
+func failureOf(err error, runsHandler bool) *adminv1.BulkFailure {
+	f, code := rpc.HandlerError(err), connect.CodeOf(err)
+	isTransient := slices.Contains([]connect.Code{connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled, connect.CodeAborted}, code) ||
+		code == connect.CodeResourceExhausted && !f.IsTooLarge()
+	if runsHandler && rpc.OutcomeOf(err) == guarantee.Answered && !f.IsMemoryFull() {
+		isTransient = false
+	}
+	text := err.Error()
+	if e := new(connect.Error); errors.As(err, &e) {
+		text = e.Message()
+	}
+	return &adminv1.BulkFailure{Code: uint32(code), Message: rpc.CleanText(text), IsTransient: isTransient}
+}
+
+// Import implements the API. The principal of ctx is in the histories.
+func (s *Service) Import(ctx context.Context, r *adminv1.ImportRequest) (*adminv1.ImportResponse, error) {
+	if err := s.checkWrites(ctx); err != nil {
+		return nil, err
+	}
+	actors := r.GetActors()
+	all, err := s.kindsOf(ctx, actors)
+	if err != nil {
+		return nil, err
+	}
+	reply, seen := new(adminv1.ImportResponse), make(map[state.Actor]bool, len(actors))
+	for _, a := range actors {
+		id := state.Actor{Shard: state.Shard{Kind: all[a.GetKind()].Identity}, Key: a.GetKey()}
+		if seen[id] || len(a.GetSteps()) == 0 {
+			return nil, invalid("an actor of %s appears twice in the request, or has no steps", a.GetKind())
+		}
+		seen[id], reply.Actors = true, append(reply.Actors, new(adminv1.ImportedActor))
+	}
+	if err := s.checkHidden(ctx, all, actors); err != nil {
+		return nil, err
+	}
+	s.each(ctx, len(actors), func(ctx context.Context, i int, isLate func() bool) {
+		a, out := actors[i], reply.Actors[i]
+		for j := range a.GetSteps() {
+			result, err := s.step(ctx, all[a.GetKind()], a, j)
+			if err != nil {
+				out.Failure = failureOf(err, false)
+				return
+			}
+			if out.Answered, out.Result = uint32(j+1), result; result.GetOutcome() != statev1.ImportResult_OUTCOME_DONE || isLate() {
+				return
+			}
+		}
+	})
+	return reply, nil
+}
+
+// step makes the i-th step of an actor.
+func (s *Service) step(ctx context.Context, k *kind, a *adminv1.ActorSteps, i int) (*statev1.ImportResult, error) {
+	if fail := checkKey(k.KindInfo, a.GetKey()); fail != nil {
+		return nil, fail.Err()
+	}
+	if i == len(a.GetSteps())-1 && a.GetCallKey() != "" {
+		ctx = dispatch.WithIdempotencyKey(ctx, a.GetCallKey())
+	}
+	result := new(statev1.ImportResult)
+	return result, s.ask(ctx, k.Identity, a.GetKey(), link.TaskImport, a.GetSteps()[i], result)
+}
+
+// ask brings a request to the owner of an actor, and decodes its answer.
+func (s *Service) ask(ctx context.Context, kind, key string, task link.TaskKind, request, answer proto.Message) error {
+	encoded, err := proto.Marshal(request)
+	if err != nil {
+		return invalid("the request cannot be encoded: %v", err)
+	}
+	if encoded, err = dispatch.Ask(ctx, s.node, kind, key, task, encoded); err != nil {
+		return err
+	}
+	if len(encoded) == 0 && task == link.TaskImport {
+		return invalid("the idempotency key of the step belongs to another call")
+	}
+	if err := proto.Unmarshal(encoded, answer); err != nil {
+		return rpc.UnreadableReply(err).Err()
+	}
+	return nil
+}
+
+// CallEach implements the API.
+func (s *Service) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*adminv1.CallEachResponse, error) {
+	if err := s.checkWrites(ctx); err != nil {
+		return nil, err
+	}
+	m, err := s.method(ctx, r.GetKind(), r.GetMethod())
+	if err != nil {
+		return nil, err
+	}
+	reply := new(adminv1.CallEachResponse)
+	var keys []string
+	byKey := make(map[string][]int)
+	for i, c := range r.GetCalls() {
+		if c.GetCallKey() == "" {
+			return nil, invalid("a call has no idempotency key")
+		}
+		if byKey[c.GetKey()] == nil {
+			keys = append(keys, c.GetKey())
+		}
+		byKey[c.GetKey()] = append(byKey[c.GetKey()], i)
+		reply.Results = append(reply.Results, &adminv1.KeyedCallResult{Failure: &adminv1.BulkFailure{Code: uint32(connect.CodeUnavailable),
+			Message: "the call was not made, because earlier ones were slow or have to be repeated: repeat it", IsTransient: true}})
+	}
+	s.each(ctx, len(keys), func(ctx context.Context, i int, isLate func() bool) {
+		for _, at := range byKey[keys[i]] {
+			if reply.Results[at] = s.call(ctx, m, r.GetCalls()[at]); reply.Results[at].GetFailure().GetIsTransient() || isLate() {
+				return
+			}
+		}
+	})
+	return reply, nil
+}
+
+// method returns a method whose calls take effect exactly once with an idempotency key.
+func (s *Service) method(ctx context.Context, kindName, name string) (*schema.Method, error) {
+	k, err := s.kind(ctx, kindName)
+	if err != nil {
+		return nil, err
+	}
+	m, exists := k.schema.Method(name)
+	switch {
+	case !exists:
+		return nil, rpc.Refuse(connect.CodeNotFound, "the kind %s has no method %.300s", kindName, name).Err()
+	case m.NoSideEffects():
+		return nil, invalid("%s has no side effects, so its calls would store nothing", name)
+	case m.Streams() || m.Descriptor().IsStreamingClient():
+		return nil, invalid("%s has a stream, so nothing can make its calls exactly once", name)
+	}
+	return m, nil
+}
+
+func (s *Service) call(ctx context.Context, m *schema.Method, c *adminv1.KeyedCall) *adminv1.KeyedCallResult {
+	request := m.NewRequest(true)
+	if err := proto.Unmarshal(c.GetRequest(), request); err != nil {
+		return &adminv1.KeyedCallResult{Failure: failureOf(invalid("the request cannot be read: %v", err), false)}
+	}
+	reply, err := m.Call(dispatch.WithIdempotencyKey(ctx, c.GetCallKey()), s.node, c.GetKey(), request)
+	result := &adminv1.KeyedCallResult{IsRepeat: reply.Replayed}
+	if err != nil {
+		result.Failure = failureOf(err, true)
+	}
+	return result
+}
