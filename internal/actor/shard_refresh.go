@@ -164,6 +164,10 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		end(false, fail.Err())
 		return
 	}
+	if a.durable.isClosed() {
+		end(false, errors.New("an import restores the actor now"))
+		return
+	}
 	returned := false
 	defer func() {
 		if !returned {

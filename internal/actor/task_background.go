@@ -165,7 +165,9 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	if d.hold.Load() != nil {
 		d.participant.Lock()
 		defer d.participant.Unlock()
-		d.planNext(0, 0)
+		if d.planNext(0, 0); d.hasQueues.Load() {
+			d.queues().Post(a.shard.node.Clock.Now(), false)
+		}
 		return
 	}
 	c, next := d.nextTask()

@@ -2,6 +2,7 @@ package actor
 
 import (
 	"errors"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
@@ -14,7 +15,7 @@ import (
 )
 
 // This file begins and ends the hold of an actor. A hold is the pause of a cluster for one actor: calls run, and stored tasks wait. New
-// tasks wait, too, so they keep their order, and handlers can remove held timers and cancel held processes.
+// tasks wait, too, so only calls pass held messages. Handlers can remove held timers, and cancel held processes.
 
 // errHeld ends the runs of the processes of a held actor.
 var errHeld = errors.New("an import holds the actor")
@@ -41,6 +42,9 @@ func (c *call) refuseIfClosed() *rpc.Failure {
 	return nil
 }
 
+// isClosed reports whether the actor may be a part of a restore that has not ended.
+func (d *durable) isClosed() bool { return d.isUnpacking() || d.hold.Load().GetIsClosed() }
+
 // stopWork ends the runs of the actor's processes. It reports whether these or its messages can still reach other actors.
 func (d *durable) stopWork() (isBusy bool) {
 	s, key := d.activation.shard, d.activation.self.key
@@ -52,6 +56,13 @@ func (d *durable) stopWork() (isBusy bool) {
 
 // putOnHold holds the actor, and answers whether it is still busy.
 func (d *durable) putOnHold(w *journal.Write, closes bool) rpc.Result {
+	d.participant.Lock()
+	isStuck := d.journal.Delivers() && d.activation.shard.IsPaused()
+	d.participant.Unlock()
+	if isStuck {
+		return rpc.Failed(rpc.FailedPrecondition("the actor is not replaced, because its messages to others have to arrive first, and the " +
+			"cluster is paused: end the pause with cajun resume"))
+	}
 	if closes { // OnPassivate must not call actors that are restored already
 		if fail := d.endInstance(); fail != nil {
 			return rpc.Failed(fail)
@@ -92,13 +103,13 @@ func (d *durable) release(w *journal.Write) rpc.Result {
 	return d.submitStep(w, imports.Result(imports.Done))
 }
 
-// dropHeld ends a hold with the write of an operator's deletion. It first drops the held messages, because an operator who deletes a copy
-// does not want them to run.
+// dropHeld ends a hold with the write of an operator's deletion. It first drops the held messages, and the write tells no parent or child
+// of a process. The actor may be a copy, which must not speak for its original.
 func (d *durable) dropHeld(w *journal.Write) *rpc.Failure {
 	if d.hold.Load() == nil {
 		return nil
 	}
-	w.Change(journal.PutHold(nil))
+	w.Changes = append(slices.DeleteFunc(w.Changes, journal.Change.PostsNotices), journal.PutHold(nil))
 	return d.submitAll(storedtask.Rules.DropHeldMessages)
 }
 

@@ -162,6 +162,12 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 	if d.stopWork() {
 		return d.putOnHold(w, d.hold.Load().GetIsClosed())
 	}
+	d.participant.Lock()
+	filled.OnStored(d.tasks().ForgetDeadLetters())
+	if d.hasQueues.Load() {
+		filled.OnStored(d.queues().Unpost())
+	}
+	d.participant.Unlock()
 	return d.storeAndUnpack(&filled, result)
 }
 
@@ -186,14 +192,17 @@ func (d *durable) storeAndUnpack(w *journal.Write, result *statev1.ImportResult)
 	return storedResult(w.Reply)
 }
 
-// reloadImported drops the actor from memory until its next call or job.
+// reloadImported drops the actor from memory until its next call or job. It is loaded again at once if it has tasks to plan or to show.
 func (d *durable) reloadImported() {
 	a := d.activation
 	d.participant.Lock()
 	d.planNext(0, 0)
+	hasTasks := d.hasQueues.Load() || d.journal.Hold() == nil && (d.journal.Counts().Inbox > 0 || !d.journal.IsClear())
 	d.participant.Unlock()
 	a.dropMemory()
-	a.shard.processes.Forget(a.self.key)
+	if a.shard.processes.Forget(a.self.key); hasTasks {
+		a.wakeBackground()
+	}
 }
 
 // endInstance lets the instance of the actor end as if it left memory.

@@ -107,10 +107,10 @@ func (d *durable) deleteForOperator(c *call, w *journal.Write) rpc.Result {
 	if c.task.Name == DeleteAlone {
 		keep = storedtask.KeepSent
 	}
-	if fail := d.dropHeld(w); fail != nil {
+	if fail := d.addDeletion(w, keep); fail != nil {
 		return rpc.Failed(fail)
 	}
-	if fail := d.addDeletion(w, keep); fail != nil {
+	if fail := d.dropHeld(w); fail != nil {
 		return rpc.Failed(fail)
 	}
 	w.Reply.Payload = foundReply(d.hasStoredState() || w.ChangesItems() || w.Rows != nil || d.keepsValues())

@@ -9,7 +9,7 @@ import (
 )
 
 // This file lets an import fill generations in many commits, and show them in one. A staged generation counts as dropped, so no reader
-// and no SQL view sees it, but the sweep leaves it alone. Releases before protocol 5 sweep it, and forget the import with their first step.
+// and no SQL view sees it, but the sweep leaves it alone. Releases before protocol 5 sweep it, and no longer count it as staged.
 //
 // Rows that are no part of a collection, or that have to be merged with others, are packed: they wait in one more staged generation, in
 // the order of their arrival. Its header also counts the steps of the import, and has the time at which all staged rows are dropped.
@@ -65,9 +65,18 @@ type Staging struct {
 	steps uint32
 }
 
-// StagedSteps returns how many steps of an import the actor has.
+func (hs Headers) countStaged() (n uint32) {
+	for _, h := range hs {
+		if h.IsStaged() {
+			n++
+		}
+	}
+	return n
+}
+
+// StagedSteps returns how many steps of an import the actor has. It returns 0 if an older release has begun to sweep them.
 func (hs Headers) StagedSteps(run uint64) uint32 {
-	if h, _ := hs.Packed(); h.StagedBy == run {
+	if h, _ := hs.Packed(); h.StagedBy == run && h.StagedGenerations == hs.countStaged() {
 		return h.StagedSteps
 	}
 	return 0
@@ -141,7 +150,7 @@ func (s *Staging) noteValues(number uint32) {
 // Keep returns the changes of a step that others follow. The error wraps ErrLimit.
 func (s *Staging) Keep(now time.Time) (*Changes, error) {
 	h := s.Generation(packedNumber)
-	h.StagedSteps, h.Due = s.steps+1, now.Add(StagingTime).UnixMilli()&^3
+	h.StagedSteps, h.StagedGenerations, h.Due = s.steps+1, s.c.headers.countStaged(), now.Add(StagingTime).UnixMilli()&^3
 	s.c.set(h)
 	return s.c, s.room()
 }
@@ -188,4 +197,24 @@ func shown(staged Header, before Headers, spec *rowspec.Spec, now time.Time, beg
 		h.Due, h.TTL = nextSearch(spec, now), spec.TTL
 	}
 	return h
+}
+
+// GapCount foresees whether rows can be put into a collection while no sweep runs.
+type GapCount struct {
+	gaps        []state.Span
+	added, size int
+}
+
+// CountGaps returns the GapCount of a collection.
+func CountGaps(h Header) *GapCount { return &GapCount{gaps: h.Gaps, size: bytesOf(h.Gaps)} }
+
+// Put notes a row. It returns ErrGaps if Turn.Put may do so.
+func (g *GapCount) Put(key string) error {
+	if !isInGap(g.gaps, key) {
+		return nil
+	}
+	if g.added, g.size = g.added+1, g.size+2*len(key)+1; len(g.gaps)+g.added > MaxGaps || g.size > maxGapBytes {
+		return ErrGaps
+	}
+	return nil
 }

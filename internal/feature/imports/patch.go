@@ -213,8 +213,12 @@ func (m Import) endStagedPatch(p *rowPatch, step *statev1.ImportStep, w *journal
 
 // checkPacked returns what the patch would do to the packed rows and to some more.
 func (p *rowPatch) checkPacked(more []*statev1.ImportedRow) (*statev1.ImportResult, *rpc.Failure) {
-	changes := false
-	note := func(string, []byte) error { changes = true; return nil }
+	live, _ := p.Journal().Headers().Live(p.spec.Number)
+	changes, gaps := false, collection.CountGaps(live)
+	note := func(key string, _ []byte) error {
+		changes = true
+		return gaps.Put(key)
+	}
 	for from, isLast := "", false; !isLast; {
 		rows, next, err := p.readPacked(from, state.MaxSpans)
 		if err != nil {

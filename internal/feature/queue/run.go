@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -217,6 +218,16 @@ func (qs *Queues) Post(now int64, isBusy bool) {
 	}
 	clear(qs.runs)
 	qs.posted = now
+}
+
+// Unpost returns a function that takes the present queues off the board. Call that when their rows are removed.
+func (qs *Queues) Unpost() func() {
+	key, queues := qs.actor.Tasks().Key, slices.Clone(qs.actor.Journal().Queues())
+	return func() {
+		for _, q := range queues {
+			qs.board.post(key, &statev1.QueueStatus{Method: q.Method}, 0)
+		}
+	}
 }
 
 // unmark returns the changes that take back the marks of some elements and processes, because the rate lets them wait. Otherwise a crash

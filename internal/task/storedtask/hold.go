@@ -4,6 +4,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
 // This file ends the hold of an actor, and prepares its tasks for a change of its state without a handler. Each function fills one of
@@ -52,6 +53,21 @@ func (r Rules) DropHeldMessages(w *journal.Write) bool {
 		}
 	}
 	return len(w.Changes) > 0
+}
+
+// ForgetDeadLetters returns a function that lets the watermarks forget the present dead letters. Call that when their rows are removed.
+func (r Rules) ForgetDeadLetters() func() {
+	var numbers []outbox.Reservation
+	for number, row := range r.Journal.DeadLetters {
+		if to, _ := r.Outbox.Shard.Receiver(row.GetMessage()); journal.KeepsNumber(row) {
+			numbers = append(numbers, outbox.Reservation{To: to, Sequence: number})
+		}
+	}
+	return func() {
+		for _, n := range numbers {
+			r.Outbox.Sequencer.Finish(n.To, n.Sequence)
+		}
+	}
 }
 
 // WakeProcesses adds changes to a write after which the next processes look at their waits. It reports whether any was asleep.

@@ -8,7 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/cajun-go/cajun"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/bubble"
@@ -121,12 +124,34 @@ func TestTransactionsWaitForClosedActors(t *testing.T) {
 func TestDeletionOfAHeldHomeSendsNothing(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t)
-		w.want(done, "copy/1", only(hold))
+		w.check(w.invoice("acme/1").Collect(t.Context(), w.program.Request(nil)))
+		w.pass(time.Minute)
+		steps := w.dump("acme/1", create)
+		for _, row := range steps[0].GetRows() {
+			if task := new(statev1.StoredTask); strings.HasPrefix(string(row.GetKey()), string(journal.Process)) {
+				w.check(proto.Unmarshal(row.GetValue(), task))
+				task.Awaiter = &statev1.Awaiter{Kind: tenantsv1cajun.InvoiceKind, Key: "acme/9", Process: 7, Step: "child", StartedNanos: 1}
+				row.Value = must(proto.Marshal(task))
+			}
+		}
+		w.want(done, "copy/1", steps...)
 		w.run("copy/1", w.tell("acme/9", digit(1)))
 		w.check(w.invoice("copy/1").Tell(t.Context(), w.program.Request(w.tell("acme/9", digit(2)))))
 		w.check(w.Client().Home("tenant", "copy").Delete(t.Context()))
 		w.want(unchanged, "copy/1", only(release))
-		w.pass(time.Minute)
-		w.wantCents("acme/9", 0)
+		if w.pass(time.Minute); w.stored("acme/9").Version != 0 {
+			t.Error("the copy has sent a message, or an answer to the parent of its process")
+		}
+	})
+}
+
+func TestPauseRefusesAReplacementWithMessages(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := worldWith(t, new(tenants.Program), cajun.WithPause())
+		w.run("acme/1", w.tell("acme/9", digit(1)))
+		if _, err := w.try("acme/1", only(replace)); err == nil || !strings.Contains(err.Error(), "cajun resume") {
+			t.Errorf("the step has the error %v", err)
+		}
+		w.want(unchanged, "acme/1", only(release))
 	})
 }

@@ -3,16 +3,26 @@ package holds
 import (
 	"context"
 	"slices"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/timestamppb"
 
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/link"
 )
 
 const insert, overwrite, update = statev1.Patch_MODE_INSERT, statev1.Patch_MODE_OVERWRITE, statev1.Patch_MODE_UPDATE
@@ -107,5 +117,70 @@ func TestManyRowsAreWrittenAllOrNone(t *testing.T) {
 
 		w.want(done, "acme/2", first...)
 		w.wantTexts("acme/2", "map[tea:350]")
+	})
+}
+
+// No sweep runs while an actor unpacks. So it must not begin if the rows would divide a deleted range too often.
+func TestManyRowsWaitForTheSweep(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.want(done, "acme/1", divide(&statev1.ImportStep{Action: create, Rows: numbered(10000, "old")})...)
+		steps := patchOf(overwrite, lines, 2, numbered(10000, "new")[8000:]...)
+		w.want(done, "acme/1", steps[:len(steps)-1]...)
+		var deletion sync.WaitGroup
+		deletion.Go(func() {
+			w.run("acme/1", func(ctx context.Context, i *tenants.Invoice) error {
+				time.Sleep(time.Second) // the last step is next
+				return i.Lines.From(2).DeleteAll(ctx)
+			})
+		})
+		w.pass(time.Millisecond)
+		w.want(done, "acme/1", steps[len(steps)-1])
+		deletion.Wait()
+		w.wantTexts("acme/1", "map[new:2000 old:1]")
+	})
+}
+
+// shelf has a collection with a ttl, whose search is due before staged rows expire. So nothing but the import wakes the actor.
+type shelf struct {
+	probev1cajun.ShelfHandlers
+	rows   probev1cajun.ShelfCollections
+	called *atomic.Bool
+}
+
+func (s *shelf) Write(ctx context.Context, _ *probev1.ShelfRequest) (*probev1.ShelfReply, error) {
+	return new(probev1.ShelfReply), s.rows.Recent.Put(ctx, &probev1.ShelfRow{Name: "a", At: timestamppb.Now()})
+}
+
+func (s *shelf) Tell(context.Context, *probev1.ShelfRequest) error {
+	s.called.Store(true)
+	return nil
+}
+
+func (*shelf) Work(*cajun.Process[*shelf], *probev1.ShelfRequest) error { return nil }
+
+func TestTimersGoOnAfterManyRows(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		var called atomic.Bool
+		c := cajuntest.Start(t, 1, probev1cajun.HostShelf(func(self *cajun.Self, _ *probev1.ShelfState) (*shelf, error) {
+			return &shelf{rows: probev1cajun.NewShelfCollections(self), called: &called}, nil
+		}, new(shelf)))
+		pid := probev1cajun.NewShelfPid(c.Client(), "s")
+		must(pid.Write(t.Context(), new(probev1.ShelfRequest)))
+		if err := cajun.Schedule(t.Context(), pid.Tell, new(probev1.ShelfRequest), cajun.Timer{Name: "t", After: 10 * time.Second}); err != nil {
+			t.Fatal(err)
+		}
+		var rows []*statev1.ImportedRow
+		for n := range int64(150) {
+			rows = append(rows, &statev1.ImportedRow{Key: []byte(rowspec.Encode(n + 1)), Value: must(proto.Marshal(&probev1.ShelfRow{Number: n + 1, Text: "x"}))})
+		}
+		for _, step := range patchOf(insert, 1, 3, rows...) {
+			time.Sleep(time.Second)
+			step.Run = 1
+			must(dispatch.Ask(t.Context(), c.Client().Runtime(), probev1cajun.ShelfKind, "s", link.TaskImport, must(proto.Marshal(step))))
+		}
+		if time.Sleep(10 * time.Second); !called.Load() {
+			t.Error("the timer is late")
+		}
 	})
 }

@@ -243,3 +243,22 @@ func TestDeletionByARestoreLeavesNothing(t *testing.T) {
 		}
 	})
 }
+
+// The sweep of v0.4.0 writes the header of one generation without the import, and may leave the others for a later step.
+func TestOlderNodesEndTheStaging(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		steps := divide(&statev1.ImportStep{Action: replace, Rows: numbered(450, "new")})
+		w.want(done, "acme/1", steps[:4]...)
+		w.Kill(w.Owner(w.invoice("acme/1")))
+		var fence state.Fence
+		stored := must(state.Peek(t.Context(), w.store, w.id("acme/1"), &fence))
+		row := stored.Rows[slices.IndexFunc(stored.Rows, func(r state.Row) bool { return strings.HasPrefix(r.Name, collection.HeaderRow) })]
+		h := new(statev1.CollectionHeader)
+		w.check(proto.Unmarshal(row.Value, h))
+		row.Value = must(proto.Marshal(&statev1.CollectionHeader{Gaps: h.GetGaps(), IsDropped: true}))
+		w.check(w.store.Commit(t.Context(), []state.Commit{{Actor: w.id("acme/1"), Fence: fence, Version: stored.Version, Record: stored.Record,
+			Put: []state.Row{row}}}))
+		w.want(unstaged, "acme/1", steps[4])
+	})
+}

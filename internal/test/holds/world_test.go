@@ -83,9 +83,9 @@ type world struct {
 
 func newWorld(t *testing.T) world { return worldWith(t, new(tenants.Program)) }
 
-func worldWith(t *testing.T, p *tenants.Program) world {
+func worldWith(t *testing.T, p *tenants.Program, opts ...cajun.Option) world {
 	s := &store{Store: memstate.New()}
-	return world{t, cajuntest.Start(t, 2, p.Host(), cajun.WithState(s)), p, s}
+	return world{t, cajuntest.Start(t, 2, p.Host(), cajun.WithState(s), cajun.Options(opts...)), p, s}
 }
 
 func must[T any](v T, err error) T {
