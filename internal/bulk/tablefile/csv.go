@@ -192,6 +192,9 @@ func (r *Reader) checkIsData(line int, isFirst bool) *Error {
 }
 
 func isTotal(text string) bool {
+	if text == "" || strings.IndexByte("TtSsGg", text[0]) < 0 {
+		return false
+	}
 	if end := strings.IndexAny(text, " :("); end >= 0 {
 		text = text[:end]
 	}

@@ -80,13 +80,18 @@ func (n number) integer(isExact bool) (string, error) {
 }
 
 func (e *encoder) parseFloat(kind protoreflect.Kind, text string, isLiteral bool) (uint64, error) {
-	if word := strings.TrimLeft(text, "+-"); !strings.EqualFold(word, "inf") && !strings.EqualFold(word, "infinity") && text != "NaN" {
+	whole, fraction, hasPoint := strings.Cut(strings.TrimPrefix(text, "-"), ".")
+	switch {
+	case isLiteral && text[0] <= '9', isDigits(whole) && !hasPoint:
+	case isDigits(whole) && isDigits(fraction) && len(fraction) != 3 && e.decimal != ',':
+		e.column.marks.hasPoint = true
+	case text == "NaN", strings.EqualFold(strings.TrimLeft(text, "+-"), "inf"), strings.EqualFold(strings.TrimLeft(text, "+-"), "infinity"):
+	default:
 		n, err := e.splitNumber(text, isLiteral, true)
 		if err != nil {
 			return 0, err
 		}
-		text = n.sign + n.whole + "." + n.fraction + "e" + n.exponent
-		text = strings.TrimSuffix(text, "e")
+		text = strings.TrimSuffix(n.sign+n.whole+"."+n.fraction+"e"+n.exponent, "e")
 	}
 	if kind == protoreflect.FloatKind {
 		if value, err := strconv.ParseFloat(text, 32); err == nil {

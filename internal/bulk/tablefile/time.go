@@ -31,7 +31,7 @@ func (s *scanner) number(least, most int) (n int64) {
 
 // has takes a text if it follows, in any letter case.
 func (s *scanner) has(text string) bool {
-	if len(s.rest) < len(text) || !strings.EqualFold(s.rest[:len(text)], text) {
+	if len(s.rest) < len(text) || s.rest[0]|0x20 != text[0]|0x20 || !strings.EqualFold(s.rest[:len(text)], text) {
 		return false
 	}
 	s.rest = s.rest[len(text):]
@@ -41,7 +41,9 @@ func (s *scanner) has(text string) bool {
 // skip takes some of the characters, and reports whether there was one.
 func (s *scanner) skip(characters string) bool {
 	size := len(s.rest)
-	s.rest = strings.TrimLeft(s.rest, characters)
+	for s.rest != "" && (s.rest[0] < '0' || s.rest[0] > '9') && strings.IndexByte(characters, s.rest[0]) >= 0 {
+		s.rest = s.rest[1:]
+	}
 	return len(s.rest) < size
 }
 
