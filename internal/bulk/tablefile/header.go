@@ -158,4 +158,26 @@ func (r *Reader) learnStyle(header string, line int) {
 	if isPsql {
 		c.hasQuotes, c.mayBePsql, c.isPadded = false, false, false
 	}
+	c.mayBePsql = c.mayBePsql && !r.showsCSV()
+}
+
+// showsCSV reports whether the first rows have a cell that the text format of psql lacks: an empty number, or a line break in quotes.
+func (r *Reader) showsCSV() bool {
+	c := r.csv
+	for text := r.text; text != ""; {
+		size := c.split(text, r.isEnd)
+		if size < 0 || c.reason != "" {
+			return false
+		}
+		for at, b := range c.layout.columns {
+			if len(c.cells) != len(c.layout.columns) {
+				break
+			}
+			if v := c.cells[at]; strings.Contains(v.text, "\n") || v == (cell{}) && b.path != nil && !r.fieldOf(b.path[len(b.path)-1]).mayBeText() {
+				return true
+			}
+		}
+		text = text[size:]
+	}
+	return false
 }

@@ -127,6 +127,7 @@ func TestFurtherForms(t *testing.T) {
 		{"key,address,address.city\n", "", "line 1, column 3` … `same field"},
 		{"\"key\",\"note\"\n\"a\",\"\"\n", "", "a {}"},
 		{"key\tnote\na\t\n", "", "line 2, column 2` … `--format"},
+		{"key\tnote\tcents\na\t\t1\nb\t\"x\"\t\n", "", `a {"cents":"1"} b {"note":"x"}`},
 		{"key\tname\na\t\"x\"\n", "", "line 2, column 2` … `--format"},
 		{"key,name\na,\"x\ny\"\nb,\"x\"y\n", "", "line 4, column 2` … `closing quote"},
 		{"key,name\na,\"x\nb,y\n", "--skip-line 2", `b {"name":"y"}`},
