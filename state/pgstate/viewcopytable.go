@@ -126,7 +126,8 @@ const findTable = `select identity from pg_identify_object('pg_class'::regclass,
 
 const noteIntact = `update {schema}._copy_list l set fingerprint = ` + fingerprint + `,
   (triggers, trigger_versions) = (select array_agg(t.oid), array_agg(t.xmin) from pg_trigger t join pg_class c on c.oid = t.tgrelid
-    where c.relnamespace = '{schema}'::regnamespace and t.tgname in ('_copy_insert', '_copy_update', '_copy_delete', '_copy_truncate', '_copy_replica'))
+    where c.relnamespace = '{schema}'::regnamespace and t.tgname in ('_copy_insert', '_copy_update', '_copy_delete', '_copy_truncate', '_copy_replica')
+      or t.tgname = '_copy_' || l.id and t.tgrelid = {schema}._copy_table(l.id))
 where id = $1::text`
 
 // installCopy gives the copy of a table a definition, and begins a pass.

@@ -30,6 +30,9 @@ const (
 	writerHere = "(" + writer + " || pg_trigger_depth()::text)"
 )
 
+// headerRow begins the name of the row beside an actor's record that has a CollectionHeader.
+const headerRow = "r/"
+
 // entry has the settings of the functions that other roles call.
 const entry = "security definer set search_path = pg_catalog, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off " +
 	"set plan_cache_mode = force_generic_plan"
@@ -67,6 +70,7 @@ func SharedByCopies(store string, all []CopyOf) string {
 	}
 	return strings.NewReplacer("{c}", prefix, "{s}", Quote(store), "{schema name}", Literal(store), "{state row}", bytea(stateRowName),
 		"{writer}", writer, "{writer here}", writerHere, "{batch}", "200",
+		"{header row}", bytea(headerRow), "{end of keys}", bytea(state.EndOfKeys),
 		"{calls}", calls, "{kinds}", "array["+strings.Join(kinds, ", ")+"]::bytea[]",
 		"{id of kind}", ofKind+" end", "{id of collection}", ofCollection+" end",
 		"{entry}", entry).Replace(copySQL)

@@ -39,11 +39,12 @@ begin
 end $f$;
 
 -- is_exact reports whether a copy has all rows as they are stored, in the snapshot of the caller. A trigger that was disabled for a
--- while has another version. A restored one is another trigger.
+-- while has another version. A restored one is another trigger. Nine are on the tables of the store, and one watches the copy itself.
 create or replace function {c}is_exact(of_id text, of_token text) returns boolean language plpgsql stable parallel safe as $f$
 begin
   return exists (select from {c}list l where l.id = of_id and l.token = coalesce(of_token, l.token) and l.after_part is null
     and not exists (select from {c}backlog b where b.id = of_id)
+    and (select bool_or(tgname = '_copy_' || of_id and t.xmin = any (l.trigger_versions)) from pg_trigger t where t.oid = any (l.triggers)) is not false
     and 9 = (select count(*) from pg_trigger t where tgname between '_copy_' and '_copy_z'
       and tgenabled = case tgname when '_copy_replica' then 'R' else 'O' end::"char"
       and (t.oid <> all (l.triggers) or t.xmin = any (l.trigger_versions))
@@ -176,12 +177,31 @@ begin
   return null;
 end $f$;
 
--- on_collections deletes the rows in new gaps, and those of a removed collection. A commit changes a collection before its rows, and
--- ends a gap only where it purges or puts them.
+-- show writes the rows that an import has staged, or else leaves many to a pass. The gap over all keys also ends when the sweep of a dropped
+-- generation begins, whose rows the commit is about to purge. The header tells that case: its field is_dropped follows the last gap.
+create or replace function {c}show(id text, shown record) returns void language plpgsql as $f$
+begin
+  if exists (select from {s}.actor_rows r where (r.kind, r.shard, r.key) = (shown.kind, shown.shard, shown.key)
+      and r.name = {header row} || int8send(shown.collection) and position({end of keys} || decode('1001', 'hex') in r.value) > 0) then
+  elsif clock_timestamp() - statement_timestamp() > interval '0.5 s' or (select count(*) > 5000 or sum(size) > 4 << 20
+      from (select octet_length(r.value) as size from {s}.collection_rows r where r.owner = shown.id limit 5001) sizes) then
+    perform {c}rewind(id, shown.id);
+  else
+    perform {c}write(id, array_agg((r.owner, r.name, shown.key_text, r.value)::{c}row), 0) from {s}.collection_rows r
+      where r.owner = shown.id and width_bucket(r.name, shown.gaps) % 2 = 0 having count(*) > 0;
+  end if;
+end $f$;
+
+-- on_collections deletes the rows in new gaps, and those of a removed collection. A commit changes a collection before its rows. It
+-- ends a gap only where it purges or puts them, unless it is the one over all keys.
 create or replace function {c}on_collections() returns trigger language plpgsql {entry} as $f$
 declare kind bytea := old.kind; collection bigint := old.collection; id text := {id of collection}; batch {c}row[]; more {c}row[]; span record;
 begin
   if id is null or tg_table_schema <> {schema name} then return null; end if;
+  if tg_op = 'UPDATE' and old.gaps = array[''::bytea, {end of keys}] and new.gaps <> old.gaps then
+    perform {c}show(id, new);
+    return null;
+  end if;
   for span in select * from (select bound as first, lead(bound) over (order by bound) as behind
         from unnest(old.gaps || new.gaps || array['', decode(repeat('ff', 1024), 'hex')]) bound) s
       where s.first < s.behind and width_bucket(s.first, old.gaps) % 2 = 0 and (tg_op = 'DELETE' or width_bucket(s.first, new.gaps) % 2 = 1) loop
