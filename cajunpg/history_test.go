@@ -13,12 +13,15 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/internal/test/audit"
 	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
@@ -85,6 +88,14 @@ func TestHistoryInSQL(t *testing.T) {
 		if got := lines(query); !slices.Equal(got, want) {
 			t.Errorf("%s:\n%q, want\n%q", query, got, want)
 		}
+	}
+	change("ann", "7", &auditv1.Request{Set: &auditv1.AccountState{Address: &auditv1.Address{City: "Bern", Street: "Way", DoorCode: "1"}}})
+	_, err = operator.EraseHistory(cajun.WithPrincipal(t.Context(), "olga"), bulkapi.New(engine.InspectorOf(node.Runtime())), auditv1cajun.AccountKind,
+		"7", []string{"owner", "address.city", "tags"})
+	want := []string{"owner (erased by olga)", "pin (hidden)", "tags (erased by olga)", "tags[(erased)] <nil>",
+		`address {"city":"(erased by olga)","street":"Way","door_code":(hidden)}`}
+	if got := lines("select field, new" + from + "key = '7' and field <> 'limit'"); err != nil || !slices.Equal(got, want) {
+		t.Errorf("after the erasure, the history has %q: %v", got, err)
 	}
 	if rows != store.Limits().CollectionRows-1 {
 		t.Errorf("the handler has appended %d rows", rows)

@@ -23,12 +23,13 @@ import (
 // grantAdvice tells how a program gives a right to its operators.
 const grantAdvice = `No console gives it by default. Pass this option to console.With, and start the node again:
 
-	password := console.Password(os.Getenv("CONSOLE_PASSWORD"))
-	console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
-		operator, err := password(r) // on a loopback address, console.Operator{Name: "local", Data: true, Changes: true} is enough
-		operator.%s = true
-		return operator, err
-	})`
+    console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
+        operator, err := console.Password(password)(r) // or your own Authorizer
+        operator.%s = true
+        return operator, err
+    })
+
+For everybody on a loopback address, return console.Operator{Name: "local", Data: true, Changes: true, Bulk: true, Hidden: true}.`
 
 // needsBulk reports whether a procedure needs the right Bulk. The list of held actors belongs to cajun waiting, so it does not.
 func needsBulk(procedure string) bool {

@@ -56,7 +56,7 @@ func ExampleWithAuthorize() {
 	defer node.Close()
 }
 
-// Everybody who knows the password is an operator with all rights.
+// Everybody who knows the password is an operator with the rights Data and Changes.
 func ExamplePassword() {
 	authorize := console.Password("secret") // the argument of WithAuthorize
 
@@ -64,5 +64,5 @@ func ExamplePassword() {
 	request.SetBasicAuth("olga", "secret")
 	operator, err := authorize(request)
 	fmt.Printf("%+v %v\n", operator, err)
-	// Output: {Name:olga Data:true Changes:true} <nil>
+	// Output: {Name:olga Data:true Changes:true Bulk:false Hidden:false} <nil>
 }

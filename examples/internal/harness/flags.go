@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"net"
+	"net/http"
 	"os"
 	"slices"
 	"time"
@@ -108,7 +109,10 @@ func (s Settings) ConsoleOption() cajun.Option {
 	if s.Console == "" {
 		return nil
 	}
-	return console.With(s.Console)
+	// Without TLS, the console only starts on a loopback address. The data of an example is made up, so everybody there may export and import.
+	return console.With(s.Console, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
+		return console.Operator{Name: r.RemoteAddr, Data: true, Changes: true, Bulk: true, Hidden: true}, nil
+	}))
 }
 
 // Logger logs to standard error with -v. Without -v it discards the logs, because the kills cause most of the errors.

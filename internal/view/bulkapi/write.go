@@ -12,6 +12,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -70,8 +71,11 @@ func (s *Service) callersWait() bool {
 // failureOf describes the error of a step or call. The answer of a handler is final, because its key keeps it.
 func failureOf(err error, runsHandler bool) *adminv1.BulkFailure {
 	f, code := rpc.HandlerError(err), connect.CodeOf(err)
-	isTransient := slices.Contains([]connect.Code{connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled, connect.CodeAborted}, code) ||
-		code == connect.CodeResourceExhausted && !f.IsTooLarge()
+	isTransient := slices.Contains([]connect.Code{connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled, connect.CodeAborted}, code)
+	switch rpc.ExceededIn(f.Details).GetLimit() {
+	case cajunv1.Limit_LIMIT_OVERLOAD, cajunv1.Limit_LIMIT_MEMORY, cajunv1.Limit_LIMIT_MAILBOX, cajunv1.Limit_LIMIT_MESSAGES:
+		isTransient = true
+	}
 	if runsHandler && rpc.OutcomeOf(err) == guarantee.Answered && !f.IsMemoryFull() {
 		isTransient = false
 	}

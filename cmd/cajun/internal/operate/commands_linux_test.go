@@ -23,6 +23,7 @@ import (
 // counting is a cluster that counts the requests for changes.
 type counting struct {
 	adminfake.Queues
+	adminv1connect.UnimplementedBulkServiceHandler
 	changes atomic.Int32
 }
 
@@ -75,9 +76,14 @@ func (*counting) ReadHistory(context.Context, *adminv1.ReadHistoryRequest) (*adm
 	return new(adminv1.ReadHistoryResponse), nil
 }
 
+func (*counting) ListHeld(context.Context, *adminv1.ListHeldRequest) (*adminv1.ListHeldResponse, error) {
+	return &adminv1.ListHeldResponse{Actors: []*adminv1.StoredActor{{Kind: adminfake.Account, Key: "acc-1"}}}, nil
+}
+
 // commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
 func commandLines(parent *cobra.Command) map[*cobra.Command]string {
-	values := strings.NewReplacer("KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
+	values := strings.NewReplacer("OPTION/NAME|KIND[/KEY]", "Account", "--field NAME...", "--field owner",
+		"KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
 		"METHOD|ID", "Remind", "METHOD", "Notify", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "OPTION/NAME", "tenant/acme",
 		"check URL", "check none --pause",
 		"[", "", "]", "")

@@ -48,6 +48,7 @@ by which call, with the old and the new value. The kind needs the option history
 		return printHistory(s, list)
 	})
 	most.add(cmd)
+	cmd.AddCommand(newHistoryErase(g))
 	cmd.Flags().StringVar(&request.Field, "field", "", "only the changes of the field with this `name`, such as limit or address.city")
 	return cmd
 }

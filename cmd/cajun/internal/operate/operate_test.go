@@ -40,6 +40,9 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	if drops, ok := api.(adminv1connect.DropServiceHandler); ok {
 		adminv1connect.RegisterDropServiceHandler(server, drops)
 	}
+	if bulk, ok := api.(adminv1connect.BulkServiceHandler); ok {
+		adminv1connect.RegisterBulkServiceHandler(server, bulk)
+	}
 	connecthttp.Mount(mux, server)
 	console := httptest.NewServer(mux)
 	t.Cleanup(console.Close)

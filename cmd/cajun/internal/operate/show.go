@@ -50,7 +50,7 @@ page, so it is not as of one moment.`,
 			if s.output == asJSON {
 				return printJSON(s.out, actor)
 			}
-			if err := printActor(s.out, s.clock(), actor, key); err != nil {
+			if err := printActor(s.out, s.clock(), actor, key, holdOf(s, kind, key)); err != nil {
 				return err
 			}
 			return printCollections(s, kind, key, actor.GetCollections())
@@ -60,7 +60,7 @@ page, so it is not as of one moment.`,
 	return cmd
 }
 
-func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key string) error {
+func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key, hold string) error {
 	a := r.GetActor()
 	now := "not in memory"
 	if a.GetInMemory() {
@@ -78,6 +78,7 @@ func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key string)
 		{"Actor", actorName(a.GetKind(), key)},
 		{"Node", fmt.Sprintf("%s (shard %d)", cmp.Or(a.GetNode(), "none"), a.GetShard())},
 		{"Now", now},
+		{"Held", hold},
 		{"Error", latestError(a)},
 		{"Version", fmt.Sprintf("%d (%s stored for repeated calls)", r.GetVersion(), replies)},
 	} {

@@ -20,7 +20,8 @@ func newStatus(g *globals) *cobra.Command {
 		Short: "Show the nodes with their load, the kinds, and problems",
 		Long: `Show the nodes with their load, the kinds with their actors, and the busiest homes.
 Below them are problems: overloaded nodes, paused timers and stored messages, nodes that
-do not answer, nodes that cannot reach each other, shards that move, and blocked queues.`,
+do not answer, nodes that cannot reach each other, shards that move, blocked queues, and actors
+that an import holds or has closed.`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -66,7 +67,8 @@ func printStatus(s *session) error {
 		}
 	}
 	failing, _, _ := listFailing(s, c) // the status is shown also without them, and cajun waiting has the error
-	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), queueLines(readQueues(s).findings(c, queueBlocked, 0)))
+	held, _ := findHeld(s, c)
+	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), held, queueLines(readQueues(s).findings(c, queueBlocked, 0)))
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
 		return err

@@ -30,8 +30,8 @@ func newWaiting(g *globals) *cobra.Command {
 		Long: `Show everything that stops or delays calls, with its reason. The causes are first:
 
   1. overloaded nodes with their bottleneck, paused timers and stored messages, nodes that do
-     not answer, nodes that cannot reach each other, shards that move, and stored work or data
-     that no running node can serve
+     not answer, nodes that cannot reach each other, shards that move, stored work or data that
+     no running node can serve, and actors that an import holds or has closed (see cajun release)
   2. actors whose handler runs for long, or whose calls wait; the one that keeps the most
      others waiting is first, and one line below it stands for all of them
   3. steps of processes that have run for more than a minute
@@ -54,8 +54,8 @@ type report struct {
 	// Summary has the lines of the table. Findings also has each actor that these lines stand for.
 	Summary  []finding `json:"summary"`
 	Findings []finding `json:"findings"`
-	// More is true if the cluster has more busy actors, slow steps, failing messages, dead letters or paused timers than one
-	// reply contains.
+	// More is true if the cluster has more busy actors, held actors, slow steps, failing messages, dead letters or paused timers
+	// than the report contains.
 	More bool `json:"more"`
 	// Unknown are the nodes that have not told which messages fail, although they have answered before.
 	Unknown []string `json:"unknown,omitempty"`
@@ -77,8 +77,11 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	queues := readQueues(s)
 	dead, unreadable := readDead(s)
 	var paused *adminv1.ListTimersResponse
-	if unreadable == nil { // otherwise this request would fail in the same way, perhaps after a long time
+	var held []finding
+	hasMoreHeld := false
+	if unreadable == nil { // otherwise these requests would fail in the same way, perhaps after a long time
 		paused, _ = remote.Call(s.ctx, s.Client, s.ListTimers, &adminv1.ListTimersRequest{Paused: true, PageSize: maxPage})
+		held, hasMoreHeld = findHeld(s, cluster)
 	}
 	// A node may have stopped between the two requests.
 	cluster.Missing = append(cluster.Missing, busy.GetMissing()...)
@@ -95,13 +98,13 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 		}
 	}
 	c := s.clock()
-	first := slices.Concat(causes, slow, c.slowSteps(failing.GetSlowSteps()))
+	first := slices.Concat(causes, held, slow, c.slowSteps(failing.GetSlowSteps()))
 	queued := queues.findings(cluster, queueRunning, atLeast)
 	last := slices.Concat(c.failingMessages(queues.otherFailing(failing.GetMessages()), atLeast), c.deadLetters(queues.otherDead(dead.GetDeadLetters())),
 		pausedTimers(paused.GetTimers()))
 	return &report{Summary: append(summarize(first), slices.Concat(queueLines(queued), summarize(last))...),
 		Findings: append([]finding{}, slices.Concat(first, queued, last)...),
-		More:     len(slow) == maxPage || failing.GetMore() || dead.GetNextPageToken() != "" || paused.GetNextPageToken() != "", Unknown: unknown}, nil
+		More:     len(slow) == maxPage || hasMoreHeld || failing.GetMore() || dead.GetNextPageToken() != "" || paused.GetNextPageToken() != "", Unknown: unknown}, nil
 }
 
 // deadTime is how long the command goes on reading further pages of dead letters, to find each of their reasons.

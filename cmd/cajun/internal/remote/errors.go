@@ -184,6 +184,9 @@ func (e *explained) Unwrap() error { return e.cause }
 func (c *Client) explainCode(err error) error {
 	text := human.Clean(err.Error())
 	if failure := new(connect.Error); errors.As(err, &failure) {
+		if failure.Code() == connect.CodePermissionDenied && strings.Contains(failure.Message(), "\n") { // it has code that grants the right
+			return fmt.Errorf("%w by %s: %s", ErrNotPermitted, c.url.Host, human.Printable(failure.Message()))
+		}
 		text = human.Clean(failure.Message())
 	}
 	code := connect.CodeOf(err)

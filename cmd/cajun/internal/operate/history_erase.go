@@ -1,0 +1,53 @@
+package operate
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/internal/bulk/operator"
+)
+
+func newHistoryErase(g *globals) *cobra.Command {
+	var fields []string
+	cmd := &cobra.Command{
+		Use:   "erase KIND/KEY --field NAME...",
+		Short: "Erase the values of fields from the history of an actor",
+		Long: `Erase the old and new values of some fields from all entries of the history of an actor, also
+under the earlier names of the fields. The entries stay, and say who has erased the values. One
+more entry records the erasure. This cannot be undone.
+
+The state and the rows do not change. Change them first, because that change is an entry with the
+old values, too. The command needs the right Bulk. You can repeat it.`,
+		Example: "  cajun history erase Customer/17 --field email --field address\n  cajun history erase Customer/17 --field entries.note",
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(fields) == 0 || slices.Contains(fields, "") {
+				return errors.New("name each field with --field, such as --field email")
+			}
+			return oneActor(cmd, args)
+		},
+		ValidArgsFunction: g.complete(suggestActors),
+		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
+			name, all := actorName(kind, key), strings.Join(fields, ", ")
+			if err := consent.Ask(s.cmd, consent.Text("Erase all values of %s from the history of %s? This cannot be undone.", all, name)); err != nil {
+				return err
+			}
+			reply, err := operator.EraseHistory(s.ctx, bulkCalls{s.Client}, kind, key, fields)
+			if err != nil {
+				return explainOlder(err)
+			}
+			if len(reply.GetStillSet()) > 0 {
+				defer s.warn("warning: the state or the rows of the actor may still have values of %s. If you change them, erase the history "+
+					"again afterwards.", human.Clean(strings.Join(reply.GetStillSet(), ", ")))
+			}
+			return s.print(reply, "Erased the values of %s from %s of the history of %s.\n", human.Clean(all),
+				plural(reply.GetErased(), "entry", "entries"), name)
+		}),
+	}
+	cmd.Flags().StringSliceVar(&fields, "field", nil, "the `name` of a field, such as email, address.city, a collection, or entries.note for a field of its rows")
+	return consent.Require(cmd)
+}

@@ -1,0 +1,219 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"github.com/spf13/cobra"
+	"google.golang.org/protobuf/types/known/timestamppb"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/operator"
+)
+
+// This file shows and releases the work that an import has held.
+
+func newRelease(g *globals) *cobra.Command {
+	return consent.Require(&cobra.Command{
+		Use:   "release OPTION/NAME|KIND[/KEY]",
+		Short: "Let the held work of imported actors run",
+		Long: `Release the timers, messages, queues and processes of a home, a kind or an actor. An import
+holds them, because they may have run before, such as a payment. Look at them first with
+cajun show, and remove what must not run again. Overdue timers run at once.
+
+It also opens the actors that an interrupted cajun import --replace has left closed. Prefer to
+run that import again, because only a part of its actors may be restored.
+
+cajun waiting lists what is held. The command needs the right Bulk. You can repeat it.`,
+		Example: "  cajun release tenant/acme\n  cajun release Account/alice --yes",
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return errors.New("name a home, a kind or an actor, such as tenant/acme")
+			}
+			return nil
+		},
+		ValidArgsFunction: g.complete(suggestActors),
+		RunE:              g.run(func(s *session, args []string) error { return releaseHeld(s, args[0]) }),
+	})
+}
+
+// bulkCalls is an operator.Client whose requests have the timeout, and whose errors say what to do next.
+type bulkCalls struct{ *remote.Client }
+
+func (c bulkCalls) ListHeld(ctx context.Context, r *adminv1.ListHeldRequest) (*adminv1.ListHeldResponse, error) {
+	return remote.Call(ctx, c.Client, c.Client.ListHeld, r)
+}
+
+func (c bulkCalls) Import(ctx context.Context, r *adminv1.ImportRequest) (*adminv1.ImportResponse, error) {
+	return remote.Change(ctx, c.Client, c.Client.Import, r)
+}
+
+func (c bulkCalls) EraseHistory(ctx context.Context, r *adminv1.EraseHistoryRequest) (*adminv1.EraseHistoryResponse, error) {
+	return remote.Change(ctx, c.Client, c.Client.EraseHistory, r)
+}
+
+// explainOlder explains the error of a console that lacks BulkService.
+func explainOlder(err error) error {
+	if remote.IsUnknownService(err) {
+		return errors.New("nothing was changed, because the node runs a release without this command: update all nodes first")
+	}
+	return err
+}
+
+func releaseHeld(s *session, text string) error {
+	cluster, err := s.cluster()
+	if err != nil {
+		return err
+	}
+	of, err := operator.ParseSelection(text, cluster.GetKinds())
+	if err != nil {
+		return err
+	}
+	var all heldWork
+	for a, err := range operator.Held(s.ctx, bulkCalls{s.Client}, of) {
+		if err != nil {
+			return explainOlder(err)
+		}
+		all.add(a)
+	}
+	released, name := 0, human.Clean(text)
+	if all.actors > 0 {
+		if all.closed > 0 {
+			s.warn("warning: an import has closed %s of %s, and has not finished. After the release, they may have data from before "+
+				"that import beside restored actors.", plural(all.closed, "actor", "actors"), name)
+		}
+		if err := consent.Ask(s.cmd, consent.Text("Release %s of %s with %s? Work that has run since its export runs again.",
+			plural(all.actors, "actor", "actors"), text, all.work())); err != nil {
+			return err
+		}
+		if released, err = operator.Release(s.ctx, bulkCalls{s.Client}, of); err != nil && released > 0 {
+			return fmt.Errorf("%s released, but: %w", plural(released, "actor is", "actors are"), err)
+		} else if err != nil {
+			return err
+		}
+	}
+	switch {
+	case s.output == asJSON:
+		return indent(s.out, fmt.Appendf(nil, `{"released":%d}`, released))
+	case all.actors == 0:
+		_, err = fmt.Fprintf(s.out, "Nothing of %s is held.\n", name)
+	default:
+		_, err = fmt.Fprintf(s.out, "Released %s of %s with %s.\n", plural(released, "actor", "actors"), name, all.work())
+	}
+	return err
+}
+
+// heldWork counts some held actors.
+type heldWork struct {
+	actors, closed                      int
+	timers, messages, queued, processes uint64
+	// first is the one that is held for the longest time.
+	first *adminv1.StoredActor
+}
+
+func (h *heldWork) add(a *adminv1.StoredActor) {
+	if h.actors++; a.GetIsClosed() {
+		h.closed++
+	}
+	h.timers, h.messages = h.timers+a.GetTimers(), h.messages+a.GetMessages()
+	h.queued, h.processes = h.queued+a.GetQueued(), h.processes+a.GetProcesses()
+	if h.first == nil || a.GetHeldNanos() < h.first.GetHeldNanos() {
+		h.first = a
+	}
+}
+
+// work returns a text such as "2 timers, 1 process".
+func (h *heldWork) work() string {
+	parts := []string{plural(h.timers, "timer", "timers"), plural(h.messages, "message", "messages"),
+		plural(h.queued, "element of a queue", "elements of queues"), plural(h.processes, "process", "processes")}
+	parts = slices.DeleteFunc(parts, func(part string) bool { return strings.HasPrefix(part, "0 ") })
+	return cmp.Or(strings.Join(parts, ", "), "no stored work")
+}
+
+// finding returns the line for actors that are all closed or all open. name selects them.
+func (h *heldWork) finding(c clock, name string) finding {
+	if h.actors == 1 && h.first.GetKey() != "" {
+		name = actorName(h.first.GetKind(), h.first.GetKey())
+	}
+	f := finding{Type: "held", What: name, Since: c.moment(timestamppb.New(time.Unix(0, h.first.GetHeldNanos()))),
+		Waiting: int(h.timers + h.messages + h.queued + h.processes), Command: "cajun release " + name}
+	by := "an import"
+	if principal := h.first.GetHeldBy(); principal != "" {
+		by += " of " + principal
+	}
+	f.Why = fmt.Sprintf("%s holds %s with %s: %s", by, plural(h.actors, "actor", "actors"), h.work(), f.Command)
+	if h.closed > 0 {
+		f.Type, f.Why = "closed", fmt.Sprintf("%s has closed %s for calls: if it was interrupted, run it again, or %s", by,
+			plural(h.actors, "actor", "actors"), f.Command)
+	}
+	return f
+}
+
+const (
+	// heldTime is how long a report searches for held actors.
+	heldTime = 3 * time.Second
+	// heldHomes is the number of homes with lines of their own. The actors of further ones count for their kinds.
+	heldHomes = 10
+)
+
+// findHeld returns the held and the closed actors by home or kind. isPartial is true if there may be more. A node of v0.4.0 or without a
+// state store has none.
+func findHeld(s *session, cluster *adminv1.GetClusterResponse) (all []finding, isPartial bool) {
+	type group struct {
+		name     string
+		isClosed bool
+	}
+	ctx, cancel := context.WithTimeout(s.ctx, heldTime)
+	defer cancel()
+	options := make(map[string]string)
+	for _, k := range cluster.GetKinds() {
+		options[k.GetName()] = k.GetHome()
+	}
+	var order []group
+	groups := make(map[group]*heldWork)
+	for a, err := range operator.Held(ctx, bulkCalls{s.Client}, nil) {
+		if err != nil {
+			isPartial = !remote.IsUnknownService(err) && connect.CodeOf(err) != connect.CodeFailedPrecondition
+			break
+		}
+		home, _, _ := strings.Cut(a.GetKey(), "/")
+		g := group{actorName(options[a.GetKind()], home), a.GetIsClosed()}
+		if options[a.GetKind()] == "" || home == "" || groups[g] == nil && len(groups) >= heldHomes {
+			g.name = a.GetKind()
+		}
+		if groups[g] == nil {
+			groups[g], order = new(heldWork), append(order, g)
+		}
+		groups[g].add(a)
+	}
+	for _, g := range order {
+		all = append(all, groups[g].finding(s.clock(), g.name))
+	}
+	return all, isPartial
+}
+
+// holdOf returns the line of cajun show for a held actor, or "".
+func holdOf(s *session, kind, key string) string {
+	list, _ := remote.Call(s.ctx, s.Client, s.ListHeld, &adminv1.ListHeldRequest{Selection: &adminv1.Selection{Kind: kind, Key: key}})
+	if len(list.GetActors()) == 0 { // also for a node of v0.4.0
+		return ""
+	}
+	a := list.GetActors()[0]
+	text := fmt.Sprintf("for %s by an import", s.clock().age(timestamppb.New(time.Unix(0, a.GetHeldNanos()))))
+	if a.GetHeldBy() != "" {
+		text += " of " + a.GetHeldBy()
+	}
+	if a.GetIsClosed() {
+		return text + ", and closed for calls: run that import again, or cajun release " + actorName(kind, key)
+	}
+	return text + ", so its timers, messages, queues and processes wait: cajun release " + actorName(kind, key)
+}

@@ -1,0 +1,2 @@
+// Package operators tests the node's side of BulkService: checks, steps, calls, lists, releases and erasures. It contains only tests.
+package operators
