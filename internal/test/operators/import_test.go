@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -185,6 +186,34 @@ func TestStuckActorsStopNoOthers(t *testing.T) {
 		close(goOn)
 		<-ended
 	})
+}
+
+func TestImportGivesWayToCallers(t *testing.T) {
+	inWorld(t, func(w *world) {
+		duration := func(cents int64) time.Duration {
+			var all []*adminv1.ActorSteps
+			for i := range 160 {
+				all = append(all, stateStep(fmt.Sprint("acme/", i), overwrite, &tenantsv1.InvoiceState{Cents: cents}))
+			}
+			began := time.Now()
+			w.write(all...)
+			return time.Since(began)
+		}
+		duration(1) // it claims the shard
+		alone, goOn := duration(2), make(chan struct{})
+		var callers sync.WaitGroup
+		for i := range 20 {
+			callers.Go(func() {
+				w.run(fmt.Sprint("busy", i, "/1"), func(context.Context, *tenants.Invoice) error { <-goOn; return nil })
+			})
+		}
+		w.pass(time.Second)
+		if beside := duration(3); beside < alone+50*time.Millisecond {
+			w.Errorf("the import takes %v alone, and %v while callers wait", alone, beside)
+		}
+		close(goOn)
+		callers.Wait()
+	}, cajun.WithMaxRunning(1))
 }
 
 func TestCallEachRunsOnce(t *testing.T) {

@@ -38,10 +38,10 @@ type world struct {
 	accounts *audit.Program
 }
 
-func inWorld(t *testing.T, test func(w *world)) {
+func inWorld(t *testing.T, test func(w *world), opts ...cajun.Option) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, ctx: cajun.WithPrincipal(t.Context(), "operator:olga"), invoices: new(tenants.Program), accounts: new(audit.Program)}
-		w.Cluster = cajuntest.Start(t, 2, append(w.accounts.Host(), w.invoices.Host(), approval.Host())...)
+		w.Cluster = cajuntest.Start(t, 2, append(w.accounts.Host(), w.invoices.Host(), approval.Host(), cajun.Options(opts...))...)
 		w.api = serviceOf(w.Node(0))
 		test(w)
 	})

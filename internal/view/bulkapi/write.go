@@ -14,7 +14,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -63,10 +62,8 @@ func (s *Service) each(ctx context.Context, n int, work func(ctx context.Context
 	}
 }
 
-// callersWait reports whether other work than that of operators waits for room on this node.
-func (s *Service) callersWait() bool {
-	return slices.ContainsFunc(s.node.Actors.Lanes(), func(l admission.Status) bool { return l.Method != rpc.TaskMethodName })
-}
+// callersWait reports whether calls wait for room on this node. Steps pass no admission, so only this makes them give way.
+func (s *Service) callersWait() bool { return len(s.node.Actors.Lanes()) > 0 }
 
 // failureOf describes the error of a step or call. The answer of a handler is final, because its key keeps it.
 func failureOf(err error, runsHandler bool) *adminv1.BulkFailure {
