@@ -94,7 +94,7 @@ func TestHistoryInSQL(t *testing.T) {
 		"7", []string{"owner", "address.city", "tags"})
 	want := []string{"owner (erased by olga)", "pin (hidden)", "tags (erased by olga)", "tags[(erased)] <nil>",
 		`address {"city":"(erased by olga)","street":"Way","door_code":(hidden)}`}
-	if got := lines("select field, new" + from + "key = '7' and field <> 'limit'"); err != nil || !slices.Equal(got, want) {
+	if got := lines("select field, new" + from + "key = '7' and field <> 'limit' order by number, field"); err != nil || !slices.Equal(got, want) {
 		t.Errorf("after the erasure, the history has %q: %v", got, err)
 	}
 	if rows != store.Limits().CollectionRows-1 {
