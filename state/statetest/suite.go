@@ -98,6 +98,7 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"CollectionLimits", withRows(testCollectionLimits)},
 		{"CollectionModel", withRows(testCollectionModel)},
 		{"FirstRows", testFirstRows},
+		{"Moment", withRows(testMoment)},
 
 		{"Claims", testClaims},
 		{"Statements", testStatements},

@@ -70,7 +70,7 @@ func (w *Writer) setTask(l *line, t *statev1.StoredTask) (err error) {
 	if err := reference(func(kind, _ *string) error { _, err := w.source(*kind); return err }).inTask(t); err != nil {
 		return err
 	}
-	if m := t.GetMessage(); m != nil && t.GetPast() == nil {
+	if m := t.GetMessage(); m != nil && (t.GetPast() == nil || m.GetKind() != "") { // an ended process keeps only its method
 		if err := w.setRequest(l, m); err != nil {
 			return err
 		}

@@ -68,6 +68,10 @@ func (*counting) DropKind(_ context.Context, _ *adminv1.DropKindRequest, stream 
 	return stream.Send(new(adminv1.DropKindResponse))
 }
 
+func (*counting) Export(_ context.Context, _ *adminv1.ExportRequest, stream adminv1connect.BulkServiceExportServerStream) error {
+	return stream.Send(&adminv1.ExportResponse{Data: []byte("{}\n{\"type\":\"end\"}\n")})
+}
+
 func (*counting) ReadRows(context.Context, *adminv1.ReadRowsRequest) (*adminv1.ReadRowsResponse, error) {
 	return new(adminv1.ReadRowsResponse), nil
 }
@@ -82,7 +86,8 @@ func (*counting) ListHeld(context.Context, *adminv1.ListHeldRequest) (*adminv1.L
 
 // commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
 func commandLines(parent *cobra.Command) map[*cobra.Command]string {
-	values := strings.NewReplacer("OPTION/NAME|KIND[/KEY]", "Account", "--field NAME...", "--field owner",
+	values := strings.NewReplacer("OPTION/NAME | KIND | KIND/KEY", "Account",
+		"OPTION/NAME|KIND[/KEY]", "Account", "--field NAME...", "--field owner",
 		"KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
 		"METHOD|ID", "Remind", "METHOD", "Notify", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "OPTION/NAME", "tenant/acme",
 		"check URL", "check none --pause",

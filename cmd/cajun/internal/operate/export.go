@@ -1,0 +1,249 @@
+package operate
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/dustin/go-humanize"
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/base/homeclient"
+	"github.com/cajun-go/cajun/internal/bulk/export"
+	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/spread"
+)
+
+// exporting is one invocation of cajun export.
+type exporting struct {
+	from          []string
+	cluster, file string
+	withHidden    bool
+}
+
+func newExport(g *globals) *cobra.Command {
+	e := new(exporting)
+	cmd := &cobra.Command{
+		Use:   "export OPTION/NAME | KIND | KIND/KEY",
+		Short: "Write a home, a kind or an actor to a file that cajun import reads",
+		Long: `Write all that a home, a kind or an actor has as lines of JSON: states, rows, histories, timers,
+messages, queues, processes, dead letters and idempotency keys. Each actor is as of one moment.
+
+With --from, the command reads a store itself, such as a restored backup, and needs no node. Then
+all actors of a database are as of one moment. The address is written as for cajun state copy.
+
+Without --hidden, the file lacks the fields with debug_redact, the results of steps and the headers
+of the program. Such a file replaces no data, and work that needs these values is not imported.
+
+With --file, the lines go to FILE.part, which becomes FILE if the export is complete. The command
+never replaces a FILE. It fails if nothing matches, or if stored data is damaged.`,
+		Example: `  cajun export tenant/acme --hidden --file acme.jsonl
+  cajun export Customer/acme/17
+  cajun export Customer --from "$RESTORED_DATABASE" --hidden --file customers.jsonl`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) != 1 || args[0] == "" {
+				return errors.New("name one home, kind or actor, such as tenant/acme, Customer or Customer/acme/17")
+			}
+			return nil
+		},
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(e.from) > 0 {
+				return e.run(cmd, args[0], func(out io.Writer) error { return e.fromStore(cmd.Context(), args[0], out) })
+			}
+			if cmd.Flags().Changed("cluster") {
+				return errors.New("--cluster names the cluster in the store of --from: add that, or use --addr for a running cluster")
+			}
+			return g.run(func(s *session, _ []string) error {
+				return e.run(cmd, args[0], func(out io.Writer) error { return e.fromCluster(s, args[0], out) })
+			})(cmd, args)
+		},
+	}
+	f := cmd.Flags()
+	f.StringArrayVar(&e.from, "from", nil, "read the store with this `URL` or folder; repeat it for several databases, in their order")
+	f.StringVar(&e.cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster in that store")
+	f.BoolVar(&e.withHidden, "hidden", false, "also export the fields with debug_redact, as a restore needs them")
+	f.StringVar(&e.file, "file", "", "write to this new `file`, which exists only after a complete export")
+	return cmd
+}
+
+// run gives write its output, and reports the progress.
+func (e *exporting) run(cmd *cobra.Command, name string, write func(io.Writer) error) (err error) {
+	t := &exportTally{out: cmd.OutOrStdout(), report: cmd.ErrOrStderr(), reported: time.Now()}
+	if cmd.Flags().Changed("file") {
+		err = writeNewFile(e.file, func(file io.Writer) error {
+			t.out = file
+			return write(t)
+		})
+	} else if err = write(t); err != nil && t.bytes > 0 {
+		fmt.Fprintf(t.report, "Stopped after %s. The output has no end mark, so no import takes it.\n", t)
+	}
+	if errors.Is(err, export.ErrEmpty) {
+		return fmt.Errorf("nothing was exported, because %s has no actors: check its name, also the upper and lower case", human.Clean(name))
+	}
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(t.report, "Exported %s of %s.\n", t, human.Clean(name))
+	if t.lacks && !e.withHidden {
+		fmt.Fprintln(t.report, "The export lacks hidden values, so it cannot replace data. For a restore, export with --hidden.")
+	}
+	return nil
+}
+
+// writeNewFile creates a file that exists only after write has succeeded.
+func writeNewFile(name string, write func(io.Writer) error) error {
+	checkNew := func() error {
+		if _, err := os.Lstat(name); err == nil || name == "" {
+			return fmt.Errorf("nothing was exported, because the file %q exists or has no name: choose another name", name)
+		}
+		return nil
+	}
+	if err := checkNew(); err != nil {
+		return err
+	}
+	part, err := os.OpenFile(name+homeclient.PartSuffix, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("nothing was exported: %w: remove it, unless another export still writes it", err)
+	} else if err != nil {
+		return fmt.Errorf("nothing was exported: %w", err)
+	}
+	if err = write(part); err == nil {
+		err = errors.Join(part.Sync(), checkNew())
+	}
+	if err = errors.Join(err, part.Close()); err != nil {
+		return errors.Join(err, os.Remove(part.Name()))
+	}
+	return os.Rename(part.Name(), name)
+}
+
+// exportedSelection returns what an argument names. present has the name to send for each name of a kind. homes has the options home.
+func exportedSelection(text string, present map[string]string, homes []string) (*adminv1.Selection, error) {
+	kind, key := text, ""
+	if strings.ContainsAny(text, "/:") {
+		var err error
+		if kind, key, err = splitActor(text); err != nil {
+			return nil, err
+		}
+	}
+	isHome := kind != "" && slices.Contains(homes, kind)
+	if isHome && key != "" && !strings.Contains(key, "/") {
+		return &adminv1.Selection{Option: kind, Name: key}, nil
+	}
+	found, err := findKind(slices.Compact(slices.Sorted(maps.Values(present))), kind)
+	if earlier, failure := findKind(slices.Sorted(maps.Keys(present)), kind); err != nil && failure == nil {
+		found, err = present[earlier], nil
+	}
+	if err != nil && isHome {
+		return nil, fmt.Errorf("name one home as %s/NAME: the name is not empty, and has no slash", kind)
+	}
+	return &adminv1.Selection{Kind: found, Key: key}, err
+}
+
+func (e *exporting) fromCluster(s *session, name string, out io.Writer) error {
+	cluster, err := s.cluster()
+	if err != nil {
+		return err
+	}
+	present, homes := make(map[string]string), []string(nil)
+	for _, kind := range cluster.GetKinds() {
+		for _, name := range append([]string{kind.GetName()}, kind.GetNames()...) {
+			present[name] = kind.GetName()
+		}
+		homes = append(homes, kind.GetHome())
+	}
+	of, err := exportedSelection(name, present, homes)
+	if err != nil {
+		return err
+	}
+	stream, err := s.Export(s.ctx, &adminv1.ExportRequest{Selection: of, WithHidden: e.withHidden})
+	if err != nil {
+		return s.Explain(err)
+	}
+	defer stream.Close()
+	const endMark, endBytes = "\n{\"type\":\"end\"", 128
+	for tail := []byte(nil); ; {
+		part, err := stream.Receive()
+		if errors.Is(err, io.EOF) && bytes.Contains(tail, []byte(endMark)) && bytes.HasSuffix(tail, []byte("\n")) { // a broken connection has that error, too
+			return nil
+		}
+		if err != nil {
+			return s.Explain(err)
+		}
+		if _, err := out.Write(part.GetData()); err != nil {
+			return err
+		}
+		tail = append(tail, part.GetData()...)
+		tail = append(tail[:0], tail[max(0, len(tail)-endBytes):]...)
+	}
+}
+
+func (e *exporting) fromStore(ctx context.Context, name string, out io.Writer) error {
+	var all []state.Store
+	for _, address := range e.from {
+		stores, err := storecopy.Open(ctx, address, e.cluster, true)
+		if err != nil {
+			return fmt.Errorf("--from: %w", err)
+		}
+		defer stores.Close()
+		all = append(all, stores.State)
+	}
+	store := spread.New(all...)
+	if err := store.Check(ctx); err != nil { // otherwise the actors of a further database would be missing unnoticed
+		return fmt.Errorf("nothing was exported: check --cluster, and give --from for each database of the cluster in their order: %w", err)
+	}
+	kinds, err := placement.StoredKinds(ctx, store)
+	if err != nil {
+		return err
+	}
+	present, homes := make(map[string]string), []string(nil)
+	for _, kind := range kinds {
+		for _, name := range kind.Names {
+			present[name] = kind.Identity
+		}
+		homes = append(homes, kind.Home)
+	}
+	of, err := exportedSelection(name, present, homes)
+	if err != nil {
+		return err
+	}
+	return export.Write(ctx, store, of, export.Options{WithHidden: e.withHidden, AtOneMoment: true}, out)
+}
+
+// exportTally passes an export on, and counts it.
+type exportTally struct {
+	out, report   io.Writer
+	reported      time.Time
+	actors, bytes int
+	// lacks is true if a line names something that is left out. tail has the latest bytes, because a text can span two writes.
+	lacks bool
+	tail  []byte
+}
+
+func (t *exportTally) Write(p []byte) (int, error) {
+	const actor, lacks = "\n{\"type\":\"actor\"", `,"lacks":["`
+	text := append(t.tail, p...)
+	t.actors, t.lacks = t.actors+bytes.Count(text, []byte(actor)), t.lacks || bytes.Contains(text, []byte(lacks))
+	t.tail, t.bytes = append(text[:0], text[max(0, len(text)-len(actor)+1):]...), t.bytes+len(p)
+	if time.Since(t.reported) >= progressInterval {
+		t.reported = time.Now()
+		fmt.Fprintf(t.report, "Exported %s so far\n", t)
+	}
+	return t.out.Write(p)
+}
+
+func (t *exportTally) String() string {
+	return plural(t.actors, "actor", "actors") + " in " + humanize.IBytes(uint64(t.bytes))
+}
