@@ -22,9 +22,10 @@ const momentTimeout = time.Minute
 var _ state.MomentStore = (*Store)(nil)
 
 // OpenMoment implements state.MomentStore with a transaction that only reads. Moments use at most an eighth of the connections, and
-// further ones wait. A moment is lost after five minutes without a read.
+// further ones wait. A moment is lost after five minutes without a read. A store with one connection has none.
 func (s *Store) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
-	if outer != s {
+	connections := s.connections.Pool.Config().MaxConns
+	if outer != s || connections < 2 { // a moment in the only connection would block all commits
 		return nil, state.ErrNoMoments
 	}
 	ctx, leave, err := s.connections.EnterSlot(ctx, s.moments, "other exports still read")
@@ -37,7 +38,7 @@ func (s *Store) OpenMoment(ctx context.Context, outer state.Store) (state.Moment
 	if s.noCollections != nil {
 		locks = lockActors
 	}
-	for range s.connections.Pool.Config().MaxConns + 1 { // each idle connection may be dead
+	for range connections + 1 { // each idle connection may be dead
 		var isDead bool
 		if isDead, err = m.begin(inSchema(s.schema, fmt.Sprintf(beginMoment, locks))); !isDead {
 			break
