@@ -62,7 +62,6 @@ func (r *Reader) nextRow() (isRecord bool, _ *Error) {
 	if problem := r.checkIsData(line, isFirst); problem != nil {
 		return false, problem
 	}
-	r.lineNumber = line
 	return true, r.build(c.layout, c.cells)
 }
 
@@ -204,17 +203,4 @@ func isTotal(text string) bool {
 		}
 	}
 	return false
-}
-
-// endCSV returns the faults that only the end of the file shows.
-func (r *Reader) endCSV() (faults []*Error) {
-	for _, b := range r.csv.layout.columns {
-		if m := b.marks; m.doubt != nil && (m.hasComma || !m.hasPoint && !r.trustsPoint) {
-			faults = append(faults, m.doubt)
-		}
-	}
-	if r.csv.total != nil {
-		faults = append(faults, r.csv.total)
-	}
-	return faults
 }

@@ -139,11 +139,11 @@ func (e *encoder) splitNumber(text string, isLiteral, isFloat bool) (n number, e
 	case !isComma:
 		m.hasPoint = true
 	case n == withComma:
-	case !isFloat || n.fraction == "":
+	case !isFloat || n.fraction == "" || len(e.doubtful) > MaxColumns:
 		return n, errors.New(askMark)
 	case m.doubt == nil:
 		m.doubt = e.column.fault(text, errors.New(askMark))
-		m.doubt.Line = e.lineNumber
+		m.doubt.Line, e.doubtful = e.lineNumber, append(e.doubtful, m)
 	}
 	return n, nil
 }

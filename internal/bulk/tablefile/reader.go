@@ -74,9 +74,7 @@ func (r *Reader) Next() (*Record, error) {
 		var problem *Error
 		switch r.record.Line = r.line; {
 		case r.text == "" && r.isEnd:
-			if r.stop = io.EOF; r.csv != nil {
-				r.late = r.endCSV()
-			}
+			r.stop, r.late = io.EOF, r.lateFaults()
 		case r.csv != nil:
 			isRecord, problem = r.nextRow()
 		default:
@@ -94,6 +92,19 @@ func (r *Reader) Next() (*Record, error) {
 		return nil, problem
 	}
 	return nil, r.stop
+}
+
+// lateFaults returns the faults that only the end of the file shows.
+func (r *Reader) lateFaults() (faults []*Error) {
+	for _, m := range r.doubtful {
+		if m.hasComma || !m.hasPoint && !r.trustsPoint {
+			faults = append(faults, m.doubt)
+		}
+	}
+	if r.csv != nil && r.csv.total != nil {
+		faults = append(faults, r.csv.total)
+	}
+	return faults
 }
 
 // Fields returns the fields that all records name, or nil for JSON Lines.
@@ -136,7 +147,7 @@ func (r *Reader) takeRecord(sizeOf func(text string, isEnd bool) int) string {
 // build makes the record of the cells of a line.
 func (r *Reader) build(l *layout, cells []cell) *Error {
 	record := &r.record
-	r.hidden, record.Fields = l.hidden, l.fields
+	r.lineNumber, r.hidden, record.Fields = record.Line, l.hidden, l.fields
 	problem := r.buildKey(l, cells)
 	if problem == nil {
 		record.Value, problem = r.appendNodes(record.Value[:0], l.nodes, cells)

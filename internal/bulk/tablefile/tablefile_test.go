@@ -139,6 +139,7 @@ func TestFurtherForms(t *testing.T) {
 		{"\xff\xfek\x00e\x00y\x00\n\x00a\x00b", "", "line 2` … `cut off"},
 		{"key,name\na," + strings.Repeat("x", MaxLine) + "\n", "", "line 2` … `4 MiB"},
 		{"key\n" + strings.Repeat("x", MaxKey+1) + "\n", "", "line 2` … `512"},
+		{`{"key":"a","rate":"1.234"}` + "\n" + `{"key":"b","rate":"0,5"}`, "", "line 1` … `--decimal"},
 		{`{"key":"a","grace":5}`, "", "line 1` … `no unit"},
 		{`{"key":"a","name":"x","name":"y"}`, "", "line 1` … `same field"},
 		{`{"key":"a","name":"\ud83d"}`, "", "line 1` … `half"},

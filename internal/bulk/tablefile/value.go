@@ -79,6 +79,8 @@ type encoder struct {
 	trustsPoint, isJSONLines bool
 	fields                   map[protoreflect.FieldDescriptor]*field
 	guarded, exponent        *regexp.Regexp
+	// doubtful has the columns with a number such as 1.234.
+	doubtful []*marks
 
 	// These describe the present record and value.
 	lineNumber, depth int
