@@ -124,6 +124,13 @@ func (r *Reader) giveRow(sort Sort, key string, value []byte) error {
 	if err := r.passRow(key); err != nil {
 		return err
 	}
+	return r.giveAt(sort, key, value)
+}
+
+func (r *Reader) giveAt(sort Sort, key string, value []byte) error {
+	if len(value) > collection.MaxRowBytes {
+		return fmt.Errorf("the row has %d bytes, and at most %d are possible", len(value), collection.MaxRowBytes)
+	}
 	r.give(Item{Sort: sort, Row: &statev1.ImportedRow{Collection: r.actor.collection, Key: []byte(key), Value: value}})
 	return nil
 }
@@ -163,11 +170,10 @@ func (r *Reader) readElement(l *line) error {
 		return nil
 	}
 	encoded, err := r.complete(l, t, true)
-	if err == nil {
-		key := collection.BacklogKey(l.Number - a.gaps[a.collection])
-		r.give(Item{Sort: Queued, Row: &statev1.ImportedRow{Collection: a.collection, Key: []byte(key), Value: encoded}})
+	if err != nil {
+		return err
 	}
-	return err
+	return r.giveAt(Queued, collection.BacklogKey(l.Number-a.gaps[a.collection]), encoded)
 }
 
 // lacksKey reports whether an old line names a field of the key as hidden.

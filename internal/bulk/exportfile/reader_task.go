@@ -66,8 +66,13 @@ func (r *Reader) passBeside(name string) error {
 	return nil
 }
 
-func (r *Reader) giveBeside(sort Sort, name string, value []byte) {
+// giveBeside gives a row beside the record. It applies the checks of the owner, so that no import stops in the middle.
+func (r *Reader) giveBeside(sort Sort, name string, value []byte) error {
+	if _, err := journal.ReadImported(name, value); err != nil {
+		return err
+	}
 	r.give(Item{Sort: sort, Row: &statev1.ImportedRow{Key: []byte(name), Value: value}})
+	return nil
 }
 
 func (r *Reader) readTask(l *line) error {
@@ -105,8 +110,7 @@ func (r *Reader) readTask(l *line) error {
 		of.sort = Message
 	}
 	r.noteIDs(of.sort)
-	r.giveBeside(of.sort, journal.RowOfTask(of.stored, l.Number, l.Name, t.GetMessage()), encoded)
-	return nil
+	return r.giveBeside(of.sort, journal.RowOfTask(of.stored, l.Number, l.Name, t.GetMessage()), encoded)
 }
 
 // closeGaps lets the row of a queue follow the elements that have moved up. q may be nil.
@@ -146,7 +150,7 @@ func (r *Reader) readStep(l *line) error {
 	}
 	encoded, err := r.complete(l, t, false)
 	if err == nil {
-		r.giveBeside(Step, name, encoded)
+		err = r.giveBeside(Step, name, encoded)
 	}
 	return err
 }
@@ -259,7 +263,7 @@ func (r *Reader) readKey(l *line) error {
 	}
 	encoded, err := encode(&statev1.KeyRow{Reply: reply})
 	if err == nil {
-		r.giveBeside(Key, name, encoded)
+		err = r.giveBeside(Key, name, encoded)
 	}
 	return err
 }

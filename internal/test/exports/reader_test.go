@@ -88,6 +88,8 @@ func TestEditedFiles(t *testing.T) {
 		{`"key":"acme/2"`, `"key":"acme/1"`, "appears twice"},
 		{`"key":"acme/2"`, `"key":"other/2"`, "does not belong to the selection"},
 		{`"key":"acme/1","name":"t"`, `"key":"acme/2","name":"t"`, "keep the lines of each actor together"},
+		{`"key":"acme/1","name":"t"`, `"key":"acme/1","name":""`, "its name has"},
+		{`"tea"`, `"` + strings.Repeat("a", 1<<20) + `"`, "line 5: the row has"},
 		{`"method":"Flow"`, `"method":"Gone"`, "has no method Gone"},
 		{`"tea"`, "\"t\xe9a\"", "line 5: it is not UTF-8"},
 		{`"tea"`, `"` + strings.Repeat("a", exportfile.MaxLine) + `"`, "line 5: it has more than"},
