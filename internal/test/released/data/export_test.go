@@ -1,0 +1,60 @@
+package data
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"testing"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/export"
+	"github.com/cajun-go/cajun/internal/bulk/exportfile"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/placement"
+)
+
+// TestExportOfOldBackups exports each kind of a store that only v0.4.0 has used, and reads the file for the present programs.
+func TestExportOfOldBackups(t *testing.T) {
+	thorough.Slow(t, "it needs etcd")
+	target := func(kind string) (exportfile.Target, error) {
+		d, err := protoregistry.GlobalFiles.FindDescriptorByName(protoreflect.FullName(kind))
+		service, _ := d.(protoreflect.ServiceDescriptor)
+		return exportfile.Target{Identity: kind, Service: service, Types: protoregistry.GlobalTypes}, err
+	}
+	for _, dump := range []string{"v0.4.0/etcd.txt", "v0.4.0/clerks-etcd.txt", "v0.4.0/forum-etcd.txt"} {
+		_, client := etcd(t, dump)
+		store, items := etcdStore(t, client), make(map[exportfile.Sort]int)
+		kinds, err := placement.StoredKinds(t.Context(), store)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, kind := range kinds {
+			file, of := new(bytes.Buffer), &adminv1.Selection{Kind: kind.Identity}
+			err := export.Write(t.Context(), store, of, export.Options{WithHidden: true, AtOneMoment: true}, file)
+			if errors.Is(err, export.ErrEmpty) {
+				continue
+			}
+			var r *exportfile.Reader
+			if err == nil {
+				r, err = exportfile.NewReader(file, exportfile.Options{Target: target})
+			}
+			for err == nil {
+				var item exportfile.Item
+				item, err = r.Next()
+				items[item.Sort]++
+			}
+			if err != io.EOF || r.Summary().MayLack || len(r.Summary().LeftOut) > 0 {
+				t.Errorf("%s, %s: the file is not whole: %v", dump, kind.Identity, err)
+			}
+			if err := export.Write(t.Context(), store, of, export.Options{}, io.Discard); !errors.Is(err, exportfile.ErrUnknownHidden) {
+				t.Errorf("%s, %s: the export without hidden fields has the error %v", dump, kind.Identity, err)
+			}
+		}
+		if items[exportfile.Actor] == 0 {
+			t.Errorf("%s has no actors", dump)
+		}
+	}
+}
