@@ -52,7 +52,7 @@ func (w *world) checkMessages() {
 	for a, b := range w.pairs() {
 		isCall := b.way == wayDo || b.way == wayGet
 		switch {
-		case isCall && a.from == nil && b.findsOwnLock():
+		case isCall && a.from == nil && b.findsOwnLock(), b.way != wayTell && w.mayBeHeld(a, b):
 		case a.way == wayTell && b.way == wayTell && !w.mayStepAside(a):
 			w.expectOrder(messagesInOrder, a, b)
 		case a.way == wayHint && (isCall || b.way == wayHint) && w.isCalm() && !w.has["overload"]:

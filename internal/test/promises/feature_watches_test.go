@@ -131,7 +131,7 @@ func (l *logReader) read(ctx context.Context, c *client) {
 }
 
 func (l *logReader) check(w *world) {
-	isDeleted := w.ttl > 0 || slices.ContainsFunc(w.runs, func(r *run) bool { return r.key == l.key && r.deletes })
+	isDeleted := w.ttl > 0 || len(w.holds[l.key]) > 0 || slices.ContainsFunc(w.runs, func(r *run) bool { return r.key == l.key && r.deletes })
 	w.expect(logsAreWhole, l.restarts == 0 || isDeleted || w.mayBeStale, "the log of %s has begun anew without a deletion", l.key)
 	if want := w.store.states[l.key].GetLastEntry(); want != nil {
 		w.expect(logsAreWhole, proto.Equal(l.last, want), "the reader of %s stays at {%v}, and lacks {%v}", l.key, l.last, want)

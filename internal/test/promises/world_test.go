@@ -48,6 +48,8 @@ type world struct {
 	// ledger is nil without the feature Sagas. turns has the request for each turn of its programs, by the name of the step.
 	ledger *trees.Ledger
 	turns  sync.Map
+	// holds has the times in which operators may have held each cell.
+	holds map[string][]*hold
 	// disturb causes faults until its context ends. It is nil in a calm history.
 	disturb func(context.Context)
 	// crashes counts the faults that may have ended a node. mayBeStale is true if a node may have been declared dead wrongly.

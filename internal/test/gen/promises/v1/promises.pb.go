@@ -174,7 +174,9 @@ type CellState struct {
 	Members   []string `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"`
 	LastEntry *Entry   `protobuf:"bytes,4,opt,name=last_entry,json=lastEntry,proto3" json:"last_entry,omitempty"`
 	// The latest run of OnActivate that has sent a message.
-	Greeting      int64 `protobuf:"varint,5,opt,name=greeting,proto3" json:"greeting,omitempty"`
+	Greeting int64 `protobuf:"varint,5,opt,name=greeting,proto3" json:"greeting,omitempty"`
+	// Only imports write it.
+	Repaired      int64 `protobuf:"varint,6,opt,name=repaired,proto3" json:"repaired,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -240,6 +242,13 @@ func (x *CellState) GetLastEntry() *Entry {
 func (x *CellState) GetGreeting() int64 {
 	if x != nil {
 		return x.Greeting
+	}
+	return 0
+}
+
+func (x *CellState) GetRepaired() int64 {
+	if x != nil {
+		return x.Repaired
 	}
 	return 0
 }
@@ -552,14 +561,15 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\x05Reply\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x03R\x03run\"\x1b\n" +
 	"\x05Proof\x12\x12\n" +
-	"\x04text\x18\x01 \x01(\tR\x04text\"\xc1\x01\n" +
+	"\x04text\x18\x01 \x01(\tR\x04text\"\xdd\x01\n" +
 	"\tCellState\x12\x18\n" +
 	"\x04last\x18\x01 \x01(\x03B\x04\xc0\xfd\x1b\x01R\x04last\x121\n" +
 	"\bdefaults\x18\x02 \x01(\v2\x15.promises.v1.DefaultsR\bdefaults\x12\x18\n" +
 	"\amembers\x18\x03 \x03(\tR\amembers\x121\n" +
 	"\n" +
 	"last_entry\x18\x04 \x01(\v2\x12.promises.v1.EntryR\tlastEntry\x12\x1a\n" +
-	"\bgreeting\x18\x05 \x01(\x03R\bgreeting\"&\n" +
+	"\bgreeting\x18\x05 \x01(\x03R\bgreeting\x12\x1a\n" +
+	"\brepaired\x18\x06 \x01(\x03R\brepaired\"&\n" +
 	"\bDefaults\x12\x1a\n" +
 	"\bcurrency\x18\x01 \x01(\tR\bcurrency\"\x80\x01\n" +
 	"\bCellRows\x128\n" +

@@ -239,7 +239,7 @@ var (
 			"boxes.v1.Box.Run":            "Run runs a function of the test.",
 			"boxes.v1.Box.Tell":           "Tell is Run as a message, which is given up after two failures.",
 			"boxes.v1.Box.Work":           "Work is Run in a queue, once in a day.",
-			"boxes.v1.Order.child":        "The key of the box that runs a child.",
+			"boxes.v1.Order.child":        "The key of the box that runs a child, without its home.",
 			"boxes.v1.Order.result_bytes": "The size of the result of the step.",
 		},
 	}
