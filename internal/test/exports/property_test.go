@@ -122,7 +122,9 @@ func (w world) fill(r seed.Random) map[string]*boxesv1.BoxState {
 	w.run("acme-2/1", add(1))
 	for _, key := range keys {
 		states[key] = randomState(r)
-		w.run(key, func(_ context.Context, b *box) error { return proto.Unmarshal(must(proto.Marshal(states[key])), b.state) })
+		w.run(key, func(_ context.Context, b *box) error {
+			return proto.Unmarshal(must(proto.Marshal(states[key])), b.state)
+		})
 	}
 	for _, key := range some() {
 		w.fillRows(r, key)
