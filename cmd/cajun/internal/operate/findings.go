@@ -163,7 +163,7 @@ func moving(c *adminv1.GetClusterResponse) (all []finding) {
 }
 
 // plural returns a number with the word for it.
-func plural[N int | uint32 | uint64](n N, one, many string) string {
+func plural[N int | int64 | uint32 | uint64](n N, one, many string) string {
 	if n == 1 {
 		return "1 " + one
 	}

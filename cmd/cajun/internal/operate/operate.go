@@ -20,7 +20,7 @@ func Add(root *cobra.Command, group string) Connector {
 	for _, cmd := range []*cobra.Command{
 		newStatus(g), newWaiting(g), newActors(g), newShow(g), newHistory(g), newDead(g), newTimers(g), newProcesses(g), newQueues(g),
 		newEvents(g), newCall(g), newApprovals(g), newPassivate(g), newDelete(g), newHome(g), newDrain(g), newIndexes(g), newRefresh(g),
-		newExport(g), newResetSchema(g), newDrop(g), newResume(g), newRelease(g),
+		newExport(g), newImport(g), newResetSchema(g), newDrop(g), newResume(g), newRelease(g),
 	} {
 		cmd.GroupID = group
 		root.AddCommand(cmd)

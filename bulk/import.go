@@ -1,0 +1,94 @@
+package bulk
+
+import (
+	"context"
+	"io"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/bulk/tablefile"
+)
+
+// Options has the flags of "cajun import", whose names are also in errors. The zero value imports an export, and overwrites nothing.
+type Options struct {
+	// Kind is the kind that CSV or JSON Lines of another system fill. It is empty for an export.
+	Kind string
+	// Actor is the key for all lines of such a file. Without it, a column has the keys.
+	Actor string
+	// Rows is the collection that gets the lines, and Call the method. Without both, the lines are states.
+	Rows, Call string
+	// Table says how such a file is read.
+	Table Table
+
+	// Replace overwrites what exists. With an export, it also deletes the actors of its home or kind that the file lacks.
+	Replace bool
+	// Update only changes what exists, and still has the values that the preview has read.
+	Update bool
+	// As gives the home or the actor of an export another name.
+	As Selection
+	// Hidden allows fields with debug_redact in the file.
+	Hidden bool
+	// Again begins anew, although an earlier import of the file was interrupted or has made its calls.
+	Again bool
+
+	// Folder keeps the plan and the progress, in a private folder for each import. The default is "cajun" in [os.UserCacheDir].
+	Folder string
+	// Progress is called often, from several goroutines but one call at a time. It may be nil.
+	Progress func(Progress)
+}
+
+type (
+	// Table has the flags that docs/import-files.md describes: Key, Columns, Ignore, SkipLines, Format, Delimiter, Encoding, Dates, Zone,
+	// Decimal, Null, Exact and Unescape.
+	Table = tablefile.Options
+	// Preview tells what an import would do. It has the counts Actors, Rows, Created, Changed, Unchanged, Deleted, Calls, Held and Refused,
+	// the first Examples and Refusals, and Notes for people. Continues is true if an import of the file was interrupted after Done actors.
+	Preview = importer.Preview
+	// Change is an example in a [Preview], with its Line, Kind, Key, Action and Fields.
+	Change = importer.Change
+	// FieldChange has the Name of a field, and its Old and New value for people. Hidden values are never shown.
+	FieldChange = importer.FieldChange
+	// Problem has the Reason why a Line, or the actor with a Kind and a Key, is not imported.
+	Problem = importer.Problem
+	// Result tells what an import has done. It has the counts Written, Deleted, Unchanged, Calls, Held and Failed, the first HeldActors and
+	// Problems, and Notes for people.
+	Result = importer.Result
+	// Progress has the Phase of an import, and how many lines or actors of a Total are Done. The Total is 0 if it is unknown.
+	Progress = importer.Progress
+)
+
+var (
+	// ErrRefused means that the [Preview] has refusals, so nothing was written.
+	ErrRefused = importer.ErrRefused
+	// ErrIncomplete means that an import has written all but the Problems of its [Result].
+	ErrIncomplete = importer.ErrIncomplete
+)
+
+// Import is a checked file. It is not for concurrent use.
+type Import struct{ checked *importer.Import }
+
+// Check reads a whole file into a plan on disk, and finds out what it would change. It writes nothing to the cluster, and its memory does
+// not grow with the file. Refused lines are no error: they are in the preview. Close the result.
+func Check(ctx context.Context, node *cajun.Node, file io.Reader, o Options) (*Import, error) {
+	options := importer.Options{Kind: o.Kind, Actor: o.Actor, Rows: o.Rows, Call: o.Call, Table: o.Table, Replace: o.Replace, Update: o.Update,
+		Hidden: o.Hidden, Again: o.Again, Folder: o.Folder, Report: o.Progress}
+	if o.As != (Selection{}) {
+		options.As = func(*adminv1.Selection) (*adminv1.Selection, error) { return o.As.message() }
+	}
+	checked, err := importer.Check(ctx, serviceOf(node), file, options)
+	if err != nil {
+		return nil, err
+	}
+	return &Import{checked}, nil
+}
+
+// Preview returns what Apply would do.
+func (m *Import) Preview() Preview { return m.checked.Preview() }
+
+// Apply makes the changes of the preview, once. See [ErrRefused] and [ErrIncomplete]. After any other error, also that of a cancelled
+// context, a part may be written. Close the import then, and check and apply the same file with the same options: it goes on from there.
+func (m *Import) Apply(ctx context.Context) (Result, error) { return m.checked.Apply(ctx) }
+
+// Close removes the plan, unless an interrupted import needs it. It may be called again.
+func (m *Import) Close() error { return m.checked.Close() }

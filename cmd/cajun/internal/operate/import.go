@@ -1,0 +1,259 @@
+package operate
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/bulk/operator"
+)
+
+// importFlags are the flags of "cajun import".
+type importFlags struct {
+	importer.Options
+	as        string
+	isPreview bool
+}
+
+func newImport(g *globals) *cobra.Command {
+	var f importFlags
+	cmd := consent.Require(&cobra.Command{
+		Use:   "import [KIND[/KEY]] FILE",
+		Short: "Restore an export, or load and repair data from CSV or JSON Lines",
+		Long: `Import a file of cajun export, or with a kind, CSV or JSON Lines of another system. The file -
+is the standard input. The command checks the whole file, shows what it would change, and asks.
+By default, it overwrites nothing. After an interruption, the same command goes on.
+
+Imported timers, messages, queues and processes wait for cajun release.
+
+Here --key names a column, so set the key of a client certificate in CAJUN_KEY. The command needs
+the right Bulk.`,
+		Example: "  cajun import acme.jsonl --hidden --replace\n  cajun import acme.jsonl --as tenant/acme-test\n" +
+			"  cajun import Customer customers.csv --key id\n  cajun import Customer payments.csv --key customer --rows payments\n" +
+			"  cajun import Customer fixes.csv --key id --update",
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) != 1 && len(args) != 2 {
+				return errors.New("name a file of cajun export, or a kind and a file, as in: cajun import Customer customers.csv --key id")
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			g.Key = os.Getenv("CAJUN_KEY") // the flag with this name is the column
+			return g.run(f.run)(cmd, args)
+		},
+	})
+	flags := cmd.Flags()
+	flags.BoolVar(&f.Replace, "replace", false, "overwrite what exists; an export also deletes the actors of its home or kind that it lacks")
+	flags.BoolVar(&f.Update, "update", false, "change only what exists, and only if it still has the values of the preview")
+	flags.StringVar(&f.as, "as", "", "import a home or an actor under this `name`, such as tenant/acme-test")
+	flags.StringVar(&f.Rows, "rows", "", "the `collection` that gets the lines, in place of the state")
+	flags.StringVar(&f.Call, "call", "", "give each line to this `method`, exactly once")
+	flags.BoolVar(&f.Hidden, "hidden", false, "allow fields with debug_redact, which needs the right for them")
+	flags.BoolVar(&f.isPreview, "preview", false, "only check the file, and show what it would change")
+	flags.BoolVar(&f.Again, "again", false, "begin anew, although an import of this file was interrupted or has made its calls")
+	f.Table.Bind(flags)
+	return cmd
+}
+
+// options resolves the names in the arguments and flags.
+func (f *importFlags) options(s *session, args []string) (o importer.Options, err error) {
+	o = f.Options
+	for _, name := range []string{"as", "rows", "call"} {
+		if flag := s.cmd.Flags().Lookup(name); flag.Changed && flag.Value.String() == "" {
+			return o, fmt.Errorf("nothing was written, because --%s is empty", name)
+		}
+	}
+	if len(args) == 2 {
+		if o.Kind, o.Actor, err = kindOrActor(s, args[0]); err != nil {
+			return o, err
+		}
+	}
+	if f.as != "" {
+		cluster, err := s.cluster()
+		if err != nil {
+			return o, err
+		}
+		o.As = func(*adminv1.Selection) (*adminv1.Selection, error) {
+			return operator.ParseSelection(f.as, cluster.GetKinds())
+		}
+	}
+	last := time.Now()
+	o.Report = func(p importer.Progress) {
+		if time.Since(last) < progressInterval {
+			return
+		} else if last = time.Now(); p.Total > 0 {
+			s.warn("%s: %d of %d", p.Phase, p.Done, p.Total)
+		} else {
+			s.warn("%s: %d", p.Phase, p.Done)
+		}
+	}
+	o.Explain = func(err error) error { return s.Explain(explainOlder(err)) }
+	return o, nil
+}
+
+func (f *importFlags) run(s *session, args []string) (err error) {
+	o, err := f.options(s, args)
+	if err != nil {
+		return err
+	}
+	in := s.cmd.InOrStdin()
+	if name := args[len(args)-1]; name != "-" {
+		file, err := os.Open(name)
+		if err != nil {
+			return fmt.Errorf("nothing was written: %w", err)
+		}
+		defer file.Close()
+		in = file
+	}
+	checked, err := importer.Check(s.ctx, s.Client, in, o)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, checked.Close()) }()
+	report := importReport{Preview: checked.Preview()}
+	people := s.out
+	if s.output == asJSON {
+		people = s.cmd.ErrOrStderr()
+		defer func() { err = errors.Join(err, report.print(s.out)) }()
+	}
+	printImportPreview(people, report.Preview, o)
+	switch p := report.Preview; {
+	case p.Refused > 0:
+		return importer.ErrRefused
+	case f.isPreview:
+		return nil
+	case p.Created+p.Changed+p.Deleted+p.Calls == 0:
+		_, err := fmt.Fprintln(people, "There is nothing to write.")
+		return err
+	}
+	if err := consent.Ask(s.cmd, consent.Text("Import this?")); err != nil {
+		return err
+	}
+	result, err := checked.Apply(s.ctx)
+	report.Result = &result
+	printImportResult(people, result, cmp.Or(checked.Selection(), o.Kind))
+	return err
+}
+
+// importReport is the output as JSON. It has no result if nothing was begun.
+type importReport struct {
+	Preview importer.Preview `json:"preview"`
+	Result  *importer.Result `json:"result"`
+}
+
+func (r *importReport) print(out io.Writer) error {
+	text, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+	return indent(out, text)
+}
+
+func printImportPreview(out io.Writer, p importer.Preview, o importer.Options) {
+	if p.Continues {
+		fmt.Fprintf(out, "This continues an interrupted import of the file, which has finished %s. --again begins anew. Its preview was:\n\n",
+			plural(p.Done, "actor", "actors"))
+	}
+	one, many, changed := "actor", "actors", "replace"
+	if o.Kind != "" {
+		one, many, changed = "state", "states", "change"
+	}
+	if o.Rows != "" {
+		one, many = "row", "rows"
+	}
+	if p.Actors > 0 {
+		fmt.Fprintf(out, "The file has %s and %s.\n", plural(p.Actors, "actor", "actors"), plural(p.Rows, "row", "rows"))
+	}
+	for _, c := range []struct {
+		what  string
+		count int64
+	}{{"create", p.Created}, {changed, p.Changed}, {"delete", p.Deleted}, {"unchanged", p.Unchanged}} {
+		if c.count > 0 {
+			fmt.Fprintf(out, "  %-10s %s\n", c.what, plural(c.count, one, many))
+		}
+	}
+	if p.Calls > 0 {
+		fmt.Fprintf(out, "  %-10s %s\n", "call", plural(p.Calls, "time", "times"))
+	}
+	if p.Held > 0 {
+		fmt.Fprintf(out, "  %-10s the timers, messages, queues and processes of %s\n", "hold", plural(p.Held, "actor", "actors"))
+	}
+	if len(p.Examples) > 0 && p.Refused == 0 {
+		fmt.Fprintln(out, "\nFor example:")
+		for _, c := range p.Examples {
+			fmt.Fprintf(out, "  %s\n", human.Clean(describeImportChange(c)))
+		}
+	}
+	printImportNotes(out, p.Notes)
+	printImportProblems(out, "Refused", p.Refusals, p.Refused)
+}
+
+func describeImportChange(c importer.Change) string {
+	text := c.Action + " " + actorName(c.Kind, c.Key)
+	if c.Line > 0 {
+		text += fmt.Sprintf(" (line %d)", c.Line)
+	}
+	var fields []string
+	for _, f := range c.Fields {
+		if c.Action == "change" {
+			fields = append(fields, fmt.Sprintf("%s %s -> %s", f.Name, cmp.Or(f.Old, "(none)"), cmp.Or(f.New, "(none)")))
+		} else {
+			fields = append(fields, f.Name+" "+f.New)
+		}
+	}
+	if fields == nil {
+		return text
+	}
+	return text + ": " + strings.Join(fields, ", ")
+}
+
+func printImportNotes(out io.Writer, notes []string) {
+	if len(notes) > 0 {
+		fmt.Fprintln(out)
+	}
+	for _, note := range notes {
+		fmt.Fprintln(out, human.Clean(note))
+	}
+}
+
+func printImportProblems(out io.Writer, title string, problems []importer.Problem, all int64) {
+	if all > 0 {
+		fmt.Fprintf(out, "\n%s:\n", title)
+	}
+	for _, p := range problems {
+		fmt.Fprintf(out, "  %s\n", human.Clean(p.String()))
+	}
+	if more := all - int64(len(problems)); more > 0 {
+		fmt.Fprintf(out, "  and %d more\n", more)
+	}
+}
+
+func printImportResult(out io.Writer, r importer.Result, selection string) {
+	fmt.Fprintln(out)
+	if r.Calls > 0 {
+		fmt.Fprintf(out, "Made %s.\n", plural(r.Calls, "call", "calls"))
+	}
+	if r.Written+r.Unchanged > 0 {
+		fmt.Fprintf(out, "Imported %s.\n", plural(r.Written+r.Unchanged, "actor", "actors"))
+	}
+	if r.Deleted > 0 {
+		fmt.Fprintf(out, "Deleted %s.\n", plural(r.Deleted, "actor", "actors"))
+	}
+	if r.Held > 0 {
+		fmt.Fprintf(out, "The work of %s is held, such as that of %s. Look at it with cajun waiting and cajun show, and then run: cajun release %s\n",
+			plural(r.Held, "actor", "actors"), human.Clean(strings.Join(r.HeldActors, ", ")), human.Clean(selection))
+	}
+	printImportNotes(out, r.Notes)
+	printImportProblems(out, "Failed", r.Problems, r.Failed)
+}

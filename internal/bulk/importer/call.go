@@ -1,0 +1,91 @@
+package importer
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// This file gives lines to a method.
+
+// lineCall is the call for a line.
+type lineCall struct {
+	line int64
+	*adminv1.KeyedCall
+}
+
+// call makes the calls of a batch. The requests follow each other, so each actor gets its lines in their order.
+func (m *Import) call(ctx context.Context, batch []*planned) (entry, error) {
+	e := entry{Actors: int64(len(batch)), Result: new(Result)}
+	callAll := func(steps ...*planned) error {
+		var calls []lineCall
+		for _, s := range steps {
+			for i, line := range s.lines {
+				key := fmt.Sprintf("import-%016x-%d", m.head.Run, line)
+				calls = append(calls, lineCall{line, &adminv1.KeyedCall{Key: s.key, Request: s.step.GetRows()[i].GetValue(), CallKey: key}})
+			}
+		}
+		for some := range slices.Chunk(calls, batchActors) {
+			if err := m.callEach(ctx, some, e.Result); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	for part, err := range m.folder.partsOf(batch[0]) {
+		if err == nil {
+			err = callAll(part)
+		}
+		if err != nil {
+			return e, err
+		}
+	}
+	return e, callAll(batch...)
+}
+
+// callEach makes calls until each has succeeded, or has failed for good.
+func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) error {
+	for progressed, attempt := time.Now(), 1; ; attempt++ {
+		request := &adminv1.CallEachRequest{Kind: m.head.Kind, Method: m.head.Method, Run: m.head.Run}
+		for _, c := range open {
+			request.Calls = append(request.Calls, c.KeyedCall)
+		}
+		reply, err := ask(ctx, &m.client, finishing(m.service.CallEach), request)
+		if err != nil {
+			return err
+		} else if len(reply.GetResults()) != len(open) {
+			return errBadAnswer
+		}
+		var again []lineCall
+		var stuck error
+		isOverloaded := false
+		for i, got := range reply.GetResults() {
+			of, failure := actor{m.head.Kind, open[i].GetKey()}, got.GetFailure()
+			switch code := connect.Code(failure.GetCode()); {
+			case failure.GetIsTransient():
+				again, stuck = append(again, open[i]), cmp.Or(stuck, notAnswered(of, failure))
+				isOverloaded = isOverloaded || code == connect.CodeResourceExhausted
+			case failure != nil:
+				result.fail(open[i].line, of, fmt.Sprintf("%s: %s", code, failure.GetMessage()))
+			default:
+				result.Calls++
+			}
+		}
+		switch {
+		case len(again) == 0:
+			return nil
+		case len(again) < len(open):
+			progressed, attempt = time.Now(), 1
+		case time.Since(progressed) > patience:
+			return stuck
+		}
+		open = again
+		m.pause(ctx, attempt, isOverloaded)
+	}
+}

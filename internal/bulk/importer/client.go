@@ -1,0 +1,214 @@
+package importer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"sync/atomic"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file makes requests, and repeats them while that can help.
+
+const (
+	// requestTimeout limits one request. patience limits the repeats without any progress.
+	requestTimeout = time.Minute
+	patience       = 2 * time.Minute
+	// busyTimeout is how long an actor may go on with its earlier work.
+	busyTimeout = time.Minute
+	// stopTimeout is how long a write may go on after a cancellation, so that its result is known.
+	stopTimeout = 3 * time.Second
+
+	// batchActors is the most actors or calls in a request, and inFlight the most requests at once. The owners share commits among them.
+	batchActors = 256
+	inFlight    = 8
+	// batchRows and batchBytes limit a request with several actors. batchOverhead is what each adds. They do not depend on the node, because
+	// the log names batches.
+	batchRows, batchBytes, batchOverhead = 4096, 512 << 10, 64
+)
+
+func backoff() sleep.Backoff {
+	return sleep.Backoff{First: 20 * time.Millisecond, Longest: 2 * time.Second, Jitter: sleep.AroundStep}
+}
+
+// client calls the service.
+type client struct {
+	service             Service
+	explain             func(error) error
+	stepRows, stepBytes int
+	// calmUntil is the time in Unix nanoseconds before which no request begins, because the cluster is overloaded.
+	calmUntil atomic.Int64
+}
+
+// isFull reports whether a step or a request has no room for a further row of a size.
+func (c *client) isFull(rows, bytes, further int) bool {
+	return bytes > 0 && (rows >= c.stepRows || bytes+further > c.stepBytes)
+}
+
+func (c *client) explained(err error) error {
+	if c.explain == nil || err == nil {
+		return err
+	}
+	return c.explain(err)
+}
+
+func once[Q, R any](ctx context.Context, method func(context.Context, *Q) (*R, error), request *Q) (*R, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	return method(ctx, request)
+}
+
+// finishing returns a method whose requests go on for stopTimeout after the end of their context.
+func finishing[Q, R any](method func(context.Context, *Q) (*R, error)) func(context.Context, *Q) (*R, error) {
+	return func(ctx context.Context, request *Q) (*R, error) {
+		longer, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
+		defer cancel()
+		defer context.AfterFunc(ctx, func() { sleep.For(longer, stopTimeout); cancel() })()
+		return method(longer, request)
+	}
+}
+
+// ask makes a request until it has an answer, or an error that a repeat does not change.
+func ask[Q, R any](ctx context.Context, c *client, method func(context.Context, *Q) (*R, error), request *Q) (*R, error) {
+	for began, attempt := time.Now(), 1; ; attempt++ {
+		if wait := time.Until(time.Unix(0, c.calmUntil.Load())); wait > 0 {
+			sleep.For(ctx, wait)
+		}
+		if ctx.Err() != nil {
+			return nil, context.Cause(ctx)
+		}
+		reply, err := once(ctx, method, request)
+		switch {
+		case err == nil:
+			return reply, nil
+		case ctx.Err() != nil:
+			return nil, context.Cause(ctx)
+		case !isTransient(err) || time.Since(began) > patience:
+			return nil, c.explained(err)
+		}
+		c.pause(ctx, attempt, connect.CodeOf(err) == connect.CodeResourceExhausted)
+	}
+}
+
+// pause waits before a repeat. If the cluster is overloaded, all other requests wait, too.
+func (c *client) pause(ctx context.Context, attempt int, isOverloaded bool) {
+	wait := backoff().Pause(attempt)
+	if until := time.Now().Add(wait).UnixNano(); isOverloaded && until > c.calmUntil.Load() {
+		c.calmUntil.Store(until)
+	}
+	sleep.For(ctx, wait)
+}
+
+func isTransient(err error) bool {
+	switch connect.CodeOf(err) {
+	case connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeResourceExhausted, connect.CodeAborted, connect.CodeCanceled:
+		return true
+	}
+	_, isLost := errors.AsType[*net.OpError](err)
+	return isLost || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded)
+}
+
+var errBadAnswer = errors.New("the answer of the node does not fit the request: use the command in the version of the nodes")
+
+// answer is the result of a step, or a failure that a repeat does not change.
+type answer struct {
+	*statev1.ImportResult
+	failure *adminv1.BulkFailure
+}
+
+// send brings one step to each actor. It repeats those that fail for now, and those that are busy until busyFor is over.
+func (c *client) send(ctx context.Context, actors []*adminv1.ActorSteps, busyFor time.Duration) ([]answer, error) {
+	answers, open := make([]answer, len(actors)), make([]int, len(actors))
+	for i := range open {
+		open[i] = i
+	}
+	for began, progressed, attempt := time.Now(), time.Now(), 1; ; attempt++ {
+		request := new(adminv1.ImportRequest)
+		for _, i := range open {
+			request.Actors = append(request.Actors, actors[i])
+		}
+		reply, err := ask(ctx, c, finishing(c.service.Import), request)
+		if err != nil {
+			return nil, err
+		} else if len(reply.GetActors()) != len(open) {
+			return nil, errBadAnswer
+		}
+		var again []int
+		var stuck error
+		isOverloaded := false
+		for n, got := range reply.GetActors() {
+			i, failure := open[n], got.GetFailure()
+			switch answers[i] = (answer{got.GetResult(), failure}); {
+			case failure.GetIsTransient() || failure == nil && got.GetAnswered() == 0:
+				again, stuck = append(again, i), notAnswered(actor{actors[i].GetKind(), actors[i].GetKey()}, failure)
+				isOverloaded = isOverloaded || connect.Code(failure.GetCode()) == connect.CodeResourceExhausted
+			case got.GetResult().GetOutcome() == statev1.ImportResult_OUTCOME_BUSY && time.Since(began) < busyFor:
+				again = append(again, i)
+			default:
+				progressed = time.Now()
+			}
+		}
+		if open = again; len(open) == 0 {
+			return answers, nil
+		} else if stuck != nil && time.Since(progressed) > patience {
+			return nil, stuck
+		}
+		c.pause(ctx, attempt, isOverloaded)
+	}
+}
+
+func notAnswered(a actor, failure *adminv1.BulkFailure) error {
+	if failure == nil {
+		return fmt.Errorf("%s has not answered for %s: look at cajun status", a, patience)
+	}
+	return fmt.Errorf("%s has failed for %s: %s", a, patience, failure.GetMessage())
+}
+
+// listStored calls f for each actor of a selection that has data or work.
+func (c *client) listStored(ctx context.Context, of *adminv1.Selection, f func(*adminv1.StoredActor) error) error {
+	return eachPage(f, func(token string) (page, error) {
+		return ask(ctx, c, c.service.ListStored, &adminv1.ListStoredRequest{Selection: of, PageToken: token})
+	})
+}
+
+// listHeld calls f for each held actor of a selection.
+func (c *client) listHeld(ctx context.Context, of *adminv1.Selection, f func(*adminv1.StoredActor) error) error {
+	return eachPage(f, func(token string) (page, error) {
+		return ask(ctx, c, c.service.ListHeld, &adminv1.ListHeldRequest{Selection: of, PageToken: token})
+	})
+}
+
+type page interface {
+	GetActors() []*adminv1.StoredActor
+	GetNextPageToken() string
+}
+
+func eachPage(f func(*adminv1.StoredActor) error, read func(token string) (page, error)) error {
+	for token := ""; ; {
+		p, err := read(token)
+		if err != nil {
+			return err
+		}
+		for _, a := range p.GetActors() {
+			if err := f(a); err != nil {
+				return err
+			}
+		}
+		if token = p.GetNextPageToken(); token == "" {
+			return nil
+		}
+	}
+}
+
+// bare returns a step that has only an action.
+func bare(a actor, action statev1.ImportStep_Action) *adminv1.ActorSteps {
+	return &adminv1.ActorSteps{Kind: a.kind, Key: a.key, Steps: []*statev1.ImportStep{{Action: action}}}
+}

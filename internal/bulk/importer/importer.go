@@ -1,0 +1,221 @@
+// Package importer checks a file, describes what it would change, and applies it. It is a client of the BulkService.
+//
+// Check reads the file once, and writes a plan into a private folder. Apply only reads that plan, so it cannot differ from its preview. A
+// log in the folder has what is confirmed, so the same import goes on after a kill.
+package importer
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/spool"
+	"github.com/cajun-go/cajun/internal/bulk/tablefile"
+)
+
+// Service is the part of the BulkService that an import calls.
+type Service interface {
+	PrepareImport(context.Context, *adminv1.PrepareImportRequest) (*adminv1.PrepareImportResponse, error)
+	CheckImport(context.Context, *adminv1.CheckImportRequest) (*adminv1.CheckImportResponse, error)
+	ListStored(context.Context, *adminv1.ListStoredRequest) (*adminv1.ListStoredResponse, error)
+	ListHeld(context.Context, *adminv1.ListHeldRequest) (*adminv1.ListHeldResponse, error)
+	Import(context.Context, *adminv1.ImportRequest) (*adminv1.ImportResponse, error)
+	CallEach(context.Context, *adminv1.CallEachRequest) (*adminv1.CallEachResponse, error)
+}
+
+// Options has the arguments and flags of "cajun import".
+type Options struct {
+	// Kind is the full name of the kind that a table fills, and is empty for an export. Actor is the key of all lines, or empty.
+	Kind, Actor string
+	// Rows names a collection, and Call a method.
+	Rows, Call      string
+	Table           tablefile.Options
+	Replace, Update bool
+	Hidden          bool
+	// As returns the new name of the home or the actor of an export. It may be nil.
+	As func(of *adminv1.Selection) (*adminv1.Selection, error) `json:"-"`
+	// Again forgets an earlier import of the same file.
+	Again bool `json:"-"`
+	// Folder has the folders of all imports. It is empty for one in the user's cache.
+	Folder string `json:"-"`
+	// Report gets the progress, one call at a time. It may be nil.
+	Report func(Progress) `json:"-"`
+	// Explain rewrites the error of a request for people. It may be nil.
+	Explain func(error) error `json:"-"`
+}
+
+func (o Options) check() error {
+	switch {
+	case o.Kind == "" && (o.Update || o.Rows+o.Call+o.Actor != "" || !o.Table.IsZero()):
+		return errors.New("these flags are for CSV and JSON Lines of other systems: name the kind before such a file")
+	case o.Kind != "" && o.As != nil:
+		return errors.New("--as is only for a file of cajun export")
+	case o.Replace && o.Update:
+		return errors.New("--replace and --update exclude each other")
+	case o.Call != "" && (o.Replace || o.Update || o.Rows != ""):
+		return errors.New("--call excludes --replace, --update and --rows, because the method decides what is written")
+	}
+	return nil
+}
+
+var (
+	// ErrRefused means that the preview has refusals, so nothing was written.
+	ErrRefused = errors.New("nothing was written, because the import is refused")
+	// ErrIncomplete means that an import has come to its end, but has not written the lines or actors in Result.Problems.
+	ErrIncomplete = errors.New("the import is incomplete")
+)
+
+// Import is a checked file. Call Close at the end. It is not for concurrent use.
+type Import struct {
+	client
+	options Options
+	folder  *folder
+	head    head
+	log     *log
+	// selection is set while an export is read.
+	selection string
+	// isUsed is true after Apply or Close.
+	isUsed bool
+}
+
+// head is what a plan has beside its actors.
+type head struct {
+	Run     uint64
+	Preview Preview
+	// Kind and Method are set for calls.
+	Kind, Method string
+	// Restores is what the import replaces as a whole, or nil.
+	Restores *adminv1.Selection
+	// Planned is the number of the actors in the plan.
+	Planned int64
+}
+
+// source is a file of one of the two sorts.
+type source interface {
+	// read adds all lines to the sorter, and returns what else decides the result besides the options.
+	read(ctx context.Context, file io.Reader, to *spool.Sorter) (identity string, _ error)
+	// plan checks the lines against the cluster.
+	plan(ctx context.Context, lines *spool.Sorter, p *planner) error
+}
+
+// Check reads a whole file, and finds out what it would change. It writes nothing to the cluster. Lines that are refused are no error: they
+// are in the preview, and Apply then refuses to begin.
+func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *Import, err error) {
+	if err := o.check(); err != nil {
+		return nil, err
+	}
+	m := &Import{client: client{service: service, explain: o.Explain}, options: o}
+	defer func() {
+		if err != nil {
+			err = errors.Join(fmt.Errorf("nothing was written: %w", err), m.Close())
+		}
+	}()
+	cluster, err := once(ctx, service.PrepareImport, new(adminv1.PrepareImportRequest))
+	if err != nil {
+		return nil, m.explained(err)
+	}
+	m.stepRows, m.stepBytes = max(int(cluster.GetStepRows()), 1), int(cluster.GetStepBytes())
+	root, err := openRoot(o.Folder)
+	if err != nil {
+		return nil, err
+	}
+	lines := spool.NewSorter(root)
+	defer lines.Close()
+	var from source = &exported{Import: m}
+	if o.Kind != "" {
+		from = &table{Import: m}
+	}
+	hash := sha256.New()
+	identity, err := from.read(ctx, io.TeeReader(file, hash), lines)
+	if err != nil || m.head.Preview.Refused > 0 {
+		return orNil(m, err)
+	}
+	settings, _ := json.Marshal([]any{planFormat, cluster.GetClusterId(), identity, o}) // it has only texts and numbers
+	if m.folder, err = lockFolder(root, fmt.Sprintf("%.16x", sha256.Sum256(hash.Sum(settings)))); err != nil {
+		return nil, err
+	}
+	if isResumed, err := m.resume(); isResumed || err != nil {
+		return orNil(m, err)
+	}
+	return orNil(m, m.makePlan(ctx, from, lines, root))
+}
+
+func orNil(m *Import, err error) (*Import, error) {
+	if err != nil {
+		return nil, err
+	}
+	return m, nil
+}
+
+func (m *Import) makePlan(ctx context.Context, from source, lines *spool.Sorter, root string) error {
+	var random [8]byte
+	_, _ = rand.Read(random[:]) // it never fails
+	m.head.Run = binary.BigEndian.Uint64(random[:]) | 1
+	p, err := newPlanner(m, root)
+	if err != nil {
+		return err
+	}
+	if err = from.plan(ctx, lines, p); err == nil {
+		err = p.finish(ctx)
+	}
+	p.close()
+	m.head.Preview.sortRefusals()
+	return err
+}
+
+// resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
+func (m *Import) resume() (bool, error) {
+	earlier, err := readLog(m.folder.path(logFile))
+	switch {
+	case m.options.Again:
+	case err != nil:
+		return false, fmt.Errorf("the progress of an earlier import of this file cannot be read: add --again to begin anew: %w", err)
+	case earlier == nil:
+	case !earlier.ended.IsZero():
+		return false, fmt.Errorf("an import has already given this file to %s, at %s: add --again to call each line once more",
+			m.options.Call, earlier.ended.Format(time.RFC3339))
+	case earlier.isRecent():
+		m.log, m.head = earlier, earlier.head
+		m.head.Preview.Continues, m.head.Preview.Done = true, earlier.actors
+		return true, nil
+	case m.options.Call != "":
+		return false, fmt.Errorf("an import of this file was interrupted at %s, after at least %d calls. It cannot go on, because idempotency keys "+
+			"last only a day: remove the lines that were called from the file, or add --again to call all lines once more",
+			earlier.latest.Format(time.RFC3339), earlier.result.Calls)
+	default:
+		m.head.Preview.note("An import of this file was interrupted at %s. That is too long ago to go on, so this one begins anew.",
+			earlier.latest.Format(time.RFC3339))
+	}
+	if m.options.Again && (earlier != nil || err != nil) {
+		m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done.")
+	}
+	return false, nil
+}
+
+// Preview returns what Apply would do.
+func (m *Import) Preview() Preview { return m.head.Preview }
+
+// Selection returns what the file of an export covers, as "cajun release" takes it. It is empty for other files.
+func (m *Import) Selection() string { return m.selection }
+
+// Close removes the plan, unless Apply was interrupted and can go on. It may be called again.
+func (m *Import) Close() error {
+	f := m.folder
+	if m.folder, m.isUsed = nil, true; f == nil {
+		return nil
+	}
+	return errors.Join(m.log.close(), f.close())
+}
+
+func (m *Import) report(phase string, done, total int64) {
+	if m.options.Report != nil {
+		m.options.Report(Progress{phase, done, total})
+	}
+}

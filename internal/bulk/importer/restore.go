@@ -1,0 +1,263 @@
+package importer
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"os"
+	"path/filepath"
+	"time"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/bulk/spool"
+)
+
+// This file prepares the replacement of several actors, so that no transaction and no message joins data from before and after it.
+//
+// All actors are held first, while they take calls, so that their messages arrive. Then all refuse calls. Each one takes calls again when
+// it is replaced, and so it can only meet replaced ones.
+
+const (
+	// maxRounds limits the searches for actors that have appeared, and the attempts to close all actors.
+	maxRounds = 5
+	// closedBusyTimeout is how long closed actors wait for a busy one. Its messages may be for them.
+	closedBusyTimeout = 2 * time.Second
+	// releaseTimeout limits the release after a cancellation.
+	releaseTimeout = 30 * time.Second
+)
+
+// busyError means that an actor goes on with its earlier work.
+type busyError struct{ Problem }
+
+func (e busyError) Error() string { return e.String() }
+
+// noteHolds writes heldFile, whose value for a closed actor is not empty, and an empty lateFile.
+func (m *Import) noteHolds(ctx context.Context) error {
+	sorted := spool.NewSorter(filepath.Dir(m.folder.name))
+	defer sorted.Close()
+	identities := make(map[string]string) // a console lists the present names
+	err := m.listHeld(ctx, m.head.Restores, func(a *adminv1.StoredActor) error {
+		if identities[a.GetKind()] == "" {
+			k, err := m.kind(ctx, a.GetKind())
+			if err != nil {
+				return err
+			}
+			identities[a.GetKind()] = k.Identity
+		}
+		var value []byte
+		if a.GetIsClosed() {
+			value = []byte{1}
+		}
+		return sorted.Add(appendName(nil, identities[a.GetKind()], a.GetKey()), value)
+	})
+	if err := cmp.Or(err, sorted.Sort(ctx), os.WriteFile(m.folder.path(lateFile), nil, 0o600)); err != nil {
+		return err
+	}
+	w, err := spool.Create(m.folder.path(heldFile))
+	if err != nil {
+		return err
+	}
+	return errors.Join(eachSorted(sorted, w.Add), w.Close())
+}
+
+// prepareRestore makes all steps before the first replacement.
+func (m *Import) prepareRestore(ctx context.Context) error {
+	err := m.eachBatch(ctx, m.folder.steps(actorsFile, 0), m.counting("staging", m.head.Planned, func(ctx context.Context, batch []*planned) error {
+		got, err := m.stage(ctx, batch[0])
+		if err == nil && got.failure != nil { // the last step stages lost rows again
+			err = errors.New(Problem{batch[0].line, batch[0].kind, batch[0].key, reasonOf(batch[0], got)}.String())
+		}
+		return err
+	}))
+	if err != nil {
+		return err
+	}
+	mark := entry{Replaces: true}
+	for round := 1; ; round++ {
+		if m.head.Restores.GetKey() == "" { // so few are left for the time in which the actors are closed
+			if _, _, err := m.findLate(ctx); err != nil {
+				return err
+			}
+		}
+		if err := m.putAll(ctx, statev1.ImportStep_ACTION_HOLD, busyTimeout, actorsFile, lateFile); err != nil {
+			return err
+		}
+		if m.head.Restores.GetKey() == "" {
+			err = m.closeAll(ctx, &mark)
+		}
+		if _, isBusy := errors.AsType[busyError](err); err == nil && ctx.Err() == nil {
+			return m.log.add(mark, nil)
+		} else if !isBusy || round == maxRounds {
+			return cmp.Or(err, context.Cause(ctx))
+		}
+		if err := m.reopen(ctx); err != nil {
+			return err
+		}
+	}
+}
+
+// reopen lets all actors take calls. It waits for none, because a busy one may wait for another one that is still closed.
+func (m *Import) reopen(ctx context.Context) error {
+	return m.putAll(ctx, statev1.ImportStep_ACTION_HOLD, 0, actorsFile, lateFile)
+}
+
+// closeAll closes the held actors, and then those that have appeared meanwhile.
+func (m *Import) closeAll(ctx context.Context, mark *entry) error {
+	if err := m.putAll(ctx, statev1.ImportStep_ACTION_CLOSE, closedBusyTimeout, actorsFile, lateFile); err != nil {
+		return err
+	}
+	for range maxRounds {
+		all, found, err := m.findLate(ctx)
+		if mark.Late = all; err != nil || found == 0 {
+			return err
+		}
+		if err := m.putAll(ctx, statev1.ImportStep_ACTION_CLOSE, closedBusyTimeout, lateFile); err != nil {
+			return err
+		}
+	}
+	mark.Result = &Result{Notes: []string{"Calls have created actors in " + describeSelection(m.head.Restores) + " all the time. " +
+		"The last ones of these may have stayed, although the file lacks them."}}
+	return nil
+}
+
+// putAll holds or closes the actors in some files. An actor that is busy is an error after busyFor, unless that is 0.
+func (m *Import) putAll(ctx context.Context, action statev1.ImportStep_Action, busyFor time.Duration, files ...string) error {
+	phase := "holding"
+	if action == statev1.ImportStep_ACTION_CLOSE {
+		phase = "closing"
+	}
+	actors := m.bareSteps(files, func(string, actor) (statev1.ImportStep_Action, error) { return action, nil })
+	return m.eachBatch(ctx, actors, m.counting(phase, 0, func(ctx context.Context, batch []*planned) error {
+		return m.sendBare(ctx, batch, busyFor)
+	}))
+}
+
+// bareSteps lists the actors in some files, each with only an action.
+func (m *Import) bareSteps(files []string, actionOf func(file string, a actor) (statev1.ImportStep_Action, error)) iter.Seq2[*planned, error] {
+	return func(yield func(*planned, error) bool) {
+		for _, file := range files {
+			for a, err := range m.folder.steps(file, 0) {
+				if err == nil {
+					a.step, a.lines, a.size = new(statev1.ImportStep), nil, len(a.kind)+len(a.key)
+					a.step.Action, err = actionOf(file, a.actor)
+				}
+				if !yield(a, err) || err != nil {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (m *Import) sendBare(ctx context.Context, batch []*planned, busyFor time.Duration) error {
+	steps := make([]*adminv1.ActorSteps, len(batch))
+	for i, a := range batch {
+		steps[i] = bare(a.actor, a.step.GetAction())
+		steps[i].Steps[0].Run = m.head.Run
+	}
+	answers, err := m.send(ctx, steps, busyFor)
+	for i, got := range answers {
+		problem := Problem{0, batch[i].kind, batch[i].key, reasonOf(batch[i], got)}
+		switch isBusy := got.GetOutcome() == statev1.ImportResult_OUTCOME_BUSY; {
+		case isBusy && busyFor > 0:
+			return busyError{problem}
+		case !isBusy && problem.Reason != "":
+			return errors.New(problem.String())
+		}
+	}
+	return err
+}
+
+// findLate adds the actors of the selection that the plan lacks to lateFile. It returns the number of all, and of the new ones.
+func (m *Import) findLate(ctx context.Context) (all, found int64, err error) {
+	sorted := spool.NewSorter(filepath.Dir(m.folder.name))
+	defer sorted.Close()
+	for a, err := range m.folder.steps(lateFile, 0) {
+		if err == nil {
+			err = sorted.Add(a.name(), nil)
+		}
+		if found--; err != nil {
+			return 0, 0, err
+		}
+	}
+	err = m.listStored(ctx, m.head.Restores, func(a *adminv1.StoredActor) error { return sorted.Add(appendName(nil, a.GetKind(), a.GetKey()), nil) })
+	if err := cmp.Or(err, sorted.Sort(ctx)); err != nil {
+		return 0, 0, err
+	}
+	plan, err := m.folder.openCursor(actorsFile)
+	if err != nil {
+		return 0, 0, err
+	}
+	defer plan.Close()
+	w, err := spool.Create(m.folder.path(lateFile + nextSuffix))
+	if err != nil {
+		return 0, 0, err
+	}
+	var previous []byte
+	err = eachSorted(sorted, func(name, _ []byte) error {
+		if isPlanned, err := plan.has(name); isPlanned || err != nil || bytes.Equal(name, previous) {
+			return err
+		}
+		previous, all = append(previous[:0], name...), all+1
+		return (&planned{actor: actorOf(name), step: &statev1.ImportStep{Action: statev1.ImportStep_ACTION_DELETE}}).writeTo(w)
+	})
+	if err := errors.Join(err, w.Close()); err != nil {
+		return 0, 0, err
+	}
+	return all, found + all, os.Rename(m.folder.path(lateFile+nextSuffix), m.folder.path(lateFile))
+}
+
+// giveUp ends a restore that has replaced nothing. It leaves the holds as they were before it.
+func (m *Import) giveUp(ctx context.Context, reason error) error {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	stuck := time.AfterFunc(releaseTimeout, cancel)
+	defer stuck.Stop()
+	var held *cursor
+	var heldFor string
+	defer func() {
+		if held != nil {
+			_ = held.Close()
+		}
+	}()
+	actors := m.bareSteps([]string{actorsFile, lateFile}, func(file string, a actor) (_ statev1.ImportStep_Action, err error) {
+		if file != heldFor { // each file is sorted on its own
+			next, err := m.folder.openCursor(heldFile)
+			if err != nil {
+				return 0, err
+			} else if held != nil {
+				_ = held.Close()
+			}
+			held, heldFor = next, file
+		}
+		switch wasHeld, err := held.has(a.name()); {
+		case !wasHeld:
+			return statev1.ImportStep_ACTION_RELEASE, err
+		case len(held.value) > 0:
+			return statev1.ImportStep_ACTION_CLOSE, nil
+		}
+		return statev1.ImportStep_ACTION_HOLD, nil
+	})
+	failures := make(chan error, 1)
+	err := m.eachBatch(ctx, actors, m.counting("releasing", 0, func(ctx context.Context, batch []*planned) error {
+		if err := m.sendBare(ctx, batch, 0); err != nil { // the other batches go on
+			select {
+			case failures <- err:
+			default:
+			}
+			return nil
+		}
+		stuck.Reset(releaseTimeout)
+		return nil
+	}))
+	close(failures)
+	if err = cmp.Or(<-failures, err); err != nil {
+		return fmt.Errorf("no actor was replaced: %w. Some may still be held or refuse calls (%v): run the same import again, or cajun release %s",
+			reason, err, describeSelection(m.head.Restores))
+	}
+	return errors.Join(fmt.Errorf("no actor was replaced, and none is held by this import: %w", reason), m.end())
+}

@@ -1,0 +1,358 @@
+package importer
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/bulk/exportfile"
+	"github.com/cajun-go/cajun/internal/bulk/spool"
+	"github.com/cajun-go/cajun/internal/bulk/tablefile"
+)
+
+// This file plans the import of CSV and JSON Lines from other systems.
+
+const (
+	// reportLines is the number of lines between two reports.
+	reportLines = 4096
+	// maxFieldSets is the most sets of fields that the lines of a file name.
+	maxFieldSets = 10_000
+	// maxMessage is the most bytes of a state, a row or a request.
+	maxMessage = 1 << 20
+)
+
+// table is a file whose lines are states, rows or requests.
+type table struct {
+	*Import
+	kind   *kind
+	target tablefile.Target
+	// sets has the different sets of fields that the lines name, and setOf their positions.
+	sets  []*tablefile.Fields
+	setOf map[string]int
+	lines int64
+}
+
+// findTarget finds the message that the lines become.
+func (t *table) findTarget(ctx context.Context) (err error) {
+	o := t.options
+	if t.kind, err = t.client.kind(ctx, o.Kind); err != nil {
+		return err
+	}
+	t.target = tablefile.Target{Message: t.kind.declared.State, Actor: o.Actor, MaxSize: maxMessage, Overwrites: o.Replace || o.Update, Types: t.kind.Types}
+	var names []string
+	switch {
+	case o.Call != "":
+		method := t.kind.Service.Methods().ByName(protoreflect.Name(o.Call))
+		if method == nil || method.IsStreamingServer() || method.IsStreamingClient() {
+			return fmt.Errorf("%s has no method %q that takes one request: cajun call KIND/KEY lists the methods", o.Kind, o.Call)
+		}
+		t.target.Message, t.target.Overwrites, t.head.Kind, t.head.Method = method.Input(), true, t.kind.Identity, o.Call
+	case o.Rows != "":
+		for _, spec := range t.kind.declared.Collections {
+			if spec.Number != rowspec.HistoryNumber {
+				if names = append(names, spec.Name); spec.Name == o.Rows {
+					t.target.Message, t.target.Rows = spec.Row, spec
+				}
+			}
+		}
+		if t.target.Rows == nil {
+			return fmt.Errorf("%s has no collection %q: it has [%s]", o.Kind, o.Rows, strings.Join(names, ", "))
+		} else if t.isHidden() && !o.Hidden {
+			return fmt.Errorf("the collection %s has debug_redact: add --hidden", o.Rows)
+		}
+	case t.target.Message == nil:
+		return fmt.Errorf("%s has no state: give the lines to a method with --call", o.Kind)
+	}
+	return nil
+}
+
+func (t *table) isHidden() bool { return t.target.Rows != nil && column.IsHidden(t.target.Rows.Field) }
+
+func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) (string, error) {
+	if err := t.findTarget(ctx); err != nil {
+		return "", err
+	}
+	in := bufio.NewReaderSize(file, exportfile.DetectBytes)
+	if first, err := in.Peek(exportfile.DetectBytes); err != nil && !errors.Is(err, io.EOF) {
+		return "", err
+	} else if exportfile.Detect(first) {
+		return "", errors.New("the file is an export, which names its own kinds: import it without a kind")
+	}
+	r, err := tablefile.Open(in, t.target, t.options.Table)
+	if err != nil {
+		return "", t.refuseFaults(err)
+	}
+	t.setOf = make(map[string]int)
+	var key, value []byte
+	for t.head.Preview.Refused < maxRefusals {
+		record, err := r.Next()
+		if errors.Is(err, io.EOF) {
+			t.head.Preview.Notes = append(t.head.Preview.Notes, r.Notes()...)
+			return t.kind.Identity, nil
+		} else if err != nil {
+			if err := t.refuseFaults(err); err != nil {
+				return "", err
+			}
+			continue
+		}
+		set, err := t.fieldSet(record)
+		if err != nil {
+			return "", err
+		}
+		key = append(appendName(key[:0], t.kind.Identity, record.Key), record.RowKey...)
+		value = append(binary.AppendUvarint(binary.AppendUvarint(value[:0], uint64(record.Line)), uint64(set)), record.Value...)
+		if err := errors.Join(to.Add(key, value), ctx.Err()); err != nil {
+			return "", err
+		}
+		if t.lines++; t.lines%reportLines == 0 {
+			t.report("reading", t.lines, 0)
+		}
+	}
+	t.head.Preview.note("The check has stopped after %d refusals.", maxRefusals)
+	return "", nil
+}
+
+// refuseFaults adds the faults of the file in an error to the preview. It returns any other error.
+func (t *table) refuseFaults(err error) error {
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
+		for _, one := range joined.Unwrap() {
+			if err := t.refuseFaults(one); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	fault, ok := errors.AsType[*tablefile.Error](err)
+	if !ok {
+		return err
+	}
+	reason := strings.TrimPrefix(fault.Error(), fmt.Sprintf("line %d", fault.Line))
+	t.head.Preview.refuse(int64(fault.Line), actor{}, "%s", strings.TrimLeft(reason, ",: "))
+	return nil
+}
+
+// fieldSet returns the position of the fields of a record in t.sets.
+func (t *table) fieldSet(r *tablefile.Record) (int, error) {
+	if r.Hidden != "" && !t.options.Hidden {
+		return 0, fmt.Errorf("line %d names the field %s, which has debug_redact: add --hidden, or leave it out with --ignore", r.Line, r.Hidden)
+	}
+	set, isKnown := t.setOf[string(r.Fields.Encoded)]
+	switch {
+	case isKnown:
+		return set, nil
+	case len(t.sets) == maxFieldSets:
+		return 0, fmt.Errorf("the lines up to %d name more than %d different sets of fields: name the same fields in each", r.Line, maxFieldSets)
+	}
+	t.setOf[string(r.Fields.Encoded)], t.sets = len(t.sets), append(t.sets, r.Fields)
+	return len(t.sets) - 1, nil
+}
+
+func (t *table) mode() statev1.Patch_Mode {
+	switch {
+	case t.options.Replace:
+		return statev1.Patch_MODE_OVERWRITE
+	case t.options.Update:
+		return statev1.Patch_MODE_UPDATE
+	}
+	return statev1.Patch_MODE_INSERT
+}
+
+// allFields returns the fields that any line names, without those within others.
+func (t *table) allFields() *tablefile.Fields {
+	all := new(tablefile.Fields)
+	for _, set := range t.sets {
+		for _, path := range set.Paths {
+			within := func(outer, inner *statev1.FieldPath) bool {
+				return slices.Equal(outer.GetNumbers(), inner.GetNumbers()[:min(len(outer.GetNumbers()), len(inner.GetNumbers()))])
+			}
+			if !slices.ContainsFunc(all.Paths, func(known *statev1.FieldPath) bool { return within(known, path) }) {
+				all.Paths = append(slices.DeleteFunc(all.Paths, func(known *statev1.FieldPath) bool { return within(path, known) }), path)
+			}
+		}
+	}
+	return all
+}
+
+// tableActor is an actor whose lines are being checked.
+type tableActor struct {
+	// last gets the rows that change something. unchecked has the next rows for the cluster.
+	last, unchecked *planned
+	fields          *tablefile.Fields
+}
+
+func (t *table) plan(ctx context.Context, lines *spool.Sorter, p *planner) error {
+	if err := lines.Sort(ctx); err != nil {
+		return err
+	}
+	if t.options.Call != "" {
+		return t.planCalls(ctx, lines, p)
+	}
+	if t.target.Rows != nil && t.mode() == statev1.Patch_MODE_INSERT && len(t.sets) > 1 { // a new row lacks the fields that its line lacks
+		t.sets = slices.Repeat([]*tablefile.Fields{t.allFields()}, len(t.sets))
+	}
+	var a *tableActor
+	var previous []byte
+	var previousLine, done int64
+	err := eachSorted(lines, func(key, value []byte) error {
+		name, rowKey := splitName(key)
+		in := numbers{rest: value}
+		line, fields := in.next(), t.sets[in.next()]
+		row := &statev1.ImportedRow{Key: bytes.Clone(rowKey), Value: bytes.Clone(in.rest)}
+		isNext := !bytes.HasPrefix(previous, name)
+		if done++; done%reportLines == 0 {
+			t.report("checking", done, t.lines)
+		}
+		if a != nil && (isNext || t.isFull(len(a.unchecked.lines), a.unchecked.size, sizeOf(row))) {
+			if err := t.check(ctx, p, a, isNext); err != nil {
+				return err
+			}
+		}
+		switch {
+		case isNext:
+			a = t.newActor(actorOf(name), line, fields)
+		case bytes.Equal(key, previous):
+			p.preview.refuse(line, a.last.actor, "line %d has the same key: remove one of them, or leave it out with --skip-line", previousLine)
+			return nil
+		case fields != a.fields:
+			p.preview.refuse(line, a.last.actor, "it names other fields than line %d, and all rows of an actor are written together: "+
+				"name the same fields in both, or import them from two files", a.last.line)
+			return nil
+		}
+		previous, previousLine = append(previous[:0], key...), line
+		a.unchecked.add(row, line)
+		return nil
+	})
+	if err != nil || a == nil {
+		return err
+	}
+	return t.check(ctx, p, a, true)
+}
+
+func (t *table) newActor(of actor, line int64, fields *tablefile.Fields) *tableActor {
+	patch := &statev1.Patch{Mode: t.mode(), Fields: fields.Paths, HasHidden: t.options.Hidden}
+	if t.target.Rows != nil {
+		patch.Collection = t.target.Rows.Number
+	}
+	t.head.Preview.Actors++
+	return &tableActor{&planned{actor: of, line: line, step: &statev1.ImportStep{Action: statev1.ImportStep_ACTION_PATCH, Patch: patch}},
+		&planned{step: new(statev1.ImportStep)}, fields}
+}
+
+// check asks what the unchecked rows of an actor would do.
+func (t *table) check(ctx context.Context, p *planner, a *tableActor, isLast bool) error {
+	asked := a.unchecked
+	a.unchecked = &planned{step: new(statev1.ImportStep)}
+	asked.step.Action, asked.step.Patch = a.last.step.GetAction(), a.last.step.GetPatch()
+	return p.ask(ctx, a.last.actor, asked.step, asked.size+len(a.fields.Encoded), func(checked *adminv1.CheckedActor) error {
+		p.judgeRefusal(a.last.actor, a.last.line, checked)
+		if len(checked.GetRows()) != len(asked.lines) {
+			if checked.GetRefusal() != "" {
+				return nil
+			}
+			return errBadAnswer
+		}
+		for i, row := range checked.GetRows() {
+			if err := t.judge(p, a, asked.step.GetRows()[i], asked.lines[i], row); err != nil {
+				return err
+			}
+		}
+		if !isLast || len(a.last.lines) == 0 {
+			return nil
+		}
+		// The earlier requests of this actor have ended, so none reads the patch any more.
+		a.last.step.Patch.IsFirst = a.last.step.GetStaged() > 0 && checked.GetIsEmpty()
+		return p.addActor(a.last)
+	})
+}
+
+// judge counts a line, and plans it if it changes something.
+func (t *table) judge(p *planner, a *tableActor, row *statev1.ImportedRow, line int64, checked *adminv1.CheckedRow) error {
+	preview, of, what := p.preview, a.last.actor, "the actor"
+	if t.target.Rows != nil {
+		preview.Rows, what = preview.Rows+1, "the row"
+	}
+	switch outcome := checked.GetOutcome(); {
+	case checked.GetRefusal() != "":
+		preview.refuse(line, of, "%s", checked.GetRefusal())
+	case outcome == statev1.ImportResult_OUTCOME_UNCHANGED:
+		preview.Unchanged++
+	case outcome == statev1.ImportResult_OUTCOME_EXISTS:
+		preview.refuse(line, of, "%s exists with other values: add --update or --replace to change them", what)
+	case outcome == statev1.ImportResult_OUTCOME_MISSING:
+		preview.refuse(line, of, "%s does not exist, and --update creates nothing: check its key, or use --replace", what)
+	case outcome != statev1.ImportResult_OUTCOME_DONE:
+		return errBadAnswer
+	default:
+		return t.planChange(p, a, row, line, checked)
+	}
+	return nil
+}
+
+func (t *table) planChange(p *planner, a *tableActor, row *statev1.ImportedRow, line int64, checked *adminv1.CheckedRow) error {
+	of, action, count := a.last.actor, "create", &p.preview.Created
+	if checked.GetExists() {
+		action, count = "change", &p.preview.Changed
+	}
+	if *count++; *count <= maxExamples {
+		fields := t.kind.describe(t.target.Message, a.fields.Paths, checked.GetValues(), row.GetValue(), t.isHidden())
+		for i := 0; i < len(fields) && !checked.GetExists(); i++ {
+			fields[i].Old = ""
+		}
+		p.preview.Examples = append(p.preview.Examples, Change{line, of.kind, of.key, action, fields})
+	}
+	if t.options.Update {
+		row.Expected = checked.GetValues()
+	}
+	if t.target.Rows == nil {
+		err := p.addValues(t.kind, of, line, row.GetValue(), func(index string) bool {
+			return !checked.GetExists() || t.kind.namesAll(a.fields.Names, t.kind.declared.Indexes[index])
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return p.addRow(a.last, row, line)
+}
+
+// planCalls plans each line as a row whose value is the request. The sorter has kept their order.
+func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) error {
+	var last *planned
+	err := eachSorted(lines, func(name, value []byte) error {
+		in := numbers{rest: value}
+		line, fields, of := in.next(), t.sets[in.next()], actorOf(name)
+		if last == nil || last.actor != of {
+			if last != nil {
+				if err := errors.Join(p.addActor(last), ctx.Err()); err != nil {
+					return err
+				}
+			}
+			last, p.preview.Actors = &planned{actor: of, line: line, step: new(statev1.ImportStep)}, p.preview.Actors+1
+		}
+		if p.preview.Calls++; p.preview.Calls <= maxExamples {
+			shown := t.kind.describe(t.target.Message, fields.Paths, nil, in.rest, false)
+			for i := range shown {
+				shown[i].Old = ""
+			}
+			p.preview.Examples = append(p.preview.Examples, Change{line, of.kind, of.key, "call", shown})
+		}
+		return p.addRow(last, &statev1.ImportedRow{Value: bytes.Clone(in.rest)}, line)
+	})
+	p.preview.note("Each line is one call of %s, with all its effects. Only this machine remembers the file, and refuses it a second time. "+
+		"An edited file is a new import, which calls all its lines.", t.options.Call)
+	if err != nil || last == nil {
+		return err
+	}
+	return p.addActor(last)
+}

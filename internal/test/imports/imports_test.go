@@ -1,0 +1,283 @@
+package imports
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+)
+
+const kind = "tenants.v1.Invoice"
+
+type world struct {
+	*testing.T
+	*tenants.Program
+	cluster *cajuntest.Cluster
+	node    *cajun.Node
+	folder  string
+}
+
+func test(t *testing.T, f func(w *world)) {
+	bubble.Test(t, func(t *testing.T) {
+		w := &world{T: t, Program: new(tenants.Program), folder: t.TempDir()}
+		w.cluster = cajuntest.Start(t, 3, w.Host())
+		w.node = w.cluster.Node(0)
+		f(w)
+	})
+}
+
+func (w *world) pid(key string) tenants.Pid { return tenantsv1cajun.NewInvoicePid(w.node, key) }
+
+func (w *world) do(key string, f tenants.Function) *tenantsv1.InvoiceState {
+	return w.Program.Run(w.T, w.pid(key), f)
+}
+
+func (w *world) wantCents(key string, want int64) {
+	w.Helper()
+	if got := w.do(key, nil).GetCents(); got != want {
+		w.Errorf("%s has %d cents, want %d", key, got, want)
+	}
+}
+
+func (w *world) check(file string, o bulk.Options) *bulk.Import {
+	w.Helper()
+	o.Folder = w.folder
+	m, err := bulk.Check(w.Context(), w.node, strings.NewReader(file), o)
+	if err != nil {
+		w.Fatal(err)
+	}
+	w.Cleanup(func() { _ = m.Close() })
+	return m
+}
+
+func (w *world) apply(file string, o bulk.Options) bulk.Result {
+	w.Helper()
+	m := w.check(file, o)
+	result, err := m.Apply(w.Context())
+	if err := errors.Join(err, m.Close()); err != nil {
+		w.Fatal(err)
+	}
+	return result
+}
+
+// refused wants an error or refusals with some texts.
+func (w *world) refused(file string, o bulk.Options, texts ...string) {
+	w.Helper()
+	o.Folder = w.folder
+	m, err := bulk.Check(w.Context(), w.node, strings.NewReader(file), o)
+	got := fmt.Sprint(err)
+	if err == nil {
+		defer m.Close()
+		if _, err := m.Apply(w.Context()); !errors.Is(err, bulk.ErrRefused) {
+			w.Errorf("Apply returns %v", err)
+		}
+		got = fmt.Sprint(m.Preview().Refusals)
+	}
+	for _, text := range texts {
+		if !strings.Contains(got, text) {
+			w.Errorf("%q is not in %s", text, got)
+		}
+	}
+}
+
+func (w *world) export(isHidden bool) string {
+	w.Helper()
+	var file bytes.Buffer
+	if err := bulk.Export(w.Context(), w.node, bulk.Home("tenant", "acme"), &file, bulk.ExportOptions{Hidden: isHidden}); err != nil {
+		w.Fatal(err)
+	}
+	return file.String()
+}
+
+func lines(header, format string, count int) string {
+	var file strings.Builder
+	file.WriteString(header + "\n")
+	for i := 1; i <= count; i++ {
+		fmt.Fprintf(&file, format+"\n", i)
+	}
+	return file.String()
+}
+
+func TestLoadAndRepair(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := "key,cents,number\nacme/1,10,A\nacme/2,20,B\n", bulk.Options{Kind: kind}
+		w.refused(file+"acme/1,5,C\nacme/3,5,B\n", o, "line 4", "line 2 has the same key", "same value of number")
+		w.refused("key,iban\nacme/1,x\n", o, "--hidden")
+		w.apply(file, o)
+		if p := w.check(file, o).Preview(); p.Unchanged != 2 {
+			t.Errorf("the same file gives %+v", p)
+		}
+		fixes := "key,cents\nacme/1,11\nacme/2,21\n"
+		w.refused(fixes, o, "exists with other values")
+		w.refused("key,number\nacme/1,B\nacme/2,A\n", bulk.Options{Kind: kind, Update: true}, "exchanges a unique value")
+		m := w.check(fixes, bulk.Options{Kind: kind, Update: true})
+		if got := fmt.Sprint(m.Preview().Examples[0].Fields); got != `[{cents "10" "11"}]` {
+			t.Errorf("the example is %s", got)
+		}
+		w.do("acme/2", tenants.Add(5))
+		if r, err := m.Apply(w.Context()); !errors.Is(err, bulk.ErrIncomplete) || r.Written != 1 || r.Problems[0].Line != 3 {
+			t.Errorf("the repair gives %+v and %v", r, err)
+		}
+		w.wantCents("acme/1", 11)
+		w.wantCents("acme/2", 25)
+		w.apply("key,number\nacme/1,B\nacme/2,C\n", bulk.Options{Kind: kind, Update: true})
+	})
+}
+
+func TestLargeActor(t *testing.T) {
+	test(t, func(w *world) {
+		w.apply(lines("key,number,text", "acme/1,%d,old", 6000), bulk.Options{Kind: kind, Rows: "lines"})
+		file := w.export(true)
+		w.apply(lines("key,number,text", "acme/1,%d,new", 6001), bulk.Options{Kind: kind, Rows: "lines", Replace: true})
+		if got := strings.Count(w.export(true), `"text":"new"`); got < 6001 {
+			t.Errorf("%d rows are new", got)
+		}
+		w.apply(file, bulk.Options{Replace: true, Hidden: true})
+		if got := w.export(true); strings.Contains(got, `"text":"new"`) || strings.Count(got, `"text":"old"`) < 6000 {
+			t.Error("the rows are not restored")
+		}
+		if left, _ := os.ReadDir(w.folder); len(left) > 0 {
+			t.Errorf("%v is left", left)
+		}
+	})
+}
+
+func TestRestoreHoldsWork(t *testing.T) {
+	test(t, func(w *world) {
+		w.Fill(t, w.pid("acme/1"))
+		w.do("acme/2", tenants.Add(7))
+		time.Sleep(time.Minute)
+		file, partial := w.export(true), w.export(false)
+		w.do("acme/1", tenants.Add(50))
+		w.do("acme/3", tenants.Add(3))
+		o := bulk.Options{Replace: true, Hidden: true}
+		w.refused(file, bulk.Options{Hidden: true}, "add --replace")
+		w.refused(file, bulk.Options{Replace: true}, "add --hidden")
+		w.refused(partial, o, "export with --hidden")
+		w.refused(file[:strings.LastIndex(file[:len(file)-1], "\n")+1], o, "cut")
+		m := w.check(file, o)
+		w.do("acme/4", tenants.Add(4))
+		if r, err := m.Apply(w.Context()); err != nil || r.Written != 2 || r.Deleted != 2 || r.Held != 1 {
+			t.Fatalf("the restore gives %+v and %v", r, err)
+		}
+		time.Sleep(2 * time.Hour)
+		w.wantCents("acme/1", 100)
+		w.wantCents("acme/4", 0)
+		if n, err := bulk.Release(w.Context(), w.node, bulk.Home("tenant", "acme")); n != 1 || err != nil {
+			t.Errorf("%d are released: %v", n, err)
+		}
+		time.Sleep(time.Minute)
+		w.wantCents("acme/1", 101)
+		w.refused(file, bulk.Options{Hidden: true, As: bulk.Home("tenant", "copy")}, "unique")
+	})
+}
+
+// interrupt cancels an import in a phase.
+func (w *world) interrupt(file string, o bulk.Options, phase string) {
+	w.Helper()
+	ctx, cancel := context.WithCancel(w.Context())
+	defer cancel()
+	o.Progress = func(p bulk.Progress) {
+		if p.Phase == phase {
+			cancel()
+		}
+	}
+	m := w.check(file, o)
+	if _, err := m.Apply(ctx); !errors.Is(err, context.Canceled) || m.Close() != nil {
+		w.Fatalf("the import ends with %v", err)
+	}
+}
+
+func TestCancelledRestoreReleases(t *testing.T) {
+	test(t, func(w *world) {
+		w.Fill(t, w.pid("acme/1"))
+		w.do("acme/2", tenants.Add(7))
+		w.interrupt(w.export(true), bulk.Options{Replace: true, Hidden: true}, "closing")
+		time.Sleep(2 * time.Hour)
+		w.wantCents("acme/1", 101)
+	})
+}
+
+func TestCallsOnceAfterInterruption(t *testing.T) {
+	test(t, func(w *world) {
+		const actors = 2400 // more than are in flight
+		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), actors)
+		o := bulk.Options{Kind: kind, Call: "Run"}
+		w.interrupt(file, o, "writing")
+		m := w.check(file, o)
+		w.cluster.Kill(1)
+		if r, err := m.Apply(w.Context()); err != nil || r.Calls != actors || !m.Preview().Continues || m.Close() != nil {
+			t.Fatalf("the rest gives %+v and %v", r, err)
+		}
+		for i := 1; i <= actors; i += 20 {
+			w.wantCents(fmt.Sprint("acme/", i), 1)
+		}
+		w.refused(file, o, "--again")
+	})
+}
+
+func TestOldProgressIsRefused(t *testing.T) {
+	test(t, func(w *world) {
+		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(nil).GetFunction()), 2400)
+		o := bulk.Options{Kind: kind, Call: "Run"}
+		w.interrupt(file, o, "writing")
+		for i := range 3 {
+			w.cluster.Kill(i)
+		}
+		time.Sleep(21 * time.Hour)
+		w.cluster.Restart(0)
+		w.node = w.cluster.Node(0)
+		w.refused(file, o, "cannot go on")
+	})
+}
+
+func TestRestoreUnderLoadKeepsTheSum(t *testing.T) {
+	test(t, func(w *world) {
+		const actors = 300 // two batches
+		w.apply(lines("key,cents", "acme/%d,100", actors), bulk.Options{Kind: kind})
+		file := w.export(true)
+		load, stop := context.WithCancel(w.Context())
+		var running sync.WaitGroup
+		for client := range 8 {
+			running.Go(func() {
+				for i := client; load.Err() == nil; i += 8 {
+					from, to := w.pid(fmt.Sprint("acme/", 1+i%20)), fmt.Sprint("acme/", actors-i%20)
+					_, _ = from.Run(w.Context(), w.Request(func(ctx context.Context, a *tenants.Invoice) error {
+						a.State.Cents--
+						return tenantsv1cajun.NewInvoicePid(a.Self, to).Tell(ctx, w.Request(tenants.Add(1)))
+					}))
+					time.Sleep(20 * time.Millisecond)
+				}
+			})
+		}
+		time.Sleep(200 * time.Millisecond)
+		w.apply(file, bulk.Options{Replace: true, Hidden: true, Progress: func(p bulk.Progress) {
+			if p.Phase == "closing" && p.Done == actors {
+				w.cluster.Kill(2)
+			}
+		}})
+		stop()
+		running.Wait()
+		time.Sleep(2 * time.Minute)
+		var sum int64
+		for i := 1; i <= actors; i++ {
+			sum += w.do(fmt.Sprint("acme/", i), nil).GetCents()
+		}
+		if sum != 100*actors {
+			t.Errorf("the sum is %d", sum)
+		}
+	})
+}
