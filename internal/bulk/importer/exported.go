@@ -110,10 +110,10 @@ func (e *exported) summarize(h exportfile.Header, s exportfile.Summary) {
 	switch {
 	case h.IsOld:
 		e.lacks = "a file of cajun home export is not whole: use cajun export"
-	case len(s.LeftOut) > 0:
-		e.lacks = "lines of the file are left out"
-	case s.MayLack:
+	case !h.HasHidden && (s.MayLack || len(s.LeftOut) > 0):
 		e.lacks = "the file may lack hidden fields: export with --hidden"
+	case s.MayLack || len(s.LeftOut) > 0:
+		e.lacks = "the file lacks data, or lines of it are left out: see the notes"
 	}
 	switch {
 	case h.IsOld:
