@@ -94,7 +94,7 @@ func (p *Patch) Apply(stored []byte, exists bool, row *statev1.ImportedRow) (aft
 	switch {
 	case err != nil:
 		return nil, 0, err
-	case p.mayHide && !proto.Equal(values.Interface(), p.visible(values).Interface()):
+	case p.mayHide && hasHidden(values):
 		return nil, 0, errors.New("the value has a field with debug_redact, or one of an unknown type, so it needs --hidden")
 	case !exists && p.mode == statev1.Patch_MODE_UPDATE:
 		return nil, statev1.ImportResult_OUTCOME_MISSING, nil
@@ -158,7 +158,7 @@ func (p *Patch) named(m protoreflect.Message) protoreflect.Message {
 			from = from.Get(f).Message()
 		}
 	}
-	return p.visible(result)
+	return visible(result, p.hasHidden)
 }
 
 // mutable returns the message at the end of a path, which it creates if necessary.
@@ -169,10 +169,15 @@ func mutable(m protoreflect.Message, path []protoreflect.FieldDescriptor) protor
 	return m
 }
 
+// hasHidden reports whether a value has hidden or unknown fields. One without them may come from a file that leaves them out.
+func hasHidden(m protoreflect.Message) bool {
+	return !proto.Equal(m.Interface(), visible(m, false).Interface())
+}
+
 // visible returns a copy of a message without what a file cannot have.
-func (p *Patch) visible(m protoreflect.Message) protoreflect.Message {
+func visible(m protoreflect.Message, withHidden bool) protoreflect.Message {
 	m = proto.Clone(m.Interface()).ProtoReflect()
-	if !p.hasHidden {
+	if !withHidden {
 		column.Hide(m, protoregistry.GlobalTypes)
 	}
 	discardUnknown(m)
@@ -211,7 +216,7 @@ func (p *Patch) write(to, from protoreflect.Message, path []protoreflect.FieldDe
 		return p.write(to.Mutable(f).Message(), from.Get(f).Message(), path[1:])
 	}
 	present := only(to, f)
-	shown := p.visible(present)
+	shown := visible(present, p.hasHidden && (column.IsHidden(f) || hasHidden(only(from, f))))
 	switch {
 	case proto.Equal(present.Interface(), shown.Interface()):
 		if to.Clear(f); from.Has(f) {
@@ -227,10 +232,10 @@ func (p *Patch) write(to, from protoreflect.Message, path []protoreflect.FieldDe
 		f.Name())
 }
 
-// writeVisible writes all fields of a message that a file can have.
+// writeVisible writes all fields of a message, except hidden ones without a value.
 func (p *Patch) writeVisible(to, from protoreflect.Message) error {
 	for _, f := range slices.DeleteFunc(column.AllFields(to.Descriptor()), func(f protoreflect.FieldDescriptor) bool {
-		return column.IsHidden(f) && !p.hasHidden
+		return column.IsHidden(f) && !from.Has(f)
 	}) {
 		if err := p.write(to, from, []protoreflect.FieldDescriptor{f}); err != nil {
 			return err

@@ -454,7 +454,7 @@ type Patch struct {
 	// The number of a declared collection, or 0 for the state.
 	Collection uint32       `protobuf:"varint,2,opt,name=collection,proto3" json:"collection,omitempty"`
 	Fields     []*FieldPath `protobuf:"bytes,3,rep,name=fields,proto3" json:"fields,omitempty"`
-	// The values have their fields with debug_redact. Otherwise these keep what they have.
+	// The values have their fields with debug_redact. A message without any still keeps those that it has.
 	HasHidden bool `protobuf:"varint,4,opt,name=has_hidden,json=hasHidden,proto3" json:"has_hidden,omitempty"`
 	// The preview has found no row in the collection. So staged rows take its place, and no call waits for them.
 	IsFirst       bool `protobuf:"varint,5,opt,name=is_first,json=isFirst,proto3" json:"is_first,omitempty"`
