@@ -186,15 +186,15 @@ func (m *Import) resume() (bool, error) {
 		m.head.Preview.Continues, m.head.Preview.Done = true, earlier.actors
 		return true, nil
 	case m.options.Call != "":
-		return false, fmt.Errorf("an import of this file was interrupted at %s, after at least %d calls. It cannot go on, because idempotency keys "+
-			"last only a day: remove the lines that were called from the file, or add --again to call all lines once more",
+		return false, fmt.Errorf("an import of this file was interrupted at %s, after at least %d calls. It cannot go on after a day or after "+
+			"--again: remove the lines that were called from the file, or add --again to call all lines once more",
 			earlier.latest.Format(time.RFC3339), earlier.result.Calls)
 	default:
 		m.head.Preview.note("An import of this file was interrupted at %s. That is too long ago to go on, so this one begins anew.",
 			earlier.latest.Format(time.RFC3339))
 	}
 	if m.options.Again && (earlier != nil || err != nil) {
-		m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done.")
+		m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one cannot be continued any more.")
 	}
 	return false, nil
 }

@@ -118,18 +118,18 @@ func TestLoadAndRepair(t *testing.T) {
 		w.refused("key,iban\nacme/1,x\n", o, "--hidden")
 		w.apply(file, o)
 		if p := w.check(file, o).Preview(); p.Unchanged != 2 {
-			t.Errorf("the same file gives %+v", p)
+			w.Errorf("the same file gives %+v", p)
 		}
 		fixes := "key,cents\nacme/1,11\nacme/2,21\n"
 		w.refused(fixes, o, "exists with other values")
 		w.refused("key,number\nacme/1,B\nacme/2,A\n", bulk.Options{Kind: kind, Update: true}, "exchanges a unique value")
 		m := w.check(fixes, bulk.Options{Kind: kind, Update: true})
 		if got := fmt.Sprint(m.Preview().Examples[0].Fields); got != `[{cents "10" "11"}]` {
-			t.Errorf("the example is %s", got)
+			w.Errorf("the example is %s", got)
 		}
 		w.do("acme/2", tenants.Add(5))
 		if r, err := m.Apply(w.Context()); !errors.Is(err, bulk.ErrIncomplete) || r.Written != 1 || r.Problems[0].Line != 3 {
-			t.Errorf("the repair gives %+v and %v", r, err)
+			w.Errorf("the repair gives %+v and %v", r, err)
 		}
 		w.wantCents("acme/1", 11)
 		w.wantCents("acme/2", 25)
@@ -143,21 +143,21 @@ func TestLargeActor(t *testing.T) {
 		file := w.export(true)
 		w.apply(lines("key,number,text", "acme/1,%d,new", 6001), bulk.Options{Kind: kind, Rows: "lines", Replace: true})
 		if got := strings.Count(w.export(true), `"text":"new"`); got < 6001 {
-			t.Errorf("%d rows are new", got)
+			w.Errorf("%d rows are new", got)
 		}
 		w.apply(file, bulk.Options{Replace: true, Hidden: true})
 		if got := w.export(true); strings.Contains(got, `"text":"new"`) || strings.Count(got, `"text":"old"`) < 6000 {
-			t.Error("the rows are not restored")
+			w.Error("the rows are not restored")
 		}
 		if left, _ := os.ReadDir(w.folder); len(left) > 0 {
-			t.Errorf("%v is left", left)
+			w.Errorf("%v is left", left)
 		}
 	})
 }
 
 func TestRestoreHoldsWork(t *testing.T) {
 	test(t, func(w *world) {
-		w.Fill(t, w.pid("acme/1"))
+		w.Fill(w.T, w.pid("acme/1"))
 		w.do("acme/2", tenants.Add(7))
 		time.Sleep(time.Minute)
 		file, partial := w.export(true), w.export(false)
@@ -171,13 +171,13 @@ func TestRestoreHoldsWork(t *testing.T) {
 		m := w.check(file, o)
 		w.do("acme/4", tenants.Add(4))
 		if r, err := m.Apply(w.Context()); err != nil || r.Written != 2 || r.Deleted != 2 || r.Held != 1 {
-			t.Fatalf("the restore gives %+v and %v", r, err)
+			w.Fatalf("the restore gives %+v and %v", r, err)
 		}
 		time.Sleep(2 * time.Hour)
 		w.wantCents("acme/1", 100)
 		w.wantCents("acme/4", 0)
 		if n, err := bulk.Release(w.Context(), w.node, bulk.Home("tenant", "acme")); n != 1 || err != nil {
-			t.Errorf("%d are released: %v", n, err)
+			w.Errorf("%d are released: %v", n, err)
 		}
 		time.Sleep(time.Minute)
 		w.wantCents("acme/1", 101)
@@ -203,7 +203,7 @@ func (w *world) interrupt(file string, o bulk.Options, phase string) {
 
 func TestCancelledRestoreReleases(t *testing.T) {
 	test(t, func(w *world) {
-		w.Fill(t, w.pid("acme/1"))
+		w.Fill(w.T, w.pid("acme/1"))
 		w.do("acme/2", tenants.Add(7))
 		w.interrupt(w.export(true), bulk.Options{Replace: true, Hidden: true}, "closing")
 		time.Sleep(2 * time.Hour)
@@ -220,7 +220,7 @@ func TestCallsOnceAfterInterruption(t *testing.T) {
 		m := w.check(file, o)
 		w.cluster.Kill(1)
 		if r, err := m.Apply(w.Context()); err != nil || r.Calls != actors || !m.Preview().Continues || m.Close() != nil {
-			t.Fatalf("the rest gives %+v and %v", r, err)
+			w.Fatalf("the rest gives %+v and %v", r, err)
 		}
 		for i := 1; i <= actors; i += 20 {
 			w.wantCents(fmt.Sprint("acme/", i), 1)
@@ -277,7 +277,7 @@ func TestRestoreUnderLoadKeepsTheSum(t *testing.T) {
 			sum += w.do(fmt.Sprint("acme/", i), nil).GetCents()
 		}
 		if sum != 100*actors {
-			t.Errorf("the sum is %d", sum)
+			w.Errorf("the sum is %d", sum)
 		}
 	})
 }

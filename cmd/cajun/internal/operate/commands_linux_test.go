@@ -28,6 +28,7 @@ type counting struct {
 }
 
 func startCounting(t *testing.T) *counting {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // for the plan of an import
 	c := &counting{Queues: adminfake.Queues{Service: adminfake.New()}}
 	start(t, c, func(next connect.ServerFunc) connect.ServerFunc {
 		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
@@ -87,7 +88,7 @@ func (*counting) ListHeld(context.Context, *adminv1.ListHeldRequest) (*adminv1.L
 // commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
 func commandLines(parent *cobra.Command) map[*cobra.Command]string {
 	values := strings.NewReplacer("OPTION/NAME | KIND | KIND/KEY", "Account",
-		"OPTION/NAME|KIND[/KEY]", "Account", "--field NAME...", "--field owner",
+		"OPTION/NAME|KIND[/KEY]", "Account", "--field NAME...", "--field owner", "[KIND[/KEY]] FILE", "Account testdata/import.csv",
 		"KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
 		"METHOD|ID", "Remind", "METHOD", "Notify", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "OPTION/NAME", "tenant/acme",
 		"check URL", "check none --pause",

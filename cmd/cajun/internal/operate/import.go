@@ -174,6 +174,8 @@ func printImportPreview(out io.Writer, p importer.Preview, o importer.Options) {
 	}
 	if p.Actors > 0 {
 		fmt.Fprintf(out, "The file has %s and %s.\n", plural(p.Actors, "actor", "actors"), plural(p.Rows, "row", "rows"))
+	} else if p.Refused == 0 {
+		fmt.Fprintln(out, "The file has no lines with data.")
 	}
 	for _, c := range []struct {
 		what  string
