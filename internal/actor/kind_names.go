@@ -22,7 +22,8 @@ func Declare(h Host) *declared.Kind {
 	}
 	for _, handler := range h.Handlers {
 		spec := handler.spec
-		m := declared.Method{Name: spec.Name, Aliases: spec.Aliases, IsProcess: handler.code != nil, Queue: spec.Options.Queue}
+		m := declared.Method{Name: spec.Name, Aliases: spec.Aliases, IsProcess: handler.code != nil, Queue: spec.Options.Queue,
+			HidesRequest: declared.CanHide(spec.Request().Descriptor())}
 		if spec.OneWay || m.IsProcess {
 			m.Request = spec.Request().Descriptor()
 		}

@@ -197,7 +197,7 @@ func (b *builder) field(in *statev1.SchemaMessage, f *statev1.SchemaField) *desc
 	return field
 }
 
-// isHiddenHere reports whether this program hides a field. A node of v0.4.0 that starts during an update stores its schema without that.
+// isHiddenHere reports whether this program hides a field. During an update, the latest stored schema may be that of another program.
 func isHiddenHere(name string) bool {
 	d, _ := protoregistry.GlobalFiles.FindDescriptorByName(protoreflect.FullName(name))
 	f, isField := d.(protoreflect.FieldDescriptor)

@@ -36,6 +36,7 @@ func newSource(k Kind) (*source, error) {
 	}
 	for part, schemas := range k.Schemas {
 		for i, schema := range schemas {
+			k.markHidden(schema)
 			err := checkSchema(schema)
 			if err == nil && (schema.GetService() != nil) != (part == declared.Service) {
 				err = errSchema
@@ -86,12 +87,30 @@ func hidesKeys(spec *rowspec.Spec) bool {
 	return spec == nil || spec.Field != nil && column.IsHidden(spec.Field) || slices.ContainsFunc(spec.Key, column.IsHidden)
 }
 
-// Name returns the full name of the kind in the latest program.
-func (k Kind) Name() (name string) {
-	if services := k.Schemas.Services(); len(services) > 0 {
-		name = services[len(services)-1].GetName()
+// service returns the service of the latest program that has stored one, or nil.
+func (k Kind) service() *statev1.ServiceSchema {
+	if all := k.Schemas[declared.Service]; len(all) > 0 {
+		return all[len(all)-1].GetService()
 	}
-	return cmp.Or(name, k.Identity)
+	return nil
+}
+
+// Name returns the full name of the kind in the latest program.
+func (k Kind) Name() string { return cmp.Or(k.service().GetName(), k.Identity) }
+
+// markHidden gives a schema the marks that a node of v0.4.0 has left out.
+func (k Kind) markHidden(schema *statev1.StateSchema) {
+	for _, m := range schema.GetMessages() {
+		for _, f := range m.GetFields() {
+			f.IsHidden = f.GetIsHidden() || slices.Contains(k.service().GetHiddenFields(), m.GetName()+"."+f.GetName())
+		}
+	}
+}
+
+// hidesRequest reports whether the requests of a method may have hidden values. Whoever has the hash of one can guess a short value.
+func (k Kind) hidesRequest(method string) bool {
+	m := declared.MethodIn(k.service(), method)
+	return m == nil || slices.Contains(k.service().GetHiddenRequests(), m.GetName())
 }
 
 func (k Kind) line() (*line, error) {

@@ -113,7 +113,7 @@ func (r *Reader) readRow(l *line) error {
 
 // giveDeclared gives a row of a declared collection, or an entry of the history.
 func (r *Reader) giveDeclared(spec *rowspec.Spec, key string, encoded []byte, m protoreflect.Message) error {
-	r.findOldKeys(m)
+	r.findInMessage(m, spec.Field != nil && column.IsHidden(spec.Field))
 	if spec.Field == nil {
 		return r.giveRow(History, key, encoded)
 	}

@@ -242,7 +242,7 @@ func (r *Reader) readKey(l *line) error {
 		return err
 	}
 	if len(l.Lacks) > 0 {
-		r.leaveOut("idempotency keys that lack a part of their reply")
+		r.leaveOut("idempotency keys that lack a part of their reply, or the hash of their request")
 		return nil
 	}
 	part := declared.Replies(l.Method)

@@ -153,10 +153,19 @@ func (r *Reader) noteIDs(sort Sort) {
 	}
 }
 
-// isOldKey reports whether a text is an old key, or begins with one and a slash.
-func (as *renaming) isOldKey(text string) bool {
-	rest, found := strings.CutPrefix(text, as.from)
-	return found && (rest == "" || rest[0] == '/')
+// hasOldKey reports whether a text is an old key, or has one as a part of a path or a URL, such as Customer/acme/17 or ?tenant=acme.
+func (as *renaming) hasOldKey(text string) bool {
+	for start := 0; ; start++ {
+		at := strings.Index(text[start:], as.from)
+		if at < 0 {
+			return false
+		}
+		start += at
+		end := start + len(as.from)
+		if (start == 0 || strings.Contains("/:=", text[start-1:start])) && (end == len(text) || strings.Contains("/:?&#", text[end:end+1])) {
+			return true
+		}
+	}
 }
 
 // isIn reports whether JSON or an encoded message seems to have an old key.
@@ -175,7 +184,10 @@ func (as *renaming) isIn(encoded []byte) bool {
 }
 
 // findOldKeys notes the fields of a message that have old keys. m may be nil.
-func (r *Reader) findOldKeys(m protoreflect.Message) {
+func (r *Reader) findOldKeys(m protoreflect.Message) { r.findInMessage(m, false) }
+
+// findInMessage is findOldKeys. The notes have no examples from a hidden message.
+func (r *Reader) findInMessage(m protoreflect.Message, isHidden bool) {
 	if r.as == nil || m == nil {
 		return
 	}
@@ -187,24 +199,28 @@ func (r *Reader) findOldKeys(m protoreflect.Message) {
 		case !m.Has(f):
 		case f.IsMap():
 			m.Get(f).Map().Range(func(key protoreflect.MapKey, v protoreflect.Value) bool {
-				r.findInValue(f, key.Value())
-				r.findInValue(f, v)
+				r.findInValue(f, key.Value(), isHidden)
+				r.findInValue(f, v, isHidden)
 				return true
 			})
 		case f.IsList():
 			for n, list := 0, m.Get(f).List(); n < list.Len(); n++ {
-				r.findInValue(f, list.Get(n))
+				r.findInValue(f, list.Get(n), isHidden)
 			}
 		default:
-			r.findInValue(f, m.Get(f))
+			r.findInValue(f, m.Get(f), isHidden)
 		}
 	}
 }
 
-func (r *Reader) findInValue(f protoreflect.FieldDescriptor, v protoreflect.Value) {
+func (r *Reader) findInValue(f protoreflect.FieldDescriptor, v protoreflect.Value, isHidden bool) {
 	switch value := v.Interface().(type) {
 	case protoreflect.Message:
-		r.findOldKeys(value)
+		r.findInMessage(value, isHidden || column.IsHidden(f))
+	case int32, int64, uint32, uint64: // the field with the key of an actor can be an integer
+		if v.String() == r.as.from && !strings.HasPrefix(string(f.FullName()), "cajun.") && !strings.HasPrefix(string(f.FullName()), "google.protobuf.") {
+			r.note(&r.summary.Unchanged, "numbers that equal the old key in "+string(f.FullName()), "")
+		}
 	case []byte:
 		if r.as.isIn(value) {
 			r.note(&r.summary.Unchanged, "old keys in "+string(f.FullName()), "")
@@ -212,9 +228,9 @@ func (r *Reader) findInValue(f protoreflect.FieldDescriptor, v protoreflect.Valu
 	case string:
 		if f.ContainingMessage().FullName() == "cajun.history.v1.Change" && r.as.isIn([]byte(value)) {
 			r.note(&r.summary.Unchanged, "old keys in the history", "")
-		} else if r.as.isOldKey(value) && column.IsHidden(f) {
+		} else if r.as.hasOldKey(value) && (isHidden || column.IsHidden(f)) {
 			r.note(&r.summary.Unchanged, "old keys in "+string(f.FullName()), "")
-		} else if r.as.isOldKey(value) {
+		} else if r.as.hasOldKey(value) {
 			r.note(&r.summary.Unchanged, "old keys in "+string(f.FullName()), value)
 		}
 	}
@@ -240,7 +256,7 @@ func (r *Reader) findOldKeysInTask(t *statev1.StoredTask) {
 		}
 	}
 	for name, value := range t.GetMessage().GetHeaders() {
-		if r.as.isOldKey(value) {
+		if r.as.hasOldKey(value) {
 			r.note(&r.summary.Unchanged, "old keys in the header "+name, "")
 		}
 	}

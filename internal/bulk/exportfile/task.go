@@ -89,13 +89,18 @@ func (visit reference) inChildRequest(q *statev1.ChildRequest) error {
 	return visit.inAwaiter(q.GetAwaiter())
 }
 
-// inTask passes the parents and children of processes that a task names.
-func (visit reference) inTask(t *statev1.StoredTask) error {
+// awaitersOf returns who waits for the replies in a task. Some may be nil.
+func awaitersOf(t *statev1.StoredTask) []*statev1.Awaiter {
 	awaiters := []*statev1.Awaiter{t.GetAwaiter(), t.GetMessage().GetFormerAwaiter()}
 	for _, answer := range t.GetAnswers() {
 		awaiters = append(awaiters, answer.GetAwaiter())
 	}
-	for _, a := range awaiters {
+	return awaiters
+}
+
+// inTask passes the parents and children of processes that a task names.
+func (visit reference) inTask(t *statev1.StoredTask) error {
+	for _, a := range awaitersOf(t) {
 		if err := visit.inAwaiter(a); err != nil {
 			return err
 		}

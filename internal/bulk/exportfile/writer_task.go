@@ -24,6 +24,7 @@ const (
 	// lacksRelatives keeps a parent from waiting for a child that is not imported, and the other way round.
 	lacksRelatives = "the results of processes that wait for each other"
 	lacksReceivers = "the receivers of a broadcast"
+	lacksHash      = "the hashes of requests that may have hidden values"
 )
 
 // Task writes a row beside the record, and the steps if it is a process. It modifies them. A broadcast has a list of keys, and
@@ -147,6 +148,12 @@ func (w *Writer) payload(l *line, d protoreflect.MessageDescriptor, stored []byt
 func (w *Writer) hideInTask(l *line, t *statev1.StoredTask) {
 	w.hide(l, t.ProtoReflect())
 	m := t.GetMessage()
+	showsRequest := l.Request != nil && len(l.Lacks) == 0 && m.GetContinuations() == 0 // then its hash tells nothing more
+	for _, a := range awaitersOf(t) {
+		if len(a.GetRequestHash()) > 0 && !showsRequest && w.kind.hidesRequest(a.GetMethod()) {
+			a.RequestHash, l.Lacks = nil, append(l.Lacks, lacksHash)
+		}
+	}
 	for name := range m.GetHeaders() {
 		if !slices.Contains([]string{"cajun-principal", "cajun-approver", awaiterHeader, "traceparent", "tracestate"}, name) {
 			delete(m.Headers, name)
@@ -188,6 +195,9 @@ func (w *Writer) Key(method, key string, reply *statev1.Reply) (err error) {
 	}
 	if w.hide(l, reply.ProtoReflect()); !w.hasHidden {
 		hideInFailure(l, reply.GetFailure())
+		if len(reply.GetRequestHash()) > 0 && w.kind.hidesRequest(method) {
+			reply.RequestHash, l.Lacks = nil, append(l.Lacks, lacksHash)
+		}
 	}
 	if l.Value, l.Encoded, err = toJSON(reply.ProtoReflect()); err != nil {
 		return err

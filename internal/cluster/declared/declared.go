@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/state"
@@ -41,8 +42,10 @@ type Method struct {
 	Aliases []string
 	// Request is nil unless the method is one-way or a process. Reply is nil unless an idempotency key can keep it.
 	Request, Reply protoreflect.MessageDescriptor
-	IsProcess      bool
-	Queue          *queuespec.Options
+	// HidesRequest is true if its request can have a field with debug_redact.
+	HidesRequest bool
+	IsProcess    bool
+	Queue        *queuespec.Options
 }
 
 // Lineage has the schemas of earlier programs for the parts of a kind. The latest one of each list is the last.
@@ -101,6 +104,7 @@ func (k *Kind) Schemas(earlier Lineage) map[Part]*statev1.StateSchema {
 	all := map[Part]*statev1.StateSchema{Service: {Service: service}}
 	if k.State != nil {
 		all[State], all[Rows] = stateschema.Describe(k.State), stateschema.Describe(k.RowsMessage())
+		service.HiddenFields = hiddenIn(all[State], all[Rows])
 	}
 	for _, m := range k.Methods {
 		own := MethodIn(service, m.Name)
@@ -115,6 +119,28 @@ func (k *Kind) Schemas(earlier Lineage) map[Part]*statev1.StateSchema {
 		}
 	}
 	return all
+}
+
+// hiddenIn returns the sorted full names of the fields with debug_redact.
+func hiddenIn(schemas ...*statev1.StateSchema) (names []string) {
+	for _, s := range schemas {
+		for _, m := range s.GetMessages() {
+			for _, f := range m.GetFields() {
+				if f.GetIsHidden() {
+					names = append(names, m.GetName()+"."+f.GetName())
+				}
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// CanHide reports whether a message can have a field with debug_redact, also within an Any.
+func CanHide(m protoreflect.MessageDescriptor) bool {
+	s := stateschema.Describe(m)
+	isAny := func(m *statev1.SchemaMessage) bool { return m.GetName() == string(column.Any) }
+	return len(hiddenIn(s)) > 0 || slices.ContainsFunc(s.GetMessages(), isAny)
 }
 
 // CanFollow reports whether the program reads the requests and replies of an earlier one rightly.
@@ -148,7 +174,11 @@ func (k *Kind) service(earlier Lineage) *statev1.ServiceSchema {
 	for _, m := range k.Methods {
 		s.Methods = append(s.Methods, &statev1.SchemaMethod{Name: m.Name, Names: append(slices.Clone(m.Aliases), m.Name),
 			OneWay: m.Request != nil, Process: m.IsProcess, Queue: queueText(m.Queue)})
+		if m.HidesRequest {
+			s.HiddenRequests = append(s.HiddenRequests, m.Name)
+		}
 	}
+	slices.Sort(s.HiddenRequests)
 	slices.SortFunc(s.Methods, func(a, b *statev1.SchemaMethod) int { return cmp.Compare(a.Name, b.Name) })
 	inheritNames(s.Methods, earlier.Services())
 	return s

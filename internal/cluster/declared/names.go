@@ -107,6 +107,7 @@ func givenAway(s *statev1.ServiceSchema, m *statev1.SchemaMethod, own string, ea
 // Published returns a service for the record of a member, without the methods of which the record's list of names says everything.
 func Published(s *statev1.ServiceSchema) *statev1.ServiceSchema {
 	s = proto.CloneOf(s)
+	s.HiddenFields, s.HiddenRequests = nil, nil
 	s.Methods = slices.DeleteFunc(s.Methods, func(m *statev1.SchemaMethod) bool { return !m.OneWay && m.Names == nil })
 	for _, m := range s.Methods {
 		m.Queue = ""

@@ -94,12 +94,20 @@ func InSchema(schema, sql string) string {
 	return strings.ReplaceAll(sql, "{schema}", pgx.Identifier{schema}.Sanitize())
 }
 
-// Prepare checks the server's settings and brings the tables up to date.
-func (t Tables) Prepare(ctx context.Context, cs *Connections) error {
-	return cs.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return t.prepare(ctx, c) })
+type unchanged struct{}
+
+// WithoutMigrations returns a context with which Prepare changes nothing. It leaves out the additions, and fails if a step is missing.
+func WithoutMigrations(ctx context.Context) context.Context {
+	return context.WithValue(ctx, unchanged{}, true)
 }
 
-func (t Tables) prepare(ctx context.Context, c *pgxpool.Conn) error {
+// Prepare checks the server's settings and brings the tables up to date.
+func (t Tables) Prepare(ctx context.Context, cs *Connections) error {
+	mayMigrate := ctx.Value(unchanged{}) == nil
+	return cs.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return t.prepare(ctx, c, mayMigrate) })
+}
+
+func (t Tables) prepare(ctx context.Context, c *pgxpool.Conn, mayMigrate bool) error {
 	var now durability
 	if err := c.QueryRow(ctx, "select "+readDurability).Scan(&now.commit, &now.messages, &now.standbys); err != nil {
 		return fmt.Errorf("cannot read the settings of PostgreSQL: %w", err)
@@ -108,10 +116,13 @@ func (t Tables) prepare(ctx context.Context, c *pgxpool.Conn) error {
 		return err
 	}
 	version, err := t.version(ctx, c)
-	if err == nil && version < len(t.Steps) {
+	if err == nil && version < len(t.Steps) && !mayMigrate {
+		err = fmt.Errorf("schema %q has version %d, and only version %d can be read without changing it: check the address, or start a "+
+			"node of this release with it first", t.Schema, version, len(t.Steps))
+	} else if err == nil && version < len(t.Steps) {
 		err = t.migrate(ctx, c)
 	}
-	if err != nil {
+	if err != nil || !mayMigrate {
 		return err
 	}
 	return t.add(ctx, c)

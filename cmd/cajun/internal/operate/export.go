@@ -193,7 +193,7 @@ func (e *exporting) fromCluster(s *session, name string, out io.Writer) error {
 func (e *exporting) fromStore(ctx context.Context, name string, out io.Writer) error {
 	var all []state.Store
 	for _, address := range e.from {
-		stores, err := storecopy.Open(ctx, address, e.cluster, true)
+		stores, err := storecopy.OpenState(ctx, address, e.cluster)
 		if err != nil {
 			return fmt.Errorf("--from: %w", err)
 		}

@@ -57,13 +57,23 @@ func (s *Stores) Close() error {
 //
 // Open creates the PostgreSQL schema or the folder that an empty target needs. With existing, it returns an error instead.
 func Open(ctx context.Context, address, cluster string, existing bool) (*Stores, error) {
+	return open(ctx, address, cluster, existing, true)
+}
+
+// OpenState is Open for a reader of an existing state store, which nodes of an older release may use. It creates and migrates nothing in
+// PostgreSQL, and Metadata is nil there.
+func OpenState(ctx context.Context, address, cluster string) (*Stores, error) {
+	return open(pgclient.WithoutMigrations(ctx), address, cluster, true, false)
+}
+
+func open(ctx context.Context, address, cluster string, existing, withMetadata bool) (*Stores, error) {
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	defer cancel()
 	scheme, _, _ := strings.Cut(address, "://")
 	// The errors contain no part of the address, because any part may belong to the password.
 	switch scheme {
 	case "postgres", "postgresql":
-		return openPostgres(ctx, address, cluster, existing)
+		return openPostgres(ctx, address, cluster, existing, withMetadata)
 	case "etcd":
 		return openEtcd(ctx, address, cluster)
 	}
@@ -93,7 +103,7 @@ func openFolder(ctx context.Context, dir, cluster string) (*Stores, error) {
 	return s, err
 }
 
-func openPostgres(ctx context.Context, address, cluster string, existing bool) (*Stores, error) {
+func openPostgres(ctx context.Context, address, cluster string, existing, withMetadata bool) (*Stores, error) {
 	u, err := url.Parse(address)
 	if err != nil {
 		return nil, errors.New("the address of PostgreSQL is not a URL") // the error would contain the password
@@ -113,6 +123,9 @@ func openPostgres(ctx context.Context, address, cluster string, existing bool) (
 		return nil, err
 	}
 	s.State, s.closers = records, append(s.closers, records.Close)
+	if !withMetadata {
+		return s, nil
+	}
 	meta, err := pgmeta.Open(ctx, u.String(), pgmeta.WithSchema(schema))
 	if err != nil {
 		return nil, errors.Join(err, s.Close())

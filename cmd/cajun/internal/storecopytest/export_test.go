@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunlocal"
 	"github.com/cajun-go/cajun/cajunpg"
@@ -69,4 +71,34 @@ func TestExportNeedsAllDatabases(t *testing.T) {
 	if text := exported(t, "50 actors", "Counter", "--from", addresses[0], "--from", addresses[1]); !strings.Contains(text, `"is_one_moment":false`) {
 		t.Errorf("two databases pass for one moment:\n%s", text)
 	}
+}
+
+// TestExportMigratesNothing lets the schema pass for that of older releases, whose nodes may still run.
+func TestExportMigratesNothing(t *testing.T) {
+	postgres, other := databases(t)
+	records, err := pgstate.Open(t.Context(), postgres)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer records.Close()
+	newCounters(t, "").run(cajun.Options(cajunpg.Metadata(other), cajun.WithState(records)), 1)
+	db, err := pgx.Connect(t.Context(), postgres)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close(t.Context())
+	query := func(sql string) (text string) {
+		if err := db.QueryRow(t.Context(), sql).Scan(&text); err != nil {
+			t.Fatal(err)
+		}
+		return text
+	}
+	const describe = `select string_agg(name || value::text, ' ' order by name) || ' ' || (select count(*) from pg_tables where schemaname = 'cajun') from cajun.meta`
+	query(`update cajun.meta set value = '6' where name = 'additions' returning name`)
+	before := query(describe)
+	if exported(t, "50 actors", "Counter", "--from", postgres); query(describe) != before {
+		t.Errorf("the schema had %s, and has %s", before, query(describe))
+	}
+	query(`update cajun.meta set value = '2' where name = 'version' returning name`)
+	fails(t, "without changing it", "export", "Counter", "--from", postgres)
 }
