@@ -58,7 +58,9 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 		if context.Cause(ctx) == errUnwanted {
 			return rpc.Interrupted(context.Canceled, guarantee.NotExecuted, "before the handler ran")
 		}
-		n.Logger.Error("an actor cannot be read from the state store", a.logFields("error", err)...)
+		if a.shard.ctx.Err() == nil { // otherwise the node has dropped the shard
+			n.Logger.Error("an actor cannot be read from the state store", a.logFields("error", err)...)
+		}
 		if errors.Is(err, journal.ErrCorrupt) {
 			return rpc.Refuse(connect.CodeDataLoss, "%v", err).WithCause(err)
 		}

@@ -3,6 +3,7 @@ package actor
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -22,6 +23,9 @@ var errHeld = errors.New("an import holds the actor")
 
 func (d *durable) isUnpacking() bool { return d.hold.Load().GetUnpacking() != nil }
 
+// lastTryIfClosed is the time before its deadline from which the caller of a closed actor gets the reason. It is above the pause of retries.
+const lastTryIfClosed = 2 * time.Second
+
 // refuseIfClosed refuses a call that would see a part of a restore.
 func (c *call) refuseIfClosed() *rpc.Failure {
 	a := c.activation
@@ -37,7 +41,9 @@ func (c *call) refuseIfClosed() *rpc.Failure {
 	case c.sort() == joinedTurn: // the import may wait for an actor that the transaction has locked
 		return retryTransaction(text, a.self.Kind())
 	default:
-		return rpc.Unavailable(text, a.self.Kind())
+		f := rpc.Unavailable(text, a.self.Kind())
+		f.Retryable = c.isMessage || c.origin != originCaller || c.turn.deadline.IsZero() || time.Until(c.turn.deadline) > lastTryIfClosed
+		return f
 	}
 	return nil
 }

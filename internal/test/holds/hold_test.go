@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
@@ -94,10 +95,10 @@ func TestTransactionsWaitForClosedActors(t *testing.T) {
 		backup := w.dump("acme/2", replace)
 		w.run("acme/2", tenants.Add(5))
 		w.want(done, "acme/2", only(closeIt))
-		short, cancel := context.WithTimeout(t.Context(), time.Second)
+		short, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 		defer cancel()
 		add := w.program.Request(tenants.Add(1))
-		if _, err := w.invoice("acme/2").Run(short, add); err == nil || !strings.Contains(err.Error(), "cajun release") {
+		if _, err := w.invoice("acme/2").Run(short, add); connect.CodeOf(err) != connect.CodeUnavailable || !strings.Contains(err.Error(), "cajun release") {
 			t.Errorf("a call of a closed actor: %v", err)
 		}
 		var caller sync.WaitGroup

@@ -2,6 +2,7 @@ package holds
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -95,8 +96,7 @@ func TestManyRowsAreWrittenAllOrNone(t *testing.T) {
 		w.run("acme/1", func(ctx context.Context, i *tenants.Invoice) error {
 			return i.Lines.Put(ctx, &tenantsv1.Line{Number: 400, Text: "milk"})
 		})
-		w.want(unstaged, "acme/1", first[3]) // it would drop the new row
-		w.want(done, "acme/1", first...)
+		w.want(done, "acme/1", first[3])
 		w.wantTexts("acme/1", "map[milk:1 tea:350]")
 		w.want(unchanged, "acme/1", first...)
 
@@ -182,5 +182,46 @@ func TestTimersGoOnAfterManyRows(t *testing.T) {
 		if time.Sleep(10 * time.Second); !called.Load() {
 			t.Error("the timer is late")
 		}
+	})
+}
+
+// The staged rows take the place of the collection, so they have to get its rows.
+func TestManyRowsJoinFewOnes(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		put := func(key string, from, to int64) {
+			w.run(key, func(ctx context.Context, i *tenants.Invoice) (err error) {
+				for number := from; number <= to; number++ {
+					err = errors.Join(err, i.Lines.Put(ctx, &tenantsv1.Line{Number: number, Text: "milk", Discount: tenants.Secret}))
+				}
+				return err
+			})
+		}
+		put("acme/1", 300, 301) // the first one is staged, and the second one is in the last step
+		put("acme/1", 400, 400)
+		if got := w.want(exists, "acme/1", patchOf(insert, lines, 2, numbered(350, "tea")...)...); string(got.GetRow()) != rowspec.Encode(int64(300)) {
+			t.Errorf("the result names the row %q", got.GetRow())
+		}
+		steps := patchOf(overwrite, lines, 2, numbered(350, "tea")...)
+		w.want(done, "acme/1", steps[:3]...)
+		before := w.stored("acme/1").Version
+		if w.want(done, "acme/1", steps[3]); !slices.Equal(w.history("acme/1")[:2], []string{"(import of many rows into lines) operator:olga", "Run"}) {
+			t.Errorf("calls have waited for %d commits", w.stored("acme/1").Version-before)
+		}
+		w.wantTexts("acme/1", "map[milk:1 tea:350]")
+		w.run("acme/1", func(ctx context.Context, i *tenants.Invoice) error {
+			kept, err := i.Lines.From(300).Limit(2).Collect(ctx)
+			if next := new(tenantsv1.Line); errors.Join(err, i.Lines.Append(ctx, next)) != nil || next.GetNumber() != 401 ||
+				kept[0].GetDiscount() != tenants.Secret || kept[1].GetDiscount() != tenants.Secret {
+				t.Errorf("the rows are %v, and the next one is %v: %v", kept, next, err)
+			}
+			return nil
+		})
+
+		w.want(done, "acme/2", steps[:3]...)
+		put("acme/2", 400, 499)
+		w.want(unstaged, "acme/2", steps[3]) // they are not few any more
+		w.want(done, "acme/2", steps...)
+		w.wantTexts("acme/2", "map[milk:100 tea:350]")
 	})
 }
