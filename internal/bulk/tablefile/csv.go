@@ -72,7 +72,7 @@ func (r *Reader) hasEmptyKey() bool {
 }
 
 func (r *Reader) cellFault(at int, value string, reason error) *Error {
-	b := &binding{number: at + 1, hidden: r.csv.layout.hidden}
+	b := &binding{number: at + 1}
 	if at < len(r.csv.layout.columns) {
 		b = r.csv.layout.columns[at]
 	}

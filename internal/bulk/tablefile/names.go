@@ -90,6 +90,8 @@ type binding struct {
 	// keyPart counts from 1.
 	keyPart           int
 	isHome, isIgnored bool
+	// isQuotable is true if errors may have the values of the column, because none can be hidden.
+	isQuotable bool
 	// isEmptyObject is true for {} in JSON Lines, which names no field.
 	isEmptyObject bool
 	marks         marks
@@ -99,7 +101,7 @@ func (b *binding) isUsed() bool { return b.path != nil || b.keyPart > 0 || b.isH
 
 func (b *binding) fault(value string, reason error) *Error {
 	e := fault(0, "%v", reason)
-	if e.Column, e.Name = b.number, b.name; b.hidden == "" {
+	if e.Column, e.Name = b.number, b.name; b.isQuotable {
 		e.Value = fmt.Sprintf("%.60s", value)
 	}
 	return e
@@ -189,7 +191,20 @@ func (n *names) bind(name string, number int) (*binding, error) {
 		return b, fmt.Errorf("%s has no such field: add --ignore %.60q, or --column %.60q with one of %s", n.target.Message.Name(), b.name, b.name+"=FIELD",
 			fieldList(n.target.Message))
 	}
+	b.isQuotable = n.isQuotable(b)
 	return b, nil
+}
+
+// isQuotable reports whether a column has no hidden values. Nothing tells what a column without a field has.
+func (n *names) isQuotable(b *binding) bool {
+	if b.path == nil {
+		return b.isUsed()
+	}
+	if rows := n.target.Rows; b.hidden != "" || rows != nil && rows.Field != nil && column.IsHidden(rows.Field) {
+		return false
+	}
+	f := b.path[len(b.path)-1]
+	return f.Message() == nil || !column.IsJSON(f)
 }
 
 // layout has the columns of a header, or of a line of JSON. key, home and rowKey are positions in columns. home can be -1.
@@ -285,9 +300,7 @@ func (l *layout) describe(nodes []*node) {
 			numbers.Numbers = append(numbers.Numbers, int32(f.Number()))
 		}
 		l.fields.Paths, l.fields.Names = append(l.fields.Paths, numbers), append(l.fields.Names, n.column.path.String())
-		if n.column.hidden != "" {
-			l.hidden, l.fields.Hidden = n.column.hidden, append(l.fields.Hidden, n.column.path.String())
-		}
+		l.hidden = cmp.Or(n.column.hidden, l.hidden)
 	}
 }
 

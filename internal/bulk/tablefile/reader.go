@@ -107,14 +107,6 @@ func (r *Reader) lateFaults() (faults []*Error) {
 	return faults
 }
 
-// Fields returns the fields that all records name, or nil for JSON Lines.
-func (r *Reader) Fields() *Fields {
-	if r.csv == nil {
-		return nil
-	}
-	return r.csv.layout.fields
-}
-
 // Notes returns what a preview should say about the file, such as the lines that are no records. It is complete after io.EOF.
 func (r *Reader) Notes() []string { return r.notes }
 
@@ -196,13 +188,8 @@ func (r *Reader) buildKey(l *layout, cells []cell) *Error {
 	return nil
 }
 
-// fault returns an error with the first flag in its reason.
 func fault(line int, format string, args ...any) *Error {
-	e := &Error{Line: line, Reason: fmt.Sprintf(format, args...)}
-	if _, rest, found := strings.Cut(e.Reason, " --"); found {
-		e.Flag = "--" + rest[:len(rest)-len(strings.TrimLeft(rest, "abcdefghijklmnopqrstuvwxyz-"))]
-	}
-	return e
+	return &Error{Line: line, Reason: fmt.Sprintf(format, args...)}
 }
 
 // parseZone returns the zone with a name or an offset. It refuses Local, because a file must give the same result on each machine.

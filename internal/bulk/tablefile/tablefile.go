@@ -112,8 +112,8 @@ type Record struct {
 // Fields are the fields that a record names, ordered by their numbers. An empty cell and null name a field, and clear it. Nobody modifies them.
 type Fields struct {
 	Paths []*statev1.FieldPath
-	// Names has a name such as address.city for each path. Hidden has those that lead through a field with debug_redact.
-	Names, Hidden []string
+	// Names has a name such as address.city for each path.
+	Names []string
 	// Encoded is an encoded statev1.Patch that only has the paths.
 	Encoded []byte
 }
@@ -124,12 +124,10 @@ type Error struct {
 	Line, Column int
 	// Name is the name of the column in the file.
 	Name string
-	// Value is the beginning of the value. It is empty for a field with debug_redact.
+	// Value is the beginning of the value. It is empty if the value could have a field with debug_redact.
 	Value string
 	// Reason says what is wrong, and what to do.
 	Reason string
-	// Flag is the first flag that Reason names, such as --dates, or "".
-	Flag string
 }
 
 func (e *Error) Error() string {

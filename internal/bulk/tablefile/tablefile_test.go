@@ -158,15 +158,31 @@ func TestRecordsNameTheirFields(t *testing.T) {
 {"key":"b","address":{}}
 {"key":"c","address":null,"pin":1}
 {"key":"d","others":[{"code":"x"}]}
-{"key":"e","others":[]}`, customers(t), "", func(r *Record) string { return fmt.Sprint(r.Line, r.Fields.Names, r.Fields.Hidden, r.Hidden) })
-	if want := "1 [name address.floor] [] 2 [] [] 3 [address pin] [pin]Customer.pin 4 [others] []Address.code 5 [others] []"; got != want || err != nil {
+{"key":"e","others":[]}`, customers(t), "", func(r *Record) string { return fmt.Sprint(r.Line, r.Fields.Names, r.Hidden) })
+	if want := "1 [name address.floor] 2 [] 3 [address pin]Customer.pin 4 [others]Address.code 5 [others]"; got != want || err != nil {
 		t.Errorf("got %s, %v, want %s", got, err, want)
 	}
 }
 
 func TestErrorsHaveNoHiddenValues(t *testing.T) {
-	_, err := read(t, "key,pin,address\na,secret,\nb,1,\"{\"\"code\"\":\"\"secret\"\",\"\"floor\"\":0.5}\"\n", customers(t), "", nil)
-	if err == nil || strings.Contains(err.Error(), "secret") || strings.Count(err.Error(), "\n") != 1 {
+	states, rows := customers(t), customers(t)
+	fields := rows.Message.Fields()
+	rows.Rows = &rowspec.Spec{Field: fields.ByName("pin"), Key: []protoreflect.FieldDescriptor{fields.ByName("cents")}}
+	for _, c := range []struct {
+		file, flags string
+		target      Target
+	}{
+		{"key,pin\na,secret\n", "", states},
+		{"key,address\na,\"{\"\"code\"\":\"\"secret\"\",\"\"floor\"\":0.5}\"\n", "", states},
+		{"key,address\na,\"{\"\"code\"\":\"\"secret\"\",\"\"city\"\":\"\"K\xf6ln\"\"}\"\n", "", states},
+		{"key,pin\na,secret\xf6\n", "--ignore pin", states},
+		{"key,cents\na,secret\n", "", rows},
+	} {
+		if _, err := read(t, c.file, c.target, c.flags, nil); err == nil || strings.Contains(err.Error(), "secret") {
+			t.Errorf("%q: got %v", c.file, err)
+		}
+	}
+	if _, err := read(t, "key,since\na,soon\n", states, "", nil); err == nil || !strings.Contains(err.Error(), `value "soon"`) {
 		t.Errorf("got %v", err)
 	}
 }

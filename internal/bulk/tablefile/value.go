@@ -154,8 +154,8 @@ func (e *encoder) appendNodes(out []byte, nodes []*node, cells []cell) (_ []byte
 		if n.isSet = len(out) > before || n.children == nil && n.latest.isSet; err == nil && n.oneof != nil && len(out) > before {
 			set, err = choose(set, n.field)
 		}
-		if err != nil && n.scalar == nil {
-			return nil, n.column.fault("", err) // a message can have hidden fields
+		if err != nil && n.children != nil {
+			return nil, n.column.fault("", err)
 		} else if err != nil {
 			return nil, n.column.fault(cells[n.at].text, err)
 		}

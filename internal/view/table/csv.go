@@ -4,7 +4,20 @@ import (
 	"regexp"
 	"strings"
 	"unicode/utf8"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/view/query"
 )
+
+// CSVOf returns the CSV that Read returns for one actor. It needs no store, so the tests of imports can read back any state.
+func CSVOf(s Source, a query.Stored, isExact bool) (string, error) {
+	r := &reading{Source: s, request: new(adminv1.ReadTableRequest)}
+	err := r.parse()
+	if err == nil {
+		err = r.add(a)
+	}
+	return toCSV(r.columns, r.rows, isExact), err
+}
 
 // toCSV returns rows as CSV. Null is nothing, and an empty text is "", as PostgreSQL's COPY reads them. Package csv cannot write
 // that difference. A line is never empty, because readers skip such lines.

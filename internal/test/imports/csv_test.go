@@ -1,4 +1,4 @@
-package table
+package imports
 
 import (
 	"errors"
@@ -12,12 +12,12 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/bulk/tablefile"
 	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/view/query"
+	"github.com/cajun-go/cajun/internal/view/table"
 )
 
 const allTypes = `syntax = "proto3"; import "google/protobuf/timestamp.proto"; import "google/protobuf/duration.proto";
@@ -112,12 +112,11 @@ func TestCSVIsImportedUnchanged(t *testing.T) {
 	state, random := dynamicpb.NewMessageType(protosource.Compile(t, allTypes).Messages().Get(0)), seed.For(t)
 	for round := range 300 {
 		s := sampler{random, round%2 == 0}
-		r := &reading{Source: Source{State: state, Types: protoregistry.GlobalTypes}, request: new(adminv1.ReadTableRequest)}
 		want := query.Stored{Key: s.text() + "k", State: s.fill(state.New(), 0).Message().Interface()}
-		if err := errors.Join(r.parse(), r.add(want)); err != nil {
+		file, err := table.CSVOf(table.Source{State: state, Types: protoregistry.GlobalTypes}, want, s.isExact)
+		if err != nil {
 			t.Fatal(err)
 		}
-		file := toCSV(r.columns, r.rows, s.isExact)
 		for _, options := range []tablefile.Options{{Exact: s.isExact, Unescape: !s.isExact}, {}} {
 			in, err := tablefile.Open(strings.NewReader(file), tablefile.Target{Message: state.Descriptor()}, options)
 			if err != nil {
