@@ -271,8 +271,6 @@ func (t *table) check(ctx context.Context, p *planner, a *tableActor, isLast boo
 		if !isLast || len(a.last.lines) == 0 {
 			return nil
 		}
-		// The earlier requests of this actor have ended, so none reads the patch any more.
-		a.last.step.Patch.IsFirst = a.last.step.GetStaged() > 0 && checked.GetIsEmpty()
 		return p.addActor(a.last)
 	})
 }

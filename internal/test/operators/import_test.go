@@ -122,9 +122,6 @@ func TestCheckAgreesWithTheOwner(t *testing.T) {
 		if has, lacks := w.check(only("acme/3", whole)).GetStored(), w.check(only("acme/9", whole)).GetStored(); !has.GetHasRows() || lacks != nil {
 			w.Errorf("the actors have %v and %v", has, lacks)
 		}
-		if w.check(linesStep("acme/3", insert, &line{Number: 9})).GetIsEmpty() || !w.check(linesStep("acme/1", insert, &line{Number: 9})).GetIsEmpty() {
-			w.Error("is_empty is wrong")
-		}
 	})
 }
 

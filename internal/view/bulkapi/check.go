@@ -182,7 +182,7 @@ func (a *actorCheck) checkState(ctx context.Context) error {
 	}
 	exists := len(a.has.State) > 0 || a.step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE && a.has.Headers.AreLive()
 	row, after := a.apply(p, a.has.State, exists, a.step.GetRows()[0])
-	a.Rows, a.IsEmpty = []*adminv1.CheckedRow{row}, !exists
+	a.Rows = []*adminv1.CheckedRow{row}
 	a.values.Add(int64(len(row.GetValues())))
 	switch {
 	case row.GetOutcome() != statev1.ImportResult_OUTCOME_DONE:
@@ -285,7 +285,7 @@ func (a *actorCheck) checkRows(ctx context.Context) error {
 		return nil
 	}
 	rows := a.step.GetRows()
-	a.Rows, a.IsEmpty = make([]*adminv1.CheckedRow, len(rows)), true
+	a.Rows = make([]*adminv1.CheckedRow, len(rows))
 	if h, isLive := a.has.Headers.Live(spec.Number); isLive {
 		if err := a.checkStoredRows(ctx, p, spec, h); err != nil {
 			return err
@@ -322,7 +322,7 @@ func (a *actorCheck) checkStoredRows(ctx context.Context, p *patch.Patch, spec *
 		}
 		for _, stored := range page.Rows {
 			for _, i := range places[stored.Name] {
-				a.Rows[i], a.IsEmpty = a.checkRow(p, spec, stored.Value, true, rows[i]), false
+				a.Rows[i] = a.checkRow(p, spec, stored.Value, true, rows[i])
 				a.bytes += len(a.Rows[i].GetValues())
 				if a.values.Add(int64(len(a.Rows[i].GetValues()))) > maxValues && !a.isFirst {
 					return errFull
@@ -339,12 +339,7 @@ func (a *actorCheck) checkStoredRows(ctx context.Context, p *patch.Patch, spec *
 		}
 		spans = spans[max(done, 1):]
 	}
-	if !a.IsEmpty {
-		return nil
-	}
-	first, err := collection.Read(ctx, a.node.State, h, state.RowQuery{Actor: a.id, Spans: []state.Span{state.AllKeys()}, Limit: 1, KeysOnly: true})
-	a.IsEmpty = len(first.Rows) == 0
-	return err
+	return nil
 }
 
 func (a *actorCheck) checkRow(p *patch.Patch, spec *rowspec.Spec, stored []byte, exists bool, row *statev1.ImportedRow) *adminv1.CheckedRow {

@@ -546,12 +546,10 @@ type CheckedActor struct {
 	Rows []*CheckedRow `protobuf:"bytes,1,rep,name=rows,proto3" json:"rows,omitempty"`
 	// Without a patch: what the actor has now. It is missing if the actor has no data and no work.
 	Stored *StoredActor `protobuf:"bytes,2,opt,name=stored,proto3" json:"stored,omitempty"`
-	// For a patch: the collection has no rows.
-	IsEmpty bool `protobuf:"varint,3,opt,name=is_empty,json=isEmpty,proto3" json:"is_empty,omitempty"`
 	// Why the step would be refused, such as a unique value that another actor has.
-	Refusal string `protobuf:"bytes,4,opt,name=refusal,proto3" json:"refusal,omitempty"`
+	Refusal string `protobuf:"bytes,3,opt,name=refusal,proto3" json:"refusal,omitempty"`
 	// The key of that actor.
-	TakenBy       string `protobuf:"bytes,5,opt,name=taken_by,json=takenBy,proto3" json:"taken_by,omitempty"`
+	TakenBy       string `protobuf:"bytes,4,opt,name=taken_by,json=takenBy,proto3" json:"taken_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -598,13 +596,6 @@ func (x *CheckedActor) GetStored() *StoredActor {
 		return x.Stored
 	}
 	return nil
-}
-
-func (x *CheckedActor) GetIsEmpty() bool {
-	if x != nil {
-		return x.IsEmpty
-	}
-	return false
 }
 
 func (x *CheckedActor) GetRefusal() string {
@@ -1781,13 +1772,12 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\x12CheckImportRequest\x122\n" +
 	"\x06actors\x18\x01 \x03(\v2\x1a.cajun.admin.v1.ActorStepsR\x06actors\"K\n" +
 	"\x13CheckImportResponse\x124\n" +
-	"\x06actors\x18\x01 \x03(\v2\x1c.cajun.admin.v1.CheckedActorR\x06actors\"\xcd\x01\n" +
+	"\x06actors\x18\x01 \x03(\v2\x1c.cajun.admin.v1.CheckedActorR\x06actors\"\xb2\x01\n" +
 	"\fCheckedActor\x12.\n" +
 	"\x04rows\x18\x01 \x03(\v2\x1a.cajun.admin.v1.CheckedRowR\x04rows\x123\n" +
-	"\x06stored\x18\x02 \x01(\v2\x1b.cajun.admin.v1.StoredActorR\x06stored\x12\x19\n" +
-	"\bis_empty\x18\x03 \x01(\bR\aisEmpty\x12\x1d\n" +
-	"\arefusal\x18\x04 \x01(\tB\x03\x80\x01\x01R\arefusal\x12\x1e\n" +
-	"\btaken_by\x18\x05 \x01(\tB\x03\x80\x01\x01R\atakenBy\"\xa0\x01\n" +
+	"\x06stored\x18\x02 \x01(\v2\x1b.cajun.admin.v1.StoredActorR\x06stored\x12\x1d\n" +
+	"\arefusal\x18\x03 \x01(\tB\x03\x80\x01\x01R\arefusal\x12\x1e\n" +
+	"\btaken_by\x18\x04 \x01(\tB\x03\x80\x01\x01R\atakenBy\"\xa0\x01\n" +
 	"\n" +
 	"CheckedRow\x12>\n" +
 	"\aoutcome\x18\x01 \x01(\x0e2$.cajun.state.v1.ImportResult.OutcomeR\aoutcome\x12\x16\n" +

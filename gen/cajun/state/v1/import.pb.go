@@ -455,9 +455,7 @@ type Patch struct {
 	Collection uint32       `protobuf:"varint,2,opt,name=collection,proto3" json:"collection,omitempty"`
 	Fields     []*FieldPath `protobuf:"bytes,3,rep,name=fields,proto3" json:"fields,omitempty"`
 	// The values have their fields with debug_redact. A message without any still keeps those that it has.
-	HasHidden bool `protobuf:"varint,4,opt,name=has_hidden,json=hasHidden,proto3" json:"has_hidden,omitempty"`
-	// The preview has found no row in the collection. So staged rows take its place, and no call waits for them.
-	IsFirst       bool `protobuf:"varint,5,opt,name=is_first,json=isFirst,proto3" json:"is_first,omitempty"`
+	HasHidden     bool `protobuf:"varint,4,opt,name=has_hidden,json=hasHidden,proto3" json:"has_hidden,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -516,13 +514,6 @@ func (x *Patch) GetFields() []*FieldPath {
 func (x *Patch) GetHasHidden() bool {
 	if x != nil {
 		return x.HasHidden
-	}
-	return false
-}
-
-func (x *Patch) GetIsFirst() bool {
-	if x != nil {
-		return x.IsFirst
 	}
 	return false
 }
@@ -668,7 +659,7 @@ const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"collection\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\fR\x05value\x12\x1a\n" +
-	"\bexpected\x18\x04 \x01(\fR\bexpected\"\x98\x02\n" +
+	"\bexpected\x18\x04 \x01(\fR\bexpected\"\xfd\x01\n" +
 	"\x05Patch\x12.\n" +
 	"\x04mode\x18\x01 \x01(\x0e2\x1a.cajun.state.v1.Patch.ModeR\x04mode\x12\x1e\n" +
 	"\n" +
@@ -676,8 +667,7 @@ const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"collection\x121\n" +
 	"\x06fields\x18\x03 \x03(\v2\x19.cajun.state.v1.FieldPathR\x06fields\x12\x1d\n" +
 	"\n" +
-	"has_hidden\x18\x04 \x01(\bR\thasHidden\x12\x19\n" +
-	"\bis_first\x18\x05 \x01(\bR\aisFirst\"R\n" +
+	"has_hidden\x18\x04 \x01(\bR\thasHidden\"R\n" +
 	"\x04Mode\x12\x14\n" +
 	"\x10MODE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vMODE_INSERT\x10\x01\x12\x12\n" +
