@@ -5,7 +5,6 @@ import (
 	"io"
 
 	"github.com/cajun-go/cajun"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/bulk/tablefile"
 )
@@ -74,7 +73,10 @@ func Check(ctx context.Context, node *cajun.Node, file io.Reader, o Options) (*I
 	options := importer.Options{Kind: o.Kind, Actor: o.Actor, Rows: o.Rows, Call: o.Call, Table: o.Table, Replace: o.Replace, Update: o.Update,
 		Hidden: o.Hidden, Again: o.Again, Folder: o.Folder, Report: o.Progress}
 	if o.As != (Selection{}) {
-		options.As = func(*adminv1.Selection) (*adminv1.Selection, error) { return o.As.message() }
+		var err error
+		if options.As, err = o.As.message(); err != nil {
+			return nil, err
+		}
 	}
 	checked, err := importer.Check(ctx, serviceOf(node), file, options)
 	if err != nil {

@@ -64,13 +64,22 @@ func (m *Import) closedAdvice() string {
 	if m.head.Restores == nil {
 		return ""
 	}
-	return ". Until then, the other actors refuse calls or hold their work: cajun release " + describeSelection(m.head.Restores) + " ends that"
+	return ". Until then, the other actors refuse calls or hold their work: cajun release " + describeSelection(m.head.Restores) +
+		" ends that, and the restore"
 }
 
 // begin opens the log. From then on, the plan stays after an interruption.
 func (m *Import) begin(ctx context.Context) error {
 	if m.log != nil {
+		if !m.log.isRecent() { // the question can wait for long
+			return errors.New("the interruption is too long ago now to go on: run the import again to see what is left to do")
+		} else if err := m.checkStillClosed(ctx); err != nil {
+			return err
+		}
 		return m.log.openAt(m.folder.path(logFile))
+	}
+	if err := m.folder.takeNextPlan(); err != nil {
+		return err
 	}
 	if m.head.Restores != nil {
 		if err := m.noteHolds(ctx); err != nil {

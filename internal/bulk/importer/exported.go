@@ -38,14 +38,14 @@ type exported struct {
 
 func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader, error) {
 	in := bufio.NewReaderSize(file, 64<<10)
-	first, err := in.Peek(in.Size())
+	first, err := in.Peek(exportfile.DetectBytes)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
-	} else if !exportfile.Detect(first[:min(len(first), exportfile.DetectBytes)]) {
+	} else if !exportfile.Detect(first) {
 		return nil, errors.New("the file is not from cajun export: for CSV and JSON Lines of other systems, name the kind before the file")
 	}
 	e.kinds = make(map[string]*kind)
-	o := exportfile.Options{Target: func(name string) (exportfile.Target, error) {
+	o := exportfile.Options{As: e.options.As, Target: func(name string) (exportfile.Target, error) {
 		k, err := e.kind(ctx, name)
 		if err != nil {
 			return exportfile.Target{}, err
@@ -53,15 +53,6 @@ func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader
 		e.kinds[k.Identity] = k
 		return k.Target, nil
 	}}
-	if e.options.As != nil {
-		r, err := exportfile.NewReader(bytes.NewReader(first), o) // only for the header
-		if err != nil {
-			return nil, err
-		}
-		if o.As, err = e.options.As(r.Selection()); err != nil {
-			return nil, err
-		}
-	}
 	r, err := exportfile.NewReader(in, o)
 	if err == nil && r.Header().HasHidden && !e.options.Hidden {
 		err = errors.New("the file has the fields with debug_redact: add --hidden")

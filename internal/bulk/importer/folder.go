@@ -91,13 +91,24 @@ func (f *folder) remove(files ...string) (err error) {
 	return err
 }
 
+// takeNextPlan puts a new plan in the place of that of an earlier import. The log of that one ends first, so it never describes the new plan.
+func (f *folder) takeNextPlan() error {
+	if l, _ := readLog(f.path(logFile)); l != nil && l.hasData() {
+		if err := l.shrink(f.path(logFile)); err != nil {
+			return err
+		}
+	}
+	return errors.Join(os.Rename(f.path(actorsFile+nextSuffix), f.path(actorsFile)), os.Rename(f.path(partsFile+nextSuffix), f.path(partsFile)))
+}
+
 // close unlocks the folder. It keeps the plan only if an import can go on with it. A log stays, because the next import has to know of it.
 func (f *folder) close() error {
 	l, err := readLog(f.path(logFile))
+	removed := f.remove(actorsFile+nextSuffix, partsFile+nextSuffix, lateFile+nextSuffix, logFile+nextSuffix)
 	if l != nil && l.isRecent() {
-		return f.lock.Close()
+		return errors.Join(removed, f.lock.Close())
 	}
-	removed := f.remove(actorsFile, partsFile, lateFile, lateFile+nextSuffix, heldFile, logFile+nextSuffix)
+	removed = errors.Join(removed, f.remove(actorsFile, partsFile, lateFile, heldFile))
 	if l != nil && l.hasData() {
 		removed = errors.Join(removed, l.shrink(f.path(logFile)))
 	}

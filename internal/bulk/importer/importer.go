@@ -39,8 +39,8 @@ type Options struct {
 	Table           tablefile.Options
 	Replace, Update bool
 	Hidden          bool
-	// As returns the new name of the home or the actor of an export. It may be nil.
-	As func(of *adminv1.Selection) (*adminv1.Selection, error) `json:"-"`
+	// As is the new name of the home or the actor of an export, or nil.
+	As *adminv1.Selection `json:"-"`
 	// Again forgets an earlier import of the same file.
 	Again bool `json:"-"`
 	// Folder has the folders of all imports. It is empty for one in the user's cache.
@@ -87,7 +87,9 @@ type Import struct {
 
 // head is what a plan has beside its actors.
 type head struct {
-	Run     uint64
+	Run uint64
+	// Flags is a hash of the options.
+	Flags   string
 	Preview Preview
 	// Kind and Method are set for calls.
 	Kind, Method string
@@ -137,7 +139,12 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 	if err != nil || m.head.Preview.Refused > 0 {
 		return orNil(m, err)
 	}
-	settings, _ := json.Marshal([]any{planFormat, cluster.GetClusterId(), identity, o}) // it has only texts and numbers
+	flags, _ := json.Marshal(o) // it has only texts and numbers
+	m.head.Flags = fmt.Sprintf("%x", sha256.Sum256(flags))
+	if o.Call != "" { // other flags must not call the lines again
+		flags = fmt.Appendf(nil, "%q %q", o.Call, o.Actor)
+	}
+	settings := fmt.Appendf(nil, "%d %q %q %s", planFormat, cluster.GetClusterId(), identity, flags)
 	if m.folder, err = lockFolder(root, fmt.Sprintf("%.16x", sha256.Sum256(hash.Sum(settings)))); err != nil {
 		return nil, err
 	}
@@ -181,20 +188,23 @@ func (m *Import) resume() (bool, error) {
 	case !earlier.ended.IsZero():
 		return false, fmt.Errorf("an import has already given this file to %s, at %s: add --again to call each line once more",
 			m.options.Call, earlier.ended.Format(time.RFC3339))
+	case earlier.isRecent() && earlier.head.Flags != m.head.Flags:
+		return false, errors.New("an import of this file with other flags was interrupted: run it with its flags to go on, or add --again " +
+			"to call all lines once more")
 	case earlier.isRecent():
 		m.log, m.head = earlier, earlier.head
 		m.head.Preview.Continues, m.head.Preview.Done = true, earlier.actors
 		return true, nil
 	case m.options.Call != "":
-		return false, fmt.Errorf("an import of this file was interrupted at %s, after at least %d calls. It cannot go on after a day or after "+
-			"--again: remove the lines that were called from the file, or add --again to call all lines once more",
+		return false, fmt.Errorf("an import of this file was interrupted at %s, after at least %d calls. It cannot go on after a day: "+
+			"remove the lines that were called from the file, or add --again to call all lines once more",
 			earlier.latest.Format(time.RFC3339), earlier.result.Calls)
 	default:
 		m.head.Preview.note("An import of this file was interrupted at %s. That is too long ago to go on, so this one begins anew.",
 			earlier.latest.Format(time.RFC3339))
 	}
 	if m.options.Again && (earlier != nil || err != nil) {
-		m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one cannot be continued any more.")
+		m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one can then not be continued.")
 	}
 	return false, nil
 }

@@ -176,7 +176,7 @@ func (l *log) add(e entry, then func(actors int64)) error {
 	if l.note(e); then != nil {
 		then(l.actors)
 	}
-	if e.Head != nil || e.Replaces || e.IsComplete { // no repeat makes up for their loss
+	if e.Head != nil || e.Replaces { // no repeat makes up for their loss
 		return l.file.Sync()
 	}
 	return nil

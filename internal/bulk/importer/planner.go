@@ -57,16 +57,11 @@ type check struct {
 
 func newPlanner(m *Import, root string) (p *planner, err error) {
 	p = &planner{Import: m, preview: &m.head.Preview, values: spool.NewSorter(root), waits: make(map[actor]wait), next: new(check)}
-	// The plan of an earlier import ends here, but its log stays until this one begins. A mere preview must not forget calls.
-	if l, _ := readLog(m.folder.path(logFile)); l != nil && l.hasData() {
-		if err := l.shrink(m.folder.path(logFile)); err != nil {
-			return nil, err
-		}
-	}
-	if p.actors, err = spool.Create(m.folder.path(actorsFile)); err != nil {
+	// An earlier import keeps its plan until this one begins, because this may be a mere preview.
+	if p.actors, err = spool.Create(m.folder.path(actorsFile + nextSuffix)); err != nil {
 		return nil, err
 	}
-	if p.parts, err = spool.Create(m.folder.path(partsFile)); err != nil {
+	if p.parts, err = spool.Create(m.folder.path(partsFile + nextSuffix)); err != nil {
 		return nil, errors.Join(err, p.actors.Close())
 	}
 	return p, nil
@@ -216,7 +211,7 @@ func (p *planner) finish(ctx context.Context) error {
 
 // judgeWaits refuses the actors whose unique values never become free.
 func (p *planner) judgeWaits() error {
-	plan, err := p.folder.openCursor(actorsFile)
+	plan, err := p.folder.openCursor(actorsFile + nextSuffix)
 	if err != nil {
 		return err
 	}

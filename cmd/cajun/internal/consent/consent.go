@@ -36,6 +36,29 @@ func IsGiven(cmd *cobra.Command) bool {
 
 // Ask asks on the terminal, unless the flag --yes is set. It returns an error if the answer is not yes.
 func Ask(cmd *cobra.Command, question Question) error {
+	return ask(cmd, question, func(read func() string) (string, error) {
+		// Reading a terminal cannot be cancelled. From here on, Ctrl-C ends the process at once.
+		signal.Reset(os.Interrupt)
+		return read(), nil
+	})
+}
+
+// AskUntilCancelled is Ask for a command that has to clean up after Ctrl-C, at the question or later. A read that is cancelled ends only
+// with the process.
+func AskUntilCancelled(cmd *cobra.Command, question Question) error {
+	return ask(cmd, question, func(read func() string) (string, error) {
+		answers := make(chan string, 1)
+		go func() { answers <- read() }()
+		select {
+		case answer := <-answers:
+			return answer, nil
+		case <-cmd.Context().Done():
+			return "", fmt.Errorf("nothing was changed: %w", cmd.Context().Err())
+		}
+	})
+}
+
+func ask(cmd *cobra.Command, question Question, await func(read func() string) (string, error)) error {
 	if IsGiven(cmd) {
 		return nil
 	}
@@ -51,9 +74,13 @@ func Ask(cmd *cobra.Command, question Question) error {
 		return err
 	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "%s [y/N] ", human.Clean(text))
-	// Reading a terminal cannot be cancelled. From here on, Ctrl-C ends the process at once.
-	signal.Reset(os.Interrupt)
-	answer, _ := bufio.NewReader(in).ReadString('\n')
+	answer, err := await(func() string {
+		line, _ := bufio.NewReader(in).ReadString('\n')
+		return line
+	})
+	if err != nil {
+		return err
+	}
 	switch strings.ToLower(strings.TrimSpace(answer)) {
 	case "y", "yes":
 		return nil

@@ -2,6 +2,7 @@ package operate
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,7 +15,6 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
 )
@@ -50,7 +50,7 @@ the right Bulk.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			g.Key = os.Getenv("CAJUN_KEY") // the flag with this name is the column
-			return g.run(f.run)(cmd, args)
+			return explainImportError(cmd, g.run(f.run)(cmd, args))
 		},
 	})
 	flags := cmd.Flags()
@@ -64,6 +64,23 @@ the right Bulk.`,
 	flags.BoolVar(&f.Again, "again", false, "begin anew, although an import of this file was interrupted or has made its calls")
 	f.Table.Bind(flags)
 	return cmd
+}
+
+// printableError is an error that can have texts of a file.
+type printableError struct{ error }
+
+func (e printableError) Error() string { return human.Printable(e.error.Error()) }
+func (e printableError) Unwrap() error { return e.error }
+
+// explainImportError prints the error of a cancellation, which other commands leave out. It says whether actors are still closed.
+func explainImportError(cmd *cobra.Command, err error) error {
+	if err == nil {
+		return nil
+	}
+	if err = (printableError{err}); cmd.Context().Err() != nil && errors.Is(err, context.Canceled) {
+		fmt.Fprintln(cmd.ErrOrStderr(), "cajun:", err)
+	}
+	return err
 }
 
 // options resolves the names in the arguments and flags.
@@ -84,8 +101,8 @@ func (f *importFlags) options(s *session, args []string) (o importer.Options, er
 		if err != nil {
 			return o, err
 		}
-		o.As = func(*adminv1.Selection) (*adminv1.Selection, error) {
-			return operator.ParseSelection(f.as, cluster.GetKinds())
+		if o.As, err = operator.ParseSelection(f.as, cluster.GetKinds()); err != nil {
+			return o, fmt.Errorf("nothing was written: %w", err)
 		}
 	}
 	last := time.Now()
@@ -137,7 +154,7 @@ func (f *importFlags) run(s *session, args []string) (err error) {
 		_, err := fmt.Fprintln(people, "There is nothing to write.")
 		return err
 	}
-	if err := consent.Ask(s.cmd, consent.Text("Import this?")); err != nil {
+	if err := consent.AskUntilCancelled(s.cmd, consent.Text("Import this?")); err != nil {
 		return err
 	}
 	result, err := checked.Apply(s.ctx)
