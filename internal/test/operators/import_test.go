@@ -64,6 +64,10 @@ func TestPrepareImport(t *testing.T) {
 		w.pass(time.Second)
 		_, err = w.api.Import(w.ctx, &adminv1.ImportRequest{Actors: []*adminv1.ActorSteps{linesStep("acme/2", insert, lines[0])}})
 		w.wantError(err, connect.CodeFailedPrecondition, "update all nodes first")
+		release := &adminv1.ActorSteps{Kind: invoices, Key: "acme/1", Steps: []*statev1.ImportStep{{Action: statev1.ImportStep_ACTION_RELEASE}}}
+		if got := w.write(release)[0]; got.GetResult().GetOutcome() != statev1.ImportResult_OUTCOME_UNCHANGED {
+			w.Errorf("a release beside an older node gets %v", got)
+		}
 	})
 }
 

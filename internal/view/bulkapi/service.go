@@ -80,13 +80,18 @@ func (s *Service) checkStore() error {
 
 // checkWrites refuses a change that the cluster cannot make now.
 func (s *Service) checkWrites(ctx context.Context) error {
-	if turn, scope := actor.Inside(ctx); turn != nil || scope != nil {
-		return refused("this cannot be part of a handler or of Atomically: do it outside of actors")
-	}
 	for m := range s.node.View.Snapshot().All() {
 		if m.Protocol < protocol.V5 {
 			return refused("node %s runs %s, which knows no imports: update all nodes first", m.Name, m.Release())
 		}
+	}
+	return s.checkReleases(ctx)
+}
+
+// checkReleases is checkWrites for the end of holds. That also works beside older nodes, because a way back to these needs it.
+func (s *Service) checkReleases(ctx context.Context) error {
+	if turn, scope := actor.Inside(ctx); turn != nil || scope != nil {
+		return refused("this cannot be part of a handler or of Atomically: do it outside of actors")
 	}
 	return s.checkStore()
 }

@@ -85,10 +85,15 @@ func failureOf(err error, runsHandler bool) *adminv1.BulkFailure {
 
 // Import implements the API. The principal of ctx is in the histories.
 func (s *Service) Import(ctx context.Context, r *adminv1.ImportRequest) (*adminv1.ImportResponse, error) {
-	if err := s.checkWrites(ctx); err != nil {
+	actors, check := r.GetActors(), s.checkReleases
+	if slices.ContainsFunc(actors, func(a *adminv1.ActorSteps) bool {
+		return len(a.GetSteps()) != 1 || a.GetSteps()[0].GetAction() != statev1.ImportStep_ACTION_RELEASE
+	}) {
+		check = s.checkWrites
+	}
+	if err := check(ctx); err != nil {
 		return nil, err
 	}
-	actors := r.GetActors()
 	all, err := s.kindsOf(ctx, actors)
 	if err != nil {
 		return nil, err

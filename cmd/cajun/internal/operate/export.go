@@ -7,10 +7,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"maps"
 	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/dustin/go-humanize"
@@ -21,6 +18,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/base/homeclient"
 	"github.com/cajun-go/cajun/internal/bulk/export"
+	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/spread"
@@ -129,48 +127,14 @@ func writeNewFile(name string, write func(io.Writer) error) error {
 	return os.Rename(part.Name(), name)
 }
 
-// exportedSelection returns what an argument names. present has the name to send for each name of a kind. homes has the options home.
-func exportedSelection(text string, present map[string]string, homes []string) (*adminv1.Selection, error) {
-	kind, key := text, ""
-	if strings.ContainsAny(text, "/:") {
-		var err error
-		if kind, key, err = splitActor(text); err != nil {
-			return nil, err
-		}
-	}
-	isHome := kind != "" && slices.Contains(homes, kind)
-	if isHome && key != "" && !strings.Contains(key, "/") {
-		return &adminv1.Selection{Option: kind, Name: key}, nil
-	}
-	found, err := findKind(slices.Compact(slices.Sorted(maps.Values(present))), kind)
-	if earlier, failure := findKind(slices.Sorted(maps.Keys(present)), kind); err != nil && failure == nil {
-		found, err = present[earlier], nil
-	}
-	if err != nil && isHome {
-		return nil, fmt.Errorf("name one home as %s/NAME: the name is not empty, and has no slash", kind)
-	}
-	return &adminv1.Selection{Kind: found, Key: key}, err
-}
-
 func (e *exporting) fromCluster(s *session, name string, out io.Writer) error {
-	cluster, err := s.cluster()
-	if err != nil {
-		return err
-	}
-	present, homes := make(map[string]string), []string(nil)
-	for _, kind := range cluster.GetKinds() {
-		for _, name := range append([]string{kind.GetName()}, kind.GetNames()...) {
-			present[name] = kind.GetName()
-		}
-		homes = append(homes, kind.GetHome())
-	}
-	of, err := exportedSelection(name, present, homes)
+	of, err := s.selection(name)
 	if err != nil {
 		return err
 	}
 	stream, err := s.Export(s.ctx, &adminv1.ExportRequest{Selection: of, WithHidden: e.withHidden})
 	if err != nil {
-		return s.Explain(err)
+		return explainOlder(s.Explain(err))
 	}
 	defer stream.Close()
 	const endMark, endBytes = "\n{\"type\":\"end\"", 128
@@ -180,7 +144,7 @@ func (e *exporting) fromCluster(s *session, name string, out io.Writer) error {
 			return nil
 		}
 		if err != nil {
-			return s.Explain(err)
+			return explainOlder(s.Explain(err))
 		}
 		if _, err := out.Write(part.GetData()); err != nil {
 			return err
@@ -208,14 +172,11 @@ func (e *exporting) fromStore(ctx context.Context, name string, out io.Writer) e
 	if err != nil {
 		return err
 	}
-	present, homes := make(map[string]string), []string(nil)
+	var named []*adminv1.Kind
 	for _, kind := range kinds {
-		for _, name := range kind.Names {
-			present[name] = kind.Identity
-		}
-		homes = append(homes, kind.Home)
+		named = append(named, &adminv1.Kind{Name: kind.Identity, Names: kind.Names, Home: kind.Home})
 	}
-	of, err := exportedSelection(name, present, homes)
+	of, err := operator.ParseSelection(name, named)
 	if err != nil {
 		return err
 	}

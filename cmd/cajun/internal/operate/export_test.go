@@ -44,7 +44,7 @@ func TestExport(t *testing.T) {
 		{"export tenant/acme --hidden", 4, "lacks the right Hidden"},
 		{"export tenant/ACME", 1, "has no actors"},
 		{"export tenant/acme/1", 1, "has no slash"},
-		{"export team/acme", 1, "has no kind team"},
+		{"export team/acme", 1, `no kind and no option home "team"`},
 		{"export Invoice --cluster prod", 1, "--from"},
 		{"export", 2, "name one home, kind or actor"},
 	} {

@@ -69,12 +69,23 @@ func explainOlder(err error) error {
 	return err
 }
 
-func releaseHeld(s *session, text string) error {
+// selection returns the home, the kind or the actor that an argument names.
+func (s *session) selection(text string) (*adminv1.Selection, error) {
 	cluster, err := s.cluster()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	of, err := operator.ParseSelection(text, cluster.GetKinds())
+	if err != nil { // an older node does not tell the homes of kinds
+		if _, older := (bulkCalls{s.Client}).ListHeld(s.ctx, new(adminv1.ListHeldRequest)); remote.IsUnknownService(older) {
+			return nil, explainOlder(older)
+		}
+	}
+	return of, err
+}
+
+func releaseHeld(s *session, text string) error {
+	of, err := s.selection(text)
 	if err != nil {
 		return err
 	}
