@@ -140,6 +140,9 @@ func (d *durable) prepareForPatch() *rpc.Failure {
 
 // replace answers a step that stores or deletes a whole actor.
 func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result {
+	if step.GetNeedsClosed() && !d.hold.Load().GetIsClosed() {
+		return unwritten(imports.Result(statev1.ImportResult_OUTCOME_OPEN), nil)
+	}
 	isRefused := false
 	d.withImport(func(m imports.Import) {
 		isRefused = step.GetAction() == statev1.ImportStep_ACTION_CREATE && imports.HasData(m.Journal())

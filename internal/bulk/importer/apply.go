@@ -248,7 +248,7 @@ func (m *Import) write(ctx context.Context, batch []*planned) (e entry, failed R
 func (m *Import) sendLast(ctx context.Context, batch []*planned) ([]answer, error) {
 	steps := make([]*adminv1.ActorSteps, len(batch))
 	for i, a := range batch {
-		a.step.Run = m.head.Run
+		a.step.Run, a.step.NeedsClosed = m.head.Run, m.head.Restores != nil && m.head.Restores.GetKey() == ""
 		steps[i] = &adminv1.ActorSteps{Kind: a.kind, Key: a.key, Steps: []*statev1.ImportStep{a.step}}
 		// A small insertion needs no key, because its repeat overwrites nothing.
 		if a.step.GetPatch().GetMode() != statev1.Patch_MODE_INSERT || a.step.GetStaged() > 0 {
@@ -312,6 +312,8 @@ func reasonOf(a *planned, got answer) string {
 	case outcome == statev1.ImportResult_OUTCOME_BUSY:
 		return fmt.Sprintf("it still delivers messages or runs steps of processes after %s: look at cajun waiting, and at cajun status "+
 			"for a paused cluster", busyTimeout)
+	case outcome == statev1.ImportResult_OUTCOME_OPEN:
+		return "it takes calls again, as after cajun release, and may have met replaced actors: add --again to replace all actors once more"
 	case outcome == statev1.ImportResult_OUTCOME_UNSTAGED:
 		return "it has lost its staged rows again and again, so it was not written: check whether another import writes it"
 	}

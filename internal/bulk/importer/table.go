@@ -42,6 +42,8 @@ type table struct {
 	sets  []*tablefile.Fields
 	setOf map[string]int
 	lines int64
+	// unknown has the actors that their rows create, and stopped those that get many rows beside their own.
+	unknown, stopped tally
 }
 
 // findTarget finds the message that the lines become.
@@ -99,7 +101,9 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) (str
 	for t.head.Preview.Refused < maxRefusals {
 		record, err := r.Next()
 		if errors.Is(err, io.EOF) {
-			t.head.Preview.Notes = append(t.head.Preview.Notes, r.Notes()...)
+			if t.head.Preview.Notes = append(t.head.Preview.Notes, r.Notes()...); t.lines == 0 && t.options.Actor != "" && t.target.Rows == nil {
+				t.head.Preview.refuse(0, actor{}, "the file has no line with a value: to clear fields, add a column with the key, and name only the kind")
+			}
 			return t.kind.Identity, nil
 		} else if err != nil {
 			if err := t.refuseFaults(err); err != nil {
@@ -237,7 +241,15 @@ func (t *table) plan(ctx context.Context, lines *spool.Sorter, p *planner) error
 	if err != nil || a == nil {
 		return err
 	}
-	return t.check(ctx, p, a, true)
+	if err := t.check(ctx, p, a, true); err != nil {
+		return err
+	}
+	if err := p.flush(ctx, 0); err != nil {
+		return err
+	}
+	t.unknown.note(p.preview, "Actors that do not exist yet, and are created with only these rows")
+	t.stopped.note(p.preview, "Actors whose calls wait while they take their rows, if their collection is large already or gets an update")
+	return nil
 }
 
 func (t *table) newActor(of actor, line int64, fields *tablefile.Fields) *tableActor {
@@ -264,6 +276,9 @@ func (t *table) check(ctx context.Context, p *planner, a *tableActor, isLast boo
 			return errBadAnswer
 		}
 		for i, row := range checked.GetRows() {
+			if checked.GetRefusal() != "" && row.GetOutcome() == statev1.ImportResult_OUTCOME_UNSPECIFIED {
+				continue
+			}
 			if err := t.judge(p, a, asked.step.GetRows()[i], asked.lines[i], row); err != nil {
 				return err
 			}
@@ -271,8 +286,32 @@ func (t *table) check(ctx context.Context, p *planner, a *tableActor, isLast boo
 		if !isLast || len(a.last.lines) == 0 {
 			return nil
 		}
+		if checked.GetIsNew() {
+			t.unknown.add(a.last)
+		} else if a.last.step.GetStaged() > 0 {
+			t.stopped.add(a.last)
+		}
 		return p.addActor(a.last)
 	})
+}
+
+// tally counts actors for a note.
+type tally struct {
+	count int64
+	first Problem
+}
+
+func (t *tally) add(a *planned) {
+	if t.count++; t.count == 1 {
+		t.first = Problem{Line: a.line, Kind: a.kind, Key: a.key}
+	}
+}
+
+// note adds a sentence about the actors to a preview, if there are any.
+func (t *tally) note(p *Preview, text string) {
+	if t.count > 0 {
+		p.note("%s: %d, such as %s/%s in line %d.", text, t.count, t.first.Kind, t.first.Key, t.first.Line)
+	}
 }
 
 // judge counts a line, and plans it if it changes something.

@@ -281,3 +281,60 @@ func TestRestoreUnderLoadKeepsTheSum(t *testing.T) {
 		}
 	})
 }
+
+func TestMistakesInFilesAreNamed(t *testing.T) {
+	test(t, func(w *world) {
+		w.do("acme/1", func(_ context.Context, i *tenants.Invoice) error { i.State.Number = "A"; return nil })
+		w.refused("key,cents\n/4,1\n", bulk.Options{Kind: kind}, "line 2", "slash")
+		w.refused("key,number\nacme/2,A\n", bulk.Options{Kind: kind}, `"acme/1"`)
+		w.refused("number,scan\n,\n", bulk.Options{Kind: kind, Actor: "acme/1", Update: true}, "add a column with the key")
+		notes := fmt.Sprint(w.check("key,number,text\nacme/1,1,tea\nacme/typo,1,tea\n", bulk.Options{Kind: kind, Rows: "lines"}).Preview().Notes)
+		if !strings.Contains(notes, "do not exist yet, and are created with only these rows: 1, such as "+kind+"/acme/typo in line 3") {
+			w.Errorf("the notes are %s", notes)
+		}
+	})
+}
+
+// An operator releases an actor while the restore runs. The import must not report a restore of one moment then.
+func TestReleaseDuringARestoreIsNoticed(t *testing.T) {
+	test(t, func(w *world) {
+		w.do("acme/1", tenants.Add(1))
+		w.do("acme/2", tenants.Add(2))
+		var once sync.Once
+		m := w.check(w.export(true), bulk.Options{Replace: true, Hidden: true, Progress: func(p bulk.Progress) {
+			if p.Phase == "closing" {
+				once.Do(func() {
+					if _, err := bulk.Release(w.Context(), w.node, bulk.Actor(kind, "acme/2")); err != nil {
+						w.Error(err)
+					}
+				})
+			}
+		}})
+		if r, err := m.Apply(w.Context()); !errors.Is(err, bulk.ErrIncomplete) || !strings.Contains(fmt.Sprint(r.Problems), "--again") {
+			w.Errorf("the restore gives %+v and %v", r, err)
+		}
+	})
+}
+
+func TestFilesOfHomeExport(t *testing.T) {
+	test(t, func(w *world) {
+		w.Fill(w.T, w.pid("acme/1"))
+		var file strings.Builder
+		if err := w.node.Home("tenant", "acme").Export(w.Context(), &file); err != nil {
+			w.Fatal(err)
+		}
+		w.refused(file.String(), bulk.Options{Replace: true}, "cajun home export is not whole")
+		if err := w.node.Home("tenant", "acme").Delete(w.Context()); err != nil {
+			w.Fatal(err)
+		}
+		w.apply(file.String(), bulk.Options{})
+		var rows int
+		got := w.do("acme/1", func(ctx context.Context, i *tenants.Invoice) (err error) { rows, err = i.Lines.Count(ctx); return err })
+		if got.GetCents() != 100 || rows != 2 {
+			w.Errorf("the actor has %v and %d lines", got, rows)
+		}
+		if n, err := bulk.EraseHistory(w.Context(), w.node, kind, "acme/1", "number"); n != 1 || err != nil || !strings.Contains(w.export(true), "(erased") {
+			w.Errorf("the erasure from the imported history gives %d and %v", n, err)
+		}
+	})
+}

@@ -136,6 +136,7 @@ func (c *checker) check(ctx context.Context, of *adminv1.ActorSteps, isFirst boo
 	case p.GetCollection() == 0:
 		err = a.checkState(ctx)
 	default:
+		a.IsNew = len(a.has.State) == 0 && !a.has.Headers.AreLive()
 		err = a.checkRows(ctx)
 	}
 	return a.CheckedActor, err
@@ -235,7 +236,7 @@ func (a *actorCheck) checkNewState(ctx context.Context, after []byte) error {
 			return err
 		}
 		if i := slices.IndexFunc(found, func(f state.Found) bool { return f.Actor.Key != a.id.Key }); i >= 0 {
-			a.refuse("another actor has this value of the unique field %s", u.fields[e.Index])
+			a.refuse("another actor has this value of the unique field %s: change that of %q first, or delete it", u.fields[e.Index], found[i].Actor.Key)
 			a.TakenBy = found[i].Actor.Key
 			return nil
 		}

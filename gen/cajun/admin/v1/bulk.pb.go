@@ -549,7 +549,9 @@ type CheckedActor struct {
 	// Why the step would be refused, such as a unique value that another actor has.
 	Refusal string `protobuf:"bytes,3,opt,name=refusal,proto3" json:"refusal,omitempty"`
 	// The key of that actor.
-	TakenBy       string `protobuf:"bytes,4,opt,name=taken_by,json=takenBy,proto3" json:"taken_by,omitempty"`
+	TakenBy string `protobuf:"bytes,4,opt,name=taken_by,json=takenBy,proto3" json:"taken_by,omitempty"`
+	// For a patch of rows: the actor has neither a state nor rows.
+	IsNew         bool `protobuf:"varint,5,opt,name=is_new,json=isNew,proto3" json:"is_new,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -610,6 +612,13 @@ func (x *CheckedActor) GetTakenBy() string {
 		return x.TakenBy
 	}
 	return ""
+}
+
+func (x *CheckedActor) GetIsNew() bool {
+	if x != nil {
+		return x.IsNew
+	}
+	return false
 }
 
 // CheckedRow is what a patch would do to a row or a state.
@@ -1772,12 +1781,13 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\x12CheckImportRequest\x122\n" +
 	"\x06actors\x18\x01 \x03(\v2\x1a.cajun.admin.v1.ActorStepsR\x06actors\"K\n" +
 	"\x13CheckImportResponse\x124\n" +
-	"\x06actors\x18\x01 \x03(\v2\x1c.cajun.admin.v1.CheckedActorR\x06actors\"\xb2\x01\n" +
+	"\x06actors\x18\x01 \x03(\v2\x1c.cajun.admin.v1.CheckedActorR\x06actors\"\xc9\x01\n" +
 	"\fCheckedActor\x12.\n" +
 	"\x04rows\x18\x01 \x03(\v2\x1a.cajun.admin.v1.CheckedRowR\x04rows\x123\n" +
 	"\x06stored\x18\x02 \x01(\v2\x1b.cajun.admin.v1.StoredActorR\x06stored\x12\x1d\n" +
 	"\arefusal\x18\x03 \x01(\tB\x03\x80\x01\x01R\arefusal\x12\x1e\n" +
-	"\btaken_by\x18\x04 \x01(\tB\x03\x80\x01\x01R\atakenBy\"\xa0\x01\n" +
+	"\btaken_by\x18\x04 \x01(\tB\x03\x80\x01\x01R\atakenBy\x12\x15\n" +
+	"\x06is_new\x18\x05 \x01(\bR\x05isNew\"\xa0\x01\n" +
 	"\n" +
 	"CheckedRow\x12>\n" +
 	"\aoutcome\x18\x01 \x01(\x0e2$.cajun.state.v1.ImportResult.OutcomeR\aoutcome\x12\x16\n" +

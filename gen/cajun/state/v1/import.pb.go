@@ -170,6 +170,8 @@ const (
 	ImportResult_OUTCOME_BUSY ImportResult_Outcome = 6
 	// The actor does not have the staged rows any more. Begin again with its first step.
 	ImportResult_OUTCOME_UNSTAGED ImportResult_Outcome = 7
+	// The actor is not closed.
+	ImportResult_OUTCOME_OPEN ImportResult_Outcome = 8
 )
 
 // Enum value maps for ImportResult_Outcome.
@@ -183,6 +185,7 @@ var (
 		5: "OUTCOME_DIFFERS",
 		6: "OUTCOME_BUSY",
 		7: "OUTCOME_UNSTAGED",
+		8: "OUTCOME_OPEN",
 	}
 	ImportResult_Outcome_value = map[string]int32{
 		"OUTCOME_UNSPECIFIED": 0,
@@ -193,6 +196,7 @@ var (
 		"OUTCOME_DIFFERS":     5,
 		"OUTCOME_BUSY":        6,
 		"OUTCOME_UNSTAGED":    7,
+		"OUTCOME_OPEN":        8,
 	}
 )
 
@@ -237,7 +241,9 @@ type ImportStep struct {
 	Collections []*ImportedCollection `protobuf:"bytes,5,rep,name=collections,proto3" json:"collections,omitempty"`
 	Rows        []*ImportedRow        `protobuf:"bytes,6,rep,name=rows,proto3" json:"rows,omitempty"`
 	// ACTION_PATCH, and the steps that stage its rows.
-	Patch         *Patch `protobuf:"bytes,7,opt,name=patch,proto3" json:"patch,omitempty"`
+	Patch *Patch `protobuf:"bytes,7,opt,name=patch,proto3" json:"patch,omitempty"`
+	// ACTION_REPLACE and ACTION_DELETE: the actor must still be closed, because it could have met replaced ones otherwise.
+	NeedsClosed   bool `protobuf:"varint,8,opt,name=needs_closed,json=needsClosed,proto3" json:"needs_closed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -319,6 +325,13 @@ func (x *ImportStep) GetPatch() *Patch {
 		return x.Patch
 	}
 	return nil
+}
+
+func (x *ImportStep) GetNeedsClosed() bool {
+	if x != nil {
+		return x.NeedsClosed
+	}
+	return false
 }
 
 // ImportedCollection is a collection with the highest number that one of its rows has had.
@@ -630,7 +643,7 @@ var File_cajun_state_v1_import_proto protoreflect.FileDescriptor
 
 const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\n" +
-	"\x1bcajun/state/v1/import.proto\x12\x0ecajun.state.v1\"\xe3\x03\n" +
+	"\x1bcajun/state/v1/import.proto\x12\x0ecajun.state.v1\"\x86\x04\n" +
 	"\n" +
 	"ImportStep\x129\n" +
 	"\x06action\x18\x01 \x01(\x0e2!.cajun.state.v1.ImportStep.ActionR\x06action\x12\x10\n" +
@@ -639,7 +652,8 @@ const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\x05state\x18\x04 \x01(\fR\x05state\x12D\n" +
 	"\vcollections\x18\x05 \x03(\v2\".cajun.state.v1.ImportedCollectionR\vcollections\x12/\n" +
 	"\x04rows\x18\x06 \x03(\v2\x1b.cajun.state.v1.ImportedRowR\x04rows\x12+\n" +
-	"\x05patch\x18\a \x01(\v2\x15.cajun.state.v1.PatchR\x05patch\"\xb5\x01\n" +
+	"\x05patch\x18\a \x01(\v2\x15.cajun.state.v1.PatchR\x05patch\x12!\n" +
+	"\fneeds_closed\x18\b \x01(\bR\vneedsClosed\"\xb5\x01\n" +
 	"\x06Action\x12\x16\n" +
 	"\x12ACTION_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fACTION_STAGE\x10\x01\x12\x11\n" +
@@ -674,11 +688,11 @@ const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\x0eMODE_OVERWRITE\x10\x02\x12\x0f\n" +
 	"\vMODE_UPDATE\x10\x03\"%\n" +
 	"\tFieldPath\x12\x18\n" +
-	"\anumbers\x18\x01 \x03(\x05R\anumbers\"\xad\x02\n" +
+	"\anumbers\x18\x01 \x03(\x05R\anumbers\"\xbf\x02\n" +
 	"\fImportResult\x12>\n" +
 	"\aoutcome\x18\x01 \x01(\x0e2$.cajun.state.v1.ImportResult.OutcomeR\aoutcome\x12\x10\n" +
 	"\x03row\x18\x02 \x01(\fR\x03row\x12\x17\n" +
-	"\ais_held\x18\x03 \x01(\bR\x06isHeld\"\xb1\x01\n" +
+	"\ais_held\x18\x03 \x01(\bR\x06isHeld\"\xc3\x01\n" +
 	"\aOutcome\x12\x17\n" +
 	"\x13OUTCOME_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fOUTCOME_DONE\x10\x01\x12\x15\n" +
@@ -687,7 +701,8 @@ const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\x0fOUTCOME_MISSING\x10\x04\x12\x13\n" +
 	"\x0fOUTCOME_DIFFERS\x10\x05\x12\x10\n" +
 	"\fOUTCOME_BUSY\x10\x06\x12\x14\n" +
-	"\x10OUTCOME_UNSTAGED\x10\aB6Z4github.com/cajun-go/cajun/gen/cajun/state/v1;statev1b\x06proto3"
+	"\x10OUTCOME_UNSTAGED\x10\a\x12\x10\n" +
+	"\fOUTCOME_OPEN\x10\bB6Z4github.com/cajun-go/cajun/gen/cajun/state/v1;statev1b\x06proto3"
 
 var (
 	file_cajun_state_v1_import_proto_rawDescOnce sync.Once
