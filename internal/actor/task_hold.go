@@ -60,8 +60,9 @@ func (d *durable) stopWork() (isBusy bool) {
 	return isBusy || d.journal.Delivers()
 }
 
-// putOnHold holds the actor, and answers whether it is still busy.
-func (d *durable) putOnHold(w *journal.Write, closes bool) rpc.Result {
+// putOnHold holds the actor, and answers whether it is still busy. It also closes the actor for a run, unless that is 0.
+func (d *durable) putOnHold(w *journal.Write, closedBy uint64) rpc.Result {
+	closes := closedBy != 0
 	d.participant.Lock()
 	isStuck := d.journal.Delivers() && d.activation.shard.IsPaused()
 	d.participant.Unlock()
@@ -79,7 +80,7 @@ func (d *durable) putOnHold(w *journal.Write, closes bool) rpc.Result {
 	if hold == nil {
 		hold = imports.NewHold(w, d.activation.shard.node.Clock.Now())
 	}
-	if hold.IsClosed = closes; !proto.Equal(hold, before) {
+	if hold.IsClosed, hold.ClosedBy = closes, closedBy; !proto.Equal(hold, before) {
 		if fail := d.submit(journal.Write{Cause: journal.ByRequest, UseReserve: true, Changes: []journal.Change{journal.PutHold(hold)}}); fail != nil {
 			return rpc.Failed(fail)
 		}

@@ -24,7 +24,7 @@ func (d *durable) answerImport(c *call, w *journal.Write) rpc.Result {
 		return rpc.Failed(rpc.Unreadable(err))
 	}
 	action := step.GetAction()
-	if step.GetRun() == 0 && action <= statev1.ImportStep_ACTION_PATCH {
+	if step.GetRun() == 0 && action != statev1.ImportStep_ACTION_HOLD && action != statev1.ImportStep_ACTION_RELEASE {
 		return rpc.Failed(rpc.Refuse(connect.CodeInvalidArgument, "nothing was written, because the step of the import has no run"))
 	}
 	needsNothing := step.GetStaged() == 0 && (action == statev1.ImportStep_ACTION_REPLACE || action == statev1.ImportStep_ACTION_DELETE)
@@ -44,8 +44,10 @@ func (d *durable) answerImport(c *call, w *journal.Write) rpc.Result {
 		return d.patch(step, w)
 	case statev1.ImportStep_ACTION_CREATE, statev1.ImportStep_ACTION_REPLACE, statev1.ImportStep_ACTION_DELETE:
 		return d.replace(step, w)
-	case statev1.ImportStep_ACTION_HOLD, statev1.ImportStep_ACTION_CLOSE:
-		return d.putOnHold(w, action == statev1.ImportStep_ACTION_CLOSE)
+	case statev1.ImportStep_ACTION_HOLD:
+		return d.putOnHold(w, 0)
+	case statev1.ImportStep_ACTION_CLOSE:
+		return d.putOnHold(w, step.GetRun())
 	case statev1.ImportStep_ACTION_RELEASE:
 		return d.release(w)
 	}
@@ -140,7 +142,7 @@ func (d *durable) prepareForPatch() *rpc.Failure {
 
 // replace answers a step that stores or deletes a whole actor.
 func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result {
-	if step.GetNeedsClosed() && !d.hold.Load().GetIsClosed() {
+	if step.GetNeedsClosed() && d.hold.Load().GetClosedBy() != step.GetRun() {
 		return unwritten(imports.Result(statev1.ImportResult_OUTCOME_OPEN), nil)
 	}
 	isRefused := false
@@ -163,7 +165,7 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 		return unwritten(result, fail)
 	}
 	if d.stopWork() {
-		return d.putOnHold(w, d.hold.Load().GetIsClosed())
+		return d.putOnHold(w, d.hold.Load().GetClosedBy())
 	}
 	d.participant.Lock()
 	filled.OnStored(d.tasks().ForgetDeadLetters())

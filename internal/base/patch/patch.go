@@ -216,7 +216,7 @@ func (p *Patch) write(to, from protoreflect.Message, path []protoreflect.FieldDe
 		return p.write(to.Mutable(f).Message(), from.Get(f).Message(), path[1:])
 	}
 	present := only(to, f)
-	shown := visible(present, p.hasHidden && (column.IsHidden(f) || hasHidden(only(from, f))))
+	shown := visible(present, p.hasHidden && (column.IsHidden(f) || !from.Has(f) || hasHidden(only(from, f))))
 	switch {
 	case proto.Equal(present.Interface(), shown.Interface()):
 		if to.Clear(f); from.Has(f) {

@@ -79,6 +79,7 @@ func TestApply(t *testing.T) {
 		{overwrite, "address", "", `address{city:"a" zip:"1" door:"x"}`, `address{city:"b"}`, `address{city:"b" door:"x"}`},
 		{overwrite, "address --hidden", "", `address{city:"a" door:"x"}`, `address{city:"b"}`, `address{city:"b" door:"x"}`},
 		{overwrite, "address.door --hidden", "", `address{city:"a" door:"x"}`, ``, `address{city:"a"}`},
+		{overwrite, "address former --hidden", "", `name:"a" address{door:"x"} former{door:"x"}`, ``, `name:"a"`},
 		{overwrite, "former --hidden", "", `former{door:"x"}`, `former{door:"y"}`, `former{door:"y"}`},
 		{overwrite, "former --hidden", "", `former{door:"x"}`, `former{city:"b"}`, "!would wipe hidden"},
 		{overwrite, "address", "", `address{door:"x"}`, ``, "!would wipe hidden"},

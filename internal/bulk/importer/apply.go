@@ -49,8 +49,8 @@ func (m *Import) Apply(ctx context.Context) (Result, error) {
 		return result, fmt.Errorf("the import has stopped after %d of %d actors: %w. The same import goes on from there within %d hours%s",
 			m.log.actors, m.head.Planned+m.log.late, err, int(maxPause.Hours()), m.closedAdvice())
 	case m.head.Restores != nil && left.Failed > 0:
-		return result, fmt.Errorf("%w: %d actors were not replaced. Remove the reasons, and run the same import again%s", ErrIncomplete,
-			left.Failed, m.closedAdvice())
+		return result, fmt.Errorf("%w: %d actors were not replaced, such as %s. Remove the reasons, and run the same import again%s", ErrIncomplete,
+			left.Failed, result.Problems[0], m.closedAdvice())
 	}
 	if err := m.end(); err != nil {
 		return result, fmt.Errorf("the import has come to its end, but cannot remove its plan in %s: %w", m.folder.name, err)
@@ -73,8 +73,6 @@ func (m *Import) begin(ctx context.Context) error {
 	if m.log != nil {
 		if !m.log.isRecent() { // the question can wait for long
 			return errors.New("the interruption is too long ago now to go on: run the import again to see what is left to do")
-		} else if err := m.checkStillClosed(ctx); err != nil {
-			return err
 		}
 		return m.log.openAt(m.folder.path(logFile))
 	}

@@ -9,7 +9,6 @@ import (
 	"iter"
 	"os"
 	"path/filepath"
-	"sync/atomic"
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -210,38 +209,6 @@ func (m *Import) findLate(ctx context.Context) (all, found int64, err error) {
 		return 0, 0, err
 	}
 	return all, found + all, os.Rename(m.folder.path(lateFile+nextSuffix), m.folder.path(lateFile))
-}
-
-// checkStillClosed refuses to continue a restore whose actors were released. They may have met replaced ones since.
-func (m *Import) checkStillClosed(ctx context.Context) error {
-	left := m.head.Planned + m.log.late - m.log.actors
-	if !m.log.replaces || m.head.Restores.GetKey() != "" || left == 0 {
-		return nil
-	}
-	var unconfirmed atomic.Int64 // these may be replaced
-	for _, file := range []string{lateFile, actorsFile} {
-		err := m.eachBatch(ctx, m.folder.steps(file, 0), func(_ context.Context, batch []*planned) error {
-			if _, isOpen := m.log.open[batch[0].at]; isOpen {
-				unconfirmed.Add(int64(len(batch)))
-			}
-			return nil
-		})
-		if err != nil {
-			return err
-		}
-	}
-	var closed int64
-	err := m.listHeld(ctx, m.head.Restores, func(a *adminv1.StoredActor) error {
-		if a.GetIsClosed() {
-			closed++
-		}
-		return nil
-	})
-	if err == nil && closed < max(left-unconfirmed.Load(), 1) {
-		err = errors.New("actors that the restore may not have replaced take calls again, as after cajun release. To go on could mix " +
-			"data from before and after it: add --again to replace all actors once more")
-	}
-	return err
 }
 
 // giveUp ends a restore that has replaced nothing. It leaves the holds as they were before it.

@@ -248,7 +248,7 @@ func (t *table) plan(ctx context.Context, lines *spool.Sorter, p *planner) error
 		return err
 	}
 	t.unknown.note(p.preview, "Actors that do not exist yet, and are created with only these rows")
-	t.stopped.note(p.preview, "Actors whose calls wait while they take their rows, if their collection is large already or gets an update")
+	t.stopped.note(p.preview, "Actors whose calls wait while they take their rows, unless these are only inserted into a small collection")
 	return nil
 }
 

@@ -68,6 +68,7 @@ func (m Import) patchState(step *statev1.ImportStep, w *journal.Write) (*statev1
 type rowPatch struct {
 	Import
 	patch *patch.Patch
+	mode  statev1.Patch_Mode
 	spec  *rowspec.Spec
 	row   protoreflect.MessageType
 }
@@ -81,7 +82,7 @@ func (m Import) newRowPatch(of *statev1.Patch) (*rowPatch, *rpc.Failure) {
 	if err != nil {
 		return nil, invalid("%v", err)
 	}
-	return &rowPatch{m, p, spec, patch.TypeOf(spec.Row)}, nil
+	return &rowPatch{m, p, of.GetMode(), spec, patch.TypeOf(spec.Row)}, nil
 }
 
 // apply passes the changed rows to put, until one is refused.

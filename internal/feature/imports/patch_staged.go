@@ -16,12 +16,16 @@ import (
 
 // This file patches more rows than one step has.
 
-// fewRows returns the rows of the collection, or false if one commit cannot copy them beside those of a step.
+// fewRows returns the rows of the collection, or false if one commit cannot copy them beside those of a step. Only an insertion copies any,
+// because it leaves them as they are.
 func (p *rowPatch) fewRows() (rows []state.Row, areFew bool, _ *rpc.Failure) {
 	if _, exists := p.Journal().Headers().Live(p.spec.Number); !exists {
 		return nil, true, nil
 	}
 	turn, most, bytes := p.Rows(), min(p.Limits.CollectionRows/4, state.MaxSpans), 0
+	if p.mode != statev1.Patch_MODE_INSERT {
+		most = 0
+	}
 	err := p.Read(func(ctx context.Context) error {
 		for c := (&collection.Cursor{Query: collection.Query{Span: state.AllKeys()}, Number: p.spec.Number, Limit: most + 1}); ; {
 			row, found, err := turn.Next(ctx, c)
@@ -35,7 +39,7 @@ func (p *rowPatch) fewRows() (rows []state.Row, areFew bool, _ *rpc.Failure) {
 	return rows, areFew, limitFailure(err)
 }
 
-// copyRows adds the few rows of the collection to its staged generation. Those that the import has, too, get its fields. more has the rows
+// copyRows adds the few rows of the collection to its staged generation. It refuses those that the import has with other values. more has the rows
 // of the present step.
 func (p *rowPatch) copyRows(s *collection.Staging, more []*statev1.ImportedRow) (*statev1.ImportResult, *rpc.Failure) {
 	live, areFew, fail := p.fewRows()
@@ -51,11 +55,9 @@ func (p *rowPatch) copyRows(s *collection.Staging, more []*statev1.ImportedRow) 
 	}
 	for _, row := range live {
 		if value, exists := imported[row.Name]; exists {
-			switch after, outcome, err := p.applyOne(row.Value, true, &statev1.ImportedRow{Key: []byte(row.Name), Value: value}); {
+			switch _, outcome, err := p.applyOne(row.Value, true, &statev1.ImportedRow{Key: []byte(row.Name), Value: value}); {
 			case err != nil:
 				return nil, invalid("a row of %s is refused: %v", p.spec.Name, err)
-			case outcome == Done:
-				row.Value = after
 			case outcome != Unchanged:
 				return &statev1.ImportResult{Outcome: outcome, Row: []byte(row.Name)}, nil
 			}
@@ -100,7 +102,7 @@ func (m Import) stagePatches(s *collection.Staging, step *statev1.ImportStep) *r
 		if _, isWhole, fail = p.fewRows(); fail != nil {
 			return fail
 		}
-		if isWhole = isWhole && step.GetPatch().GetMode() != statev1.Patch_MODE_UPDATE; isWhole {
+		if isWhole = isWhole && p.mode != statev1.Patch_MODE_UPDATE; isWhole {
 			s.Generation(p.spec.Number)
 		}
 	}

@@ -156,3 +156,12 @@ func TestPauseRefusesAReplacementWithMessages(t *testing.T) {
 		w.want(unchanged, "acme/1", only(release))
 	})
 }
+
+func TestOnlyTheClosingRunReplaces(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		last := &statev1.ImportStep{Action: replace, NeedsClosed: true}
+		w.want(statev1.ImportResult_OUTCOME_OPEN, "acme/1", only(closeIt), only(hold), &statev1.ImportStep{Action: closeIt, Run: 2}, last)
+		w.want(done, "acme/1", only(closeIt), last)
+	})
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -189,20 +190,21 @@ func TestTimersGoOnAfterManyRows(t *testing.T) {
 func TestManyRowsJoinFewOnes(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t)
-		put := func(key string, from, to int64) {
+		put := func(key string, from, to int64, text string) {
 			w.run(key, func(ctx context.Context, i *tenants.Invoice) (err error) {
 				for number := from; number <= to; number++ {
-					err = errors.Join(err, i.Lines.Put(ctx, &tenantsv1.Line{Number: number, Text: "milk", Discount: tenants.Secret}))
+					err = errors.Join(err, i.Lines.Put(ctx, &tenantsv1.Line{Number: number, Text: text, Discount: tenants.Secret}))
 				}
 				return err
 			})
 		}
-		put("acme/1", 300, 301) // the first one is staged, and the second one is in the last step
-		put("acme/1", 400, 400)
+		put("acme/1", 300, 301, "milk") // the first one is staged, and the second one is in the last step
+		put("acme/1", 400, 400, "milk")
 		if got := w.want(exists, "acme/1", patchOf(insert, lines, 2, numbered(350, "tea")...)...); string(got.GetRow()) != rowspec.Encode(int64(300)) {
 			t.Errorf("the result names the row %q", got.GetRow())
 		}
-		steps := patchOf(overwrite, lines, 2, numbered(350, "tea")...)
+		put("acme/1", 300, 301, "tea")
+		steps := patchOf(insert, lines, 2, numbered(350, "tea")...)
 		w.want(done, "acme/1", steps[:3]...)
 		before := w.stored("acme/1").Version
 		if w.want(done, "acme/1", steps[3]); !slices.Equal(w.history("acme/1")[:2], []string{"(import of many rows into lines) operator:olga", "Run"}) {
@@ -219,9 +221,28 @@ func TestManyRowsJoinFewOnes(t *testing.T) {
 		})
 
 		w.want(done, "acme/2", steps[:3]...)
-		put("acme/2", 400, 499)
+		put("acme/2", 400, 499, "milk")
 		w.want(unstaged, "acme/2", steps[3]) // they are not few any more
 		w.want(done, "acme/2", steps...)
 		w.wantTexts("acme/2", "map[milk:100 tea:350]")
+	})
+}
+
+func TestFewRowsGrowBeyondOneCommit(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.want(done, "acme/1", patchOf(insert, lines, 2, numbered(50, "tea")...)...)
+		long := strings.Repeat("x", 30<<10)
+		var steps []*statev1.ImportStep
+		for part := range slices.Chunk(numbered(50, long), 5) {
+			step := patchOf(overwrite, lines, 2, part...)[0]
+			step.Action, step.Staged = stage, uint32(len(steps))
+			steps = append(steps, step)
+		}
+		steps[len(steps)-1].Action = statev1.ImportStep_ACTION_PATCH
+		w.want(done, "acme/1", steps...)
+		if w.texts("acme/1") != "map["+long+":50]" {
+			t.Error("not all lines have the new text")
+		}
 	})
 }
