@@ -42,7 +42,7 @@ func TestExportWithoutNodes(t *testing.T) {
 			t.Errorf("the export is\n%s", text)
 		}
 		fails(t, "has no actors", "export", "Counter/nobody", "--from", from, "--file", "all.jsonl")
-		fails(t, "has no kind Account", "export", "Account", "--from", from)
+		fails(t, `no kind and no option home "Account": there are test.v1.Counter`, "export", "Account", "--from", from)
 		exported(t, "50 actors", "counter", "--from", from, "--hidden", "--file", "all.jsonl")
 		fails(t, "exists", "export", "Counter", "--from", from, "--file", "all.jsonl")
 		if text, err := os.ReadFile("all.jsonl"); err != nil || !strings.Contains(string(text), `{"type":"end","actors":50,`) || os.Remove("all.jsonl") != nil {
