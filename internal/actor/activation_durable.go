@@ -40,21 +40,18 @@ type durable struct {
 	mayFail bool
 	// areWaitsSettled is false while the state may have ended waits whose results are not stored. See settleWaits.
 	areWaitsSettled bool
-	// sends is true while the actor has stored messages to other actors.
-	sends atomic.Bool
-	// accepted is the number of the first accepted message that no handler has run for, or 0.
-	accepted atomic.Uint64
-	// hasProcesses is true while the actor has processes.
-	hasProcesses atomic.Bool
-	// hold is that of the journal.
-	hold atomic.Pointer[statev1.Hold]
-	// hasQueues is true if the actor has the row of a queue. queueing is nil until the actor has worked on one.
-	hasQueues atomic.Bool
-	queueing  *queue.Queues
-	// rests is nil until a job has had to rest. It is a pointer, so that idle actors stay small. participant guards it.
-	rests *[]rest
+	// flags says which sorts of tasks the actor has. They share a field, so that idle actors stay small.
+	flags atomic.Uint32
 	// reservations counts the commits that have room in the node's memory. See reserveForCommit.
 	reservations atomic.Int32
+	// accepted is the number of the first accepted message that no handler has run for, or 0.
+	accepted atomic.Uint64
+	// hold is that of the journal.
+	hold atomic.Pointer[statev1.Hold]
+	// queueing is nil until the actor has worked on a queue.
+	queueing *queue.Queues
+	// rests is nil until a job has had to rest. It is a pointer, so that idle actors stay small. participant guards it.
+	rests *[]rest
 	// suspects is nil unless crashes concern the processes of the actor, or its messages to other actors.
 	suspects *suspects
 }
@@ -140,14 +137,39 @@ func (d *durable) presentState() []byte {
 	return encoded
 }
 
-// updateFlags updates sends and accepted, which calls read without a lock, and the time of the lazy jobs. The caller must hold
+// These are the bits of durable.flags.
+const (
+	flagSends = 1 << iota
+	flagProcesses
+	flagQueues
+)
+
+// sends reports whether the actor has stored messages to other actors.
+func (d *durable) sends() bool { return d.flags.Load()&flagSends != 0 }
+
+// hasProcesses reports whether the actor has processes.
+func (d *durable) hasProcesses() bool { return d.flags.Load()&flagProcesses != 0 }
+
+// hasQueues reports whether the actor has the row of a queue.
+func (d *durable) hasQueues() bool { return d.flags.Load()&flagQueues != 0 }
+
+// updateFlags updates flags, accepted and hold, which calls read without a lock, and the time of the lazy jobs. The caller must hold
 // d.participant, unless d is new.
 func (d *durable) updateFlags() {
-	d.sends.Store(d.journal.Counts().Outbox > 0)
+	var flags uint32
+	counts := d.journal.Counts()
+	if counts.Outbox > 0 {
+		flags |= flagSends
+	}
+	if counts.Processes > 0 {
+		flags |= flagProcesses
+	}
+	if len(d.journal.Queues()) > 0 {
+		flags |= flagQueues
+	}
+	d.flags.Store(flags)
 	d.accepted.Store(d.journal.Unhandled())
-	d.hasProcesses.Store(d.journal.Counts().Processes > 0)
 	d.hold.Store(d.journal.Hold())
-	d.hasQueues.Store(len(d.journal.Queues()) > 0)
 	d.planLazyJobs()
 }
 

@@ -17,6 +17,15 @@ func TestActivationSize(t *testing.T) {
 	}
 }
 
+// TestDurableSize does the same for the stored part of an actor.
+func TestDurableSize(t *testing.T) {
+	const class = 192
+	if size := unsafe.Sizeof(durable{}); size > class {
+		t.Errorf("the stored part has %d bytes, more than %d: group small fields, or move a field that "+
+			"idle actors do not need behind a pointer", size, class)
+	}
+}
+
 // TestRestKeepsPendingWork checks that an idle activation frees empty lists, but keeps work that waits until the
 // actor is loaded.
 func TestRestKeepsPendingWork(t *testing.T) {

@@ -180,7 +180,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	// An actor without a state may have been deleted. Its activation could create it again.
 	if p.activates && a.actor == nil && a.durable.hasState() {
 		fail = a.activate(nil)
-	} else if d := a.durable; a.actor != nil && d.fit != fits && d.hasProcesses.Load() { // their conditions read the instance
+	} else if d := a.durable; a.actor != nil && d.fit != fits && d.hasProcesses() { // their conditions read the instance
 		fail = a.renew(nil)
 	}
 	returned = true

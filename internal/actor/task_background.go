@@ -165,7 +165,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	if d.hold.Load() != nil {
 		d.participant.Lock()
 		defer d.participant.Unlock()
-		if d.planNext(0, 0); d.hasQueues.Load() {
+		if d.planNext(0, 0); d.hasQueues() {
 			d.queues().Post(a.shard.node.Clock.Now(), false)
 		}
 		return
@@ -209,7 +209,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	if next = d.planNext(next, d.startProcesses(now)); c == nil {
 		d.leaveRush(now, next)
 	}
-	if d.hasQueues.Load() {
+	if d.hasQueues() {
 		d.queues().Post(now, c != nil)
 	}
 }

@@ -136,7 +136,7 @@ func (a *activation) markFirstMessages() {
 	if d == nil || d.suspects == nil || d.suspects.markedMessages || a.lock != nil {
 		return
 	}
-	if d.suspects.markedMessages = true; !d.sends.Load() || !a.shard.outbox.AfterCrash {
+	if d.suspects.markedMessages = true; !d.sends() || !a.shard.outbox.AfterCrash {
 		return
 	}
 	a.submitUpdates()
@@ -158,7 +158,7 @@ func (a *activation) markFirstMessages() {
 // screenProcesses prepares the suspects among the processes that are due, right before they start. It stores their marks, or
 // the crashes that have left their marks behind.
 func (d *durable) screenProcesses(now int64) {
-	if !d.hasProcesses.Load() && d.suspects == nil {
+	if !d.hasProcesses() && d.suspects == nil {
 		return
 	}
 	a := d.activation

@@ -115,7 +115,7 @@ func (d *durable) patch(step *statev1.ImportStep, empty *journal.Write) rpc.Resu
 		switch {
 		case fail != nil || result.GetOutcome() != imports.Done:
 			return unwritten(result, fail)
-		case !isPrepared && (d.activation.actor != nil || d.hasProcesses.Load()): // that may store something, so the write is made again
+		case !isPrepared && (d.activation.actor != nil || d.hasProcesses()): // that may store something, so the write is made again
 			if fail := d.prepareForPatch(); fail != nil {
 				return rpc.Failed(fail)
 			}
@@ -123,7 +123,7 @@ func (d *durable) patch(step *statev1.ImportStep, empty *journal.Write) rpc.Resu
 			return d.storeAndUnpack(&w, result)
 		default:
 			d.forgetInstance()
-			w.Wakes = d.hasProcesses.Load()
+			w.Wakes = d.hasProcesses()
 			r := d.submitStep(&w, result)
 			d.forgetInstance()
 			return r
@@ -169,7 +169,7 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 	}
 	d.participant.Lock()
 	filled.OnStored(d.tasks().ForgetDeadLetters())
-	if d.hasQueues.Load() {
+	if d.hasQueues() {
 		filled.OnStored(d.queues().Unpost())
 	}
 	d.participant.Unlock()
@@ -202,7 +202,7 @@ func (d *durable) reloadImported() {
 	a := d.activation
 	d.participant.Lock()
 	d.planNext(0, 0)
-	hasTasks := d.hasQueues.Load() || d.journal.Hold() == nil && (d.journal.Counts().Inbox > 0 || !d.journal.IsClear())
+	hasTasks := d.hasQueues() || d.journal.Hold() == nil && (d.journal.Counts().Inbox > 0 || !d.journal.IsClear())
 	d.participant.Unlock()
 	a.dropMemory()
 	if a.shard.processes.Forget(a.self.key); hasTasks {

@@ -191,7 +191,7 @@ func (a *processActor) Store(changes ...journal.Change) error {
 	if len(changes) == 0 {
 		return nil
 	}
-	if slices.ContainsFunc(changes, journal.Change.EndsProcess) && (a.hasQueues.Load() || a.turn.call.method.spec.Options.Process) {
+	if slices.ContainsFunc(changes, journal.Change.EndsProcess) && (a.hasQueues() || a.turn.call.method.spec.Options.Process) {
 		a.activation.wakeBackground() // the reply and the start of the next element can share the commit
 	}
 	return a.turn.withEffects(func(e *effects) *rpc.Failure {

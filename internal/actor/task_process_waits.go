@@ -36,7 +36,7 @@ func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Fa
 	ends := process.Ends{Room: rows/2 - len(turn.Changes)}
 	if len(before.sums) > 0 { // the actor has used its share
 		ends = process.Ends{Left: map[process.WaitID]uint32{}, InTime: before.sums}
-	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues.Load() && all+len(turn.Changes)+otherRows <= rows {
+	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues() && all+len(turn.Changes)+otherRows <= rows {
 		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
 	if d.endWaits(state, numbers, &ends); len(before.sums) > 0 && ends.Err != nil {
@@ -56,7 +56,7 @@ func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Fa
 // setActivatedState gives a write without a handler the state that the activation has left, and does checkWaits for it.
 func (d *durable) setActivatedState(w *journal.Write, state []byte) {
 	w.SetState(state)
-	if !d.hasProcesses.Load() || d.activation.actor == nil || !d.changesState(w) {
+	if !d.hasProcesses() || d.activation.actor == nil || !d.changesState(w) {
 		return
 	}
 	ends := process.Ends{Room: d.activation.shard.node.State.Limits().Rows/2 - len(w.Changes)}
@@ -183,7 +183,7 @@ func (c *call) settleWaits() *rpc.Failure {
 			}
 		}
 		return a.lock.stopSharing(c.transaction.Place)
-	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses.Load():
+	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses():
 	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.isUpkeepOfProcess():
 	case d.areWaitsSettled && !d.hasOverdueProcess():
 	default:
@@ -216,7 +216,7 @@ func (d *durable) hasOverdueProcess() bool {
 
 // dueProcesses returns the processes that are awake or overdue.
 func (d *durable) dueProcesses() []uint64 {
-	if !d.hasProcesses.Load() {
+	if !d.hasProcesses() {
 		return nil
 	}
 	now := d.activation.shard.node.Clock.Now()

@@ -34,7 +34,7 @@ func (d *durable) isQueued(m *hostedMethod) bool {
 	if m.spec.Options.Process { // its callers must find it, so it waits as a process
 		return false
 	}
-	if m.queue.Rules == nil || m.queue.IsDeclared || d == nil || !d.hasQueues.Load() {
+	if m.queue.Rules == nil || m.queue.IsDeclared || d == nil || !d.hasQueues() {
 		return m.queue.IsDeclared
 	}
 	d.participant.Lock()
@@ -95,7 +95,7 @@ func (d *durable) runElement(c *call) taskResult {
 
 // grantProcesses lets the rates prepare the runs of processes. It returns false if the actor has to be loaded again.
 func (d *durable) grantProcesses(now int64) bool {
-	if !d.hasQueues.Load() {
+	if !d.hasQueues() {
 		return true
 	}
 	d.participant.Lock()
@@ -106,7 +106,7 @@ func (d *durable) grantProcesses(now int64) bool {
 
 // admitProcess reports whether the run of a process may begin. The caller holds d.participant.
 func (d *durable) admitProcess(method string, number uint64) bool {
-	return !d.hasQueues.Load() || d.queues().BeginProcess(method, number)
+	return !d.hasQueues() || d.queues().BeginProcess(method, number)
 }
 
 // enqueueInTransaction takes the place of the handler for a call that enters a queue as a part of a transaction. Only previews and

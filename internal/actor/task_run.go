@@ -40,7 +40,7 @@ func (d *durable) nextTask() (c *call, next int64) {
 	sequence, inbox, nextMessage := d.journal.Accepted(now)
 	name, tick, nextTimer := d.journal.Timer(now)
 	var nextQueued int64
-	if d.hasQueues.Load() {
+	if d.hasQueues() {
 		var element *statev1.StoredTask
 		var position uint64
 		if position, element, nextQueued = d.queues().Next(now, dead != nil || inbox != nil || tick != nil); element != nil {

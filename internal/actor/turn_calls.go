@@ -53,8 +53,8 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if !joins {
 		t.call.makeFinal(a.shard.kind.rehearsal)
 	}
-	o.HasWaited = true                                             // the call may first wait for the state store
-	if d := t.call.durable; !joins || d != nil && d.sends.Load() { // see followMessages
+	o.HasWaited = true                                        // the call may first wait for the state store
+	if d := t.call.durable; !joins || d != nil && d.sends() { // see followMessages
 		if fail := t.storeEarlierTurns(); fail != nil {
 			return nil, fail
 		}

@@ -202,7 +202,7 @@ func (d *durable) encodeState(turn *encodedTurn, c *call, e *effects) (changes b
 	case !w.Cause.StoresState() && e != nil && e.stateOfHook != nil:
 		w.Cause = journal.ByHook
 	}
-	if d.hasProcesses.Load() && (changes || w.Cause.StoresState() && d.isActivationUnstored()) {
+	if d.hasProcesses() && (changes || w.Cause.StoresState() && d.isActivationUnstored()) {
 		unstorable = d.checkWaits(c, w, turn.base)
 	}
 	return changes, unstorable

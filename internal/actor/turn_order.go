@@ -64,7 +64,7 @@ func (f *follower) CountDeadlock(own, delivery uint64) deadlock.Count {
 func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 	const when = "while an earlier message of the calling actor was not handled yet"
 	a, d := t.call.activation, t.call.durable
-	if d != nil && !d.sends.Load() {
+	if d != nil && !d.sends() {
 		return nil
 	}
 	wait := a.shard.outbox.Wait(a.self.key, o.ActorID)
