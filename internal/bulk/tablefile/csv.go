@@ -22,11 +22,6 @@ type csvFile struct {
 	total *Error
 }
 
-// isBroken reports whether the first record has no clear end.
-func (c *csvFile) isBroken(text string, isEnd bool) bool {
-	return c.split(text, isEnd) < 0 && len(text) > chunkSize || c.reason != ""
-}
-
 // nextRow reads one record, or a line without one.
 func (r *Reader) nextRow() (isRecord bool, _ *Error) {
 	c, line := r.csv, r.line
@@ -121,6 +116,9 @@ func (r *Reader) checkEnd(text string) *Error {
 // settle gives a cell the text and the form that the style of the file means.
 func (r *Reader) settle(at int, v *cell) error {
 	c := r.csv
+	if c.delimiter == '\t' && r.options.Format == "" && strings.Contains(v.text, "\t") && strings.ContainsAny(v.text, "\r\n") {
+		return errors.New("the quotes may be parts of texts in different rows: add --format psql if the file puts no values into quotes, or else --format csv")
+	}
 	if at >= len(c.layout.columns) || c.layout.columns[at].isIgnored && c.layout.columns[at].keyPart == 0 {
 		return nil
 	}
@@ -143,6 +141,9 @@ func (r *Reader) settle(at int, v *cell) error {
 		return errors.New("the value depends on the format: add --format psql for the text format of \\copy, or else --format csv")
 	case v.form == quoted && c.hasCRLF && !r.options.Exact:
 		v.text = strings.ReplaceAll(v.text, "\r\n", "\n")
+	}
+	if c.quotesAll && v.form == quoted { // these quotes tell nothing about a value
+		v.form = bare
 	}
 	return nil
 }
@@ -175,9 +176,10 @@ func (r *Reader) checkIsData(line int, isFirst bool) *Error {
 		at = c.layout.rowKey[0]
 	}
 	text := c.cells[at].text
-	if strings.TrimPrefix(text, bom) == c.layout.columns[at].name && c.named > 1 && slices.EqualFunc(c.cells[:c.named], c.layout.columns[:c.named],
-		func(v cell, b *binding) bool { return strings.TrimSpace(strings.TrimPrefix(v.text, bom)) == b.name }) {
+	if c.named > 1 && slices.EqualFunc(c.cells[:c.named], c.layout.columns[:c.named], cell.isNameOf) {
 		return fault(line, "the line repeats the header: remove it, or add --skip-line %d", line)
+	} else if c.named > 1 && c.hasAllNames() {
+		return fault(line, "the line is a header with another order of the columns: import the lines from here on as a file of their own")
 	}
 	if isFirst || !isTotal(text) {
 		return nil
@@ -188,6 +190,20 @@ func (r *Reader) checkIsData(line int, isFirst bool) *Error {
 	}
 	c.total = total
 	return nil
+}
+
+func (v cell) isNameOf(b *binding) bool {
+	return strings.EqualFold(strings.TrimSpace(strings.TrimPrefix(v.text, bom)), b.name)
+}
+
+// hasAllNames reports whether the present row has the name of each column in one of its cells.
+func (c *csvFile) hasAllNames() bool {
+	for _, b := range c.layout.columns[:c.named] {
+		if !slices.ContainsFunc(c.cells, func(v cell) bool { return v.isNameOf(b) }) {
+			return false
+		}
+	}
+	return true
 }
 
 func isTotal(text string) bool {

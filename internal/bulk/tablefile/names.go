@@ -95,6 +95,8 @@ type binding struct {
 	// isEmptyObject is true for {} in JSON Lines, which names no field.
 	isEmptyObject bool
 	marks         marks
+	// value is that of the present record, if the field has only one.
+	value scalar
 }
 
 func (b *binding) isUsed() bool { return b.path != nil || b.keyPart > 0 || b.isHome }

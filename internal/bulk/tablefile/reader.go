@@ -113,19 +113,18 @@ func (r *Reader) Notes() []string { return r.notes }
 // takeRecord returns the text of the next record, whose size a function finds. It returns "" if the reader has stopped, or skips the line.
 func (r *Reader) takeRecord(sizeOf func(text string, isEnd bool) int) string {
 	isSkipped := slices.Contains(r.options.SkipLines, r.line)
-	if isSkipped && r.csv != nil && r.csv.isBroken(r.text, r.isEnd) {
-		sizeOf = lineSize
-	}
 	for {
 		size := sizeOf(r.text, r.isEnd)
+		if isSkipped && r.csv != nil && (r.csv.reason != "" || r.isTooLong(size)) { // the record has no clear end
+			size = lineSize(r.text, r.isEnd)
+		}
 		switch {
-		case size > MaxLine || size < 0 && len(r.text) > MaxLine:
+		case r.isTooLong(size):
 			r.stop = io.EOF
 			r.late = append(r.late, fault(r.line, "the line has more than %d MiB, so the rest of the file is not read: close its quote, or shorten it", MaxLine>>20))
 			return ""
 		case size >= 0 && isSkipped:
-			r.notes = append(r.notes, fmt.Sprintf("Line %d is skipped.", r.line))
-			r.take(size)
+			r.skip(size)
 			return ""
 		case size >= 0:
 			return r.take(size)
@@ -133,6 +132,24 @@ func (r *Reader) takeRecord(sizeOf func(text string, isEnd bool) int) string {
 		if r.stop = r.fill(); r.stop != nil {
 			return ""
 		}
+	}
+}
+
+// isTooLong reports whether the next record has more than MaxLine. Its size is -1 if more text has to follow.
+func (r *Reader) isTooLong(size int) bool { return size > MaxLine || size < 0 && len(r.text) > MaxLine }
+
+// skip passes a record, and notes its lines.
+func (r *Reader) skip(size int) {
+	first := r.line
+	text := r.take(size)
+	last := r.line
+	if strings.HasSuffix(text, "\n") || strings.HasSuffix(text, "\r") {
+		last--
+	}
+	if last == first {
+		r.notes = append(r.notes, fmt.Sprintf("Line %d is skipped.", first))
+	} else {
+		r.notes = append(r.notes, fmt.Sprintf("Lines %d to %d are skipped, because they are one record.", first, last))
 	}
 }
 

@@ -31,7 +31,7 @@ type field struct {
 	oneof                                protoreflect.OneofDescriptor
 	// enum has the numbers for each folded name.
 	enum map[string][]protoreflect.EnumNumber
-	// latest is the latest value of a field that is no list.
+	// latest is the latest value of a field that is no list. A message that contains its own type has several.
 	latest scalar
 }
 
@@ -138,7 +138,7 @@ func (e *encoder) appendNodes(out []byte, nodes []*node, cells []cell) (_ []byte
 		if n.children == nil {
 			e.column, e.depth, e.hidden = n.column, 0, ""
 			out, err = e.appendField(out, n.field, cells[n.at])
-			e.hidden = cmp.Or(wasHidden, e.hidden)
+			e.hidden, n.column.value = cmp.Or(wasHidden, e.hidden), n.latest
 		} else {
 			out = n.open(out)
 			start := len(out)
@@ -298,7 +298,7 @@ func (e *encoder) textOf(c cell) (text string, isSet bool, err error) {
 	case e.options.Exact:
 	case hasZero:
 		err = errors.New(`cajun and its views write a zero byte as \000: add --unescape if the file is from them, or else --exact`)
-	case c.form == bare && (text == "NULL" || text == `\N` || text == "#N/A"):
+	case c.form == bare && (text == "NULL" || text == "null" || text == `\N` || text == "#N/A"):
 		err = fmt.Errorf("if this stands for no value, add --null '%s', or else --exact", text)
 	case c.form != asJSON && len(text) > 3 && text[:2] == `="` && text[len(text)-1] == '"':
 		err = errors.New("the value is a formula of a spreadsheet: write only its text, or add --exact if it is one")
@@ -339,7 +339,7 @@ func (r *Reader) buildRowKey(l *layout, cells []cell) *Error {
 	key := r.record.RowKey[:0]
 	for i, at := range l.rowKey {
 		f := r.fieldOf(l.columns[at].path[0])
-		switch v, c := f.latest, cells[at]; {
+		switch v, c := l.columns[at].value, cells[at]; {
 		case !v.isSet:
 			return l.columns[at].fault("", fmt.Errorf("%s is in the key of a row, so it needs a value", r.target.Rows.Key[i].Name()))
 		case f.kind == protoreflect.StringKind && c.form == bare && !r.options.Exact && strings.TrimSpace(v.text) != v.text:
@@ -377,7 +377,7 @@ func (e *encoder) parseBytes(text string, isLiteral bool) (string, error) {
 		}
 	}
 	digits := strings.TrimPrefix(text, "0x")
-	if !e.options.Exact && len(text) >= 8 && strings.ContainsAny(digits, "0123456789") &&
+	if !e.options.Exact && strings.ContainsAny(digits, "0123456789") &&
 		(strings.Trim(digits, "0123456789abcdef-") == "" || strings.Trim(digits, "0123456789ABCDEF-") == "") {
 		return "", errors.New(`the bytes look like hexadecimal digits: write only the digits behind \x, or add --exact if they are base64`)
 	}
