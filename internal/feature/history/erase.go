@@ -1,6 +1,7 @@
 package history
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"math"
@@ -92,10 +93,26 @@ func (p *erasedPage) read(ctx context.Context, turn *collection.Turn, after int6
 		if p.damage = proto.Unmarshal(row.Value, e); p.damage != nil {
 			return nil
 		}
-		if p.next, read = e.GetNumber(), read+len(row.Value); p.erase(e) {
-			value := encode(e, maxRoom)
+		if p.next, read = e.GetNumber(), read+len(row.Value); !p.erase(e) {
+			continue
+		}
+		if value := p.encodeErased(e, row.Value); !bytes.Equal(value, row.Value) {
 			p.rows, written = append(p.rows, state.Row{Name: row.Name, Value: value}), written+len(value)
 		}
 	}
 	return nil
+}
+
+// encodeErased returns the row of an erased entry. If its marks do not fit, they lose the name of the operator before the entry loses other
+// values. The entry of the erasure still has that name.
+func (p *erasedPage) encodeErased(e *historyv1.Entry, stored []byte) []byte {
+	if value := encode(e, math.MaxInt); len(value) <= collection.MaxRowBytes {
+		return value
+	}
+	_ = proto.Unmarshal(stored, e) // the caller has read it
+	(&eraser{paths: p.paths, mark: erasedKey}).erase(e)
+	if value := encode(e, math.MaxInt); len(value) <= collection.MaxRowBytes {
+		return value
+	}
+	return encode(e, maxRoom)
 }
