@@ -16,6 +16,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -25,26 +26,33 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-// Selection is a home, a kind or an actor. The zero value selects nothing, and is refused.
+// Selection is a home, some kinds or an actor. The zero value selects nothing, and is refused.
 type Selection struct {
-	kind, key, option, name string
-	isActor                 bool
+	of      *adminv1.Selection
+	isActor bool
 }
 
 // Home selects the actors of a home, such as Home("tenant", "acme").
-func Home(option, name string) Selection { return Selection{option: option, name: name} }
+func Home(option, name string) Selection {
+	return Selection{of: &adminv1.Selection{Option: option, Name: name}}
+}
 
-// Kind selects all actors of a kind.
-func Kind(kind string) Selection { return Selection{kind: kind} }
+// Kind selects all actors of a kind, and of further ones. For a restore, name all kinds that call each other or send each other messages.
+func Kind(kind string, further ...string) Selection {
+	return Selection{of: &adminv1.Selection{Kinds: append([]string{kind}, further...)}}
+}
 
 // Actor selects one actor. An empty key is refused.
-func Actor(kind, key string) Selection { return Selection{kind: kind, key: key, isActor: true} }
+func Actor(kind, key string) Selection {
+	return Selection{of: &adminv1.Selection{Kinds: []string{kind}, Key: key}, isActor: true}
+}
 
 func (s Selection) message() (*adminv1.Selection, error) {
-	if s.isActor && s.key == "" || s.kind == "" && (s.option == "" || s.name == "") {
+	kinds := s.of.GetKinds()
+	if s.isActor && s.of.GetKey() == "" || slices.Contains(kinds, "") || kinds == nil && (s.of.GetOption() == "" || s.of.GetName() == "") {
 		return nil, errors.New("nothing was done, because the selection has an empty name")
 	}
-	return &adminv1.Selection{Kind: s.kind, Key: s.key, Option: s.option, Name: s.name}, nil
+	return s.of, nil
 }
 
 func serviceOf(node *cajun.Node) *bulkapi.Service {

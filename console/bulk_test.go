@@ -43,7 +43,7 @@ func as(o console.Operator) console.Option {
 }
 
 func exportOf(ctx context.Context, api adminv1connect.BulkServiceClient, withHidden bool) (file string, _ error) {
-	stream, err := api.Export(ctx, &adminv1.ExportRequest{Selection: &adminv1.Selection{Kind: accounts}, WithHidden: withHidden})
+	stream, err := api.Export(ctx, &adminv1.ExportRequest{Selection: &adminv1.Selection{Kinds: []string{accounts}}, WithHidden: withHidden})
 	if err != nil {
 		return "", err
 	}
@@ -95,7 +95,7 @@ func TestRightsForBulk(t *testing.T) {
 				"prepare":       errorOf(api.PrepareImport(ctx, new(adminv1.PrepareImportRequest))),
 				"check":         errorOf(api.CheckImport(ctx, &adminv1.CheckImportRequest{Actors: plain})),
 				"check-hidden":  errorOf(api.CheckImport(ctx, &adminv1.CheckImportRequest{Actors: hidden})),
-				"list":          errorOf(api.ListStored(ctx, &adminv1.ListStoredRequest{Selection: &adminv1.Selection{Kind: accounts}})),
+				"list":          errorOf(api.ListStored(ctx, &adminv1.ListStoredRequest{Selection: &adminv1.Selection{Kinds: []string{accounts}}})),
 				"import":        errorOf(api.Import(ctx, &adminv1.ImportRequest{Actors: plain})),
 				"import-hidden": errorOf(api.Import(ctx, &adminv1.ImportRequest{Actors: hidden})),
 				"call":          errorOf(api.CallEach(ctx, &adminv1.CallEachRequest{Kind: accounts, Method: "Change"})),

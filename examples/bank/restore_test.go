@@ -31,9 +31,7 @@ import (
 
 // TestAuditAfterARestore restores a backup of the bank while its clients go on. The orders between the backup and the restore must be
 // gone, and all others must have their effects once.
-//
-// Each kind is a restore of its own. The accounts come first, because old ones would notify restored mailboxes. Their timers keep
-// the restored accounts held, so their new notifications wait until the mailboxes are restored, too.
+// Accounts notify mailboxes, so one file has both kinds.
 func TestAuditAfterARestore(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		ctx, p, store := t.Context(), demo.Plan{Seed: 3, Accounts: 6, Clients: 4}, memstate.New()
@@ -63,13 +61,10 @@ func TestAuditAfterARestore(t *testing.T) {
 		defer backup.Close()
 		saved := time.Now()
 		awaitOrders()
-		closed := restore(t, c.Node(0), backup.(state.Store), bankv1cajun.AccountKind)
+		closed := restore(t, c.Node(0), backup.(state.Store), bankv1cajun.MailboxKind, bankv1cajun.AccountKind)
 		awaitOrders()
-		restore(t, c.Node(0), backup.(state.Store), bankv1cajun.MailboxKind)
-		for _, kind := range []string{bankv1cajun.AccountKind, bankv1cajun.MailboxKind} {
-			_, err := bulk.Release(ctx, c.Node(0), bulk.Kind(kind))
-			check(t, err)
-		}
+		_, err = bulk.Release(ctx, c.Node(0), bulk.Kind(bankv1cajun.MailboxKind, bankv1cajun.AccountKind))
+		check(t, err)
 		awaitOrders()
 		stop()
 		check(t, <-served)
@@ -91,11 +86,11 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// restore exports a kind from a store without nodes, like "cajun export --from", and replaces its actors. It returns the time between
+// restore exports kinds from a store without nodes, like "cajun export --from", and replaces their actors. It returns the time between
 // the last call of the old actors and the first call of the restored ones.
-func restore(t *testing.T, node *cajun.Node, backup state.Store, kind string) (closed time.Time) {
+func restore(t *testing.T, node *cajun.Node, backup state.Store, kinds ...string) (closed time.Time) {
 	var file bytes.Buffer
-	check(t, export.Write(t.Context(), backup, &adminv1.Selection{Kind: kind}, export.Options{WithHidden: true, AtOneMoment: true}, &file))
+	check(t, export.Write(t.Context(), backup, &adminv1.Selection{Kinds: kinds}, export.Options{WithHidden: true, AtOneMoment: true}, &file))
 	checked, err := bulk.Check(t.Context(), node, &file, bulk.Options{Replace: true, Hidden: true, Folder: t.TempDir(), Progress: func(p bulk.Progress) {
 		if p.Phase != "writing" {
 			closed = time.Now()

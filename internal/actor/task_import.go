@@ -33,7 +33,7 @@ func (d *durable) answerImport(c *call, w *journal.Write) rpc.Result {
 			return rpc.Failed(fail)
 		}
 	}
-	if hold := d.hold.Load(); step.GetNeedsClosed() && hold != nil && hold.GetClosedBy() != step.GetRun() { // another import holds the actor
+	if hold := d.hold.Load(); step.GetNeedsClosed() && (hold != nil || step.GetNeedsHold()) && hold.GetClosedBy() != step.GetRun() {
 		return unwritten(imports.Result(statev1.ImportResult_OUTCOME_OPEN), nil)
 	}
 	if a.actor == nil && action != statev1.ImportStep_ACTION_STAGE && action != statev1.ImportStep_ACTION_RELEASE {
@@ -114,6 +114,9 @@ func (d *durable) patch(step *statev1.ImportStep, empty *journal.Write) rpc.Resu
 		var fail *rpc.Failure
 		d.withImport(func(m imports.Import) { result, fail = m.Patch(step, &w) })
 		switch {
+		case fail == nil && result.GetOutcome() == imports.Unchanged: // without its key, a repeat would overwrite a later change
+			empty.Cause = journal.ByRequest
+			return d.submitStep(empty, result)
 		case fail != nil || result.GetOutcome() != imports.Done:
 			return unwritten(result, fail)
 		case !isPrepared && (d.activation.actor != nil || d.hasProcesses()): // that may store something, so the write is made again

@@ -96,6 +96,10 @@ func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
 				return fail
 			}
 			e.durable = c.activation.durable
+			if fail := c.refuseIfClosed(); fail != nil { // an actor without a state learns only now of a restore, which would drop the effect
+				t.retry(fail)
+				return fail
+			}
 		}
 		if fail := f(e); fail != nil {
 			return cmp.Or(e.scope.Load().stopSharing(), fail)

@@ -121,7 +121,8 @@ func TestViewCopyOfRows(t *testing.T) {
 	s.want(s.db, numbers, "7")
 	s.wantExact(messages)
 
-	// A commit deletes a long range itself. If it cannot, the nodes do that.
+	// A commit deletes a long range itself. If it cannot, the nodes do that. On a slow machine, the time would be a reason for that, too.
+	s.do("create or replace function {store}." + view.CopyPrefix + "in_time(tries int) returns boolean language sql as 'select true'")
 	for i := 0; i < len(rows); i += 4100 {
 		s.putRows(messages, "x/many", rows[i:i+4100]...)
 	}

@@ -49,7 +49,7 @@ type Options struct {
 	AtOneMoment bool
 }
 
-// Write exports an actor, a home or a kind. The kind of the selection is a full name or an alias. After an error, the lines have no end
+// Write exports an actor, a home or some kinds. A kind of the selection is a full name or an alias. After an error, the lines have no end
 // mark, so no import takes them.
 func Write(ctx context.Context, store state.Store, of *adminv1.Selection, o Options, out io.Writer) error {
 	e := &exporter{store: store, from: newReading(store, nil), isSingle: of.GetKey() != ""}
@@ -72,8 +72,10 @@ func Write(ctx context.Context, store state.Store, of *adminv1.Selection, o Opti
 		return err
 	}
 	e.kinds, header.Selection = byName(kinds), &adminv1.Selection{Key: of.GetKey(), Option: of.GetOption(), Name: of.GetName()}
-	if of.GetKind() != "" {
-		header.Selection.Kind = selected[0].Identity
+	if of.GetOption() == "" {
+		for _, k := range selected {
+			header.Selection.Kinds = append(header.Selection.Kinds, k.Identity)
+		}
 	}
 	if e.file, err = exportfile.NewWriter(out, header, func(name string) (exportfile.Kind, bool, error) { return e.kind(ctx, name) }); err != nil {
 		return err

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"iter"
 	"slices"
-	"unicode/utf8"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -49,19 +49,20 @@ func byName(kinds []placement.KindInfo) map[string]*placement.KindInfo {
 	return all
 }
 
-// selectKinds returns the kinds of a selection, at least one.
+// selectKinds returns the kinds of a selection, at least one, in the order of all kinds.
 func selectKinds(kinds []placement.KindInfo, of *adminv1.Selection) ([]placement.KindInfo, error) {
-	key, isHome := of.GetKey()+of.GetName(), of.GetOption() != ""
-	switch {
-	case isHome != (of.GetName() != ""), isHome == (of.GetKind() != ""), isHome && (of.GetKey() != "" || state.HomeOf(key) != key):
-		return nil, fmt.Errorf("%w: name a kind, one of its actors, or a home without a slash", ErrSelection)
-	case len(key) > state.MaxKeyBytes || !utf8.ValidString(key):
-		return nil, fmt.Errorf("%w: a key has at most %d bytes of UTF-8", ErrSelection, state.MaxKeyBytes)
-	case !isHome:
-		if k := byName(kinds)[of.GetKind()]; k != nil {
-			return []placement.KindInfo{*k}, nil
+	if err := exportfile.CheckSelection(of); err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrSelection, err)
+	}
+	if of.GetOption() == "" {
+		named, isSelected := byName(kinds), make(map[string]bool)
+		for _, name := range of.GetKinds() {
+			if named[name] == nil {
+				return nil, fmt.Errorf("%w: the store has no kind %q", ErrSelection, name)
+			}
+			isSelected[named[name].Identity] = true
 		}
-		return nil, fmt.Errorf("%w: the store has no kind %q", ErrSelection, of.GetKind())
+		return slices.DeleteFunc(slices.Clone(kinds), func(k placement.KindInfo) bool { return !isSelected[k.Identity] }), nil
 	}
 	kinds = slices.DeleteFunc(slices.Clone(kinds), func(k placement.KindInfo) bool { return k.Home != of.GetOption() })
 	if len(kinds) == 0 {

@@ -16,7 +16,7 @@ import (
 
 // Header is the first line of a file.
 type Header struct {
-	// Selection is what was exported. Its kind is the identity in the cluster of the export.
+	// Selection is what was exported. Its kinds are the identities in the cluster of the export.
 	Selection *adminv1.Selection
 	Time      time.Time
 	// HasHidden is true if the file has the fields with debug_redact. IsOneMoment is true if all its actors are as of one moment.

@@ -48,10 +48,10 @@ type header struct {
 }
 
 type selection struct {
-	Kind   string `json:"kind,omitempty"`
-	Key    string `json:"key,omitempty"`
-	Option string `json:"option,omitempty"`
-	Name   string `json:"name,omitempty"`
+	Kinds  []string `json:"kinds,omitempty"`
+	Key    string   `json:"key,omitempty"`
+	Option string   `json:"option,omitempty"`
+	Name   string   `json:"name,omitempty"`
 }
 
 // line is any line behind the header. Numbers with 64 bits are strings, because tools for JSON would round them.

@@ -104,36 +104,42 @@ func (r *Reader) readHeader(text []byte) error {
 	} else if err != nil || h.Format != formatName || h.Type != headerLine || h.Version != formatVersion {
 		return errors.New("it is not the header of an export")
 	}
-	of := h.Selection
-	if isHome := of.Option != ""; isHome != (of.Name != "") || isHome == (of.Kind != "") || isHome && (of.Key != "" || state.HomeOf(of.Name) != of.Name) {
-		return errors.New("the selection is no actor, no home and no kind")
+	of := &adminv1.Selection{Kinds: h.Selection.Kinds, Key: h.Selection.Key, Option: h.Selection.Option, Name: h.Selection.Name}
+	if err := CheckSelection(of); err != nil {
+		return fmt.Errorf("the selection is invalid: %w", err)
 	}
-	r.header = Header{Selection: &adminv1.Selection{Kind: of.Kind, Key: of.Key, Option: of.Option, Name: of.Name}, Time: h.Time,
-		HasHidden: h.HasHidden, IsOneMoment: h.IsOneMoment}
-	r.selection = &adminv1.Selection{Key: of.Key, Option: of.Option, Name: of.Name}
-	if of.Kind == "" {
-		return nil
+	r.header = Header{Selection: of, Time: h.Time, HasHidden: h.HasHidden, IsOneMoment: h.IsOneMoment}
+	r.selection = &adminv1.Selection{Key: of.GetKey(), Option: of.GetOption(), Name: of.GetName()}
+	for _, kind := range of.GetKinds() {
+		if err := r.readSelectedKind(kind); err != nil {
+			return err
+		}
 	}
-	l := new(line) // the line of the kind follows
+	return nil
+}
+
+// readSelectedKind reads the line of a kind of the selection. These lines follow the header.
+func (r *Reader) readSelectedKind(kind string) error {
+	l := new(line)
 	text, err := r.nextLine()
 	if err == nil {
 		err = parse(text, l)
 	}
-	if err != nil || l.Type != kindLine || l.Kind != of.Kind {
-		return cmp.Or(orCut(err), errors.New("the line of the exported kind is missing"))
+	if err != nil || l.Type != kindLine || l.Kind != kind {
+		return cmp.Or(orCut(err), fmt.Errorf("the line of the exported kind %s is missing", cut(kind)))
 	}
 	if err := r.kinds.addSource(l); err != nil {
 		return err
 	}
-	p := r.kinds.pair(of.Kind)
-	r.selection.Kind = p.Identity
+	p := r.kinds.pair(kind)
+	r.selection.Kinds = append(r.selection.Kinds, p.Identity)
 	return p.err
 }
 
 // Header returns the header as the file has it.
 func (r *Reader) Header() Header { return r.header }
 
-// Selection returns what the file covers in the target: with the identity there, and after Options.As.
+// Selection returns what the file covers in the target: with the identities there, and after Options.As.
 func (r *Reader) Selection() *adminv1.Selection { return r.selection }
 
 // Summary is complete after Next has returned io.EOF.
@@ -317,7 +323,7 @@ func (r *Reader) isInside(p *pair, key string) bool {
 	if of.GetOption() != "" {
 		return home == of.GetOption() && state.HomeOf(key) == of.GetName()
 	}
-	return p.from != nil && p.from.Identity == of.GetKind() && (of.GetKey() == "" || key == of.GetKey())
+	return p.from != nil && slices.Contains(of.GetKinds(), p.from.Identity) && (of.GetKey() == "" || key == of.GetKey())
 }
 
 // give adds an item of the present actor.

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -37,9 +38,9 @@ func (r *Reader) rename(as *adminv1.Selection) error {
 			return fmt.Errorf("the file has a home, so --as needs another one, such as %s/copy", of.GetOption())
 		}
 	case of.GetKey() == "":
-		return errors.New("the file has a whole kind, and --as is only for a home or an actor")
-	case as.GetKey() == "" || as.GetKind() != "" && r.kinds.target(as.GetKind()).Identity != of.GetKind():
-		return fmt.Errorf("the file has an actor, so --as needs another one of its kind, such as %s/copy", of.GetKind())
+		return errors.New("the file has whole kinds, and --as is only for a home or an actor")
+	case as.GetKey() == "" || slices.ContainsFunc(as.GetKinds(), func(k string) bool { return r.kinds.target(k).Identity != of.GetKinds()[0] }):
+		return fmt.Errorf("the file has an actor, so --as needs another one of its kind, such as %s/copy", of.GetKinds()[0])
 	}
 	from, to := cmp.Or(of.GetName(), of.GetKey()), as.GetKey()
 	if of.GetOption() != "" {

@@ -53,8 +53,14 @@ func NewWriter(out io.Writer, h Header, find func(name string) (Kind, bool, erro
 	w := &Writer{out: bufio.NewWriterSize(out, 64<<10), hasHidden: h.HasHidden, find: find, kinds: make(map[string]*source),
 		hiders: make(map[*source]*difference.Hider)}
 	of := h.Selection
-	return w, w.write(header{headerLine, formatName, formatVersion, selection{of.GetKind(), of.GetKey(), of.GetOption(), of.GetName()},
+	err := w.write(header{headerLine, formatName, formatVersion, selection{of.GetKinds(), of.GetKey(), of.GetOption(), of.GetName()},
 		h.Time.UTC(), h.HasHidden, h.IsOneMoment})
+	for _, kind := range of.GetKinds() { // also one without actors, because a restore deletes those that it has got since
+		if err == nil {
+			_, err = w.source(kind)
+		}
+	}
+	return w, err
 }
 
 func (w *Writer) write(l any) error {

@@ -67,7 +67,7 @@ func (m *Import) begin() error {
 		if err := m.log.openAt(m.folder.path(logFile)); err != nil {
 			return err
 		}
-		return m.log.add(entry{Address: m.options.Address})
+		return m.log.add(entry{Address: m.options.Address, Continues: true})
 	}
 	if err := m.folder.takeNextPlan(); err != nil {
 		return err
@@ -146,12 +146,7 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, _ error) {
 			if all.add(o); err != nil {
 				return err
 			}
-			var e entry
-			if !isRetry {
-				e = m.log.ending(batch[0].at, o.Earlier+o.lost, o.Written+o.Deleted+o.lost)
-			}
-			e.Actors, e.Calls = all.finished, all.Calls
-			err = m.log.add(e)
+			err = m.log.add(entry{Actors: all.finished, Calls: all.Calls, IsKnown: o.isKnown && !isRetry})
 			m.report("writing", all.finished, m.head.Planned+m.log.late)
 			return err
 		}
@@ -222,6 +217,9 @@ func (m *Import) sendLast(ctx context.Context, batch []*planned) ([]answer, erro
 func (m *Import) writeLarge(ctx context.Context, a *planned) ([]answer, error) {
 	for stagings := 0; ; stagings++ {
 		answers, err := m.sendLast(ctx, []*planned{a})
+		if err == nil && stagings > 0 {
+			answers[0].isResent = true
+		}
 		if err != nil || answers[0].GetOutcome() != statev1.ImportResult_OUTCOME_UNSTAGED || stagings == maxStagings {
 			return answers, err
 		}

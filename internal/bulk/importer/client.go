@@ -134,6 +134,8 @@ type answer struct {
 	failure *adminv1.BulkFailure
 	// afterRepeat is what the actor has now if an earlier request has made the step, or else nil.
 	afterRepeat *adminv1.StoredActor
+	// isResent is true if that request may have been one of this command.
+	isResent bool
 }
 
 // send brings one step to each actor. It repeats those that fail for now, and those that are busy until busyFor is over.
@@ -145,12 +147,17 @@ func (c *client) send(ctx context.Context, actors []*adminv1.ActorSteps, busyFor
 			extra = max(extra, min(time.Duration(a.GetSteps()[0].GetStaged())*partTime, maxPartsTime))
 		}
 	}
+	requests := 0
+	write := finishing(func(ctx context.Context, r *adminv1.ImportRequest) (*adminv1.ImportResponse, error) {
+		requests++
+		return c.service.Import(ctx, r)
+	})
 	for began, progressed, attempt := time.Now(), time.Now(), 1; ; attempt++ {
 		request := new(adminv1.ImportRequest)
 		for _, i := range open {
 			request.Actors = append(request.Actors, actors[i])
 		}
-		reply, err := askLonger(ctx, c, extra, finishing(c.service.Import), request)
+		reply, err := askLonger(ctx, c, extra, write, request)
 		if err != nil {
 			return nil, err
 		} else if len(reply.GetActors()) != len(open) {
@@ -161,7 +168,7 @@ func (c *client) send(ctx context.Context, actors []*adminv1.ActorSteps, busyFor
 		isOverloaded := false
 		for n, got := range reply.GetActors() {
 			i, failure := open[n], got.GetFailure()
-			switch answers[i] = (answer{got.GetResult(), failure, got.GetAfterRepeat()}); {
+			switch answers[i] = (answer{got.GetResult(), failure, got.GetAfterRepeat(), requests > 1}); {
 			case failure.GetIsTransient() || failure == nil && got.GetAnswered() == 0:
 				again, stuck = append(again, i), notAnswered(actor{actors[i].GetKind(), actors[i].GetKey()}, failure, patience+extra)
 				isOverloaded = isOverloaded || connect.Code(failure.GetCode()) == connect.CodeResourceExhausted

@@ -97,7 +97,7 @@ func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) (
 	e.selection = r.Selection()
 	e.Import.selection = describeSelection(e.selection)
 	e.summarize(r.Header(), r.Summary())
-	return fmt.Sprintf("%q", []string{e.selection.GetKind(), e.selection.GetKey(), e.selection.GetOption(), e.selection.GetName()}), nil
+	return fmt.Sprintf("%q %q %q %q", e.selection.GetKinds(), e.selection.GetKey(), e.selection.GetOption(), e.selection.GetName()), nil
 }
 
 // summarize adds what the file says about itself to the preview.
@@ -277,5 +277,5 @@ func (e *exported) judge(p *planner, a *wholeActor, checked *adminv1.CheckedActo
 
 // describeSelection returns a selection as commands take it.
 func describeSelection(of *adminv1.Selection) string {
-	return strings.TrimSuffix(of.GetKind()+of.GetOption()+"/"+of.GetKey()+of.GetName(), "/")
+	return strings.TrimSuffix(strings.Join(of.GetKinds(), ",")+of.GetOption()+"/"+of.GetKey()+of.GetName(), "/")
 }

@@ -14,7 +14,7 @@ import (
 
 const (
 	// planFormat changes with the encoding of the files.
-	planFormat = 2
+	planFormat = 3
 
 	// actorsFile has the last step of each actor, and partsFile the steps before it.
 	actorsFile, partsFile = "actors", "parts"

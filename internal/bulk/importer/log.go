@@ -43,11 +43,9 @@ type entry struct {
 	Notes    []string `json:",omitempty"`
 	// Begins has the first actor of a batch.
 	Begins *place `json:",omitempty"`
-	// Ends has the first actor of an answered batch, and Made counts the steps that its actors have got from this import. IsLacking marks
-	// that they had fewer than after an earlier command.
-	Ends      *place `json:",omitempty"`
-	Made      int64  `json:",omitempty"`
-	IsLacking bool   `json:",omitempty"`
+	// Continues marks the begin of a further command. IsKnown marks that an actor has recognized a step of an earlier command.
+	Continues bool `json:",omitempty"`
+	IsKnown   bool `json:",omitempty"`
 	// Actors and Calls count what one command has finished so far.
 	Actors int64 `json:",omitempty"`
 	Calls  int64 `json:",omitempty"`
@@ -72,12 +70,11 @@ type log struct {
 	actors, calls, late int64
 	// sent has the first begin of each batch.
 	sent map[place]time.Time
-	// made has the latest Made of each batch.
-	made      map[place]int64
-	isLacking bool
+	// isUnknown is true if the latest command continues the import, and has no entry with IsKnown. wasUnknown is that for any earlier one.
+	isUnknown, wasUnknown bool
 }
 
-func newLog() *log { return &log{sent: make(map[place]time.Time), made: make(map[place]int64)} }
+func newLog() *log { return &log{sent: make(map[place]time.Time)} }
 
 // readLog returns nil if no import has begun to write.
 func readLog(path string) (*log, error) {
@@ -118,9 +115,10 @@ func (l *log) note(e entry) {
 	if e.Begins != nil && l.sent[*e.Begins].IsZero() {
 		l.sent[*e.Begins] = e.At
 	}
-	if e.Ends != nil {
-		l.made[*e.Ends], l.isLacking = e.Made, l.isLacking || e.IsLacking
+	if e.Continues {
+		l.wasUnknown, l.isUnknown = l.mayHaveMoved(), true
 	}
+	l.isUnknown = l.isUnknown && !e.IsKnown
 }
 
 // isRecent reports whether the import can go on, because the actors still recognize each step that it would repeat.
@@ -169,7 +167,7 @@ func (l *log) add(e entry) error {
 		return err
 	}
 	l.size += int64(len(line)) + 1
-	if l.note(e); e.Head != nil || e.Replaces { // no repeat makes up for their loss
+	if l.note(e); e.Head != nil || e.Replaces || e.Continues { // no repeat makes up for their loss
 		return l.file.Sync()
 	}
 	return nil
@@ -188,12 +186,9 @@ func (l *log) begin(batch place) error {
 	return nil
 }
 
-// ending returns the entry for an answered batch. Its actors had found of its steps before, and now have made.
-func (l *log) ending(batch place, found, made int64) entry {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return entry{Ends: &batch, Made: made, IsLacking: found < l.made[batch]}
-}
+// mayHaveMoved reports whether a command may have run on another database than the preview. That is so unless each further command
+// has found a step of an earlier one.
+func (l *log) mayHaveMoved() bool { return l.isUnknown || l.wasUnknown }
 
 func (l *log) close() error {
 	if l == nil || l.file == nil {

@@ -27,6 +27,8 @@ type outcome struct {
 	firstOpened actor
 	// Of the actors that an earlier command has written, released ones are not held any more, and lost ones have no data now.
 	released, lost int64
+	// isKnown is true if an actor has recognized a step that this command has sent only once. add leaves it alone.
+	isKnown bool
 }
 
 func (o *outcome) add(more outcome) {
@@ -45,6 +47,7 @@ func (m *Import) count(o *outcome, a *planned, got answer, mayRetry bool) {
 	if !m.head.Preview.Continues { // this command has made the step
 		now = nil
 	}
+	o.isKnown = o.isKnown || now != nil && !got.isResent
 	switch {
 	case got.GetOutcome() == statev1.ImportResult_OUTCOME_OPEN:
 		o.add(outcome{opened: 1, firstOpened: a.actor})
@@ -181,8 +184,8 @@ func (m *Import) incomplete(o outcome, r Result) error {
 	case o.lost > 0:
 		return fmt.Errorf("%w: %d failed, of which %d were deleted after the interrupted import had written them. That import is over now, "+
 			"so the same command begins anew", ErrIncomplete, r.Failed, o.lost)
-	case p.Continues && p.Unchanged > 0 && (r.Earlier == 0 || m.log.isLacking):
-		return fmt.Errorf("%w: this database lacked writes of the interrupted import, so it may be another one. The preview of that import "+
+	case p.Unchanged > 0 && m.log.mayHaveMoved():
+		return fmt.Errorf("%w: nothing shows that this is the database in which the interrupted import began. The preview of that import "+
 			"has left out %d lines as unchanged: run the same command once more to check them here", ErrIncomplete, p.Unchanged)
 	case r.Failed > 0:
 		return fmt.Errorf("%w: %d failed, such as %s", ErrIncomplete, r.Failed, r.Problems[0])

@@ -283,7 +283,7 @@ func (m *Import) undoHolds(ctx context.Context) (staysClosed bool, _ error) {
 	stuck := time.AfterFunc(releaseTimeout, cancel)
 	defer stuck.Stop()
 	actors := m.bareSteps([]string{actorsFile, lateFile}, func(before earlierHold) *statev1.ImportStep {
-		step := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_RELEASE, NeedsClosed: true}
+		step := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_RELEASE, NeedsClosed: true, NeedsHold: true}
 		if before == closedHold {
 			step.Action, staysClosed = statev1.ImportStep_ACTION_CLOSE, true
 		} else if before != noHold {

@@ -25,6 +25,8 @@ func DueOf(kind string, sort journal.TaskSort, t *statev1.StoredTask, now int64)
 	case sort == journal.Queued:
 		w.Sort = adminv1.DueWork_SORT_QUEUED
 	case sort == journal.Received, sort == journal.Sent, sort == journal.Process && m.GetMethod() == processview.NoticeMethod:
+	case sort == journal.Process:
+		w.Sort = adminv1.DueWork_SORT_PROCESS
 	case sort == journal.DeadLetter && t.GetRetry().GetRetryNanos() != 0 && t.GetStartedNanos() == 0:
 	default:
 		return nil
@@ -79,6 +81,8 @@ func (d *Due) Warning() []string {
 			what, advice = "due timers", "While its actor is held, leave out the call of a timer with: cajun timers skip KIND/KEY TIMER"
 		case adminv1.DueWork_SORT_QUEUED:
 			what, advice = "elements of queues", "While their actor is held, remove the elements with: cajun queues clear KIND/KEY METHOD"
+		case adminv1.DueWork_SORT_PROCESS:
+			what, advice = "processes", "These keep their own keys. If one has yet to start another process, stop it with: cajun processes cancel KIND/KEY METHOD"
 		}
 		lines = append(lines, fmt.Sprintf("  %s for %s: %d, such as in %s", what, m.name, d.lines[m].count, d.lines[m].first))
 		if i+1 == len(all) || all[i+1].sort != m.sort {

@@ -19,10 +19,12 @@ func TestParseSelection(t *testing.T) {
 		"tenant/acme": "||tenant|acme", "tenant:a%20b": "||tenant|a b", "Tenant/acme": "a.Tenant|acme||", "Tenant": "a.Tenant|||",
 		"a.card/x/y:z": "a.Card|x/y:z||", "Pass": "a.Card|||", "card": "c.Pin|||",
 		"tenant": "add the name of a home", "tenant/acme/1": "is no home", "tenant/": "selects nothing", "Tenant/": "selects nothing",
+		"Tenant,pin": "a.Tenant,c.Pin|||", "Tenant, Pin": "a.Tenant,c.Pin|||", "Tenant/a,b": "a.Tenant|a,b||", "Tenant,Pin/a": "several kinds and a key",
+		"Tenant,": `no option home ""`, "Tenant,Card": "several kinds are called",
 		"": "selects nothing", "Card": "several kinds", "Tenant:%": "wrong escape", "tenants/acme": "there are tenant/NAME, a.Tenant",
 	} {
 		s, err := operator.ParseSelection(text, kinds)
-		got := strings.Join([]string{s.GetKind(), s.GetKey(), s.GetOption(), s.GetName()}, "|")
+		got := strings.Join([]string{strings.Join(s.GetKinds(), ","), s.GetKey(), s.GetOption(), s.GetName()}, "|")
 		if got != want && (err == nil || !strings.Contains(err.Error(), want)) {
 			t.Errorf("%q gives %s and %v, want %s", text, got, err, want)
 		}
@@ -57,7 +59,7 @@ func (n node) Import(_ context.Context, r *adminv1.ImportRequest) (*adminv1.Impo
 func TestReleaseRepeatsAndGivesUp(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		n := node{attempts: map[string]int{}}
-		released, err := operator.Release(t.Context(), n, &adminv1.Selection{Kind: "a"})
+		released, err := operator.Release(t.Context(), n, &adminv1.Selection{Kinds: []string{"a"}})
 		if released != 2 || !strings.Contains(fmt.Sprint(err), "2 actors are still held") || n.attempts["refuses"] != 1 {
 			t.Errorf("%d are released after %v: %v", released, n.attempts, err)
 		}

@@ -13,8 +13,8 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
-// ParseSelection reads a home such as tenant/acme, a kind such as Account, or an actor such as Account/alice. After a colon in the place
-// of the slash, the key has percent-encoding. The fields Name, Names and Home of the kinds count, and the result has a Name.
+// ParseSelection reads a home such as tenant/acme, kinds such as Account or Account,Mailbox, or an actor such as Account/alice. After a
+// colon in the place of the slash, the key has percent-encoding. The fields Name, Names and Home of the kinds count, and the result has each Name.
 //
 // A kind may be the end of its name, an earlier name, or have another letter case. An option home comes before a kind, whose full name
 // always means the kind.
@@ -41,14 +41,25 @@ func ParseSelection(text string, kinds []*adminv1.Kind) (*adminv1.Selection, err
 	case isHome:
 		return &adminv1.Selection{Option: name, Name: key}, nil
 	}
-	switch found := MatchKinds(name, kinds); len(found) {
-	case 0:
-		return nil, fmt.Errorf("there is no kind and no option home %q: there are %s", name, cmp.Or(Enumerate(choices(kinds), ""), "none"))
-	case 1:
-		return &adminv1.Selection{Kind: found[0], Key: key}, nil
-	default:
-		return nil, fmt.Errorf("several kinds are called %q: write one of %s", name, Enumerate(found, ""))
+	names := []string{name}
+	if len(MatchKinds(name, kinds)) == 0 { // the name of a kind may have a comma
+		names = strings.Split(name, ",")
 	}
+	if hasKey && len(names) > 1 {
+		return nil, fmt.Errorf("%q has several kinds and a key: name one actor, or whole kinds such as Account,Mailbox", text)
+	}
+	of := &adminv1.Selection{Key: key}
+	for _, name := range names {
+		switch found := MatchKinds(strings.TrimSpace(name), kinds); len(found) {
+		case 0:
+			return nil, fmt.Errorf("there is no kind and no option home %q: there are %s", name, cmp.Or(Enumerate(choices(kinds), ""), "none"))
+		case 1:
+			of.Kinds = append(of.Kinds, found[0])
+		default:
+			return nil, fmt.Errorf("several kinds are called %q: write one of %s", name, Enumerate(found, ""))
+		}
+	}
+	return of, nil
 }
 
 // MatchKinds returns the full name of the only kind with this name, or else with this end of its name, or else without regard to case.

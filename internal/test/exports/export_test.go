@@ -49,7 +49,8 @@ func TestSelections(t *testing.T) {
 		w.run("acme/deleted", add(1))
 		w.run("acme/deleted", func(ctx context.Context, b *box) error { return b.self.Delete(ctx) })
 		kind := boxesv1cajun.BoxKind
-		for of, want := range map[*adminv1.Selection]int{home("acme"): 4, {Kind: kind}: len(keys), {Kind: kind, Key: "acme/1"}: 1} {
+		for of, want := range map[*adminv1.Selection]int{home("acme"): 4, {Kinds: []string{kind}}: len(keys), {Kinds: []string{kind, kind}}: len(keys),
+			{Kinds: []string{kind}, Key: "acme/1"}: 1} {
 			file := must(tryExport(t.Context(), w.store, of, export.Options{}))
 			if _, summary, err := read(file, exportfile.Options{}); err != nil || summary.MayLack || strings.Count(file, `{"type":"actor"`) != want {
 				t.Errorf("%v: %v, %v, want %d actors in\n%s", of, err, summary, want, file)
@@ -67,8 +68,9 @@ func TestSelections(t *testing.T) {
 				t.Errorf("%v has the stored actors %v", of, listed)
 			}
 		}
-		for of, want := range map[*adminv1.Selection]error{home("nobody"): export.ErrEmpty, {Kind: kind, Key: "acme/deleted"}: export.ErrEmpty,
-			home("acme/1"): export.ErrSelection, {Kind: "Box"}: export.ErrSelection, {Option: "team", Name: "a"}: export.ErrSelection, nil: export.ErrSelection} {
+		for of, want := range map[*adminv1.Selection]error{home("nobody"): export.ErrEmpty, {Kinds: []string{kind}, Key: "acme/deleted"}: export.ErrEmpty,
+			home("acme/1"): export.ErrSelection, {Kinds: []string{"Box"}}: export.ErrSelection, {Option: "team", Name: "a"}: export.ErrSelection, nil: export.ErrSelection,
+			{Kinds: []string{kind, "Box"}}: export.ErrSelection, {Kinds: []string{kind, kind}, Key: "acme/1"}: export.ErrSelection} {
 			if file, err := tryExport(t.Context(), w.store, of, export.Options{}); !errors.Is(err, want) || file != "" {
 				t.Errorf("%v: the error is %v, and the file %q", of, err, file)
 			}
@@ -335,8 +337,8 @@ func TestAs(t *testing.T) {
 			t.Errorf("work of the copy has reached the old keys: %v\n%s", err, file)
 		}
 
-		one := must(tryExport(t.Context(), w.store, &adminv1.Selection{Kind: boxesv1cajun.BoxKind, Key: "acme/1"}, export.Options{WithHidden: true}))
-		items, _, err := read(one, exportfile.Options{As: &adminv1.Selection{Kind: boxesv1cajun.BoxKind, Key: "other/7"}})
+		one := must(tryExport(t.Context(), w.store, &adminv1.Selection{Kinds: []string{boxesv1cajun.BoxKind}, Key: "acme/1"}, export.Options{WithHidden: true}))
+		items, _, err := read(one, exportfile.Options{As: &adminv1.Selection{Kinds: []string{boxesv1cajun.BoxKind}, Key: "other/7"}})
 		i := slices.IndexFunc(items, func(item exportfile.Item) bool { return item.Sort == exportfile.Timer })
 		if err != nil || items[i].Key != "other/7" || strings.Contains(string(items[i].Row.GetValue()), "acme/1") {
 			t.Errorf("the timer of the moved actor is %v, error %v", items[i], err)

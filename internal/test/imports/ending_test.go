@@ -2,6 +2,7 @@ package imports
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -27,6 +28,60 @@ func TestPlanOfACopyIsNoticedAfterASecondKill(t *testing.T) {
 		w.fails(file, second)
 		w.folder = killed
 		w.fails(file, o, "left out 1 lines", "once more")
+	})
+}
+
+// The second command is killed before it can note the answer to its write, so the log of the third one looks like that of the second.
+func TestPlanOfACopyIsNoticedAfterAnUnansweredWrite(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := "key,cents\nacme/1,1\nacme/2,2\n", bulk.Options{Kind: kind}
+		w.do("acme/1", tenants.Add(1))
+		w.killAt(file, o, "writing")
+		w.useCopy()
+		killed, second := w.TempDir(), o
+		second.Progress = func(p bulk.Progress) {
+			if p.Phase == "writing" && os.CopyFS(killed, os.DirFS(w.folder)) != nil {
+				w.Error("the folder cannot be copied")
+			}
+		}
+		w.fails(file, second)
+		w.folder = killed
+		w.cutLog()
+		w.fails(file, o, "left out 1 lines", "once more")
+	})
+}
+
+// cutLog removes the last entry from the log of the only import.
+func (w *world) cutLog() {
+	w.Helper()
+	logs, _ := filepath.Glob(filepath.Join(w.folder, "*", "log*"))
+	if len(logs) != 1 {
+		w.Fatalf("the logs are %q", logs)
+	}
+	text, err := os.ReadFile(logs[0])
+	if err != nil || os.WriteFile(logs[0], text[:len(text)-1], 0o600) != nil {
+		w.Fatal("the log cannot be cut")
+	}
+}
+
+// A call gives the actor the value of the file between the preview and the write, and another value before the repeat.
+func TestRepeatOfAnUnchangedStepKeepsLaterChanges(t *testing.T) {
+	test(t, func(w *world) {
+		file, killed := "key,cents\nacme/1,5\n", w.TempDir()
+		w.do("acme/1", tenants.Add(1))
+		m := w.check(file, bulk.Options{Kind: kind, Replace: true, Progress: func(p bulk.Progress) {
+			if p.Phase == "writing" && os.CopyFS(killed, os.DirFS(w.folder)) != nil {
+				w.Error("the folder cannot be copied")
+			}
+		}})
+		w.do("acme/1", tenants.Add(4))
+		if r, err := m.Apply(w.Context()); err != nil || r.Unchanged != 1 || m.Close() != nil {
+			w.Fatalf("the import gives %+v and %v", r, err)
+		}
+		w.folder = killed
+		w.do("acme/1", tenants.Add(10))
+		w.apply(file, bulk.Options{Kind: kind, Replace: true})
+		w.wantCents("acme/1", 15)
 	})
 }
 

@@ -79,6 +79,24 @@ func TestEndedRestoreClosesNoRestoredActors(t *testing.T) {
 	})
 }
 
+// An operator releases the work of an earlier import while a restore prepares. The end of that restore must not hold it again.
+func TestEndedRestoreBringsBackNoReleasedHold(t *testing.T) {
+	test(t, func(w *world) {
+		w.Fill(w.T, w.pid("acme/1"))
+		time.Sleep(time.Minute)
+		file := w.export(true)
+		w.apply(file, restoring())
+		ctx, cancel := context.WithCancel(w.Context())
+		defer cancel()
+		if w.restoreBeside(ctx, file, "closing", func() { w.release(bulk.Home("tenant", "acme")); cancel() }) == nil {
+			w.Fatal("the cancelled restore has no error")
+		}
+		if n, err := bulk.Release(w.Context(), w.node, bulk.Home("tenant", "acme")); n != 0 || err != nil {
+			w.Errorf("%d actors are held again, error %v", n, err)
+		}
+	})
+}
+
 func TestEndedRestoreNamesActorsThatStayClosed(t *testing.T) {
 	test(t, func(w *world) {
 		w.do("acme/1", tenants.Add(1))

@@ -85,7 +85,7 @@ func TestErasureWithoutTheOption(t *testing.T) {
 		w.write(a)
 		must(operator.EraseHistory(w.ctx, w.api, a.GetKind(), "7", []string{"fax"}))
 		var file strings.Builder
-		err := w.api.ExportTo(w.ctx, &adminv1.ExportRequest{Selection: &adminv1.Selection{Kind: a.GetKind()}}, &file)
+		err := w.api.ExportTo(w.ctx, &adminv1.ExportRequest{Selection: &adminv1.Selection{Kinds: []string{a.GetKind()}}}, &file)
 		for part, want := range map[string]bool{"Ann": false, "4711": true, "(erased by operator:olga)": true, "(erase fax)": true} {
 			if err != nil || strings.Contains(file.String(), part) != want {
 				w.Errorf("the export has %s: %t: %v", part, !want, err)

@@ -306,7 +306,7 @@ func TestListsAndRelease(t *testing.T) {
 			return tenantsv1cajun.NewInvoicePid(i.Self, "acme/free").Tell(ctx, w.invoices.Request(tenants.Add(1)))
 		})
 		w.api = serviceOf(w.restartAll())
-		acme, other := &adminv1.Selection{Option: "tenant", Name: "acme"}, &adminv1.Selection{Kind: invoices, Key: "other/1"}
+		acme, other := &adminv1.Selection{Option: "tenant", Name: "acme"}, &adminv1.Selection{Kinds: []string{invoices}, Key: "other/1"}
 		held := func(of *adminv1.Selection) (text string) {
 			var actors, closed, messages uint64
 			for a, err := range operator.Held(w.ctx, w.api, of) {
@@ -316,7 +316,7 @@ func TestListsAndRelease(t *testing.T) {
 			}
 			return fmt.Sprint(actors, closed, messages)
 		}
-		if got := []string{held(nil), held(acme), held(other), held(&adminv1.Selection{Kind: invoices})}; strings.Join(got, "|") != "1101 1 1|1100 0 1|1 1 0|1101 1 1" {
+		if got := []string{held(nil), held(acme), held(other), held(&adminv1.Selection{Kinds: []string{invoices}})}; strings.Join(got, "|") != "1101 1 1|1100 0 1|1 1 0|1101 1 1" {
 			w.Errorf("held are %q", got)
 		}
 		first := must(w.api.ListStored(w.ctx, &adminv1.ListStoredRequest{Selection: acme}))

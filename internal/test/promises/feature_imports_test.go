@@ -167,7 +167,7 @@ func (o *operator) replace(ctx context.Context) error {
 	var file bytes.Buffer
 	err := insist(func() error {
 		file.Reset()
-		err := o.service().ExportTo(ctx, &adminv1.ExportRequest{Selection: &adminv1.Selection{Kind: promisesv1cajun.CellKind, Key: o.key}, WithHidden: true}, &file)
+		err := o.service().ExportTo(ctx, &adminv1.ExportRequest{Selection: &adminv1.Selection{Kinds: []string{promisesv1cajun.CellKind}, Key: o.key}, WithHidden: true}, &file)
 		if connect.CodeOf(err) == connect.CodeNotFound {
 			return nil
 		}

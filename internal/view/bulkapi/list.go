@@ -17,6 +17,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/bulk/export"
+	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -33,28 +34,37 @@ const (
 	exportPiece = 256 << 10
 )
 
-// selected returns the kinds of a selection, ordered by identity.
+// selected returns the kinds of a selection.
 func (s *Service) selected(of *adminv1.Selection) ([]placement.KindInfo, error) {
 	if err := s.checkStore(); err != nil {
 		return nil, err
 	}
-	isHome := of.GetOption()+of.GetName() != ""
-	if isHome == (of.GetKind() != "") || isHome && (of.GetOption() == "" || of.GetKey() != "") {
-		return nil, invalid("the selection is neither a kind, nor an actor, nor a home")
+	if err := exportfile.CheckSelection(of); err != nil {
+		return nil, invalid("the selection is invalid: %v", err)
 	}
-	if !isHome {
-		info, err := s.info(of.GetKind())
-		if err == nil && of.GetKey() != "" {
-			err = checkKey(info, of.GetKey()).Err()
-		}
-		return []placement.KindInfo{info}, err
-	}
-	if strings.Contains(of.GetName(), "/") || rpc.CheckKey("", of.GetName()) != nil {
-		return nil, invalid("no home can have this name: it needs 1 to %d bytes of UTF-8 without a slash", state.MaxKeyBytes)
+	if of.GetOption() == "" {
+		return s.selectedKinds(of)
 	}
 	all := slices.DeleteFunc(slices.Clone(s.node.Table.Kinds()), func(k placement.KindInfo) bool { return k.Home != of.GetOption() })
 	if len(all) == 0 {
 		return nil, rpc.Refuse(connect.CodeNotFound, "no kind of cluster %q has the option home %.100q", s.node.Cluster, of.GetOption()).Err()
+	}
+	return all, nil
+}
+
+// selectedKinds is selected for a selection that is no home. A kind may have been named twice.
+func (s *Service) selectedKinds(of *adminv1.Selection) (all []placement.KindInfo, _ error) {
+	for _, name := range of.GetKinds() {
+		info, err := s.info(name)
+		if err == nil && of.GetKey() != "" {
+			err = checkKey(info, of.GetKey()).Err()
+		}
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(all, func(k placement.KindInfo) bool { return k.Identity == info.Identity }) {
+			all = append(all, info)
+		}
 	}
 	return all, nil
 }
@@ -279,7 +289,7 @@ type tokens struct {
 }
 
 func (s *Service) tokens(method string, of *adminv1.Selection) tokens {
-	return tokens{s, fmt.Appendf(nil, "%s %q %q %q %q", method, of.GetKind(), of.GetKey(), of.GetOption(), of.GetName())}
+	return tokens{s, fmt.Appendf(nil, "%s %q %q %q %q", method, of.GetKinds(), of.GetKey(), of.GetOption(), of.GetName())}
 }
 
 const tokenFormat = "%q %d %q"

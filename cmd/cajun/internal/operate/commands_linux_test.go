@@ -87,8 +87,8 @@ func (*counting) ListHeld(context.Context, *adminv1.ListHeldRequest) (*adminv1.L
 
 // commandLines returns a valid line for each command below a parent, except for those that work on the files of a project.
 func commandLines(parent *cobra.Command) map[*cobra.Command]string {
-	values := strings.NewReplacer("OPTION/NAME | KIND | KIND/KEY", "Account",
-		"OPTION/NAME|KIND[/KEY]", "Account", "--field NAME...", "--field owner", "[KIND[/KEY]] FILE", "Account testdata/import.csv",
+	values := strings.NewReplacer("OPTION/NAME | KIND[,KIND...] | KIND/KEY", "Account",
+		"--field NAME...", "--field owner", "[KIND[/KEY]] FILE", "Account testdata/import.csv",
 		"KIND[/KEY] | --all", "Account", "KIND[/KEY]", "Account", "KIND/KEY", "Account/acc-1", "KIND", "Account",
 		"METHOD|ID", "Remind", "METHOD", "Notify", "JSON", "{}", "TIMER", "interest", "NODE", "shop-1", "OPTION/NAME", "tenant/acme",
 		"check URL", "check none --pause",

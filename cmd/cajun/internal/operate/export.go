@@ -34,10 +34,11 @@ type exporting struct {
 func newExport(g *globals) *cobra.Command {
 	e := new(exporting)
 	cmd := &cobra.Command{
-		Use:   "export OPTION/NAME | KIND | KIND/KEY",
-		Short: "Write a home, a kind or an actor to a file that cajun import reads",
+		Use:   "export OPTION/NAME | KIND[,KIND...] | KIND/KEY",
+		Short: "Write a home, kinds or an actor to a file that cajun import reads",
 		Long: `Write all that a home, a kind or an actor has as lines of JSON: states, rows, histories, timers,
 messages, queues, processes, dead letters and idempotency keys. Each actor is as of one moment.
+For a restore, put all kinds that call each other or send each other messages into one file.
 
 With --from, the command reads a store itself, such as a restored backup, and needs no node. Then
 all actors of a database are as of one moment. The address is written as for cajun state copy.
@@ -49,10 +50,10 @@ With --file, the lines go to FILE.part, which becomes FILE if the export is comp
 never replaces a FILE. It fails if nothing matches, or if stored data is damaged.`,
 		Example: `  cajun export tenant/acme --hidden --file acme.jsonl
   cajun export Customer/acme/17
-  cajun export Customer --from "$RESTORED_DATABASE" --hidden --file customers.jsonl`,
+  cajun export Customer,Invoice --from "$RESTORED_DATABASE" --hidden --file billing.jsonl`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
-				return errors.New("name one home, kind or actor, such as tenant/acme, Customer or Customer/acme/17")
+				return errors.New("name one home, kind or actor, such as tenant/acme, Customer or Customer/acme/17. Put commas between several kinds")
 			}
 			return nil
 		},

@@ -71,6 +71,21 @@ func TestWorkThatGetsNewKeysIsNamed(t *testing.T) {
 	c.wantDone("a", 1, 2)
 }
 
+// A kind that had no actors at the export loses those that it has got since.
+func TestSeveralKindsAreOneRestore(t *testing.T) {
+	c, invoices, file := startImports(t)
+	c.step(queuesv1cajun.WorkerKind, "a", statev1.ImportStep_ACTION_HOLD)
+	c.send(c.worker("a").Plain, 2)
+	c.want(0, "export Worker,Invoice --hidden --file "+file, "Exported 1 actor")
+	invoices.Fill(t, tenantsv1cajun.NewInvoicePid(c.client, "acme/1"))
+	c.want(0, "export Worker,Invoice --hidden --file "+file+"-later", "Exported 2 actors")
+	c.want(0, "import "+file+" --hidden --replace --yes", "cajun release queues.v1.Worker,tenants")
+	c.want(1, "export Invoice", "has no actors")
+	c.want(0, "import "+file+"-later --hidden --replace --yes", `processes for tenants.*Collect: 1,.*\n.*cajun processes cancel`)
+	c.want(0, "release Invoice,Worker,Invoice --yes", "Released 2 actors")
+	c.wantDone("a", 1, 2)
+}
+
 func TestUnfinishedRestoreIsShown(t *testing.T) {
 	c, invoices, file := startImports(t)
 	invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, "acme/1"), tenants.Add(1))

@@ -24,13 +24,13 @@ import (
 
 func newRelease(g *globals) *cobra.Command {
 	return consent.Require(&cobra.Command{
-		Use:   "release OPTION/NAME|KIND[/KEY]",
+		Use:   "release OPTION/NAME | KIND[,KIND...] | KIND/KEY",
 		Short: "Let the held work of imported actors run",
 		Long: `Release the timers, messages, queues and processes of a home, a kind or an actor. An import
 holds them, because they may have run before, such as a payment. Look at them first with
 cajun show, and remove what must not run again. Overdue timers run at once. Only processes
-that had started at the export keep the keys of their steps, so the command first lists the timers,
-messages and elements of queues that can start new ones.
+that had started at the export keep the keys of their steps, so the command first lists the work
+that can start new ones.
 
 It also opens the actors that an interrupted cajun import --replace has left closed. Prefer to
 run that import again, because only a part of its actors may be restored.
@@ -250,7 +250,7 @@ func findHeld(s *session, cluster *adminv1.GetClusterResponse) (all []finding, i
 
 // holdOf returns the line of cajun show for a held actor, or "".
 func holdOf(s *session, kind, key string) string {
-	list, _ := remote.Call(s.ctx, s.Client, s.ListHeld, &adminv1.ListHeldRequest{Selection: &adminv1.Selection{Kind: kind, Key: key}})
+	list, _ := remote.Call(s.ctx, s.Client, s.ListHeld, &adminv1.ListHeldRequest{Selection: &adminv1.Selection{Kinds: []string{kind}, Key: key}})
 	if len(list.GetActors()) == 0 { // also for a node of v0.4.0
 		return ""
 	}

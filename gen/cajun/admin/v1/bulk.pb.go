@@ -31,6 +31,7 @@ const (
 	DueWork_SORT_TIMER       DueWork_Sort = 1
 	DueWork_SORT_MESSAGE     DueWork_Sort = 2
 	DueWork_SORT_QUEUED      DueWork_Sort = 3
+	DueWork_SORT_PROCESS     DueWork_Sort = 4
 )
 
 // Enum value maps for DueWork_Sort.
@@ -40,12 +41,14 @@ var (
 		1: "SORT_TIMER",
 		2: "SORT_MESSAGE",
 		3: "SORT_QUEUED",
+		4: "SORT_PROCESS",
 	}
 	DueWork_Sort_value = map[string]int32{
 		"SORT_UNSPECIFIED": 0,
 		"SORT_TIMER":       1,
 		"SORT_MESSAGE":     2,
 		"SORT_QUEUED":      3,
+		"SORT_PROCESS":     4,
 	}
 )
 
@@ -76,10 +79,10 @@ func (DueWork_Sort) EnumDescriptor() ([]byte, []int) {
 	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{12, 0}
 }
 
-// Selection is a kind, one of its actors, or a home.
+// Selection is some kinds, an actor of one kind, or a home.
 type Selection struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Kinds []string               `protobuf:"bytes,1,rep,name=kinds,proto3" json:"kinds,omitempty"`
 	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
 	// The option home of the kinds, such as "tenant", and the home, such as "acme".
 	Option        string `protobuf:"bytes,3,opt,name=option,proto3" json:"option,omitempty"`
@@ -118,11 +121,11 @@ func (*Selection) Descriptor() ([]byte, []int) {
 	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{0}
 }
 
-func (x *Selection) GetKind() string {
+func (x *Selection) GetKinds() []string {
 	if x != nil {
-		return x.Kind
+		return x.Kinds
 	}
-	return ""
+	return nil
 }
 
 func (x *Selection) GetKey() string {
@@ -773,7 +776,7 @@ type StoredActor struct {
 	IsClosed  bool   `protobuf:"varint,13,opt,name=is_closed,json=isClosed,proto3" json:"is_closed,omitempty"`
 	// A restore has held or closed the actor, and has not replaced it yet.
 	AwaitsRestore bool `protobuf:"varint,14,opt,name=awaits_restore,json=awaitsRestore,proto3" json:"awaits_restore,omitempty"`
-	// In the list of held actors: what runs at once after the release, besides processes.
+	// In the list of held actors: what goes on after the release, besides timers that are not due.
 	Due           []*DueWork `protobuf:"bytes,15,rep,name=due,proto3" json:"due,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1903,9 +1906,9 @@ var File_cajun_admin_v1_bulk_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\n" +
-	"\x19cajun/admin/v1/bulk.proto\x12\x0ecajun.admin.v1\x1a\x1bcajun/state/v1/import.proto\"g\n" +
-	"\tSelection\x12\x12\n" +
-	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
+	"\x19cajun/admin/v1/bulk.proto\x12\x0ecajun.admin.v1\x1a\x1bcajun/state/v1/import.proto\"i\n" +
+	"\tSelection\x12\x14\n" +
+	"\x05kinds\x18\x01 \x03(\tR\x05kinds\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
 	"\x06option\x18\x03 \x01(\tR\x06option\x12\x17\n" +
 	"\x04name\x18\x04 \x01(\tB\x03\x80\x01\x01R\x04name\"i\n" +
@@ -1971,18 +1974,19 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\aheld_by\x18\f \x01(\tR\x06heldBy\x12\x1b\n" +
 	"\tis_closed\x18\r \x01(\bR\bisClosed\x12%\n" +
 	"\x0eawaits_restore\x18\x0e \x01(\bR\rawaitsRestore\x12)\n" +
-	"\x03due\x18\x0f \x03(\v2\x17.cajun.admin.v1.DueWorkR\x03due\"\xce\x01\n" +
+	"\x03due\x18\x0f \x03(\v2\x17.cajun.admin.v1.DueWorkR\x03due\"\xe0\x01\n" +
 	"\aDueWork\x120\n" +
 	"\x04sort\x18\x01 \x01(\x0e2\x1c.cajun.admin.v1.DueWork.SortR\x04sort\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06method\x18\x03 \x01(\tR\x06method\x12\x14\n" +
-	"\x05count\x18\x04 \x01(\x04R\x05count\"O\n" +
+	"\x05count\x18\x04 \x01(\x04R\x05count\"a\n" +
 	"\x04Sort\x12\x14\n" +
 	"\x10SORT_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
 	"SORT_TIMER\x10\x01\x12\x10\n" +
 	"\fSORT_MESSAGE\x10\x02\x12\x0f\n" +
-	"\vSORT_QUEUED\x10\x03\"p\n" +
+	"\vSORT_QUEUED\x10\x03\x12\x10\n" +
+	"\fSORT_PROCESS\x10\x04\"p\n" +
 	"\x11ListStoredRequest\x127\n" +
 	"\tselection\x18\x01 \x01(\v2\x19.cajun.admin.v1.SelectionR\tselection\x12\"\n" +
 	"\n" +

@@ -244,7 +244,9 @@ type ImportStep struct {
 	Patch *Patch `protobuf:"bytes,7,opt,name=patch,proto3" json:"patch,omitempty"`
 	// With any action, the step is refused if the actor has a hold that does not name this run. ACTION_REPLACE and ACTION_DELETE also need
 	// the actor to be closed, because it could have met replaced ones otherwise.
-	NeedsClosed   bool `protobuf:"varint,8,opt,name=needs_closed,json=needsClosed,proto3" json:"needs_closed,omitempty"`
+	NeedsClosed bool `protobuf:"varint,8,opt,name=needs_closed,json=needsClosed,proto3" json:"needs_closed,omitempty"`
+	// With needs_closed, the step is also refused if the actor has no hold, because somebody has released it.
+	NeedsHold     bool `protobuf:"varint,9,opt,name=needs_hold,json=needsHold,proto3" json:"needs_hold,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -331,6 +333,13 @@ func (x *ImportStep) GetPatch() *Patch {
 func (x *ImportStep) GetNeedsClosed() bool {
 	if x != nil {
 		return x.NeedsClosed
+	}
+	return false
+}
+
+func (x *ImportStep) GetNeedsHold() bool {
+	if x != nil {
+		return x.NeedsHold
 	}
 	return false
 }
@@ -644,7 +653,7 @@ var File_cajun_state_v1_import_proto protoreflect.FileDescriptor
 
 const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\n" +
-	"\x1bcajun/state/v1/import.proto\x12\x0ecajun.state.v1\"\x86\x04\n" +
+	"\x1bcajun/state/v1/import.proto\x12\x0ecajun.state.v1\"\xa5\x04\n" +
 	"\n" +
 	"ImportStep\x129\n" +
 	"\x06action\x18\x01 \x01(\x0e2!.cajun.state.v1.ImportStep.ActionR\x06action\x12\x10\n" +
@@ -654,7 +663,9 @@ const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\vcollections\x18\x05 \x03(\v2\".cajun.state.v1.ImportedCollectionR\vcollections\x12/\n" +
 	"\x04rows\x18\x06 \x03(\v2\x1b.cajun.state.v1.ImportedRowR\x04rows\x12+\n" +
 	"\x05patch\x18\a \x01(\v2\x15.cajun.state.v1.PatchR\x05patch\x12!\n" +
-	"\fneeds_closed\x18\b \x01(\bR\vneedsClosed\"\xb5\x01\n" +
+	"\fneeds_closed\x18\b \x01(\bR\vneedsClosed\x12\x1d\n" +
+	"\n" +
+	"needs_hold\x18\t \x01(\bR\tneedsHold\"\xb5\x01\n" +
 	"\x06Action\x12\x16\n" +
 	"\x12ACTION_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fACTION_STAGE\x10\x01\x12\x11\n" +

@@ -32,7 +32,7 @@ func TestExportOfOldBackups(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, kind := range kinds {
-			file, of := new(bytes.Buffer), &adminv1.Selection{Kind: kind.Identity}
+			file, of := new(bytes.Buffer), &adminv1.Selection{Kinds: []string{kind.Identity}}
 			err := export.Write(t.Context(), store, of, export.Options{WithHidden: true, AtOneMoment: true}, file)
 			if errors.Is(err, export.ErrEmpty) {
 				continue
