@@ -30,7 +30,7 @@ var (
 
 	errLarge     = errors.New("it is too large for the memory")
 	errChanged   = errors.New("it has changed while it was read")
-	errUnpacking = errors.New("it is in the middle of an import: let its node finish that, and export again")
+	errUnpacking = errors.New("it is in the middle of an import: let a node finish that, and export again. A restored backup needs a paused node for that")
 	errClosed    = errors.New("a restore has closed it, so other actors may be replaced already: finish that import, or end it with cajun release")
 )
 

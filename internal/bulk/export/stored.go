@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
@@ -49,6 +50,9 @@ func byName(kinds []placement.KindInfo) map[string]*placement.KindInfo {
 	return all
 }
 
+// IsCajuns reports whether a kind belongs to Cajun itself. Nobody exports or imports these, because a file could forge an approval.
+func IsCajuns(k placement.KindInfo) bool { return strings.HasPrefix(k.Identity, "cajun.") }
+
 // selectKinds returns the kinds of a selection, at least one, in the order of all kinds.
 func selectKinds(kinds []placement.KindInfo, of *adminv1.Selection) ([]placement.KindInfo, error) {
 	if err := exportfile.CheckSelection(of); err != nil {
@@ -59,6 +63,9 @@ func selectKinds(kinds []placement.KindInfo, of *adminv1.Selection) ([]placement
 		for _, name := range of.GetKinds() {
 			if named[name] == nil {
 				return nil, fmt.Errorf("%w: the store has no kind %q", ErrSelection, name)
+			}
+			if IsCajuns(*named[name]) {
+				return nil, fmt.Errorf("%w: the kind %s belongs to Cajun itself", ErrSelection, name)
 			}
 			isSelected[named[name].Identity] = true
 		}

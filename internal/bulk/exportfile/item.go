@@ -99,8 +99,10 @@ type Summary struct {
 	MayLack bool
 	// Lacks names what the file does not have, such as hidden fields.
 	Lacks []Note
-	// LeftOut has the lines that give no item.
+	// LeftOut has the other lines that give no item.
 	LeftOut []Note
+	// Undeclared has those that neither the program of the export nor that of the target declares. A replacement loses nothing by them.
+	Undeclared []Note
 	// Unchanged has what Options.As cannot change.
 	Unchanged []Note
 }

@@ -120,7 +120,7 @@ func (r *Reader) readOldRow(l *homeclient.Line) error {
 	})
 	switch {
 	case i < 0 && l.Type == historyLine:
-		r.leaveOut(noHistory)
+		r.leaveOut("entries of histories, because their kind has no history in the cluster")
 		return nil
 	case i < 0:
 		return fmt.Errorf("%s has no collection %s in the cluster", a.Identity, cut(l.Name))

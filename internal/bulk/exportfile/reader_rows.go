@@ -25,10 +25,18 @@ const (
 	// pieceKeyBytes is the size of the key of a piece.
 	pieceKeyBytes = 20
 	withoutKeys   = "rows whose keys are hidden"
-	noHistory     = "entries of histories, because their kind has no history in the cluster"
 )
 
 var errOrder = errors.New("it appears twice, or is not at its place: keep the order of the lines, and sort rows by their keys")
+
+// specs returns the present collection in the file and in the target. Each may be nil. An actor keeps its history also without the option.
+func (a *actor) specs() (written, spec *rowspec.Spec) {
+	written, spec = specIn(a.from.specs, a.collection), specIn(a.Collections, a.collection)
+	if spec == nil && a.collection == rowspec.HistoryNumber {
+		spec = rowspec.HistoryWith(0)
+	}
+	return written, spec
+}
 
 func (r *Reader) readCollection(l *line) error {
 	a := &r.actor
@@ -36,7 +44,7 @@ func (r *Reader) readCollection(l *line) error {
 		return errOrder
 	}
 	a.collection, a.row, a.last, a.skips = uint32(l.Number), "", l.Last, false
-	written, spec := specIn(a.from.specs, a.collection), specIn(a.Collections, a.collection)
+	written, spec := a.specs()
 	switch {
 	case l.Last < 0:
 		return errors.New("the last number of the collection is negative")
@@ -73,19 +81,16 @@ func typeOfRows(number uint32) string {
 
 func (r *Reader) readRow(l *line) error {
 	a := &r.actor
-	written, spec := specIn(a.from.specs, a.collection), specIn(a.Collections, a.collection)
+	written, spec := a.specs()
 	switch {
 	case a.collection == 0 || a.beside != "" || l.Type != typeOfRows(a.collection) || written != nil && l.Name != written.Name:
 		return errors.New("it does not follow the line of its collection")
-	case a.skips && l.Type == historyLine:
-		r.leaveOut(noHistory)
-		return nil
 	case a.skips && written != nil:
 		r.summary.MayLack = true
 		r.leaveOut(withoutKeys)
 		return nil
 	case a.skips:
-		r.leaveOut("rows of a collection that neither the program of the export nor that of the cluster declares")
+		r.note(&r.summary.Undeclared, "rows of a removed collection, which no program can read", "")
 		return nil
 	case l.Type == backlogLine:
 		return r.readElement(l)

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"slices"
 	"sync"
 
 	"connectrpc.com/connect/v2"
@@ -133,7 +132,7 @@ func (m *Import) counting(phase string, total int64, f func(context.Context, []*
 }
 
 // writeAll makes all last steps, also those that an earlier command has made.
-func (m *Import) writeAll(ctx context.Context) (all outcome, _ error) {
+func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 	var mu sync.Mutex
 	write := func(isRetry bool) func(context.Context, []*planned) error {
 		return func(ctx context.Context, batch []*planned) error {
@@ -163,14 +162,8 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, _ error) {
 	if all.finished+int64(len(all.later)) != m.head.Planned+m.log.late {
 		return all, errors.New("the plan is damaged, so begin anew with --again")
 	}
-	for before := 0; len(all.later) > 0 && len(all.later) != before; {
-		places := slices.SortedFunc(slices.Values(all.later), func(a, b place) int { return cmp.Compare(a.Offset, b.Offset) })
-		before, all.later, all.retried = len(places), nil, Result{}
-		if err := m.eachBatch(ctx, m.folder.at(places), write(true)); err != nil {
-			return all, err
-		}
-	}
-	return all, nil
+	err = m.retryAll(ctx, &all, write(true))
+	return all, err
 }
 
 // write makes the last steps or the calls of a batch.

@@ -136,6 +136,8 @@ type answer struct {
 	afterRepeat *adminv1.StoredActor
 	// isResent is true if that request may have been one of this command.
 	isResent bool
+	// takenBy is the key of the actor that has a unique value of the step, if nameHolders has found it.
+	takenBy string
 }
 
 // send brings one step to each actor. It repeats those that fail for now, and those that are busy until busyFor is over.
@@ -168,7 +170,7 @@ func (c *client) send(ctx context.Context, actors []*adminv1.ActorSteps, busyFor
 		isOverloaded := false
 		for n, got := range reply.GetActors() {
 			i, failure := open[n], got.GetFailure()
-			switch answers[i] = (answer{got.GetResult(), failure, got.GetAfterRepeat(), requests > 1}); {
+			switch answers[i] = (answer{got.GetResult(), failure, got.GetAfterRepeat(), requests > 1, ""}); {
 			case failure.GetIsTransient() || failure == nil && got.GetAnswered() == 0:
 				again, stuck = append(again, i), notAnswered(actor{actors[i].GetKind(), actors[i].GetKey()}, failure, patience+extra)
 				isOverloaded = isOverloaded || connect.Code(failure.GetCode()) == connect.CodeResourceExhausted

@@ -18,6 +18,8 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/internal/bulk/spool"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file plans the import of a file of "cajun export".
@@ -120,13 +122,13 @@ func (e *exported) summarize(h exportfile.Header, s exportfile.Summary) {
 		p.note("The file is an export of %s. Its actors are not of one moment, so a transaction or a message of that time may be in it "+
 			"only in part.", h.Time.UTC().Format(time.RFC3339))
 	}
-	for i, notes := range [][]exportfile.Note{s.Lacks, s.LeftOut, s.Unchanged} {
+	for i, notes := range [][]exportfile.Note{s.Lacks, s.LeftOut, s.Undeclared, s.Unchanged} {
 		for _, n := range notes {
 			place := fmt.Sprintf("%d, first in line %d", n.Count, n.Line)
 			if n.Example != "" {
 				place += ": " + shorten(n.Example)
 			}
-			p.note("%s: %s (%s).", [...]string{"The file lacks", "Left out", "--as cannot change"}[i], n.Text, place)
+			p.note("%s: %s (%s).", [...]string{"The file lacks", "Left out", "Left out", "--as cannot change"}[i], n.Text, place)
 		}
 	}
 }
@@ -210,12 +212,14 @@ func (e *exported) addItem(p *planner, a *wholeActor, sort exportfile.Sort, enco
 		return proto.Unmarshal(in.rest, c)
 	case exportfile.Row:
 		p.preview.Rows++
-	case exportfile.Timer, exportfile.Message, exportfile.Queued, exportfile.Process, exportfile.DeadLetter:
-		a.hasWork = true
 	}
 	row := new(statev1.ImportedRow)
 	if err := proto.Unmarshal(in.rest, row); err != nil {
 		return err
+	}
+	if !a.hasWork && row.GetCollection() == state.RecordRows {
+		r, err := journal.ReadImported(string(row.GetKey()), row.GetValue()) // the reader has refused what the owner would
+		a.hasWork = err == nil && r.IsWork()
 	}
 	return p.addRow(&a.planned, row, 0)
 }

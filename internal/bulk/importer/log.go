@@ -137,10 +137,15 @@ func (l *log) origin() string {
 // shrink replaces the log by one without data of the file.
 func (l *log) shrink(path string) error {
 	line, err := json.Marshal(entry{At: l.latest, Address: l.address, IsOver: true, IsComplete: l.isComplete, Calls: l.calls})
-	if err == nil {
-		err = os.WriteFile(path+nextSuffix, append(line, '\n'), 0o600)
-	}
 	if err != nil {
+		return err
+	}
+	file, err := os.OpenFile(path+nextSuffix, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(append(line, '\n'))
+	if err := errors.Join(err, file.Sync(), file.Close()); err != nil { // an empty log after a loss of power would let the calls run again
 		return err
 	}
 	return os.Rename(path+nextSuffix, path)

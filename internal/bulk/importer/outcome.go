@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"connectrpc.com/connect/v2"
-
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
@@ -20,7 +18,7 @@ type outcome struct {
 	Result
 	// finished counts the actors that this command does not try again, and later has the others. Only retried has their problems.
 	finished int64
-	later    []place
+	later    []waiter
 	retried  Result
 	// opened counts the actors that the restore has not closed any more. firstOpened is one of them.
 	opened      int64
@@ -52,7 +50,7 @@ func (m *Import) count(o *outcome, a *planned, got answer, mayRetry bool) {
 	case got.GetOutcome() == statev1.ImportResult_OUTCOME_OPEN:
 		o.add(outcome{opened: 1, firstOpened: a.actor})
 	case reason != "" && mayRetry && (m.head.Restores != nil || got.isTaken()):
-		o.later = append(o.later, a.at)
+		o.later = append(o.later, waiter{a.at, a.actor, actor{a.kind, got.takenBy}, got.isTaken()})
 		o.retried.fail(a.line, a.actor, reason)
 		return
 	case reason != "":
@@ -92,33 +90,6 @@ func bringsData(step *statev1.ImportStep) bool {
 	}
 	return len(step.GetState()) > 0 ||
 		slices.ContainsFunc(step.GetCollections(), func(c *statev1.ImportedCollection) bool { return c.GetNumber() < rowspec.HistoryNumber })
-}
-
-// isTaken reports whether another actor has a unique value of the step.
-func (got answer) isTaken() bool {
-	return connect.Code(got.failure.GetCode()) == connect.CodeAlreadyExists
-}
-
-// nameHolders lets the failures of unique values name the actors that have these. The store does not tell them.
-func (m *Import) nameHolders(ctx context.Context, batch []*planned, answers []answer) {
-	c := &check{ended: make(chan struct{})}
-	var failures []*adminv1.BulkFailure
-	for i, a := range batch {
-		step := a.step
-		if step.GetPatch() == nil {
-			step = &statev1.ImportStep{Action: step.GetAction(), State: step.GetState()}
-		}
-		if answers[i].isTaken() {
-			c.request.Actors = append(c.request.Actors, &adminv1.ActorSteps{Kind: a.kind, Key: a.key, Steps: []*statev1.ImportStep{step}})
-			failures = append(failures, answers[i].failure)
-		}
-	}
-	c.run(ctx, &m.client) // after an error, the other failures keep their texts
-	for i, checked := range c.answers {
-		if checked.GetTakenBy() != "" {
-			failures[i].Message = checked.GetRefusal()
-		}
-	}
 }
 
 // stopped returns the error of an import that has not sent all steps.

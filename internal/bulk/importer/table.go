@@ -194,6 +194,8 @@ type tableActor struct {
 	// last gets the rows that change something. unchecked has the next rows for the cluster.
 	last, unchecked *planned
 	fields          *tablefile.Fields
+	// written is the size of the planned rows after the import, with their other fields.
+	written int
 }
 
 func (t *table) plan(ctx context.Context, lines *spool.Sorter, p *planner) error {
@@ -259,7 +261,7 @@ func (t *table) newActor(of actor, line int64, fields *tablefile.Fields) *tableA
 	}
 	t.head.Preview.Actors++
 	return &tableActor{&planned{actor: of, line: line, step: &statev1.ImportStep{Action: statev1.ImportStep_ACTION_PATCH, Patch: patch}},
-		&planned{step: new(statev1.ImportStep)}, fields}
+		&planned{step: new(statev1.ImportStep)}, fields, 0}
 }
 
 // check asks what the unchecked rows of an actor would do.
@@ -285,6 +287,11 @@ func (t *table) check(ctx context.Context, p *planner, a *tableActor, isLast boo
 		}
 		if !isLast || len(a.last.lines) == 0 {
 			return nil
+		}
+		if t.target.Rows != nil && a.last.step.GetStaged() == 0 && len(a.last.lines) > 1 && a.written > t.stepBytes { // too much for one commit
+			if err := p.addPart(a.last); err != nil {
+				return err
+			}
 		}
 		if checked.GetIsNew() {
 			t.unknown.add(a.last)
@@ -349,7 +356,7 @@ func (t *table) planChange(p *planner, a *tableActor, row *statev1.ImportedRow, 
 		}
 		p.preview.Examples = append(p.preview.Examples, Change{line, of.kind, of.key, action, fields})
 	}
-	if t.options.Update {
+	if a.written += int(checked.GetSize()); t.options.Update {
 		row.Expected = checked.GetValues()
 	}
 	if t.target.Rows == nil {

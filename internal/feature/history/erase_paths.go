@@ -30,13 +30,42 @@ func ParseField(field string) (names []string, ok bool) {
 
 // PathsOf returns the paths of a field in all schemas of a state, or of rows. The latest schema with these names tells which field is meant.
 // It returns nil if none has them.
-func PathsOf(names []string, schemas []*statev1.StateSchema) (all []*adminv1.ErasedPath) {
-	var wanted []*statev1.SchemaField
+func PathsOf(names []string, schemas []*statev1.StateSchema) []*adminv1.ErasedPath {
+	return pathsOf(fieldNamed(names, schemas), schemas)
+}
+
+// Namesakes returns the latest names of the other fields that have had a name of this one. An entry does not tell which of them it has.
+func Namesakes(names []string, schemas []*statev1.StateSchema) (others []string) {
+	plain := func(p *adminv1.ErasedPath) []string {
+		return slices.DeleteFunc(slices.Clone(p.GetNames()), func(name string) bool { return name == anyKey })
+	}
+	wanted := fieldNamed(names, schemas)
+	for _, p := range pathsOf(wanted, schemas) {
+		for i := range schemas {
+			other := fieldNamed(plain(p), schemas[i:i+1])
+			if other == nil || slices.EqualFunc(other, wanted, func(a, b *statev1.SchemaField) bool { return a.GetNumber() == b.GetNumber() }) {
+				continue
+			}
+			paths := pathsOf(other, schemas)
+			if name := strings.Join(plain(paths[len(paths)-1]), "."); !slices.Contains(others, name) {
+				others = append(others, name)
+			}
+		}
+	}
+	return others
+}
+
+// fieldNamed returns the fields that lead to one in the latest schema with these names, or nil.
+func fieldNamed(names []string, schemas []*statev1.StateSchema) (wanted []*statev1.SchemaField) {
 	for _, s := range schemas {
 		if _, fields := pathIn(s, len(names), func(i int, f *statev1.SchemaField) bool { return f.GetName() == names[i] }); fields != nil {
 			wanted = fields
 		}
 	}
+	return wanted
+}
+
+func pathsOf(wanted []*statev1.SchemaField, schemas []*statev1.StateSchema) (all []*adminv1.ErasedPath) {
 	for _, s := range schemas {
 		p, fields := pathIn(s, len(wanted), func(i int, f *statev1.SchemaField) bool { return f.GetNumber() == wanted[i].GetNumber() })
 		if fields != nil && !slices.ContainsFunc(all, func(other *adminv1.ErasedPath) bool { return proto.Equal(p, other) }) {

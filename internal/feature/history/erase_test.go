@@ -96,3 +96,20 @@ func TestPathsOfEarlierPrograms(t *testing.T) {
 		}
 	}
 }
+
+// The field note has become memo, and a new field has taken its name.
+func TestNamesakes(t *testing.T) {
+	schema := func(names ...string) *statev1.StateSchema {
+		root := new(statev1.SchemaMessage)
+		for i, name := range names {
+			root.Fields = append(root.Fields, &statev1.SchemaField{Number: uint32(i + 1), Name: name, Type: 9})
+		}
+		return &statev1.StateSchema{Messages: []*statev1.SchemaMessage{root}}
+	}
+	schemas := []*statev1.StateSchema{schema("fax", "note"), schema("telefax", "memo"), schema("telefax", "memo", "note")}
+	for field, want := range map[string]string{"memo": "[note]", "note": "[memo]", "telefax": "[]", "unknown": "[]"} {
+		if got := fmt.Sprint(Namesakes([]string{field}, schemas)); got != want {
+			t.Errorf("%s has the namesakes %s, want %s", field, got, want)
+		}
+	}
+}

@@ -18,6 +18,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/gen/boxes/v1"
@@ -74,8 +75,9 @@ func roundTrip(t *testing.T, s uint64, stores ...state.Store) {
 	}
 	for i, file := 1, first; i < len(stores); i++ {
 		w = newWorld(t, w.program, stores[i])
-		if _, summary := w.load(file, nil); summary.MayLack || len(summary.LeftOut) > 0 {
-			t.Fatalf("a whole file has the summary %v", summary)
+		if p := w.importFile(file, bulk.Options{Hidden: true, Replace: i%2 == 0}); strings.Contains(fmt.Sprint(p.Notes), "lacks:") ||
+			strings.Contains(fmt.Sprint(p.Notes), "Left out:") {
+			t.Fatalf("a whole file has the notes %q", p.Notes)
 		}
 		for _, atOneMoment := range []bool{false, true} {
 			file = must(tryExport(t.Context(), w.store, home("acme"), export.Options{WithHidden: true, AtOneMoment: atOneMoment}))
@@ -90,6 +92,17 @@ func roundTrip(t *testing.T, s uint64, stores ...state.Store) {
 			return nil
 		})
 	}
+}
+
+// importFile is load as the command does it.
+func (w world) importFile(file string, o bulk.Options) bulk.Preview {
+	w.Helper()
+	o.Folder = w.TempDir()
+	m, err := bulk.Check(w.Context(), w.Node(0), strings.NewReader(file), o)
+	w.check(err)
+	_, err = m.Apply(w.Context())
+	w.check(errors.Join(err, m.Close()))
+	return m.Preview()
 }
 
 // wantSameData compares two exports, apart from what imports add to histories.

@@ -31,6 +31,9 @@ const (
 	maxValues = 16 << 20
 )
 
+// damageAdvice is for an actor that no node can load. A replacement could not tell what it removes.
+const damageAdvice = "so no import can replace it. Restore the database, or import the other actors one by one"
+
 // errFull ends the check of an actor for which the reply has no room.
 var errFull = errors.New("the reply is full")
 
@@ -126,7 +129,7 @@ func (c *checker) check(ctx context.Context, of *adminv1.ActorSteps, isFirst boo
 	}
 	if stored.Version > 0 {
 		if a.has, err = journal.ContentsOf(stored); err != nil {
-			a.refuse("the stored actor cannot be read: %v", err)
+			a.refuse("the stored actor is damaged, "+damageAdvice+": %v", err)
 			return a.CheckedActor, nil
 		}
 	}
@@ -192,6 +195,11 @@ func (a *actorCheck) checkState(ctx context.Context) error {
 		row.Outcome = statev1.ImportResult_OUTCOME_UNCHANGED
 		return nil
 	}
+	if size, limit := proto.Size(a.step)+len(row.GetValues()), min(journal.MaxTurn, a.node.Calls.MaxMessage); size > limit &&
+		a.step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE {
+		a.refuse("the present and the new values have %d bytes together, and --update can compare at most %d: use --replace", size, limit)
+		return nil
+	}
 	return a.checkNewState(ctx, after)
 }
 
@@ -208,6 +216,7 @@ func (a *actorCheck) apply(p *patch.Patch, stored []byte, exists bool, row *stat
 	if err != nil {
 		out.Outcome, out.Refusal = statev1.ImportResult_OUTCOME_UNSPECIFIED, err.Error()
 	}
+	out.Size = uint32(len(after))
 	return out, after
 }
 

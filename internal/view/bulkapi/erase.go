@@ -86,8 +86,14 @@ func (s *Service) erasedPaths(ctx context.Context, r *adminv1.EraseHistoryReques
 		if !ok {
 			return nil, invalid("%q is not the name of a whole field: write it as in the proto file, such as address.city", field)
 		}
-		paths := slices.Concat(history.PathsOf(names, known[id.Shard.Kind].Schemas),
-			history.PathsOf(names, known[stateschema.RowsOf(id.Shard.Kind)].Schemas))
+		ofState, ofRows := known[id.Shard.Kind].Schemas, known[stateschema.RowsOf(id.Shard.Kind)].Schemas
+		for _, other := range slices.Concat(history.Namesakes(names, ofState), history.Namesakes(names, ofRows)) {
+			if !slices.Contains(r.GetFields(), other) {
+				return nil, invalid("the fields %s and %s have had the same name, so the history cannot tell their values apart: name both to "+
+					"erase both", field, other)
+			}
+		}
+		paths := slices.Concat(history.PathsOf(names, ofState), history.PathsOf(names, ofRows))
 		if paths == nil {
 			paths = []*adminv1.ErasedPath{{Names: names}}
 			if isUsed, err := s.isInHistory(ctx, id, h, paths); err != nil {

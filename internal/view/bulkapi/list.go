@@ -189,7 +189,9 @@ func (s *Service) ListStored(ctx context.Context, r *adminv1.ListStoredRequest) 
 			return nil, exportError(err)
 		}
 		out, err := s.describe(ctx, a.ID, a.Snapshot)
-		if err != nil {
+		if errors.Is(err, journal.ErrCorrupt) {
+			return nil, rpc.Refuse(connect.CodeDataLoss, "the actor %q of %s is damaged, "+damageAdvice+": %v", a.ID.Key, a.ID.Shard.Kind, err).Err()
+		} else if err != nil {
 			return nil, unread(err)
 		}
 		if has, _ := journal.ContentsOf(a.Snapshot); hasData(out, has) || out.GetHeldNanos() != 0 { // describe has read it

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"strings"
 	"sync"
 
 	"connectrpc.com/connect/v2"
@@ -21,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/base/protofile"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/view/inspect"
@@ -96,13 +96,13 @@ func (s *Service) checkReleases(ctx context.Context) error {
 	return s.checkStore()
 }
 
-// info returns the kind with a full name or an alias. It refuses Cajun's own kinds, because a file could forge an approval.
+// info returns the kind with a full name or an alias. It refuses Cajun's own kinds.
 func (s *Service) info(name string) (placement.KindInfo, error) {
 	info, ok := s.node.Table.Kind(name)
 	switch {
 	case !ok:
 		return info, rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %.300s", s.node.Cluster, name).Err()
-	case strings.HasPrefix(info.Identity, "cajun."):
+	case export.IsCajuns(info):
 		return info, refused("the kind %s belongs to Cajun itself", info.Identity)
 	}
 	return info, nil

@@ -692,8 +692,10 @@ type CheckedRow struct {
 	Outcome v1.ImportResult_Outcome `protobuf:"varint,1,opt,name=outcome,proto3,enum=cajun.state.v1.ImportResult_Outcome" json:"outcome,omitempty"`
 	Exists  bool                    `protobuf:"varint,2,opt,name=exists,proto3" json:"exists,omitempty"`
 	// The present values of the named fields, for ImportedRow.expected.
-	Values        []byte `protobuf:"bytes,3,opt,name=values,proto3" json:"values,omitempty"`
-	Refusal       string `protobuf:"bytes,4,opt,name=refusal,proto3" json:"refusal,omitempty"`
+	Values  []byte `protobuf:"bytes,3,opt,name=values,proto3" json:"values,omitempty"`
+	Refusal string `protobuf:"bytes,4,opt,name=refusal,proto3" json:"refusal,omitempty"`
+	// The bytes of the row after the patch.
+	Size          uint32 `protobuf:"varint,5,opt,name=size,proto3" json:"size,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -754,6 +756,13 @@ func (x *CheckedRow) GetRefusal() string {
 		return x.Refusal
 	}
 	return ""
+}
+
+func (x *CheckedRow) GetSize() uint32 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
 }
 
 // StoredActor counts what an actor has.
@@ -1949,13 +1958,14 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\x06stored\x18\x02 \x01(\v2\x1b.cajun.admin.v1.StoredActorR\x06stored\x12\x1d\n" +
 	"\arefusal\x18\x03 \x01(\tB\x03\x80\x01\x01R\arefusal\x12\x1e\n" +
 	"\btaken_by\x18\x04 \x01(\tB\x03\x80\x01\x01R\atakenBy\x12\x15\n" +
-	"\x06is_new\x18\x05 \x01(\bR\x05isNew\"\xa0\x01\n" +
+	"\x06is_new\x18\x05 \x01(\bR\x05isNew\"\xb4\x01\n" +
 	"\n" +
 	"CheckedRow\x12>\n" +
 	"\aoutcome\x18\x01 \x01(\x0e2$.cajun.state.v1.ImportResult.OutcomeR\aoutcome\x12\x16\n" +
 	"\x06exists\x18\x02 \x01(\bR\x06exists\x12\x1b\n" +
 	"\x06values\x18\x03 \x01(\fB\x03\x80\x01\x01R\x06values\x12\x1d\n" +
-	"\arefusal\x18\x04 \x01(\tB\x03\x80\x01\x01R\arefusal\"\xc5\x03\n" +
+	"\arefusal\x18\x04 \x01(\tB\x03\x80\x01\x01R\arefusal\x12\x12\n" +
+	"\x04size\x18\x05 \x01(\rR\x04size\"\xc5\x03\n" +
 	"\vStoredActor\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x1b\n" +
