@@ -3,6 +3,7 @@ package journal
 import (
 	"context"
 	"fmt"
+	"hash/fnv"
 	"iter"
 	"slices"
 
@@ -24,6 +25,8 @@ type Contents struct {
 	Timers, Messages, Processes int
 	// Queued is the number of the elements that wait in queues.
 	Queued uint64
+	// QueueMark is 0 if no element waits. Otherwise it changes when an element enters or leaves a front, or leaves a backlog.
+	QueueMark uint64
 	// IsUnfinished is true if release v0.1.0 has left a turn that must run again. It counts as a message.
 	IsUnfinished bool
 	// IsDeletable is true if a deletion of the actor removes anything.
@@ -53,10 +56,23 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 	for _, q := range queued.Queues() {
 		c.Queued += q.Waiting()
 	}
+	if c.Queued > 0 {
+		c.QueueMark = markOf(queued.Queues())
+	}
 	isStopped := func(q *Queue) bool { return q.GetPaused() || q.GetHeldNanos() != 0 }
 	c.IsDeletable = c.Queued > 0 || slices.ContainsFunc(queued.Queues(), isStopped) || len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
 		queued.KeepsLimits() || slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
 	return c, nil
+}
+
+func markOf(queues []*Queue) uint64 {
+	hash := fnv.New64a()
+	for _, q := range queues {
+		if q.Waiting() > 0 {
+			fmt.Fprintln(hash, q.Method, q.GetTaken(), q.First())
+		}
+	}
+	return hash.Sum64() | 1
 }
 
 // Backlogs returns how many elements the queues of a stored actor have behind their fronts, by method. It leaves out damaged rows.

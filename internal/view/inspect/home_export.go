@@ -45,8 +45,8 @@ const (
 	exportedRows = 1000
 )
 
-// export adds the lines of an actor, or those behind the position of the request.
-func (p *homePage) export(ctx context.Context, a *homeActor) error {
+// addLines adds the lines of an actor, or those behind the position of the request.
+func (p *homePage) addLines(ctx context.Context, a *homeActor) error {
 	part, row := uint64(statePart), ""
 	if from := p.request.GetPosition(); from.GetKey() == a.id.Key {
 		part, row = from.GetPart(), string(from.GetRow())

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"connectrpc.com/connect/v2"
+
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -60,9 +62,16 @@ func (l *Local) readHome(ctx context.Context, r *adminv1.ReadHome) (*adminv1.Rea
 	ctx, cancel := context.WithTimeout(ctx, homeReadTimeout)
 	defer cancel()
 	page := &homePage{Local: l, ReadHomeReply: reply, request: r, began: time.Now()}
-	if err := page.fill(ctx, l.homeActors(ctx, home, from, inMemory)); errors.Is(err, errClosed) {
+	err := page.fill(ctx, l.homeActors(ctx, home, from, inMemory))
+	if err == nil && from.GetQueueMark() != 0 { // also if the actor is gone
+		err = page.checkQueues(ctx, state.Actor{Shard: home.Shard, Key: from.GetKey()}, from.GetQueueMark(), errMoved)
+	}
+	switch {
+	case errors.Is(err, errClosed), errors.Is(err, errMoved):
 		return nil, rpc.FailedPrecondition("%v", err)
-	} else if err != nil {
+	case errors.Is(err, errMoving): // the client asks again after a pause
+		return nil, rpc.Refuse(connect.CodeUnavailable, "%v", err)
+	case err != nil:
 		return nil, rpc.Unavailable("the actors of %s cannot be read from the state store now: %v", from.GetKind(), err).WithCause(err)
 	}
 	reply.Lines = deflate(page.lines)

@@ -1109,7 +1109,9 @@ type HomePosition struct {
 	// The next part of the actor, or 0 behind it. 1 is its state, 2 its tasks, and 2 + n its collection with the number n.
 	Part uint64 `protobuf:"varint,3,opt,name=part,proto3" json:"part,omitempty"`
 	// The name of the next row in that part.
-	Row           []byte `protobuf:"bytes,4,opt,name=row,proto3" json:"row,omitempty"`
+	Row []byte `protobuf:"bytes,4,opt,name=row,proto3" json:"row,omitempty"`
+	// Where the queues of the actor stood at its first line, or 0 if no element waited. An export fails if they move within the actor.
+	QueueMark     uint64 `protobuf:"fixed64,5,opt,name=queue_mark,json=queueMark,proto3" json:"queue_mark,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1170,6 +1172,13 @@ func (x *HomePosition) GetRow() []byte {
 		return x.Row
 	}
 	return nil
+}
+
+func (x *HomePosition) GetQueueMark() uint64 {
+	if x != nil {
+		return x.QueueMark
+	}
+	return 0
 }
 
 // HomeToken is the content of the page tokens of HomeService. They are encrypted, because the name of a row can have hidden fields.
@@ -1568,12 +1577,14 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"unreadable\x12\x12\n" +
 	"\x04keys\x18\a \x03(\tR\x04keys\x12\x14\n" +
 	"\x05owing\x18\b \x03(\tR\x05owing\x12\x14\n" +
-	"\x05blank\x18\t \x01(\x04R\x05blank\"Z\n" +
+	"\x05blank\x18\t \x01(\x04R\x05blank\"y\n" +
 	"\fHomePosition\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
 	"\x04part\x18\x03 \x01(\x04R\x04part\x12\x10\n" +
-	"\x03row\x18\x04 \x01(\fR\x03row\"\xe1\x02\n" +
+	"\x03row\x18\x04 \x01(\fR\x03row\x12\x1d\n" +
+	"\n" +
+	"queue_mark\x18\x05 \x01(\x06R\tqueueMark\"\xe1\x02\n" +
 	"\tHomeToken\x128\n" +
 	"\bposition\x18\x01 \x01(\v2\x1c.cajun.admin.v1.HomePositionR\bposition\x12\x16\n" +
 	"\x06rounds\x18\x02 \x01(\rR\x06rounds\x12!\n" +
