@@ -29,7 +29,7 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	ofProtos := slices.Concat(checkOptions(p), checkUnmarked(compiled), checkGoPackages(p, compiled))
 	warnings := checkDelivery(p, compiled)   // before checkStale, which takes the descriptors apart
 	kinds, _ := kindsIn(p.Project, compiled) // the generator explains the error
-	ofRules := slices.Concat(checkUndo(p, kinds), checkSecrets(kinds), checkHandlers(p))
+	ofRules := slices.Concat(checkUndo(p, kinds), checkSecrets(kinds), checkHandlers(p), checkHomes(p, homeKinds(kinds)))
 	ofCode := slices.Concat(checkVersions(p), checkDuplicates(p), checkStale(p, compiled))
 	ofProcesses, hints := checkProcesses(p)
 	ofSignatures, later := checkSignatures(ctx, p)
