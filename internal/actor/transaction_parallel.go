@@ -68,9 +68,9 @@ type Habit struct {
 
 const (
 	callsNobody = -1
-	// callsAlone is how many calls of a method keep others waiting without need, before its calls overlap again. So a method
-	// that rarely calls an actor is not slow for ever.
-	callsAlone = 100
+	// Each handler that calls an actor lets aloneAfterCall more calls of its method keep others waiting without need, up to maxAlone.
+	// So the calls overlap unless a fifth of them would have to run twice.
+	aloneAfterCall, maxAlone = 4, 100
 )
 
 func (h *Habit) mustRunAlone() bool { return h == nil || h.alone.Load() > 0 }
@@ -87,7 +87,7 @@ func (h *Habit) learn(hasCalled, isAwaited bool) {
 	now := was
 	switch {
 	case hasCalled:
-		now = callsAlone
+		now = min(max(was, 0)+aloneAfterCall, maxAlone)
 	case was > 1 && isAwaited:
 		now--
 	case was == 0 || isAwaited:

@@ -71,3 +71,20 @@ func TestCallThatRunsAloneGetsItsTurn(t *testing.T) {
 		l.wantRunning("b", "c")
 	})
 }
+
+// TestRareCallsOfActors counts the calls that run alone after one handler has called an actor, and after many have.
+func TestRareCallsOfActors(t *testing.T) {
+	for nested, want := range map[int]int{1: 4, 1000: 100} {
+		h, alone := new(Habit), 0
+		h.learn(false, false)
+		for range nested {
+			h.learn(true, true)
+		}
+		for ; h.mustRunAlone(); alone++ {
+			h.learn(false, true)
+		}
+		if alone != want {
+			t.Errorf("after %d nested calls, %d others run alone, want %d", nested, alone, want)
+		}
+	}
+}

@@ -179,8 +179,8 @@ func TestCallsThatNestRunOnce(t *testing.T) {
 		}
 		s.wantRounds(3, transact, s.callingAll(keys[:3], each(reads, takes(work))))
 		s.wantRuns(keys[1], 1)
-		s.wantRounds(60, transact, s.callingAll(keys, takes(work)))
-		s.wantRounds(42, transact, s.callingAll(keys, takes(work)))
+		s.wantRounds(3*4+1, transact, s.callingAll(keys, takes(work))) // four run alone for each of those, and then all others together
+		s.wantRounds(1, transact, s.callingAll(keys, takes(work)))
 	})
 }
 
