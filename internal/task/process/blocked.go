@@ -13,6 +13,7 @@ import (
 
 // This file finds runs whose goroutines are blocked at channels of the program, such as the stages of a pipeline. Code often
 // leaves them behind after an error. So such a run stays in memory while it waits, because its end would look like an error.
+// The same look finds runs with a goroutine that is only slow.
 
 const (
 	// runLabel is the profiler label of the goroutines of a run. Goroutines inherit it.
@@ -39,22 +40,21 @@ type sighting struct {
 	// those that have started them.
 	labels    map[string]bool
 	ancestors map[uint64]bool
+	// busy has the labels of all runs with a goroutine that goes on by itself.
+	busy map[string]bool
 }
 
 // look finds the goroutines for whose records in the profile isWanted is true. It updates the last trace if necessary.
 func look(isWanted func(record string) bool, last *ancestry) sighting {
 	var profile strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&profile, 1) // a Builder does not fail
-	s, foreign := sighting{labels: make(map[string]bool)}, make(map[string]bool)
+	s, foreign := sighting{labels: make(map[string]bool), busy: make(map[string]bool)}, make(map[string]bool)
 	_, records, _ := strings.Cut(profile.String(), "\n") // the first line counts all goroutines
 	for record := range strings.SplitSeq(records, "\n\n") {
-		if !strings.Contains(record, "\n# labels: ") || !isWanted(record) {
-			continue
-		}
 		if _, rest, found := strings.Cut(record, `"`+runLabel+`":"`); found {
 			label, _, _ := strings.Cut(rest, `"`)
-			s.labels[label] = true
-		} else {
+			s.labels[label], s.busy[label] = s.labels[label] || isWanted(record), s.busy[label] || isBusy(record)
+		} else if strings.Contains(record, "\n# labels: ") && isWanted(record) {
 			foreign[strings.Clone(record)] = true
 		}
 	}
@@ -115,17 +115,31 @@ func (b *blockedRuns) after(since time.Time) (blocked sighting, wait time.Durati
 // isAtChannel reports whether a record of the profile has goroutines that wait to send, or to receive beside the method. The method
 // itself may receive, because its goroutines send their errors.
 func isAtChannel(record string) bool {
-	_, counters, _ := strings.Cut(record, " @ ")
-	stack := strings.SplitN(counters, " ", 3)
-	if len(stack) < 3 {
-		return false
-	}
-	pc, _ := strconv.ParseUint(stack[1], 0, 64) // the caller of runtime.gopark
-	switch runtime.FuncForPC(uintptr(pc) - 1).Name() {
+	switch parkedIn(record) {
 	case "runtime.chansend":
 		return true
 	case "runtime.chanrecv":
 		return !strings.Contains(record, "/internal/task/process.")
 	}
 	return false
+}
+
+// isBusy reports whether the goroutines of a record compute, sleep, or wait for a file or the network.
+func isBusy(record string) bool {
+	in := parkedIn(record)
+	return in == "" || in == "time.Sleep" || in == "runtime.netpollblock"
+}
+
+// parkedIn returns the function in which the goroutines of a record wait for the scheduler, or "" if they do not.
+func parkedIn(record string) string {
+	_, counters, _ := strings.Cut(record, " @ ")
+	stack := strings.SplitN(counters, " ", 3)
+	name := func(i int) string {
+		pc, _ := strconv.ParseUint(stack[i], 0, 64)
+		return runtime.FuncForPC(uintptr(pc) - 1).Name()
+	}
+	if len(stack) < 3 || name(0) != "runtime.gopark" {
+		return ""
+	}
+	return name(1)
 }

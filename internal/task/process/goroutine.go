@@ -202,6 +202,8 @@ type goroutines struct {
 	label    string
 	labelled context.Context
 	stays    time.Time
+	// nextLook is when watch looks again at a goroutine that was busy. Only watch uses it.
+	nextLook time.Time
 	// hasRefusal is true if a step has returned a final error to a goroutine of the program.
 	hasRefusal bool
 	// hasForeignResult is true if a goroutine of the program has run a step.
@@ -213,6 +215,8 @@ type goroutines struct {
 	unwound time.Time
 	refused int
 	isLate  bool
+	// hasWarned is true after the warning of noteLate.
+	hasWarned bool
 }
 
 // goroutinesCreated returns how many goroutines the program has started so far.

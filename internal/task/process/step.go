@@ -136,7 +136,7 @@ func (s *step) enter() error {
 		s.row = nil // the process was resent, so the branch is not cancelled any more
 	}
 	if !r.unwound.IsZero() {
-		r.isLate = r.isLate || !s.isLost() && r.result == nil && time.Since(r.unwound) > shortHold
+		s.noteLate()
 		return ErrRunEnded
 	}
 	if s.isLost() && s.isCut && !s.role.isOwn() && s.row == nil {

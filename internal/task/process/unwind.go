@@ -63,6 +63,19 @@ func (r *Run) unwind() bool {
 	return false
 }
 
+// noteLate notes a step that begins after the end of its run. r.mu is held.
+func (s *step) noteLate() {
+	switch r := s.run; {
+	case s.isLost() || time.Since(r.unwound) <= shortHold: // its code only reacts to the end
+	case r.result == nil:
+		r.isLate = true
+	case r.over == errWaits && s.row.GetEndedNanos() == 0 && !r.hasWarned: // the process sleeps already
+		r.hasWarned = true
+		r.process.Logger.Warn("a step does not run while its process waits, because its goroutine was slow outside of steps: put slow work "+
+			"into a step, or use First or All", "kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
+	}
+}
+
 // await reports whether a condition becomes true within d. It holds r.mu while it asks.
 func (r *Run) await(d time.Duration, holds func() bool) bool {
 	timer := time.NewTimer(d)

@@ -3,6 +3,7 @@ package process
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -17,7 +18,7 @@ const (
 	// shortHold is how long a run stays in memory while it only waits, so that a quick answer needs no new run. It is also how
 	// long goroutines get to reach stored steps, and to go on beside a step that waits for its next attempt.
 	shortHold = 200 * time.Millisecond
-	// longHold is the longest time that code may take between two steps while other goroutines wait.
+	// longHold is the longest time that code may take between two steps while other goroutines wait, unless it is visibly busy.
 	longHold = 2 * time.Second
 	// startTime is how long a new goroutine gets to begin its first step before the waits are stored, and settleTime the same for
 	// further steps.
@@ -184,9 +185,16 @@ func (r *Run) endIdle() (wait time.Duration) {
 	r.mu.Unlock()
 	var blocked sighting
 	if places := r.process.Places; mayStay && !places.isCrowded() {
-		if blocked, wait = places.blocked.after(since.Add(shortHold)); wait > 0 {
+		if wait = time.Until(r.nextLook); wait > 0 {
 			return wait
 		}
+		if blocked, wait = places.blocked.after(slices.MaxFunc([]time.Time{since.Add(shortHold), r.nextLook}, time.Time.Compare)); wait > 0 {
+			return wait
+		}
+	}
+	if blocked.busy[r.label] && time.Since(since) < stuckTime {
+		r.nextLook = time.Now().Add(longHold)
+		return longHold
 	}
 	r.mu.Lock()
 	isIdle, stays := r.since.Equal(since) && r.working+r.atGates == 0, blocked.has(r)

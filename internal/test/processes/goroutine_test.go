@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync"
 	"testing"
@@ -225,12 +226,59 @@ func TestSlowCodeBesideWait(t *testing.T) {
 		c, pid := startOne(t, func(p *process) error {
 			var all sync.WaitGroup
 			all.Go(func() { cajun.Wait(p, "approval", cajun.NoLimit, approved) })
-			all.Go(func() { time.Sleep(2500 * time.Millisecond); _ = s.note(p, "a") })
+			all.Go(func() { blockFor(t, 2500*time.Millisecond); _ = s.note(p, "a") })
 			all.Wait()
 			return nil
 		}, mode)
 		until(t, "the reason", func() bool { return strings.Contains(failure(t, c, pid), "put slow work into a step") })
 		c.Kill(0)
 		time.Sleep(5 * time.Second)
+	})
+}
+
+// blockFor waits in a select, so that the goroutine looks as if it waited for another one.
+func blockFor(t *testing.T, d time.Duration) {
+	select {
+	case <-time.After(d):
+	case <-t.Context().Done():
+	}
+}
+
+// firstOf waits for an approval, or for slow code with a step behind it.
+func firstOf(s *services, slow func()) func(p *process) error {
+	return func(p *process) error {
+		first := make(chan error, 2)
+		go func() { cajun.Wait(p, "approval", cajun.NoLimit, approved); first <- nil }()
+		go func() { slow(); first <- s.note(p, "a") }()
+		if err := <-first; err != nil {
+			return err
+		}
+		return setEnd(p, 1)
+	}
+}
+
+// TestBusyCodeBesideWait has a goroutine that the method does not wait for after the end of a run. So the run has to stay.
+func TestBusyCodeBesideWait(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c, pid := startOne(t, firstOf(s, func() { time.Sleep(5 * time.Second) }), mode)
+		time.Sleep(time.Minute)
+		if got := shown(t, c, pid); !strings.HasPrefix(got, "ENDED") || s.calls["a"] != 1 {
+			t.Errorf("the process is %s, and the steps are %v", got, s.calls)
+		}
+	})
+}
+
+// TestBlockedCodeBesideWait has one that nothing shows as slow before its step.
+func TestBlockedCodeBesideWait(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		log := new(logDiary)
+		startOne(t, firstOf(newServices(), func() { blockFor(t, 5*time.Second) }), mode, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		time.Sleep(time.Minute)
+		log.mu.Lock()
+		defer log.mu.Unlock()
+		if text := fmt.Sprint(log.names); !strings.Contains(text, "a step does not run while its process waits") {
+			t.Errorf("the log is %s", text)
+		}
 	})
 }
