@@ -45,6 +45,13 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 	}
 	return t.change("the deletion of the actor", func(e *effects) *rpc.Failure {
 		d := e.durable
+		if fail, err := d.checkArchive(); err != nil {
+			fail = a.unreadRows(err)
+			t.retry(fail)
+			return fail
+		} else if fail != nil {
+			return fail
+		}
 		d.participant.Lock()
 		deletes, fail := d.tasks().MayDelete(t.call.storedTask, e.changes)
 		d.participant.Unlock()
@@ -55,6 +62,23 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 		}
 		return fail
 	})
+}
+
+// checkArchive returns a failure if the actor has too much for the commit of a deletion, or the error of a read.
+func (d *durable) checkArchive() (*rpc.Failure, error) {
+	d.participant.Lock()
+	rules, measure := d.tasks(), d.journal.MeasureArchive(storedtask.MaxCleared)
+	d.participant.Unlock()
+	if measure == nil {
+		return nil, nil
+	}
+	a := d.activation
+	a.shard.node.workers.Yield(a)
+	size, err := measure(a.shard.ctx)
+	if err != nil {
+		return nil, err
+	}
+	return rules.MayClear(size), nil
 }
 
 // Delete implements process.Actor.
@@ -106,6 +130,12 @@ func (d *durable) deleteForOperator(c *call, w *journal.Write) rpc.Result {
 	keep := storedtask.KeepNothing
 	if c.task.Name == DeleteAlone {
 		keep = storedtask.KeepSent
+	}
+	if fail, err := d.checkArchive(); err != nil {
+		d.activation.shard.noteFence(err)
+		return rpc.Failed(rpc.Unavailable("the actor is not deleted, because its rows cannot be counted now: %v", err).WithCause(err))
+	} else if fail != nil {
+		return rpc.Failed(fail)
 	}
 	if fail := d.addDeletion(w, keep); fail != nil {
 		return rpc.Failed(fail)

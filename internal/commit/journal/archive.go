@@ -22,8 +22,8 @@ import (
 // The record has a summary of the archive. An older release drops it with each commit, and so does findStored. So a summary is never
 // outdated, but it can be missing. A store that cannot read rows on demand has no archive: all its rows are in memory.
 
-// archivePage is the number of rows in one read of a long list.
-const archivePage = 500
+// archivePage is the number of rows in one read of a long list, and countedPage that in a read of only their names.
+const archivePage, countedPage = 500, 10_000
 
 // archive is what an actor knows about its rows that are not in memory.
 type archive struct {
@@ -36,6 +36,9 @@ type archive struct {
 	// ends has the ends of the processes in the archive, and search tells how far the search for old ones is.
 	ends   ends
 	search pastSearch
+	// pastSeen counts the ended processes that the load has returned, and those that were added since. The archive has more only if
+	// that is FirstRows or higher.
+	pastSeen int
 }
 
 // HasArchive reports whether the actor can keep any number of dead letters and ended processes.
@@ -58,9 +61,42 @@ func (r *archive) file(c Change) Change {
 	case prefix == pastRow:
 		r.ends.add(endOf(c.row))
 		r.search.kept.add(endOf(c.row))
-		c.row = nil
+		r.pastSeen, c.row = r.pastSeen+1, nil
 	}
 	return c
+}
+
+// ArchiveSize has the numbers of the rows in an archive.
+type ArchiveSize struct {
+	// Dead counts the dead letters, and the steps if some of them are processes. Past counts the ended processes.
+	Dead, Past int
+}
+
+// MeasureArchive returns a function that counts the rows of the archive until they are more than most. That function may read the store,
+// and may be called beside the other methods. It is nil if the archive is certainly smaller.
+func (a *Actor) MeasureArchive(most int) func(context.Context) (ArchiveSize, error) {
+	size, hasSteps, hasPast := ArchiveSize{Dead: a.archived}, a.MayHaveArchivedProcesses(), a.pastSeen >= FirstRows && a.HasPast()
+	if !hasSteps && !hasPast && size.Dead+FirstRows <= most {
+		return nil
+	}
+	count := func(ctx context.Context, prefix string, n *int) error {
+		q := state.RowQuery{Spans: []state.Span{state.PrefixSpan(prefix)}, Limit: countedPage, KeysOnly: true}
+		for page, err := range source(a.ReadRows).pages(ctx, q) {
+			if *n += len(page.Rows); err != nil || size.Dead+size.Past > most {
+				return err
+			}
+		}
+		return nil
+	}
+	return func(ctx context.Context) (_ ArchiveSize, err error) {
+		if hasSteps {
+			err = count(ctx, stepRow, &size.Dead)
+		}
+		if hasPast && err == nil {
+			err = count(ctx, pastRow, &size.Past)
+		}
+		return size, err
+	}
 }
 
 // summary returns the fields of the record that describe the archive, or nil if a load needs none.

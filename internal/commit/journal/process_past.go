@@ -52,11 +52,11 @@ func (a *Actor) loadPast(s *statev1.PastSummary, first []state.Row) error {
 	switch {
 	case len(first) == 0:
 	case s != nil:
-		a.own().ends = ends{s.GetFirstNanos(), s.GetLastNanos()}
+		a.own().ends, a.own().pastSeen = ends{s.GetFirstNanos(), s.GetLastNanos()}, len(first)
 	case len(first) < FirstRows:
 		return a.loadItems(first)
 	default:
-		a.own().ends = ends{1, a.shard.Journal.clock.Now()}
+		a.own().ends, a.own().pastSeen = ends{1, a.shard.Journal.clock.Now()}, len(first)
 	}
 	return nil
 }

@@ -33,6 +33,19 @@ const (
 // maxKept and maxKeptBytes bound the dead letters and processes that a deletion leaves. Its commit removes all, and puts these again.
 const maxKept, maxKeptBytes = MaxSends / 2, 4 * journal.MaxItem
 
+// MaxCleared bounds the rows of the archive that a deletion removes. Its commit has a time limit, and carries the writes of other actors, too.
+const MaxCleared = 500_000
+
+// MayClear refuses the deletion of an actor whose archive is too large.
+func (r Rules) MayClear(archive journal.ArchiveSize) *rpc.Failure {
+	if archive.Dead+archive.Past <= MaxCleared {
+		return nil
+	}
+	return rpc.FailedPrecondition(`%s is not deleted, because one commit can remove only %d dead letters, steps and records of ended processes. `+
+		`It has at least %d dead letters and steps, which "cajun dead discard" removes, and %d records, which leave after the time of `+
+		"cajun.WithProcessHistory: delete it afterwards, or shorten that time", r.Kind, MaxCleared, archive.Dead, archive.Past)
+}
+
 // Cleared is what a deletion has removed.
 type Cleared struct {
 	// Numbers has the dead letters that their receivers may still remember.
