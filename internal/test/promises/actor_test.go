@@ -134,7 +134,7 @@ func (r *run) mark(ctx context.Context) error {
 		return nil
 	}
 	if isCell(r.key) {
-		r.actor.state.Last = int64(r.id)
+		r.actor.state.Last, r.actor.state.Secret = int64(r.id), int64(r.id)
 	} else if err := r.prove(ctx); err != nil {
 		return err
 	}

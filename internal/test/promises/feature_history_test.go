@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
 )
 
@@ -16,9 +17,12 @@ func (catalog) History() feature {
 	return feature{100, []promise{historyIsWhole}, func(w *world, _ *rand.Rand) {
 		w.inspections = append(w.inspections, func(ctx context.Context) {
 			for _, key := range w.cells {
-				got, err := w.readHistory(ctx, key)
+				changes, err := w.readHistory(ctx, key, "last")
 				w.locked(func() {
-					var want []moment
+					var got, want []moment
+					for _, c := range changes {
+						got = append(got, moment(numberAfter(c.GetNew(), "")))
+					}
 					for r := subject[run](&w.trace, w.store.states[key].GetLast()); r != nil; r = r.saw {
 						want = append(want, r.id)
 					}
@@ -29,17 +33,15 @@ func (catalog) History() feature {
 	}}
 }
 
-// readHistory returns the runs in the history of a cell, the newest first. It asks as the console does.
-func (w *world) readHistory(ctx context.Context, key string) (runs []moment, err error) {
-	for r := (&adminv1.ReadHistoryRequest{Kind: promisesv1cajun.CellKind, Key: key, Field: "last"}); ; {
+// readHistory returns the changes of a field in the history of a cell, the newest first. It asks as the console does.
+func (w *world) readHistory(ctx context.Context, key, field string) (changes []*historyv1.Change, err error) {
+	for r := (&adminv1.ReadHistoryRequest{Kind: promisesv1cajun.CellKind, Key: key, Field: field}); ; {
 		page, err := w.cluster.Client().Runtime().Collections().ReadHistory(ctx, r)
 		for _, e := range page.GetEntries() {
-			for _, c := range e.GetChanges() {
-				runs = append(runs, moment(numberAfter(c.GetNew(), "")))
-			}
+			changes = append(changes, e.GetChanges()...)
 		}
 		if r.PageToken = page.GetNextPageToken(); r.GetPageToken() == "" {
-			return runs, err
+			return changes, err
 		}
 	}
 }

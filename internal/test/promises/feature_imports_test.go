@@ -5,51 +5,54 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
 
-	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoregistry"
-
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/bulk"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/bulk/exportfile"
+	"github.com/cajun-go/cajun/internal/bulk/export"
+	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/test/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
-	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
 const (
-	importsEnd    promise = "import: an export and its import succeed after the faults, and an update finds the values of its preview"
+	importsEnd    promise = "import: exports, imports and erasures succeed after the faults, and an update stores its value"
 	heldWorkWaits promise = "import: the stored work of a held actor does not run"
 	repairsStay   promise = "import: no handler overwrites an update with an earlier state"
+	linesRunOnce  promise = "import: --call makes one call for each line, exactly once, and in the order of the file for each actor"
+	erasuresHold  promise = "history: an erasure removes the values from all earlier entries, and from no later one"
 )
 
 // A hold lasts at most from began to ended, and at least from sure to released.
 type hold struct{ began, sure, released, ended moment }
 
-// Imports lets an operator repair a field, and restore a cell from its own export. So all other promises must hold across a restore.
+// An erasure has begun and ended at these moments.
+type erasure struct{ began, ended moment }
+
+// Imports lets operators give the lines of a file to a method, repair a field, erase one from the history, and restore a cell from its own
+// export. So all other promises must hold across a restore and an erasure.
 func (catalog) Imports() feature {
-	return feature{25, []promise{importsEnd, heldWorkWaits, repairsStay}, func(w *world, _ *rand.Rand) {
+	return feature{40, []promise{importsEnd, heldWorkWaits, repairsStay, linesRunOnce, erasuresHold}, func(w *world, _ *rand.Rand) {
 		w.holds = map[string][]*hold{}
-		busy, repaired := new(sync.Map), map[string]*promisesv1.CellState{}
-		w.addOperation(1, func(ctx context.Context, c *client) {
+		busy, repaired, erased := new(sync.Map), map[string]*promisesv1.CellState{}, map[string]erasure{}
+		erase := func(ctx context.Context, key string) error { return w.erase(ctx, key, erased) }
+		w.addOperation(1, callLines)
+		w.addOperation(2, func(ctx context.Context, c *client) {
 			key := c.cell()
-			if _, isBusy := busy.LoadOrStore(key, true); isBusy {
+			if _, isBusy := busy.LoadOrStore(key, true); isBusy { // a restore would undo the others
 				return
 			}
 			defer busy.Delete(key)
-			o := &operator{client: c, key: key, run: c.Uint64() | 1}
-			err := faults.Pick(c.Rand, o.restore, o.restore, o.repair)(ctx)
-			w.locked(func() { w.expect(importsEnd, err == nil, "%s: %v", key, err) })
+			err := faults.Pick(c.Rand, c.restore, c.repair, erase)(ctx, key)
+			w.locked(func() {
+				w.expect(importsEnd, err == nil || errors.Is(err, importer.ErrIncomplete) && (says(err, " is full") || says(err, "overloaded")), "%s: %v", key, err)
+			})
 		})
 		w.store.observers = append(w.store.observers, func(c state.Commit, now moment) {
 			key, s := c.Actor.Key, w.store.states[c.Actor.Key]
@@ -57,6 +60,11 @@ func (catalog) Imports() feature {
 				w.expect(repairsStay, s.GetRepaired() >= before.GetRepaired(), "commit %v stores {%v} after {%v}", now, s, before)
 			}
 			repaired[key] = s
+		})
+		w.inspections = append(w.inspections, func(ctx context.Context) {
+			for key, e := range erased {
+				w.inspectErasure(ctx, key, e)
+			}
 		})
 		w.checks = append(w.checks, w.checkHolds)
 	}}
@@ -91,146 +99,128 @@ func (w *world) checkHolds() {
 	}
 }
 
-// An operator works on one cell, as package importer does.
-type operator struct {
-	*client
-	key string
-	run uint64
-}
-
-func (o *operator) service() *bulkapi.Service {
-	return bulkapi.New(engine.InspectorOf(o.w.cluster.Client().Runtime()))
-}
-
-var errBusy = errors.New("the actor is busy")
-
-// insist repeats f while its error may pass.
-func insist(f func() error) (err error) {
-	for began, pause := time.Now(), time.Millisecond; time.Since(began) < 5*time.Minute; pause = min(2*pause, time.Second) {
-		if err = f(); err == nil || slices.Contains([]connect.Code{connect.CodeInvalidArgument, connect.CodeInternal, connect.CodeDataLoss}, connect.CodeOf(err)) {
-			break
-		}
-		time.Sleep(pause)
+// callLines gives the lines of a file to some cells. Each line is a request, so storedOnce finds a second effect.
+func callLines(ctx context.Context, c *client) {
+	w, file := c.w, []byte("key,plan,number\n")
+	lines := make([]*request, 2+c.IntN(5))
+	for i := range lines {
+		d := c.called(c.cell())
+		d.depth = 1
+		q := &request{way: "Import", to: d.actor, plan: d.plan()}
+		q.plan.isQuiet, lines[i] = false, q
+		c.sign(q)
+		file = fmt.Appendf(file, "%s,%d,%d\n", q.to, q.plan.id, w.begin(q).GetNumber())
 	}
-	return err
-}
-
-// make makes steps until they are done. callKey may be empty.
-func (o *operator) make(ctx context.Context, callKey string, steps ...*statev1.ImportStep) error {
-	for _, step := range steps {
-		step.Run = o.run
-	}
-	return insist(func() error {
-		reply, err := o.service().Import(ctx, &adminv1.ImportRequest{Actors: []*adminv1.ActorSteps{
-			{Kind: promisesv1cajun.CellKind, Key: o.key, Steps: steps, CallKey: callKey}}})
-		if err != nil {
-			return err
+	result, err := c.importFile(ctx, file, importer.Options{Kind: promisesv1cajun.CellKind, Call: "Do"})
+	w.locked(func() {
+		w.expect(importsEnd, result.Calls+result.Failed == int64(len(lines)) && (err == nil) == (result.Failed == 0), "%v: %+v, %v", lines[0], result, err)
+		latest := map[string]moment{}
+		for i, q := range lines {
+			q.ended = w.note("end of request", q.began)
+			if w.lackedRoom > q.began {
+				continue
+			}
+			if r := q.effect(); slices.ContainsFunc(result.Problems, func(p importer.Problem) bool { return p.Line == int64(i+2) }) {
+				w.expect(linesRunOnce, r == nil && len(q.runs) > 0, "%v is listed in %v", q, result.Problems)
+			} else if w.expect(linesRunOnce, r != nil && r.id > latest[q.to], "%v has no effect after run %v", q, latest[q.to]) {
+				latest[q.to] = r.id
+			}
 		}
-		a := reply.GetActors()[0]
-		o.w.locked(func() { o.w.note("operator:", fmt.Sprint(o.key, " ", steps[len(steps)-1].GetAction(), " ", a)) })
-		switch outcome := a.GetResult().GetOutcome(); {
-		case a.GetFailure() != nil:
-			return connect.NewError(connect.Code(a.GetFailure().GetCode()), a.GetFailure().GetMessage())
-		case outcome == statev1.ImportResult_OUTCOME_BUSY || int(a.GetAnswered()) < len(steps) || outcome == statev1.ImportResult_OUTCOME_UNSTAGED:
-			return errBusy
-		case outcome == statev1.ImportResult_OUTCOME_DIFFERS && !o.w.has["deletion"] && !o.w.has["ttl"] && o.w.isCalm():
-			return connect.NewError(connect.CodeInternal, "the field has changed")
-		}
-		return nil
 	})
 }
 
-func (o *operator) act(ctx context.Context, action statev1.ImportStep_Action) error {
-	return o.make(ctx, "", &statev1.ImportStep{Action: action})
-}
-
-// restore holds the cell, and mostly replaces it by its export. The cell is closed meanwhile, so nothing is lost.
-func (o *operator) restore(ctx context.Context) error {
-	w, h := o.w, &hold{ended: math.MaxInt64}
-	w.locked(func() { h.began, w.holds[o.key] = w.note("an operator holds", o.key), append(w.holds[o.key], h) })
-	if err := o.act(ctx, statev1.ImportStep_ACTION_HOLD); err != nil {
+// restore holds a cell, and mostly replaces it by its export. The cell is closed meanwhile, so nothing is lost.
+func (c *client) restore(ctx context.Context, key string) error {
+	w, h, run := c.w, &hold{ended: math.MaxInt64}, c.Uint64()|1
+	w.locked(func() { h.began, w.holds[key] = w.note("an operator holds", key), append(w.holds[key], h) })
+	if err := w.makeStep(ctx, key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_HOLD, Run: run}); err != nil {
 		return err
 	}
-	w.locked(func() { h.sure = w.note("the hold is stored for", o.key) })
-	time.Sleep(o.someTime(10))
-	w.locked(func() { h.released = w.note("the hold may end for", o.key) }) // a cell without work is not held after its import
+	w.locked(func() { h.sure = w.note("the hold is stored for", key) })
+	time.Sleep(c.someTime(10))
+	w.locked(func() { h.released = w.note("the hold may end for", key) }) // a cell without work is not held after its import
 	var err error
-	if o.IntN(4) > 0 {
-		err = errors.Join(o.act(ctx, statev1.ImportStep_ACTION_CLOSE), o.replace(ctx))
+	if c.IntN(4) > 0 {
+		err = errors.Join(w.makeStep(ctx, key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_CLOSE, Run: run}), c.replace(ctx, key))
 	}
-	err = errors.Join(err, o.act(ctx, statev1.ImportStep_ACTION_RELEASE))
-	w.locked(func() { h.ended = w.note("an operator has released", o.key) })
+	err = errors.Join(err, insist(func() error {
+		_, err := bulk.Release(ctx, w.cluster.Client(), bulk.Actor(promisesv1cajun.CellKind, key))
+		return err
+	}))
+	w.locked(func() { h.ended = w.note("an operator has released", key) })
 	return err
 }
 
-func (o *operator) replace(ctx context.Context) error {
+func (c *client) replace(ctx context.Context, key string) error {
 	var file bytes.Buffer
 	err := insist(func() error {
 		file.Reset()
-		err := o.service().ExportTo(ctx, &adminv1.ExportRequest{Selection: &adminv1.Selection{Kinds: []string{promisesv1cajun.CellKind}, Key: o.key}, WithHidden: true}, &file)
-		if connect.CodeOf(err) == connect.CodeNotFound {
-			return nil
-		}
-		return err
+		return bulk.Export(ctx, c.w.cluster.Client(), bulk.Actor(promisesv1cajun.CellKind, key), &file, bulk.ExportOptions{Hidden: true})
 	})
-	if err != nil || file.Len() == 0 {
-		return err
+	if errors.Is(err, export.ErrEmpty) {
+		return nil
+	} else if err == nil {
+		_, err = c.importFile(ctx, file.Bytes(), importer.Options{Replace: true, Hidden: true})
+		c.w.locked(func() { c.w.numbers["restores"]++ })
 	}
-	steps, err := stepsOf(&file, faults.Pick(o.Rand, 2, 10, 100))
-	if err != nil {
-		return err
+	if c.w.mayDelete() && says(err, "were deleted after the interrupted import") {
+		return nil
 	}
-	o.w.locked(func() { o.w.numbers["restores"]++ })
-	return o.make(ctx, fmt.Sprint("restore ", o.run), steps...)
+	return err
 }
 
-// stepsOf returns the steps for the export of one cell, each with at most so many rows.
-func stepsOf(file io.Reader, rows int) (steps []*statev1.ImportStep, _ error) {
-	reader, err := exportfile.NewReader(file, exportfile.Options{Target: func(kind string) (exportfile.Target, error) {
-		service := promisesv1.File_promises_v1_promises_proto.Services().ByName("Desk")
-		if kind == promisesv1cajun.CellKind {
-			service = promisesv1.File_promises_v1_promises_proto.Services().ByName("Cell")
-		}
-		return exportfile.Target{Identity: kind, Service: service, Types: protoregistry.GlobalTypes}, nil
-	}})
-	last := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_REPLACE}
-	for err == nil {
-		var item exportfile.Item
-		switch item, err = reader.Next(); {
-		case item.Sort == exportfile.Actor:
-			last.State = item.State
-		case item.Collection != nil:
-			last.Collections = append(last.Collections, item.Collection)
-		case item.Row != nil:
-			if last.Rows = append(last.Rows, item.Row); len(last.Rows) == rows {
-				steps = append(steps, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_STAGE, Staged: last.GetStaged(), Rows: last.GetRows()})
-				last.Rows, last.Staged = nil, last.GetStaged()+1
-			}
-		}
-	}
-	if err != io.EOF {
-		return nil, err
-	}
-	if summary := reader.Summary(); summary.MayLack || len(summary.LeftOut) > 0 {
-		return nil, fmt.Errorf("the export is not whole: %+v", summary)
-	}
-	return append(steps, last), nil
-}
+func (w *world) mayDelete() bool { return w.has["deletion"] || w.has["ttl"] }
 
 // repair raises the field repaired, if the cell exists.
-func (o *operator) repair(ctx context.Context) error {
+func (c *client) repair(ctx context.Context, key string) error {
+	w := c.w
 	var now moment
-	o.w.locked(func() { now = o.w.note("an operator repairs", o.key) })
-	value, _ := proto.Marshal(&promisesv1.CellState{Repaired: int64(now)})
-	step := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_PATCH, Run: o.run, Rows: []*statev1.ImportedRow{{Value: value}},
-		Patch: &statev1.Patch{Mode: statev1.Patch_MODE_UPDATE, Fields: []*statev1.FieldPath{{Numbers: []int32{6}}}}}
+	var before, after *promisesv1.CellState
+	w.locked(func() { now, before = w.note("an operator repairs", key), w.store.states[key] })
+	_, err := c.importFile(ctx, fmt.Appendf(nil, "key,repaired\n%s,%d\n", key, now), importer.Options{Kind: promisesv1cajun.CellKind, Update: true})
+	w.locked(func() { after = w.store.states[key] })
+	switch {
+	case says(err, "does not exist") && (before.GetLast() == 0 || w.mayDelete()), errors.Is(err, importer.ErrIncomplete) && w.mayDelete():
+		return nil
+	case err == nil && after.GetRepaired() != int64(now) && !w.mayDelete():
+		return fmt.Errorf("the update %d has left {%v}", now, after)
+	}
+	return err
+}
+
+// erase erases the field secret from the history of a cell, and records that as its latest erasure.
+func (w *world) erase(ctx context.Context, key string, erased map[string]erasure) error {
+	var began moment
+	var isEmpty bool
+	w.locked(func() { began, isEmpty = w.note("an operator erases from", key), w.store.states[key].GetLast() == 0 })
+	if isEmpty {
+		return nil
+	}
 	err := insist(func() error {
-		checked, err := o.service().CheckImport(ctx, &adminv1.CheckImportRequest{Actors: []*adminv1.ActorSteps{
-			{Kind: promisesv1cajun.CellKind, Key: o.key, Steps: []*statev1.ImportStep{step}}}})
-		if err == nil {
-			step.Rows[0].Expected = checked.GetActors()[0].GetRows()[0].GetValues()
-		}
+		_, err := bulk.EraseHistory(ctx, w.cluster.Client(), promisesv1cajun.CellKind, key, "secret")
 		return err
 	})
-	return errors.Join(err, o.make(ctx, "", step))
+	if says(err, "has no history") && w.mayDelete() {
+		return nil
+	}
+	w.locked(func() { erased[key] = erasure{began, w.note("an operator has erased from", key)} })
+	return err
+}
+
+// inspectErasure checks the values of secret. historyIsWhole shows that the entries and the values of last have stayed.
+func (w *world) inspectErasure(ctx context.Context, key string, e erasure) {
+	const mark = "(erased by the program)"
+	changes, err := w.readHistory(ctx, key, "secret")
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for r := subject[run](&w.trace, w.store.states[key].GetLast()); r != nil; r, changes = r.saw, changes[1:] {
+		if !w.expect(erasuresHold, err == nil && len(changes) > 0, "%v has no entry: %v", r, err) {
+			return
+		}
+		c := changes[0]
+		isErased, isKept := c.GetNew() == mark && (c.Old == nil || c.GetOld() == mark), c.GetNew() == fmt.Sprint(r.id)
+		// With faults, an attempt that has timed out may still arrive.
+		w.expect(erasuresHold, isErased && (r.id < e.ended || !w.isCalm()) || isKept && r.id > e.began,
+			"%v has {%v} after the erasure from %v to %v", r, c, e.began, e.ended)
+	}
 }

@@ -50,6 +50,10 @@ type world struct {
 	turns  sync.Map
 	// holds has the times in which operators may have held each cell.
 	holds map[string][]*hold
+	// lackedRoom is the latest moment at which overload or a full store has failed a line of an import.
+	lackedRoom moment
+	// newFolder returns a folder that is removed after the history.
+	newFolder func() string
 	// disturb causes faults until its context ends. It is nil in a calm history.
 	disturb func(context.Context)
 	// crashes counts the faults that may have ended a node. mayBeStale is true if a node may have been declared dead wrongly.
@@ -127,6 +131,7 @@ func (*client) mark(context.Context) error { return nil }
 
 // play runs the history, and checks it.
 func (w *world) play(t *testing.T) {
+	w.newFolder = t.TempDir
 	w.startNodes(t)
 	ctx, stop := context.WithCancel(t.Context())
 	var readers sync.WaitGroup

@@ -176,7 +176,9 @@ type CellState struct {
 	// The latest run of OnActivate that has sent a message.
 	Greeting int64 `protobuf:"varint,5,opt,name=greeting,proto3" json:"greeting,omitempty"`
 	// Only imports write it.
-	Repaired      int64 `protobuf:"varint,6,opt,name=repaired,proto3" json:"repaired,omitempty"`
+	Repaired int64 `protobuf:"varint,6,opt,name=repaired,proto3" json:"repaired,omitempty"`
+	// Repeats last. Operators erase it from the history.
+	Secret        int64 `protobuf:"varint,7,opt,name=secret,proto3" json:"secret,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -249,6 +251,13 @@ func (x *CellState) GetGreeting() int64 {
 func (x *CellState) GetRepaired() int64 {
 	if x != nil {
 		return x.Repaired
+	}
+	return 0
+}
+
+func (x *CellState) GetSecret() int64 {
+	if x != nil {
+		return x.Secret
 	}
 	return 0
 }
@@ -561,7 +570,7 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\x05Reply\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x03R\x03run\"\x1b\n" +
 	"\x05Proof\x12\x12\n" +
-	"\x04text\x18\x01 \x01(\tR\x04text\"\xdd\x01\n" +
+	"\x04text\x18\x01 \x01(\tR\x04text\"\xf5\x01\n" +
 	"\tCellState\x12\x18\n" +
 	"\x04last\x18\x01 \x01(\x03B\x04\xc0\xfd\x1b\x01R\x04last\x121\n" +
 	"\bdefaults\x18\x02 \x01(\v2\x15.promises.v1.DefaultsR\bdefaults\x12\x18\n" +
@@ -569,7 +578,8 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\n" +
 	"last_entry\x18\x04 \x01(\v2\x12.promises.v1.EntryR\tlastEntry\x12\x1a\n" +
 	"\bgreeting\x18\x05 \x01(\x03R\bgreeting\x12\x1a\n" +
-	"\brepaired\x18\x06 \x01(\x03R\brepaired\"&\n" +
+	"\brepaired\x18\x06 \x01(\x03R\brepaired\x12\x16\n" +
+	"\x06secret\x18\a \x01(\x03R\x06secret\"&\n" +
 	"\bDefaults\x12\x1a\n" +
 	"\bcurrency\x18\x01 \x01(\tR\bcurrency\"\x80\x01\n" +
 	"\bCellRows\x128\n" +
