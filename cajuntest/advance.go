@@ -189,7 +189,7 @@ func (a *advance) finishDue() (next int64) {
 		if err == nil && !slices.Equal(due, before) || since.IsZero() {
 			before, since = due, time.Now()
 		}
-		isUpkeep := err == nil && !slices.ContainsFunc(due, func(w journal.Work) bool { return !w.Upkeep })
+		isUpkeep := isOnlyUpkeep(due)
 		if isUpkeep && a.keepUp(due) {
 			continue
 		}
@@ -206,6 +206,11 @@ func (a *advance) finishDue() (next int64) {
 		}
 		<-time.After(max(firstPause, time.Since(since)/pauseShare, looked)) // the nodes get at least half of the time
 	}
+}
+
+// isOnlyUpkeep reports whether work is due, and all of it is upkeep. Nodes do that late, unless keepUp asks them.
+func isOnlyUpkeep(due []journal.Work) bool {
+	return len(due) > 0 && !slices.ContainsFunc(due, func(w journal.Work) bool { return !w.Upkeep })
 }
 
 // finishTurns waits until the actors that have replied are idle, so that their idle time begins before the next jump.

@@ -3,7 +3,6 @@ package cajuntest
 import (
 	"context"
 	"errors"
-	"slices"
 	"testing"
 	"time"
 
@@ -64,8 +63,7 @@ func (c simCluster) Store() state.Store { return c.state }
 // Due implements simulation.Cluster.
 func (c simCluster) Due() (due []state.Actor, next time.Time, err error) {
 	work, at, err := c.pass.upcoming()
-	isUpkeep := len(work) > 0 && !slices.ContainsFunc(work, func(w journal.Work) bool { return !w.Upkeep })
-	if isUpkeep {
+	if isOnlyUpkeep(work) {
 		c.pass.keepUp(work)
 	}
 	for _, w := range work {

@@ -2,10 +2,11 @@ package simulation
 
 import (
 	"fmt"
-	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
+
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // A timeline of up to wholeLines events is shown whole. Of a longer one, a report has the events around each fault, the last ones, and
@@ -24,7 +25,7 @@ func (f *finding) report(test string) string {
 		fmt.Fprintf(&b, "The failure came back in %d of %d runs with this plan, because it also needs a certain order of goroutines or chance.\n",
 			f.repeated, f.tried)
 	}
-	fmt.Fprintf(&b, "replay: go test %s-run %s -cajun.replay=%s", packageArguments(), quote(patternOf(test)), quote(f.done.String()))
+	fmt.Fprintf(&b, "replay: %s -%s=%s", goTest(test), replayFlag, seed.Quote(f.done.String()))
 	if !f.isReliable() {
 		fmt.Fprintf(&b, " -count=%d -failfast", 2*repeats)
 	}
@@ -94,28 +95,14 @@ func (s summary) String() string {
 	return text
 }
 
-// packageArguments returns the tags and the package of the test program for go test, with a space behind each.
-func packageArguments() (text string) {
-	build, ok := debug.ReadBuildInfo()
-	if !ok {
-		return ""
-	}
-	for _, s := range build.Settings {
-		if s.Key == "-tags" {
-			text = "-tags " + s.Value + " "
+// goTest returns the command that runs one test of the present program from each folder of its module.
+func goTest(test string) string {
+	words := append([]string{"go test"}, seed.BuildFlags()...)
+	if build, ok := debug.ReadBuildInfo(); ok {
+		// The path of a main package has no suffix.
+		if path := strings.TrimSuffix(build.Path, ".test"); path != "" && path != "command-line-arguments" {
+			words = append(words, path)
 		}
 	}
-	// The path of a main package has no suffix.
-	if path := strings.TrimSuffix(build.Path, ".test"); path != "" && path != "command-line-arguments" {
-		text += path + " "
-	}
-	return text
+	return strings.Join(append(words, "-run", seed.Quote(seed.Pattern(test))), " ")
 }
-
-// patternOf returns the value of -run that selects one test.
-func patternOf(test string) string {
-	return "^" + strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^") + "$"
-}
-
-// quote makes a text one word of a shell.
-func quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }

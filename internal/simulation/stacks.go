@@ -22,12 +22,6 @@ func ownHeader() string {
 	return header
 }
 
-// ownGoroutine returns a text that only the goroutine has that calls it.
-func ownGoroutine() string {
-	number, _, _ := strings.Cut(ownHeader(), "[")
-	return number
-}
-
 // bubbleOf returns the words with which a header names its bubble.
 func bubbleOf(header string) string {
 	if i := strings.Index(header, "synctest bubble"); i >= 0 {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"sync"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // defaultRuns is the number of runs with random faults.
@@ -92,5 +94,5 @@ func Replay(t *testing.T, text string, s Scenario) {
 
 // printPlan writes past the buffer of the test, which a crash of the program would lose.
 func printPlan(t *testing.T, p plan) {
-	fmt.Fprintf(os.Stderr, "%s: -%s=%s\n", t.Name(), replayFlag, quote(p.String()))
+	fmt.Fprintf(os.Stderr, "%s: -%s=%s\n", t.Name(), replayFlag, seed.Quote(p.String()))
 }

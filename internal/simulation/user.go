@@ -14,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/goroutineid"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/test/faults"
 )
@@ -49,7 +50,7 @@ type user struct {
 	again  func()
 	cancel context.CancelFunc
 	// goroutine is the one that runs its function.
-	goroutine string
+	goroutine uint64
 	// active is when the user has last done something, and evaluated when one of its watches has last got a result.
 	active, evaluated time.Time
 	// calls counts its calls that wait, and sleeps its calls of Sleep.
@@ -101,7 +102,7 @@ func (r *Run) startUser(name string, mayCrash bool, f func(context.Context)) {
 			defer r.mu.Unlock()
 			r.users = slices.DeleteFunc(r.users, func(other *user) bool { return other == u })
 		}()
-		u.act(func(u *user) { u.goroutine = ownGoroutine() })
+		u.act(func(u *user) { u.goroutine = goroutineid.Own() })
 		r.guard(&u.origin, func() { f(ctx) })
 	}()
 }
@@ -129,7 +130,7 @@ func (o *origin) exitIfCrashed() {
 	if o.user == nil || !o.isDead.Load() {
 		return
 	}
-	if o.user.goroutine != ownGoroutine() {
+	if o.user.goroutine != goroutineid.Own() {
 		<-o.run.over
 	}
 	runtime.Goexit()

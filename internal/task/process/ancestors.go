@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"runtime"
 	"strings"
+
+	"github.com/cajun-go/cajun/internal/base/goroutineid"
 )
 
 // This file finds the runs of goroutines whose labels the program has replaced, as pprof.Do does. A trace of all goroutines names the
@@ -58,10 +60,10 @@ func ancestorsAt(places map[string]bool) (ancestors map[uint64]bool, hasRun bool
 	parents, isInRun := make(map[uint64]uint64), make(map[uint64]bool)
 	var found []uint64
 	for trace := range bytes.SplitSeq(traces[:runtime.Stack(traces, true)], []byte("\n\n")) {
-		id := goroutineID(trace)
+		id := goroutineid.In(trace)
 		if before, parent, ok := bytes.Cut(trace, []byte(parentMark)); ok && !bytes.HasSuffix(before, []byte(stepMark)) {
 			parent, _, _ = bytes.Cut(parent, []byte("\n"))
-			parents[id], isInRun[id] = goroutineID(parent), bytes.Contains(trace, []byte(runMark))
+			parents[id], isInRun[id] = goroutineid.In(parent), bytes.Contains(trace, []byte(runMark))
 		}
 		_, place, _ := bytes.Cut(trace, []byte("\n\t"))
 		place, _, _ = bytes.Cut(place, []byte("\n"))

@@ -10,6 +10,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/goroutineid"
 	"github.com/cajun-go/cajun/internal/base/seam"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -199,7 +200,7 @@ func (r *Run) runStep(returned chan<- outcome, f func() ([]byte, error)) {
 		if cause := recover(); cause != nil {
 			o.err = r.panicked(cause)
 		} else if !hasReturned {
-			o.err = r.whyExited(ownID())
+			o.err = r.whyExited(goroutineid.Own())
 		}
 		<-r.process.Places.steps
 		returned <- o

@@ -1,17 +1,17 @@
 package process
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"hash/fnv"
 	"path"
 	"runtime"
 	"runtime/metrics"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/goroutineid"
 )
 
 // This file finds out which goroutine begins a step. Processes start their goroutines with the go statement, so only the stack
@@ -73,7 +73,7 @@ func identify() (c caller) {
 		}
 	}
 	if !c.role.isOwn() {
-		c.id = ownID()
+		c.id = goroutineid.Own()
 	}
 	return c
 }
@@ -157,19 +157,6 @@ func roleOf(function string) role {
 //
 //go:noinline
 func runInTurn(f func()) { f() }
-
-// ownID returns the number of the goroutine that calls it.
-func ownID() uint64 {
-	var top [40]byte
-	return goroutineID(top[:runtime.Stack(top[:], false)])
-}
-
-// goroutineID returns the number of the goroutine that a stack trace begins with.
-func goroutineID(trace []byte) uint64 {
-	number, _, _ := bytes.Cut(bytes.TrimPrefix(trace, []byte("goroutine ")), []byte(" "))
-	id, _ := strconv.ParseUint(string(number), 10, 64)
-	return id
-}
 
 // goroutines is what a run knows about its goroutines.
 type goroutines struct {

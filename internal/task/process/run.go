@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/goroutineid"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
@@ -221,7 +222,7 @@ func (b *Branch) runCode() {
 		r.own--
 		r.nudge()
 	}()
-	id := ownID()
+	id := goroutineid.Own()
 	r.mu.Lock()
 	r.codeID = id
 	r.mu.Unlock()

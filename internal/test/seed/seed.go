@@ -94,17 +94,27 @@ func command(test string, first uint64) string {
 	}
 	words = append(words, fmt.Sprint(variable, "=", first), "go test")
 	if folder, err := os.Getwd(); err == nil {
-		words = append(words, "-C", quote(folder))
+		words = append(words, "-C", Quote(folder))
 	}
+	return strings.Join(append(append(words, BuildFlags()...), "-run", Quote(Pattern(test))), " ")
+}
+
+// BuildFlags returns the flags with which go test builds the present program again.
+func BuildFlags() (flags []string) {
 	if build, ok := debug.ReadBuildInfo(); ok {
 		for _, s := range build.Settings {
 			if s.Key == "-tags" || s.Key == "-race" {
-				words = append(words, s.Key+"="+s.Value)
+				flags = append(flags, s.Key+"="+s.Value)
 			}
 		}
 	}
-	return strings.Join(append(words, "-run", quote("^"+strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^")+"$")), " ")
+	return flags
 }
 
-// quote makes a text one word of a shell.
-func quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+// Pattern returns the value of -run that selects one test.
+func Pattern(test string) string {
+	return "^" + strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^") + "$"
+}
+
+// Quote makes a text one word of a shell.
+func Quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/seed"
 )
 
 // childVariable is set in the child process.
@@ -22,8 +23,8 @@ func Output(t *testing.T, f func(*testing.T), flags ...string) (text string, fai
 		f(t)
 		t.SkipNow() // the parent checks the rest
 	}
-	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"
-	child := exec.CommandContext(t.Context(), os.Args[0], append([]string{"-test.v", "-test.timeout=10m", "-test.run", pattern}, flags...)...)
+	flags = append([]string{"-test.v", "-test.timeout=10m", "-test.run", seed.Pattern(t.Name())}, flags...)
+	child := exec.CommandContext(t.Context(), os.Args[0], flags...)
 	child.Env = append(os.Environ(), childVariable+"=1")
 	out, err := child.CombinedOutput()
 	if child.ProcessState == nil {
