@@ -90,7 +90,7 @@ func (s *Sim) Go(name string, f func(ctx context.Context)) { s.run.Go(name, fals
 
 // Worker is Go for code that production starts again after a crash, such as the consumer of a message broker. A run may end f
 // after each of its calls of actors, of Atomically and of Outside, as with [runtime.Goexit], and call it again. f need not return:
-// Settle goes on when it does nothing any more, and its context ends with the run.
+// Settle goes on when it does nothing any more, and its context ends with the run. So without work, f must wait for a channel, and not poll.
 func (s *Sim) Worker(name string, f func(ctx context.Context)) { s.run.Go(name, true, f) }
 
 // Outside is one call of a fake service, such as a payment provider. It takes time, and calls effect at most once, before it returns.
@@ -103,7 +103,8 @@ func (s *Sim) Outside(ctx context.Context, name string, effect func()) error {
 }
 
 // Sleep lets d of the cluster's time pass for the user that ctx belongs to, or for the scenario with its own context. Other users
-// and all work that is due meanwhile come first. A day costs no more than a second, unlike with [time.Sleep].
+// and all work that is due meanwhile come first. A day costs no more than a second, unlike with [time.Sleep]. If the run has failed, Sleep ends
+// its goroutine, as with [runtime.Goexit].
 func (s *Sim) Sleep(ctx context.Context, d time.Duration) { s.run.Sleep(ctx, d) }
 
 // Now returns the cluster's time, as cajun.Now does in handlers.
@@ -111,7 +112,8 @@ func (s *Sim) Now() time.Time { return s.run.Now() }
 
 // Settle waits for the users, and lets d of the cluster's time pass. Then it gives retries five more minutes without a fault.
 // It ends the run as failed if there is a dead letter, or work that still fails. Check the results after it: there are no faults until
-// the next Go, Worker, Sleep or Settle. Only the goroutine of the scenario may call it.
+// the next Go, Worker, Sleep or Settle, or a call at EXACTLY_ONCE of a method without NO_SIDE_EFFECTS. Only the goroutine
+// of the scenario may call it.
 func (s *Sim) Settle(d time.Duration) { s.run.Settle(d) }
 
 // AllowDeadLetters lets Settle accept the dead letters and the failing work of a kind, such as shopv1cajun.OrderKind.

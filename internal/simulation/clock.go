@@ -3,6 +3,7 @@ package simulation
 import (
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"time"
 
@@ -33,7 +34,8 @@ type clock struct {
 	// born is the begin of the bubble, began the end of Start, and latest the time of the latest event. jumped is the sum of the jumps.
 	born, began, latest time.Time
 	jumped              time.Duration
-	jumps               int
+	// jumps counts these, and sleeps the calls of Sleep.
+	jumps, sleeps int
 	// bubble has the words with which stacks name the bubble.
 	bubble string
 	// working counts the running code of the program and the requests for it, and faulting the faults that have not ended.
@@ -91,8 +93,11 @@ func (r *Run) Sleep(ctx context.Context, d time.Duration) {
 		r.Fatal("cajuntest: Sleep needs the context of a user or of the Sim: in handlers and steps, use time.Sleep")
 	}
 	o.exitIfCrashed()
-	o.act(func(*user) { r.resumeFaults() })
+	o.act(func(*user) { r.sleeps++; r.resumeFaults() })
 	r.sleep(ctx, o.user, d, 0)
+	if o.exitIfCrashed(); r.Failed() || r.Skipped() {
+		runtime.Goexit() // a loop that waits for a result would never end
+	}
 }
 
 // sleep lets d of the cluster's time pass. Then it waits until the run rests and nothing is due, but only for the grace.

@@ -60,8 +60,11 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 		ends, end = offer{main: []faults.Kind{faults.Kill}}, " ends"
 	}
 	p := actorPoint(before, c.Kind, c.Key, after)
+	if c.Sort != seam.Handler {
+		p.outline = actorPoint(before, c.Kind, c.Key, " *").shape
+	}
 	n.awaitResume()
-	n.reach(point{p.name + " begins", p.shape + " begins"}, begins, true)
+	n.reach(p.followedBy(" begins"), begins, true)
 	if n.awaitResume(); n.isDead.Load() {
 		return errDead
 	}
@@ -70,7 +73,7 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 	if err != nil {
 		n.log(before+actorName(c.Kind, c.Key)+after+" fails: "+err.Error(), failsEssence)
 	}
-	if n.reach(point{p.name + end, p.shape + end}, ends, true) == evict {
+	if n.reach(p.followedBy(end), ends, true) == evict {
 		n.passivate(c.Kind, c.Key)
 	}
 	return err
@@ -118,7 +121,7 @@ func (n *node) Send(kind, key, method string) {
 func (n *node) Transacted(ctx context.Context) {
 	if o := n.run.originOf(ctx); !actor.IsInside(ctx) {
 		name := escape(o.name) + " has called Atomically"
-		o.mayCrash(point{name, name})
+		o.mayCrash(point{name: name, shape: name})
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 // This file fails the runs that do not end, and those that leave goroutines.
 
 const (
-	// maxSilence is how long a run may go on without an event, in the time of its bubble. maxEvents bounds its events.
+	// maxSilence is how long a run may go on without an event, in the time of its bubble. maxEvents bounds its events, and its calls of Sleep.
 	maxSilence, maxEvents = 20 * time.Minute, 20_000
 	// maxOverdue is how long code may run after its deadline.
 	maxOverdue = time.Minute
@@ -57,6 +57,10 @@ func (r *Run) findHang() *failure {
 		r.result.isFinal = true
 		return &failure{"events", fmt.Sprintf("the run has had %d events, and %s has not returned. That is too long for a search: end the loop "+
 			"that the timeline shows, give its timer a longer period, or let less time pass", maxEvents, r.waitingNames())}
+	case r.sleeps >= maxEvents:
+		r.result.isFinal = true
+		return &failure{"sleeps", fmt.Sprintf("the run has had %d calls of Sleep, and %s has not returned. A loop waits for something that does "+
+			"not happen, or needs longer pauses. A Worker without work has to wait for a channel", maxEvents, r.waitingNames())}
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ func (r *Run) Start(nodes int, program []cajun.Option) *cajun.Node {
 	if isRepeat || nodes < 1 || nodes > maxNodes {
 		r.Fatalf("cajuntest: call Start once in a scenario, with 1 to %d nodes", maxNodes)
 	}
-	fault := r.main.reach(point{"start", "start"}, offer{main: []faults.Kind{undo, rerun}}, true)
+	fault := r.main.reach(point{name: "start", shape: "start"}, offer{main: []faults.Kind{undo, rerun}}, true)
 	var mode []cajun.Option
 	switch fault {
 	case undo:

@@ -32,10 +32,8 @@ func (r *Run) Outside(ctx context.Context, name string, effect func()) error {
 func (o *origin) callOutside(ctx context.Context, name string, effect func()) error {
 	r := o.run
 	defer r.work()()
-	if o.awaitResume(); o.isDead.Load() {
-		return ErrOutside
-	} else if err := ctx.Err(); err != nil {
-		return err
+	if o.awaitResume(); ctx.Err() != nil {
+		return ctx.Err()
 	}
 	fault := o.reach(pointOf(outsidePrefix, name, ""), offer{main: []faults.Kind{faults.LoseReply, faults.LoseRequest, slowRequest, slowReply}}, true)
 	there, back := r.lag(name, outsideLag), r.lag(name, outsideLag)

@@ -11,13 +11,29 @@ import (
 	"github.com/cajun-go/cajun/internal/test/faults"
 )
 
-// A point has two names. The shape has a star in place of the part that a program may choose by chance, such as the key of an actor.
-// A plan can use either.
-type point struct{ name, shape string }
+// A point has several names. The shape has a star in place of the part that a program may choose by chance, such as the key of an actor.
+// Those of steps and turns also have an outline, with a second star, because the name of a step may contain an ID. A plan can use each.
+type point struct{ name, shape, outline string }
+
+// followedBy returns the point whose names go on with a text.
+func (p point) followedBy(text string) point {
+	if p.name, p.shape = p.name+text, p.shape+text; p.outline != "" {
+		p.outline += text
+	}
+	return p
+}
+
+// code returns the name that a point has for the same code of the program. All outside services have one shape, but each is other code.
+func (p point) code() string {
+	if strings.HasPrefix(p.name, outsidePrefix) {
+		return p.name
+	}
+	return p.shape
+}
 
 // pointOf returns the point whose name has the part in the middle.
 func pointOf(before, part, after string) point {
-	return point{before + escape(part) + after, before + "*" + after}
+	return point{name: before + escape(part) + after, shape: before + "*" + after}
 }
 
 // actorPoint returns the point whose name has an actor in the middle.
@@ -39,9 +55,9 @@ type offer struct{ main, others []faults.Kind }
 
 // A chance is a fault that a run could have had.
 type chance struct {
-	// named and shaped are the same fault with each name of its point.
-	named, shaped fault
-	isMain        bool
+	// These are the same fault with each name of its point.
+	named, shaped, outlined fault
+	isMain                  bool
 	// after is the number of faults that had happened before.
 	after int
 }
@@ -51,13 +67,12 @@ type chance struct {
 func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	r := o.run
 	r.mu.Lock()
-	if !r.hasFaults || o.isDead.Load() || r.covered[p.shape] > 0 {
+	if !r.hasFaults || o.isDead.Load() || r.covered[p.code()] > 0 {
 		r.mu.Unlock()
 		return ""
 	}
-	r.counts[p.name]++
-	if p.shape != p.name {
-		r.counts[p.shape]++
+	for _, name := range slices.Compact([]string{p.name, p.shape, p.outline}) {
+		r.counts[name]++
 	}
 	var hit fault
 	before := len(r.result.done.faults)
@@ -65,11 +80,12 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 		if !o.canHave(kind) {
 			continue
 		}
-		c := chance{fault{kind, p.name, r.counts[p.name]}, fault{kind, p.shape, r.counts[p.shape]}, i < len(offered.main), before}
+		as := func(name string) fault { return fault{kind, name, r.counts[name]} }
+		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), before}
 		if isListed {
 			r.result.chances = append(r.result.chances, c)
 		}
-		if at := slices.IndexFunc(r.plan.faults, func(f fault) bool { return f == c.named || f == c.shaped }); at >= 0 && hit.kind == "" {
+		if at := slices.IndexFunc(r.plan.faults, func(f fault) bool { return f == c.named || f == c.shaped || f == c.outlined }); at >= 0 && hit.kind == "" {
 			hit = r.plan.faults[at]
 		}
 	}

@@ -36,7 +36,7 @@ type search struct {
 	scenario Scenario
 	random   *rand.Rand
 	memory   sync.Map
-	// isVarying has the shapes of the points whose names differ between runs.
+	// isVarying has the shapes of the points whose names differ between runs, and the outlines of those whose shapes do.
 	isVarying map[string]bool
 	// spent is the cost of the runs so far, and outages counts those of tryOutages.
 	spent, outages int
@@ -113,7 +113,9 @@ func (s *search) run(p plan) *result {
 
 // faultOf returns the fault of a chance with the name that another run has, too.
 func (s *search) faultOf(c chance) fault {
-	if s.isVarying[c.shaped.point] {
+	if s.isVarying[c.outlined.point] {
+		return c.outlined
+	} else if s.isVarying[c.shaped.point] {
 		return c.shaped
 	}
 	return c.named
@@ -124,11 +126,14 @@ func (s *search) faultOf(c chance) fault {
 func (s *search) listSingles(calm, again *result) []chance {
 	names := make(map[string]bool)
 	for _, c := range again.chances {
-		names[c.named.point] = true
+		names[c.named.point], names[c.shaped.point] = true, true
 	}
 	for _, c := range calm.chances {
 		if !names[c.named.point] {
 			s.isVarying[c.shaped.point] = true
+		}
+		if !names[c.shaped.point] && c.outlined.point != "" {
+			s.isVarying[c.outlined.point] = true
 		}
 	}
 	order := kinds()

@@ -16,10 +16,6 @@ func (r *Run) Settle(d time.Duration) {
 	r.settleUntil(func() bool { return !r.hasUser((*user).isBusy) })
 	r.sleep(r.ctx, r.main, d, userTime)
 	before := r.awaitRetries()
-	r.settleUntil(func() bool {
-		return !r.hasUser(func(u *user) bool { return u.sleeps > 0 || u.calls > 0 || u.isAwake() })
-	})
-	r.sleep(r.ctx, r.main, 0, userTime)
 	r.exclusively(func() {}) // the scenario reads what the effects have written
 	r.checkLeftovers(before)
 	waiting := ""
@@ -40,8 +36,9 @@ func (r *Run) hasUser(condition func(*user) bool) bool {
 	return slices.ContainsFunc(r.users, func(u *user) bool { return u != r.main && condition(u) })
 }
 
-// awaitRetries lets retryTime pass without a fault, and returns the work that failed at its begin. Code that runs for the first time
-// meanwhile still has its points, or a check could pass on work that no fault has ever hit. After such a fault, the time begins again.
+// awaitRetries lets retryTime pass without a fault, waits for the users that have woken since, and returns the work that failed at its begin.
+// Code that runs for the first time meanwhile still has its points, or a check could pass on work that no fault has ever hit. After such
+// a fault, the time begins again.
 func (r *Run) awaitRetries() (before []failingTask) {
 	for faults := -1; ; {
 		isCalm := false
@@ -61,6 +58,11 @@ func (r *Run) awaitRetries() (before []failingTask) {
 		}
 		before = r.failingWork()
 		r.sleep(r.ctx, r.main, retryTime, userTime)
+		r.settleUntil(func() bool {
+			r.rollForward() // a user may wait for work that only the next program can do
+			return !r.hasUser(func(u *user) bool { return u.sleeps > 0 || u.calls > 0 || u.isAwake() })
+		})
+		r.sleep(r.ctx, r.main, 0, userTime)
 	}
 }
 

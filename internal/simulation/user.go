@@ -85,7 +85,7 @@ func (r *Run) Go(name string, mayCrash bool, f func(context.Context)) {
 
 // resumeFaults lets points count. The caller holds r.mu.
 func (r *Run) resumeFaults() {
-	r.isSettled, r.hasFaults = false, r.client != nil && r.result.failure == nil && !r.isOver
+	r.isSettled, r.hasFaults = false, r.client != nil && r.result.failure == nil && !r.isOver && r.ctx.Err() == nil
 }
 
 // startUser starts one life of a user. Settle waits for it. The caller holds r.mu.
@@ -176,7 +176,11 @@ func (r *Run) interceptUsers(next cajun.Invoker) cajun.Invoker {
 			return reply, err
 		}
 		o.exitIfCrashed()
-		o.act(func(u *user) { u.calls++ })
+		o.act(func(u *user) {
+			if u.calls++; u == r.main && c.Level == cajun.ExactlyOnce { // a read has a lower level, and may be a check after Settle
+				r.resumeFaults()
+			}
+		})
 		defer o.act(func(u *user) { u.calls-- })
 		who := cmp.Or(escape(o.name), "somebody")
 		time.Sleep(r.lag(who, time.Millisecond))

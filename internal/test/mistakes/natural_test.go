@@ -2,6 +2,7 @@ package mistakes
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"testing"
@@ -31,6 +32,7 @@ func TestNaturalScenarios(t *testing.T) {
 		{"WatcherThinks", "1", watcherThinks},
 		{"WrongClocks", "1; clock at ann calls Order/17.Fulfil#1; kill at step Order/17 begin ends#1", wrongClocks},
 		{"UserSleepsInGo", "1", userSleepsInGo},
+		{"RetriesInStep", "1; slow-request at outside charge#1; kill at stored Thing/a#1", retriesInStep},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if cajuntest.Replay(t, c.plan, c.run); thorough.On() {
@@ -198,4 +200,24 @@ func wrongClocks(s *cajuntest.Sim) {
 			return nil
 		})
 	})))
+}
+
+// retriesInStep repeats a lost request without a pause, also on a node that is killed meanwhile.
+func retriesInStep(s *cajuntest.Sim) {
+	card := newService(s, "charge")
+	client := s.Start(1, things(adding), orders(func(p *process) error {
+		return p.Step("pay", func(ctx context.Context, key string) (err error) {
+			for err = cajuntest.ErrOutside; errors.Is(err, cajuntest.ErrOutside); {
+				err = card.call(ctx, key)
+			}
+			return err
+		})
+	}))
+	fulfil(s, client)
+	s.Go("bob", func(ctx context.Context) {
+		time.Sleep(time.Second)
+		must(s, second(pids.NewThingPid(client, "a").Change(ctx, &value{})))
+	})
+	s.Settle(0)
+	card.want(1)
 }

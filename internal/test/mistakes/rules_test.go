@@ -101,6 +101,12 @@ func TestFailures(t *testing.T) {
 		{"IgnoredContext", "1", func(s *cajuntest.Sim) {
 			change(s, func(context.Context, *thing, *value) error { return <-make(chan error) })
 		}, []string{"Thing/a.Change still runs 1m0s after its deadline", "rules_test.go"}},
+		{"PollsAfterFailure", "1", func(s *cajuntest.Sim) {
+			fulfil(s, s.Start(1, orders(func(*process) error { panic("oh") })))
+			for {
+				s.Sleep(s.Context(), time.Second)
+			}
+		}, []string{"panic: oh"}},
 		{"FailNow", "1", func(s *cajuntest.Sim) { s.FailNow(); panic("goes on") }, []string{"rules_test.go", "the scenario has failed"}},
 		{"Cleanup", "1", func(s *cajuntest.Sim) { s.Cleanup(func() { s.Error("a call is missing") }) }, []string{"a call is missing"}},
 		{"OwnStore", "1", func(s *cajuntest.Sim) { s.Start(1, cajun.WithState(memstate.New())) }, []string{"a simulation has its own stores"}},
@@ -145,6 +151,20 @@ func TestTooLong(t *testing.T) {
 		})
 	})
 	wantTexts(t, output, "too long for a search")
+}
+
+// TestEndlessPoll lets a user wait for something that never happens.
+func TestEndlessPoll(t *testing.T) {
+	thorough.Only(t, "its run takes seconds")
+	report := simtest.Search(t, func(s *cajuntest.Sim) {
+		s.Start(1)
+		s.Go("ann", func(ctx context.Context) {
+			for {
+				s.Sleep(ctx, time.Second)
+			}
+		})
+	})
+	wantTexts(t, report.Text, "calls of Sleep, and the user ann has not returned", "rules_test.go")
 }
 
 func TestWithoutStart(t *testing.T) {
@@ -216,6 +236,23 @@ func TestKilledNodeHasNoEffects(t *testing.T) {
 		must(s, second(pids.NewThingPid(client, "a").Change(s.Context(), &value{})))
 		if s.Settle(0); attempts.Load() != 2 || mails != 1 {
 			s.Errorf("%d attempts have sent %d mails, want 2 and 1", attempts.Load(), mails)
+		}
+	})
+}
+
+// TestCrashEndsSleep checks that no goroutine of a worker goes on after its crash.
+func TestCrashEndsSleep(t *testing.T) {
+	cajuntest.Replay(t, "1; crash at consumer has called outside fetch#1", func(s *cajuntest.Sim) {
+		s.Start(1)
+		var commits atomic.Int32
+		s.Worker("consumer", func(ctx context.Context) {
+			var all sync.WaitGroup
+			all.Go(func() { s.Sleep(ctx, time.Minute); commits.Add(1) })
+			must(s, s.Outside(ctx, "fetch", func() {}))
+			all.Wait()
+		})
+		if s.Settle(0); commits.Load() != 1 {
+			s.Errorf("%d lives of the worker have come to their end", commits.Load())
 		}
 	})
 }

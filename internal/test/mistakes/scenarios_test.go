@@ -42,8 +42,12 @@ func allMistakes() []mistake {
 		{"ConsumerInAtomically", consumerInAtomically, `^1; crash at consumer has called Atomically#1$`},
 		{"BesideHeartbeat", besideHeartbeat, `^1; kill at step Order/17 pay ends#1$`},
 		{"InSecondSettle", inSecondSettle, `^1; kill at step Order/17 pay ends#1$`},
+		{"BetweenSettles", betweenSettles, `^1; lose-request at outside mail#1$`},
 		{"InTimeForRetries", inTimeForRetries, `^1; kill at step Order/17 pay ends#1$`},
+		{"ServiceInTimeForRetries", serviceInTimeForRetries, `^1; lose-reply at outside start#1$`},
+		{"UserAfterRetries", userAfterRetries, `^1; kill at stored Thing/likes#1$`},
 		{"LateStep", lateStep, `^1; pause at step Order/17 paid begins#1$`},
+		{"RandomSteps", randomSteps, `^1; pause at step Order/\* \* begins#1$`},
 		{"GivesUp", givesUp, `^1(; lose-reply at outside start#[123]){3}$`},
 		{"RefundWithoutKey", refundWithoutKey, `^[0-9]+; [^;]*; [^;]*$`},
 		{"ThirdAttempt", thirdAttempt, `^[0-9]+; [^;]*; [^;]*$`},
@@ -377,48 +381,17 @@ func consumerInAtomically(s *cajuntest.Sim, isMended bool) {
 	wantState(s, stock, &value{Number: 1})
 }
 
-// payAfter starts a process that pays after some time.
-func payAfter(s *cajuntest.Sim, isMended bool, d time.Duration) (service, *cajun.Node) {
-	card := newService(s, "charge")
-	client := s.Start(1, things(adding), orders(func(p *process) error {
-		p.Sleep("trial", d)
-		return p.Step("pay", func(ctx context.Context, key string) error { return card.call(ctx, keyIf(isMended, key)) })
-	}))
-	fulfil(s, client)
-	return card, client
-}
+func lateStep(s *cajuntest.Sim, isMended bool)    { tellStatuses(s, isMended, "") }
+func randomSteps(s *cajuntest.Sim, isMended bool) { tellStatuses(s, isMended, rand.Text()) }
 
-// besideHeartbeat is so long that the budget is used up before the first fault.
-func besideHeartbeat(s *cajuntest.Sim, isMended bool) {
-	card, client := payAfter(s, isMended, 0)
-	must(s, cajun.Schedule(s.Context(), pids.NewThingPid(client, "a").Tell, &value{}, cajun.Timer{Name: "beat", After: time.Minute, Every: time.Minute}))
-	s.Settle(12 * time.Hour)
-	card.want(1)
-}
-
-func inSecondSettle(s *cajuntest.Sim, isMended bool) {
-	card, _ := payAfter(s, isMended, 24*time.Hour)
-	s.Settle(time.Hour)
-	card.want(0)
-	s.Settle(48 * time.Hour)
-	card.want(1)
-}
-
-// inTimeForRetries lets too little time pass for its payment.
-func inTimeForRetries(s *cajuntest.Sim, isMended bool) {
-	card, _ := payAfter(s, isMended, 2*time.Minute)
-	s.Settle(time.Minute)
-	card.want(1)
-}
-
-// lateStep tells a service two statuses, and the last request wins.
-func lateStep(s *cajuntest.Sim, isMended bool) {
+// tellStatuses tells a service two statuses, and the last request wins. The names of its steps end with the ID.
+func tellStatuses(s *cajuntest.Sim, isMended bool, id string) {
 	if isMended {
 		s.LeaveOut("pause")
 	}
 	status := ""
 	tell := func(p *process, text string) error {
-		return p.Step(text, func(ctx context.Context, _ string) error { return s.Outside(ctx, "status", func() { status = text }) })
+		return p.Step(text+id, func(ctx context.Context, _ string) error { return s.Outside(ctx, "status", func() { status = text }) })
 	}
 	fulfil(s, s.Start(3, orders(func(p *process) error { return errors.Join(tell(p, "paid"), tell(p, "shipped")) })))
 	if s.Settle(0); status != "shipped" {
