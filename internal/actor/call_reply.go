@@ -2,6 +2,7 @@ package actor
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -135,7 +136,8 @@ func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) (f 
 			next = c.nextAttempt()
 			next.isStoredAlone = true
 		}
-	case c.CallID.Key != "" && isRefused(s.Err): // the data can change, so a repeat with the key runs again
+	case c.CallID.Key != "" && isRefused(s.Err) && !strings.HasPrefix(c.CallID.Key, rpc.ImportedCall):
+		// The data can change, so a repeat with the key runs again.
 	case c.isRemembered() && c.transaction == nil && r.Fail == nil:
 		next = c.nextAttempt()
 		next.refusal, f.Final = f, true

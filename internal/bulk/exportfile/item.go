@@ -101,7 +101,7 @@ type Summary struct {
 	Lacks []Note
 	// LeftOut has the other lines that give no item.
 	LeftOut []Note
-	// Undeclared has those that neither the program of the export nor that of the target declares. A replacement loses nothing by them.
+	// Undeclared has the rows of collections that the target does not declare. Its program could not read them.
 	Undeclared []Note
 	// Unchanged has what Options.As cannot change.
 	Unchanged []Note

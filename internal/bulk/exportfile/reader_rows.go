@@ -51,11 +51,10 @@ func (r *Reader) readCollection(l *line) error {
 	case a.collection >= collection.ValuesNumber:
 	case a.collection > rowspec.HistoryNumber:
 		return errors.New("no collection can have this number")
-	case len(l.Lacks) > 0 || !r.header.HasHidden && written != nil && hidesKeys(written), spec == nil && written == nil:
+	case len(l.Lacks) > 0 || !r.header.HasHidden && written != nil && hidesKeys(written), spec == nil && a.RowsMessage() == nil:
 		a.skips = true
-	case spec == nil:
-		return fmt.Errorf("%s has no collection %s = %d in the cluster", a.Identity, written.Name, written.Number)
-	case spec.Field != nil:
+	case spec == nil || spec.Field != nil: // the comparison refuses a collection that has only got another number
+		a.skips = spec == nil
 		if err := a.compare(declared.Rows, a.RowsMessage()); err != nil {
 			return err
 		}
@@ -85,6 +84,9 @@ func (r *Reader) readRow(l *line) error {
 	switch {
 	case a.collection == 0 || a.beside != "" || l.Type != typeOfRows(a.collection) || written != nil && l.Name != written.Name:
 		return errors.New("it does not follow the line of its collection")
+	case a.skips && spec == nil && written != nil:
+		r.note(&r.summary.Undeclared, fmt.Sprintf("rows of %s, because %s has no such collection in the cluster", written.Name, a.Identity), "")
+		return nil
 	case a.skips && written != nil:
 		r.summary.MayLack = true
 		r.leaveOut(withoutKeys)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"iter"
 	"sync"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	"golang.org/x/sync/errgroup"
@@ -43,7 +44,7 @@ func (m *Import) Apply(ctx context.Context) (Result, error) {
 	result.add(o.retried)
 	if result.Notes = m.log.notes; o.opened > 0 {
 		result.add(Result{Failed: o.opened, Problems: []Problem{{0, o.firstOpened.kind, o.firstOpened.key,
-			"this import has not closed it any more, so it needs --again"}}})
+			"it is no longer closed for this import, which therefore needs --again"}}})
 	}
 	if sortProblems(result.Problems); err != nil {
 		result.IsPartial = true
@@ -68,6 +69,9 @@ func (m *Import) begin() error {
 		}
 		return m.log.add(entry{Address: m.options.Address, Continues: true})
 	}
+	if !m.head.Repeats.IsZero() && time.Since(m.head.Repeats) > maxPause {
+		return errors.New("the earlier import is too long ago now for the actors to recognize its calls")
+	}
 	if err := m.folder.takeNextPlan(); err != nil {
 		return err
 	}
@@ -78,9 +82,10 @@ func (m *Import) begin() error {
 	return m.log.add(entry{Head: &m.head, Address: m.options.Address})
 }
 
-// end lets Close remove the plan. The log of calls stays without its data, because a second import would repeat them.
+// end lets Close remove the plan. The log of calls stays without its data, because a second import would repeat them. So does that of
+// a continued import, which may have ended on another database than it began.
 func (m *Import) end() error {
-	if err := m.log.close(); err != nil || m.head.Method == "" {
+	if err := m.log.close(); err != nil || m.head.Method == "" && !m.head.Preview.Continues {
 		return cmp.Or(err, m.folder.remove(logFile))
 	}
 	m.log.isComplete = true

@@ -26,7 +26,7 @@ func (m *Import) call(ctx context.Context, batch []*planned, result *Result) err
 		var calls []lineCall
 		for _, s := range steps {
 			for i, line := range s.lines {
-				key := fmt.Sprintf("import-%016x-%d", m.head.Run, line)
+				key := fmt.Sprintf("%016x-%d", m.head.Run, line)
 				calls = append(calls, lineCall{line, &adminv1.KeyedCall{Key: s.key, Request: s.step.GetRows()[i].GetValue(), CallKey: key}})
 			}
 		}
@@ -73,7 +73,7 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) 
 			case failure != nil:
 				result.fail(open[i].line, of, fmt.Sprintf("%s: %s", code, failure.GetMessage()))
 			default:
-				if result.Calls++; got.GetIsRepeat() && m.head.Preview.Continues {
+				if result.Calls++; got.GetIsRepeat() && (m.head.Preview.Continues || !m.head.Repeats.IsZero()) {
 					result.Earlier++
 				}
 			}

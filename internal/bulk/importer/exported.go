@@ -64,10 +64,15 @@ func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader
 	return r, err
 }
 
-func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) (string, error) {
+func (e *exported) identify(context.Context) (string, error) {
+	as := e.options.As
+	return fmt.Sprintf("%q %q %q", as.GetKey(), as.GetOption(), as.GetName()), nil
+}
+
+func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) error {
 	r, err := e.open(ctx, file)
 	if err != nil {
-		return "", err
+		return err
 	}
 	var key, value []byte
 	for {
@@ -75,7 +80,7 @@ func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) (
 		if errors.Is(err, io.EOF) {
 			break
 		} else if err != nil {
-			return "", err
+			return err
 		}
 		if item.Task != nil {
 			e.due.Add(item.Kind, item.Key, operator.DueOf(item.Kind, item.Stored, item.Task, e.now))
@@ -90,16 +95,16 @@ func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) (
 			value, err = proto.MarshalOptions{}.MarshalAppend(value, item.Row)
 		}
 		if err := errors.Join(err, to.Add(key, value), ctx.Err()); err != nil {
-			return "", err
+			return err
 		}
 		if e.lines++; e.lines%reportLines == 0 {
 			e.report("reading", e.lines, 0)
 		}
 	}
 	e.selection = r.Selection()
-	e.Import.selection = describeSelection(e.selection)
+	e.head.Selection = describeSelection(e.selection)
 	e.summarize(r.Header(), r.Summary())
-	return fmt.Sprintf("%q %q %q %q", e.selection.GetKinds(), e.selection.GetKey(), e.selection.GetOption(), e.selection.GetName()), nil
+	return nil
 }
 
 // summarize adds what the file says about itself to the preview.

@@ -5,6 +5,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -14,6 +15,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/spool"
@@ -33,9 +35,10 @@ type Service interface {
 // Options has the arguments and flags of "cajun import".
 type Options struct {
 	// Kind is the full name of the kind that a table fills, and is empty for an export. Actor is the key of all lines, or empty.
-	Kind, Actor string
+	Kind, Actor string `json:"-"`
 	// Rows names a collection, and Call a method.
-	Rows, Call      string
+	Rows            string
+	Call            string `json:"-"`
 	Table           tablefile.Options
 	Replace, Update bool
 	Hidden          bool
@@ -81,8 +84,6 @@ type Import struct {
 	folder  *folder
 	head    head
 	log     *log
-	// selection is set while an export is read.
-	selection string
 	// isUsed is true after Apply or Close.
 	isUsed bool
 }
@@ -95,6 +96,10 @@ type head struct {
 	Preview Preview
 	// Kind and Method are set for calls.
 	Kind, Method string
+	// Repeats is the begin of a complete import of the same calls, whose run this one has. Otherwise it is zero.
+	Repeats time.Time `json:",omitzero"`
+	// Selection is what an export covers, as commands take it.
+	Selection string
 	// Restores is what the import replaces as a whole, or nil.
 	Restores *adminv1.Selection
 	// Planned is the number of the actors in the plan.
@@ -103,8 +108,10 @@ type head struct {
 
 // source is a file of one of the two sorts.
 type source interface {
-	// read adds all lines to the sorter, and returns what else decides the result besides the options.
-	read(ctx context.Context, file io.Reader, to *spool.Sorter) (identity string, _ error)
+	// identify returns what tells two imports of one file apart. No deployment changes it.
+	identify(ctx context.Context) (string, error)
+	// read adds all lines to the sorter.
+	read(ctx context.Context, file io.Reader, to *spool.Sorter) error
 	// plan checks the lines against the cluster.
 	plan(ctx context.Context, lines *spool.Sorter, p *planner) error
 }
@@ -139,22 +146,28 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 	if o.Kind != "" {
 		from = &table{Import: m}
 	}
+	identity, err := from.identify(ctx)
+	if err != nil {
+		return nil, err
+	}
 	hash := sha256.New()
-	identity, err := from.read(ctx, io.TeeReader(file, hash), lines)
-	if err != nil || m.head.Preview.Refused > 0 {
-		return orNil(m, err)
+	unread := from.read(ctx, io.TeeReader(file, hash), lines)
+	isUnread := unread != nil || m.head.Preview.Refused > 0
+	if isUnread { // the plan of an interrupted import is still good if a deployment has renamed a column since
+		if o.Again || ctx.Err() != nil || !hasInterrupted(root) || hashRest(ctx, hash, file) != nil {
+			return orNil(m, unread)
+		}
 	}
 	flags, _ := json.Marshal(o) // it has only texts and numbers
 	m.head.Flags = fmt.Sprintf("%x", sha256.Sum256(flags))
-	if o.Call != "" { // other flags must not call the lines again
-		flags = fmt.Appendf(nil, "%q %q", o.Call, o.Actor)
-	}
-	settings := fmt.Appendf(nil, "%d %q %q %s", planFormat, cluster.GetClusterId(), identity, flags)
+	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)
 	if m.folder, err = lockFolder(root, fmt.Sprintf("%.16x", sha256.Sum256(hash.Sum(settings)))); err != nil {
 		return nil, err
 	}
 	if isResumed, err := m.resume(); isResumed || err != nil {
 		return orNil(m, err)
+	} else if isUnread {
+		return orNil(m, unread)
 	}
 	return orNil(m, m.makePlan(ctx, from, lines, root))
 }
@@ -169,7 +182,7 @@ func orNil(m *Import, err error) (*Import, error) {
 func (m *Import) makePlan(ctx context.Context, from source, lines *spool.Sorter, root string) error {
 	var random [8]byte
 	_, _ = rand.Read(random[:]) // it never fails
-	m.head.Run = binary.BigEndian.Uint64(random[:]) | 1
+	m.head.Run = cmp.Or(m.head.Run, binary.BigEndian.Uint64(random[:])|1)
 	p, err := newPlanner(m, root)
 	if err != nil {
 		return err
@@ -182,44 +195,11 @@ func (m *Import) makePlan(ctx context.Context, from source, lines *spool.Sorter,
 	return err
 }
 
-// resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
-func (m *Import) resume() (bool, error) {
-	earlier, err := readLog(m.folder.path(logFile))
-	switch {
-	case m.options.Again:
-	case err != nil:
-		return false, fmt.Errorf("the progress of an earlier import of this file cannot be read: add --again to begin anew: %w", err)
-	case earlier == nil:
-	case earlier.isComplete:
-		return false, fmt.Errorf("an import has already given this file to %s, %s. A copy of a database counts as the same cluster. If that "+
-			"import was a rehearsal on a copy, or a restore has undone it, add --again. It calls each line once more", m.options.Call, earlier.origin())
-	case earlier.isRecent() && earlier.head.Flags != m.head.Flags:
-		return false, errors.New("an import of this file with other flags was interrupted: run it with its flags to go on, or add --again " +
-			"to call all lines once more")
-	case earlier.isRecent():
-		m.log, m.head = earlier, earlier.head
-		m.head.Preview.Continues, m.head.Preview.Done = true, earlier.actors
-		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.",
-			earlier.origin())
-		return true, nil
-	case m.options.Call != "":
-		return false, fmt.Errorf("an import of this file was interrupted %s, after at least %d calls. It cannot go on after a day: "+
-			"look in the actors which lines were called, and remove these from the file, or add --again to call all lines once more",
-			earlier.origin(), earlier.calls)
-	default:
-		m.head.Preview.note("An import of this file was interrupted %s. That is too long ago to go on, so this one begins anew.", earlier.origin())
-	}
-	if m.options.Again && (earlier != nil || err != nil) {
-		m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one can then not be continued.")
-	}
-	return false, nil
-}
-
 // Preview returns what Apply would do.
 func (m *Import) Preview() Preview { return m.head.Preview }
 
 // Selection returns what the file of an export covers, as "cajun release" takes it. It is empty for other files.
-func (m *Import) Selection() string { return m.selection }
+func (m *Import) Selection() string { return m.head.Selection }
 
 // Close removes the plan, unless Apply was interrupted and can go on. It may be called again.
 func (m *Import) Close() error {

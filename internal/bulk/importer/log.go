@@ -34,7 +34,7 @@ type place struct {
 // entry is a line of the log.
 type entry struct {
 	At time.Time
-	// Head is in the first entry. Address is that of the console, if the import has used one.
+	// Head is in the first entry. Without a plan, its field Repeats has the begin of the run. Address is that of the console, if the import has used one.
 	Head    *head  `json:",omitempty"`
 	Address string `json:",omitempty"`
 	// Replaces marks the end of the passes that prepare a restore. Late is the number of the actors in lateFile, and Notes are for the result.
@@ -49,7 +49,7 @@ type entry struct {
 	// Actors and Calls count what one command has finished so far.
 	Actors int64 `json:",omitempty"`
 	Calls  int64 `json:",omitempty"`
-	// IsOver marks the only entry of a log without a plan. IsComplete adds that all calls were made.
+	// IsOver marks the only entry of a log without a plan. IsComplete adds that the import has come to its end.
 	IsOver     bool `json:",omitempty"`
 	IsComplete bool `json:",omitempty"`
 }
@@ -110,7 +110,7 @@ func (l *log) note(e entry) {
 	l.actors, l.calls, l.late = max(l.actors, e.Actors), max(l.calls, e.Calls), l.late+e.Late
 	l.replaces, l.isOver, l.isComplete, l.notes = l.replaces || e.Replaces, e.IsOver, e.IsComplete, append(l.notes, e.Notes...)
 	if e.Head != nil {
-		l.head = *e.Head
+		l.head, l.began = *e.Head, cmp.Or(e.Head.Repeats, l.began)
 	}
 	if e.Begins != nil && l.sent[*e.Begins].IsZero() {
 		l.sent[*e.Begins] = e.At
@@ -122,7 +122,10 @@ func (l *log) note(e entry) {
 }
 
 // isRecent reports whether the import can go on, because the actors still recognize each step that it would repeat.
-func (l *log) isRecent() bool { return !l.isOver && time.Since(l.began).Abs() <= maxPause }
+func (l *log) isRecent() bool { return !l.isOver && l.hasKeys() }
+
+// hasKeys reports whether the actors keep the idempotency keys of the run for long enough.
+func (l *log) hasKeys() bool { return time.Since(l.began).Abs() <= maxPause }
 
 func (l *log) hasData() bool { return !l.isOver }
 
@@ -136,7 +139,8 @@ func (l *log) origin() string {
 
 // shrink replaces the log by one without data of the file.
 func (l *log) shrink(path string) error {
-	line, err := json.Marshal(entry{At: l.latest, Address: l.address, IsOver: true, IsComplete: l.isComplete, Calls: l.calls})
+	left := &head{Run: l.head.Run, Flags: l.head.Flags, Repeats: l.began}
+	line, err := json.Marshal(entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete, Calls: l.calls})
 	if err != nil {
 		return err
 	}
@@ -181,7 +185,7 @@ func (l *log) add(e entry) error {
 // begin notes that a batch is sent. It refuses one whose actors may have forgotten an earlier attempt.
 func (l *log) begin(batch place) error {
 	l.mu.Lock()
-	first := l.sent[batch]
+	first := cmp.Or(l.head.Repeats, l.sent[batch])
 	l.mu.Unlock()
 	if first.IsZero() {
 		return l.add(entry{Begins: &batch})

@@ -104,7 +104,7 @@ func (m *Import) stopped(o outcome, reason error) error {
 }
 
 func (m *Import) releaseAdvice() string {
-	return ": cajun release " + describeSelection(m.head.Restores) + " ends that, and the restore"
+	return ": cajun release " + describeSelection(m.head.Restores) + " opens them, and gives the restore up"
 }
 
 // unrestored returns an error if a restore has sent all steps, and its actors are still not those of the file. It keeps its plan then.
@@ -114,13 +114,13 @@ func (m *Import) unrestored(ctx context.Context, o outcome, r Result) error {
 	case m.head.Restores == nil:
 		return nil
 	case o.opened > 0:
-		text = fmt.Sprintf("%d actors were not replaced, because this import has not closed them any more. Either cajun release has opened "+
+		text = fmt.Sprintf("%d actors were not replaced, because they are no longer closed for this import. Either cajun release has opened "+
 			"them, or another import has restored them, or the database is not that of its begin. If you still need this restore, add --again",
 			o.opened)
 	case o.lost > 0:
 		text = fmt.Sprintf("%d actors were deleted after the interrupted import had replaced them: add --again to replace all actors once more", o.lost)
 	case r.Failed > 0:
-		text = fmt.Sprintf("%d actors were not replaced, such as %s. Remove the reasons, and run the same import again", r.Failed, r.Problems[0])
+		text = fmt.Sprintf("%d actors were not replaced, such as %s. Remove the reasons, and run the same import again. After a deployment, it may need --again", r.Failed, r.Problems[0])
 	case o.released > 0 && r.Earlier == r.Written+r.Deleted:
 		text = "nothing was replaced, because the interrupted import had replaced all actors, and they were released since: add --again to " +
 			"replace them once more"
@@ -152,6 +152,9 @@ func (m *Import) incomplete(o outcome, r Result) error {
 	case r.Failed > 0 && m.options.Update: // first, because the others recommend the same file
 		return fmt.Errorf("%w: %d failed, such as %s. Make a new file from the present values, such as with your query. The same file would "+
 			"overwrite the changes since its preview", ErrIncomplete, r.Failed, r.Problems[0])
+	case !m.head.Repeats.IsZero() && r.Calls == r.Earlier && r.Failed == 0:
+		return fmt.Errorf("%w: nothing was called, because an import has already given this file to %s in this database. Add --again to call "+
+			"each line once more", ErrIncomplete, m.head.Method)
 	case o.lost > 0:
 		return fmt.Errorf("%w: %d failed, of which %d were deleted after the interrupted import had written them. That import is over now, "+
 			"so the same command begins anew", ErrIncomplete, r.Failed, o.lost)

@@ -36,9 +36,8 @@ type Preview struct {
 	Refusals []Problem `json:"refusals"`
 	// Notes has sentences for people, such as what is left out.
 	Notes []string `json:"notes"`
-	// Continues is true if an earlier import of the file was interrupted after at least Done actors. The other fields are then its preview.
-	Continues bool  `json:"continues"`
-	Done      int64 `json:"done"`
+	// Continues is true if an earlier import of the file was interrupted. The other fields are then its preview.
+	Continues bool `json:"continues"`
 }
 
 // Change is what happens to an actor or to one of its rows.
@@ -90,7 +89,7 @@ type Result struct {
 	Unchanged int64 `json:"unchanged"`
 	// Calls counts the calls that have succeeded.
 	Calls int64 `json:"calls"`
-	// Earlier counts those of the written and deleted actors, or of the calls, that an interrupted import had finished. They were left alone.
+	// Earlier counts those of the written and deleted actors, or of the calls, that an earlier import of the file had finished. They were left alone.
 	Earlier int64 `json:"earlier"`
 	// IsPartial is true if the import has stopped, so it may have done more than it has counted.
 	IsPartial bool `json:"isPartial"`

@@ -46,12 +46,23 @@ type table struct {
 	unknown, stopped tally
 }
 
-// findTarget finds the message that the lines become.
-func (t *table) findTarget(ctx context.Context) (err error) {
-	o := t.options
-	if t.kind, err = t.client.kind(ctx, o.Kind); err != nil {
-		return err
+// identify also finds the kind. A renamed method has its first name.
+func (t *table) identify(ctx context.Context) (_ string, err error) {
+	if t.kind, err = t.client.kind(ctx, t.options.Kind); err != nil {
+		return "", err
 	}
+	method := t.options.Call
+	for _, m := range t.kind.declared.Methods {
+		if len(m.Aliases) > 0 && (m.Name == t.options.Call || slices.Contains(m.Aliases, t.options.Call)) {
+			method = m.Aliases[0]
+		}
+	}
+	return fmt.Sprintf("%q %q %q table", t.kind.Identity, t.options.Actor, method), nil
+}
+
+// findTarget finds the message that the lines become.
+func (t *table) findTarget() error {
+	o := t.options
 	t.target = tablefile.Target{Message: t.kind.declared.State, Actor: o.Actor, MaxSize: maxMessage, Overwrites: o.Replace || o.Update, Types: t.kind.Types}
 	var names []string
 	switch {
@@ -82,19 +93,19 @@ func (t *table) findTarget(ctx context.Context) (err error) {
 
 func (t *table) isHidden() bool { return t.target.Rows != nil && column.IsHidden(t.target.Rows.Field) }
 
-func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) (string, error) {
-	if err := t.findTarget(ctx); err != nil {
-		return "", err
+func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) error {
+	if err := t.findTarget(); err != nil {
+		return err
 	}
 	in := bufio.NewReaderSize(file, exportfile.DetectBytes)
 	if first, err := in.Peek(exportfile.DetectBytes); err != nil && !errors.Is(err, io.EOF) {
-		return "", err
+		return err
 	} else if exportfile.Detect(first) {
-		return "", errors.New("the file is an export, which names its own kinds: import it without a kind")
+		return errors.New("the file is an export, which names its own kinds: import it without a kind")
 	}
 	r, err := tablefile.Open(in, t.target, t.options.Table)
 	if err != nil {
-		return "", t.refuseFaults(err)
+		return t.refuseFaults(err)
 	}
 	t.setOf = make(map[string]int)
 	var key, value []byte
@@ -104,28 +115,28 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) (str
 			if t.head.Preview.Notes = append(t.head.Preview.Notes, r.Notes()...); t.lines == 0 && t.options.Actor != "" && t.target.Rows == nil {
 				t.head.Preview.refuse(0, actor{}, "the file has no line with a value: to clear fields, add a column with the key, and name only the kind")
 			}
-			return t.kind.Identity, nil
+			return nil
 		} else if err != nil {
 			if err := t.refuseFaults(err); err != nil {
-				return "", err
+				return err
 			}
 			continue
 		}
 		set, err := t.fieldSet(record)
 		if err != nil {
-			return "", err
+			return err
 		}
 		key = append(appendName(key[:0], t.kind.Identity, record.Key), record.RowKey...)
 		value = append(binary.AppendUvarint(binary.AppendUvarint(value[:0], uint64(record.Line)), uint64(set)), record.Value...)
 		if err := errors.Join(to.Add(key, value), ctx.Err()); err != nil {
-			return "", err
+			return err
 		}
 		if t.lines++; t.lines%reportLines == 0 {
 			t.report("reading", t.lines, 0)
 		}
 	}
 	t.head.Preview.note("The check has stopped after %d refusals.", maxRefusals)
-	return "", nil
+	return nil
 }
 
 // refuseFaults adds the faults of the file in an error to the preview. It returns any other error.
@@ -393,7 +404,7 @@ func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) 
 		}
 		return p.addRow(last, &statev1.ImportedRow{Value: bytes.Clone(in.rest)}, line)
 	})
-	p.preview.note("Each line is one call of %s, with all its effects. Only this machine remembers the file, and refuses it a second time. "+
+	p.preview.note("Each line is one call of %s, with all its effects. Only this machine remembers the file, so that no line is called twice. "+
 		"An edited file is a new import, which calls all its lines.", t.options.Call)
 	if err != nil || last == nil {
 		return err

@@ -71,16 +71,17 @@ func (d *Due) Warning() []string {
 	if len(d.lines) == 0 {
 		return nil
 	}
-	lines := []string{"This work runs at once after the release, and may have run since the export. A process that it starts gets NEW keys " +
-		"for its steps, so a provider does not recognize a repeated payment:"}
+	lines := []string{"This work runs at once after the release. What is from the export may have run since. A process that it starts gets " +
+		"NEW keys for its steps, so a provider does not recognize a repeated payment:"}
 	all := slices.SortedFunc(maps.Keys(d.lines), func(a, b dueMethod) int { return cmp.Or(cmp.Compare(a.sort, b.sort), cmp.Compare(a.name, b.name)) })
 	for i, m := range all {
-		what, advice := "messages", "No command removes one message: remove its line from the file, and import that."
+		what, advice := "messages", "No command removes one message. If it is in the file, remove its line, and import that."
 		switch m.sort {
 		case adminv1.DueWork_SORT_TIMER:
 			what, advice = "due timers", "While its actor is held, leave out the call of a timer with: cajun timers skip KIND/KEY TIMER"
 		case adminv1.DueWork_SORT_QUEUED:
-			what, advice = "elements of queues", "While their actor is held, remove the elements with: cajun queues clear KIND/KEY METHOD"
+			what, advice = "elements of queues", "Stop their senders before the import, because this removes all elements, also new ones: "+
+				"cajun queues clear KIND/KEY METHOD"
 		case adminv1.DueWork_SORT_PROCESS:
 			what, advice = "processes", "These keep their own keys. If one has yet to start another process, stop it with: cajun processes cancel KIND/KEY METHOD"
 		}

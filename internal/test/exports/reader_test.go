@@ -117,7 +117,7 @@ func TestOtherDeclarations(t *testing.T) {
 		{"BoxState", "would be read as other values", func(f *descriptorpb.FieldDescriptorProto) {
 			f.Type = descriptorpb.FieldDescriptorProto_TYPE_SINT64.Enum()
 		}},
-		{"BoxRows", "has no collection log = 1", func(f *descriptorpb.FieldDescriptorProto) { f.Number = new(int32(9)) }},
+		{"BoxRows", "under the old number", func(f *descriptorpb.FieldDescriptorProto) { f.Number = new(int32(9)) }},
 		{"Order", "under the old number", func(f *descriptorpb.FieldDescriptorProto) { f.Number = new(int32(9)) }},
 	} {
 		changed := protodesc.ToFileDescriptorProto(boxesv1.File_boxes_v1_boxes_proto)

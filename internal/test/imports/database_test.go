@@ -91,7 +91,56 @@ func TestRehearsalOnACopySkipsNothing(t *testing.T) {
 		}
 		w.wantCents("acme/1", 1)
 		w.wantCents("acme/2", 2)
-		w.refused(calls, call, "already given", "rehearsal", "at 2000-")
+		w.fails(calls, call, "nothing was called")
+		w.wantCents("acme/1", 1)
+	})
+}
+
+// Production has got a part of the file. The rest is tried on a copy first, which ends the import for this machine.
+func TestImportThatHasEndedOnACopyGoesOn(t *testing.T) {
+	test(t, func(w *world) {
+		const actors = 2400 // more than are in flight
+		file, o := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), actors), bulk.Options{Kind: kind, Call: "Run"}
+		w.interrupt(file, o, "writing")
+		production := w.node
+		w.useCopy()
+		w.apply(file, o)
+		w.node = production
+		if r := w.apply(file, o); r.Calls != actors || r.Earlier == 0 || r.Earlier == actors {
+			w.Errorf("the rest gives %+v", r)
+		}
+		for i := 1; i <= actors; i += 20 {
+			w.wantCents(fmt.Sprint("acme/", i), 1)
+		}
+	})
+}
+
+// The keys have the age of the first import, however often it is repeated.
+func TestCompleteCallsAreNotRepeatedAfterADay(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := w.interruptedCall()
+		w.apply(file, o)
+		for range 2 {
+			w.fails(file, o, "nothing was called")
+			for i := range 3 {
+				w.cluster.Kill(i)
+			}
+			time.Sleep(11 * time.Hour)
+			for i := range 3 {
+				w.cluster.Restart(i)
+			}
+			w.node = w.cluster.Node(0)
+		}
+		w.refused(file, o, "already given", "at 2000-", "--again")
+	})
+}
+
+func TestRepairThatHasEndedOnACopyIsNamed(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := "key,cents\nacme/1,1\n", bulk.Options{Kind: kind, Replace: true}
+		w.beginOnly(file, o)
+		w.apply(file, o)
+		w.wantTexts(fmt.Sprint(w.check(file, o).Preview().Notes), "has come to its end", "begins anew")
 	})
 }
 

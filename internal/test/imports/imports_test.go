@@ -225,7 +225,8 @@ func TestCallsOnceAfterInterruption(t *testing.T) {
 		for i := 1; i <= actors; i += 20 {
 			w.wantCents(fmt.Sprint("acme/", i), 1)
 		}
-		w.refused(file, o, "--again")
+		w.fails(file, o, "nothing was called", "--again")
+		w.wantCents("acme/1", 1)
 	})
 }
 

@@ -85,6 +85,15 @@ func TestOtherFlagsRepeatNoCalls(t *testing.T) {
 	})
 }
 
+// A flag that an error has asked for must not begin the repair anew, because that would overwrite the changes since the kill.
+func TestOtherFlagsRepeatNoRepair(t *testing.T) {
+	test(t, func(w *world) {
+		file := "key,cents\nacme/1,1\n"
+		w.beginOnly(file, bulk.Options{Kind: kind, Replace: true})
+		w.refused(file, bulk.Options{Kind: kind, Replace: true, Hidden: true}, "other flags")
+	})
+}
+
 func TestLateAnswerRepeatsNoCalls(t *testing.T) {
 	test(t, func(w *world) {
 		m := w.check(w.interruptedCall())
@@ -119,4 +128,30 @@ func TestRestoreGoesOnOnlyWhileClosed(t *testing.T) {
 			w.wantCents("acme/2", 100)
 		})
 	}
+}
+
+// The key of an ordinary call keeps no refusal of a unique value.
+func TestRestCallsNoRefusedLineAgain(t *testing.T) {
+	test(t, func(w *world) {
+		digit := func(n int64, number string) tenants.Function {
+			return func(_ context.Context, i *tenants.Invoice) error {
+				i.State.Cents, i.State.Number = i.State.GetCents()*10+n, number
+				return nil
+			}
+		}
+		w.do("acme/9", digit(0, "A"))
+		file := fmt.Sprintf("key,function\nacme/1,%d\nacme/1,%d\n", w.Request(digit(1, "A")).GetFunction(), w.Request(digit(2, "B")).GetFunction())
+		o, killed := bulk.Options{Kind: kind, Call: "Run"}, w.TempDir()
+		o.Progress = func(p bulk.Progress) {
+			if p.Phase == "writing" && os.CopyFS(killed, os.DirFS(w.folder)) != nil {
+				w.Error("the folder cannot be copied")
+			}
+		}
+		w.fails(file, o)
+		w.wantCents("acme/1", 2)
+		w.do("acme/9", digit(0, "C"))
+		w.folder, o.Progress = killed, nil
+		w.fails(file, o, "line 2")
+		w.wantCents("acme/1", 2)
+	})
 }

@@ -75,6 +75,21 @@ func TestErasureKeepsTheLedger(t *testing.T) {
 	})
 }
 
+// An empty list of warnings must mean that the person is gone.
+func TestErasureWarnsOfWhatItCannotSee(t *testing.T) {
+	inWorld(t, func(w *world) {
+		entry := &historyv1.Entry{Number: 1, Method: "Old", Changes: []*historyv1.Change{{Field: "fax", New: new(`"1"`)}}}
+		a := only("7", &statev1.ImportStep{Action: statev1.ImportStep_ACTION_CREATE, State: []byte("\xfa\x07\x011"), // the removed field 127
+			Rows: []*statev1.ImportedRow{{Collection: rowspec.HistoryNumber, Key: []byte(rowspec.Encode(int64(1))), Value: must(proto.Marshal(entry))}}})
+		a.Kind = accounts
+		w.write(a)
+		reply := must(operator.EraseHistory(w.ctx, w.api, accounts, "7", []string{"owner", "pin", "fax"}))
+		if !slices.Equal(reply.GetStillSet(), []string{"pin", "fax"}) {
+			w.Errorf("the reply is %v", reply)
+		}
+	})
+}
+
 // TestErasureWithoutTheOption erases a field that no schema has from a kind whose program keeps no history any more.
 func TestErasureWithoutTheOption(t *testing.T) {
 	inWorld(t, func(w *world) {

@@ -50,9 +50,7 @@ func (catalog) Imports() feature {
 			}
 			defer busy.Delete(key)
 			err := faults.Pick(c.Rand, c.restore, c.repair, erase)(ctx, key)
-			w.locked(func() {
-				w.expect(importsEnd, err == nil || errors.Is(err, importer.ErrIncomplete) && (says(err, " is full") || says(err, "overloaded")), "%s: %v", key, err)
-			})
+			w.locked(func() { w.expect(importsEnd, err == nil, "%s: %v", key, err) })
 		})
 		w.store.observers = append(w.store.observers, func(c state.Commit, now moment) {
 			key, s := c.Actor.Key, w.store.states[c.Actor.Key]
@@ -117,9 +115,6 @@ func callLines(ctx context.Context, c *client) {
 		latest := map[string]moment{}
 		for i, q := range lines {
 			q.ended = w.note("end of request", q.began)
-			if w.lackedRoom > q.began {
-				continue
-			}
 			if r := q.effect(); slices.ContainsFunc(result.Problems, func(p importer.Problem) bool { return p.Line == int64(i+2) }) {
 				w.expect(linesRunOnce, r == nil && len(q.runs) > 0, "%v is listed in %v", q, result.Problems)
 			} else if w.expect(linesRunOnce, r != nil && r.id > latest[q.to], "%v has no effect after run %v", q, latest[q.to]) {

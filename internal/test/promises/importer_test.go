@@ -86,18 +86,7 @@ func (c console) PrepareImport(ctx context.Context, r *adminv1.PrepareImportRequ
 }
 
 func (c console) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*adminv1.CallEachResponse, error) {
-	return interrupt(ctx, c.lasts, c.callEach, r)
-}
-
-// callEach notes when overload or a full store has failed a line for good. Such a line may be stored already, or run behind later ones.
-func (c console) callEach(ctx context.Context, r *adminv1.CallEachRequest) (*adminv1.CallEachResponse, error) {
-	reply, err := serviceOf(c.client.node()).CallEach(ctx, r)
-	for _, result := range reply.GetResults() {
-		if w, f := c.client.w, result.GetFailure(); !f.GetIsTransient() && connect.Code(f.GetCode()) == connect.CodeResourceExhausted {
-			w.locked(func() { w.lackedRoom = w.note("a line fails:", f) })
-		}
-	}
-	return reply, err
+	return interrupt(ctx, c.lasts, serviceOf(c.client.node()).CallEach, r)
 }
 
 // Import keeps a cell closed that the importer would only hold. A restore would undo the calls in between, and the checks allow no loss.

@@ -50,8 +50,6 @@ type world struct {
 	turns  sync.Map
 	// holds has the times in which operators may have held each cell.
 	holds map[string][]*hold
-	// lackedRoom is the latest moment at which overload or a full store has failed a line of an import.
-	lackedRoom moment
 	// newFolder returns a folder that is removed after the history.
 	newFolder func() string
 	// disturb causes faults until its context ends. It is nil in a calm history.

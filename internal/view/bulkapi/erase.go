@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/cajun-go/cajun/internal/base/rowspec"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	"github.com/cajun-go/cajun/internal/base/column"
@@ -65,7 +66,7 @@ func (s *Service) EraseHistory(ctx context.Context, r *adminv1.EraseHistoryReque
 		return nil, err
 	}
 	for i := 0; i < len(paths) && reply.GetNext() == 0; i++ {
-		if slices.ContainsFunc(paths[i], func(p *adminv1.ErasedPath) bool { return k.hasValue(has, p.GetNames()) }) {
+		if k.mayHaveValue(has, paths[i]) {
 			reply.StillSet = append(reply.StillSet, r.GetFields()[i])
 		}
 	}
@@ -127,37 +128,57 @@ func (s *Service) isInHistory(ctx context.Context, id state.Actor, h collection.
 	}
 }
 
-// hasValue reports whether the state has a value in a field that is not hidden, or whether the field belongs to a live collection.
-func (k *kind) hasValue(has journal.Contents, names []string) bool {
-	for _, spec := range k.collections {
-		if _, isLive := has.Headers.Live(spec.Number); isLive && spec.Name == names[0] && !column.IsHidden(spec.Field) {
+// mayHaveValue reports whether the state or the rows may have a value in a field with these paths. It does not look at a hidden field,
+// because the answer would tell something about its value.
+func (k *kind) mayHaveValue(has journal.Contents, paths []*adminv1.ErasedPath) bool {
+	var m protoreflect.Message
+	if k.state != nil {
+		if m = patch.TypeOf(k.state).New(); proto.Unmarshal(has.State, m.Interface()) != nil {
 			return true
 		}
 	}
-	if k.state == nil {
-		return false
+	isDeclared := false
+	for _, p := range paths {
+		for _, spec := range k.collections {
+			if _, isLive := has.Headers.Live(spec.Number); spec.Name == p.GetNames()[0] {
+				if isDeclared = true; isLive || column.IsHidden(spec.Field) {
+					return true
+				}
+			}
+		}
+		if m != nil && m.Descriptor().Fields().ByTextName(p.GetNames()[0]) != nil {
+			if isDeclared = true; mayBeSet(m, p.GetNames()) {
+				return true
+			}
+		}
 	}
-	m := patch.TypeOf(k.state).New()
-	return proto.Unmarshal(has.State, m.Interface()) == nil && isSet(m, names)
+	isRemoved := func(h collection.Header) bool {
+		return !h.IsDropped && h.Number() < rowspec.HistoryNumber && k.collections[h.Number()] == nil
+	}
+	return !isDeclared && (m != nil && len(m.GetUnknown()) > 0 || slices.ContainsFunc(has.Headers, isRemoved))
 }
 
-func isSet(m protoreflect.Message, names []string) (is bool) {
+func mayBeSet(m protoreflect.Message, names []string) (is bool) {
 	f := m.Descriptor().Fields().ByTextName(names[0])
 	switch {
-	case f == nil || !m.Has(f) || column.IsHidden(f):
+	case f == nil:
+		return len(m.GetUnknown()) > 0
+	case column.IsHidden(f):
+		return true
+	case !m.Has(f):
 	case len(names) == 1:
 		return true
 	case f.IsMap():
 		for _, v := range m.Get(f).Map().Range {
-			is = is || len(names) > 2 && f.MapValue().Message() != nil && isSet(v.Message(), names[2:])
+			is = is || len(names) > 2 && f.MapValue().Message() != nil && mayBeSet(v.Message(), names[2:])
 		}
 	case f.Message() == nil:
 	case f.IsList():
 		for i := range m.Get(f).List().Len() {
-			is = is || isSet(m.Get(f).List().Get(i).Message(), names[1:])
+			is = is || mayBeSet(m.Get(f).List().Get(i).Message(), names[1:])
 		}
 	default:
-		return isSet(m.Get(f).Message(), names[1:])
+		return mayBeSet(m.Get(f).Message(), names[1:])
 	}
 	return is
 }

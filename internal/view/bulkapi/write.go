@@ -71,18 +71,19 @@ func (s *Service) callersWait() bool { return len(s.node.Actors.Lanes()) > 0 }
 
 // failureOf describes the error of a step or call. The answer of a handler is final, because its key keeps it.
 func failureOf(err error, runsHandler bool) *adminv1.BulkFailure {
-	f, code := rpc.HandlerError(err), connect.CodeOf(err)
+	code, text, limit := connect.CodeOf(err), err.Error(), cajunv1.Limit_LIMIT_UNSPECIFIED
+	if e := new(connect.Error); errors.As(err, &e) {
+		text, limit = e.Message(), rpc.ExceededIn(e.Details()).GetLimit()
+	}
 	isTransient := slices.Contains([]connect.Code{connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled, connect.CodeAborted}, code)
-	switch rpc.ExceededIn(f.Details).GetLimit() {
+	switch limit {
 	case cajunv1.Limit_LIMIT_OVERLOAD, cajunv1.Limit_LIMIT_MEMORY, cajunv1.Limit_LIMIT_MAILBOX, cajunv1.Limit_LIMIT_MESSAGES:
 		isTransient = true
+	case cajunv1.Limit_LIMIT_UNSPECIFIED: // a full store, for example, also fails the repeat of a call that is stored already
+		isTransient = isTransient || code == connect.CodeResourceExhausted
 	}
-	if runsHandler && rpc.OutcomeOf(err) == guarantee.Answered && !f.IsMemoryFull() {
+	if runsHandler && rpc.OutcomeOf(err) == guarantee.Answered && limit != cajunv1.Limit_LIMIT_MEMORY {
 		isTransient = false
-	}
-	text := err.Error()
-	if e := new(connect.Error); errors.As(err, &e) {
-		text = e.Message()
 	}
 	return &adminv1.BulkFailure{Code: uint32(code), Message: rpc.CleanText(text), IsTransient: isTransient}
 }
@@ -237,7 +238,7 @@ func (s *Service) call(ctx context.Context, m *schema.Method, c *adminv1.KeyedCa
 	if err := proto.Unmarshal(c.GetRequest(), request); err != nil {
 		return &adminv1.KeyedCallResult{Failure: failureOf(invalid("the request cannot be read: %v", err), false)}
 	}
-	reply, err := m.Call(dispatch.WithIdempotencyKey(ctx, c.GetCallKey()), s.node, c.GetKey(), request)
+	reply, err := m.Call(dispatch.WithIdempotencyKey(ctx, rpc.ImportedCall+c.GetCallKey()), s.node, c.GetKey(), request)
 	result := &adminv1.KeyedCallResult{IsRepeat: reply.Replayed}
 	if err != nil {
 		result.Failure = failureOf(err, true)

@@ -160,7 +160,7 @@ func (f *importFlags) run(s *session, args []string) (err error) {
 	}
 	result, err := checked.Apply(s.ctx)
 	report.Result = &result
-	printImportResult(people, result, cmp.Or(checked.Selection(), o.Kind))
+	printImportResult(people, result, cmp.Or(checked.Selection(), o.Kind), err == nil)
 	return err
 }
 
@@ -180,8 +180,7 @@ func (r *importReport) print(out io.Writer) error {
 
 func printImportPreview(out io.Writer, p importer.Preview, o importer.Options) {
 	if p.Continues {
-		fmt.Fprintf(out, "This continues an interrupted import of the file, which has finished at least %s. --again begins anew. Its preview was:\n\n",
-			plural(p.Done, "actor", "actors"))
+		fmt.Fprint(out, "This continues an interrupted import of the file. --again begins anew. Its preview was:\n\n")
 	}
 	one, many, changed := "actor", "actors", "replace"
 	if o.Kind != "" {
@@ -259,7 +258,7 @@ func printImportProblems(out io.Writer, title string, problems []importer.Proble
 	}
 }
 
-func printImportResult(out io.Writer, r importer.Result, selection string) {
+func printImportResult(out io.Writer, r importer.Result, selection string, isComplete bool) {
 	fmt.Fprintln(out)
 	atLeast := ""
 	if r.IsPartial {
@@ -267,7 +266,7 @@ func printImportResult(out io.Writer, r importer.Result, selection string) {
 	}
 	switch {
 	case r.Calls > 0 && r.Earlier > 0:
-		fmt.Fprintf(out, "Made %s%s, %d of them before the interruption.\n", atLeast, plural(r.Calls, "call", "calls"), r.Earlier)
+		fmt.Fprintf(out, "Made %s%s, %d of them in an earlier import of the file.\n", atLeast, plural(r.Calls, "call", "calls"), r.Earlier)
 	case r.Calls > 0:
 		fmt.Fprintf(out, "Made %s%s.\n", atLeast, plural(r.Calls, "call", "calls"))
 	case r.Earlier > 0:
@@ -281,7 +280,9 @@ func printImportResult(out io.Writer, r importer.Result, selection string) {
 			fmt.Fprintf(out, "Deleted %s%s.\n", atLeast, plural(r.Deleted, "actor", "actors"))
 		}
 	}
-	if r.Held > 0 {
+	if r.Held > 0 && !isComplete { // a release would give up a restore
+		fmt.Fprintf(out, "The work of %s is held. Do not release it before the import is complete.\n", plural(r.Held, "actor", "actors"))
+	} else if r.Held > 0 {
 		fmt.Fprintf(out, "The work of %s is held, such as that of %s. Look at it with cajun waiting and cajun show, and then run: cajun release %s\n",
 			plural(r.Held, "actor", "actors"), human.Clean(strings.Join(r.HeldActors, ", ")), human.Clean(selection))
 	}

@@ -99,6 +99,9 @@ func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
 	if r.GetElement() != 0 {
 		what = fmt.Sprintf("element %d of %s", r.GetElement(), what)
 	}
+	if c.change == adminv1.QueueChange_QUEUE_CHANGE_CLEAR && holdOf(s, r.GetKind(), r.GetKey()) != "" {
+		s.warn("warning: an import holds the actor, and it takes calls. So the queue may also have elements that are not from the file.")
+	}
 	reply := &adminv1.ChangeQueueResponse{Queue: q}
 	if r.GetElement() != 0 || c.change != adminv1.QueueChange_QUEUE_CHANGE_SKIP {
 		if reply, err = change(s, consent.Text("%s"+c.question, queueSentence(q), what), s.ChangeQueue, r); err != nil {

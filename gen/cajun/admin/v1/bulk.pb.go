@@ -1737,7 +1737,7 @@ type EraseHistoryResponse struct {
 	Erased uint64 `protobuf:"varint,1,opt,name=erased,proto3" json:"erased,omitempty"`
 	// The field after of the next request, or 0 at the end.
 	Next int64 `protobuf:"varint,2,opt,name=next,proto3" json:"next,omitempty"`
-	// At the end: the fields that the state still has a value in, or whose collections have rows. Hidden fields are left out.
+	// At the end: the fields in which the state or the rows may still have a value. A hidden field is always among them.
 	StillSet      []string `protobuf:"bytes,3,rep,name=still_set,json=stillSet,proto3" json:"still_set,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1,0 +1,85 @@
+package importer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// This file decides what an earlier import of the same file means for this one.
+
+// resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
+func (m *Import) resume() (bool, error) {
+	earlier, err := readLog(m.folder.path(logFile))
+	switch {
+	case m.options.Again:
+		if earlier != nil || err != nil {
+			m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one can then not be continued.")
+		}
+	case err != nil:
+		return false, fmt.Errorf("the progress of an earlier import of this file cannot be read: add --again to begin anew: %w", err)
+	case earlier == nil:
+	case earlier.isComplete:
+		return false, m.follow(earlier)
+	case earlier.isRecent() && earlier.head.Flags != m.head.Flags:
+		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
+			"flags to go on, also after a deployment. With --again, each line is written or called once more", earlier.origin())
+	case earlier.isRecent():
+		m.log, m.head = earlier, earlier.head
+		m.head.Preview.Continues = true
+		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.",
+			earlier.origin())
+		return true, nil
+	case m.options.Call != "":
+		return false, fmt.Errorf("an import of this file was interrupted %s, after at least %d calls. It cannot go on after a day: "+
+			"look in the actors which lines were called, and remove these from the file, or add --again to call all lines once more",
+			earlier.origin(), earlier.calls)
+	default:
+		m.head.Preview.note("An import of this file was interrupted %s. That is too long ago to go on, so this one begins anew.", earlier.origin())
+	}
+	return false, nil
+}
+
+// follow prepares an import behind a complete one. That may have ended on a copy of the database, so this cluster can have all, some or
+// none of its writes. Calls get the same keys again, so only the missing ones run.
+func (m *Import) follow(earlier *log) error {
+	switch {
+	case m.options.Call == "":
+		m.head.Preview.note("An interrupted import of this file has come to its end %s. This one begins anew, so it also overwrites what "+
+			"calls have changed since.", earlier.origin())
+	case !earlier.hasKeys() || earlier.head.Flags != m.head.Flags:
+		return fmt.Errorf("an import has already given this file to %s, %s. Only with the same flags, and within %.0f hours, can the actors "+
+			"tell which lines they have got. If this database has got none of them, add --again. It calls each line once more",
+			m.options.Call, earlier.origin(), maxPause.Hours())
+	default:
+		m.head.Run, m.head.Repeats = earlier.head.Run, earlier.began
+		m.head.Preview.note("An import has already given this file to %s, %s. This one calls only the lines that this database has not got, "+
+			"such as after a rehearsal on a copy.", m.options.Call, earlier.origin())
+	}
+	return nil
+}
+
+// hasInterrupted reports whether any import in a folder can go on.
+func hasInterrupted(root string) bool {
+	entries, _ := os.ReadDir(root) // openRoot has reported that
+	return slices.ContainsFunc(entries, func(e os.DirEntry) bool {
+		l, _ := readLog(filepath.Join(root, e.Name(), logFile))
+		return l != nil && l.isRecent()
+	})
+}
+
+// hashRest adds the rest of a file to its hash.
+func hashRest(ctx context.Context, hash io.Writer, file io.Reader) error {
+	for ctx.Err() == nil {
+		if _, err := io.CopyN(hash, file, 1<<20); errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+	return ctx.Err()
+}
