@@ -173,11 +173,13 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 
 // write makes the last steps or the calls of a batch.
 func (m *Import) write(ctx context.Context, batch []*planned, isRetry, mayRetry bool) (o outcome, err error) {
+	first := time.Now()
 	if !isRetry {
-		if err := m.log.begin(batch[0].at); err != nil {
+		if first, err = m.log.begin(batch[0].at); err != nil {
 			return o, err
 		}
 	}
+	ctx = withFirstAttempt(ctx, first)
 	var answers []answer
 	switch {
 	case m.head.Method != "":

@@ -81,6 +81,14 @@ func finishing[Q, R any](method func(context.Context, *Q) (*R, error)) func(cont
 	}
 }
 
+type firstAttempt struct{}
+
+// withFirstAttempt returns a context whose requests are refused when the actors may have forgotten the keys of an attempt. Each request
+// checks that by the wall clock, because the command can be suspended at any time.
+func withFirstAttempt(ctx context.Context, at time.Time) context.Context {
+	return context.WithValue(ctx, firstAttempt{}, at.Round(0))
+}
+
 // ask makes a request until it has an answer, or an error that a repeat does not change.
 func ask[Q, R any](ctx context.Context, c *client, method func(context.Context, *Q) (*R, error), request *Q) (*R, error) {
 	return askLonger(ctx, c, 0, method, request)
@@ -94,6 +102,8 @@ func askLonger[Q, R any](ctx context.Context, c *client, extra time.Duration, me
 		}
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
+		} else if first, ok := ctx.Value(firstAttempt{}).(time.Time); ok && time.Since(first) > maxRepeat {
+			return nil, errors.New("the first attempt was too long ago for the actors to recognize a repeat")
 		}
 		reply, err := once(ctx, requestTimeout+extra, method, request)
 		switch {

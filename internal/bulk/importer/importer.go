@@ -44,8 +44,8 @@ type Options struct {
 	Hidden          bool
 	// As is the new name of the home or the actor of an export, or nil.
 	As *adminv1.Selection `json:"-"`
-	// Again forgets an earlier import of the same file.
-	Again bool `json:"-"`
+	// Again forgets an earlier import of the same file. For a table, it is also one of the flags with which an import goes on.
+	Again bool `json:",omitempty"`
 	// Address is that of the console. A later import of the same file names it.
 	Address string `json:"-"`
 	// Folder has the folders of all imports. It is empty for one in the user's cache.
@@ -68,6 +68,14 @@ func (o Options) check() error {
 		return errors.New("--call excludes --replace, --update and --rows, because the method decides what is written")
 	}
 	return nil
+}
+
+// hash returns head.Flags. Again counts for a table, because such an import has other keys than the one that another database may have got.
+// A restore must be able to begin anew at any time.
+func (o Options) hash() string {
+	o.Again = o.Again && o.Kind != ""
+	flags, _ := json.Marshal(o) // it has only texts and numbers
+	return fmt.Sprintf("%x", sha256.Sum256(flags))
 }
 
 var (
@@ -154,12 +162,11 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 	unread := from.read(ctx, io.TeeReader(file, hash), lines)
 	isUnread := unread != nil || m.head.Preview.Refused > 0
 	if isUnread { // the plan of an interrupted import is still good if a deployment has renamed a column since
-		if o.Again || ctx.Err() != nil || !hasInterrupted(root) || hashRest(ctx, hash, file) != nil {
+		if ctx.Err() != nil || !hasInterrupted(root) || hashRest(ctx, hash, file) != nil {
 			return orNil(m, unread)
 		}
 	}
-	flags, _ := json.Marshal(o) // it has only texts and numbers
-	m.head.Flags = fmt.Sprintf("%x", sha256.Sum256(flags))
+	m.head.Flags = o.hash()
 	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)
 	if m.folder, err = lockFolder(root, fmt.Sprintf("%.16x", sha256.Sum256(hash.Sum(settings)))); err != nil {
 		return nil, err

@@ -167,7 +167,7 @@ func (l *log) openAt(path string) (err error) {
 func (l *log) add(e entry) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	e.At = time.Now()
+	e.At = time.Now().Round(0) // the monotonic clock stands still while the machine sleeps
 	line, err := json.Marshal(e)
 	if err != nil {
 		return err
@@ -182,17 +182,15 @@ func (l *log) add(e entry) error {
 	return nil
 }
 
-// begin notes that a batch is sent. It refuses one whose actors may have forgotten an earlier attempt.
-func (l *log) begin(batch place) error {
+// begin notes that a batch is sent. It returns the time of its first attempt.
+func (l *log) begin(batch place) (time.Time, error) {
 	l.mu.Lock()
 	first := cmp.Or(l.head.Repeats, l.sent[batch])
 	l.mu.Unlock()
 	if first.IsZero() {
-		return l.add(entry{Begins: &batch})
-	} else if time.Since(first) > maxRepeat {
-		return errors.New("the interrupted import was too long ago for the actors to recognize its steps")
+		return time.Now(), l.add(entry{Begins: &batch})
 	}
-	return nil
+	return first, nil
 }
 
 // mayHaveMoved reports whether a command may have run on another database than the preview. That is so unless each further command

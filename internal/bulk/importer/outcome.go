@@ -94,13 +94,16 @@ func bringsData(step *statev1.ImportStep) bool {
 
 // stopped returns the error of an import that has not sent all steps.
 func (m *Import) stopped(o outcome, reason error) error {
-	advice := ""
+	same, advice := "the same file", ""
+	if m.options.Again && m.options.Kind == "" {
+		same += ", but without --again,"
+	}
 	if m.head.Restores != nil {
 		advice = ". Until then, the other actors refuse calls or hold their work" + m.releaseAdvice()
 	}
-	return fmt.Errorf("the import has stopped after %d of %d actors, and more may be written: %w. Run the same command with the same file "+
+	return fmt.Errorf("the import has stopped after %d of %d actors, and more may be written: %w. Run the same command with %s "+
 		"before %s, and it goes on. Do not cut the file, because that would be a new import%s", max(o.finished, m.log.actors),
-		m.head.Planned+m.log.late, reason, m.log.began.Add(maxPause).Format(time.RFC3339), advice)
+		m.head.Planned+m.log.late, reason, same, m.log.began.Add(maxPause).Format(time.RFC3339), advice)
 }
 
 func (m *Import) releaseAdvice() string {

@@ -15,8 +15,9 @@ import (
 // resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
 func (m *Import) resume() (bool, error) {
 	earlier, err := readLog(m.folder.path(logFile))
+	isSame := earlier != nil && earlier.isRecent() && earlier.head.Flags == m.head.Flags
 	switch {
-	case m.options.Again:
+	case m.options.Again && (!isSame || m.options.Kind == ""):
 		if earlier != nil || err != nil {
 			m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one can then not be continued.")
 		}
@@ -25,14 +26,20 @@ func (m *Import) resume() (bool, error) {
 	case earlier == nil:
 	case earlier.isComplete:
 		return false, m.follow(earlier)
-	case earlier.isRecent() && earlier.head.Flags != m.head.Flags:
+	case earlier.isRecent() && !isSame:
 		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
-			"flags to go on, also after a deployment. With --again, each line is written or called once more", earlier.origin())
-	case earlier.isRecent():
+			"flags to go on, also after a deployment, and with --again if it had that. Otherwise, --again writes or calls each line once more",
+			earlier.origin())
+	case isSame:
 		m.log, m.head = earlier, earlier.head
 		m.head.Preview.Continues = true
 		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.",
 			earlier.origin())
+		if m.options.Again {
+			m.head.Preview.note("It had --again, too. To begin anew once more, let it end first, or remove %s.", m.folder.name)
+		} else {
+			m.head.Preview.note("To begin anew instead, add --again.")
+		}
 		return true, nil
 	case m.options.Call != "":
 		return false, fmt.Errorf("an import of this file was interrupted %s, after at least %d calls. It cannot go on after a day: "+
@@ -52,8 +59,9 @@ func (m *Import) follow(earlier *log) error {
 		m.head.Preview.note("An interrupted import of this file has come to its end %s. This one begins anew, so it also overwrites what "+
 			"calls have changed since.", earlier.origin())
 	case !earlier.hasKeys() || earlier.head.Flags != m.head.Flags:
-		return fmt.Errorf("an import has already given this file to %s, %s. Only with the same flags, and within %.0f hours, can the actors "+
-			"tell which lines they have got. If this database has got none of them, add --again. It calls each line once more",
+		return fmt.Errorf("an import has already given this file to %s, %s. Only with the same flags, without --again, and within %.0f "+
+			"hours, can the actors tell which lines they have got. If this database has got none of them, add --again. It calls each line "+
+			"once more",
 			m.options.Call, earlier.origin(), maxPause.Hours())
 	default:
 		m.head.Run, m.head.Repeats = earlier.head.Run, earlier.began

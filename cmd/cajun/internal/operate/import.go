@@ -180,7 +180,7 @@ func (r *importReport) print(out io.Writer) error {
 
 func printImportPreview(out io.Writer, p importer.Preview, o importer.Options) {
 	if p.Continues {
-		fmt.Fprint(out, "This continues an interrupted import of the file. --again begins anew. Its preview was:\n\n")
+		fmt.Fprint(out, "This continues an interrupted import of the file. Its preview was:\n\n")
 	}
 	one, many, changed := "actor", "actors", "replace"
 	if o.Kind != "" {

@@ -1,0 +1,108 @@
+package imports
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/bulk"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/view/bulkapi"
+	"github.com/cajun-go/cajun/runtime/engine"
+)
+
+// This file has the sequences in which an import could lose the keys of its calls.
+
+// After a kill, the operator runs the same command, which has --again.
+func TestKilledNewBeginningGoesOn(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := w.interruptedCall()
+		w.apply(file, o)
+		o.Again = true
+		w.killAt(file, o, "writing")
+		w.apply(file, o)
+		w.wantCents("acme/1", 2)
+
+		file, o = "key,cents\nacme/2,2\n", bulk.Options{Kind: kind, Replace: true, Again: true}
+		w.killAt(file, o, "writing")
+		w.do("acme/2", tenants.Add(10))
+		w.apply(file, o)
+		w.wantCents("acme/2", 12)
+	})
+}
+
+// Production has got the line with other keys than the copy.
+func TestNewBeginningOnACopyRepeatsNoCallInProduction(t *testing.T) {
+	for _, isKilled := range []bool{false, true} {
+		test(t, func(w *world) {
+			file, o := w.interruptedCall()
+			w.killAt(file, o, "writing")
+			production, again := w.node, o
+			w.useCopy()
+			if again.Again = true; isKilled {
+				w.killAt(file, again, "writing")
+			} else {
+				w.apply(file, again)
+			}
+			w.node = production
+			w.refused(file, o, "--again")
+			w.wantCents("acme/1", 1)
+		})
+	}
+}
+
+func TestStoppedRestoreAdvisesNoNewBeginning(t *testing.T) {
+	test(t, func(w *world) {
+		w.do("acme/1", tenants.Add(1))
+		ctx, cancel := context.WithCancel(w.Context())
+		cancel()
+		_, err := w.check(w.export(true), bulk.Options{Hidden: true, As: bulk.Home("tenant", "copy"), Again: true}).Apply(ctx)
+		w.wantTexts(fmt.Sprint(err), "without --again")
+	})
+}
+
+// suspended loses the answer to the last call of the first request. The command then stands still for more than a day.
+type suspended struct {
+	*bulkapi.Service
+	w       *world
+	isAwake bool
+}
+
+func (s *suspended) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*adminv1.CallEachResponse, error) {
+	reply, err := s.Service.CallEach(ctx, r)
+	if err != nil || s.isAwake {
+		return reply, err
+	}
+	reply.Results[len(reply.GetResults())-1].Failure = &adminv1.BulkFailure{IsTransient: true}
+	for i := range 3 {
+		s.w.cluster.Kill(i)
+	}
+	time.Sleep(60 * time.Hour)
+	for i := range 3 {
+		s.w.cluster.Restart(i)
+	}
+	s.w.node = s.w.cluster.Node(0)
+	s.w.wantCents("acme/2", 1)
+	time.Sleep(time.Minute)
+	s.Service, s.isAwake = bulkapi.New(engine.InspectorOf(s.w.node.Runtime())), true
+	return reply, nil
+}
+
+func TestSuspendedCommandRepeatsNoForgottenCall(t *testing.T) {
+	test(t, func(w *world) {
+		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), 2)
+		service := &suspended{Service: bulkapi.New(engine.InspectorOf(w.node.Runtime())), w: w}
+		m, err := importer.Check(w.Context(), service, strings.NewReader(file), importer.Options{Kind: kind, Call: "Run", Folder: w.folder})
+		if err != nil {
+			w.Fatal(err)
+		}
+		defer m.Close()
+		_, err = m.Apply(w.Context())
+		w.wantTexts(fmt.Sprint(err), "too long ago")
+		w.wantCents("acme/2", 1)
+	})
+}
