@@ -23,6 +23,10 @@ const lastTry = 400 * time.Millisecond
 // sendResult sends the result of a turn, or runs the turn again. It returns true if the caller has to wait for that.
 func (c *call) sendResult(r rpc.Result) (waits bool) {
 	a := c.activation
+	if c.mustKeep(r.Fail) {
+		c.storeFailure(r.Fail)
+		return true
+	}
 	if c.mustRetry(r) {
 		r.Fail = cmp.Or(c.endWaitForUpdate(r.Fail), r.Fail)
 	}
@@ -41,6 +45,21 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 		_ = a.durable.flush()
 	}
 	return waits
+}
+
+// mustKeep reports whether a failure, which may be nil, is the panic of a line of an import. Other keys keep no panic.
+func (c *call) mustKeep(f *rpc.Failure) bool {
+	return f != nil && f.Code == connect.CodeInternal && f.Outcome == guarantee.NotCommitted && !f.Final && !f.RetryTransaction &&
+		c.refusal == nil && c.transaction == nil && strings.HasPrefix(c.CallID.Key, rpc.ImportedCall) && c.isRemembered()
+}
+
+// storeFailure makes another attempt, which only stores the failure of this one as its reply.
+func (c *call) storeFailure(f *rpc.Failure) {
+	c.release().answerRepeats(rpc.Failed(turnIsRetried()))
+	c.turn.span.End(f.Code, f.Message)
+	next := c.nextAttempt()
+	next.refusal, f.Final = f, true
+	c.runAgain(next)
 }
 
 // holdReply keeps the result of a turn until its changes are stored. The result also waits for earlier turns that it may show.

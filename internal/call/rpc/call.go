@@ -151,6 +151,6 @@ func (t *Timing) Now() time.Time {
 // Remaining returns the time until the deadline of the call.
 func (t *Timing) Remaining() time.Duration { return t.Deadline.Sub(t.Now()) }
 
-// ImportedCall begins the idempotency key of a line of an import. Such a key also keeps the refusal of a unique field or a statement. Otherwise a
-// continued import would run the line behind later ones, although it has reported its failure.
+// ImportedCall begins the idempotency key of a line of an import. Such a key also keeps a panic, and the refusal of a unique field or a statement.
+// Otherwise a continued import would run the line behind later ones, although it has reported its failure.
 const ImportedCall = "cajun import "

@@ -4,12 +4,14 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -63,6 +65,32 @@ func TestStoppedRestoreAdvisesNoNewBeginning(t *testing.T) {
 		_, err := w.check(w.export(true), bulk.Options{Hidden: true, As: bulk.Home("tenant", "copy"), Again: true}).Apply(ctx)
 		w.wantTexts(fmt.Sprint(err), "without --again")
 	})
+}
+
+// The operator may have tried the line again from another file, after the panic was mended.
+func TestLineThatHasPanickedIsNotCalledAgain(t *testing.T) {
+	for _, isNested := range []bool{false, true} {
+		test(t, func(w *world) {
+			var isMended atomic.Bool
+			add := w.Request(tenants.Add(10))
+			faulty := w.Request(func(ctx context.Context, i *tenants.Invoice) (err error) {
+				if i.State.Cents++; isNested {
+					_, err = tenantsv1cajun.NewInvoicePid(i.Self, "beta/1").Run(ctx, add)
+				}
+				if !isMended.Load() {
+					panic("a bug")
+				}
+				return err
+			})
+			file := fmt.Sprintf("key,function\nacme/1,%d\nacme/1,%d\n", faulty.GetFunction(), add.GetFunction())
+			for range 2 {
+				w.fails(file, bulk.Options{Kind: kind, Call: "Run"}, "line 2", "panicked")
+				w.wantCents("acme/1", 10)
+				w.wantCents("beta/1", 0)
+				isMended.Store(true)
+			}
+		})
+	}
 }
 
 // suspended loses the answer to the last call of the first request. The command then stands still for more than a day.
