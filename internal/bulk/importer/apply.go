@@ -76,10 +76,7 @@ func (m *Import) begin() error {
 		return err
 	}
 	m.log = newLog()
-	if err := m.log.openAt(m.folder.path(logFile)); err != nil {
-		return err
-	}
-	return m.log.add(entry{Head: &m.head, Address: m.options.Address})
+	return m.log.create(m.folder.path(logFile), entry{Head: &m.head, Address: m.options.Address, Unexecuted: m.unexecuted})
 }
 
 // end lets Close remove the plan. The log of calls stays without its data, because a second import would repeat them. So does that of

@@ -26,6 +26,10 @@ func (m *Import) call(ctx context.Context, batch []*planned, result *Result) err
 		var calls []lineCall
 		for _, s := range steps {
 			for i, line := range s.lines {
+				if m.log.isUnexecuted(line) {
+					result.fail(line, s.actor, "it has failed before its handler in an earlier import of this file, so only another file calls it")
+					continue
+				}
 				key := fmt.Sprintf("%016x-%d", m.head.Run, line)
 				calls = append(calls, lineCall{line, &adminv1.KeyedCall{Key: s.key, Request: s.step.GetRows()[i].GetValue(), CallKey: key}})
 			}
@@ -62,6 +66,7 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) 
 			return errBadAnswer
 		}
 		var again []lineCall
+		var unexecuted []int64
 		var stuck error
 		isOverloaded := false
 		for i, got := range reply.GetResults() {
@@ -71,6 +76,9 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) 
 				again, stuck = append(again, open[i]), cmp.Or(stuck, notAnswered(of, failure, patience))
 				isOverloaded = isOverloaded || code == connect.CodeResourceExhausted
 			case failure != nil:
+				if got.GetIsNotExecuted() {
+					unexecuted = append(unexecuted, open[i].line)
+				}
 				result.fail(open[i].line, of, fmt.Sprintf("%s: %s", code, failure.GetMessage()))
 			default:
 				if result.Calls++; got.GetIsRepeat() && (m.head.Preview.Continues || !m.head.Repeats.IsZero()) {
@@ -78,9 +86,9 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) 
 				}
 			}
 		}
-		switch {
-		case len(again) == 0:
-			return nil
+		switch err := m.log.addUnexecuted(unexecuted); {
+		case err != nil || len(again) == 0:
+			return err
 		case len(again) < len(open):
 			progressed, attempt = time.Now(), 1
 		case time.Since(progressed) > patience:

@@ -92,6 +92,8 @@ type Import struct {
 	folder  *folder
 	head    head
 	log     *log
+	// unexecuted has those lines of the complete import that this one repeats. See entry.Unexecuted.
+	unexecuted []int64
 	// isUsed is true after Apply or Close.
 	isUsed bool
 }

@@ -7,7 +7,9 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
+	"slices"
 	"sync"
 	"time"
 )
@@ -46,6 +48,8 @@ type entry struct {
 	// Continues marks the begin of a further command. IsKnown marks that an actor has recognized a step of an earlier command.
 	Continues bool `json:",omitempty"`
 	IsKnown   bool `json:",omitempty"`
+	// Unexecuted has lines that have failed before their handlers, so no key remembers them. The operator may call them from another file.
+	Unexecuted []int64 `json:",omitempty"`
 	// Actors and Calls count what one command has finished so far.
 	Actors int64 `json:",omitempty"`
 	Calls  int64 `json:",omitempty"`
@@ -70,11 +74,13 @@ type log struct {
 	actors, calls, late int64
 	// sent has the first begin of each batch.
 	sent map[place]time.Time
+	// unexecuted has at most maxProblems lines, because a result lists no more.
+	unexecuted map[int64]bool
 	// isUnknown is true if the latest command continues the import, and has no entry with IsKnown. wasUnknown is that for any earlier one.
 	isUnknown, wasUnknown bool
 }
 
-func newLog() *log { return &log{sent: make(map[place]time.Time)} }
+func newLog() *log { return &log{sent: make(map[place]time.Time), unexecuted: make(map[int64]bool)} }
 
 // readLog returns nil if no import has begun to write.
 func readLog(path string) (*log, error) {
@@ -115,6 +121,9 @@ func (l *log) note(e entry) {
 	if e.Begins != nil && l.sent[*e.Begins].IsZero() {
 		l.sent[*e.Begins] = e.At
 	}
+	for _, line := range e.Unexecuted {
+		l.unexecuted[line] = true
+	}
 	if e.Continues {
 		l.wasUnknown, l.isUnknown = l.mayHaveMoved(), true
 	}
@@ -140,19 +149,10 @@ func (l *log) origin() string {
 // shrink replaces the log by one without data of the file.
 func (l *log) shrink(path string) error {
 	left := &head{Run: l.head.Run, Flags: l.head.Flags, Repeats: l.began}
-	line, err := json.Marshal(entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete, Calls: l.calls})
-	if err != nil {
-		return err
-	}
-	file, err := os.OpenFile(path+nextSuffix, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = file.Write(append(line, '\n'))
-	if err := errors.Join(err, file.Sync(), file.Close()); err != nil { // an empty log after a loss of power would let the calls run again
-		return err
-	}
-	return os.Rename(path+nextSuffix, path)
+	rest := newLog()
+	err := rest.create(path, entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete, Calls: l.calls,
+		Unexecuted: l.unexecutedLines()})
+	return errors.Join(err, rest.close())
 }
 
 // openAt prepares the log for further entries.
@@ -167,7 +167,7 @@ func (l *log) openAt(path string) (err error) {
 func (l *log) add(e entry) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	e.At = time.Now().Round(0) // the monotonic clock stands still while the machine sleeps
+	e.At = cmp.Or(e.At, time.Now().Round(0)) // the monotonic clock stands still while the machine sleeps
 	line, err := json.Marshal(e)
 	if err != nil {
 		return err
@@ -176,7 +176,7 @@ func (l *log) add(e entry) error {
 		return err
 	}
 	l.size += int64(len(line)) + 1
-	if l.note(e); e.Head != nil || e.Replaces || e.Continues { // no repeat makes up for their loss
+	if l.note(e); e.Head != nil || e.Replaces || e.Continues || e.Unexecuted != nil { // no repeat makes up for their loss
 		return l.file.Sync()
 	}
 	return nil
@@ -191,6 +191,39 @@ func (l *log) begin(batch place) (time.Time, error) {
 		return time.Now(), l.add(entry{Begins: &batch})
 	}
 	return first, nil
+}
+
+// addUnexecuted notes lines that have failed before their handlers.
+func (l *log) addUnexecuted(lines []int64) error {
+	l.mu.Lock()
+	lines = lines[:max(0, min(len(lines), maxProblems-len(l.unexecuted)))]
+	l.mu.Unlock()
+	if len(lines) == 0 {
+		return nil
+	}
+	return l.add(entry{Unexecuted: lines})
+}
+
+func (l *log) isUnexecuted(line int64) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.unexecuted[line]
+}
+
+func (l *log) unexecutedLines() []int64 { return slices.Sorted(maps.Keys(l.unexecuted)) }
+
+// create begins the file with its first entry. An earlier log stays until then, because the next import has to know of its calls.
+func (l *log) create(path string, first entry) error {
+	if err := l.openAt(path + nextSuffix); err != nil {
+		return err
+	}
+	if err := errors.Join(l.add(first), l.close()); err != nil {
+		return err
+	}
+	if err := os.Rename(path+nextSuffix, path); err != nil {
+		return err
+	}
+	return l.openAt(path)
 }
 
 // mayHaveMoved reports whether a command may have run on another database than the preview. That is so unless each further command

@@ -64,7 +64,7 @@ func (m *Import) follow(earlier *log) error {
 			"once more",
 			m.options.Call, earlier.origin(), maxPause.Hours())
 	default:
-		m.head.Run, m.head.Repeats = earlier.head.Run, earlier.began
+		m.head.Run, m.head.Repeats, m.unexecuted = earlier.head.Run, earlier.began, earlier.unexecutedLines()
 		m.head.Preview.note("An import has already given this file to %s, %s. This one calls only the lines that this database has not got, "+
 			"such as after a rehearsal on a copy.", m.options.Call, earlier.origin())
 	}

@@ -93,6 +93,20 @@ func TestLineThatHasPanickedIsNotCalledAgain(t *testing.T) {
 	}
 }
 
+// No key keeps a failure before the handler.
+func TestLineWhoseActorHasNotStartedIsNotCalledAgain(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := w.interruptedCall()
+		w.IsBroken.Store(true)
+		w.fails(file, o, "line 2", "broken")
+		w.IsBroken.Store(false)
+		for range 2 {
+			w.fails(file, o, "line 2", "another file")
+			w.wantCents("acme/1", 0)
+		}
+	})
+}
+
 // suspended loses the answer to the last call of the first request. The command then stands still for more than a day.
 type suspended struct {
 	*bulkapi.Service

@@ -138,7 +138,11 @@ func TestCheckOfManyRows(t *testing.T) {
 				w.write(linesStep("acme/1", insert, lines[i-99:]...))
 			}
 		}
-		for i, row := range w.check(linesStep("acme/1", insert, lines...)).GetRows() {
+		rows := w.check(linesStep("acme/1", insert, lines...)).GetRows()
+		if len(rows) != len(lines) {
+			w.Fatalf("the reply has %d rows", len(rows))
+		}
+		for i, row := range rows {
 			if row.GetExists() != (i < 1400) {
 				w.Fatalf("row %d has %v", i, row.GetOutcome())
 			}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -23,6 +24,9 @@ const Secret = "s3cret"
 
 // Program is what the actors of one test share.
 type Program struct {
+	// IsBroken lets the constructor of invoices fail.
+	IsBroken atomic.Bool
+
 	mu        sync.Mutex
 	functions []Function
 	steps     int
@@ -63,6 +67,9 @@ func Visitors() cajun.Option {
 }
 
 func (p *Program) newInvoice(self *cajun.Self, s *tenantsv1.InvoiceState) (*Invoice, error) {
+	if p.IsBroken.Load() {
+		return nil, errors.New("the constructor is broken")
+	}
 	if self.Kind() == beforev1cajun.InvoiceKind {
 		return &Invoice{tenantsv1cajun.InvoiceCollections(beforev1cajun.NewInvoiceCollections(self)), self, s, p}, nil
 	}

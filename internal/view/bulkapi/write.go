@@ -241,7 +241,7 @@ func (s *Service) call(ctx context.Context, m *schema.Method, c *adminv1.KeyedCa
 	reply, err := m.Call(dispatch.WithIdempotencyKey(ctx, rpc.ImportedCall+c.GetCallKey()), s.node, c.GetKey(), request)
 	result := &adminv1.KeyedCallResult{IsRepeat: reply.Replayed}
 	if err != nil {
-		result.Failure = failureOf(err, true)
+		result.Failure, result.IsNotExecuted = failureOf(err, true), rpc.OutcomeOf(err) == guarantee.NotExecuted
 	}
 	return result
 }

@@ -1612,7 +1612,9 @@ type KeyedCallResult struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Failure *BulkFailure           `protobuf:"bytes,1,opt,name=failure,proto3" json:"failure,omitempty"`
 	// An earlier request has made the call.
-	IsRepeat      bool `protobuf:"varint,2,opt,name=is_repeat,json=isRepeat,proto3" json:"is_repeat,omitempty"`
+	IsRepeat bool `protobuf:"varint,2,opt,name=is_repeat,json=isRepeat,proto3" json:"is_repeat,omitempty"`
+	// The call has failed before its handler, such as in the constructor of the actor. Its key has not kept that.
+	IsNotExecuted bool `protobuf:"varint,3,opt,name=is_not_executed,json=isNotExecuted,proto3" json:"is_not_executed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1657,6 +1659,13 @@ func (x *KeyedCallResult) GetFailure() *BulkFailure {
 func (x *KeyedCallResult) GetIsRepeat() bool {
 	if x != nil {
 		return x.IsRepeat
+	}
+	return false
+}
+
+func (x *KeyedCallResult) GetIsNotExecuted() bool {
+	if x != nil {
+		return x.IsNotExecuted
 	}
 	return false
 }
@@ -2034,10 +2043,11 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\arequest\x18\x02 \x01(\fB\x03\x80\x01\x01R\arequest\x12\x19\n" +
 	"\bcall_key\x18\x03 \x01(\tR\acallKey\"M\n" +
 	"\x10CallEachResponse\x129\n" +
-	"\aresults\x18\x01 \x03(\v2\x1f.cajun.admin.v1.KeyedCallResultR\aresults\"e\n" +
+	"\aresults\x18\x01 \x03(\v2\x1f.cajun.admin.v1.KeyedCallResultR\aresults\"\x8d\x01\n" +
 	"\x0fKeyedCallResult\x125\n" +
 	"\afailure\x18\x01 \x01(\v2\x1b.cajun.admin.v1.BulkFailureR\afailure\x12\x1b\n" +
-	"\tis_repeat\x18\x02 \x01(\bR\bisRepeat\"n\n" +
+	"\tis_repeat\x18\x02 \x01(\bR\bisRepeat\x12&\n" +
+	"\x0fis_not_executed\x18\x03 \x01(\bR\risNotExecuted\"n\n" +
 	"\x13EraseHistoryRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
