@@ -58,7 +58,7 @@ func methods(files []codeFile) (all []method) {
 			} else if !isProcess {
 				continue
 			}
-			if params := d.Type.Params.List; len(params) == 2 && d.Name.IsExported() && f.member(pointee(params[1].Type)) != "" {
+			if params := d.Type.Params.List; len(params) == 2 && d.Name.IsExported() && isImported(params[1].Type) {
 				if m.isHandler = f.member(params[0].Type) == "context.Context"; m.isHandler || isProcess {
 					m.ctx, m.request = firstName(params[0]), firstName(params[1])
 				}
@@ -97,6 +97,12 @@ func pointee(t ast.Expr) ast.Expr {
 		return pointer.X
 	}
 	return t
+}
+
+// isImported reports whether a type is of another package. The path of an import does not tell its name: shop/v1 is shopv1.
+func isImported(t ast.Expr) bool {
+	_, ok := generic(pointee(t)).(*ast.SelectorExpr)
+	return ok
 }
 
 func firstName(parameter *ast.Field) *ast.Ident {

@@ -3,6 +3,8 @@ package doctor
 import (
 	"fmt"
 	"go/ast"
+	"go/token"
+	"go/types"
 	"slices"
 	"strings"
 )
@@ -67,7 +69,7 @@ func homePids(p *project, options map[string]string) (pids []homePid) {
 				continue
 			}
 			m := method{codeFile: f, FuncDecl: d}
-			if params := d.Type.Params.List; len(params) == 2 && d.Recv != nil && d.Name.IsExported() && f.member(pointee(params[1].Type)) != "" {
+			if params := d.Type.Params.List; len(params) == 2 && d.Recv != nil && d.Name.IsExported() && isImported(params[1].Type) {
 				m.request = firstName(params[1])
 			}
 			for _, call := range calls(d.Body) {
@@ -95,6 +97,11 @@ func (m method) homeIn(key ast.Expr) (name ast.Expr, isJoined bool) {
 		switch called := m.member(call.Fun); {
 		case called == "path.Join":
 			return m.parts(call.Args[0])[0], true
+		case called == "strings.Join":
+			list, ok := resolve(m.Body, call.Args[0]).(*ast.CompositeLit)
+			if separator, _ := text(call.Args[1]); ok && len(list.Elts) > 1 && separator == "/" {
+				return m.parts(list.Elts[0])[0], true
+			}
 		case called == "fmt.Sprintf" && (strings.HasPrefix(format, "%s/") || strings.HasPrefix(format, "%v/")):
 			return m.parts(call.Args[1])[0], true
 		}
@@ -117,6 +124,9 @@ func (m method) chosen(p *project, e ast.Expr) string {
 		return ""
 	}
 	called := dotted(call.Fun)
+	if s, ok := call.Fun.(*ast.SelectorExpr); ok && strings.HasSuffix(dotted(resolve(m.Body, s.X)), ".URL.Query()") {
+		called = dotted(resolve(m.Body, s.X)) + "." + s.Sel.Name
+	}
 	parameter, _ := text(call.Args[0])
 	if slices.ContainsFunc([]string{".PathValue", ".FormValue", ".PostFormValue", ".URL.Query().", ".Header."}, func(source string) bool {
 		return strings.HasSuffix(strings.TrimSuffix(called, "Get"), source)
@@ -130,7 +140,12 @@ func (m method) chosen(p *project, e ast.Expr) string {
 func (pid homePid) checks(name ast.Expr) bool {
 	is := func(e ast.Expr) bool {
 		e = pid.parts(e)[0]
-		return e == name || dotted(e) != "" && dotted(e) == dotted(name) || isVariable(e, root(name))
+		return types.ExprString(e) == types.ExprString(name) || dotted(e) != "" && dotted(e) == dotted(name) || isVariable(e, root(name))
+	}
+	for n := range ast.Preorder(pid.Body) {
+		if n.Pos() < pid.call.Pos() && slices.ContainsFunc(compared(n), is) {
+			return true
+		}
 	}
 	return slices.ContainsFunc(calls(pid.Body), func(call *ast.CallExpr) bool {
 		called := pid.member(call.Fun)
@@ -138,4 +153,21 @@ func (pid homePid) checks(name ast.Expr) bool {
 			dotted(call.Fun) == "len" || strings.HasSuffix(calledName(call), "Pid") || len(call.Args) > 0 && pid.parts(call)[0] != call
 		return call.End() < pid.call.Pos() && !onlyUses && (slices.ContainsFunc(call.Args, is) || strings.HasPrefix(calledName(call), "Valid"))
 	})
+}
+
+// compared returns the values that a node compares with known ones. A test for "" or nil is no such comparison.
+func compared(n ast.Node) []ast.Expr {
+	switch n := n.(type) {
+	case *ast.SwitchStmt:
+		if n.Tag != nil {
+			return []ast.Expr{n.Tag}
+		}
+	case *ast.IndexExpr:
+		return []ast.Expr{n.Index}
+	case *ast.BinaryExpr:
+		if other := types.ExprString(n.Y); (n.Op == token.EQL || n.Op == token.NEQ) && other != `""` && other != "nil" {
+			return []ast.Expr{n.X, n.Y}
+		}
+	}
+	return nil
 }

@@ -97,14 +97,17 @@ func (m method) equalsRequest(e ast.Expr) bool {
 
 // mayChangeRequest reports whether a handler may change its request or the next one, also in a function that it calls.
 func (m method) mayChangeRequest() bool {
+	isRequest := func(e ast.Expr) bool {
+		return isVariable(e, m.request) || isVariable(resolve(m.Body, e), m.request) || strings.HasSuffix(dotted(resolve(m.Body, e)), ".Next")
+	}
 	isPart := func(e ast.Expr) bool {
-		return isVariable(root(e), m.request) || strings.Contains(dotted(e), ".Next.")
+		return root(e) != nil && isRequest(root(e)) || strings.Contains(dotted(e), ".Next.")
 	}
 	isWhole := func(e ast.Expr) bool {
 		if pointer, ok := e.(*ast.UnaryExpr); ok {
 			e = pointer.X
 		}
-		return isVariable(e, m.request) || strings.HasSuffix(dotted(e), ".Next") || m.typeOf(e) == dotted(pointee(m.Type.Results.List[0].Type))
+		return isRequest(e) || m.typeOf(e) == dotted(pointee(m.Type.Results.List[0].Type))
 	}
 	for n := range ast.Preorder(m.Body) {
 		changes := false

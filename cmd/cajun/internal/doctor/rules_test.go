@@ -89,6 +89,11 @@ func TestWaitsInHandlers(t *testing.T) {
 	}
 }
 
+func TestImportWithoutAlias(t *testing.T) {
+	const code = `import "x/gen/shop/v1"; func (s *shop) Read(ctx context.Context, r *shopv1.Request) error { time.Sleep(1)`
+	wantHint(t, code, handlerHints(t, code), "calls time.Sleep")
+}
+
 func TestLogs(t *testing.T) {
 	const (
 		stays, endless = "sets next to the request", "without a limit"
@@ -104,6 +109,10 @@ func TestLogs(t *testing.T) {
 		page + `r.After = last; return &pb.Reply{Next: r}, err`:                            "",
 		page + `advance(r, all); return &pb.Reply{Next: r}, err`:                           "",
 		page + `reply := &pb.Reply{Next: &pb.Request{After: r.After}}; reply.Next.After++`: "",
+		page + `reply := &pb.Reply{Next: r}; n := reply.Next; n.After = last`:              "",
+		page + `reply := &pb.Reply{Next: r}; n := reply.GetNext(); advance(n)`:             "",
+		page + `n := r; n.After++; return &pb.Reply{Next: r}, err`:                         "",
+		page + `reply := &pb.Reply{Next: r}; n := reply.Next; reply.Last = n.After`:        stays,
 		page + `reply := &pb.Reply{Next: r}; s.fill(reply)`:                                "",
 		page + `if len(all) == 0 { return &pb.Reply{Next: r}, err }` + next:                "",
 		page + `return &pb.Reply{Next: &pb.Request{Topic: r.Topic, After: last}}, err`:     "",
