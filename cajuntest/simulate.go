@@ -76,7 +76,8 @@ type simRun interface {
 }
 
 // Start starts this number of nodes with the options of the program, and returns a client. Call it once. It refuses options that
-// replace the stores, the link or the clock, or that start a server.
+// replace the stores, the link or the clock, or that start a server. It also refuses a lease above 19 s, unless the fault
+// "pause" is left out.
 func (s *Sim) Start(nodes int, program ...cajun.Option) *cajun.Node {
 	return s.run.Start(nodes, program)
 }
@@ -90,7 +91,8 @@ func (s *Sim) Go(name string, f func(ctx context.Context)) { s.run.Go(name, fals
 
 // Worker is Go for code that production starts again after a crash, such as the consumer of a message broker. A run may end f
 // after each of its calls of actors, of Atomically and of Outside, as with [runtime.Goexit], and call it again. f need not return:
-// Settle goes on when it does nothing any more, and its context ends with the run. So without work, f must wait for a channel, and not poll.
+// Settle goes on when it does nothing any more, and its context ends with the run. Without work, f waits for a channel, or polls with
+// [Sim.Sleep], which ends its goroutine at the end of the run.
 func (s *Sim) Worker(name string, f func(ctx context.Context)) { s.run.Go(name, true, f) }
 
 // Outside is one call of a fake service, such as a payment provider. It takes time, and calls effect at most once, before it returns.
@@ -112,7 +114,7 @@ func (s *Sim) Now() time.Time { return s.run.Now() }
 
 // Settle waits for the users, and lets d of the cluster's time pass. Then it gives retries five more minutes without a fault.
 // It ends the run as failed if there is a dead letter, or work that still fails. Check the results after it: there are no faults until
-// the next Go, Worker, Sleep or Settle, or a call at EXACTLY_ONCE of a method without NO_SIDE_EFFECTS. Only the goroutine
+// the next Go, Worker, Sleep or Settle, or a call of a method without NO_SIDE_EFFECTS. Only the goroutine
 // of the scenario may call it.
 func (s *Sim) Settle(d time.Duration) { s.run.Settle(d) }
 

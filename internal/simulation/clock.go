@@ -34,6 +34,8 @@ type clock struct {
 	// born is the begin of the bubble, began the end of Start, and latest the time of the latest event. jumped is the sum of the jumps.
 	born, began, latest time.Time
 	jumped              time.Duration
+	// latestNews is the time of the latest call of noteNews.
+	latestNews time.Time
 	// jumps counts these, and sleeps the calls of Sleep.
 	jumps, sleeps int
 	// bubble has the words with which stacks name the bubble.
@@ -48,6 +50,7 @@ type clock struct {
 
 // A sleeper waits for a time of the cluster.
 type sleeper struct {
+	user  *user
 	until time.Time
 	// timer ends the wait at the latest this long after that time, because some programs never rest.
 	timer *time.Timer
@@ -93,8 +96,14 @@ func (r *Run) Sleep(ctx context.Context, d time.Duration) {
 		r.Fatal("cajuntest: Sleep needs the context of a user or of the Sim: in handlers and steps, use time.Sleep")
 	}
 	o.exitIfCrashed()
-	o.act(func(*user) { r.sleeps++; r.resumeFaults() })
+	o.act(func(u *user) {
+		r.sleeps++
+		if d = u.beginRound(d); !u.isPolling() {
+			r.resumeFaults()
+		}
+	})
 	r.sleep(ctx, o.user, d, 0)
+	o.user.endRound()
 	if o.exitIfCrashed(); r.Failed() || r.Skipped() {
 		runtime.Goexit() // a loop that waits for a result would never end
 	}
@@ -103,7 +112,7 @@ func (r *Run) Sleep(ctx context.Context, d time.Duration) {
 // sleep lets d of the cluster's time pass. Then it waits until the run rests and nothing is due, but only for the grace.
 func (r *Run) sleep(ctx context.Context, u *user, d, grace time.Duration) {
 	d = max(d, 0)
-	s := &sleeper{until: r.Now().Add(d), grace: grace, woken: make(chan struct{})}
+	s := &sleeper{user: u, until: r.Now().Add(d), grace: grace, woken: make(chan struct{})}
 	if !r.hasStarted() || s.until.Year() > lastYear {
 		r.Fatalf("cajuntest: the time can pass only after Start, and until the year %d", lastYear)
 	}
@@ -147,7 +156,8 @@ func (r *Run) keepTime() {
 		due   []state.Actor
 		since time.Time
 	}
-	for isTidy := true; r.awaitSleeper() && r.poll(r.isResting); {
+	mayJump := func() bool { return r.isResting() && !r.hasOnlyPollers() }
+	for isTidy := true; r.awaitSleeper() && r.poll(mayJump); {
 		due, next, err := r.cluster.Due()
 		switch {
 		case err != nil:
@@ -191,7 +201,7 @@ func (r *Run) awaitSleeper() bool {
 // awaitDue gives the nodes some time for the work of an actor. It returns false if they never do it.
 func (r *Run) awaitDue(a state.Actor, since time.Time) bool {
 	r.mu.Lock()
-	waited := min(time.Since(since), time.Since(r.latest))
+	waited := min(time.Since(since), time.Since(r.latestProgress()))
 	if waited > userTime {
 		r.rollForward()
 	}

@@ -100,6 +100,7 @@ func (n *node) watch(ctx context.Context, name string, isStep bool, run func(con
 			defer r.mu.Unlock()
 			if delete(r.running, code); isStep {
 				r.latest = time.Now()
+				r.noteNews()
 			}
 		}()
 	}

@@ -56,11 +56,12 @@ func (r *Run) findHang() *failure {
 	case len(r.result.timeline) >= maxEvents:
 		r.result.isFinal = true
 		return &failure{"events", fmt.Sprintf("the run has had %d events, and %s has not returned. That is too long for a search: end the loop "+
-			"that the timeline shows, give its timer a longer period, or let less time pass", maxEvents, r.waitingNames())}
+			"that the timeline shows, give its timer or its Sleep a longer period, or let less time pass. A Worker that polls has to wait with "+
+			"Sleep of the Sim", maxEvents, r.waitingNames())}
 	case r.sleeps >= maxEvents:
 		r.result.isFinal = true
 		return &failure{"sleeps", fmt.Sprintf("the run has had %d calls of Sleep, and %s has not returned. A loop waits for something that does "+
-			"not happen, or needs longer pauses. A Worker without work has to wait for a channel", maxEvents, r.waitingNames())}
+			"not happen, or needs longer pauses", maxEvents, r.waitingNames())}
 	}
 	return nil
 }

@@ -143,11 +143,23 @@ func (r *Run) launch(isClient bool) *node {
 		defaults := cajun.Options(cajun.WithLogger(logger), cajun.WithLoggedKeys(), cajun.WithoutMetrics(), cajun.WithProcessReplay(false))
 		var err error
 		if n.number, err = r.cluster.Launch(isClient, cajun.Options(defaults, program, r.mode), last); err == nil {
+			r.checkLease(n)
 			return n
 		}
 		if attempt == launchAttempts || !r.hasStarted() || !sleep.For(r.ctx, time.Second) {
 			r.Fatalf("%s does not start: %v", n.name, err)
 		}
+	}
+}
+
+// checkLease refuses a node that cannot have the fault pause, because correct calls would miss their deadlines meanwhile.
+func (r *Run) checkLease(n *node) {
+	r.mu.Lock()
+	isLeftOut := slices.Contains(r.leftOut, faults.Pause)
+	r.mu.Unlock()
+	if longest := maxPaused - pauseMargin; n.lease > longest && !isLeftOut {
+		r.Fatalf("cajuntest: with a lease of %v, the search cannot try the fault pause, because calls would miss their deadlines: leave out "+
+			"WithLeaseTTL, or give it at most %v. To accept the risk of late requests, call LeaveOut(%q)", n.lease, longest, faults.Pause)
 	}
 }
 

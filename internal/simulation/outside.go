@@ -51,6 +51,11 @@ func (o *origin) callOutside(ctx context.Context, name string, effect func()) er
 	}
 	r.log(o.name, "outside: "+name, "outside")
 	r.exclusively(effect)
+	if o.user == nil || o.user.again == nil {
+		r.mu.Lock()
+		r.noteNews()
+		r.mu.Unlock()
+	}
 	if !sleep.For(ctx, back) {
 		return ctx.Err()
 	}

@@ -95,6 +95,7 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	}
 	r.result.done.faults = append(r.result.done.faults, hit)
 	r.note(line{who: o.name, text: "FAULT " + hit.String(), isFault: true})
+	r.noteNews() // a worker may have to try again
 	wait := o.strike(hit.kind)
 	r.mu.Unlock()
 	wait()

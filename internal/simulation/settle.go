@@ -11,7 +11,13 @@ func (r *Run) Settle(d time.Duration) {
 	if !r.hasStarted() {
 		r.Fatal("cajuntest: call Start before Settle")
 	}
-	r.main.act(func(u *user) { u.sleeps++; r.resumeFaults() })
+	r.main.act(func(u *user) {
+		u.sleeps++
+		r.resumeFaults()
+		for _, other := range r.users {
+			other.rounds = rounds{}
+		}
+	})
 	defer r.main.act(func(u *user) { u.sleeps-- })
 	r.settleUntil(func() bool { return !r.hasUser((*user).isBusy) })
 	r.sleep(r.ctx, r.main, d, userTime)
@@ -20,6 +26,9 @@ func (r *Run) Settle(d time.Duration) {
 	r.checkLeftovers(before)
 	waiting := ""
 	r.settleUntil(func() bool {
+		if !r.isSettled && r.hasUser(func(u *user) bool { return u.rounds.all > 0 && u.isAwake() }) {
+			return false // no check may see half of a round
+		}
 		if r.hasFaults, r.isSettled, r.covered = false, true, nil; r.hasUser(func(u *user) bool { return u.again == nil && !u.isBusy() }) {
 			waiting = r.waitingNames()
 		}
@@ -60,7 +69,7 @@ func (r *Run) awaitRetries() (before []failingTask) {
 		r.sleep(r.ctx, r.main, retryTime, userTime)
 		r.settleUntil(func() bool {
 			r.rollForward() // a user may wait for work that only the next program can do
-			return !r.hasUser(func(u *user) bool { return u.sleeps > 0 || u.calls > 0 || u.isAwake() })
+			return !r.hasUser(func(u *user) bool { return u.awaitsWork() || u.calls > 0 || u.isAwake() })
 		})
 		r.sleep(r.ctx, r.main, 0, userTime)
 	}

@@ -173,10 +173,12 @@ func (n *node) noteCommits(commits []state.Commit) {
 		// A commit lacks a large state that has not changed.
 		if encoded, err := journal.StateIn(state.Snapshot{Record: c.Record, Rows: c.Put}); err == nil && string(encoded) != before && kind.state != nil {
 			r.states[c.Actor] = string(encoded)
+			r.noteNews()
 			r.note(line{who: n.name, text: name + " is stored: " + decode(kind.state.New().Interface(), encoded), essence: "stored"})
 		}
 		for _, change := range c.Collections {
 			for _, text := range kind.describe(change) {
+				r.noteNews()
 				r.note(line{who: n.name, text: name + " " + text, essence: "rows"})
 			}
 		}

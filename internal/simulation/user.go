@@ -11,6 +11,9 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor"
@@ -55,6 +58,7 @@ type user struct {
 	active, evaluated time.Time
 	// calls counts its calls that wait, and sleeps its calls of Sleep.
 	calls, sleeps int
+	rounds        rounds
 }
 
 // isAwake reports whether the user may be about to do something, so that the time must not jump.
@@ -66,7 +70,7 @@ func (u *user) isAwake() bool {
 // a watch, a stream or a fake. One that waits in an unknown way may also be in time.Sleep, so it gets longer.
 func (u *user) isBusy() bool {
 	isUnknown := u.calls == 0 && u.evaluated.IsZero() && u.again == nil
-	return u.sleeps > 0 || u.isAwake() || isUnknown && time.Since(u.active) < sleepTime
+	return u.awaitsWork() || u.isAwake() || isUnknown && time.Since(u.active) < sleepTime
 }
 
 func (r *Run) newUser(name string) *user {
@@ -164,6 +168,7 @@ func (r *Run) waitingNames() string {
 func (r *Run) interceptUsers(next cajun.Invoker) cajun.Invoker {
 	return func(ctx context.Context, c cajun.Call, req proto.Message) (proto.Message, error) {
 		o := r.originOf(ctx)
+		isWrite := mayWrite(c)
 		if c.Method == rpc.TaskMethodName {
 			c.Method = "(Schedule, Cancel or the like)"
 		}
@@ -176,11 +181,12 @@ func (r *Run) interceptUsers(next cajun.Invoker) cajun.Invoker {
 			return reply, err
 		}
 		o.exitIfCrashed()
-		o.act(func(u *user) {
-			if u.calls++; u == r.main && c.Level == cajun.ExactlyOnce { // a read has a lower level, and may be a check after Settle
-				r.resumeFaults()
-			}
-		})
+		if isWrite && (o.user == nil || o.user == r.main) { // a read may be a check after Settle
+			r.mu.Lock()
+			r.resumeFaults()
+			r.mu.Unlock()
+		}
+		o.act(func(u *user) { u.calls++ })
 		defer o.act(func(u *user) { u.calls-- })
 		who := cmp.Or(escape(o.name), "somebody")
 		time.Sleep(r.lag(who, time.Millisecond))
@@ -200,6 +206,19 @@ func (r *Run) interceptUsers(next cajun.Invoker) cajun.Invoker {
 		}
 		return reply, err
 	}
+}
+
+// mayWrite reports whether a call can have an effect.
+func mayWrite(c cajun.Call) bool {
+	if c.Method == rpc.TaskMethodName {
+		return c.Level == cajun.ExactlyOnce
+	}
+	method, err := protoregistry.GlobalFiles.FindDescriptorByName(protoreflect.FullName(c.Kind + "." + c.Method))
+	if err != nil {
+		return true
+	}
+	options, _ := method.Options().(*descriptorpb.MethodOptions)
+	return options.GetIdempotencyLevel() != descriptorpb.MethodOptions_NO_SIDE_EFFECTS
 }
 
 // offerOfCall returns the faults of a user's call. One with a short deadline can miss its reply, as after two other faults.

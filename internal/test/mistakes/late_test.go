@@ -56,6 +56,27 @@ func betweenSettles(s *cajuntest.Sim, isMended bool) {
 	}
 }
 
+// weakWriteAfterSettle counts at AT_LEAST_ONCE, and with a context of its own.
+func weakWriteAfterSettle(s *cajuntest.Sim, isMended bool) {
+	likes := pids.NewThingPid(s.Start(1, things(adding)), "likes")
+	count := likes.Count
+	if isMended {
+		count = likes.Change
+	}
+	s.Settle(0)
+	must(s, second(count(context.Background(), &value{})))
+	s.Settle(0)
+	wantState(s, likes, &value{Number: 1})
+}
+
+// readAfterSettle has a check that a fault would fail.
+func readAfterSettle(s *cajuntest.Sim) {
+	a := pids.NewThingPid(s.Start(1, things(adding)), "a")
+	s.Settle(0)
+	wantState(s, a, &value{})
+	must(s, s.Outside(s.Context(), "check", func() {}))
+}
+
 // inTimeForRetries lets too little time pass for its payment.
 func inTimeForRetries(s *cajuntest.Sim, isMended bool) {
 	card, _ := payAfter(s, isMended, 2*time.Minute)

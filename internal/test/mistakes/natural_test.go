@@ -28,7 +28,13 @@ func TestNaturalScenarios(t *testing.T) {
 		{"LongLease", "1", longLease},
 		{"WaitsForMail", "1", waitsForMail},
 		{"EndlessWorker", "1; crash at consumer has called Thing/stock.Change#1", endlessWorker},
+		{"PollingWorker", "1; crash at relay has called outside mail#1", func(s *cajuntest.Sim) { pollingWorker(s, true) }},
+		{"SlowPoller", "1; lose-request at outside fetch#5", slowPoller},
+		{"PollerMovesNoTime", "1", pollerMovesNoTime},
+		{"WritingWorker", "1", writingWorker},
+		{"ReadAfterSettle", "1", readAfterSettle},
 		{"WorkerWithGoroutines", "1; crash at consumer has called Thing/0.Change#1", workerWithGoroutines},
+		{"ReopenedStream", "1; kill at stored Counter/a#1", func(s *cajuntest.Sim) { streamWithGap(s, true) }},
 		{"WatcherThinks", "1", watcherThinks},
 		{"WrongClocks", "1; clock at ann calls Order/17.Fulfil#1; kill at step Order/17 begin ends#1", wrongClocks},
 		{"UserSleepsInGo", "1", userSleepsInGo},
@@ -99,6 +105,7 @@ func longStep(s *cajuntest.Sim) {
 
 // longLease would lose its call if a node stood still for its lease.
 func longLease(s *cajuntest.Sim) {
+	s.LeaveOut("pause")
 	a := pids.NewThingPid(s.Start(3, things(adding), cajun.WithLeaseTTL(30*time.Second)), "a")
 	s.Go("ann", func(ctx context.Context) { must(s, second(a.Change(ctx, &value{}))) })
 }

@@ -71,6 +71,14 @@ func TestFailures(t *testing.T) {
 		{"ProcessHangs", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return <-make(chan error) })))
 		}, []string{"work of Order/17 has been due"}},
+		{"ProcessHangsBesidePoller", "1", func(s *cajuntest.Sim) {
+			fulfil(s, s.Start(1, orders(func(*process) error { return <-make(chan error) })))
+			s.Worker("relay", func(ctx context.Context) {
+				for ; ; s.Sleep(ctx, time.Second) {
+					_ = s.Outside(ctx, "fetch", func() {})
+				}
+			})
+		}, []string{"work of Order/17 has been due"}},
 		{"DeadLetter", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return cajun.Final(errors.New("declined")) })))
 		}, []string{"Order/17.Fulfil is a dead letter", "declined", "AllowDeadLetters"}},
@@ -111,6 +119,8 @@ func TestFailures(t *testing.T) {
 		{"Cleanup", "1", func(s *cajuntest.Sim) { s.Cleanup(func() { s.Error("a call is missing") }) }, []string{"a call is missing"}},
 		{"OwnStore", "1", func(s *cajuntest.Sim) { s.Start(1, cajun.WithState(memstate.New())) }, []string{"a simulation has its own stores"}},
 		{"LeftOut", "1; undo at start#1", func(s *cajuntest.Sim) { s.LeaveOut("undo"); s.Start(1) }, []string{"has not reached the fault"}},
+		{"LongLease", "1", func(s *cajuntest.Sim) { s.Start(1, cajun.WithLeaseTTL(20*time.Second)) },
+			[]string{"cannot try the fault pause", "at most 19s"}},
 		{"UnknownLeftOut", "1", func(s *cajuntest.Sim) { s.LeaveOut("rain") }, []string{"with one of [evict"}},
 		{"SettleFirst", "1", func(s *cajuntest.Sim) { s.Settle(0) }, []string{"call Start before Settle"}},
 		{"NotReached", "1; kill at step Order/17 pay ends#1", func(s *cajuntest.Sim) { change(s, adding) },

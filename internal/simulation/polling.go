@@ -1,0 +1,66 @@
+package simulation
+
+import (
+	"runtime"
+	"slices"
+	"time"
+)
+
+// This file tells a worker that polls from one that sleeps in the middle of its work. Settle waits only for the second one.
+
+const (
+	// A worker polls after idleRounds calls of Sleep without news, and after maxRounds in one Settle, because it may write in each round.
+	idleRounds, maxRounds = 5, 100
+	// idlePause is the shortest Sleep of a worker without news. Its rounds would use up the budget, and a fault can delay it as much.
+	idlePause = 5 * time.Second
+)
+
+// rounds counts the calls of Sleep of a worker: all since the begin of the latest Settle, and those since the latest news.
+type rounds struct{ all, idle int }
+
+// noteNews notes an event that may give work to a worker. The caller holds r.mu.
+func (r *Run) noteNews() {
+	r.latestNews = time.Now()
+	for _, u := range r.users {
+		u.rounds.idle = 0
+	}
+}
+
+func (u *user) isPolling() bool { return u.rounds.idle > idleRounds || u.rounds.all > maxRounds }
+
+// awaitsWork reports whether the user is in a Sleep after which it has something to do.
+func (u *user) awaitsWork() bool { return u.sleeps > 0 && !u.isPolling() }
+
+// beginRound notes a call of Sleep, and returns its time. The caller holds the lock of the run.
+func (u *user) beginRound(d time.Duration) time.Duration {
+	if u.again != nil {
+		u.rounds = rounds{u.rounds.all + 1, u.rounds.idle + 1}
+	}
+	if u.rounds.idle > idleRounds {
+		return max(d, idlePause)
+	}
+	return d
+}
+
+// endRound follows a Sleep. A worker stands still during the checks after Settle, and ends with the run.
+func (u *user) endRound() {
+	r := u.run
+	if u.again == nil {
+		u.act(func(*user) { r.noteNews() })
+	} else if !r.poll(func() bool { return !r.isSettled }) || r.ctx.Err() != nil {
+		runtime.Goexit()
+	}
+}
+
+// latestProgress returns the time of the latest event. Beside a worker that polls, only news count. The caller holds r.mu.
+func (r *Run) latestProgress() time.Time {
+	if r.hasUser((*user).isPolling) {
+		return r.latestNews
+	}
+	return r.latest
+}
+
+// hasOnlyPollers reports whether somebody sleeps, but nobody for whom the time has to jump. The caller holds r.mu.
+func (r *Run) hasOnlyPollers() bool {
+	return len(r.sleepers) > 0 && !slices.ContainsFunc(r.sleepers, func(s *sleeper) bool { return !s.user.isPolling() })
+}

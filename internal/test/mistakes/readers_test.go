@@ -1,0 +1,143 @@
+package mistakes
+
+import (
+	"context"
+	"iter"
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	pids "github.com/cajun-go/cajun/internal/test/gen/mistakes/v1/mistakesv1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+)
+
+// These scenarios have workers that never return, because they poll or read a stream.
+
+// pollingWorker asks each second whether a timer has fired, and then sends a mail.
+func pollingWorker(s *cajuntest.Sim, isMended bool) {
+	mail, isSent := newService(s, "mail"), false
+	a := pids.NewThingPid(s.Start(1, things(adding)), "a")
+	must(s, cajun.Schedule(s.Context(), a.Tell, &value{}, cajun.Timer{Name: "due", After: 30 * time.Second}))
+	s.Worker("relay", func(ctx context.Context) {
+		for {
+			if v, _ := a.Get(ctx, &value{}); v.GetNumber() > 0 && !isSent {
+				isSent = mail.call(ctx, keyIf(isMended, "due")) == nil
+			}
+			s.Sleep(ctx, time.Second)
+		}
+	})
+	s.Settle(time.Minute)
+	mail.want(1)
+}
+
+// slowPoller needs more time than Settle lets pass, for each of its events.
+func slowPoller(s *cajuntest.Sim) {
+	stock := pids.NewThingPid(s.Start(1, things(adding)), "stock")
+	var broker []string
+	s.Worker("consumer", func(ctx context.Context) {
+		for ; ctx.Err() == nil; s.Sleep(ctx, time.Hour) {
+			var events []string
+			if s.Outside(ctx, "fetch", func() { events = broker }) == nil && len(events) > 0 {
+				must(s, second(stock.Change(cajun.WithIdempotencyKey(ctx, events[0]), &value{})))
+				broker = events[1:]
+			}
+		}
+	})
+	for i, events := range [][]string{{"a", "b", "c", "d", "e", "f", "g"}, {"h"}} {
+		s.Go("producer", func(ctx context.Context) {
+			for s.Outside(ctx, "publish", func() { broker = events }) != nil {
+				s.Sleep(ctx, time.Second)
+			}
+		})
+		s.Settle(0)
+		wantState(s, stock, &value{Number: int64(7 + i)})
+	}
+}
+
+// pollerMovesNoTime polls while Settle waits for a user in time.Sleep.
+func pollerMovesNoTime(s *cajuntest.Sim) {
+	s.Start(1)
+	s.Worker("idler", func(ctx context.Context) {
+		for {
+			s.Sleep(ctx, time.Minute)
+		}
+	})
+	s.Go("ann", func(context.Context) {
+		began := s.Now()
+		if time.Sleep(time.Minute); s.Now().Sub(began) > time.Hour {
+			s.Errorf("%v have passed", s.Now().Sub(began))
+		}
+	})
+}
+
+// writingWorker changes a state in each round.
+func writingWorker(s *cajuntest.Sim) {
+	s.LeaveOut("crash")
+	a, sent := pids.NewThingPid(s.Start(1, things(adding)), "a"), int64(0)
+	s.Worker("sensor", func(ctx context.Context) {
+		for {
+			must(s, second(a.Change(ctx, &value{})))
+			sent++
+			s.Sleep(ctx, time.Minute)
+		}
+	})
+	s.Settle(0)
+	before := sent
+	time.Sleep(2 * time.Minute)
+	wantState(s, a, &value{Number: before})
+}
+
+// streamer streams its sum. With isMended, a stream begins with the present one.
+type streamer struct {
+	probev1cajun.UnimplementedCounter
+	state    *probev1.CounterState
+	sums     cajun.Topic[*probev1.AddReply]
+	isMended bool
+}
+
+func (c *streamer) AddOnce(ctx context.Context, _ *probev1.AddRequest) (*probev1.AddReply, error) {
+	c.state.Sum++
+	return &probev1.AddReply{}, c.sums.Publish(ctx, &probev1.AddReply{Sum: c.state.Sum})
+}
+
+func (c *streamer) Watch(ctx context.Context, _ *probev1.GetRequest) (iter.Seq2[*probev1.AddReply, error], error) {
+	if c.isMended {
+		return c.sums.Subscribe(ctx, &probev1.AddReply{Sum: c.state.Sum}), nil
+	}
+	return c.sums.Subscribe(ctx), nil
+}
+
+// streamWithGap opens a stream again after its end, and misses what has happened in between.
+func streamWithGap(s *cajuntest.Sim, isMended bool) {
+	a := probev1cajun.NewCounterPid(s.Start(1, probev1cajun.HostCounter(func(_ *cajun.Self, state *probev1.CounterState) (*streamer, error) {
+		return &streamer{state: state, isMended: isMended}, nil
+	})), "a")
+	var shown atomic.Int64
+	opened := make(chan bool, 1)
+	s.Worker("display", func(ctx context.Context) {
+		for ; ; s.Sleep(ctx, time.Second) {
+			sums, err := a.Watch(ctx, &probev1.GetRequest{})
+			if err != nil {
+				continue
+			}
+			select {
+			case opened <- true:
+			default:
+			}
+			for v, err := range sums {
+				if err == nil {
+					shown.Store(v.GetSum())
+				}
+			}
+		}
+	})
+	s.Go("ann", func(ctx context.Context) {
+		<-opened
+		must(s, second(a.AddOnce(ctx, &probev1.AddRequest{})))
+	})
+	if s.Settle(0); shown.Load() != 1 {
+		s.Errorf("the display shows %d", shown.Load())
+	}
+}
