@@ -67,7 +67,7 @@ func (m *Import) begin() error {
 		if err := m.log.openAt(m.folder.path(logFile)); err != nil {
 			return err
 		}
-		return m.log.add(entry{Address: m.options.Address, Continues: true})
+		return m.log.add(entry{Address: m.options.Address, Continues: true, Unexecuted: m.unexecuted})
 	}
 	if !m.head.Repeats.IsZero() && time.Since(m.head.Repeats) > maxPause {
 		return errors.New("the earlier import is too long ago now for the actors to recognize its calls")
@@ -147,7 +147,7 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 			if all.add(o); err != nil {
 				return err
 			}
-			err = m.log.add(entry{Actors: all.finished, Calls: all.Calls, IsKnown: o.isKnown && !isRetry})
+			err = m.log.add(entry{Actors: all.finished, IsKnown: o.isKnown && !isRetry})
 			m.report("writing", all.finished, m.head.Planned+m.log.late)
 			return err
 		}

@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -27,7 +26,8 @@ func (m *Import) call(ctx context.Context, batch []*planned, result *Result) err
 		for _, s := range steps {
 			for i, line := range s.lines {
 				if m.log.isUnexecuted(line) {
-					result.fail(line, s.actor, "it has failed before its handler in an earlier import of this file, so only another file calls it")
+					result.fail(line, s.actor, "it is left out, because it has failed before its handler, or --skip-line has named it after an "+
+						"interruption: check its actor, and call it from another file if it is missing")
 					continue
 				}
 				key := fmt.Sprintf("%016x-%d", m.head.Run, line)
@@ -73,7 +73,10 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) 
 			of, failure := actor{m.head.Kind, open[i].GetKey()}, got.GetFailure()
 			switch code := connect.Code(failure.GetCode()); {
 			case failure.GetIsTransient():
-				again, stuck = append(again, open[i]), cmp.Or(stuck, notAnswered(of, failure, patience))
+				if again = append(again, open[i]); stuck == nil {
+					stuck = fmt.Errorf("line %d: %w. If its handler needs more than 45 s, go on with --skip-line %[1]d", open[i].line,
+						notAnswered(of, failure, patience))
+				}
 				isOverloaded = isOverloaded || code == connect.CodeResourceExhausted
 			case failure != nil:
 				if got.GetIsNotExecuted() {

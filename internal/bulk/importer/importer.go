@@ -73,7 +73,9 @@ func (o Options) check() error {
 // hash returns head.Flags. Again counts for a table, because such an import has other keys than the one that another database may have got.
 // A restore must be able to begin anew at any time.
 func (o Options) hash() string {
-	o.Again = o.Again && o.Kind != ""
+	if o.Again = o.Again && o.Kind != ""; o.Call != "" {
+		o.Table.SkipLines = nil // see head.Skipped
+	}
 	flags, _ := json.Marshal(o) // it has only texts and numbers
 	return fmt.Sprintf("%x", sha256.Sum256(flags))
 }
@@ -92,7 +94,7 @@ type Import struct {
 	folder  *folder
 	head    head
 	log     *log
-	// unexecuted has those lines of the complete import that this one repeats. See entry.Unexecuted.
+	// unexecuted is entry.Unexecuted for the first entry of this command.
 	unexecuted []int64
 	// isUsed is true after Apply or Close.
 	isUsed bool
@@ -102,8 +104,11 @@ type Import struct {
 type head struct {
 	Run uint64
 	// Flags is a hash of the options.
-	Flags   string
-	Preview Preview
+	Flags string
+	// Requests is a hash of all calls. Skipped has the lines that they leave out, to which a later command may add some.
+	Requests string `json:",omitempty"`
+	Skipped  []int  `json:",omitempty"`
+	Preview  Preview
 	// Kind and Method are set for calls.
 	Kind, Method string
 	// Repeats is the begin of a complete import of the same calls, whose run this one has. Otherwise it is zero.
@@ -168,7 +173,9 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 			return orNil(m, unread)
 		}
 	}
-	m.head.Flags = o.hash()
+	if m.head.Flags = o.hash(); o.Call != "" {
+		m.head.Skipped = o.Table.SkipLines
+	}
 	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)
 	if m.folder, err = lockFolder(root, fmt.Sprintf("%.16x", sha256.Sum256(hash.Sum(settings)))); err != nil {
 		return nil, err

@@ -48,11 +48,11 @@ type entry struct {
 	// Continues marks the begin of a further command. IsKnown marks that an actor has recognized a step of an earlier command.
 	Continues bool `json:",omitempty"`
 	IsKnown   bool `json:",omitempty"`
-	// Unexecuted has lines that have failed before their handlers, so no key remembers them. The operator may call them from another file.
+	// Unexecuted has lines that have failed before their handlers, or that a later command has skipped. No key remembers them, and the
+	// operator may call them from another file.
 	Unexecuted []int64 `json:",omitempty"`
-	// Actors and Calls count what one command has finished so far.
+	// Actors counts those that one command has finished so far.
 	Actors int64 `json:",omitempty"`
-	Calls  int64 `json:",omitempty"`
 	// IsOver marks the only entry of a log without a plan. IsComplete adds that the import has come to its end.
 	IsOver     bool `json:",omitempty"`
 	IsComplete bool `json:",omitempty"`
@@ -70,8 +70,8 @@ type log struct {
 	began, latest                time.Time
 	isOver, isComplete, replaces bool
 	notes                        []string
-	// actors and calls are the most that a command has finished.
-	actors, calls, late int64
+	// actors is the most that a command has finished.
+	actors, late int64
 	// sent has the first begin of each batch.
 	sent map[place]time.Time
 	// unexecuted has at most maxProblems lines, because a result lists no more.
@@ -113,7 +113,7 @@ func readLog(path string) (*log, error) {
 
 func (l *log) note(e entry) {
 	l.began, l.latest, l.address = cmp.Or(l.began, e.At), e.At, cmp.Or(e.Address, l.address)
-	l.actors, l.calls, l.late = max(l.actors, e.Actors), max(l.calls, e.Calls), l.late+e.Late
+	l.actors, l.late = max(l.actors, e.Actors), l.late+e.Late
 	l.replaces, l.isOver, l.isComplete, l.notes = l.replaces || e.Replaces, e.IsOver, e.IsComplete, append(l.notes, e.Notes...)
 	if e.Head != nil {
 		l.head, l.began = *e.Head, cmp.Or(e.Head.Repeats, l.began)
@@ -148,9 +148,9 @@ func (l *log) origin() string {
 
 // shrink replaces the log by one without data of the file.
 func (l *log) shrink(path string) error {
-	left := &head{Run: l.head.Run, Flags: l.head.Flags, Repeats: l.began}
+	left := &head{Run: l.head.Run, Flags: l.head.Flags, Requests: l.head.Requests, Skipped: l.head.Skipped, Repeats: l.began}
 	rest := newLog()
-	err := rest.create(path, entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete, Calls: l.calls,
+	err := rest.create(path, entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete,
 		Unexecuted: l.unexecutedLines()})
 	return errors.Join(err, rest.close())
 }

@@ -15,7 +15,7 @@ import (
 // resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
 func (m *Import) resume() (bool, error) {
 	earlier, err := readLog(m.folder.path(logFile))
-	isSame := earlier != nil && earlier.isRecent() && earlier.head.Flags == m.head.Flags
+	isSame := earlier != nil && earlier.isRecent() && m.head.matches(earlier.head)
 	switch {
 	case m.options.Again && (!isSame || m.options.Kind == ""):
 		if earlier != nil || err != nil {
@@ -31,6 +31,11 @@ func (m *Import) resume() (bool, error) {
 			"flags to go on, also after a deployment, and with --again if it had that. Otherwise, --again writes or calls each line once more",
 			earlier.origin())
 	case isSame:
+		for _, line := range m.head.Skipped {
+			if !slices.Contains(earlier.head.Skipped, line) {
+				m.unexecuted = append(m.unexecuted, int64(line))
+			}
+		}
 		m.log, m.head = earlier, earlier.head
 		m.head.Preview.Continues = true
 		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.",
@@ -42,13 +47,20 @@ func (m *Import) resume() (bool, error) {
 		}
 		return true, nil
 	case m.options.Call != "":
-		return false, fmt.Errorf("an import of this file was interrupted %s, after at least %d calls. It cannot go on after a day: "+
+		return false, fmt.Errorf("an import of this file was interrupted %s. It cannot go on after %.0f hours: "+
 			"look in the actors which lines were called, and remove these from the file, or add --again to call all lines once more",
-			earlier.origin(), earlier.calls)
+			earlier.origin(), maxPause.Hours())
 	default:
 		m.head.Preview.note("An import of this file was interrupted %s. That is too long ago to go on, so this one begins anew.", earlier.origin())
 	}
 	return false, nil
+}
+
+// matches reports whether an import can take the keys of an earlier one of its file. Other flags may give the same calls, such as after the
+// rename of a field.
+func (h head) matches(earlier head) bool {
+	isDropped := func(line int) bool { return !slices.Contains(h.Skipped, line) }
+	return h.Flags == earlier.Flags && !slices.ContainsFunc(earlier.Skipped, isDropped) || h.Requests != "" && h.Requests == earlier.Requests
 }
 
 // follow prepares an import behind a complete one. That may have ended on a copy of the database, so this cluster can have all, some or
@@ -58,8 +70,8 @@ func (m *Import) follow(earlier *log) error {
 	case m.options.Call == "":
 		m.head.Preview.note("An interrupted import of this file has come to its end %s. This one begins anew, so it also overwrites what "+
 			"calls have changed since.", earlier.origin())
-	case !earlier.hasKeys() || earlier.head.Flags != m.head.Flags:
-		return fmt.Errorf("an import has already given this file to %s, %s. Only with the same flags, without --again, and within %.0f "+
+	case !earlier.hasKeys() || !m.head.matches(earlier.head):
+		return fmt.Errorf("an import has already given this file to %s, %s. Only with the same requests, without --again, and within %.0f "+
 			"hours, can the actors tell which lines they have got. If this database has got none of them, add --again. It calls each line "+
 			"once more",
 			m.options.Call, earlier.origin(), maxPause.Hours())

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -109,11 +110,15 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 	}
 	t.setOf = make(map[string]int)
 	var key, value []byte
+	requests := sha256.New()
 	for t.head.Preview.Refused < maxRefusals {
 		record, err := r.Next()
 		if errors.Is(err, io.EOF) {
 			if t.head.Preview.Notes = append(t.head.Preview.Notes, r.Notes()...); t.lines == 0 && t.options.Actor != "" && t.target.Rows == nil {
 				t.head.Preview.refuse(0, actor{}, "the file has no line with a value: to clear fields, add a column with the key, and name only the kind")
+			}
+			if t.options.Call != "" && t.head.Preview.Refused == 0 {
+				t.head.Requests = fmt.Sprintf("%x %t", requests.Sum(nil), t.options.Again)
 			}
 			return nil
 		} else if err != nil {
@@ -130,6 +135,9 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 		value = append(binary.AppendUvarint(binary.AppendUvarint(value[:0], uint64(record.Line)), uint64(set)), record.Value...)
 		if err := errors.Join(to.Add(key, value), ctx.Err()); err != nil {
 			return err
+		}
+		if t.options.Call != "" {
+			fmt.Fprintf(requests, "%d %q %x\n", record.Line, record.Key, record.Value)
 		}
 		if t.lines++; t.lines%reportLines == 0 {
 			t.report("reading", t.lines, 0)

@@ -46,6 +46,34 @@ func TestRepeatInsertsNoConsumedRow(t *testing.T) {
 	})
 }
 
+// The later lines of the actor wait behind the slow one, and an edited file would call the earlier ones again.
+func TestSlowLineCanBeSkipped(t *testing.T) {
+	test(t, func(w *world) {
+		add := w.Request(tenants.Add(1)).GetFunction()
+		slow := w.Request(func(ctx context.Context, _ *tenants.Invoice) error { <-ctx.Done(); return ctx.Err() }).GetFunction()
+		file, o := fmt.Sprintf("key,function\nacme/1,%d\nacme/1,%d\nacme/1,%[1]d\n", add, slow), bulk.Options{Kind: kind, Call: "Run"}
+		m := w.check(file, o)
+		_, err := m.Apply(w.Context())
+		w.wantTexts(fmt.Sprint(err, m.Close()), "--skip-line 3")
+		skipping := o
+		skipping.Table.SkipLines = []int{3}
+		w.fails(file, skipping, "line 3", "another file")
+		w.fails(file, o, "line 3", "another file")
+		w.wantCents("acme/1", 2)
+	})
+}
+
+func TestOtherFlagsWithTheSameRequestsAreOneImport(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := w.interruptedCall()
+		o.Table.Key = []string{"key"}
+		w.apply(file, o)
+		o.Table.Format = "csv"
+		w.fails(file, o, "nothing was called")
+		w.wantCents("acme/1", 1)
+	})
+}
+
 // A handler that other callers can wait for must not be stopped and repeated until the import gives up.
 func TestSlowHandlerGetsItsTime(t *testing.T) {
 	test(t, func(w *world) {

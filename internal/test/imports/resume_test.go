@@ -77,7 +77,7 @@ func TestOtherFlagsRepeatNoCalls(t *testing.T) {
 	test(t, func(w *world) {
 		file, o := w.interruptedCall()
 		other := o
-		other.Table.Format = "csv"
+		other.Table.Ignore = []string{"function"}
 		w.refused(file, other, "other flags")
 		w.apply(file, o)
 		w.refused(file, other, "already given")

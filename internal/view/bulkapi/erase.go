@@ -52,7 +52,7 @@ func (s *Service) EraseHistory(ctx context.Context, r *adminv1.EraseHistoryReque
 		return nil, unread(err)
 	}
 	if has.Headers.History().Last == 0 && !rpc.OptionsOf(k.schema.Descriptor()).GetHistory() {
-		return nil, refused("the kind %s keeps no history, so there is nothing to erase", r.GetKind())
+		return nil, refused("this actor has no entries from earlier programs, and the kind %s keeps no history", r.GetKind())
 	} else if has.Headers.History().Last == 0 {
 		return nil, refused("this actor of %s has no history: check its key with cajun actors", r.GetKind())
 	}
