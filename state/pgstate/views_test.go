@@ -73,8 +73,14 @@ func (s *site) check(v *views, t state.Table) {
 	s.Helper()
 	s.db.exec("delete from " + s.store.schema + ".meta where starts_with(name, '" + view.Prefix + "')")
 	err := v.check(deadline(s), []state.Table{t})
-	for ctx := deadline(s); errors.Is(err, errUnfinished) && ctx.Err() == nil; { // as a node does; one look has a limit in real time
+	// A node goes on like that, because one look has a limit in real time. A slow machine needs more looks, so only a standstill fails.
+	progress := fmt.Sprintf("select concat(array(select (after_part, after_name)::text from %s._copy_list), (select count(*) from %[1]s._copy_backlog))",
+		s.store.schema)
+	for ctx, before := deadline(s), ""; errors.Is(err, errUnfinished) && ctx.Err() == nil; {
 		err = v.check(deadline(s), []state.Table{t})
+		if now, failure := s.query(s.db, progress); failure == nil && now != before {
+			ctx, before = deadline(s), now
+		}
 	}
 	if err != nil {
 		s.Fatal(err)

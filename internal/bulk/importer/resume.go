@@ -78,7 +78,7 @@ func (m *Import) follow(earlier *log) error {
 	default:
 		m.head.Run, m.head.Repeats, m.unexecuted = earlier.head.Run, earlier.began, earlier.unexecutedLines()
 		m.head.Preview.note("An import has already given this file to %s, %s. This one calls only the lines that this database has not got, "+
-			"such as after a rehearsal on a copy.", m.options.Call, earlier.origin())
+			"such as after a rehearsal on a copy. Lines that have failed here are not tried again.", m.options.Call, earlier.origin())
 	}
 	return nil
 }
