@@ -67,6 +67,8 @@ type storage struct {
 	r     *rand.Rand
 	draft *draft
 	log   []string
+	// processes has the sorts of work whose methods were processes in a deployed program. That may have started the work as one.
+	processes []string
 	// hasLostProgram ends a history without a check.
 	hasLostProgram bool
 
@@ -171,6 +173,11 @@ func (s *storage) deploy() (name string, isRefused bool) {
 			return name, true
 		}
 		s.draft, s.log = next, append(s.log, name)
+		for _, sort := range workSorts {
+			if strings.Contains(next.method(sort).options, "process") {
+				s.processes = append(s.processes, sort)
+			}
+		}
 		s.must(nil, err)
 		s.must(nil, node.Close())
 		return name, false
@@ -235,5 +242,6 @@ func (s *storage) mayWait(sort string, hasKind bool) bool {
 	}
 	m := s.draft.method(sort)
 	lacksName := m.isRemoved || m.name != m.names[0] && !slices.Contains(m.aliases, m.names[0])
-	return lacksName || m.options == "" || sort == "Process" && !strings.Contains(m.options, "process")
+	mayBeProcess := sort == "Process" || slices.Contains(s.processes, sort)
+	return lacksName || m.options == "" || mayBeProcess && !strings.Contains(m.options, "process")
 }
