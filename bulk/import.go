@@ -28,8 +28,8 @@ type Options struct {
 	As Selection
 	// Hidden allows fields with debug_redact in the file.
 	Hidden bool
-	// Again begins anew, although an earlier import of the file was interrupted or has made its calls. An interrupted import of CSV or
-	// JSON Lines that had Again goes on with it.
+	// Again begins anew, although an earlier import of the file was interrupted or has made its calls. An import of CSV or JSON Lines
+	// that had Again itself goes on with it instead, so that a repeat of a program calls no line twice.
 	Again bool
 
 	// Folder keeps the plan and the progress, in a private folder for each import. The default is "cajun" in [os.UserCacheDir].

@@ -47,10 +47,13 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 	return waits
 }
 
-// mustKeep reports whether a failure, which may be nil, is the panic of a line of an import. Other keys keep no panic.
+// keepsAllFailures reports whether the key of the call also keeps a panic, and a refusal by the store. See rpc.ImportedCall.
+func (c *call) keepsAllFailures() bool { return strings.HasPrefix(c.CallID.Key, rpc.ImportedCall) }
+
+// mustKeep reports whether a failure, which may be nil, is a panic that the key of the call has to keep.
 func (c *call) mustKeep(f *rpc.Failure) bool {
 	return f != nil && f.Code == connect.CodeInternal && f.Outcome == guarantee.NotCommitted && !f.Final && !f.RetryTransaction &&
-		c.refusal == nil && c.transaction == nil && strings.HasPrefix(c.CallID.Key, rpc.ImportedCall) && c.isRemembered()
+		c.refusal == nil && c.transaction == nil && c.keepsAllFailures() && c.isRemembered()
 }
 
 // storeFailure makes another attempt, which only stores the failure of this one as its reply.
@@ -155,7 +158,7 @@ func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) (f 
 			next = c.nextAttempt()
 			next.isStoredAlone = true
 		}
-	case c.CallID.Key != "" && isRefused(s.Err) && !strings.HasPrefix(c.CallID.Key, rpc.ImportedCall):
+	case c.CallID.Key != "" && isRefused(s.Err) && !c.keepsAllFailures():
 		// The data can change, so a repeat with the key runs again.
 	case c.isRemembered() && c.transaction == nil && r.Fail == nil:
 		next = c.nextAttempt()

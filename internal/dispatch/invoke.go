@@ -215,6 +215,9 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 	if r.Replayed && o.options.replayed != nil {
 		*o.options.replayed = true
 	}
+	if o.options.answered != nil {
+		*o.options.answered = r.Fail != nil && r.Fail.IsAnswer()
+	}
 	return r.Message, r.Fail
 }
 

@@ -73,6 +73,8 @@ type callOptions struct {
 	isCaptured bool
 	// replayed is set if the reply was stored for an earlier call. See NoteReplay.
 	replayed *bool
+	// answered is set if the failure of the call is its final reply. See NoteAnswer.
+	answered *bool
 }
 
 // in returns a context with these options.
@@ -122,6 +124,13 @@ func (k *callKey) bind(target string) *rpc.Failure {
 func NoteReplay(ctx context.Context, replayed *bool) context.Context {
 	o := callOptionsFrom(ctx)
 	o.replayed = replayed
+	return o.in(ctx)
+}
+
+// NoteAnswer returns a context that sets answered if the call fails with its final reply, which an idempotency key keeps.
+func NoteAnswer(ctx context.Context, answered *bool) context.Context {
+	o := callOptionsFrom(ctx)
+	o.answered = answered
 	return o.in(ctx)
 }
 

@@ -67,7 +67,7 @@ func (m *Import) begin() error {
 		if err := m.log.openAt(m.folder.path(logFile)); err != nil {
 			return err
 		}
-		return m.log.add(entry{Address: m.options.Address, Continues: true, Unexecuted: m.unexecuted})
+		return m.log.add(entry{Address: m.options.Address, Continues: true, Flags: m.options.hash(), GivenUp: m.givenUp})
 	}
 	if !m.head.Repeats.IsZero() && time.Since(m.head.Repeats) > maxPause {
 		return errors.New("the earlier import is too long ago now for the actors to recognize its calls")
@@ -76,7 +76,7 @@ func (m *Import) begin() error {
 		return err
 	}
 	m.log = newLog()
-	return m.log.create(m.folder.path(logFile), entry{Head: &m.head, Address: m.options.Address, Unexecuted: m.unexecuted})
+	return m.log.create(m.folder.path(logFile), entry{Head: &m.head, Address: m.options.Address, GivenUp: m.givenUp})
 }
 
 // end lets Close remove the plan. The log of calls stays without its data, because a second import would repeat them. So does that of

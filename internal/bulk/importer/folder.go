@@ -14,7 +14,7 @@ import (
 
 const (
 	// planFormat changes with the encoding of the files.
-	planFormat = 3
+	planFormat = 4
 
 	// actorsFile has the last step of each actor, and partsFile the steps before it.
 	actorsFile, partsFile = "actors", "parts"

@@ -70,7 +70,7 @@ func (o Options) check() error {
 	return nil
 }
 
-// hash returns head.Flags. Again counts for a table, because such an import has other keys than the one that another database may have got.
+// hash returns an element of head.Flags. Again counts for a table, because such an import has other keys than the one that another database may have got.
 // A restore must be able to begin anew at any time.
 func (o Options) hash() string {
 	if o.Again = o.Again && o.Kind != ""; o.Call != "" {
@@ -94,8 +94,8 @@ type Import struct {
 	folder  *folder
 	head    head
 	log     *log
-	// unexecuted is entry.Unexecuted for the first entry of this command.
-	unexecuted []int64
+	// givenUp is entry.GivenUp for the first entry of this command.
+	givenUp []int64
 	// isUsed is true after Apply or Close.
 	isUsed bool
 }
@@ -103,8 +103,8 @@ type Import struct {
 // head is what a plan has beside its actors.
 type head struct {
 	Run uint64
-	// Flags is a hash of the options.
-	Flags string
+	// Flags has the hashes of the options with which the import has run.
+	Flags []string
 	// Requests is a hash of all calls. Skipped has the lines that they leave out, to which a later command may add some.
 	Requests string `json:",omitempty"`
 	Skipped  []int  `json:",omitempty"`
@@ -113,6 +113,8 @@ type head struct {
 	Kind, Method string
 	// Repeats is the begin of a complete import of the same calls, whose run this one has. Otherwise it is zero.
 	Repeats time.Time `json:",omitzero"`
+	// WasInterrupted is true if the run has needed more than one command. So one database may have only a part of it.
+	WasInterrupted bool `json:",omitempty"`
 	// Selection is what an export covers, as commands take it.
 	Selection string
 	// Restores is what the import replaces as a whole, or nil.
@@ -173,7 +175,7 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 			return orNil(m, unread)
 		}
 	}
-	if m.head.Flags = o.hash(); o.Call != "" {
+	if m.head.Flags = []string{o.hash()}; o.Call != "" {
 		m.head.Skipped = o.Table.SkipLines
 	}
 	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -48,9 +49,11 @@ type entry struct {
 	// Continues marks the begin of a further command. IsKnown marks that an actor has recognized a step of an earlier command.
 	Continues bool `json:",omitempty"`
 	IsKnown   bool `json:",omitempty"`
-	// Unexecuted has lines that have failed before their handlers, or that a later command has skipped. No key remembers them, and the
-	// operator may call them from another file.
-	Unexecuted []int64 `json:",omitempty"`
+	// Flags is the hash of the options of a further command.
+	Flags string `json:",omitempty"`
+	// GivenUp has lines whose keys have not kept their failures, or that a later command has skipped. No repeat may call them, because
+	// later lines of their actors may have run, and the operator may call them from another file.
+	GivenUp []int64 `json:",omitempty"`
 	// Actors counts those that one command has finished so far.
 	Actors int64 `json:",omitempty"`
 	// IsOver marks the only entry of a log without a plan. IsComplete adds that the import has come to its end.
@@ -62,8 +65,9 @@ type entry struct {
 type log struct {
 	mu   sync.Mutex
 	file *os.File
-	// size is that of the whole entries.
-	size int64
+	// size is that of the whole entries. isUnsynced is true if a loss of power could take a line that is given up.
+	size       int64
+	isUnsynced bool
 
 	head                         head
 	address                      string
@@ -74,13 +78,13 @@ type log struct {
 	actors, late int64
 	// sent has the first begin of each batch.
 	sent map[place]time.Time
-	// unexecuted has at most maxProblems lines, because a result lists no more.
-	unexecuted map[int64]bool
+	// givenUp has at most maxProblems failed lines, because a result lists no more.
+	givenUp map[int64]bool
 	// isUnknown is true if the latest command continues the import, and has no entry with IsKnown. wasUnknown is that for any earlier one.
 	isUnknown, wasUnknown bool
 }
 
-func newLog() *log { return &log{sent: make(map[place]time.Time), unexecuted: make(map[int64]bool)} }
+func newLog() *log { return &log{sent: make(map[place]time.Time), givenUp: make(map[int64]bool)} }
 
 // readLog returns nil if no import has begun to write.
 func readLog(path string) (*log, error) {
@@ -121,11 +125,14 @@ func (l *log) note(e entry) {
 	if e.Begins != nil && l.sent[*e.Begins].IsZero() {
 		l.sent[*e.Begins] = e.At
 	}
-	for _, line := range e.Unexecuted {
-		l.unexecuted[line] = true
+	for _, line := range e.GivenUp {
+		l.givenUp[line] = true
 	}
 	if e.Continues {
-		l.wasUnknown, l.isUnknown = l.mayHaveMoved(), true
+		l.wasUnknown, l.isUnknown, l.head.WasInterrupted = l.mayHaveMoved(), true, true
+		if !slices.Contains(l.head.Flags, e.Flags) {
+			l.head.Flags = append(l.head.Flags, e.Flags)
+		}
 	}
 	l.isUnknown = l.isUnknown && !e.IsKnown
 }
@@ -148,10 +155,10 @@ func (l *log) origin() string {
 
 // shrink replaces the log by one without data of the file.
 func (l *log) shrink(path string) error {
-	left := &head{Run: l.head.Run, Flags: l.head.Flags, Requests: l.head.Requests, Skipped: l.head.Skipped, Repeats: l.began}
+	left := &head{Run: l.head.Run, Flags: l.head.Flags, Requests: l.head.Requests, Skipped: l.head.Skipped, Repeats: l.began,
+		WasInterrupted: l.head.WasInterrupted}
 	rest := newLog()
-	err := rest.create(path, entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete,
-		Unexecuted: l.unexecutedLines()})
+	err := rest.create(path, entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete, GivenUp: l.givenUpLines()})
 	return errors.Join(err, rest.close())
 }
 
@@ -167,6 +174,11 @@ func (l *log) openAt(path string) (err error) {
 func (l *log) add(e entry) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	return l.write(e)
+}
+
+// write is add for the holder of l.mu.
+func (l *log) write(e entry) error {
 	e.At = cmp.Or(e.At, time.Now().Round(0)) // the monotonic clock stands still while the machine sleeps
 	line, err := json.Marshal(e)
 	if err != nil {
@@ -176,7 +188,7 @@ func (l *log) add(e entry) error {
 		return err
 	}
 	l.size += int64(len(line)) + 1
-	if l.note(e); e.Head != nil || e.Replaces || e.Continues || e.Unexecuted != nil { // no repeat makes up for their loss
+	if l.note(e); e.Head != nil || e.Replaces || e.Continues { // no repeat makes up for their loss
 		return l.file.Sync()
 	}
 	return nil
@@ -193,24 +205,35 @@ func (l *log) begin(batch place) (time.Time, error) {
 	return first, nil
 }
 
-// addUnexecuted notes lines that have failed before their handlers.
-func (l *log) addUnexecuted(lines []int64) error {
-	l.mu.Lock()
-	lines = lines[:max(0, min(len(lines), maxProblems-len(l.unexecuted)))]
-	l.mu.Unlock()
-	if len(lines) == 0 {
-		return nil
-	}
-	return l.add(entry{Unexecuted: lines})
-}
-
-func (l *log) isUnexecuted(line int64) bool {
+// giveUp notes a line that has failed for good. Call sync before a later line of its actor.
+func (l *log) giveUp(line int64) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.unexecuted[line]
+	if len(l.givenUp) >= maxProblems {
+		return fmt.Errorf("%d lines have failed without an answer of their actors, and the import can list no more: remove the reason", maxProblems)
+	}
+	l.isUnsynced = true
+	return l.write(entry{GivenUp: []int64{line}})
 }
 
-func (l *log) unexecutedLines() []int64 { return slices.Sorted(maps.Keys(l.unexecuted)) }
+// sync lets the lines that are given up survive a loss of power.
+func (l *log) sync() (err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.isUnsynced {
+		err = l.file.Sync()
+	}
+	l.isUnsynced = err != nil
+	return err
+}
+
+func (l *log) isGivenUp(line int64) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.givenUp[line]
+}
+
+func (l *log) givenUpLines() []int64 { return slices.Sorted(maps.Keys(l.givenUp)) }
 
 // create begins the file with its first entry. An earlier log stays until then, because the next import has to know of its calls.
 func (l *log) create(path string, first entry) error {

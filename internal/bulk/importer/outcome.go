@@ -156,8 +156,8 @@ func (m *Import) incomplete(o outcome, r Result) error {
 		return fmt.Errorf("%w: %d failed, such as %s. Make a new file from the present values, such as with your query. The same file would "+
 			"overwrite the changes since its preview", ErrIncomplete, r.Failed, r.Problems[0])
 	case !m.head.Repeats.IsZero() && r.Calls == r.Earlier && r.Failed == 0:
-		return fmt.Errorf("%w: nothing was called, because an import has already given this file to %s in this database. Add --again to call "+
-			"each line once more", ErrIncomplete, m.head.Method)
+		return fmt.Errorf("%w: nothing was called, because an import has already given this file to %s in this database. To call each line "+
+			"once more, %s", ErrIncomplete, m.head.Method, m.wayAnew())
 	case o.lost > 0:
 		return fmt.Errorf("%w: %d failed, of which %d were deleted after the interrupted import had written them. That import is over now, "+
 			"so the same command begins anew", ErrIncomplete, r.Failed, o.lost)

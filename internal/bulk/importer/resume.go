@@ -15,9 +15,9 @@ import (
 // resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
 func (m *Import) resume() (bool, error) {
 	earlier, err := readLog(m.folder.path(logFile))
-	isSame := earlier != nil && earlier.isRecent() && m.head.matches(earlier.head)
+	isSame := earlier != nil && m.head.matches(earlier.head)
 	switch {
-	case m.options.Again && (!isSame || m.options.Kind == ""):
+	case m.options.Again && !(isSame && m.continuesAgain(earlier)):
 		if earlier != nil || err != nil {
 			m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one can then not be continued.")
 		}
@@ -30,37 +30,51 @@ func (m *Import) resume() (bool, error) {
 		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
 			"flags to go on, also after a deployment, and with --again if it had that. Otherwise, --again writes or calls each line once more",
 			earlier.origin())
-	case isSame:
+	case earlier.isRecent():
 		for _, line := range m.head.Skipped {
 			if !slices.Contains(earlier.head.Skipped, line) {
-				m.unexecuted = append(m.unexecuted, int64(line))
+				m.givenUp = append(m.givenUp, int64(line))
 			}
 		}
 		m.log, m.head = earlier, earlier.head
 		m.head.Preview.Continues = true
 		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.",
 			earlier.origin())
-		if m.options.Again {
-			m.head.Preview.note("It had --again, too. To begin anew once more, let it end first, or remove %s.", m.folder.name)
-		} else {
-			m.head.Preview.note("To begin anew instead, add --again.")
-		}
+		m.head.Preview.note("To begin anew instead, %s.", m.wayAnew())
 		return true, nil
 	case m.options.Call != "":
 		return false, fmt.Errorf("an import of this file was interrupted %s. It cannot go on after %.0f hours: "+
-			"look in the actors which lines were called, and remove these from the file, or add --again to call all lines once more",
-			earlier.origin(), maxPause.Hours())
+			"look in the actors which lines were called, and remove these from the file. To call all lines once more, %s",
+			earlier.origin(), maxPause.Hours(), m.wayAnew())
 	default:
 		m.head.Preview.note("An import of this file was interrupted %s. That is too long ago to go on, so this one begins anew.", earlier.origin())
 	}
 	return false, nil
 }
 
+// continuesAgain reports whether a command with --again belongs to an earlier one with the same flags, and so must not begin anew.
+// That one may have ended on a copy of the database, or have been killed before it showed its result.
+func (m *Import) continuesAgain(earlier *log) bool {
+	if m.options.Call != "" {
+		return earlier.hasKeys() || !earlier.isComplete || earlier.head.WasInterrupted
+	}
+	return m.options.Kind != "" && earlier.isRecent()
+}
+
+// wayAnew says how to begin anew after an import with the same flags.
+func (m *Import) wayAnew() string {
+	if m.options.Again {
+		return "remove " + m.folder.name + ", because the earlier import had --again, too"
+	}
+	return "add --again"
+}
+
 // matches reports whether an import can take the keys of an earlier one of its file. Other flags may give the same calls, such as after the
 // rename of a field.
 func (h head) matches(earlier head) bool {
 	isDropped := func(line int) bool { return !slices.Contains(h.Skipped, line) }
-	return h.Flags == earlier.Flags && !slices.ContainsFunc(earlier.Skipped, isDropped) || h.Requests != "" && h.Requests == earlier.Requests
+	return slices.Contains(earlier.Flags, h.Flags[0]) && !slices.ContainsFunc(earlier.Skipped, isDropped) ||
+		h.Requests != "" && h.Requests == earlier.Requests
 }
 
 // follow prepares an import behind a complete one. That may have ended on a copy of the database, so this cluster can have all, some or
@@ -71,14 +85,18 @@ func (m *Import) follow(earlier *log) error {
 		m.head.Preview.note("An interrupted import of this file has come to its end %s. This one begins anew, so it also overwrites what "+
 			"calls have changed since.", earlier.origin())
 	case !earlier.hasKeys() || !m.head.matches(earlier.head):
-		return fmt.Errorf("an import has already given this file to %s, %s. Only with the same requests, without --again, and within %.0f "+
-			"hours, can the actors tell which lines they have got. If this database has got none of them, add --again. It calls each line "+
-			"once more",
-			m.options.Call, earlier.origin(), maxPause.Hours())
+		return fmt.Errorf("an import has already given this file to %s, %s. The actors can tell which lines they have got only within %.0f "+
+			"hours, and with the same requests: keep its flags, also --again if it had that. To call each line once more instead, %s",
+			m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew())
 	default:
-		m.head.Run, m.head.Repeats, m.unexecuted = earlier.head.Run, earlier.began, earlier.unexecutedLines()
+		m.head.Run, m.head.Repeats, m.givenUp = earlier.head.Run, earlier.began, earlier.givenUpLines()
+		m.head.WasInterrupted = earlier.head.WasInterrupted
 		m.head.Preview.note("An import has already given this file to %s, %s. This one calls only the lines that this database has not got, "+
 			"such as after a rehearsal on a copy. Lines that have failed here are not tried again.", m.options.Call, earlier.origin())
+		if n := len(m.givenUp); n > 0 {
+			m.head.Preview.note("It leaves out %d lines that were skipped, or have failed without an answer of their actors, such as line %d. "+
+				"If this database has got no line of the file, %s.", n, m.givenUp[0], m.wayAnew())
+		}
 	}
 	return nil
 }

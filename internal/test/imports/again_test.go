@@ -57,6 +57,46 @@ func TestNewBeginningOnACopyRepeatsNoCallInProduction(t *testing.T) {
 	}
 }
 
+// The same command, with --again, runs in production, on a copy, and in production once more.
+func TestSameNewBeginningRepeatsNoCall(t *testing.T) {
+	for _, isKilled := range []bool{false, true} {
+		test(t, func(w *world) {
+			file, o := w.interruptedCall()
+			if o.Again = true; isKilled {
+				w.killAt(file, o, "writing")
+			} else {
+				w.apply(file, o)
+			}
+			production := w.node
+			w.useCopy()
+			w.apply(file, o)
+			w.wantCents("acme/1", 1)
+			w.node = production
+			w.fails(file, o, "nothing was called", "remove "+w.folder)
+			w.wantCents("acme/1", 1)
+
+			if w.ageLog(); isKilled {
+				w.refused(file, o, "already given", "remove "+w.folder)
+			} else {
+				w.apply(file, o)
+				w.wantCents("acme/1", 2)
+			}
+		})
+	}
+}
+
+func TestKilledNewBeginningIsRefusedAfterADay(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := w.interruptedCall()
+		o.Again = true
+		w.killAt(file, o, "writing")
+		w.ageLog()
+		for range 2 { // the first one removes the plan
+			w.refused(file, o, "cannot go on", "remove "+w.folder)
+		}
+	})
+}
+
 func TestStoppedRestoreAdvisesNoNewBeginning(t *testing.T) {
 	test(t, func(w *world) {
 		w.do("acme/1", tenants.Add(1))
@@ -91,20 +131,6 @@ func TestLineThatHasPanickedIsNotCalledAgain(t *testing.T) {
 			}
 		})
 	}
-}
-
-// No key keeps a failure before the handler.
-func TestLineWhoseActorHasNotStartedIsNotCalledAgain(t *testing.T) {
-	test(t, func(w *world) {
-		file, o := w.interruptedCall()
-		w.IsBroken.Store(true)
-		w.fails(file, o, "line 2", "broken")
-		w.IsBroken.Store(false)
-		for range 2 {
-			w.fails(file, o, "line 2", "another file")
-			w.wantCents("acme/1", 0)
-		}
-	})
 }
 
 // suspended loses the answer to the last call of the first request. The command then stands still for more than a day.

@@ -1,12 +1,12 @@
 package imports
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -47,6 +47,16 @@ func (w *world) killAt(file string, o bulk.Options, phase string) {
 	}
 	w.apply(file, o)
 	w.folder = killed
+}
+
+// ageLog lets the import in the folder have begun a day earlier. Fake time begins with the year 2000.
+func (w *world) ageLog() {
+	w.Helper()
+	logs, _ := filepath.Glob(filepath.Join(w.folder, "*", "log"))
+	text, err := os.ReadFile(logs[0])
+	if err := errors.Join(err, os.WriteFile(logs[0], bytes.ReplaceAll(text, []byte("2000-01-01T"), []byte("1999-12-31T")), 0o600)); err != nil {
+		w.Fatal(err)
+	}
 }
 
 // fails makes an import that has to be incomplete, with some texts in its error.
@@ -217,12 +227,7 @@ func TestRestOfAFinishedRestoreTellsTheTruth(t *testing.T) {
 func TestLongImportRepeatsNoForgottenCall(t *testing.T) {
 	test(t, func(w *world) {
 		file, o := w.interruptedCall()
-		logs, _ := filepath.Glob(filepath.Join(w.folder, "*", "log"))
-		text, err := os.ReadFile(logs[0])
-		longAgo := slices.Concat([]byte(`{"At":"1999-12-31T00:00:00Z"}`+"\n"), text)
-		if err := errors.Join(err, os.WriteFile(logs[0], longAgo, 0o600)); err != nil {
-			w.Fatal(err)
-		}
+		w.ageLog()
 		w.refused(file, o, "cannot go on")
 	})
 }

@@ -63,6 +63,20 @@ func TestSlowLineCanBeSkipped(t *testing.T) {
 	})
 }
 
+// A rename has made the operator add a flag, before a line turns out to be slow.
+func TestLineCanBeSkippedAfterOtherFlags(t *testing.T) {
+	test(t, func(w *world) {
+		file, o := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), 2), bulk.Options{Kind: kind, Call: "Run"}
+		w.beginOnly(file, o)
+		o.Table.Key = []string{"key"}
+		w.beginOnly(file, o)
+		o.Table.SkipLines = []int{3}
+		if r, _ := w.fails(file, o, "line 3", "another file"); r.Calls != 1 {
+			w.Errorf("the rest gives %+v", r)
+		}
+	})
+}
+
 func TestOtherFlagsWithTheSameRequestsAreOneImport(t *testing.T) {
 	test(t, func(w *world) {
 		file, o := w.interruptedCall()

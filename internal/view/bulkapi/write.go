@@ -69,8 +69,8 @@ func (s *Service) each(ctx context.Context, n int, timeout time.Duration, work f
 // callersWait reports whether calls wait for room on this node. Steps pass no admission, so only this makes them give way.
 func (s *Service) callersWait() bool { return len(s.node.Actors.Lanes()) > 0 }
 
-// failureOf describes the error of a step or call. The answer of a handler is final, because its key keeps it.
-func failureOf(err error, runsHandler bool) *adminv1.BulkFailure {
+// failureOf describes the error of a step or call. The answer of an actor is final, because its key keeps it.
+func failureOf(err error, isAnswer bool) *adminv1.BulkFailure {
 	code, text, limit := connect.CodeOf(err), err.Error(), cajunv1.Limit_LIMIT_UNSPECIFIED
 	if e := new(connect.Error); errors.As(err, &e) {
 		text, limit = e.Message(), rpc.ExceededIn(e.Details()).GetLimit()
@@ -82,7 +82,7 @@ func failureOf(err error, runsHandler bool) *adminv1.BulkFailure {
 	case cajunv1.Limit_LIMIT_UNSPECIFIED: // a full store, for example, also fails the repeat of a call that is stored already
 		isTransient = isTransient || code == connect.CodeResourceExhausted
 	}
-	if runsHandler && rpc.OutcomeOf(err) == guarantee.Answered && limit != cajunv1.Limit_LIMIT_MEMORY {
+	if isAnswer && limit != cajunv1.Limit_LIMIT_MEMORY {
 		isTransient = false
 	}
 	return &adminv1.BulkFailure{Code: uint32(code), Message: rpc.CleanText(text), IsTransient: isTransient}
@@ -203,11 +203,11 @@ func (s *Service) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*ad
 		}
 		byKey[c.GetKey()] = append(byKey[c.GetKey()], i)
 		reply.Results = append(reply.Results, &adminv1.KeyedCallResult{Failure: &adminv1.BulkFailure{Code: uint32(connect.CodeUnavailable),
-			Message: "the call was not made, because earlier ones were slow or have to be repeated: repeat it", IsTransient: true}})
+			Message: "the call was not made, because earlier ones were slow or have failed: repeat it", IsTransient: true}})
 	}
 	s.each(ctx, len(keys), callTime, func(ctx context.Context, i int, isLate func() bool) {
 		for _, at := range byKey[keys[i]] {
-			if reply.Results[at] = s.call(ctx, m, r.GetCalls()[at]); reply.Results[at].GetFailure().GetIsTransient() || isLate() {
+			if reply.Results[at] = s.call(ctx, m, r.GetCalls()[at]); !reply.Results[at].GetIsKept() || isLate() {
 				return
 			}
 		}
@@ -238,10 +238,13 @@ func (s *Service) call(ctx context.Context, m *schema.Method, c *adminv1.KeyedCa
 	if err := proto.Unmarshal(c.GetRequest(), request); err != nil {
 		return &adminv1.KeyedCallResult{Failure: failureOf(invalid("the request cannot be read: %v", err), false)}
 	}
-	reply, err := m.Call(dispatch.WithIdempotencyKey(ctx, rpc.ImportedCall+c.GetCallKey()), s.node, c.GetKey(), request)
-	result := &adminv1.KeyedCallResult{IsRepeat: reply.Replayed}
-	if err != nil {
-		result.Failure, result.IsNotExecuted = failureOf(err, true), rpc.OutcomeOf(err) == guarantee.NotExecuted
+	isAnswer := false
+	ctx = dispatch.NoteAnswer(dispatch.WithIdempotencyKey(ctx, rpc.ImportedCall+c.GetCallKey()), &isAnswer)
+	reply, err := m.Call(ctx, s.node, c.GetKey(), request)
+	if err == nil {
+		return &adminv1.KeyedCallResult{IsRepeat: reply.Replayed, IsKept: true}
 	}
-	return result
+	failure := failureOf(err, isAnswer)
+	return &adminv1.KeyedCallResult{Failure: failure, IsRepeat: reply.Replayed, IsKept: isAnswer && !failure.GetIsTransient(),
+		MayHaveRun: rpc.OutcomeOf(err) == guarantee.MaybeExecuted}
 }

@@ -1565,7 +1565,8 @@ func (x *KeyedCall) GetCallKey() string {
 
 type CallEachResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// In the order of the request. A call behind a transient failure of the same actor is not made, and has such a failure, too.
+	// In the order of the request. A call is only made if the key of the one before it has kept its result, because a repeat of
+	// the request could otherwise change their order. The other calls of that actor have a transient failure.
 	Results       []*KeyedCallResult `protobuf:"bytes,1,rep,name=results,proto3" json:"results,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1613,8 +1614,10 @@ type KeyedCallResult struct {
 	Failure *BulkFailure           `protobuf:"bytes,1,opt,name=failure,proto3" json:"failure,omitempty"`
 	// An earlier request has made the call.
 	IsRepeat bool `protobuf:"varint,2,opt,name=is_repeat,json=isRepeat,proto3" json:"is_repeat,omitempty"`
-	// The call has failed before its handler, such as in the constructor of the actor. Its key has not kept that.
-	IsNotExecuted bool `protobuf:"varint,3,opt,name=is_not_executed,json=isNotExecuted,proto3" json:"is_not_executed,omitempty"`
+	// The key keeps this result, so a repeat does not run the call. It keeps no failure before the handler, such as one of a constructor.
+	IsKept bool `protobuf:"varint,3,opt,name=is_kept,json=isKept,proto3" json:"is_kept,omitempty"`
+	// The call has failed, and may have had its effect in spite of that.
+	MayHaveRun    bool `protobuf:"varint,4,opt,name=may_have_run,json=mayHaveRun,proto3" json:"may_have_run,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1663,9 +1666,16 @@ func (x *KeyedCallResult) GetIsRepeat() bool {
 	return false
 }
 
-func (x *KeyedCallResult) GetIsNotExecuted() bool {
+func (x *KeyedCallResult) GetIsKept() bool {
 	if x != nil {
-		return x.IsNotExecuted
+		return x.IsKept
+	}
+	return false
+}
+
+func (x *KeyedCallResult) GetMayHaveRun() bool {
+	if x != nil {
+		return x.MayHaveRun
 	}
 	return false
 }
@@ -2043,11 +2053,13 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\arequest\x18\x02 \x01(\fB\x03\x80\x01\x01R\arequest\x12\x19\n" +
 	"\bcall_key\x18\x03 \x01(\tR\acallKey\"M\n" +
 	"\x10CallEachResponse\x129\n" +
-	"\aresults\x18\x01 \x03(\v2\x1f.cajun.admin.v1.KeyedCallResultR\aresults\"\x8d\x01\n" +
+	"\aresults\x18\x01 \x03(\v2\x1f.cajun.admin.v1.KeyedCallResultR\aresults\"\xa0\x01\n" +
 	"\x0fKeyedCallResult\x125\n" +
 	"\afailure\x18\x01 \x01(\v2\x1b.cajun.admin.v1.BulkFailureR\afailure\x12\x1b\n" +
-	"\tis_repeat\x18\x02 \x01(\bR\bisRepeat\x12&\n" +
-	"\x0fis_not_executed\x18\x03 \x01(\bR\risNotExecuted\"n\n" +
+	"\tis_repeat\x18\x02 \x01(\bR\bisRepeat\x12\x17\n" +
+	"\ais_kept\x18\x03 \x01(\bR\x06isKept\x12 \n" +
+	"\fmay_have_run\x18\x04 \x01(\bR\n" +
+	"mayHaveRun\"n\n" +
 	"\x13EraseHistoryRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
