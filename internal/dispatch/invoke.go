@@ -216,7 +216,7 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 		*o.options.replayed = true
 	}
 	if o.options.answered != nil {
-		*o.options.answered = r.Fail != nil && r.Fail.IsAnswer()
+		*o.options.answered = r.Fail != nil && r.Fail.Final && r.Fail.IsAnswer() // the refused start of a process is not final
 	}
 	return r.Message, r.Fail
 }

@@ -28,7 +28,7 @@ func WithLevel(ctx context.Context, l guarantee.Level) context.Context {
 // and process. The context works for one method of one actor only. It refuses all others.
 func WithIdempotencyKey(ctx context.Context, key string) context.Context {
 	o := callOptionsFrom(ctx)
-	o.key = &callKey{key: key}
+	o.key, o.replayed, o.answered = &callKey{key: key}, nil, nil // these are about another call, such as the one around an interceptor
 	return o.in(ctx)
 }
 
@@ -127,7 +127,8 @@ func NoteReplay(ctx context.Context, replayed *bool) context.Context {
 	return o.in(ctx)
 }
 
-// NoteAnswer returns a context that sets answered if the call fails with its final reply, which an idempotency key keeps.
+// NoteAnswer returns a context that sets answered if the call fails with its final reply, which its idempotency key keeps.
+// As for NoteReplay, ctx must have that key already.
 func NoteAnswer(ctx context.Context, answered *bool) context.Context {
 	o := callOptionsFrom(ctx)
 	o.answered = answered

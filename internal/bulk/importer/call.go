@@ -17,7 +17,7 @@ import (
 type lineCall struct {
 	line int64
 	*adminv1.KeyedCall
-	// mayHaveRun is true if an earlier attempt may have had its effect.
+	// mayHaveRun is true if an attempt of this command may have had its effect.
 	mayHaveRun bool
 }
 
@@ -29,11 +29,11 @@ func (m *Import) call(ctx context.Context, batch []*planned, result *Result) err
 			for i, line := range s.lines {
 				if m.log.isGivenUp(line) {
 					result.fail(line, s.actor, "it is left out, because it has failed without an answer of its actor, or --skip-line has named "+
-						"it after an interruption: check its actor, and call it from another file if it is missing")
+						"it after an interruption: check its actor and its processes, and call it from another file if it is missing")
 					continue
 				}
 				key := fmt.Sprintf("%016x-%d", m.head.Run, line)
-				calls = append(calls, lineCall{line, &adminv1.KeyedCall{Key: s.key, Request: s.step.GetRows()[i].GetValue(), CallKey: key}, m.isRepeat()})
+				calls = append(calls, lineCall{line, &adminv1.KeyedCall{Key: s.key, Request: s.step.GetRows()[i].GetValue(), CallKey: key}, false})
 			}
 		}
 		for some := range slices.Chunk(calls, batchActors) {
@@ -77,7 +77,7 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) 
 				continue
 			}
 			if again = append(again, c); stuck == nil {
-				stuck = fmt.Errorf("line %d: %w. If its handler needs more than 45 s, go on with --skip-line %[1]d", c.line,
+				stuck = fmt.Errorf("line %d: %w. If its handler needs more than 45 s, add --skip-line %[1]d", c.line,
 					notAnswered(actor{m.head.Kind, c.GetKey()}, failure, patience))
 			}
 			isOverloaded = isOverloaded || connect.Code(failure.GetCode()) == connect.CodeResourceExhausted
@@ -123,7 +123,7 @@ func (m *Import) sendCalls(ctx context.Context, calls []lineCall) ([]*adminv1.Ke
 func (m *Import) countCall(result *Result, c lineCall, got *adminv1.KeyedCallResult) error {
 	failure := got.GetFailure()
 	if failure == nil {
-		if result.Calls++; got.GetIsRepeat() && m.isRepeat() {
+		if result.Calls++; got.GetIsRepeat() && m.isRepeat() && !c.mayHaveRun {
 			result.Earlier++
 		}
 		return nil
@@ -132,7 +132,7 @@ func (m *Import) countCall(result *Result, c lineCall, got *adminv1.KeyedCallRes
 	if !got.GetIsKept() {
 		if err := m.log.giveUp(c.line); err != nil {
 			return fmt.Errorf("line %d: %s: %w", c.line, reason, err)
-		} else if c.mayHaveRun {
+		} else if c.mayHaveRun || m.isRepeat() {
 			reason += ". The line may have run in spite of that, so check its actor before you call it from another file"
 		}
 	}

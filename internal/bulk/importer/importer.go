@@ -113,6 +113,8 @@ type head struct {
 	Kind, Method string
 	// Repeats is the begin of a complete import of the same calls, whose run this one has. Otherwise it is zero.
 	Repeats time.Time `json:",omitzero"`
+	// Again is true if the run has begun with that option.
+	Again bool `json:",omitempty"`
 	// WasInterrupted is true if the run has needed more than one command. So one database may have only a part of it.
 	WasInterrupted bool `json:",omitempty"`
 	// Selection is what an export covers, as commands take it.
@@ -153,6 +155,7 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 		return nil, m.explained(err)
 	}
 	m.stepRows, m.stepBytes, m.now = max(int(cluster.GetStepRows()), 1), int(cluster.GetStepBytes()), cluster.GetNowNanos()
+	m.actorKeys = int(cluster.GetActorKeys())
 	root, err := openRoot(o.Folder)
 	if err != nil {
 		return nil, err
@@ -175,7 +178,7 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 			return orNil(m, unread)
 		}
 	}
-	if m.head.Flags = []string{o.hash()}; o.Call != "" {
+	if m.head.Flags, m.head.Again = []string{o.hash()}, o.Again; o.Call != "" {
 		m.head.Skipped = o.Table.SkipLines
 	}
 	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)

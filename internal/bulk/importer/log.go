@@ -156,7 +156,7 @@ func (l *log) origin() string {
 // shrink replaces the log by one without data of the file.
 func (l *log) shrink(path string) error {
 	left := &head{Run: l.head.Run, Flags: l.head.Flags, Requests: l.head.Requests, Skipped: l.head.Skipped, Repeats: l.began,
-		WasInterrupted: l.head.WasInterrupted}
+		Again: l.head.Again, WasInterrupted: l.head.WasInterrupted}
 	rest := newLog()
 	err := rest.create(path, entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete, GivenUp: l.givenUpLines()})
 	return errors.Join(err, rest.close())

@@ -157,7 +157,7 @@ func (m *Import) incomplete(o outcome, r Result) error {
 			"overwrite the changes since its preview", ErrIncomplete, r.Failed, r.Problems[0])
 	case !m.head.Repeats.IsZero() && r.Calls == r.Earlier && r.Failed == 0:
 		return fmt.Errorf("%w: nothing was called, because an import has already given this file to %s in this database. To call each line "+
-			"once more, %s", ErrIncomplete, m.head.Method, m.wayAnew())
+			"once more, %s", ErrIncomplete, m.head.Method, m.wayAnew(m.head))
 	case o.lost > 0:
 		return fmt.Errorf("%w: %d failed, of which %d were deleted after the interrupted import had written them. That import is over now, "+
 			"so the same command begins anew", ErrIncomplete, r.Failed, o.lost)

@@ -15,9 +15,8 @@ import (
 // resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
 func (m *Import) resume() (bool, error) {
 	earlier, err := readLog(m.folder.path(logFile))
-	isSame := earlier != nil && m.head.matches(earlier.head)
 	switch {
-	case m.options.Again && !(isSame && m.continuesAgain(earlier)):
+	case m.options.Again && !m.continuesAgain(earlier):
 		if earlier != nil || err != nil {
 			m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one can then not be continued.")
 		}
@@ -26,10 +25,10 @@ func (m *Import) resume() (bool, error) {
 	case earlier == nil:
 	case earlier.isComplete:
 		return false, m.follow(earlier)
-	case earlier.isRecent() && !isSame:
+	case earlier.isRecent() && !m.head.matches(earlier.head):
 		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
-			"flags to go on, also after a deployment, and with --again if it had that. Otherwise, --again writes or calls each line once more",
-			earlier.origin())
+			"flags to go on, also after a deployment, and with --again if it had that. To write or call each line once more instead, %s",
+			earlier.origin(), m.wayAnew(earlier.head))
 	case earlier.isRecent():
 		for _, line := range m.head.Skipped {
 			if !slices.Contains(earlier.head.Skipped, line) {
@@ -40,31 +39,34 @@ func (m *Import) resume() (bool, error) {
 		m.head.Preview.Continues = true
 		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.",
 			earlier.origin())
-		m.head.Preview.note("To begin anew instead, %s.", m.wayAnew())
+		m.head.Preview.note("To begin anew instead, %s.", m.wayAnew(earlier.head))
 		return true, nil
 	case m.options.Call != "":
 		return false, fmt.Errorf("an import of this file was interrupted %s. It cannot go on after %.0f hours: "+
 			"look in the actors which lines were called, and remove these from the file. To call all lines once more, %s",
-			earlier.origin(), maxPause.Hours(), m.wayAnew())
+			earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
 	default:
 		m.head.Preview.note("An import of this file was interrupted %s. That is too long ago to go on, so this one begins anew.", earlier.origin())
 	}
 	return false, nil
 }
 
-// continuesAgain reports whether a command with --again belongs to an earlier one with the same flags, and so must not begin anew.
-// That one may have ended on a copy of the database, or have been killed before it showed its result.
+// continuesAgain reports whether --again only repeats the flag of an earlier import, which may be nil. Such a command must not begin
+// anew. The earlier one may have ended on a copy of the database, or have been killed before it showed its result.
 func (m *Import) continuesAgain(earlier *log) bool {
-	if m.options.Call != "" {
+	switch {
+	case earlier == nil || !earlier.head.Again:
+		return false
+	case m.options.Call != "":
 		return earlier.hasKeys() || !earlier.isComplete || earlier.head.WasInterrupted
 	}
 	return m.options.Kind != "" && earlier.isRecent()
 }
 
-// wayAnew says how to begin anew after an import with the same flags.
-func (m *Import) wayAnew() string {
-	if m.options.Again {
-		return "remove " + m.folder.name + ", because the earlier import had --again, too"
+// wayAnew says how to begin anew after an import.
+func (m *Import) wayAnew(earlier head) string {
+	if earlier.Again && m.options.Kind != "" {
+		return "remove " + m.folder.name + ", because the earlier import had --again already"
 	}
 	return "add --again"
 }
@@ -87,7 +89,7 @@ func (m *Import) follow(earlier *log) error {
 	case !earlier.hasKeys() || !m.head.matches(earlier.head):
 		return fmt.Errorf("an import has already given this file to %s, %s. The actors can tell which lines they have got only within %.0f "+
 			"hours, and with the same requests: keep its flags, also --again if it had that. To call each line once more instead, %s",
-			m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew())
+			m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
 	default:
 		m.head.Run, m.head.Repeats, m.givenUp = earlier.head.Run, earlier.began, earlier.givenUpLines()
 		m.head.WasInterrupted = earlier.head.WasInterrupted
@@ -95,7 +97,7 @@ func (m *Import) follow(earlier *log) error {
 			"such as after a rehearsal on a copy. Lines that have failed here are not tried again.", m.options.Call, earlier.origin())
 		if n := len(m.givenUp); n > 0 {
 			m.head.Preview.note("It leaves out %d lines that were skipped, or have failed without an answer of their actors, such as line %d. "+
-				"If this database has got no line of the file, %s.", n, m.givenUp[0], m.wayAnew())
+				"If this database has got no line of the file, %s.", n, m.givenUp[0], m.wayAnew(earlier.head))
 		}
 	}
 	return nil

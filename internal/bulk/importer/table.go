@@ -392,6 +392,7 @@ func (t *table) planChange(p *planner, a *tableActor, row *statev1.ImportedRow, 
 // planCalls plans each line as a row whose value is the request. The sorter has kept their order.
 func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) error {
 	var last *planned
+	calls := 0 // of that actor
 	err := eachSorted(lines, func(name, value []byte) error {
 		in := numbers{rest: value}
 		line, fields, of := in.next(), t.sets[in.next()], actorOf(name)
@@ -401,7 +402,11 @@ func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) 
 					return err
 				}
 			}
-			last, p.preview.Actors = &planned{actor: of, line: line, step: new(statev1.ImportStep)}, p.preview.Actors+1
+			last, calls, p.preview.Actors = &planned{actor: of, line: line, step: new(statev1.ImportStep)}, 0, p.preview.Actors+1
+		}
+		if calls++; t.actorKeys > 0 && calls == t.actorKeys+1 {
+			p.preview.refuse(line, of, "in a store without collections, an actor takes only %d calls with idempotency keys in a day: "+
+				"divide the file, and import one part each day", t.actorKeys)
 		}
 		if p.preview.Calls++; p.preview.Calls <= maxExamples {
 			shown := t.kind.describe(t.target.Message, fields.Paths, nil, in.rest, false)

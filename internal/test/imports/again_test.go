@@ -85,6 +85,20 @@ func TestSameNewBeginningRepeatsNoCall(t *testing.T) {
 	}
 }
 
+// The operator keeps --again to go on, but forgets another flag.
+func TestKilledNewBeginningRefusesOtherFlags(t *testing.T) {
+	test(t, func(w *world) {
+		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), 3)
+		o := bulk.Options{Kind: kind, Call: "Run", Again: true}
+		o.Table.SkipLines = []int{4}
+		w.killAt(file, o, "writing")
+		for _, o.Again = range []bool{true, false} {
+			o.Table.SkipLines = []int{3}
+			w.refused(file, o, "other flags", "remove "+w.folder)
+		}
+	})
+}
+
 func TestKilledNewBeginningIsRefusedAfterADay(t *testing.T) {
 	test(t, func(w *world) {
 		file, o := w.interruptedCall()

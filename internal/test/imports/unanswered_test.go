@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -16,9 +17,14 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
+	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // This file has the lines that fail without an answer of their actors. No idempotency key keeps such a failure.
@@ -36,18 +42,30 @@ func TestLineWhoseActorHasNotStartedIsNotCalledAgain(t *testing.T) {
 	})
 }
 
-// refuseCalls begins a new cluster, whose interceptor refuses as many calls as the result says.
-func (w *world) refuseCalls() *atomic.Int64 {
-	refusals := new(atomic.Int64)
+// intercept begins a new cluster, in which check can refuse the calls of Run before they are sent.
+func (w *world) intercept(check func(context.Context, cajun.Call) error) {
 	w.cluster = cajuntest.Start(w.T, 1, w.Host(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, c cajun.Call, r proto.Message) (proto.Message, error) {
-			if c.Method == "Run" && refusals.Add(-1) >= 0 {
-				return nil, connect.NewError(connect.CodePermissionDenied, "the interceptor refuses it")
+			if c.Method == "Run" {
+				if err := check(ctx, c); err != nil {
+					return nil, err
+				}
 			}
 			return next(ctx, c, r)
 		}
 	}))
 	w.node = w.cluster.Node(0)
+}
+
+// refuseCalls is intercept for as many refusals as its result says.
+func (w *world) refuseCalls() *atomic.Int64 {
+	refusals := new(atomic.Int64)
+	w.intercept(func(context.Context, cajun.Call) error {
+		if refusals.Add(-1) < 0 {
+			return nil
+		}
+		return connect.NewError(connect.CodePermissionDenied, "the interceptor refuses it")
+	})
 	return refusals
 }
 
@@ -126,6 +144,70 @@ func TestRefusedRepeatSaysThatTheLineMayHaveRun(t *testing.T) {
 			refusals.Store(1)
 			w.fails(file, o, "line 2", "may have run")
 		})
+	})
+}
+
+// The repeat gets stored replies, but this command has made the calls.
+func TestLostAnswerAfterARehearsalIsASuccess(t *testing.T) {
+	test(t, func(w *world) {
+		file := w.digits(2)
+		w.apply(file, bulk.Options{Kind: kind, Call: "Run"})
+		w.useCopy()
+		if r, err := w.callLosing(file, func() {}); err != nil || r.Calls != 2 || r.Earlier != 0 {
+			w.Errorf("the import gives %+v and %v", r, err)
+		}
+	})
+}
+
+// The answer that the interceptor gets from another actor is not that of the line.
+func TestRefusalAfterACallOfAnInterceptorIsRemembered(t *testing.T) {
+	test(t, func(w *world) {
+		isLimited, refusal := true, w.Request(tenants.Fail)
+		w.intercept(func(ctx context.Context, c cajun.Call) (err error) {
+			if isLimited && c.Key != "quota/1" {
+				_, err = w.pid("quota/1").Run(cajun.WithIdempotencyKey(ctx, "quota"), refusal)
+			}
+			return err
+		})
+		file, o := w.digits(1), bulk.Options{Kind: kind, Call: "Run"}
+		w.fails(file, o, "line 2")
+		isLimited = false
+		w.fails(file, o, "line 2", "another file")
+		w.wantCents("acme/1", 0)
+	})
+}
+
+type sleepers struct {
+	promisesv1cajun.CellProcesses[promisesv1cajun.UnimplementedCell]
+}
+
+func (sleepers) Twig(p *cajun.Process[promisesv1cajun.UnimplementedCell], _ *promisesv1.Request) (*promisesv1.Reply, error) {
+	p.Sleep("work", 10*time.Second)
+	return new(promisesv1.Reply), nil
+}
+
+// The refusal of a full queue comes from a handler, but no key keeps it. So the line must not count as failed for good.
+func TestLineWaitsForRoomForItsProcess(t *testing.T) {
+	test(t, func(w *world) {
+		spawn := func(*cajun.Self, *promisesv1.CellState) (cell promisesv1cajun.UnimplementedCell, _ error) {
+			return cell, nil
+		}
+		w.node = cajuntest.Start(w.T, 1, tenants.Visitors(), promisesv1cajun.HostCell(spawn, sleepers{})).Node(0)
+		for err := error(nil); connect.CodeOf(err) != connect.CodeResourceExhausted; {
+			ctx, cancel := context.WithTimeout(w.Context(), time.Second)
+			_, err = promisesv1cajun.NewCellPid(w.node, "a").Twig(ctx, new(promisesv1.Request))
+			cancel()
+		}
+		w.apply("key,number\na,1\n", bulk.Options{Kind: promisesv1cajun.CellKind, Call: "Twig"})
+	})
+}
+
+// The keys of the first lines would stay for longer than the import can wait.
+func TestMoreLinesThanKeysAreRefused(t *testing.T) {
+	test(t, func(w *world) {
+		w.node = cajuntest.Start(w.T, 1, tenants.Visitors(), cajun.WithState(struct{ state.Store }{memstate.New()}),
+			probev1cajun.HostEcho(func(*cajun.Self) (echo probev1cajun.UnimplementedEcho, _ error) { return echo, nil })).Node(0)
+		w.refused(lines("key,text", "a,%d", 16_385), bulk.Options{Kind: probev1cajun.EchoKind, Call: "EchoOnce"}, "line 16386", "divide the file")
 	})
 }
 

@@ -194,6 +194,9 @@ func (s *Service) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 	reply := &adminv1.PrepareImportResponse{ClusterId: cluster, NowNanos: s.node.Actors.Time.Now(),
 		StepRows:  uint32(max(min(maxStepRows, limits.CollectionRows/2, message/4/rowOverhead), 1)),
 		StepBytes: uint32(min(maxStepBytes, limits.Bytes/4, message/2))}
+	if !state.HasCollections(s.node.State) {
+		reply.ActorKeys = journal.MaxKeys
+	}
 	for _, name := range r.GetKinds() {
 		k, err := s.kind(ctx, name)
 		if err != nil {

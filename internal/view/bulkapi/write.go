@@ -82,10 +82,7 @@ func failureOf(err error, isAnswer bool) *adminv1.BulkFailure {
 	case cajunv1.Limit_LIMIT_UNSPECIFIED: // a full store, for example, also fails the repeat of a call that is stored already
 		isTransient = isTransient || code == connect.CodeResourceExhausted
 	}
-	if isAnswer && limit != cajunv1.Limit_LIMIT_MEMORY {
-		isTransient = false
-	}
-	return &adminv1.BulkFailure{Code: uint32(code), Message: rpc.CleanText(text), IsTransient: isTransient}
+	return &adminv1.BulkFailure{Code: uint32(code), Message: rpc.CleanText(text), IsTransient: isTransient && !isAnswer}
 }
 
 // Import implements the API. The principal of ctx is in the histories.
@@ -241,10 +238,9 @@ func (s *Service) call(ctx context.Context, m *schema.Method, c *adminv1.KeyedCa
 	isAnswer := false
 	ctx = dispatch.NoteAnswer(dispatch.WithIdempotencyKey(ctx, rpc.ImportedCall+c.GetCallKey()), &isAnswer)
 	reply, err := m.Call(ctx, s.node, c.GetKey(), request)
-	if err == nil {
-		return &adminv1.KeyedCallResult{IsRepeat: reply.Replayed, IsKept: true}
+	result := &adminv1.KeyedCallResult{IsRepeat: reply.Replayed, IsKept: err == nil || isAnswer}
+	if err != nil {
+		result.Failure, result.MayHaveRun = failureOf(err, isAnswer), rpc.OutcomeOf(err) == guarantee.MaybeExecuted
 	}
-	failure := failureOf(err, isAnswer)
-	return &adminv1.KeyedCallResult{Failure: failure, IsRepeat: reply.Replayed, IsKept: isAnswer && !failure.GetIsTransient(),
-		MayHaveRun: rpc.OutcomeOf(err) == guarantee.MaybeExecuted}
+	return result
 }

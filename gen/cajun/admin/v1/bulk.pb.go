@@ -302,7 +302,9 @@ type PrepareImportResponse struct {
 	StepRows  uint32 `protobuf:"varint,3,opt,name=step_rows,json=stepRows,proto3" json:"step_rows,omitempty"`
 	StepBytes uint32 `protobuf:"varint,4,opt,name=step_bytes,json=stepBytes,proto3" json:"step_bytes,omitempty"`
 	// The cluster's time in Unix nanoseconds.
-	NowNanos      int64 `protobuf:"varint,5,opt,name=now_nanos,json=nowNanos,proto3" json:"now_nanos,omitempty"`
+	NowNanos int64 `protobuf:"varint,5,opt,name=now_nanos,json=nowNanos,proto3" json:"now_nanos,omitempty"`
+	// The maximum number of idempotency keys that one actor keeps. It is 0 if the store has collections, and therefore no limit.
+	ActorKeys     uint32 `protobuf:"varint,6,opt,name=actor_keys,json=actorKeys,proto3" json:"actor_keys,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -368,6 +370,13 @@ func (x *PrepareImportResponse) GetStepBytes() uint32 {
 func (x *PrepareImportResponse) GetNowNanos() int64 {
 	if x != nil {
 		return x.NowNanos
+	}
+	return 0
+}
+
+func (x *PrepareImportResponse) GetActorKeys() uint32 {
+	if x != nil {
+		return x.ActorKeys
 	}
 	return 0
 }
@@ -1947,7 +1956,7 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\x0eExportResponse\x12\x17\n" +
 	"\x04data\x18\x01 \x01(\fB\x03\x80\x01\x01R\x04data\",\n" +
 	"\x14PrepareImportRequest\x12\x14\n" +
-	"\x05kinds\x18\x01 \x03(\tR\x05kinds\"\xc1\x01\n" +
+	"\x05kinds\x18\x01 \x03(\tR\x05kinds\"\xe0\x01\n" +
 	"\x15PrepareImportResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x120\n" +
@@ -1955,7 +1964,9 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"\tstep_rows\x18\x03 \x01(\rR\bstepRows\x12\x1d\n" +
 	"\n" +
 	"step_bytes\x18\x04 \x01(\rR\tstepBytes\x12\x1b\n" +
-	"\tnow_nanos\x18\x05 \x01(\x03R\bnowNanos\"l\n" +
+	"\tnow_nanos\x18\x05 \x01(\x03R\bnowNanos\x12\x1d\n" +
+	"\n" +
+	"actor_keys\x18\x06 \x01(\rR\tactorKeys\"l\n" +
 	"\n" +
 	"ImportKind\x12\x1a\n" +
 	"\bidentity\x18\x01 \x01(\tR\bidentity\x12\x12\n" +
