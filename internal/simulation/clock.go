@@ -34,8 +34,8 @@ type clock struct {
 	// born is the begin of the bubble, began the end of Start, and latest the time of the latest event. jumped is the sum of the jumps.
 	born, began, latest time.Time
 	jumped              time.Duration
-	// latestNews is the time of the latest call of noteNews.
-	latestNews time.Time
+	// latestNews is the time of the latest call of noteNews. At latestSleep, findHang has seen somebody who waits for the time.
+	latestNews, latestSleep time.Time
 	// jumps counts these, and sleeps the calls of Sleep.
 	jumps, sleeps int
 	// bubble has the words with which stacks name the bubble.
@@ -59,7 +59,7 @@ type sleeper struct {
 }
 
 func newClock() clock {
-	return clock{born: time.Now(), latest: time.Now(), running: make(map[*running]bool), bell: make(chan struct{}, 1)}
+	return clock{born: time.Now(), latest: time.Now(), latestNews: time.Now(), running: make(map[*running]bool), bell: make(chan struct{}, 1)}
 }
 
 // work keeps the time from jumping until the call of end.

@@ -42,7 +42,10 @@ func (r *Run) watchSilence() {
 func (r *Run) findHang() *failure {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isSilent := time.Since(r.latest) > maxSilence
+	if slices.ContainsFunc(r.sleepers, (*sleeper).awaitsTime) { // the rounds of a worker bring its end nearer
+		r.latestSleep = time.Now()
+	}
+	isSilent := time.Since(r.latest) > maxSilence || min(time.Since(r.latestProgress()), time.Since(r.latestSleep)) > maxSilence
 	for code := range r.running {
 		if overdue := time.Since(code.deadline); overdue > maxOverdue && !code.node.isDead.Load() {
 			return &failure{"overdue", fmt.Sprintf("%s still runs %v after its deadline: end each wait with its context", code.name, maxOverdue)}

@@ -25,7 +25,7 @@ func (r *Run) Outside(ctx context.Context, name string, effect func()) error {
 	o.act(func(u *user) { u.calls++ })
 	defer o.act(func(u *user) { u.calls-- })
 	err := o.callOutside(ctx, name, effect)
-	o.mayCrash(pointOf(escape(o.name)+" has called outside ", name, ""))
+	o.mayCrash(servicePoint(escape(o.name)+" has called outside ", name))
 	return err
 }
 
@@ -35,7 +35,7 @@ func (o *origin) callOutside(ctx context.Context, name string, effect func()) er
 	if o.awaitResume(); ctx.Err() != nil {
 		return ctx.Err()
 	}
-	fault := o.reach(pointOf(outsidePrefix, name, ""), offer{main: []faults.Kind{faults.LoseReply, faults.LoseRequest, slowRequest, slowReply}}, true)
+	fault := o.reach(servicePoint(outsidePrefix, name), offer{main: []faults.Kind{faults.LoseReply, faults.LoseRequest, slowRequest, slowReply}}, true)
 	there, back := r.lag(name, outsideLag), r.lag(name, outsideLag)
 	switch fault {
 	case slowRequest:

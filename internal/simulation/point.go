@@ -13,7 +13,11 @@ import (
 
 // A point has several names. The shape has a star in place of the part that a program may choose by chance, such as the key of an actor.
 // Those of steps and turns also have an outline, with a second star, because the name of a step may contain an ID. A plan can use each.
-type point struct{ name, shape, outline string }
+type point struct {
+	name, shape, outline string
+	// isOfService is true if the name has that of an outside service. All services have one shape, but each is other code.
+	isOfService bool
+}
 
 // followedBy returns the point whose names go on with a text.
 func (p point) followedBy(text string) point {
@@ -23,9 +27,9 @@ func (p point) followedBy(text string) point {
 	return p
 }
 
-// code returns the name that a point has for the same code of the program. All outside services have one shape, but each is other code.
+// code returns the name that a point has for the same code of the program.
 func (p point) code() string {
-	if strings.HasPrefix(p.name, outsidePrefix) {
+	if p.isOfService {
 		return p.name
 	}
 	return p.shape
@@ -34,6 +38,13 @@ func (p point) code() string {
 // pointOf returns the point whose name has the part in the middle.
 func pointOf(before, part, after string) point {
 	return point{name: before + escape(part) + after, shape: before + "*" + after}
+}
+
+// servicePoint returns the point whose name ends with an outside service.
+func servicePoint(before, service string) point {
+	p := pointOf(before, service, "")
+	p.isOfService = true
+	return p
 }
 
 // actorPoint returns the point whose name has an actor in the middle.
@@ -58,6 +69,8 @@ type chance struct {
 	// These are the same fault with each name of its point.
 	named, shaped, outlined fault
 	isMain                  bool
+	// isOwnCode is true for the first points of outside services. Further names are probably random.
+	isOwnCode bool
 	// after is the number of faults that had happened before.
 	after int
 }
@@ -74,6 +87,9 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	for _, name := range slices.Compact([]string{p.name, p.shape, p.outline}) {
 		r.counts[name]++
 	}
+	if p.isOfService && len(r.services) < maxServicePoints {
+		r.services[p.name] = true
+	}
 	var hit fault
 	before := len(r.result.done.faults)
 	for i, kind := range slices.Concat(offered.main, offered.others) {
@@ -81,7 +97,7 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 			continue
 		}
 		as := func(name string) fault { return fault{kind, name, r.counts[name]} }
-		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), before}
+		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), r.services[p.name], before}
 		if isListed {
 			r.result.chances = append(r.result.chances, c)
 		}

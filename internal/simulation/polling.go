@@ -47,7 +47,11 @@ func (u *user) endRound() {
 	r := u.run
 	if u.again == nil {
 		u.act(func(*user) { r.noteNews() })
-	} else if !r.poll(func() bool { return !r.isSettled }) || r.ctx.Err() != nil {
+		return
+	}
+	u.act(func(u *user) { u.sleeps++ }) // so that the next Settle waits for it
+	defer u.act(func(u *user) { u.sleeps-- })
+	if !r.poll(func() bool { return !r.isSettled }) || r.ctx.Err() != nil {
 		runtime.Goexit()
 	}
 }
@@ -62,5 +66,8 @@ func (r *Run) latestProgress() time.Time {
 
 // hasOnlyPollers reports whether somebody sleeps, but nobody for whom the time has to jump. The caller holds r.mu.
 func (r *Run) hasOnlyPollers() bool {
-	return len(r.sleepers) > 0 && !slices.ContainsFunc(r.sleepers, func(s *sleeper) bool { return !s.user.isPolling() })
+	return len(r.sleepers) > 0 && !slices.ContainsFunc(r.sleepers, (*sleeper).awaitsTime)
 }
+
+// awaitsTime reports whether the time has to jump for the sleeper.
+func (s *sleeper) awaitsTime() bool { return !s.user.isPolling() }

@@ -88,6 +88,8 @@ type Run struct {
 	// hasFaults is true while points count. isSettled is true from Settle until the next user. After isOver, nothing counts.
 	hasFaults, isSettled, isOver bool
 	counts, lags                 map[string]int
+	// services has the names of the first points of outside services.
+	services map[string]bool
 	// covered has the counts at the begin of the time for retries, and is nil outside of it. These points have no further faults.
 	covered  map[string]int
 	leftOut  []faults.Kind
@@ -102,7 +104,7 @@ type Run struct {
 // run runs one plan. t is that of the test, outside of a bubble.
 func run(t *testing.T, p plan, s Scenario, memory *sync.Map) *result {
 	r := &Run{plan: p, scenario: s, memory: memory, counts: map[string]int{}, lags: map[string]int{}, helpers: map[string]bool{},
-		stored: newStored()}
+		services: map[string]bool{}, stored: newStored()}
 	r.result.done.seed = p.seed
 	hadFailed := t.Failed()
 	ticks := time.NewTicker(time.Second)

@@ -25,6 +25,8 @@ const (
 	maxFaults = 3
 	// maxOutages bounds the runs of tryOutages, which have no budget.
 	maxOutages = 32
+	// maxServicePoints bounds the points of outside services in round 1, which has no budget either.
+	maxServicePoints = 32
 	// maxPairs bounds the pairs that a search remembers.
 	maxPairs = 100_000
 )
@@ -144,8 +146,8 @@ func (s *search) listSingles(calm, again *result) []chance {
 
 // roundOf returns how late a single fault is tried. The round 1 has the main faults at the first point of each shape.
 func roundOf(c chance) int {
-	if strings.HasPrefix(c.named.point, outsidePrefix) && c.shaped.count <= maxOutages {
-		return c.named.count // all services have one shape, but each is other code
+	if c.isOwnCode {
+		return c.named.count
 	}
 	if c.isMain {
 		return c.shaped.count

@@ -30,6 +30,7 @@ func TestNaturalScenarios(t *testing.T) {
 		{"EndlessWorker", "1; crash at consumer has called Thing/stock.Change#1", endlessWorker},
 		{"PollingWorker", "1; crash at relay has called outside mail#1", func(s *cajuntest.Sim) { pollingWorker(s, true) }},
 		{"SlowPoller", "1; lose-request at outside fetch#5", slowPoller},
+		{"PollerAfterPause", "1", pollerAfterPause},
 		{"PollerMovesNoTime", "1", pollerMovesNoTime},
 		{"WritingWorker", "1", writingWorker},
 		{"ReadAfterSettle", "1", readAfterSettle},

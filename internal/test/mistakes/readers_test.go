@@ -56,6 +56,49 @@ func slowPoller(s *cajuntest.Sim) {
 	}
 }
 
+// ackBeforeWork loses an event if its worker crashes behind the acknowledgement. Many polls come before that.
+func ackBeforeWork(s *cajuntest.Sim, isMended bool) {
+	stock, isQueued := pids.NewThingPid(s.Start(1, things(adding)), "stock"), false
+	s.Worker("consumer", func(ctx context.Context) {
+		for ; ; s.Sleep(ctx, time.Second) {
+			hasEvent := false
+			if s.Outside(ctx, "fetch", func() { hasEvent = isQueued }) != nil || !hasEvent {
+				continue
+			}
+			work := func() { must(s, second(stock.Change(cajun.WithIdempotencyKey(ctx, "event"), &value{}))) }
+			if isMended {
+				work()
+			}
+			_ = s.Outside(ctx, "ack", func() { isQueued = false })
+			work()
+		}
+	})
+	s.Go("producer", func(ctx context.Context) {
+		for s.Sleep(ctx, 10*time.Minute); s.Outside(ctx, "publish", func() { isQueued = true }) != nil; {
+		}
+	})
+	s.Settle(0)
+	wantState(s, stock, &value{Number: 1})
+}
+
+// pollerAfterPause has stood still for long when the second Settle begins.
+func pollerAfterPause(s *cajuntest.Sim) {
+	s.Start(1)
+	var isQueued atomic.Bool
+	s.Worker("consumer", func(ctx context.Context) {
+		for ; ; s.Sleep(ctx, time.Second) {
+			isQueued.Store(false)
+		}
+	})
+	for i := range 5 {
+		if s.Settle(0); isQueued.Load() {
+			s.Fatal("Settle has not waited for the consumer")
+		}
+		time.Sleep(2*time.Minute + time.Duration(i)*200*time.Millisecond)
+		isQueued.Store(true)
+	}
+}
+
 // pollerMovesNoTime polls while Settle waits for a user in time.Sleep.
 func pollerMovesNoTime(s *cajuntest.Sim) {
 	s.Start(1)

@@ -68,6 +68,15 @@ func TestFailures(t *testing.T) {
 			s.Start(1)
 			s.Go("ann", func(context.Context) { <-make(chan int) })
 		}, []string{"the user ann has not returned", "chan receive", "rules_test.go"}},
+		{"ScenarioHangsBesidePoller", "1", func(s *cajuntest.Sim) {
+			s.Start(1)
+			s.Worker("relay", func(ctx context.Context) {
+				for ; ; s.Sleep(ctx, 10*time.Minute) {
+					_ = s.Outside(ctx, "fetch", func() {})
+				}
+			})
+			<-make(chan int)
+		}, []string{"nothing has happened", "the scenario has not returned"}},
 		{"ProcessHangs", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return <-make(chan error) })))
 		}, []string{"work of Order/17 has been due"}},

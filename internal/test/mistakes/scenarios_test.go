@@ -45,6 +45,7 @@ func allMistakes() []mistake {
 		{"BetweenSettles", betweenSettles, `^1; lose-request at outside mail#1$`},
 		{"WeakWriteAfterSettle", weakWriteAfterSettle, `^1; kill at stored Thing/likes#1$`},
 		{"PollingWorker", pollingWorker, `^1; [^;]* outside mail#1$`},
+		{"AckBeforeWork", ackBeforeWork, `^1; crash at consumer has called outside ack#1$`},
 		{"StreamWithGap", streamWithGap, `^1; [^;]*$`},
 		{"InTimeForRetries", inTimeForRetries, `^1; kill at step Order/17 pay ends#1$`},
 		{"ServiceInTimeForRetries", serviceInTimeForRetries, `^1; lose-reply at outside start#1$`},
