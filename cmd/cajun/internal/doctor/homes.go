@@ -7,6 +7,8 @@ import (
 	"go/types"
 	"slices"
 	"strings"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
 )
 
 // This file finds names of homes that a caller chooses. With a slash, such a name reaches the actors of another home.
@@ -142,15 +144,21 @@ func (pid homePid) checks(name ast.Expr) bool {
 		e = pid.parts(e)[0]
 		return types.ExprString(e) == types.ExprString(name) || dotted(e) != "" && dotted(e) == dotted(name) || isVariable(e, root(name))
 	}
+	var assigned []ast.Expr
 	for n := range ast.Preorder(pid.Body) {
-		if n.Pos() < pid.call.Pos() && slices.ContainsFunc(compared(n), is) {
+		if a, ok := n.(*ast.AssignStmt); ok {
+			assigned = a.Lhs
+		}
+		isAssigned := slices.ContainsFunc(assigned, func(e ast.Expr) bool { return e == n })
+		if n.Pos() < pid.call.Pos() && !isAssigned && slices.ContainsFunc(compared(n), is) {
 			return true
 		}
 	}
 	return slices.ContainsFunc(calls(pid.Body), func(call *ast.CallExpr) bool {
 		called := pid.member(call.Fun)
 		onlyUses := called == "path.Join" || strings.HasPrefix(called, "fmt.") || strings.HasPrefix(called, "log") ||
-			dotted(call.Fun) == "len" || strings.HasSuffix(calledName(call), "Pid") || len(call.Args) > 0 && pid.parts(call)[0] != call
+			strings.HasPrefix(called, gocmd.Cajun+".") || dotted(call.Fun) == "len" || dotted(call.Fun) == "append" ||
+			strings.HasSuffix(calledName(call), "Pid") || len(call.Args) > 0 && pid.parts(call)[0] != call
 		return call.End() < pid.call.Pos() && !onlyUses && (slices.ContainsFunc(call.Args, is) || strings.HasPrefix(calledName(call), "Valid"))
 	})
 }

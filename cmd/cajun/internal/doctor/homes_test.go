@@ -6,8 +6,9 @@ import "testing"
 
 func TestNamesOfHomes(t *testing.T) {
 	const (
-		head = `package shop; import ("context"; "fmt"; "net/http"; "net/url"; "path"; "strings"; "x/pb"; "x/pbcajun"); `
-		web  = "func serve(w http.ResponseWriter, r *http.Request) { "
+		head = `package shop; import ("context"; "fmt"; "net/http"; "net/url"; "path"; "strings"; "x/pb"; "x/pbcajun"); ` +
+			`import "github.com/cajun-go/cajun"; `
+		web = "func serve(w http.ResponseWriter, r *http.Request) { "
 	)
 	options := map[string]string{newPidOf("Tenant"): "tenant", newPidOf("Invoice"): "tenant", newPidOf("Company"): "tenant"}
 	for code, want := range map[string]string{
@@ -31,6 +32,9 @@ func TestNamesOfHomes(t *testing.T) {
 		handler + `if r.Name != user.Tenant { return }; pbcajun.NewTenantPid(s.self, r.Name)`:                "",
 		handler + `if tenants[r.Name] { pbcajun.NewTenantPid(s.self, r.Name) }`:                              "",
 		handler + `switch r.Name { case "a", "b": pbcajun.NewTenantPid(s.self, r.Name) }`:                    "",
+		handler + `s.names = append(s.names, r.Name); pbcajun.NewTenantPid(s.self, r.Name)`:                  "r.Name",
+		handler + `ctx = cajun.WithIdempotencyKey(ctx, r.Name); pbcajun.NewTenantPid(s.self, r.Name)`:        "r.Name",
+		handler + `s.tenants[r.Name] = true; pbcajun.NewTenantPid(s.self, r.Name)`:                           "r.Name",
 		handler + `if validate(r) == nil { pbcajun.NewTenantPid(s.self, r.Name) }`:                           "",
 		handler + `if r.Validate() == nil { pbcajun.NewTenantPid(s.self, r.Name) }`:                          "",
 		handler + `pbcajun.NewInvoicePid(s.self, r.Name); pbcajun.NewAccountPid(s.self, r.Name + "/1")`:      "",
