@@ -162,7 +162,7 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 		}
 	}
 	if all.finished+int64(len(all.later)) != m.head.Planned+m.log.late {
-		return all, errors.New("the plan is damaged, so begin anew with --again")
+		return all, errors.New("the plan is damaged, so begin anew: " + m.wayAnew(m.head))
 	}
 	err = m.retryAll(ctx, &all, write(true))
 	return all, err
@@ -180,7 +180,7 @@ func (m *Import) write(ctx context.Context, batch []*planned, isRetry, mayRetry 
 	var answers []answer
 	switch {
 	case m.head.Method != "":
-		if err = m.call(ctx, batch, &o.Result); err == nil {
+		if err = m.call(ctx, batch, &o); err == nil {
 			o.finished = int64(len(batch))
 		}
 	case batch[0].step.GetStaged() > 0:

@@ -22,7 +22,7 @@ type lineCall struct {
 }
 
 // call makes the calls of a batch. The requests follow each other, so each actor gets its lines in their order.
-func (m *Import) call(ctx context.Context, batch []*planned, result *Result) error {
+func (m *Import) call(ctx context.Context, batch []*planned, result *outcome) error {
 	callAll := func(steps ...*planned) error {
 		var calls []lineCall
 		for _, s := range steps {
@@ -58,7 +58,7 @@ func (m *Import) call(ctx context.Context, batch []*planned, result *Result) err
 func (m *Import) isRepeat() bool { return m.head.Preview.Continues || !m.head.Repeats.IsZero() }
 
 // callEach makes calls until each has succeeded, or has failed for good.
-func (m *Import) callEach(ctx context.Context, open []lineCall, result *Result) error {
+func (m *Import) callEach(ctx context.Context, open []lineCall, result *outcome) error {
 	for progressed, attempt := time.Now(), 0; ; {
 		results, err := m.sendCalls(ctx, open)
 		if err != nil {
@@ -120,10 +120,14 @@ func (m *Import) sendCalls(ctx context.Context, calls []lineCall) ([]*adminv1.Ke
 }
 
 // countCall adds the last result of a call. The log remembers a failure that the key does not keep.
-func (m *Import) countCall(result *Result, c lineCall, got *adminv1.KeyedCallResult) error {
+func (m *Import) countCall(result *outcome, c lineCall, got *adminv1.KeyedCallResult) error {
 	failure := got.GetFailure()
 	if failure == nil {
-		if result.Calls++; got.GetIsRepeat() && m.isRepeat() && !c.mayHaveRun {
+		switch result.Calls++; {
+		case !got.GetIsRepeat() || !m.isRepeat():
+		case c.mayHaveRun:
+			result.unsure++
+		default:
 			result.Earlier++
 		}
 		return nil

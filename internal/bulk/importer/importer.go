@@ -70,10 +70,13 @@ func (o Options) check() error {
 	return nil
 }
 
-// hash returns an element of head.Flags. Again counts for a table, because such an import has other keys than the one that another database may have got.
-// A restore must be able to begin anew at any time.
+// keepsAgain reports whether Again is one of the flags with which the import goes on. It is for a table, because such an import has other keys
+// than the one that another database may have got. A restore must be able to begin anew at any time.
+func (o Options) keepsAgain() bool { return o.Again && o.Kind != "" }
+
+// hash returns an element of head.Flags.
 func (o Options) hash() string {
-	if o.Again = o.Again && o.Kind != ""; o.Call != "" {
+	if o.Again = o.keepsAgain(); o.Call != "" {
 		o.Table.SkipLines = nil // see head.Skipped
 	}
 	flags, _ := json.Marshal(o) // it has only texts and numbers
@@ -113,10 +116,8 @@ type head struct {
 	Kind, Method string
 	// Repeats is the begin of a complete import of the same calls, whose run this one has. Otherwise it is zero.
 	Repeats time.Time `json:",omitzero"`
-	// Again is true if the run has begun with that option.
+	// Again is Options.keepsAgain.
 	Again bool `json:",omitempty"`
-	// WasInterrupted is true if the run has needed more than one command. So one database may have only a part of it.
-	WasInterrupted bool `json:",omitempty"`
 	// Selection is what an export covers, as commands take it.
 	Selection string
 	// Restores is what the import replaces as a whole, or nil.
@@ -178,7 +179,7 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 			return orNil(m, unread)
 		}
 	}
-	if m.head.Flags, m.head.Again = []string{o.hash()}, o.Again; o.Call != "" {
+	if m.head.Flags, m.head.Again = []string{o.hash()}, o.keepsAgain(); o.Call != "" {
 		m.head.Skipped = o.Table.SkipLines
 	}
 	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)

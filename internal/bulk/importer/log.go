@@ -129,7 +129,7 @@ func (l *log) note(e entry) {
 		l.givenUp[line] = true
 	}
 	if e.Continues {
-		l.wasUnknown, l.isUnknown, l.head.WasInterrupted = l.mayHaveMoved(), true, true
+		l.wasUnknown, l.isUnknown = l.mayHaveMoved(), true
 		if !slices.Contains(l.head.Flags, e.Flags) {
 			l.head.Flags = append(l.head.Flags, e.Flags)
 		}
@@ -156,7 +156,7 @@ func (l *log) origin() string {
 // shrink replaces the log by one without data of the file.
 func (l *log) shrink(path string) error {
 	left := &head{Run: l.head.Run, Flags: l.head.Flags, Requests: l.head.Requests, Skipped: l.head.Skipped, Repeats: l.began,
-		Again: l.head.Again, WasInterrupted: l.head.WasInterrupted}
+		Again: l.head.Again}
 	rest := newLog()
 	err := rest.create(path, entry{At: l.latest, Head: left, Address: l.address, IsOver: true, IsComplete: l.isComplete, GivenUp: l.givenUpLines()})
 	return errors.Join(err, rest.close())

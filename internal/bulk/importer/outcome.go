@@ -25,6 +25,8 @@ type outcome struct {
 	firstOpened actor
 	// Of the actors that an earlier command has written, released ones are not held any more, and lost ones have no data now.
 	released, lost int64
+	// unsure counts the calls that either this command or an earlier one has made.
+	unsure int64
 	// isKnown is true if an actor has recognized a step that this command has sent only once. add leaves it alone.
 	isKnown bool
 }
@@ -36,7 +38,7 @@ func (o *outcome) add(more outcome) {
 		o.firstOpened = more.firstOpened
 	}
 	o.finished, o.opened, o.released = o.finished+more.finished, o.opened+more.opened, o.released+more.released
-	o.later, o.lost = append(o.later, more.later...), o.lost+more.lost
+	o.later, o.lost, o.unsure = append(o.later, more.later...), o.lost+more.lost, o.unsure+more.unsure
 }
 
 // count adds the answer to a last step. mayRetry is false if too many actors wait for another attempt.
@@ -158,6 +160,9 @@ func (m *Import) incomplete(o outcome, r Result) error {
 	case !m.head.Repeats.IsZero() && r.Calls == r.Earlier && r.Failed == 0:
 		return fmt.Errorf("%w: nothing was called, because an import has already given this file to %s in this database. To call each line "+
 			"once more, %s", ErrIncomplete, m.head.Method, m.wayAnew(m.head))
+	case !m.head.Repeats.IsZero() && r.Calls == r.Earlier+o.unsure && r.Failed == 0:
+		return fmt.Errorf("%w: this database has got each line, but no call is known to be new. A lost answer hides whether this command or an "+
+			"earlier import has called %d of them. Nothing is left to do, unless you want to call the lines twice", ErrIncomplete, o.unsure)
 	case o.lost > 0:
 		return fmt.Errorf("%w: %d failed, of which %d were deleted after the interrupted import had written them. That import is over now, "+
 			"so the same command begins anew", ErrIncomplete, r.Failed, o.lost)

@@ -27,8 +27,8 @@ func (m *Import) resume() (bool, error) {
 		return false, m.follow(earlier)
 	case earlier.isRecent() && !m.head.matches(earlier.head):
 		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
-			"flags to go on, also after a deployment, and with --again if it had that. To write or call each line once more instead, %s",
-			earlier.origin(), m.wayAnew(earlier.head))
+			"flags to go on, also after a deployment.%s To write or call each line once more instead, %s",
+			earlier.origin(), aboutAgain(earlier.head), m.wayAnew(earlier.head))
 	case earlier.isRecent():
 		for _, line := range m.head.Skipped {
 			if !slices.Contains(earlier.head.Skipped, line) {
@@ -37,8 +37,8 @@ func (m *Import) resume() (bool, error) {
 		}
 		m.log, m.head = earlier, earlier.head
 		m.head.Preview.Continues = true
-		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.",
-			earlier.origin())
+		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.%s",
+			earlier.origin(), aboutAgain(earlier.head))
 		m.head.Preview.note("To begin anew instead, %s.", m.wayAnew(earlier.head))
 		return true, nil
 	case m.options.Call != "":
@@ -54,18 +54,20 @@ func (m *Import) resume() (bool, error) {
 // continuesAgain reports whether --again only repeats the flag of an earlier import, which may be nil. Such a command must not begin
 // anew. The earlier one may have ended on a copy of the database, or have been killed before it showed its result.
 func (m *Import) continuesAgain(earlier *log) bool {
-	switch {
-	case earlier == nil || !earlier.head.Again:
-		return false
-	case m.options.Call != "":
-		return earlier.hasKeys() || !earlier.isComplete || earlier.head.WasInterrupted
+	return earlier != nil && earlier.head.Again && (m.options.Call != "" || earlier.isRecent())
+}
+
+// aboutAgain returns the warning for a command that would take the keys of an import with --again, or "". That import may have run on a copy.
+func aboutAgain(earlier head) string {
+	if !earlier.Again {
+		return ""
 	}
-	return m.options.Kind != "" && earlier.isRecent()
+	return " It had --again, so going on also repeats the lines that this database got from an import before that one."
 }
 
 // wayAnew says how to begin anew after an import.
 func (m *Import) wayAnew(earlier head) string {
-	if earlier.Again && m.options.Kind != "" {
+	if earlier.Again {
 		return "remove " + m.folder.name + ", because the earlier import had --again already"
 	}
 	return "add --again"
@@ -86,15 +88,18 @@ func (m *Import) follow(earlier *log) error {
 	case m.options.Call == "":
 		m.head.Preview.note("An interrupted import of this file has come to its end %s. This one begins anew, so it also overwrites what "+
 			"calls have changed since.", earlier.origin())
-	case !earlier.hasKeys() || !m.head.matches(earlier.head):
-		return fmt.Errorf("an import has already given this file to %s, %s. The actors can tell which lines they have got only within %.0f "+
-			"hours, and with the same requests: keep its flags, also --again if it had that. To call each line once more instead, %s",
-			m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
+	case !earlier.hasKeys():
+		return fmt.Errorf("an import has already given this file to %s, %s. After %.0f hours, the actors cannot tell which lines they have got. "+
+			"To call each line once more, %s", m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
+	case !m.head.matches(earlier.head):
+		return fmt.Errorf("an import with other flags has already given this file to %s, %s. Run it with its flags to call the lines that this "+
+			"database has not got from it.%s To call each line once more instead, %s",
+			m.options.Call, earlier.origin(), aboutAgain(earlier.head), m.wayAnew(earlier.head))
 	default:
 		m.head.Run, m.head.Repeats, m.givenUp = earlier.head.Run, earlier.began, earlier.givenUpLines()
-		m.head.WasInterrupted = earlier.head.WasInterrupted
-		m.head.Preview.note("An import has already given this file to %s, %s. This one calls only the lines that this database has not got, "+
-			"such as after a rehearsal on a copy. Lines that have failed here are not tried again.", m.options.Call, earlier.origin())
+		m.head.Preview.note("An import has already given this file to %s, %s. This one calls only the lines that this database has not got "+
+			"from it, such as after a rehearsal on a copy. Lines that have failed here are not tried again.%s",
+			m.options.Call, earlier.origin(), aboutAgain(earlier.head))
 		if n := len(m.givenUp); n > 0 {
 			m.head.Preview.note("It leaves out %d lines that were skipped, or have failed without an answer of their actors, such as line %d. "+
 				"If this database has got no line of the file, %s.", n, m.givenUp[0], m.wayAnew(earlier.head))

@@ -51,7 +51,7 @@ func TestNewBeginningOnACopyRepeatsNoCallInProduction(t *testing.T) {
 				w.apply(file, again)
 			}
 			w.node = production
-			w.refused(file, o, "--again")
+			w.refused(file, o, "--again", "also repeats the lines")
 			w.wantCents("acme/1", 1)
 		})
 	}
@@ -75,12 +75,8 @@ func TestSameNewBeginningRepeatsNoCall(t *testing.T) {
 			w.fails(file, o, "nothing was called", "remove "+w.folder)
 			w.wantCents("acme/1", 1)
 
-			if w.ageLog(); isKilled {
-				w.refused(file, o, "already given", "remove "+w.folder)
-			} else {
-				w.apply(file, o)
-				w.wantCents("acme/1", 2)
-			}
+			w.ageLog()
+			w.refused(file, o, "already given", "remove "+w.folder)
 		})
 	}
 }

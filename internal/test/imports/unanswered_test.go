@@ -147,13 +147,14 @@ func TestRefusedRepeatSaysThatTheLineMayHaveRun(t *testing.T) {
 	})
 }
 
-// The repeat gets stored replies, but this command has made the calls.
-func TestLostAnswerAfterARehearsalIsASuccess(t *testing.T) {
+// The repeat gets stored replies, although this command has made the calls. --again would double them.
+func TestLostAnswerAfterARehearsalAdvisesNoNewBeginning(t *testing.T) {
 	test(t, func(w *world) {
 		file := w.digits(2)
 		w.apply(file, bulk.Options{Kind: kind, Call: "Run"})
 		w.useCopy()
-		if r, err := w.callLosing(file, func() {}); err != nil || r.Calls != 2 || r.Earlier != 0 {
+		r, err := w.callLosing(file, func() {})
+		if w.wantTexts(fmt.Sprint(err), "has got each line"); r.Calls != 2 || r.Earlier != 0 {
 			w.Errorf("the import gives %+v and %v", r, err)
 		}
 	})
