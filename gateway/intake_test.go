@@ -100,6 +100,9 @@ func TestFloodLeavesTheLease(t *testing.T) {
 	defer clients.Wait()
 	var refused atomic.Int64
 	conns := make([]net.Conn, 500)
+	if bubble.RaceDetector { // requests are then so slow that the first batches alone would outlast the lease
+		conns = conns[:10]
+	}
 	for i := range conns {
 		conns[i] = dial(t, baseOf(t, node))
 		defer conns[i].Close()
