@@ -34,8 +34,8 @@ type clock struct {
 	// born is the begin of the bubble, began the end of Start, and latest the time of the latest event. jumped is the sum of the jumps.
 	born, began, latest time.Time
 	jumped              time.Duration
-	// latestNews is the time of the latest call of noteNews. At latestSleep, findHang has seen somebody who waits for the time.
-	latestNews, latestSleep time.Time
+	// latestNews is the time of the latest call of noteNews.
+	latestNews time.Time
 	// jumps counts these, and sleeps the calls of Sleep.
 	jumps, sleeps int
 	// bubble has the words with which stacks name the bubble.

@@ -42,10 +42,7 @@ func (r *Run) watchSilence() {
 func (r *Run) findHang() *failure {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if slices.ContainsFunc(r.sleepers, (*sleeper).awaitsTime) { // the rounds of a worker bring its end nearer
-		r.latestSleep = time.Now()
-	}
-	isSilent := time.Since(r.latest) > maxSilence || min(time.Since(r.latestProgress()), time.Since(r.latestSleep)) > maxSilence
+	isSilent := time.Since(r.latest) > maxSilence || r.hasOnlyRoundsFor(maxSilence)
 	for code := range r.running {
 		if overdue := time.Since(code.deadline); overdue > maxOverdue && !code.node.isDead.Load() {
 			return &failure{"overdue", fmt.Sprintf("%s still runs %v after its deadline: end each wait with its context", code.name, maxOverdue)}
@@ -55,7 +52,8 @@ func (r *Run) findHang() *failure {
 	}
 	switch {
 	case isSilent:
-		return &failure{"silence", fmt.Sprintf("nothing has happened for %v, and %s has not returned. %s", maxSilence, r.waitingNames(), adviceForWaits)}
+		return &failure{"silence", fmt.Sprintf("nothing has happened for %v, and %s has not returned. %s. The rounds of a Worker that polls "+
+			"do not count, so give them their time with Sleep or Settle", maxSilence, r.waitingNames(), adviceForWaits)}
 	case len(r.result.timeline) >= maxEvents:
 		r.result.isFinal = true
 		return &failure{"events", fmt.Sprintf("the run has had %d events, and %s has not returned. That is too long for a search: end the loop "+

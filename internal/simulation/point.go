@@ -87,14 +87,14 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	for _, name := range slices.Compact([]string{p.name, p.shape, p.outline}) {
 		r.counts[name]++
 	}
-	if p.isOfService && len(r.services) < maxServicePoints {
-		r.services[p.name] = true
-	}
 	var hit fault
 	before := len(r.result.done.faults)
 	for i, kind := range slices.Concat(offered.main, offered.others) {
 		if !o.canHave(kind) {
 			continue
+		}
+		if p.isOfService && len(r.services) < maxServicePoints {
+			r.services[p.name] = true
 		}
 		as := func(name string) fault { return fault{kind, name, r.counts[name]} }
 		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), r.services[p.name], before}

@@ -49,8 +49,8 @@ func (u *user) endRound() {
 		u.act(func(*user) { r.noteNews() })
 		return
 	}
-	u.act(func(u *user) { u.sleeps++ }) // so that the next Settle waits for it
-	defer u.act(func(u *user) { u.sleeps-- })
+	u.act(func(u *user) { u.standsStill = true })
+	defer u.act(func(u *user) { u.standsStill = false })
 	if !r.poll(func() bool { return !r.isSettled }) || r.ctx.Err() != nil {
 		runtime.Goexit()
 	}
@@ -62,6 +62,12 @@ func (r *Run) latestProgress() time.Time {
 		return r.latestNews
 	}
 	return r.latest
+}
+
+// hasOnlyRoundsFor reports whether nothing but the rounds of workers that poll has happened for a time. The caller holds r.mu.
+func (r *Run) hasOnlyRoundsFor(d time.Duration) bool {
+	goesOn := func(u *user) bool { return !u.isPolling() && time.Since(u.active) <= d }
+	return time.Since(r.latestProgress()) > d && !goesOn(r.main) && !r.hasUser(goesOn) && !slices.ContainsFunc(r.sleepers, (*sleeper).awaitsTime)
 }
 
 // hasOnlyPollers reports whether somebody sleeps, but nobody for whom the time has to jump. The caller holds r.mu.

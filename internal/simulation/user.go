@@ -56,6 +56,8 @@ type user struct {
 	goroutine uint64
 	// active is when the user has last done something, and evaluated when one of its watches has last got a result.
 	active, evaluated time.Time
+	// standsStill is true while a worker waits for the end of the checks after Settle. It is awake from then on, although it notices that later.
+	standsStill bool
 	// calls counts its calls that wait, and sleeps its calls of Sleep.
 	calls, sleeps int
 	rounds        rounds
@@ -63,7 +65,7 @@ type user struct {
 
 // isAwake reports whether the user may be about to do something, so that the time must not jump.
 func (u *user) isAwake() bool {
-	return u.sleeps == 0 && (time.Since(u.active) < userTime || time.Since(u.evaluated) < coolTime)
+	return u.sleeps == 0 && (time.Since(u.active) < userTime || time.Since(u.evaluated) < coolTime || u.standsStill && !u.run.isSettled)
 }
 
 // isBusy reports whether Settle waits for the user before it lets the time pass. Otherwise the user may need that time, for a process,

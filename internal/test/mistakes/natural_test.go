@@ -31,6 +31,7 @@ func TestNaturalScenarios(t *testing.T) {
 		{"PollingWorker", "1; crash at relay has called outside mail#1", func(s *cajuntest.Sim) { pollingWorker(s, true) }},
 		{"SlowPoller", "1; lose-request at outside fetch#5", slowPoller},
 		{"PollerAfterPause", "1", pollerAfterPause},
+		{"ReadsBesidePoller", "1", readsBesidePoller},
 		{"PollerMovesNoTime", "1", pollerMovesNoTime},
 		{"WritingWorker", "1", writingWorker},
 		{"ReadAfterSettle", "1", readAfterSettle},

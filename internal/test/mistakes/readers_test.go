@@ -97,6 +97,26 @@ func pollerAfterPause(s *cajuntest.Sim) {
 		time.Sleep(2*time.Minute + time.Duration(i)*200*time.Millisecond)
 		isQueued.Store(true)
 	}
+	s.Settle(0)
+	time.Sleep(10 * time.Second)
+	isQueued.Store(true)
+	if s.Sleep(s.Context(), time.Minute); isQueued.Load() {
+		s.Fatal("the time has passed without the consumer")
+	}
+}
+
+// readsBesidePoller changes nothing for a long time.
+func readsBesidePoller(s *cajuntest.Sim) {
+	a := pids.NewThingPid(s.Start(1, things(adding)), "a")
+	s.Worker("idler", func(ctx context.Context) {
+		for {
+			s.Sleep(ctx, time.Minute)
+		}
+	})
+	for range 4 {
+		time.Sleep(10 * time.Minute)
+		_, _ = a.Get(s.Context(), &value{})
+	}
 }
 
 // pollerMovesNoTime polls while Settle waits for a user in time.Sleep.
