@@ -146,10 +146,14 @@ func (pid homePid) checks(name ast.Expr) bool {
 	}
 	var assigned []ast.Expr
 	for n := range ast.Preorder(pid.Body) {
-		if a, ok := n.(*ast.AssignStmt); ok {
-			assigned = a.Lhs
+		switch n := n.(type) {
+		case *ast.AssignStmt:
+			assigned = n.Lhs
+		case *ast.IncDecStmt:
+			assigned = []ast.Expr{n.X}
 		}
-		isAssigned := slices.ContainsFunc(assigned, func(e ast.Expr) bool { return e == n })
+		element, isAssigned := n.(*ast.IndexExpr)
+		isAssigned = isAssigned && slices.ContainsFunc(assigned, func(e ast.Expr) bool { return types.ExprString(e) == types.ExprString(element) })
 		if n.Pos() < pid.call.Pos() && !isAssigned && slices.ContainsFunc(compared(n), is) {
 			return true
 		}
