@@ -77,7 +77,8 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *outcome)
 				continue
 			}
 			if again = append(again, c); stuck == nil {
-				stuck = m.stuckAt(c, failure)
+				stuck = fmt.Errorf("line %d: %w. Remove the reason. If that is the line itself, such as one that needs more than 45 s, add "+
+					"--skip-line %[1]d", c.line, notAnswered(actor{m.head.Kind, c.GetKey()}, failure, patience))
 			}
 			isOverloaded = isOverloaded || connect.Code(failure.GetCode()) == connect.CodeResourceExhausted
 		}
@@ -94,15 +95,6 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *outcome)
 		}
 		open = again
 	}
-}
-
-// stuckAt returns the error for a call whose transient failure does not end.
-func (m *Import) stuckAt(c lineCall, failure *adminv1.BulkFailure) error {
-	err := fmt.Errorf("line %d: %w", c.line, notAnswered(actor{m.head.Kind, c.GetKey()}, failure, patience))
-	if connect.Code(failure.GetCode()) == connect.CodeResourceExhausted { // the next line would fail, too
-		return err
-	}
-	return fmt.Errorf("%w. If its handler needs more than 45 s, add --skip-line %d", err, c.line)
 }
 
 // sendCalls returns the results of one request. If that had to be repeated, it notes in the calls that they may have run.

@@ -12,13 +12,15 @@ import (
 
 // This file decides what an earlier import of the same file means for this one.
 
+const noteAnew = "This import begins anew, whatever an earlier import of this file has done. That one can then not be continued."
+
 // resume takes the plan of an earlier import of the same file, if that has begun to write and can go on.
 func (m *Import) resume() (bool, error) {
 	earlier, err := readLog(m.folder.path(logFile))
 	switch {
 	case m.options.Again && !m.continuesAgain(earlier):
 		if earlier != nil || err != nil {
-			m.head.Preview.note("This import begins anew, whatever an earlier import of this file has done. That one can then not be continued.")
+			m.head.Preview.note(noteAnew)
 		}
 	case err != nil:
 		return false, fmt.Errorf("the progress of an earlier import of this file cannot be read: add --again to begin anew: %w", err)
@@ -28,7 +30,7 @@ func (m *Import) resume() (bool, error) {
 	case earlier.isRecent() && !m.head.matches(earlier.head):
 		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
 			"flags to go on, also after a deployment.%s To write or call each line once more instead, %s",
-			earlier.origin(), aboutAgain(earlier.head), m.wayAnew(earlier.head))
+			earlier.origin(), aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	case earlier.isRecent():
 		for _, line := range m.head.Skipped {
 			if !slices.Contains(earlier.head.Skipped, line) {
@@ -37,6 +39,7 @@ func (m *Import) resume() (bool, error) {
 		}
 		m.log, m.head = earlier, earlier.head
 		m.head.Preview.Continues = true
+		m.head.Preview.Notes = slices.DeleteFunc(m.head.Preview.Notes, func(note string) bool { return note == noteAnew })
 		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.%s",
 			earlier.origin(), aboutAgain(earlier.head))
 		m.head.Preview.note("To begin anew instead, %s.", m.wayAnew(earlier.head))
@@ -55,6 +58,14 @@ func (m *Import) resume() (bool, error) {
 // anew. The earlier one may have ended on a copy of the database, or have been killed before it showed its result.
 func (m *Import) continuesAgain(earlier *log) bool {
 	return earlier != nil && earlier.head.Again && (m.options.Call != "" || earlier.isRecent())
+}
+
+// aboutFlags returns what an operator has to know of the flags of an earlier import, or "".
+func aboutFlags(earlier head) (text string) {
+	if len(earlier.Skipped) > 0 {
+		text = fmt.Sprintf(" It had --skip-line for the lines %v.", earlier.Skipped)
+	}
+	return text + aboutAgain(earlier)
 }
 
 // aboutAgain returns the warning for a command that would take the keys of an import with --again, or "". That import may have run on a copy.
@@ -93,16 +104,18 @@ func (m *Import) follow(earlier *log) error {
 			"To call each line once more, %s", m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
 	case !m.head.matches(earlier.head):
 		return fmt.Errorf("an import with other flags has already given this file to %s, %s. Run it with its flags to call the lines that this "+
-			"database has not got from it.%s To call each line once more instead, %s",
-			m.options.Call, earlier.origin(), aboutAgain(earlier.head), m.wayAnew(earlier.head))
+			"database has not got from it.%s If a deployment has changed the request so that they no longer fit, look in the actors "+
+			"for the missing lines, and put these into a new file. To call each line once more instead, %s",
+			m.options.Call, earlier.origin(), aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	default:
 		m.head.Run, m.head.Repeats, m.givenUp = earlier.head.Run, earlier.began, earlier.givenUpLines()
+		m.head.Flags = slices.Compact(slices.Sorted(slices.Values(append(m.head.Flags, earlier.head.Flags...))))
 		m.head.Preview.note("An import has already given this file to %s, %s. This one calls only the lines that this database has not got "+
 			"from it, such as after a rehearsal on a copy. Lines that have failed here are not tried again.%s",
 			m.options.Call, earlier.origin(), aboutAgain(earlier.head))
 		if n := len(m.givenUp); n > 0 {
-			m.head.Preview.note("It leaves out %d lines that were skipped, or have failed without an answer of their actors, such as line %d. "+
-				"If this database has got no line of the file, %s.", n, m.givenUp[0], m.wayAnew(earlier.head))
+			m.head.Preview.note("It leaves out the lines that were skipped, or have failed without an answer of their actors: %d in all, "+
+				"from line %d on. If this database has got no line of the file, %s.", n, m.givenUp[0], m.wayAnew(earlier.head))
 		}
 	}
 	return nil

@@ -47,7 +47,7 @@ type table struct {
 	unknown, stopped tally
 }
 
-// identify also finds the kind. A renamed method has its first name.
+// identify also finds the kind, and the present name of the method. The result has its first name.
 func (t *table) identify(ctx context.Context) (_ string, err error) {
 	if t.kind, err = t.client.kind(ctx, t.options.Kind); err != nil {
 		return "", err
@@ -55,7 +55,7 @@ func (t *table) identify(ctx context.Context) (_ string, err error) {
 	method := t.options.Call
 	for _, m := range t.kind.declared.Methods {
 		if len(m.Aliases) > 0 && (m.Name == t.options.Call || slices.Contains(m.Aliases, t.options.Call)) {
-			method = m.Aliases[0]
+			method, t.options.Call = m.Aliases[0], m.Name
 		}
 	}
 	return fmt.Sprintf("%q %q %q table", t.kind.Identity, t.options.Actor, method), nil

@@ -90,7 +90,7 @@ func TestKilledNewBeginningRefusesOtherFlags(t *testing.T) {
 		w.killAt(file, o, "writing")
 		for _, o.Again = range []bool{true, false} {
 			o.Table.SkipLines = []int{3}
-			w.refused(file, o, "other flags", "remove "+w.folder)
+			w.refused(file, o, "other flags", "lines [4]", "remove "+w.folder)
 		}
 	})
 }

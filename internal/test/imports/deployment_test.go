@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -67,6 +68,18 @@ func TestImportGoesOnAfterARename(t *testing.T) {
 		rename := deployed{message: "InvoiceState", change: func(m *descriptorpb.DescriptorProto) { m.Field[4].Name, m.Field[4].JsonName = new("image"), nil }}
 		w.wantTexts(w.applyAfter(rename, file, importer.Options{Kind: kind}), "The interrupted import")
 		w.wantCents("acme/2", 2)
+	})
+}
+
+// The script of a rehearsal has the old name of the method.
+func TestImportTakesEachNameOfAMethod(t *testing.T) {
+	test(t, func(w *world) {
+		w.hostSleepers()
+		o := bulk.Options{Kind: promisesv1cajun.CellKind, Call: "Trunk"}
+		w.apply("key,number\na,1\n", o)
+		for _, o.Call = range []string{"Tree", "Trunk"} {
+			w.fails("key,number\na,1\n", o, "nothing was called")
+		}
 	})
 }
 

@@ -187,13 +187,22 @@ func (sleepers) Twig(p *cajun.Process[promisesv1cajun.UnimplementedCell], _ *pro
 	return new(promisesv1.Reply), nil
 }
 
+func (s sleepers) Tree(p *cajun.Process[promisesv1cajun.UnimplementedCell], r *promisesv1.Request) (*promisesv1.Reply, error) {
+	return s.Twig(p, r)
+}
+
+// hostSleepers begins a new cluster with cells whose processes Twig and Tree only sleep.
+func (w *world) hostSleepers() {
+	spawn := func(*cajun.Self, *promisesv1.CellState) (cell promisesv1cajun.UnimplementedCell, _ error) {
+		return cell, nil
+	}
+	w.node = cajuntest.Start(w.T, 1, tenants.Visitors(), promisesv1cajun.HostCell(spawn, sleepers{})).Node(0)
+}
+
 // The refusal of a full queue comes from a handler, but no key keeps it. So the line must not count as failed for good.
 func TestLineWaitsForRoomForItsProcess(t *testing.T) {
 	test(t, func(w *world) {
-		spawn := func(*cajun.Self, *promisesv1.CellState) (cell promisesv1cajun.UnimplementedCell, _ error) {
-			return cell, nil
-		}
-		w.node = cajuntest.Start(w.T, 1, tenants.Visitors(), promisesv1cajun.HostCell(spawn, sleepers{})).Node(0)
+		w.hostSleepers()
 		for err := error(nil); connect.CodeOf(err) != connect.CodeResourceExhausted; {
 			ctx, cancel := context.WithTimeout(w.Context(), time.Second)
 			_, err = promisesv1cajun.NewCellPid(w.node, "a").Twig(ctx, new(promisesv1.Request))
