@@ -22,10 +22,31 @@ type branchID struct {
 
 func (b *Branch) branchID() branchID { return branchID{b.first, b.index} }
 
-// laneID identifies a goroutine of a branch.
+// laneID identifies a goroutine of a branch, or else the one of a shield.
 type laneID struct {
 	branchID
 	strand int64
+	shield string
+}
+
+// shieldName returns Step.shield. The deferred functions and the compensations of a branch follow each other, so their shields have one name.
+func (s *step) shieldName() string {
+	if !s.isShield() || !s.role.isOwn() {
+		return ""
+	}
+	b := s.Branch
+	for b.isShield() {
+		b = b.outer
+	}
+	return fmt.Sprintf("%d %s", b.index, b.first)
+}
+
+// laneID returns the lane of a step that is not stored. r.mu is held.
+func (s *step) laneID() laneID {
+	if name := s.shieldName(); name != "" {
+		return laneID{shield: name}
+	}
+	return laneID{branchID: s.branchID(), strand: cmp.Or(s.strand, laneStrand)}
 }
 
 // lanes describes the steps of branches that were stored before a run.
@@ -39,13 +60,15 @@ type lanes struct {
 
 // add adds a stored step. all has the steps of its process.
 func (l *lanes) add(name string, s *statev1.Step, all map[string]*statev1.Step) {
-	if s.GetFirst() == "" {
+	id, kind := laneID{shield: s.GetShield()}, s.GetKind()
+	if s.GetFirst() != "" {
+		id = laneID{branchID: branchID{s.GetFirst(), s.GetBranch()}, strand: s.GetStrand()}
+	} else if id.shield == "" {
 		return
 	}
 	if l.latest == nil {
 		*l = lanes{make(map[laneID]string), make(map[branchID]bool), make(map[string]int)}
 	}
-	id, kind := laneID{branchID{s.GetFirst(), s.GetBranch()}, s.GetStrand()}, s.GetKind()
 	l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
 	if s.GetEndedNanos() != 0 || hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
 		l.hasActed[id.branchID] = true
@@ -86,7 +109,7 @@ func (s *step) laneBlocker() string {
 	if s.isBehindChoice() {
 		return s.first
 	}
-	name := r.lanes.latest[laneID{s.branchID(), cmp.Or(s.strand, laneStrand)}]
+	name := r.lanes.latest[s.laneID()]
 	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos())
 	if name == "" || !s.role.isOwn() || r.used[name] || isAllowed {
 		return ""

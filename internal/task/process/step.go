@@ -238,7 +238,7 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
-		s.row.KnowsCauses = r.hasCauses
+		s.row.KnowsCauses, s.row.Shield = r.hasCauses, s.shieldName()
 		if s.kind != statev1.Step_KIND_MARK { // see IsNew
 			s.row.Strand = s.strandOf()
 		}
