@@ -76,7 +76,17 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 	if n.reach(p.followedBy(end), ends, true) == evict {
 		n.passivate(c.Kind, c.Key)
 	}
+	if c.Sort != seam.Handler && err == nil {
+		n.run.noteStep(actorName(c.Kind, c.Key), p.followedBy(end))
+	}
 	return err
+}
+
+// noteStep notes that the next commit of an actor has the result of the step or turn that has ended at a point.
+func (r *Run) noteStep(actor string, end point) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.unstored[actor] = r.counts[end.shape]
 }
 
 // running is code of the program that runs with a deadline.

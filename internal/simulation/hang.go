@@ -58,7 +58,7 @@ func (r *Run) findHang() *failure {
 		r.result.isFinal = true
 		return &failure{"events", fmt.Sprintf("the run has had %d events, and %s has not returned. That is too long for a search: end the loop "+
 			"that the timeline shows, give its timer or its Sleep a longer period, or let less time pass. A Worker that polls has to wait with "+
-			"Sleep of the Sim", maxEvents, r.waitingNames())}
+			"Sleep of the Sim, and to pass its own context", maxEvents, r.waitingNames())}
 	case r.sleeps >= maxEvents:
 		r.result.isFinal = true
 		return &failure{"sleeps", fmt.Sprintf("the run has had %d calls of Sleep, and %s has not returned. A loop waits for something that does "+

@@ -17,6 +17,8 @@ type point struct {
 	name, shape, outline string
 	// isOfService is true if the name has that of an outside service. All services have one shape, but each is other code.
 	isOfService bool
+	// steps is set for the commit behind a step or a turn. It counts the runs of that code so far.
+	steps int
 }
 
 // followedBy returns the point whose names go on with a text.
@@ -69,8 +71,8 @@ type chance struct {
 	// These are the same fault with each name of its point.
 	named, shaped, outlined fault
 	isMain                  bool
-	// isOwnCode is true for the first points of outside services. Further names are probably random.
-	isOwnCode bool
+	// visits counts the times that the run has come to this code of the program, if the shape does not tell that. Otherwise it is 0.
+	visits int
 	// after is the number of faults that had happened before.
 	after int
 }
@@ -87,17 +89,17 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	for _, name := range slices.Compact([]string{p.name, p.shape, p.outline}) {
 		r.counts[name]++
 	}
+	if u := o.user; u != nil && u.rounds.idle > idleRounds && r.counts[p.name] > idleRounds { // one more poll in vain
+		isListed = false
+	}
 	var hit fault
 	before := len(r.result.done.faults)
 	for i, kind := range slices.Concat(offered.main, offered.others) {
 		if !o.canHave(kind) {
 			continue
 		}
-		if p.isOfService && len(r.services) < maxServicePoints {
-			r.services[p.name] = true
-		}
 		as := func(name string) fault { return fault{kind, name, r.counts[name]} }
-		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), r.services[p.name], before}
+		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), r.visitsOf(p, kind), before}
 		if isListed {
 			r.result.chances = append(r.result.chances, c)
 		}
@@ -116,6 +118,18 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	r.mu.Unlock()
 	wait()
 	return hit.kind
+}
+
+// visitsOf returns chance.visits. The caller holds r.mu.
+func (r *Run) visitsOf(p point, kind faults.Kind) int {
+	switch {
+	case kind == deploy && r.next != nil: // the next program may differ at any step
+		return p.steps
+	case p.isOfService && (r.services[p.name] || len(r.services) < maxServicePoints): // further names are probably random
+		r.services[p.name] = true
+		return r.counts[p.name]
+	}
+	return 0
 }
 
 // lag returns a time that depends only on the seed, the name and its count. A bubble goes from one instant to the next when

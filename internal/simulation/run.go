@@ -90,6 +90,8 @@ type Run struct {
 	counts, lags                 map[string]int
 	// services has the names of the first points of outside services.
 	services map[string]bool
+	// unstored has point.steps for the next commits of actors, by their names.
+	unstored map[string]int
 	// covered has the counts at the begin of the time for retries, and is nil outside of it. These points have no further faults.
 	covered  map[string]int
 	leftOut  []faults.Kind
@@ -104,7 +106,7 @@ type Run struct {
 // run runs one plan. t is that of the test, outside of a bubble.
 func run(t *testing.T, p plan, s Scenario, memory *sync.Map) *result {
 	r := &Run{plan: p, scenario: s, memory: memory, counts: map[string]int{}, lags: map[string]int{}, helpers: map[string]bool{},
-		services: map[string]bool{}, stored: newStored()}
+		services: map[string]bool{}, unstored: map[string]int{}, stored: newStored()}
 	r.result.done.seed = p.seed
 	hadFailed := t.Failed()
 	ticks := time.NewTicker(time.Second)

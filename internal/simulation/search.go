@@ -80,7 +80,7 @@ func (s *search) explore() *result {
 	all := budget / defaultRuns * max(s.options.Runs, defaultRuns)
 	if n := len(slices.DeleteFunc(slices.Clone(singles), func(c chance) bool { return roundOf(c) > 1 })); calm.cost/maxBudgets > all/max(n, 1) {
 		s.refusal = fmt.Sprintf("the scenario is too long for a search: each of its %d most important faults needs a run with %d events and %v of "+
-			"Go's time. Let less time pass, give timers longer periods, use Sleep of the Sim in place of time.Sleep, or raise -%s",
+			"Go's time. Let less time pass, give timers and polls longer periods, use Sleep of the Sim in place of time.Sleep, or raise -%s",
 			n, len(calm.timeline), calm.lasted.Round(time.Second), runsFlag)
 		return calm
 	}
@@ -146,10 +146,10 @@ func (s *search) listSingles(calm, again *result) []chance {
 
 // roundOf returns how late a single fault is tried. The round 1 has the main faults at the first point of each shape.
 func roundOf(c chance) int {
-	if c.isOwnCode {
-		return c.named.count
-	}
-	if c.isMain {
+	switch {
+	case c.visits > 0:
+		return min(c.visits, c.shaped.count)
+	case c.isMain:
 		return c.shaped.count
 	}
 	return 4 * c.shaped.count * c.shaped.count

@@ -125,7 +125,7 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	slices.SortFunc(actors, compareActors)
 	r := s.node.run
 	defer r.work()()
-	fault := s.reachAll("commit ", actors, offer{others: []faults.Kind{delay, faults.Kill, faults.LoseRequest, faults.LoseReply, faults.Late}})
+	fault := s.reachAll("commit ", actors, 0, offer{others: []faults.Kind{delay, faults.Kill, faults.LoseRequest, faults.LoseReply, faults.Late}})
 	time.Sleep(r.lag("commit "+actorName(actors[0].Shard.Kind, actors[0].Key), commitLag))
 	var err error
 	write := func(ctx context.Context) {
@@ -139,7 +139,7 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	if write(ctx); err != nil {
 		return err
 	}
-	s.reachAll("stored ", actors, offer{main: []faults.Kind{faults.Kill, deploy, rollBack}, others: []faults.Kind{slowDeploy}})
+	s.reachAll("stored ", actors, r.takeSteps(actors), offer{main: []faults.Kind{faults.Kill, deploy, rollBack}, others: []faults.Kind{slowDeploy}})
 	if s.node.isDead.Load() {
 		return faults.ErrLost
 	}
@@ -151,11 +151,27 @@ func compareActors(a, b state.Actor) int {
 }
 
 // reachAll reaches the points of all actors of a commit. The search needs only one of them.
-func (s *store) reachAll(what string, actors []state.Actor, offered offer) (fault faults.Kind) {
+func (s *store) reachAll(what string, actors []state.Actor, steps int, offered offer) (fault faults.Kind) {
 	for i, a := range actors {
-		fault = cmp.Or(fault, s.node.reach(actorPoint(what, a.Shard.Kind, a.Key, ""), offered, i == 0))
+		p := actorPoint(what, a.Shard.Kind, a.Key, "")
+		p.steps = steps
+		fault = cmp.Or(fault, s.node.reach(p, offered, i == 0))
 	}
 	return fault
+}
+
+// takeSteps returns point.steps for a commit of some actors. The step that has run least often counts.
+func (r *Run) takeSteps(actors []state.Actor) (least int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, a := range actors {
+		name := actorName(a.Shard.Kind, a.Key)
+		if steps := r.unstored[name]; steps > 0 {
+			least = min(cmp.Or(least, steps), steps)
+		}
+		delete(r.unstored, name)
+	}
+	return least
 }
 
 // noteCommits puts the changes of states and rows into the timeline.

@@ -81,6 +81,37 @@ func ackBeforeWork(s *cajuntest.Sim, isMended bool) {
 	wantState(s, stock, &value{Number: 1})
 }
 
+// lastStepBesidePoller renames the last step of a process. A worker makes each run so long that the budget ends early.
+func lastStepBesidePoller(s *cajuntest.Sim, isMended bool) {
+	card := newService(s, "charge")
+	program := func(isNext bool) cajun.Option {
+		return orders(func(p *process) error {
+			name := "pay"
+			for _, earlier := range []string{"a", "b", "c"} {
+				if err := p.Step(earlier, func(context.Context, string) error { return nil }); err != nil {
+					return err
+				}
+			}
+			if isNext && !isMended {
+				name = "charge"
+			}
+			err := p.Step(name, func(ctx context.Context, _ string) error { return card.call(ctx, "order") })
+			p.Sleep("use", time.Hour)
+			return err
+		})
+	}
+	client := s.Start(3, program(false))
+	s.Next(program(true))
+	s.Worker("idler", func(ctx context.Context) {
+		for ; ; s.Sleep(ctx, time.Minute) {
+			_ = s.Outside(ctx, "fetch", func() {})
+		}
+	})
+	fulfil(s, client)
+	s.Settle(3 * time.Hour)
+	card.want(1)
+}
+
 // pollerAfterPause has stood still for long when the second Settle begins.
 func pollerAfterPause(s *cajuntest.Sim) {
 	s.Start(1)

@@ -31,6 +31,7 @@ func allMistakes() []mistake {
 		{"AtLeastOnce", atLeastOnce, `^1; kill at stored Thing/likes#1$`},
 		{"VariableOfStep", variableOfStep, `^1; (kill|rerun) at [^;]*$`},
 		{"NewStep", newStep, `^1; deploy at [^;]*$`},
+		{"LastStepBesidePoller", lastStepBesidePoller, `^1; deploy at [^;]*$`},
 		{"NoWayBack", noWayBack, `deploy at .*; roll-back at `},
 		{"Overtaking", overtaking, `^1; [^;]*$`},
 		{"OrderOfQueue", orderOfQueue, `^1; [^;]*$`},
