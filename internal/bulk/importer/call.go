@@ -29,7 +29,7 @@ func (m *Import) call(ctx context.Context, batch []*planned, result *outcome) er
 			for i, line := range s.lines {
 				if m.log.isGivenUp(line) {
 					result.fail(line, s.actor, "it is left out, because it has failed without an answer of its actor, or --skip-line has named "+
-						"it after an interruption: check its actor and its processes, and call it from another file if it is missing")
+						"it after an interruption. It may have run: check its actor and its processes, and call it from another file if it is missing")
 					continue
 				}
 				key := fmt.Sprintf("%016x-%d", m.head.Run, line)

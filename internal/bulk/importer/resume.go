@@ -29,7 +29,7 @@ func (m *Import) resume() (bool, error) {
 		return false, m.follow(earlier)
 	case earlier.isRecent() && !m.head.matches(earlier.head):
 		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
-			"flags to go on, also after a deployment.%s To write or call each line once more instead, %s",
+			"flags to go on, also after a deployment. A further --skip-line also needs exactly these flags.%s To write or call each line once more instead, %s",
 			earlier.origin(), aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	case earlier.isRecent():
 		for _, line := range m.head.Skipped {
@@ -42,6 +42,9 @@ func (m *Import) resume() (bool, error) {
 		m.head.Preview.Notes = slices.DeleteFunc(m.head.Preview.Notes, func(note string) bool { return note == noteAnew })
 		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.%s",
 			earlier.origin(), aboutAgain(earlier.head))
+		if len(m.givenUp) > 0 {
+			m.head.Preview.note("It also skips the lines %v, which may have run already.", m.givenUp)
+		}
 		m.head.Preview.note("To begin anew instead, %s.", m.wayAnew(earlier.head))
 		return true, nil
 	case m.options.Call != "":
@@ -104,8 +107,8 @@ func (m *Import) follow(earlier *log) error {
 			"To call each line once more, %s", m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
 	case !m.head.matches(earlier.head):
 		return fmt.Errorf("an import with other flags has already given this file to %s, %s. Run it with its flags to call the lines that this "+
-			"database has not got from it.%s If a deployment has changed the request so that they no longer fit, look in the actors "+
-			"for the missing lines, and put these into a new file. To call each line once more instead, %s",
+			"database has not got from it.%s After the rename of a field, add --column. After its removal, look in the "+
+			"actors for the missing lines, and put these into a new file. To call each line once more instead, %s",
 			m.options.Call, earlier.origin(), aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	default:
 		m.head.Run, m.head.Repeats, m.givenUp = earlier.head.Run, earlier.began, earlier.givenUpLines()
