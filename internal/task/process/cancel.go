@@ -48,6 +48,8 @@ type cancellation struct {
 	cuts int
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
 	shield *Branch
+	// isUnordered is true for a shield whose compensations have no fixed order.
+	isUnordered bool
 	// stepEnded is the time at which the latest step in the branch has returned.
 	stepEnded time.Time
 }
@@ -56,6 +58,8 @@ type cancellation struct {
 type compensation struct {
 	run func(*Branch) error
 	of  *Branch
+	// isOfProgram is true if a goroutine of the program has added it, so that its place among the others can differ between runs.
+	isOfProgram bool
 }
 
 // Compensate adds a function that runs if the branch is cancelled, or returns an error. If it returns nil, the branch around it takes over.
@@ -69,7 +73,7 @@ func (b *Branch) Compensate(f func(*Branch) error) {
 	case c.role == inBranch && b.shield == nil && b.isOutside():
 		r.finishLocked(Mistake("Compensate is called in a branch of First or All, but with the Process from outside: use the one that the branch gets"))
 	}
-	b.compensations = append(b.compensations, compensation{f, b})
+	b.compensations = append(b.compensations, compensation{f, b, c.role.isOfProgram()})
 	for b.noteAct(true); b != nil && !b.mayCompensate; b = b.outer {
 		b.mayCompensate = true
 	}
@@ -144,6 +148,7 @@ func (g *group) compensate(b *Branch) bool {
 	all, shield := b.compensations, b.newShield()
 	for _, c := range all {
 		c.of.shield, b.shield, b.compensations, b.hasUndone = shield, shield, nil, true
+		shield.isUnordered = shield.isUnordered || c.isOfProgram
 	}
 	r.mu.Unlock()
 	if len(all) == 0 {

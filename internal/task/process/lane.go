@@ -31,7 +31,7 @@ type laneID struct {
 
 // shieldName returns Step.shield. The deferred functions and the compensations of a branch follow each other, so their shields have one name.
 func (s *step) shieldName() string {
-	if !s.isShield() || !s.role.isOwn() {
+	if !s.isShield() || !s.role.isOwn() || s.isUnordered {
 		return ""
 	}
 	b := s.Branch
@@ -126,7 +126,29 @@ func (s *step) enterLane() {
 	case s.row != nil, s.kind == statev1.Step_KIND_MARK, r.search != nil, s.isLost() && s.isPast, s.isSilenced():
 	default:
 		if blocker := s.laneBlocker(); blocker != "" {
-			r.finishLocked(stoppedBefore(s.name, blocker))
+			r.finishLocked(s.endAtBlocker(blocker))
 		}
 	}
 }
+
+// endAtBlocker returns how a run ends in which a stored step keeps an unknown one of a lane from running. Compensations may come from a loop
+// over a map. So the process first runs again, as in endAtUnknown: another unknown step in the same place shows such a loop. r.mu is held.
+func (s *step) endAtBlocker(blocker string) error {
+	r, shield, isSameLoop := s.run, s.shieldName(), false
+	for name, stored := range r.steps {
+		isSameLoop = isSameLoop || shield != "" && stored.GetShield() == shield && stored.GetSite() == s.source && !r.used[name]
+	}
+	next := r.lessons
+	switch {
+	case isSameLoop && r.inShield.shield == shield && r.inShield.name != s.name:
+		next.isAllowed = true
+	case isSameLoop && r.reruns < maxReruns && (!HasStopped(r.row) || r.hasProgressed):
+		next.inShield, next.reruns = shieldStep{shield, s.name}, r.reruns+1
+	default:
+		return stoppedBefore(s.name, blocker)
+	}
+	return again{next}
+}
+
+// shieldStep names a step of a shield.
+type shieldStep struct{ shield, name string }

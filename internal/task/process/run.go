@@ -123,6 +123,8 @@ type lessons struct {
 	// unknown has the steps before which the runs before have stopped, and reruns is the number of these runs.
 	unknown []string
 	reruns  int
+	// inShield is unknown for a run that has stopped in a shield.
+	inShield shieldStep
 	// doubts is the number of the runs before that have not reached the latest stored steps.
 	doubts int
 }

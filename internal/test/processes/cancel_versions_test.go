@@ -2,8 +2,12 @@ package processes
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -70,4 +74,89 @@ func TestRenamedStepOfCompensation(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestCompensationsInAnyOrder has no new code. The run after a crash finds two stored compensations, but not at their places.
+func TestCompensationsInAnyOrder(t *testing.T) {
+	items := make(map[string]bool)
+	for i := range 40 {
+		items[fmt.Sprint(i)] = true
+	}
+	for name, code := range map[string]func(p *process, d *diary, undo func(*process, string) error){
+		"a map around Compensate": func(p *process, d *diary, undo func(*process, string) error) {
+			for item := range items {
+				p.Compensate(func(p *process) error { return undo(p, item) })
+			}
+		},
+		"a map in a compensation": func(p *process, d *diary, undo func(*process, string) error) {
+			p.Compensate(func(p *process) (err error) {
+				for item := range items {
+					err = errors.Join(err, undo(p, item))
+				}
+				return err
+			})
+		},
+		"goroutines": func(p *process, d *diary, undo func(*process, string) error) {
+			names := slices.Sorted(maps.Keys(items))
+			if d.count() > 0 { // as if the scheduler had another order after the crash
+				slices.Reverse(names)
+			}
+			for _, item := range names {
+				var added sync.WaitGroup
+				added.Go(func() { p.Compensate(func(p *process) error { return undo(p, item) }) })
+				added.Wait()
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d := new(diary)
+				c, pid := startOne(t, func(p *process) error {
+					code(p, d, func(p *process, item string) error { return d.step(p, "undo "+item, time.Second) })
+					return p.Step("charge", func(context.Context, string) error { return cajun.Final(errBusy) })
+				}, mode)
+				time.Sleep(2500 * time.Millisecond)
+				crash(c)
+				time.Sleep(time.Minute)
+				if wantNoProcess(t, c, pid); d.count() != len(items) {
+					t.Errorf("%d compensations have run", d.count())
+				}
+			})
+		})
+	}
+}
+
+func (d *diary) count() int {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return len(d.names)
+}
+
+// TestRenamedStepsOfTwoBranches lets either branch come first to its unknown step. That is no sign of a loop over a map.
+func TestRenamedStepsOfTwoBranches(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		var isNew atomic.Bool
+		var runs atomic.Int64
+		c, pid := startOne(t, func(p *process) error {
+			run := int(runs.Add(1))
+			return cajun.All(p, "all", 0, each(2, func(p *process, i int) error {
+				p.Compensate(func(p *process) error {
+					time.Sleep(time.Duration((run+i)%2) * time.Millisecond)
+					err := d.step(p, fmt.Sprint(map[bool]string{false: "void ", true: "refund "}[isNew.Load()], i), 0)
+					p.Sleep(fmt.Sprint("pause ", i), 30*time.Second)
+					return err
+				})
+				p.Sleep(fmt.Sprint("moment ", i), time.Second)
+				return cajun.Final(errBusy)
+			})...)
+		}, mode)
+		time.Sleep(5 * time.Second)
+		isNew.Store(true)
+		crash(c)
+		time.Sleep(2 * time.Minute)
+		if reason := failure(t, c, pid); d.count() != 2 || !strings.Contains(reason, `unknown step "refund `) {
+			t.Errorf("%d steps have run, and the reason is %q", d.count(), reason)
+		}
+	})
 }
