@@ -76,7 +76,7 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 	if n.reach(p.followedBy(end), ends, true) == evict {
 		n.passivate(c.Kind, c.Key)
 	}
-	if c.Sort != seam.Handler && err == nil {
+	if c.Sort != seam.Handler { // a final error is a result, too
 		n.run.noteStep(actorName(c.Kind, c.Key), p.followedBy(end))
 	}
 	return err

@@ -89,9 +89,6 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	for _, name := range slices.Compact([]string{p.name, p.shape, p.outline}) {
 		r.counts[name]++
 	}
-	if u := o.user; u != nil && u.rounds.idle > idleRounds && r.counts[p.name] > idleRounds { // one more poll in vain
-		isListed = false
-	}
 	var hit fault
 	before := len(r.result.done.faults)
 	for i, kind := range slices.Concat(offered.main, offered.others) {
