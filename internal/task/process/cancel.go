@@ -48,7 +48,7 @@ type cancellation struct {
 	cuts int
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
 	shield *Branch
-	// isUnordered is true for a shield whose compensations have no fixed order.
+	// isUnordered is true while a shield runs a compensation that has no fixed place among the others.
 	isUnordered bool
 	// stepEnded is the time at which the latest step in the branch has returned.
 	stepEnded time.Time
@@ -148,7 +148,6 @@ func (g *group) compensate(b *Branch) bool {
 	all, shield := b.compensations, b.newShield()
 	for _, c := range all {
 		c.of.shield, b.shield, b.compensations, b.hasUndone = shield, shield, nil, true
-		shield.isUnordered = shield.isUnordered || c.isOfProgram
 	}
 	r.mu.Unlock()
 	if len(all) == 0 {
@@ -160,6 +159,9 @@ func (g *group) compensate(b *Branch) bool {
 	g.start(shield, func(shield *Branch) error {
 		b.awaitAttempts()
 		for _, c := range slices.Backward(all) {
+			r.mu.Lock()
+			shield.isUnordered = c.isOfProgram
+			r.mu.Unlock()
 			if err := c.run(shield); err != nil && !shield.isPast {
 				r.finish(NewFinal(fmt.Errorf("a compensation has failed: %w", err)))
 				break

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
+	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
@@ -110,7 +111,8 @@ func (s *step) laneBlocker() string {
 		return s.first
 	}
 	name := r.lanes.latest[s.laneID()]
-	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos())
+	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos() ||
+		slices.Contains(r.shields.unordered, s.shieldName()))
 	if name == "" || !s.role.isOwn() || r.used[name] || isAllowed {
 		return ""
 	}
@@ -131,24 +133,32 @@ func (s *step) enterLane() {
 	}
 }
 
-// endAtBlocker returns how a run ends in which a stored step keeps an unknown one of a lane from running. Compensations may come from a loop
-// over a map. So the process first runs again, as in endAtUnknown: another unknown step in the same place shows such a loop. r.mu is held.
+// shieldLessons tell a renamed step of a shield from another order of its steps, as in a loop over a map.
+type shieldLessons struct {
+	// The run before has stopped at this unknown step of this shield. reruns counts such runs.
+	shield, unknown string
+	reruns          int
+	// unordered has the shields whose runs have stopped at different steps. Their unknown steps may run before stored ones.
+	unordered []string
+}
+
+// rerunsAfterStop replaces maxReruns for a process that has stopped before, because each of its retries has them.
+const rerunsAfterStop = 4
+
+// endAtBlocker returns how a run ends in which a stored step keeps an unknown one of a lane from running. r.mu is held.
 func (s *step) endAtBlocker(blocker string) error {
-	r, shield, isSameLoop := s.run, s.shieldName(), false
-	for name, stored := range r.steps {
-		isSameLoop = isSameLoop || shield != "" && stored.GetShield() == shield && stored.GetSite() == s.source && !r.used[name]
+	r, shield, most := s.run, s.shieldName(), maxReruns
+	if HasStopped(r.row) && !r.hasProgressed {
+		most = rerunsAfterStop
 	}
 	next := r.lessons
-	switch {
-	case isSameLoop && r.inShield.shield == shield && r.inShield.name != s.name:
-		next.isAllowed = true
-	case isSameLoop && r.reruns < maxReruns && (!HasStopped(r.row) || r.hasProgressed):
-		next.inShield, next.reruns = shieldStep{shield, s.name}, r.reruns+1
-	default:
+	switch known := r.shields; {
+	case shield == "" || known.reruns >= most:
 		return stoppedBefore(s.name, blocker)
+	case shield == known.shield && s.name != known.unknown:
+		next.shields = shieldLessons{unordered: append(slices.Clip(known.unordered), shield)}
+	default:
+		next.shields = shieldLessons{shield, s.name, known.reruns + 1, known.unordered}
 	}
 	return again{next}
 }
-
-// shieldStep names a step of a shield.
-type shieldStep struct{ shield, name string }

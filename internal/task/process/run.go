@@ -123,8 +123,8 @@ type lessons struct {
 	// unknown has the steps before which the runs before have stopped, and reruns is the number of these runs.
 	unknown []string
 	reruns  int
-	// inShield is unknown for a run that has stopped in a shield.
-	inShield shieldStep
+	// shields is about the runs that have stopped in a shield.
+	shields shieldLessons
 	// doubts is the number of the runs before that have not reached the latest stored steps.
 	doubts int
 }

@@ -33,6 +33,14 @@ func TestRenamedStepOfCompensation(t *testing.T) {
 			p.Compensate(refund)
 			return declined(p)
 		},
+		"beside one of a goroutine": func(p *process, refund func(*process) error) error {
+			var added sync.WaitGroup
+			added.Go(func() { p.Compensate(func(*process) error { return nil }) })
+			added.Wait()
+			p.Compensate(pause)
+			p.Compensate(refund)
+			return declined(p)
+		},
 		"branch of All": func(p *process, refund func(*process) error) error {
 			return cajun.All(p, "all", 0, func(p *process) error {
 				p.Compensate(pause)
@@ -96,6 +104,15 @@ func TestCompensationsInAnyOrder(t *testing.T) {
 				return err
 			})
 		},
+		"two places": func(p *process, d *diary, undo func(*process, string) error) {
+			for item := range items {
+				if len(item) == 1 {
+					p.Compensate(func(p *process) error { return undo(p, item) })
+				} else {
+					p.Compensate(func(p *process) error { return errors.Join(undo(p, item)) })
+				}
+			}
+		},
 		"goroutines": func(p *process, d *diary, undo func(*process, string) error) {
 			names := slices.Sorted(maps.Keys(items))
 			if d.count() > 0 { // as if the scheduler had another order after the crash
@@ -157,6 +174,42 @@ func TestRenamedStepsOfTwoBranches(t *testing.T) {
 		time.Sleep(2 * time.Minute)
 		if reason := failure(t, c, pid); d.count() != 2 || !strings.Contains(reason, `unknown step "refund `) {
 			t.Errorf("%d steps have run, and the reason is %q", d.count(), reason)
+		}
+	})
+}
+
+// TestRenamedStepBesideOtherOrder has a branch whose steps come in another order in each run. That allows no step of the other branch.
+func TestRenamedStepBesideOtherOrder(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d, others := new(diary), new(diary)
+		var isNew atomic.Bool
+		var runs atomic.Int64
+		c, pid := startOne(t, func(p *process) error {
+			run := int(runs.Add(1))
+			return cajun.All(p, "all", 0, func(p *process) error {
+				p.Compensate(func(p *process) (err error) {
+					for i := range 20 {
+						err = errors.Join(err, others.step(p, fmt.Sprint("undo ", (20+i-run%20)%20), time.Second))
+					}
+					return err
+				})
+				return cajun.Final(errBusy)
+			}, func(p *process) error {
+				p.Compensate(func(p *process) error {
+					time.Sleep(time.Millisecond)
+					err := d.step(p, map[bool]string{false: "void", true: "refund"}[isNew.Load()], 0)
+					p.Sleep("pause", 30*time.Second)
+					return err
+				})
+				p.Sleep("work", day)
+				return nil
+			})
+		}, mode)
+		d.want(t, 5*time.Second, "void")
+		isNew.Store(true)
+		crash(c)
+		if d.want(t, 3*time.Minute, "void"); !strings.Contains(failure(t, c, pid), "unknown step") {
+			t.Errorf("the reason is %q", failure(t, c, pid))
 		}
 	})
 }
