@@ -107,8 +107,8 @@ func (m *Import) follow(earlier *log) error {
 			"To call each line once more, %s", m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
 	case !m.head.matches(earlier.head):
 		return fmt.Errorf("an import with other flags has already given this file to %s, %s. Run it with its flags to call the lines that this "+
-			"database has not got from it.%s After the rename of a field, add --column, and leave out each --skip-line that was added "+
-			"after an interruption. After the removal of a field, look in the actors for the missing lines, and put these into a new file. To call each line once more instead, %s",
+			"database has not got from it.%s After the rename of a field, add --column, and give --skip-line only for "+
+			"lines that this text names. After the removal of a field, look in the actors for the missing lines, and put these into a new file. To call each line once more instead, %s",
 			m.options.Call, earlier.origin(), aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	default:
 		m.head.Run, m.head.Repeats, m.givenUp = earlier.head.Run, earlier.began, earlier.givenUpLines()
