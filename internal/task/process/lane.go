@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
+	"maps"
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -30,7 +31,8 @@ type laneID struct {
 	shield string
 }
 
-// shieldName returns Step.shield. The deferred functions and the compensations of a branch follow each other, so their shields have one name.
+// shieldName returns Step.shield, which is empty for a step without a fixed place. The deferred functions and the compensations of a branch
+// follow each other, so their shields have one name. r.mu is held.
 func (s *step) shieldName() string {
 	if !s.isShield() || !s.role.isOwn() || s.isUnordered {
 		return ""
@@ -39,7 +41,11 @@ func (s *step) shieldName() string {
 	for b.isShield() {
 		b = b.outer
 	}
-	return fmt.Sprintf("%d %s", b.index, b.first)
+	name := fmt.Sprintf("%d %s", b.index, b.first)
+	if slices.Contains(s.run.shields.unordered, shieldSite{name, s.source}) {
+		return ""
+	}
+	return name
 }
 
 // laneID returns the lane of a step that is not stored. r.mu is held.
@@ -111,8 +117,7 @@ func (s *step) laneBlocker() string {
 		return s.first
 	}
 	name := r.lanes.latest[s.laneID()]
-	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos() ||
-		slices.Contains(r.shields.unordered, s.shieldName()))
+	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos())
 	if name == "" || !s.role.isOwn() || r.used[name] || isAllowed {
 		return ""
 	}
@@ -133,13 +138,19 @@ func (s *step) enterLane() {
 	}
 }
 
+// shieldSite is a place in the code of a shield.
+type shieldSite struct {
+	shield string
+	site   uint32
+}
+
 // shieldLessons tell a renamed step of a shield from another order of its steps, as in a loop over a map.
 type shieldLessons struct {
-	// The run before has stopped at this unknown step of this shield. reruns counts such runs.
-	shield, unknown string
-	reruns          int
-	// unordered has the shields whose runs have stopped at different steps. Their unknown steps may run before stored ones.
-	unordered []string
+	// unknown has the steps at which the runs before have stopped. reruns counts these runs since the latest addition to unordered.
+	unknown map[shieldSite]string
+	reruns  int
+	// unordered has the places that have had different steps. These have no part in the order of their shields.
+	unordered []shieldSite
 }
 
 // rerunsAfterStop replaces maxReruns for a process that has stopped before, because each of its retries has them.
@@ -147,18 +158,20 @@ const rerunsAfterStop = 4
 
 // endAtBlocker returns how a run ends in which a stored step keeps an unknown one of a lane from running. r.mu is held.
 func (s *step) endAtBlocker(blocker string) error {
-	r, shield, most := s.run, s.shieldName(), maxReruns
+	r, at, most := s.run, shieldSite{s.shieldName(), s.source}, maxReruns
 	if HasStopped(r.row) && !r.hasProgressed {
 		most = rerunsAfterStop
 	}
 	next := r.lessons
-	switch known := r.shields; {
-	case shield == "" || known.reruns >= most:
+	switch earlier := r.shields.unknown[at]; {
+	case at.shield == "" || r.shields.reruns >= most:
 		return stoppedBefore(s.name, blocker)
-	case shield == known.shield && s.name != known.unknown:
-		next.shields = shieldLessons{unordered: append(slices.Clip(known.unordered), shield)}
+	case earlier != "" && earlier != s.name:
+		next.shields.unordered, next.shields.reruns = append(slices.Clip(r.shields.unordered), at), 0
 	default:
-		next.shields = shieldLessons{shield, s.name, known.reruns + 1, known.unordered}
+		next.shields.unknown = map[shieldSite]string{at: s.name}
+		maps.Copy(next.shields.unknown, r.shields.unknown)
+		next.shields.reruns++
 	}
 	return again{next}
 }
