@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -222,6 +223,7 @@ func TestKindIsDroppedBeforeHostJoins(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
 		shop, operator := s.release(shopSource("a", "", "")), s.mustStart()
 		s.fill(shop)
+		synctest.Wait() // until the operator's node has seen the host leave
 		_, err := s.start(shop.host, cajun.WithMetadata(heldMetadata{s.metadata, sync.OnceFunc(func() { s.check(dropKind(t.Context(), operator, "a.Shop", false)) })}))
 		if !strings.Contains(fmt.Sprint(err), "is being dropped") {
 			t.Errorf("the error is %v", err)
