@@ -48,8 +48,10 @@ type cancellation struct {
 	cuts int
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
 	shield *Branch
-	// isUnordered is true while a shield runs a compensation that has no fixed place among the others.
+	// isUnordered is true while a shield runs a compensation from a goroutine of the program, which has no fixed place among the others.
+	// addedAt is the site that has added this compensation.
 	isUnordered bool
+	addedAt     uint32
 	// stepEnded is the time at which the latest step in the branch has returned.
 	stepEnded time.Time
 }
@@ -58,8 +60,8 @@ type cancellation struct {
 type compensation struct {
 	run func(*Branch) error
 	of  *Branch
-	// isOfProgram is true if a goroutine of the program has added it, so that its place among the others can differ between runs.
-	isOfProgram bool
+	// addedBy is the call of Compensate.
+	addedBy caller
 }
 
 // Compensate adds a function that runs if the branch is cancelled, or returns an error. If it returns nil, the branch around it takes over.
@@ -73,7 +75,7 @@ func (b *Branch) Compensate(f func(*Branch) error) {
 	case c.role == inBranch && b.shield == nil && b.isOutside():
 		r.finishLocked(Mistake("Compensate is called in a branch of First or All, but with the Process from outside: use the one that the branch gets"))
 	}
-	b.compensations = append(b.compensations, compensation{f, b, c.role.isOfProgram()})
+	b.compensations = append(b.compensations, compensation{f, b, c})
 	for b.noteAct(true); b != nil && !b.mayCompensate; b = b.outer {
 		b.mayCompensate = true
 	}
@@ -160,7 +162,7 @@ func (g *group) compensate(b *Branch) bool {
 		b.awaitAttempts()
 		for _, c := range slices.Backward(all) {
 			r.mu.Lock()
-			shield.isUnordered = c.isOfProgram
+			shield.isUnordered, shield.addedAt = c.addedBy.role.isOfProgram(), c.addedBy.site
 			r.mu.Unlock()
 			if err := c.run(shield); err != nil && !shield.isPast {
 				r.finish(NewFinal(fmt.Errorf("a compensation has failed: %w", err)))

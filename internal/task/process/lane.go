@@ -42,7 +42,7 @@ func (s *step) shieldName() string {
 		b = b.outer
 	}
 	name := fmt.Sprintf("%d %s", b.index, b.first)
-	if slices.Contains(s.run.shields.unordered, shieldSite{name, s.source}) {
+	if slices.Contains(s.run.shields.unordered, shieldSite{name, s.addedAt, s.source}) {
 		return ""
 	}
 	return name
@@ -138,10 +138,10 @@ func (s *step) enterLane() {
 	}
 }
 
-// shieldSite is a place in the code of a shield.
+// shieldSite is a place in the code of a shield. One function may add compensations for several callers, so it has their site, too.
 type shieldSite struct {
-	shield string
-	site   uint32
+	shield        string
+	addedAt, site uint32
 }
 
 // shieldLessons tell a renamed step of a shield from another order of its steps, as in a loop over a map.
@@ -158,7 +158,7 @@ const rerunsAfterStop = 4
 
 // endAtBlocker returns how a run ends in which a stored step keeps an unknown one of a lane from running. r.mu is held.
 func (s *step) endAtBlocker(blocker string) error {
-	r, at, most := s.run, shieldSite{s.shieldName(), s.source}, maxReruns
+	r, at, most := s.run, shieldSite{s.shieldName(), s.addedAt, s.source}, maxReruns
 	if HasStopped(r.row) && !r.hasProgressed {
 		most = rerunsAfterStop
 	}

@@ -214,25 +214,30 @@ func TestRenamedStepBesideOtherOrder(t *testing.T) {
 	})
 }
 
-// TestRenamedStepBehindOtherOrder has a compensation whose step is another one in each run. That allows no step at another place.
+// undo adds a compensation. The compiler would give each caller a copy of it.
+//
+//go:noinline
+func (d *diary) undo(p *process, name string) {
+	p.Compensate(func(p *process) error { return d.step(p, name, 0) })
+}
+
+// TestRenamedStepBehindOtherOrder has a compensation whose step is another one in each run. That allows no step of another call of
+// the same function.
 func TestRenamedStepBehindOtherOrder(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d, others := new(diary), new(diary)
 		var isNew atomic.Bool
 		var runs atomic.Int64
 		c, pid := startOne(t, func(p *process) error {
-			p.Compensate(func(p *process) error {
-				err := d.step(p, map[bool]string{false: "void", true: "refund"}[isNew.Load()], 0)
-				p.Sleep("pause", 30*time.Second)
-				return err
-			})
-			p.Compensate(func(p *process) error { return others.step(p, fmt.Sprint("undo ", min(runs.Add(1), 3)), 0) })
+			p.Compensate(func(p *process) error { p.Sleep("pause", 30*time.Second); return nil })
+			d.undo(p, map[bool]string{false: "void", true: "refund"}[isNew.Load()])
+			others.undo(p, fmt.Sprint("undo ", min(runs.Add(1), 3)))
 			return cajun.Final(errBusy)
 		}, mode)
 		d.want(t, 5*time.Second, "void")
 		isNew.Store(true)
 		crash(c)
-		if d.want(t, time.Minute, "void"); !strings.Contains(failure(t, c, pid), "unknown step") {
+		if d.want(t, time.Minute, "void"); !strings.Contains(failure(t, c, pid), `unknown step "refund"`) {
 			t.Errorf("the reason is %q", failure(t, c, pid))
 		}
 	})
