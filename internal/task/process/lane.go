@@ -58,8 +58,9 @@ func (s *step) laneID() laneID {
 
 // lanes describes the steps of branches that were stored before a run.
 type lanes struct {
-	// latest has the name of the latest step of each goroutine that keeps unknown ones from running.
-	latest map[laneID]string
+	// latest has the name of the latest step of each goroutine that keeps unknown ones from running. begun also counts those that have
+	// not ended. These may have had their effects, so their places are not new for IsNew.
+	latest, begun map[laneID]string
 	// hasActed is true for the branches with more than open waits. counts has the number of the branches up to the last one with a step.
 	hasActed map[branchID]bool
 	counts   map[string]int
@@ -74,14 +75,19 @@ func (l *lanes) add(name string, s *statev1.Step, all map[string]*statev1.Step) 
 		return
 	}
 	if l.latest == nil {
-		*l = lanes{make(map[laneID]string), make(map[branchID]bool), make(map[string]int)}
+		*l = lanes{make(map[laneID]string), make(map[laneID]string), make(map[branchID]bool), make(map[string]int)}
 	}
 	l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
 	if s.GetEndedNanos() != 0 || hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
 		l.hasActed[id.branchID] = true
 	}
-	isRepairable := isAttempted(kind) && s.GetEndedNanos() == 0
-	if !isRepairable && (kind != statev1.Step_KIND_MARK || isNewSide(s)) && placeOf(s) > placeOf(all[l.latest[id]]) {
+	if kind == statev1.Step_KIND_MARK && !isNewSide(s) {
+		return
+	}
+	if placeOf(s) > placeOf(all[l.begun[id]]) {
+		l.begun[id] = name
+	}
+	if isRepairable := isAttempted(kind) && s.GetEndedNanos() == 0; !isRepairable && placeOf(s) > placeOf(all[l.latest[id]]) {
 		l.latest[id] = name
 	}
 }
@@ -117,6 +123,9 @@ func (s *step) laneBlocker() string {
 		return s.first
 	}
 	name := r.lanes.latest[s.laneID()]
+	if s.kind == statev1.Step_KIND_MARK {
+		name = r.lanes.begun[s.laneID()]
+	}
 	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos())
 	if name == "" || !s.role.isOwn() || r.used[name] || isAllowed {
 		return ""

@@ -242,3 +242,37 @@ func TestRenamedStepBehindOtherOrder(t *testing.T) {
 		}
 	})
 }
+
+// TestIsNewBeforeBegunStep replaces a step whose reply was lost. Its retry must have the old key.
+func TestIsNewBeforeBegunStep(t *testing.T) {
+	for name, wrap := range map[string]func(*process, func(*process) error) error{
+		"plain":        func(p *process, f func(*process) error) error { return f(p) },
+		"All":          func(p *process, f func(*process) error) error { return cajun.All(p, "all", 0, f) },
+		"compensation": func(p *process, f func(*process) error) error { p.Compensate(f); return cajun.Final(errBusy) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d := new(diary)
+				var isNew atomic.Bool
+				c, pid := startOne(t, func(p *process) error {
+					return wrap(p, func(p *process) error {
+						if isNew.Load() && p.IsNew("refund") {
+							return d.step(p, "refund", 0)
+						}
+						return p.Step("void", func(_ context.Context, key string) error {
+							if d.write("void", key); !isNew.Load() {
+								return cajun.RetryIn(errBusy, 20*time.Second)
+							}
+							return nil
+						})
+					})
+				}, mode)
+				d.want(t, 5*time.Second, "void")
+				isNew.Store(true)
+				crash(c)
+				d.want(t, time.Minute, "void")
+				wantNoProcess(t, c, pid)
+			})
+		})
+	}
+}
