@@ -83,8 +83,8 @@ func (d *Due) Warning() []string {
 			what, advice = "elements of queues", "Stop their senders before the import, because this removes all elements, also new ones: "+
 				"cajun queues clear KIND/KEY METHOD"
 		case adminv1.DueWork_SORT_PROCESS:
-			what, advice = "processes", "These keep their own keys, unless --as has moved them. Stop one that must not go on with: "+
-				"cajun processes cancel KIND/KEY METHOD"
+			what, advice = "processes", "These keep their own keys, unless --as has moved them, or a deployment has replaced a step. "+
+				"Stop one that must not go on with: cajun processes cancel KIND/KEY METHOD"
 		}
 		lines = append(lines, fmt.Sprintf("  %s for %s: %d, such as in %s", what, m.name, d.lines[m].count, d.lines[m].first))
 		if i+1 == len(all) || all[i+1].sort != m.sort {
