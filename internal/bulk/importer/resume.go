@@ -29,8 +29,8 @@ func (m *Import) resume() (bool, error) {
 		return false, m.follow(earlier)
 	case earlier.isRecent() && !m.head.matches(earlier.head):
 		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
-			"flags to go on, also after a deployment. A further --skip-line also needs exactly these flags.%s To write or call each line once more instead, %s",
-			earlier.origin(), m.aboutFlags(earlier.head), m.wayAnew(earlier.head))
+			"flags to go on, also after a deployment. A further --skip-line also needs exactly these flags.%s To write or call each "+
+			"line once more instead, %s", earlier.origin(), m.aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	case earlier.isRecent():
 		for _, line := range m.head.Skipped {
 			if !slices.Contains(earlier.head.Skipped, line) {
@@ -109,8 +109,8 @@ func (m *Import) follow(earlier *log) error {
 			"To call each line once more, %s", m.options.Call, earlier.origin(), maxPause.Hours(), m.wayAnew(earlier.head))
 	case !m.head.matches(earlier.head):
 		return fmt.Errorf("an import with other flags has already given this file to %s, %s. Run it with its flags to call the lines that this "+
-			"database has not got from it.%s After the rename of a field, add --column, and give --skip-line only as "+
-			"at its begin. After the removal of a field, look in the actors for the missing lines, and put these into a new file. To call each line once more instead, %s",
+			"database has not got from it.%s After the rename of a field, add --column, and give --skip-line only as at its begin. After the "+
+			"removal of a field, look in the actors for the missing lines, and put these into a new file. To call each line once more instead, %s",
 			m.options.Call, earlier.origin(), m.aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	default:
 		m.head.Run, m.head.Repeats, m.givenUp = earlier.head.Run, earlier.began, earlier.givenUpLines()

@@ -87,6 +87,10 @@ func (l *lanes) add(name string, s *statev1.Step, all map[string]*statev1.Step) 
 	if placeOf(s) > placeOf(all[l.begun[id]]) {
 		l.begun[id] = name
 	}
+	// A branch of First has had another strand until it has lost. A run learns that only from its first stored step.
+	if top := (laneID{branchID: id.branchID, strand: laneStrand}); id.strand > stepStrand && placeOf(s) > placeOf(all[l.begun[top]]) {
+		l.begun[top] = name
+	}
 	if isRepairable := isAttempted(kind) && s.GetEndedNanos() == 0; !isRepairable && placeOf(s) > placeOf(all[l.latest[id]]) {
 		l.latest[id] = name
 	}

@@ -82,7 +82,7 @@ func (u *unknownStep) Error() string {
 // stoppedBefore returns the reason of a process that has reached an unknown step, and not a stored one.
 func stoppedBefore(unknown, stored string) error {
 	return fmt.Errorf(`%s %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, and keep a `+
-		`step that it replaces in the else. Only if it repeats no effect, let it run with "cajun processes allow". Otherwise this run has taken another way: sort maps before loops, and use cajun.First `+
+		`step that it replaces in the else. Only if it repeats no effect, let it run with "cajun processes allow". If the code is unchanged, this run has taken another way: sort maps before loops, and use cajun.First `+
 		`in place of select`, stopped, unknown, stored)
 }
 

@@ -276,3 +276,27 @@ func TestIsNewBeforeBegunStep(t *testing.T) {
 		})
 	}
 }
+
+// TestIsNewAtTopOfLoser adds a step before the compensation of a branch that has lost. The branch would end at that step.
+func TestIsNewAtTopOfLoser(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		var isNew atomic.Bool
+		c, _ := startOne(t, func(p *process) error {
+			_, err := cajun.First(p, "first", func(p *process) error {
+				if isNew.Load() && p.IsNew("fee") {
+					_ = d.step(p, "fee", 0)
+				}
+				p.Compensate(func(p *process) error { p.Sleep("pause", 30*time.Second); return d.step(p, "undo flight", 0) })
+				err := d.step(p, "flight", 0)
+				p.Sleep("work", day)
+				return err
+			}, func(p *process) error { p.Sleep("limit", time.Second); return nil })
+			return err
+		}, mode)
+		d.want(t, 5*time.Second, "flight")
+		isNew.Store(true)
+		crash(c)
+		d.want(t, time.Minute, "flight, undo flight")
+	})
+}

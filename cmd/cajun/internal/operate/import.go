@@ -61,7 +61,8 @@ the right Bulk.`,
 	flags.StringVar(&f.Call, "call", "", "give each line to this `method`, exactly once")
 	flags.BoolVar(&f.Hidden, "hidden", false, "allow fields with debug_redact, which needs the right for them")
 	flags.BoolVar(&f.isPreview, "preview", false, "only check the file, and show what it would change")
-	flags.BoolVar(&f.Again, "again", false, "begin anew, although an import of this file was interrupted or has made its calls; if that one had --again for CSV or JSON Lines, go on with it")
+	flags.BoolVar(&f.Again, "again", false, "begin anew, although an import of this file was interrupted or has made its calls; if that "+
+		"one had --again for CSV or JSON Lines, go on with it")
 	f.Table.Bind(flags)
 	return cmd
 }
