@@ -382,7 +382,8 @@ func TestHTML(t *testing.T) {
 	if got, err := Decode[reply]([]byte(stored[:len(stored)-1] + `,"Raw":1}`)); err != nil || got.Page != "<b>&" {
 		t.Error(got, err)
 	}
-	if got, err := Decode[oddTag]([]byte(stored)); err != nil || got.Page != "<b>&" {
+	odd, _ := json.Marshal(oddTag{"<b>&"}) // the versions of Go make different keys of its tag
+	if got, err := Decode[oddTag](odd); err != nil || got.Page != "<b>&" {
 		t.Error(got, err)
 	}
 	plain(t, oddTag{"<b>&"}) // v0.4.0 reads it only with escapes
