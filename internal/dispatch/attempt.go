@@ -153,7 +153,7 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 	// The first attempt does not watch the shard records, because a second one is rare. A change
 	// that is missed costs only a short pause.
 	var changed <-chan struct{}
-	for attempt := 1; ; attempt++ {
+	for attempt, earlier := 1, ""; ; attempt++ {
 		r := s.attempt(ctx, o)
 		if r.Fail == nil {
 			return r
@@ -175,7 +175,13 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		}
 		fail.Outcome = o.outcome
 		if !o.mayRetry(fail) {
+			if earlier != "" && fail.IsTimeoutOrCancel() && !fail.IsAnswer() { // the retries may have taken all the time
+				fail.Message = rpc.CleanText(fail.Message + "; an earlier attempt has failed: " + earlier)
+			}
 			return r
+		}
+		if o.lastOutcome != guarantee.MaybeExecuted { // otherwise it has only lacked an answer
+			earlier = fail.Message
 		}
 		if !waiting && (!o.Method.IsSlow() || fail.Outcome == guarantee.NotExecuted) { // otherwise it waits for its process
 			if waiting = true; s.waitingCalls.Add(1) > maxWaitingCalls {
