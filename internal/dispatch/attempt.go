@@ -180,7 +180,7 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 			}
 			return r
 		}
-		if o.lastOutcome != guarantee.MaybeExecuted { // otherwise it has only lacked an answer
+		if o.lastOutcome != guarantee.MaybeExecuted && !o.knowsNextOwner() { // otherwise it has only lacked an answer, or the way
 			earlier = fail.Message
 		}
 		if !waiting && (!o.Method.IsSlow() || fail.Outcome == guarantee.NotExecuted) { // otherwise it waits for its process
@@ -207,9 +207,9 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 // waitForRetry waits before the next attempt: for the backoff with jitter, or until the shard
 // records change. It returns the reason if the caller stops waiting.
 func (s *sender) waitForRetry(ctx context.Context, o *outgoing, changed <-chan struct{}, attempt int) error {
-	if o.redirect != nil || o.unservedEpoch != 0 || o.claimed {
+	if o.knowsNextOwner() {
 		o.claimed = false
-		return nil // the next owner is known
+		return nil
 	}
 	jitter := rand.Float64()
 	if seam := s.Actors.Seam; seam != nil {
@@ -234,6 +234,11 @@ func (s *sender) waitForRetry(ctx context.Context, o *outgoing, changed <-chan s
 		return rpc.CauseOf(s.Context)
 	}
 	return nil
+}
+
+// knowsNextOwner reports whether the latest attempt has shown where the next one goes.
+func (o *outgoing) knowsNextOwner() bool {
+	return o.redirect != nil || o.unservedEpoch != 0 || o.claimed
 }
 
 // waitForMove waits until the record of a moving shard changes, or for moveWait.
