@@ -9,10 +9,11 @@ import (
 
 // checkProcesses finds code of processes that works only until a run is repeated. Hints are about code that may be right.
 func checkProcesses(p *project) (found, hints []Finding) {
+	types := typeFinder{p, map[string][]codeFile{}}
 	for _, f := range parseCode(p) {
 		steps := f.steps()
 		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps))
-		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f), checkInnerTurns(f, steps), checkReaders(f, steps))
+		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f), checkInnerTurns(f, steps), checkReaders(f, steps), checkMaps(f, steps, types))
 	}
 	return found, hints
 }

@@ -37,12 +37,16 @@ type step struct {
 // parseCode parses the project's own code. It leaves out files with syntax errors, because the compiler explains them.
 func parseCode(p *project) []codeFile { return parseFiles(p.code) }
 
-func parseFiles(sources []goFile) (files []codeFile) {
+func parseFiles(sources []goFile) []codeFile {
+	return slices.DeleteFunc(parseWithGenerated(sources), func(f codeFile) bool { return ast.IsGenerated(f.syntax) })
+}
+
+func parseWithGenerated(sources []goFile) (files []codeFile) {
 	aliases := map[string]map[string]bool{}
 	for _, source := range sources {
 		f := codeFile{path: source.path, set: token.NewFileSet(), imports: map[string]string{}}
 		var err error
-		if f.syntax, err = parser.ParseFile(f.set, source.path, source.text, parser.ParseComments); err != nil || ast.IsGenerated(f.syntax) {
+		if f.syntax, err = parser.ParseFile(f.set, source.path, source.text, parser.ParseComments); err != nil {
 			continue
 		}
 		for _, spec := range f.syntax.Imports {

@@ -1,0 +1,111 @@
+package doctor
+
+import (
+	"fmt"
+	"go/ast"
+	"slices"
+)
+
+// checkMaps finds loops over maps that decide the order of steps, compensations or branches.
+func checkMaps(f codeFile, steps []step, types typeFinder) (hints []Finding) {
+	ast.PreorderStack(f.syntax, nil, func(n ast.Node, above []ast.Node) bool {
+		loop, ok := n.(*ast.RangeStmt)
+		if !ok || loop.Key == nil {
+			return !slices.ContainsFunc(steps, func(s step) bool { return s.body == n })
+		}
+		if declaration := above[1]; !f.isUnordered(types, declaration, loop.X) {
+			return true
+		}
+		if work, what, effect := f.orderedWork(types, loop); work != nil {
+			hints = append(hints, Finding{
+				f.at(loop),
+				fmt.Sprintf("hint: %s (line %d) in a loop over a map, whose order differs in each run: %s", what, f.line(work), effect),
+				"loop over the sorted keys, such as slices.Sorted(maps.Keys(m))",
+			})
+		}
+		return true
+	})
+	return hints
+}
+
+// isUnordered reports whether an expression is a map, or has its keys or values in the map's order.
+func (f codeFile) isUnordered(types typeFinder, function ast.Node, e ast.Expr) bool {
+	if _, ok := types.of(f, e, 0).syntax.(*ast.MapType); ok {
+		return true
+	}
+	switch e := ast.Unparen(e).(type) {
+	case *ast.CallExpr:
+		switch f.member(e.Fun) {
+		case "maps.Keys", "maps.Values", "maps.All":
+			return true
+		case "slices.Collect":
+			return len(e.Args) == 1 && f.isUnordered(types, function, e.Args[0])
+		}
+	case *ast.Ident:
+		value, ok := lastValue(function, e).(*ast.CallExpr)
+		if !ok {
+			return false
+		}
+		for n := range ast.Preorder(function) {
+			if use, ok := n.(*ast.Ident); ok && isVariable(use, e) && value.End() <= use.Pos() && use.Pos() < e.Pos() {
+				return false // this code may sort the list
+			}
+			if outer, ok := n.(*ast.RangeStmt); ok && outer.X == value {
+				return false // the variable is only an element of the value
+			}
+		}
+		return f.isUnordered(types, function, value)
+	}
+	return false
+}
+
+// orderedWork returns the first code in a loop whose order a process stores, what it does, and the effect of another order.
+func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.Node, what, effect string) {
+	takesProcess := func(e ast.Expr) bool {
+		found := types.of(f, e, 0)
+		signature, ok := found.syntax.(*ast.FuncType)
+		return ok && found.file.isInProcess([]ast.Node{&ast.FuncLit{Type: signature}})
+	}
+	const (
+		ofSteps    = "the process may need many runs after a crash, and cannot notice a renamed step"
+		ofBranches = "branches are stored by their numbers, so a later run can take one for another"
+	)
+	ast.PreorderStack(loop.Body, nil, func(n ast.Node, above []ast.Node) bool {
+		if work != nil {
+			return false
+		}
+		switch n := n.(type) {
+		case *ast.FuncLit:
+			_, called := above[len(above)-1].(*ast.CallExpr)
+			return called && !takesProcess(n) // others run later, in an order of their own
+		case *ast.AssignStmt:
+			if element, ok := n.Lhs[0].(*ast.IndexExpr); ok && counts(loop, element.Index) && takesProcess(n.Rhs[0]) {
+				work, what, effect = n, "adds a branch", ofBranches
+			}
+		case *ast.CallExpr:
+			called, isMember := n.Fun.(*ast.SelectorExpr)
+			_, isStep := f.step(n, nil)
+			switch {
+			case isStep:
+				work, what, effect = n, "begins a step", ofSteps
+			case isMember && called.Sel.Name == "Compensate" && f.isVariableOfProcess(withoutOptions(called.X)):
+				work, what, effect = n, "adds a compensation", ofSteps
+			case dotted(n.Fun) == "append" && slices.ContainsFunc(n.Args, takesProcess) && dotted(n.Args[0]) != "":
+				work, what, effect = n, "adds a branch", ofBranches
+			case takesProcess(n.Fun):
+				work, what, effect = n, "passes the process to a function", ofSteps
+			}
+		}
+		return true
+	})
+	return work, what, effect
+}
+
+// counts reports whether a loop counts its rounds in a variable.
+func counts(loop *ast.RangeStmt, variable ast.Expr) bool {
+	name, _ := variable.(*ast.Ident)
+	return slices.ContainsFunc(loop.Body.List, func(s ast.Stmt) bool {
+		count, ok := s.(*ast.IncDecStmt)
+		return ok && isVariable(count.X, name)
+	})
+}
