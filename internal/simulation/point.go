@@ -91,12 +91,16 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	}
 	var hit fault
 	before := len(r.result.done.faults)
+	isPoll := r.repeatsPoll(p.name) && p.steps == 0
 	for i, kind := range slices.Concat(offered.main, offered.others) {
 		if !o.canHave(kind) {
 			continue
 		}
 		as := func(name string) fault { return fault{kind, name, r.counts[name]} }
 		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), r.visitsOf(p, kind), before}
+		if isPoll { // it stays a chance, because a poll can find work without news
+			c.isMain, c.visits = false, 0
+		}
 		if isListed {
 			r.result.chances = append(r.result.chances, c)
 		}

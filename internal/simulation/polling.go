@@ -21,9 +21,18 @@ type rounds struct{ all, idle int }
 // noteNews notes an event that may give work to a worker. The caller holds r.mu.
 func (r *Run) noteNews() {
 	r.latestNews = time.Now()
+	clear(r.sinceNews)
 	for _, u := range r.users {
 		u.rounds.idle = 0
 	}
+}
+
+// repeatsPoll notes an event or a point. It reports whether the same has happened since the latest news, and a worker has slept since
+// these. The caller holds r.mu.
+func (r *Run) repeatsPoll(name string) bool {
+	isKnown := r.sinceNews[name]
+	r.sinceNews[name] = true
+	return isKnown && r.hasUser(func(u *user) bool { return u.rounds.idle > 0 })
 }
 
 func (u *user) isPolling() bool { return u.rounds.idle > idleRounds || u.rounds.all > maxRounds }
@@ -37,6 +46,7 @@ func (u *user) beginRound(d time.Duration) time.Duration {
 		u.rounds = rounds{u.rounds.all + 1, u.rounds.idle + 1}
 	}
 	if u.rounds.idle > idleRounds {
+		u.run.result.costOfPolls += costOfEvent // the jump to its next round
 		return max(d, idlePause)
 	}
 	return d

@@ -10,7 +10,7 @@ import (
 )
 
 // A timeline of up to wholeLines events is shown whole. Of a longer one, a report has the events around each fault, the last ones, and
-// the last errors of the program's code.
+// the last errors of the program's code. Repeated polls do not count, and are left out.
 const wholeLines, linesBefore, linesAfter, lastLines, lastErrors = 40, 10, 12, 10, 3
 
 // report returns the failure, its timeline, and the command that repeats it.
@@ -37,19 +37,7 @@ func (r *result) describeTimeline(isWhole bool) string {
 	if !isWhole {
 		lines = withoutRepeats(lines)
 	}
-	isShown := make([]bool, len(lines))
-	for i, l := range lines {
-		isShown[i] = isShown[i] || isWhole || len(lines) <= wholeLines || i >= len(lines)-lastLines
-		for j := max(0, i-linesBefore); l.isFault && j <= min(i+linesAfter, len(isShown)-1); j++ {
-			isShown[j] = true
-		}
-	}
-	for i, shown := len(lines)-1, 0; i >= 0 && shown < lastErrors; i-- {
-		if lines[i].essence == failsEssence {
-			isShown[i] = true
-			shown++
-		}
-	}
+	isShown := chooseLines(lines, isWhole || len(lines) <= wholeLines)
 	var b strings.Builder
 	names := strings.NewReplacer(r.sessions...)
 	for i := 0; i < len(isShown); {
@@ -64,6 +52,30 @@ func (r *result) describeTimeline(isWhole bool) string {
 		i += hidden
 	}
 	return b.String()
+}
+
+// chooseLines returns for each line whether a report has it.
+func chooseLines(lines []line, isWhole bool) (isShown []bool) {
+	var events []int
+	for i, l := range lines {
+		if isWhole || !l.isPoll || i == len(lines)-1 || lines[i+1].isFault {
+			events = append(events, i)
+		}
+	}
+	isShown = make([]bool, len(lines))
+	for i, at := range events {
+		isShown[at] = isShown[at] || isWhole || len(events) <= wholeLines || i >= len(events)-lastLines
+		for j := max(0, i-linesBefore); lines[at].isFault && j <= min(i+linesAfter, len(events)-1); j++ {
+			isShown[events[j]] = true
+		}
+	}
+	for i, shown := len(lines)-1, 0; i >= 0 && shown < lastErrors; i-- {
+		if lines[i].essence == failsEssence {
+			isShown[i] = true
+			shown++
+		}
+	}
+	return isShown
 }
 
 // withoutRepeats joins the events that follow each other with the same text, as those of retries do.

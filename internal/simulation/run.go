@@ -53,8 +53,8 @@ type result struct {
 	timeline []line
 	// sessions has pairs of a session and the name of its node.
 	sessions []string
-	// cost grows with the CPU time of the run, but does not depend on the machine.
-	cost int
+	// cost grows with the CPU time of the run, but does not depend on the machine. costOfPolls is the part for polls without news.
+	cost, costOfPolls int
 	// lasted is the time of its bubble.
 	lasted time.Duration
 	// isFinal is true if no further run can follow the failure, because it would take minutes, or because the test has failed.
@@ -90,6 +90,8 @@ type Run struct {
 	counts, lags                 map[string]int
 	// services has the names of the first points of outside services.
 	services map[string]bool
+	// sinceNews has the events and points since the latest call of noteNews.
+	sinceNews map[string]bool
 	// unstored has point.steps for the next commits of actors, by their names.
 	unstored map[string]int
 	// covered has the counts at the begin of the time for retries, and is nil outside of it. These points have no further faults.
@@ -106,7 +108,7 @@ type Run struct {
 // run runs one plan. t is that of the test, outside of a bubble.
 func run(t *testing.T, p plan, s Scenario, memory *sync.Map) *result {
 	r := &Run{plan: p, scenario: s, memory: memory, counts: map[string]int{}, lags: map[string]int{}, helpers: map[string]bool{},
-		services: map[string]bool{}, unstored: map[string]int{}, stored: newStored()}
+		services: map[string]bool{}, sinceNews: map[string]bool{}, unstored: map[string]int{}, stored: newStored()}
 	r.result.done.seed = p.seed
 	hadFailed := t.Failed()
 	ticks := time.NewTicker(time.Second)

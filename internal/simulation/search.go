@@ -21,6 +21,8 @@ const (
 	budget = 3_500_000
 	// The first round of single faults has no budget. A scenario is refused if that round costs more than maxBudgets of them.
 	maxBudgets = 10
+	// Polls without news take nothing from the budget, until they make a search maxStretch times as long.
+	maxStretch = 3
 	// maxFaults bounds the faults of a run, because a fourth crash may make a dead letter of healthy work.
 	maxFaults = 3
 	// maxOutages bounds the runs of tryOutages, which have no budget.
@@ -99,7 +101,7 @@ func (s *search) explore() *result {
 func (s *search) try(p plan) *result {
 	s.runs++
 	r := s.run(p)
-	s.spent += r.cost
+	s.spent += max(r.cost-r.costOfPolls, r.cost/maxStretch)
 	if r.failure != nil {
 		s.examine(r)
 	}

@@ -79,7 +79,11 @@ func (o *origin) strike(kind faults.Kind) (wait func()) {
 		n.resumes = time.Now().Add(n.lease + pauseMargin)
 		r.goFault(func() {
 			n.awaitResume()
-			n.log("goes on after its pause, and does not know yet that it has lost its lease", "")
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			if !n.isDead.Load() {
+				r.note(line{who: n.name, text: "goes on after its pause, and does not know yet that it has lost its lease", isFault: true})
+			}
 		})
 		return r.lasting(r.injection(faults.Fault{Kind: kind, Node: n.number}), n.lease+pauseMargin+wakeTime)
 	case faults.Partition, faults.Lose:

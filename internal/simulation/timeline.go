@@ -22,7 +22,8 @@ type line struct {
 	who, text string
 	// essence is the text without what differs between runs by chance. It is empty for an event that the program does not notice.
 	essence string
-	isFault bool
+	// isFault is true for a fault and for the end of a pause. isPoll is true for an event that a poll repeats without news.
+	isFault, isPoll bool
 }
 
 func (r *Run) log(who, text, essence string) {
@@ -40,6 +41,9 @@ func (r *Run) note(l line) {
 	r.latest = time.Now()
 	if !r.began.IsZero() {
 		l.at = time.Since(r.began) + r.jumped
+	}
+	if l.isPoll = r.repeatsPoll(l.who + " " + l.text); l.isPoll {
+		r.result.costOfPolls += costOfEvent
 	}
 	r.result.timeline = append(r.result.timeline, l)
 }

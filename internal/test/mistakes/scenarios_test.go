@@ -52,6 +52,7 @@ func allMistakes() []mistake {
 		{"ServiceInTimeForRetries", serviceInTimeForRetries, `^1; lose-reply at outside start#1$`},
 		{"UserAfterRetries", userAfterRetries, `^1; kill at stored Thing/likes#1$`},
 		{"LateStep", lateStep, `^1; pause at step Order/17 paid begins#1$`},
+		{"LateChargeBesidePoller", lateChargeBesidePoller, `^1; pause at step Order/last pay begins#1$`},
 		{"RandomSteps", randomSteps, `^1; pause at step Order/\* \* begins#1$`},
 		{"GivesUp", givesUp, `^1(; lose-reply at outside start#[123]){3}$`},
 		{"RefundWithoutKey", refundWithoutKey, `^[0-9]+; [^;]*; [^;]*$`},

@@ -1,0 +1,89 @@
+package mistakes
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	pids "github.com/cajun-go/cajun/internal/test/gen/mistakes/v1/mistakesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/simtest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
+)
+
+// display starts a worker that polls, and never finds work.
+func display(s *cajuntest.Sim, client *cajun.Node) {
+	s.Worker("display", func(ctx context.Context) {
+		for ; ; s.Sleep(ctx, time.Second) {
+			_, _ = pids.NewThingPid(client, "lot").Get(ctx, &value{})
+			_ = s.Outside(ctx, "show", func() {})
+		}
+	})
+}
+
+// lateChargeBesidePoller refunds only its last order. So a late charge does no harm at the earlier runs of the step.
+func lateChargeBesidePoller(s *cajuntest.Sim, isMended bool) {
+	isCharged, isRefunded := map[string]bool{}, map[string]bool{}
+	client := s.Start(3, things(adding), orders(func(p *process) error {
+		car := p.Key()
+		err := p.Step("pay", func(ctx context.Context, _ string) error {
+			return s.Outside(ctx, "charge", func() { isCharged[car] = !isMended || !isRefunded[car] })
+		})
+		if err != nil || car != "last" {
+			return err
+		}
+		return p.Step("refund", func(ctx context.Context, _ string) error {
+			return s.Outside(ctx, "refund", func() { isCharged[car], isRefunded[car] = false, true })
+		})
+	}))
+	display(s, client)
+	s.Go("ann", func(ctx context.Context) {
+		for _, car := range []string{"a", "b", "last"} {
+			must(s, pids.NewOrderPid(client, car).Fulfil(ctx, &value{}))
+			s.Sleep(ctx, 30*time.Second)
+		}
+	})
+	if s.Settle(time.Minute); isCharged["last"] {
+		s.Error("the card is charged after its refund")
+	}
+}
+
+// TestEffectAmongPolls checks that a report has an effect with many polls before and after it.
+func TestEffectAmongPolls(t *testing.T) {
+	thorough.Slow(t, "a search takes seconds")
+	report := simtest.Search(t, func(s *cajuntest.Sim) {
+		card, client := payAfter(s, true, time.Minute)
+		display(s, client)
+		s.Settle(time.Minute)
+		card.want(0)
+	})
+	if wantTexts(t, report.Text, "outside: charge", "outside: show"); strings.Count(report.Text, "outside: show") > 5 {
+		t.Errorf("the report repeats the polls:\n%s", report.Text)
+	}
+}
+
+// TestEffectAfterPause checks that a report has the request of a paused node, with many other events before and after it.
+func TestEffectAfterPause(t *testing.T) {
+	thorough.Slow(t, "a search takes seconds")
+	report := simtest.Search(t, func(s *cajuntest.Sim) {
+		status := ""
+		tell := func(p *process, text string) error {
+			return p.Step(text, func(ctx context.Context, _ string) error { return s.Outside(ctx, text, func() { status = text }) })
+		}
+		fulfil(s, s.Start(3, orders(func(p *process) error { return errors.Join(tell(p, "paid"), tell(p, "shipped")) })))
+		for i := range 60 {
+			s.Sleep(s.Context(), time.Second/4)
+			s.Log("event", i)
+		}
+		if s.Settle(0); status != "shipped" {
+			s.Errorf("the status is %q", status)
+		}
+	})
+	_, late, _ := strings.Cut(report.Text, "goes on after its pause")
+	if !strings.Contains(late, "outside: paid") {
+		t.Errorf("the report lacks the late request:\n%s", report.Text)
+	}
+}
