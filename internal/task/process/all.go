@@ -102,10 +102,11 @@ func (s *step) runLanes(g *group, limit int, branches []func(*Branch) error) (la
 		g.cancel()
 	}
 	room, begun := limit, max(s.storedLanes(), failed+1) // a deployment may have lowered the limit
+	isAtCrash := s.mayHaveRunAtCrash(s.Branch)
 	for {
 		for len(lanes) < len(branches) && (limit == 0 || room > 0 || len(lanes) < begun && g.over.Err() != nil) {
 			b := g.add(s, len(lanes))
-			b.isLane, b.isChosen = true, s.row.GetEndedNanos() != 0 && !hasFailed
+			b.isLane, b.isChosen, b.isAtCrash = true, s.row.GetEndedNanos() != 0 && !hasFailed, isAtCrash
 			g.start(b, branches[len(lanes)])
 			lanes, room = append(lanes, b), room-1
 		}
@@ -114,7 +115,7 @@ func (s *step) runLanes(g *group, limit int, branches []func(*Branch) error) (la
 			return lanes, g.goesOn()
 		case b.isShield():
 		case b.hasReturned && b.result == nil:
-			room++
+			room, isAtCrash = room+1, s.mayHaveRunAtCrash(b)
 		default:
 			if b.hasReturned && s.row.GetEndedNanos() == 0 && !s.isLost() {
 				if s.run.search != nil || !s.decide(b.index, nil) {

@@ -38,12 +38,16 @@ type Branch struct {
 	last        int64
 	result      error
 	hasReturned bool
+	// isAtCrash is true for a branch of All that may have run at a crash, and has stored nothing since.
+	isAtCrash bool
 	// hasArrived is true from arrive to depart.
 	hasArrived bool
 	// strand is that of the latest stored step that the goroutine of the branch has reached, or 0.
 	strand int64
 	// number stands for the number of that goroutine, or is 0.
 	number uint64
+	// running counts the goroutines that the run has started for the branch, and that have not ended.
+	running int
 	// inAll counts the calls of All that the goroutine of the branch is in.
 	inAll int
 }
@@ -145,6 +149,7 @@ func (g *group) start(b *Branch, f func(*Branch) error) {
 	r.mu.Lock()
 	r.own, r.mayHaveSpawned, g.running[b] = r.own+1, true, true
 	r.branches++
+	b.running++
 	b.number = math.MaxUint64 - r.branches
 	r.mu.Unlock()
 	go b.runBranch(f, g)
@@ -247,6 +252,7 @@ func (b *Branch) runBranch(f func(*Branch) error, g *group) {
 			}
 		}
 		r.own--
+		b.running--
 		r.since, g.ended = time.Now(), append(g.ended, b)
 		g.rest.set(r, false) // so the run is never idle between the two goroutines
 		select {

@@ -48,10 +48,9 @@ type cancellation struct {
 	cuts int
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
 	shield *Branch
-	// isUnordered is true while a shield runs a compensation from a goroutine of the program, which has no fixed place among the others.
-	// addedAt is the site that has added this compensation.
+	// isUnordered is true if a goroutine of the program has added one of the compensations that the branch has, or that it runs as a shield. Each run
+	// may then have them in another order.
 	isUnordered bool
-	addedAt     uint32
 	// stepEnded is the time at which the latest step in the branch has returned.
 	stepEnded time.Time
 }
@@ -60,8 +59,6 @@ type cancellation struct {
 type compensation struct {
 	run func(*Branch) error
 	of  *Branch
-	// addedBy is the call of Compensate.
-	addedBy caller
 }
 
 // Compensate adds a function that runs if the branch is cancelled, or returns an error. If it returns nil, the branch around it takes over.
@@ -75,7 +72,7 @@ func (b *Branch) Compensate(f func(*Branch) error) {
 	case c.role == inBranch && b.shield == nil && b.isOutside():
 		r.finishLocked(Mistake("Compensate is called in a branch of First or All, but with the Process from outside: use the one that the branch gets"))
 	}
-	b.compensations = append(b.compensations, compensation{f, b, c})
+	b.compensations, b.isUnordered = append(b.compensations, compensation{f, b}), b.isUnordered || c.role.isOfProgram()
 	for b.noteAct(true); b != nil && !b.mayCompensate; b = b.outer {
 		b.mayCompensate = true
 	}
@@ -92,8 +89,9 @@ func (b *Branch) noteAct(hasEffects bool) {
 }
 
 // adopt takes over the compensations of an inner branch. r.mu is held.
-func (b *Branch) adopt(inner *Branch) {
-	b.compensations, inner.compensations = append(b.compensations, inner.compensations...), nil
+func (s *step) adopt(inner *Branch) {
+	s.isUnordered = s.isUnordered || len(inner.compensations) > 0 && (inner.isUnordered || s.role.isOfProgram())
+	s.compensations, inner.compensations = append(s.compensations, inner.compensations...), nil
 }
 
 // isAwaited reports whether the cancellation of the branch waits for its running steps, so that their effects come before what follows.
@@ -148,6 +146,7 @@ func (g *group) compensate(b *Branch) bool {
 	r := b.run
 	r.mu.Lock()
 	all, shield := b.compensations, b.newShield()
+	shield.isUnordered = b.isUnordered
 	for _, c := range all {
 		c.of.shield, b.shield, b.compensations, b.hasUndone = shield, shield, nil, true
 	}
@@ -160,18 +159,43 @@ func (g *group) compensate(b *Branch) bool {
 	}
 	g.start(shield, func(shield *Branch) error {
 		b.awaitAttempts()
-		for _, c := range slices.Backward(all) {
-			r.mu.Lock()
-			shield.isUnordered, shield.addedAt = c.addedBy.role.isOfProgram(), c.addedBy.site
-			r.mu.Unlock()
-			if err := c.run(shield); err != nil && !shield.isPast {
-				r.finish(NewFinal(fmt.Errorf("a compensation has failed: %w", err)))
-				break
-			}
-		}
+		shield.runCompensations(all)
 		return nil
 	})
 	return true
+}
+
+// runCompensations runs compensations in a shield, the last one first. If their order is not fixed and the run stops at an unknown step, the
+// others still show their stored steps. That takes a new goroutine, because a step may have ended this one.
+func (b *Branch) runCompensations(left []compensation) {
+	r := b.run
+	defer func() {
+		r.mu.Lock()
+		showsRest := len(left) > 0 && b.showsRest()
+		r.mu.Unlock()
+		if showsRest {
+			g := b.newGroup(inBranch)
+			defer g.close()
+			g.start(b, func(*Branch) error { b.runCompensations(left); return nil })
+		}
+	}()
+	for len(left) > 0 {
+		c := left[len(left)-1]
+		left = left[:len(left)-1]
+		if err := c.run(b); err != nil && !b.isPast {
+			r.finish(NewFinal(fmt.Errorf("a compensation has failed: %w", err)))
+			return
+		}
+	}
+}
+
+// hasNoOrder reports whether the branch is a shield whose compensations may have another order in each run. r.mu is held.
+func (b *Branch) hasNoOrder() bool { return b.isShield() && b.isUnordered }
+
+// showsRest reports whether the run has stopped at an unknown step of this shield, and its compensations have no order. r.mu is held.
+func (b *Branch) showsRest() bool {
+	u, isUnknown := b.run.over.(*unknownStep)
+	return isUnknown && u.Branch == b && b.hasNoOrder()
 }
 
 // awaitAttempts returns when the goroutines that a cancelled branch has left behind run no attempt any more.

@@ -64,6 +64,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	r.mu.Lock()
 	next.unsaved, next.lessons, next.isAsleep = maps.Clone(r.unsaved), l, r.isAsleep // a goroutine of the old run may still read its maps
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
+	next.known, next.hasFixedOrder, next.crashed = r.knownOf(next.steps), l.hasFixedOrder || r.hasFixedOrder, r.crashed
 	next.isGuarded.Store(r.isGuarded.Load())
 	next.hasRested, next.hasPassedQueue = r.hasRested || r.over == errWaits, r.hasPassedQueue
 	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
@@ -166,7 +167,7 @@ func (r *Run) warnOfPassedAttempts(steps map[string]*statev1.Step) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for name, s := range steps {
-		if s.GetFailures() > 0 && s.GetEndedNanos() == 0 && s.GetFirst() == "" && !r.used[name] {
+		if s.GetFailures() > 0 && s.GetEndedNanos() == 0 && s.GetFirst() == "" && !r.hasUsed(name) {
 			r.process.Logger.Warn(`a process has ended without a step that it had attempted, so that step may have had its effect; `+
 				`"cajun processes" shows it`, "kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 			return

@@ -30,7 +30,7 @@ func (b *Branch) deleteIfOwed() {
 	r.mu.Lock()
 	owes := r.over == nil && r.deferred == nil && (r.steps[DeletionStep] != nil || OwesDeletion(maps.All(r.steps)))
 	if owes {
-		b.compensations = []compensation{{deleteActor, b, caller{role: inCode}}}
+		b.compensations = []compensation{{deleteActor, b}}
 	}
 	r.mu.Unlock()
 	if owes {

@@ -12,7 +12,7 @@
 //
 //  1. Run.execute starts the code (run.go).
 //  2. step.do takes each step through its stages (step.go). Stored results return in their first order (replay.go), and an unknown
-//     step does not run before stored ones (unknown.go).
+//     step does not run before stored ones (unknown.go), unless the code only has another order (survey.go).
 //  3. A step runs a function (attempt.go), waits (wait.go), awaits a child (await.go), or runs branches (first.go, all.go, lane.go), which may
 //     be cancelled (cancel.go). Its result is stored (commit.go).
 //     The result of the last step needs no commit before the end (held.go). A step that fails waits for its next attempt (retry.go).

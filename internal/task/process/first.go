@@ -126,11 +126,11 @@ func (s *step) noteChoice(all []*Branch, chosen *Branch) (replayed []uint32) {
 		}
 	}
 	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool {
-		isApart := other.isApart()
-		if isApart {
+		isWithin := slices.ContainsFunc(all, other.isWithin)
+		if isWithin {
 			other.letGoOn()
 		}
-		return isApart
+		return isWithin
 	})
 	return replayed
 }

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
-	"maps"
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
 // This file keeps new code from running steps in the past of a lane. A lane is a branch of All, one that has lost in First, or a
-// compensation. It is one goroutine, so its steps have an order of their own, and no step waits for those of another lane.
+// compensation. It is one goroutine, so its steps have an order of their own, and no step waits for those of another lane. The goroutines that
+// the program starts in a lane have the order of the run, like all its goroutines.
 
 // laneStrand is the strand of the goroutine of a lane.
 const laneStrand = -1
@@ -24,84 +24,119 @@ type branchID struct {
 
 func (b *Branch) branchID() branchID { return branchID{b.first, b.index} }
 
-// laneID identifies a goroutine of a branch, or else the one of a shield.
+// laneID identifies a goroutine of a branch or a shield. Its zero value stands for the order of the run.
 type laneID struct {
 	branchID
 	strand int64
 	shield string
 }
 
-// shieldName returns Step.shield, which is empty for a step without a fixed place. The deferred functions and the compensations of a branch
-// follow each other, so their shields have one name. r.mu is held.
-func (s *step) shieldName() string {
-	if !s.isShield() || !s.role.isOwn() || s.isUnordered {
+// anyStrand returns the branch or the shield of a goroutine.
+func (id laneID) anyStrand() laneID { return laneID{branchID: id.branchID, shield: id.shield} }
+
+// shieldName returns Step.shield. The deferred functions and the compensations of a branch follow each other, so their shields have one name.
+func (b *Branch) shieldName() string {
+	if !b.isShield() {
 		return ""
 	}
-	b := s.Branch
 	for b.isShield() {
 		b = b.outer
 	}
-	name := fmt.Sprintf("%d %s", b.index, b.first)
-	if slices.Contains(s.run.shields.unordered, shieldSite{name, s.addedAt, s.source}) {
-		return ""
-	}
-	return name
+	return fmt.Sprintf("%d %s", b.index, b.first)
 }
 
-// laneID returns the lane of a step that is not stored. r.mu is held.
+// ownLane returns the lane of the goroutine that the run has started for the branch. r.mu is held.
+func (b *Branch) ownLane() laneID {
+	if b.isShield() {
+		return laneID{strand: stepStrand, shield: b.shieldName()}
+	}
+	return laneID{branchID: b.branchID(), strand: cmp.Or(b.strand, laneStrand)}
+}
+
+// laneID returns the goroutine of a step that is not stored. r.mu is held.
 func (s *step) laneID() laneID {
-	if name := s.shieldName(); name != "" {
-		return laneID{shield: name}
+	id := s.ownLane()
+	if !s.role.isOwn() {
+		id.strand = s.run.strands[s.id]
 	}
-	return laneID{branchID: s.branchID(), strand: cmp.Or(s.strand, laneStrand)}
+	return id
 }
 
-// lanes describes the steps of branches that were stored before a run.
+// namedStep is a step as it was stored before a run.
+type namedStep struct {
+	*statev1.Step
+	name string
+}
+
+// trail has the stored steps of one goroutine.
+type trail struct {
+	steps    []namedStep
+	isSorted bool
+	// skipped is the result of step.skipped at the time when the run had reached so many stored steps.
+	skipped []string
+	reached int
+}
+
+// inOrder returns the steps by their places. t may be nil.
+func (t *trail) inOrder() []namedStep {
+	if t == nil {
+		return nil
+	}
+	if !t.isSorted {
+		slices.SortFunc(t.steps, func(x, y namedStep) int { return cmp.Compare(placeOf(x.Step), placeOf(y.Step)) })
+		t.isSorted = true
+	}
+	return t.steps
+}
+
+// lanes describes the steps that were stored before a run.
 type lanes struct {
-	// latest has the name of the latest step of each goroutine that keeps unknown ones from running. begun also counts those that have
-	// not ended. These may have had their effects, so their places are not new for IsNew.
-	latest, begun map[laneID]string
+	trails map[laneID]*trail
+	// The keys of these two have no strand. attempted has the steps that have begun an attempt, and have no result. ordered has the latest step
+	// in the order of the run: that of a goroutine of the program, or of a branch of First before it has lost.
+	attempted map[laneID][]namedStep
+	ordered   map[laneID]namedStep
 	// hasActed is true for the branches with more than open waits. counts has the number of the branches up to the last one with a step.
 	hasActed map[branchID]bool
 	counts   map[string]int
 }
 
-// add adds a stored step. all has the steps of its process.
-func (l *lanes) add(name string, s *statev1.Step, all map[string]*statev1.Step) {
-	id, kind := laneID{shield: s.GetShield()}, s.GetKind()
-	if s.GetFirst() != "" {
-		id = laneID{branchID: branchID{s.GetFirst(), s.GetBranch()}, strand: s.GetStrand()}
-	} else if id.shield == "" {
+// add adds a stored step.
+func (l *lanes) add(name string, s *statev1.Step) {
+	if l.trails == nil {
+		*l = lanes{make(map[laneID]*trail), make(map[laneID][]namedStep), make(map[laneID]namedStep), make(map[branchID]bool), make(map[string]int)}
+	}
+	id, kind := laneID{branchID: branchID{s.GetFirst(), s.GetBranch()}, shield: s.GetShield()}, s.GetKind()
+	if id.first != "" {
+		l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
+		if s.GetEndedNanos() != 0 || hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
+			l.hasActed[id.branchID] = true
+		}
+	}
+	if kind == statev1.Step_KIND_MARK && !isNewSide(s) || s.GetStrand() == 0 || s.GetStrand() == stepStrand && id.shield == "" {
 		return
 	}
-	if l.latest == nil {
-		*l = lanes{make(map[laneID]string), make(map[laneID]string), make(map[branchID]bool), make(map[string]int)}
+	if isRepairable(s) {
+		l.attempted[id] = append(l.attempted[id], namedStep{s, name})
 	}
-	l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
-	if s.GetEndedNanos() != 0 || hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
-		l.hasActed[id.branchID] = true
+	if s.GetStrand() > stepStrand && placeOf(s) > placeOf(l.ordered[id].Step) {
+		l.ordered[id] = namedStep{s, name}
 	}
-	if kind == statev1.Step_KIND_MARK && !isNewSide(s) {
-		return
+	if id.strand = s.GetStrand(); l.trails[id] == nil {
+		l.trails[id] = new(trail)
 	}
-	if placeOf(s) > placeOf(all[l.begun[id]]) {
-		l.begun[id] = name
-	}
-	// A branch of First has had another strand until it has lost. A run learns that only from its first stored step.
-	if top := (laneID{branchID: id.branchID, strand: laneStrand}); id.strand > stepStrand && placeOf(s) > placeOf(all[l.begun[top]]) {
-		l.begun[top] = name
-	}
-	if isRepairable := isAttempted(kind) && s.GetEndedNanos() == 0; !isRepairable && placeOf(s) > placeOf(all[l.latest[id]]) {
-		l.latest[id] = name
-	}
+	l.trails[id].steps = append(l.trails[id].steps, namedStep{s, name})
 }
 
 // hasEffects reports whether steps of a kind may change something.
 func hasEffects(k statev1.Step_Kind) bool { return isAttempted(k) || k == statev1.Step_KIND_CALL }
 
-// isApart reports whether the steps of the branch are outside of the order of the run. r.mu is held.
-func (b *Branch) isApart() bool {
-	for inner := b; inner != nil; inner = inner.outer {
+// isApart reports whether the step is outside of the order of the run. r.mu is held.
+func (s *step) isApart() bool {
+	if s.role.isOfProgram() && s.isLane && !s.isChosen && !s.isLost() {
+		return false
+	}
+	for inner := s.Branch; inner != nil; inner = inner.outer {
 		if inner.isLane || inner.hasLost {
 			return true
 		}
@@ -120,21 +155,28 @@ func (b *Branch) laneSuffix() string {
 	return ""
 }
 
-// laneBlocker returns the stored step that keeps an unknown one of a lane from running, or "". r.mu is held.
-func (s *step) laneBlocker() string {
-	r := s.run
-	if s.isBehindChoice() {
-		return s.first
+// laneBlockers returns the stored steps of a lane's own goroutine that keep an unknown step from running, in their order. r.mu is held.
+func (s *step) laneBlockers() (names []string) {
+	r, id := s.run, s.ownLane()
+	if s.kind != statev1.Step_KIND_MARK && (slices.Contains(r.allowedLanes, id) || r.isAllowed && !s.role.isOwn()) {
+		return nil
 	}
-	name := r.lanes.latest[s.laneID()]
-	if s.kind == statev1.Step_KIND_MARK {
-		name = r.lanes.begun[s.laneID()]
+	for _, stored := range slices.Backward(r.lanes.trails[id].inOrder()) {
+		if r.hasUsed(stored.name) && !isRepairable(stored.Step) {
+			break
+		}
+		if !r.hasUsed(stored.name) && s.heeds(stored.Step) {
+			names = append(names, stored.name)
+		}
 	}
-	isAllowed := s.kind != statev1.Step_KIND_MARK && (r.isAllowed || placeOf(r.steps[name]) <= r.row.GetAllowedNanos())
-	if name == "" || !s.role.isOwn() || r.used[name] || isAllowed {
-		return ""
-	}
-	return name
+	slices.Reverse(names)
+	return names
+}
+
+// isBeforeOrdered reports whether the latest stored step of a lane is in the order of the run, and the code has yet to reach it. r.mu is held.
+func (s *step) isBeforeOrdered() bool {
+	latest := s.run.lanes.ordered[s.ownLane().anyStrand()]
+	return placeOf(latest.Step) > s.last && !s.run.hasUsed(latest.name)
 }
 
 // enterLane is reach and order for a step of a lane. r.mu is held.
@@ -144,47 +186,13 @@ func (s *step) enterLane() {
 	case s.row != nil && s.row.GetEndedNanos() == 0:
 		s.resume()
 	case s.row != nil, s.kind == statev1.Step_KIND_MARK, r.search != nil, s.isLost() && s.isPast, s.isSilenced():
-	default:
-		if blocker := s.laneBlocker(); blocker != "" {
-			r.finishLocked(s.endAtBlocker(blocker))
+	case s.isBehindChoice():
+		r.finishLocked(stoppedBefore(s.name, s.first))
+	case s.role.isOwn():
+		if blockers := s.laneBlockers(); len(blockers) > 0 {
+			r.stopAt(s, blockers, s.laneID())
+		} else if s.isLane && !s.isLost() && s.isBeforeOrdered() {
+			r.orderUnknown(s)
 		}
 	}
-}
-
-// shieldSite is a place in the code of a shield. One function may add compensations for several callers, so it has their site, too.
-type shieldSite struct {
-	shield        string
-	addedAt, site uint32
-}
-
-// shieldLessons tell a renamed step of a shield from another order of its steps, as in a loop over a map.
-type shieldLessons struct {
-	// unknown has the steps at which the runs before have stopped. reruns counts these runs since the latest addition to unordered.
-	unknown map[shieldSite]string
-	reruns  int
-	// unordered has the places that have had different steps. These have no part in the order of their shields.
-	unordered []shieldSite
-}
-
-// rerunsAfterStop replaces maxReruns for a process that has stopped before, because each of its retries has them.
-const rerunsAfterStop = 4
-
-// endAtBlocker returns how a run ends in which a stored step keeps an unknown one of a lane from running. r.mu is held.
-func (s *step) endAtBlocker(blocker string) error {
-	r, at, most := s.run, shieldSite{s.shieldName(), s.addedAt, s.source}, maxReruns
-	if HasStopped(r.row) && !r.hasProgressed {
-		most = rerunsAfterStop
-	}
-	next := r.lessons
-	switch earlier := r.shields.unknown[at]; {
-	case at.shield == "" || r.shields.reruns >= most:
-		return stoppedBefore(s.name, blocker)
-	case earlier != "" && earlier != s.name:
-		next.shields.unordered, next.shields.reruns = append(slices.Clip(r.shields.unordered), at), 0
-	default:
-		next.shields.unknown = map[shieldSite]string{at: s.name}
-		maps.Copy(next.shields.unknown, r.shields.unknown)
-		next.shields.reruns++
-	}
-	return again{next}
 }

@@ -26,7 +26,7 @@ const (
 // replay is how far a run has come among the stored steps.
 type replay struct {
 	// used has the names that this run has used.
-	used map[string]bool
+	used map[string]use
 	// ahead has the stored steps that the code may still reach, ordered by their begins. It is made when it is first needed.
 	ahead    []string
 	hasAhead bool
@@ -40,6 +40,17 @@ type replay struct {
 	gaps  int
 	// isUnordered is true if the goroutines cannot keep the order of the runs before, for example behind a semaphore.
 	isUnordered bool
+}
+
+// use is how a run has come to a step: after how many others, and at which caller.site.
+type use struct {
+	index int
+	site  uint32
+}
+
+func (r *replay) hasUsed(name string) bool {
+	_, found := r.used[name]
+	return found
 }
 
 // placeOf returns the time that gives a step its place among the others.
@@ -65,7 +76,10 @@ func (r *Run) reach(s *step, isApart bool) {
 	if s.row == nil {
 		r.added++
 	}
-	if r.used[s.name] = true; hasEffects(s.kind) {
+	if !r.hasUsed(s.name) {
+		r.used[s.name] = use{len(r.used), s.site}
+	}
+	if hasEffects(s.kind) {
 		s.noteAct(true)
 	}
 	if s.role == inCode && !s.isCompensation {
@@ -103,7 +117,7 @@ func (r *Run) reach(s *step, isApart bool) {
 func (r *Run) isAhead(name string) bool {
 	s := r.steps[name]
 	switch strand := s.GetStrand(); {
-	case r.used[name], strand == stepStrand, strand == laneStrand, s.GetKind() == statev1.Step_KIND_MARK && !isNewSide(s):
+	case r.hasUsed(name), strand == stepStrand, strand == laneStrand, s.GetKind() == statev1.Step_KIND_MARK && !isNewSide(s):
 		return false
 	case s.GetFirst() != "" && r.steps[s.GetFirst()].GetEndedNanos() != 0:
 		return false // only one branch runs again, and nothing beside it
@@ -174,7 +188,7 @@ func (r *Run) hasGaps() bool { return r.gaps < maxGaps*(1+r.doubts) }
 func (r *Run) dequeue() time.Duration {
 	for len(r.queue) > 0 {
 		s := r.queue[0]
-		if s.isReading || s.until > r.frontier() && (s.row == nil || !r.isUnordered) {
+		if s.isReading || s.until > r.frontier() && (s.row == nil || !r.isUnordered) || len(s.outerBlockers()) > 0 {
 			return 0
 		}
 		if left := time.Until(r.next); left > 0 {

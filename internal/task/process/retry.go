@@ -205,7 +205,7 @@ func (s *step) earlierFailures() *statev1.RetryState {
 // firstPlan returns the plan that is due first, or nil. It leaves out the steps that the code has passed without reaching them. r.mu is held.
 func (r *Run) firstPlan() (first *statev1.StepRetry) {
 	for name, plan := range r.plans {
-		if (first == nil || dueOf(plan, r.retried) < dueOf(first, r.retried)) && (r.used[name] || r.isAhead(name) || r.steps[name].GetStrand() == laneStrand || r.steps[name].GetIsCompensation()) {
+		if (first == nil || dueOf(plan, r.retried) < dueOf(first, r.retried)) && (r.hasUsed(name) || r.isAhead(name) || r.steps[name].GetStrand() == laneStrand || r.steps[name].GetIsCompensation()) {
 			first = plan
 		}
 	}

@@ -75,7 +75,12 @@ type Run struct {
 	replay
 	goroutines
 	retries
-	lanes lanes
+	lanes  lanes
+	beside beside
+	// known has the stored steps that the code has shown in the runs that this one replaces, or after the end of this one, with their caller.site.
+	known map[string]uint32
+	// crashed is later than the steps that were stored when a node crashed with the process, and not later than the others. It is 0 without a crash.
+	crashed int64
 	// compensated has the errors of branches that compensations have followed, and compensatedSteps the steps of such errors.
 	compensated      []error
 	compensatedSteps []string
@@ -116,15 +121,14 @@ type Run struct {
 type lessons struct {
 	// isPatient makes the run wait longer for stored steps, because its goroutines may only have been slow.
 	isPatient bool
-	// isAllowed lets unknown steps run before stored ones.
-	isAllowed bool
+	// isAllowed lets unknown steps run before stored ones in the order of the run, and allowedLanes in these lanes.
+	isAllowed    bool
+	allowedLanes []laneID
+	// hasFixedOrder is true if all runs of a survey have skipped the same stored steps, so that these count as removed.
+	hasFixedOrder bool
 	// recovers lets steps begin during a panic, because the code recovers from it.
 	recovers bool
-	// unknown has the steps before which the runs before have stopped, and reruns is the number of these runs.
-	unknown []string
-	reruns  int
-	// shields is about the runs that have stopped in a shield.
-	shields shieldLessons
+	survey   survey
 	// doubts is the number of the runs before that have not reached the latest stored steps.
 	doubts int
 }
@@ -147,13 +151,16 @@ var (
 
 func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step) *Run {
 	r := &Run{process: p, method: p.Method(row.GetMessage().GetMethod()), row: row, steps: steps, stored: len(steps),
-		unsaved: make(map[string]*statev1.Step), replay: replay{used: make(map[string]bool)}, active: make(map[*step]bool),
+		unsaved: make(map[string]*statev1.Step), replay: replay{used: make(map[string]use)}, active: make(map[*step]bool),
 		nudged: make(chan struct{}, 1), changed: make(chan struct{}), closed: make(chan struct{}), since: time.Now(),
 		latest: max(row.GetAllowedNanos(), row.GetRetriedNanos(), row.GetRestartedNanos())}
 	for name, s := range steps {
-		r.lanes.add(name, s, steps)
+		r.lanes.add(name, s)
 		r.noteStored(s)
 		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetRetry().GetFailedNanos())
+	}
+	if row.GetRetry().GetCrashes() > 0 {
+		r.crashed = r.latest + 1
 	}
 	r.retries = retriesOf(row, steps, r.latest)
 	r.ctx, r.cancel = context.WithCancelCause(p.Context)
@@ -171,6 +178,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 // why the run has ended.
 func (r *Run) execute() error {
 	defer r.endCode()
+	r.findBeside()
 	r.own = 1
 	r.label, r.labelled = newLabel()
 	go r.root.runCode()

@@ -82,7 +82,10 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 		return s.leave()
 	}
 	// 2. The step waits until the code has reached the stored steps that came before it.
-	if !s.load() || !s.awaitOrder() || !s.mayGoOn() {
+	if s.role == inCode && s.kind != statev1.Step_KIND_MARK {
+		s.awaitBeside()
+	}
+	if !s.load() || !s.awaitOrder() || !s.mayGoOn() || s.isCancelledCall() {
 		return s.leave()
 	}
 	// 3. It runs after the step before it is stored, unless it has a result. The results of several goroutines return in the order of
@@ -116,6 +119,12 @@ func (s *step) mayGoOn() bool {
 	return !s.isRefused()
 }
 
+// isCancelledCall reports whether the step is an Await that a cancellation has ended. A goroutine of the program can come to it before
+// this run has repeated the cancellation, and then waits for that.
+func (s *step) isCancelledCall() bool {
+	return s.kind == statev1.Step_KIND_CALL && s.row.GetIsCancelled() && s.row.GetEndedNanos() != 0
+}
+
 // errDeferred is the error of a step in a deferred function during a panic.
 var errDeferred = errors.New("the step has not run, because the process panics and will run again")
 
@@ -132,7 +141,7 @@ func (s *step) enter() error {
 		s.id = s.goroutine()
 	}
 	s.row = cmp.Or(r.unsaved[s.name], r.steps[s.name])
-	if s.kind == statev1.Step_KIND_CALL && s.row.GetIsCancelled() && s.row.GetEndedNanos() != 0 && !s.isLost() {
+	if s.isCancelledCall() && !s.isLost() && (!s.role.isOfProgram() || s.row.GetEndedNanos() <= r.row.GetAllowedNanos()) {
 		s.row = nil // the process was resent, so the branch is not cancelled any more
 	}
 	if !r.unwound.IsZero() {
@@ -186,14 +195,14 @@ func (s *step) check() error {
 		return Mistake("the step %q begins inside of a turn, which would wait for itself: begin it after the turn", s.name)
 	case s.role == inBranch && s.isOutside():
 		return Mistake("the step %q begins in a branch of First or All, but with the Process from outside: use the one that the branch gets", s.name)
-	case s.kind == statev1.Step_KIND_MARK && r.used[s.name] && s.row.GetKind() == s.kind:
+	case s.kind == statev1.Step_KIND_MARK && r.hasUsed(s.name) && s.row.GetKind() == s.kind:
 		return nil // it has the same answer each time
 	case s.name == "" || len(s.name) > MaxName || !utf8.ValidString(s.name):
 		return Mistake("the name of a step is %.300q: use 1 to %d bytes of UTF-8", s.name, MaxName)
-	case r.used[s.name] && r.hasRetried:
+	case r.hasUsed(s.name) && r.hasRetried:
 		r.method.hasInnerSteps.Store(true)
 		return errRepeated
-	case r.used[s.name]:
+	case r.hasUsed(s.name):
 		return Mistake("two steps have the name %q: give each step a name of its own, in loops with a number", s.name)
 	case s.row == nil && r.stored+r.added >= MaxStored:
 		return Mistake("the process has %d steps, and no more are stored: return Process.Continue after some rounds", MaxStored)
@@ -231,6 +240,9 @@ func (s *step) start() bool {
 	if needsQueue && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
 		r.finishLocked(errYields)
 	}
+	if r.over == nil && r.search == nil && s.row == nil && s.needsSurvey() {
+		r.stopAt(s, nil, s.laneID())
+	}
 	if r.over != nil || s.isRefused() || r.search != nil && s.kind != statev1.Step_KIND_MARK && !s.hasBranches() {
 		r.mu.Unlock()
 		return false
@@ -238,7 +250,9 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
-		s.row.KnowsCauses, s.row.Shield = r.hasCauses, s.shieldName()
+		if s.row.KnowsCauses = r.hasCauses; s.role != inStep {
+			s.row.Shield = s.shieldName()
+		}
 		if s.kind != statev1.Step_KIND_MARK { // see IsNew
 			s.row.Strand = s.strandOf()
 		}
@@ -332,6 +346,7 @@ func (s *step) exit(ran bool) bool {
 		return false
 	}
 	s.Branch.noteResult(s.row)
+	s.noteProgress()
 	s.noteAct(false)
 	s.noteCode(s)
 	for b, now := s.Branch, time.Now(); b.outer != nil; b = b.outer {

@@ -16,7 +16,7 @@ import (
 //
 // An unknown step does not run while the code may still reach a stored one. If no goroutine gets further, the run ends. The rest of
 // its code then runs without steps, and endAtUnknown decides from what it reaches: the stored steps were removed, or they were only held up,
-// or the process must stop.
+// or they have another order (survey.go), or the process must stop.
 
 // stopped begins the reason of a process that has stopped before an unknown step.
 const stopped = "the process has stopped before the unknown step"
@@ -26,9 +26,8 @@ func HasStopped(row *statev1.StoredTask) bool {
 	return strings.HasPrefix(row.GetRetry().GetReason(), stopped)
 }
 
-// maxReruns is how often a process runs again to find out whether its code takes the steps in a random order. Runs with
-// several goroutines take longer to stop, and have fewer. A small map has only a few orders, so three runs are too few.
-const maxReruns, maxParallelReruns = 64, 8
+// isStillStopped reports whether the process has stored no step since it has stopped before an unknown one. r.mu is held.
+func (r *Run) isStillStopped() bool { return HasStopped(r.row) && !r.hasProgressed }
 
 // maxDoubts is how many runs must miss the latest stored steps before these count as removed. A select between two ready channels
 // misses them in every second run.
@@ -43,7 +42,7 @@ func (r *Run) endAfterMiss() error {
 
 // hasSkipped reports whether the method has returned before the latest of its stored steps. r.mu is held.
 func (r *Run) hasSkipped() bool {
-	return r.search == nil && slices.ContainsFunc(r.blockers(&step{caller: caller{role: inCode}}), r.isOfCode)
+	return r.search == nil && slices.ContainsFunc(r.blockers(&step{Branch: r.root, caller: caller{role: inCode}}), r.isOfCode)
 }
 
 // isOfCode reports whether the method's goroutine has stored a step. r.mu is held.
@@ -56,6 +55,9 @@ type unknownStep struct {
 	// goroutine with the same function.
 	blockers map[string]bool
 	reached  int
+	// skipped has the stored steps that the run has passed in a loop. lane is the order in which the run has missed these or the blockers.
+	skipped []string
+	lane    laneID
 	// latest is the last of them. all has the names of all unknown steps that waited.
 	latest string
 	all    []string
@@ -86,13 +88,19 @@ func stoppedBefore(unknown, stored string) error {
 		`in place of select`, stopped, unknown, stored)
 }
 
+// isRepairable reports whether a stored step has begun an attempt, and has no result. New code may replace it, because it may fail for ever.
+func isRepairable(s *statev1.Step) bool { return isAttempted(s.GetKind()) && s.GetEndedNanos() == 0 }
+
+// heeds reports whether an unknown step must not come before a stored one. r.mu is held.
+func (s *step) heeds(stored *statev1.Step) bool {
+	return s.kind == statev1.Step_KIND_MARK || placeOf(stored) > s.run.row.GetAllowedNanos() && !isRepairable(stored)
+}
+
 // blocks reports whether a stored step that is ahead keeps an unknown one from running. r.mu is held.
 func (r *Run) blocks(stored *statev1.Step, s *step) bool {
 	place, strand := placeOf(stored), stored.GetStrand()
-	if s.kind != statev1.Step_KIND_MARK {
-		if r.isAllowed || place <= r.row.GetAllowedNanos() || isAttempted(stored.GetKind()) && stored.GetEndedNanos() == 0 {
-			return false // the code may also repair a step that fails
-		}
+	if !s.heeds(stored) || r.isAllowed && s.kind != statev1.Step_KIND_MARK {
+		return false
 	}
 	if mine := r.strands[s.id]; strand <= codeStrand || strand == mine || s.role != inCode && mine == 0 {
 		return true
@@ -111,26 +119,37 @@ func (r *Run) blockers(s *step) (names []string) {
 			names = append(names, name)
 		}
 	}
-	return names
+	return append(names, s.outerBlockers()...)
+}
+
+// outerBlockers returns the stored steps that keep an unknown one in a goroutine of the program from running, although they are not ahead. r.mu is held.
+func (s *step) outerBlockers() []string {
+	switch {
+	case s.row.GetEndedNanos() != 0, s.row != nil && s.kind != statev1.Step_KIND_MARK, !s.role.isOfProgram(), s.isApart():
+		return nil
+	case s.isLane:
+		return s.laneBlockers()
+	}
+	return s.blockersBeside()
 }
 
 // isBehindChoice reports whether an unknown step is in the branch that First has chosen, and must not run. The process has passed
 // all places of that branch. r.mu is held.
 func (s *step) isBehindChoice() bool {
-	if s.Branch == nil || !s.isChosen {
+	if !s.isChosen {
 		return false
 	}
 	r := s.run
-	return s.kind == statev1.Step_KIND_MARK || !r.isAllowed && r.steps[s.first].GetBeganNanos() > r.row.GetAllowedNanos()
+	return s.kind == statev1.Step_KIND_MARK || r.steps[s.first].GetBeganNanos() > r.row.GetAllowedNanos()
 }
 
 // orderUnknown puts an unknown step into the queue, or ends the run if waiting cannot help. r.mu is held.
 func (r *Run) orderUnknown(s *step) {
 	if s.isBehindChoice() && s.kind != statev1.Step_KIND_MARK && r.search == nil && !s.role.isOfProgram() {
-		r.stopAt(s, r.blockers(s))
+		r.stopAt(s, r.blockers(s), laneID{})
 		return
 	}
-	if r.frontier() == nanos.Never || s.kind != statev1.Step_KIND_MARK && (r.isAllowed || r.search != nil) {
+	if len(s.outerBlockers()) == 0 && r.frontier() == nanos.Never || s.kind != statev1.Step_KIND_MARK && (r.isAllowed || r.search != nil) {
 		return
 	}
 	if s.role != inCode {
@@ -142,7 +161,7 @@ func (r *Run) orderUnknown(s *step) {
 	case len(blockers) == 0:
 	case s.kind == statev1.Step_KIND_MARK && (!r.mayHaveSpawned || slices.ContainsFunc(blockers, r.isOfCode)):
 	case !r.mayHaveSpawned || len(r.active) == 1 && slices.ContainsFunc(blockers, r.isOfCode):
-		r.stopAt(s, blockers)
+		r.stopAt(s, blockers, laneID{})
 	default:
 		r.enqueue(s, nanos.Never)
 	}
@@ -156,29 +175,34 @@ func (r *Run) unstall() {
 	}
 	waited := len(r.queue)
 	r.queue = slices.DeleteFunc(r.queue, func(s *step) bool {
-		goesOn := s.kind == statev1.Step_KIND_MARK ||
-			!slices.ContainsFunc(r.ahead, func(name string) bool { return r.isAhead(name) && r.blocks(r.steps[name], s) })
+		goesOn := s.kind == statev1.Step_KIND_MARK || s.isLane && s.isLost() ||
+			len(s.outerBlockers()) == 0 && !slices.ContainsFunc(r.ahead, func(name string) bool { return r.isAhead(name) && r.blocks(r.steps[name], s) })
 		if goesOn {
 			s.letGoOn()
 		}
 		return goesOn
 	})
 	if len(r.queue) == waited && r.working == 0 {
-		r.stopAt(r.queue[0], r.blockers(r.queue[0]))
+		r.stopAt(r.queue[0], r.blockers(r.queue[0]), laneID{})
 	}
 }
 
 // stopAt ends the run before an unknown step. r.mu is held.
-func (r *Run) stopAt(s *step, blockers []string) {
-	u := &unknownStep{step: s, blockers: make(map[string]bool), latest: blockers[len(blockers)-1], beyond: make(map[uint64]bool),
-		isAlone: s.role == inCode && len(r.active) == 1, isUnclear: s.isBehindChoice()}
+func (r *Run) stopAt(s *step, blockers []string, lane laneID) {
+	isOfRun := lane == laneID{}
+	u := &unknownStep{step: s, blockers: make(map[string]bool), skipped: s.skipped(), lane: lane, all: []string{s.name}, beyond: make(map[uint64]bool),
+		isAlone: isOfRun && s.role == inCode && len(r.active) == 1, isUnclear: !isOfRun || s.isBehindChoice()}
+	missed := slices.Concat(u.skipped, blockers)
+	u.latest = missed[len(missed)-1]
 	for _, name := range blockers {
 		if u.blockers[name] = false; isNewSide(r.steps[name]) {
 			u.mark = cmp.Or(u.mark, name)
 		}
 	}
-	for _, other := range append(r.queue, s) {
-		u.all = append(u.all, other.name)
+	for _, other := range r.queue {
+		if isOfRun {
+			u.all = append(u.all, other.name)
+		}
 	}
 	slices.Sort(u.all)
 	u.all = slices.Compact(u.all)
@@ -195,6 +219,7 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 		u.reached++
 	}
 	if s.row != nil {
+		s.run.noteKnown(s.name, s.site)
 		u.hasAsked = u.hasAsked || s.name == u.mark
 		return false
 	}
@@ -203,28 +228,27 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 	return u.isAlone && !u.isUnclear
 }
 
+// hasWaited reports whether the step has waited for other goroutines, which may only have been held up.
+func (u *unknownStep) hasWaited() bool { return !u.isAlone && u.lane == laneID{} }
+
 // isDecided reports whether the rest of the code can show nothing more. r.mu is held.
 func (u *unknownStep) isDecided() bool { return u.isUnclear || u.reached == len(u.blockers) }
 
 // endAtUnknown returns how a run ends that has stopped before an unknown step. r.mu is held.
 func (r *Run) endAtUnknown(u *unknownStep) error {
-	wasHeld, isRenamed, isSameLoop := !u.isUnclear && u.reached == len(u.blockers), false, false
+	wasHeld, isRenamed := !u.isUnclear && u.reached == len(u.blockers), false
 	for name := range u.blockers {
 		isRenamed = isRenamed || r.steps[name].GetKind() == u.kind
-		isSameLoop = isSameLoop || r.steps[name].GetSite() == u.source
 	}
 	isRemoved := u.isAlone && !u.isUnclear && !isRenamed && u.mark == "" && r.result == errDone
 	next := r.lessons
 	switch {
 	case isRemoved && r.doubts < maxDoubts:
 		return r.endAfterMiss()
-	case wasHeld, isRemoved, isSameLoop && r.reruns > 0 && !slices.Equal(r.unknown, u.all): // the same code has another order: a loop over a map
+	case wasHeld, isRemoved:
 		next.isAllowed = true
-	case HasStopped(r.row) && !r.hasProgressed: // the runs below were made before
-		return u
-	case isSameLoop && r.reruns < maxReruns && (u.isAlone || r.reruns < maxParallelReruns):
-		next.unknown, next.reruns = u.all, r.reruns+1
-	case !u.isAlone && !r.isPatient:
+	case r.surveys(u, &next):
+	case u.hasWaited() && !r.isPatient && !r.isStillStopped():
 		next.isPatient = true
 	default:
 		return u
@@ -260,45 +284,4 @@ func (s *step) resume() {
 		s.row.ResumedNanos = r.nextTime()
 		r.unsaved[s.name] = s.row
 	}
-}
-
-// markPrefix begins the names of the steps of IsNew, so that the new step behind it can have the same name.
-const markPrefix = "is new: "
-
-// isNewSide reports whether a step is the answer true of IsNew. Code that has not asked for it is older than the process, and would
-// run the other side, too. So it blocks unknown steps like any stored step, until the code has reached a later one of its goroutine.
-// An answer of release v0.4.0 has no strand, so nothing would tell when it is passed.
-func isNewSide(s *statev1.Step) bool {
-	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) == "true" && s.GetStrand() != 0
-}
-
-// isPassed reports whether the process has stored steps behind the place of an unknown one. r.mu is held.
-func (s *step) isPassed() bool {
-	if s.isApart() {
-		return s.isPast || s.laneBlocker() != ""
-	}
-	return len(s.run.blockers(s)) > 0
-}
-
-// IsNew reports whether the process had not passed this place when it first reached it with code that asks.
-func (b *Branch) IsNew(name string) (isNew bool) {
-	_, _ = b.newStep(markPrefix+name+b.laneSuffix(), statev1.Step_KIND_MARK, func(result []byte) error {
-		isNew = string(result) == "true"
-		return nil
-	}).do(func(s *step) bool {
-		r := s.run
-		r.mu.Lock()
-		// After a crash, nobody knows whether the next step of the old code has begun.
-		mayHavePassed := s.isPassed() || r.row.GetRetry().GetCrashes() > 0 && !r.hasProgressed
-		var strand int64
-		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
-			strand = s.strandOf()
-		}
-		r.mu.Unlock()
-		answer := s.ended(fmt.Append(nil, !mayHavePassed), nil)
-		answer.Strand = strand
-		s.save(answer)
-		return mayHavePassed || r.search != nil || s.succeeded(r.commit(r.awakeChanges)) // so the answer stays after such a crash
-	})
-	return isNew
 }

@@ -46,10 +46,10 @@ func (r *Run) unwind() bool {
 	r.mu.Unlock()
 	for i, s := range steps {
 		if close(s.released); isGradual && i&(i+1) == 0 { // after 1, 2, 4, ... of them
-			r.await(releaseTime, func() bool { return r.result != nil })
+			r.await(releaseTime, s.isLeftBehind)
 		}
 	}
-	if isUnknown && !unknown.isAlone { // the method may return before the goroutines that were held up reach their steps
+	if isUnknown && unknown.hasWaited() { // the method may return before the goroutines that were held up reach their steps
 		r.await(patience, unknown.isDecided)
 	}
 	if r.await(lateTime, func() bool { return r.own == 0 }) {
@@ -133,7 +133,8 @@ func (s *step) leave() (*statev1.Step, error) {
 	r.refused++
 	unknown, isUnknown := r.over.(*unknownStep)
 	pretends := isUnknown && unknown.observe(s) && r.refused < maxRefused
-	exits := s.exits() && !(isUnknown && s.role.isOfProgram() && s.row.GetEndedNanos() != 0 && r.refused < maxRefused)
+	showsMore := isUnknown && (s.role.isOfProgram() || s.showsRest()) && (s.row.GetEndedNanos() != 0 || s.kind == statev1.Step_KIND_MARK)
+	exits := s.exits() && !(showsMore && r.refused < maxRefused)
 	r.nudge()
 	r.mu.Unlock()
 	switch {
@@ -149,11 +150,22 @@ func (s *step) leave() (*statev1.Step, error) {
 	return nil, ErrRunEnded
 }
 
+// isLeftBehind reports whether nobody waits for the goroutine of the step. A branch may still wait for those that it has started when the method
+// has returned. r.mu is held.
+func (s *step) isLeftBehind() bool {
+	for b := s.Branch; b != nil && s.role.isOfProgram(); b = b.outer {
+		if b.running > 0 {
+			return false
+		}
+	}
+	return s.run.result != nil
+}
+
 // exits reports whether a step that leaves ends its goroutine. r.mu is held.
 func (s *step) exits() bool {
 	r := s.run
 	switch {
-	case r.refused >= maxRefused, r.result != nil, s.role == inStep, s.role == inTurn:
+	case r.refused >= maxRefused, s.isLeftBehind(), s.role == inStep, s.role == inTurn:
 		return true
 	case s.role == inWaitGroup && s.read != nil && hasEffects(s.kind) && s.row.GetEndedNanos() == 0:
 		// Such code may ignore the error, and would crash the program with the missing result.

@@ -136,7 +136,7 @@ func (r *Run) patience() time.Duration {
 	switch {
 	case r.isPatient:
 		return longHold
-	case r.isRoutine() && HasStopped(r.row) && (len(r.queue) == 0 || r.queue[0].row == nil):
+	case (r.survey.varies || r.isRoutine() && HasStopped(r.row)) && (len(r.queue) == 0 || r.queue[0].row == nil):
 		return startTime
 	}
 	return shortHold

@@ -221,7 +221,7 @@ func (d *diary) undo(p *process, name string) {
 	p.Compensate(func(p *process) error { return d.step(p, name, 0) })
 }
 
-// TestRenamedStepBehindOtherOrder has a compensation whose step is another one in each run. That allows no step of another call of
+// TestRenamedStepBehindOtherOrder has compensations in another order in each run. That allows no step of another call of
 // the same function.
 func TestRenamedStepBehindOtherOrder(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
@@ -231,7 +231,9 @@ func TestRenamedStepBehindOtherOrder(t *testing.T) {
 		c, pid := startOne(t, func(p *process) error {
 			p.Compensate(func(p *process) error { p.Sleep("pause", 30*time.Second); return nil })
 			d.undo(p, map[bool]string{false: "void", true: "refund"}[isNew.Load()])
-			others.undo(p, fmt.Sprint("undo ", min(runs.Add(1), 3)))
+			for run, i := runs.Add(1), int64(0); i < 3; i++ {
+				others.undo(p, fmt.Sprint("undo ", (run+i)%3))
+			}
 			return cajun.Final(errBusy)
 		}, mode)
 		d.want(t, 5*time.Second, "void")

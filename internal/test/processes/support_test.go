@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strconv"
@@ -180,6 +181,13 @@ func (s *services) count(name string) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.calls[name]
+}
+
+// called returns the sorted names of the services that were called.
+func (s *services) called() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return strings.Join(slices.Sorted(maps.Keys(s.calls)), " ")
 }
 
 // letter returns the first dead letter.

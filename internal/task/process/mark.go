@@ -1,0 +1,87 @@
+package process
+
+import (
+	"fmt"
+	"slices"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file answers IsNew. In doubt the answer is false, because the new side could repeat an effect of the old one.
+
+// markPrefix begins the names of the steps of IsNew, so that the new step behind it can have the same name.
+const markPrefix = "is new: "
+
+// isNewSide reports whether a step is the answer true of IsNew. Code that has not asked for it is older than the process, and would
+// run the other side, too. So it blocks unknown steps like any stored step, until the code has reached a later one of its goroutine.
+// An answer of release v0.4.0 has no strand, so nothing would tell when it is passed.
+func isNewSide(s *statev1.Step) bool {
+	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) == "true" && s.GetStrand() != 0
+}
+
+// isPassed reports whether the process has stored steps behind the place of an unknown one. r.mu is held.
+func (s *step) isPassed() bool {
+	switch {
+	case s.isBehindChoice(), s.isBeforeAttempt():
+		return true
+	case s.isApart():
+		return s.isPast || s.role.isOwn() && (len(s.laneBlockers()) > 0 || s.isBeforeOrdered())
+	}
+	return len(s.run.blockers(s)) > 0
+}
+
+// isBeforeAttempt reports whether the goroutine has yet to reach a step that has begun, and has no result. New steps may run before
+// such a step, so its time does not tell where it is. In a branch of First, they may also have another strand. r.mu is held.
+func (s *step) isBeforeAttempt() bool {
+	id := s.laneID()
+	return slices.ContainsFunc(s.run.lanes.attempted[id.anyStrand()], func(stored namedStep) bool {
+		return !s.run.hasUsed(stored.name) && (stored.GetStrand() == id.strand || s.role == inBranch && !s.isLane)
+	})
+}
+
+// mayBeAtCrash reports whether a node may have crashed at this place of the branch. Nobody knows then whether the next step of the old code
+// has begun. r.mu is held.
+func (b *Branch) mayBeAtCrash() bool {
+	for !b.isOfAll && b.outer != nil {
+		b = b.outer
+	}
+	return b.isAtCrash || b.run.crashed != 0 && !b.run.hasProgressed
+}
+
+// mayHaveRunAtCrash returns isAtCrash for the next branches of an All. after is the branch that has made room for them, or the one around.
+func (s *step) mayHaveRunAtCrash(after *Branch) bool {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	return after.mayBeAtCrash() || after == s.Branch && s.row.GetBeganNanos() < s.run.crashed
+}
+
+// noteProgress ends isAtCrash if the result of the step was stored after the crash. r.mu is held.
+func (s *step) noteProgress() {
+	if r := s.run; r.crashed != 0 && s.row.GetEndedNanos() >= r.crashed && s.kind != statev1.Step_KIND_MARK && r.unsaved[s.name] == nil {
+		for b := s.Branch; b != nil; b = b.outer {
+			b.isAtCrash = false
+		}
+	}
+}
+
+// IsNew reports whether the process had not passed this place when it first reached it with code that asks.
+func (b *Branch) IsNew(name string) (isNew bool) {
+	_, _ = b.newStep(markPrefix+name+b.laneSuffix(), statev1.Step_KIND_MARK, func(result []byte) error {
+		isNew = string(result) == "true"
+		return nil
+	}).do(func(s *step) bool {
+		r := s.run
+		r.mu.Lock()
+		mayHavePassed := s.isPassed() || len(s.skipped()) > 0 || s.mayBeAtCrash()
+		var strand int64
+		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
+			strand = s.strandOf()
+		}
+		r.mu.Unlock()
+		answer := s.ended(fmt.Append(nil, !mayHavePassed), nil)
+		answer.Strand = strand
+		s.save(answer)
+		return mayHavePassed || r.search != nil || s.succeeded(r.commit(r.awakeChanges)) // so the answer stays after such a crash
+	})
+	return isNew
+}
