@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/lab"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
@@ -89,6 +90,7 @@ func TestSessions(t *testing.T) {
 }
 
 func TestNoUserTakesAllSessions(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	h := gateway.NewHandler(start(t).Node(1), gateway.WithAuthorize(login), mcp.Serve())
 	var users, ids []string
 	begin := func(user string) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )
@@ -123,6 +124,7 @@ func TestModelProtocolHolds(t *testing.T) {
 
 // TestModelEverySentenceIsNeeded checks that the protocol fails without any of its rules.
 func TestModelEverySentenceIsNeeded(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for _, tc := range []struct {
 		name    string
 		without protocolRule

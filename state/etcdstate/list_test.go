@@ -14,11 +14,13 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
 
 // TestLastPart checks the search for a short range that contains the last keys.
 func TestLastPart(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	r := rand.New(rand.NewPCG(1, 2))
 	for name, key := range map[string]func(i int) string{
 		"numbers": func(i int) string { return fmt.Sprintf("order-2026-%08d", i) },

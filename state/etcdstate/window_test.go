@@ -13,6 +13,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -81,6 +82,7 @@ func pagedLists(ctx context.Context, limit int) map[string]pagedList {
 
 // TestLargeRange reads large ranges page by page. The pages are complete, and etcd does not count the whole rest for each.
 func TestLargeRange(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	const n, limit = 30_000, 60
 	for shape, nameOf := range map[string]func(i int) string{
 		"numbers": func(i int) string { return fmt.Sprint("hall/seat-", i) },

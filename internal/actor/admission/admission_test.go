@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/delay"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // machine is a node in fake time. Its processors run the goroutines in the order in which they ask. It implements admission.Processors.
@@ -143,6 +144,7 @@ func wantAllGood(t *testing.T, what string, r *result) {
 
 // TestProcessors checks that handlers which compute keep the processors busy, and never keep other goroutines waiting for long.
 func TestProcessors(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	const each, lasts = 2 * time.Millisecond, 4 * time.Second
 	for _, times := range []int{2, 10} {
 		for _, timeout := range []time.Duration{time.Second, time.Minute} {

@@ -111,6 +111,7 @@ func rules() []rule {
 
 // TestRules checks the mean of three seeds for each rule.
 func TestRules(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	prepareSimulation(t)
 	known := make(map[string]map[string]float64)
 	for _, r := range rules() {

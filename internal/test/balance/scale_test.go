@@ -107,6 +107,7 @@ func ordersPerSecond(t *testing.T, nodes int) (rate float64) {
 
 // TestScale checks that the orders grow with the nodes and databases. bench/README.md has its figures.
 func TestScale(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	nodes := 3
 	if thorough.On() {
 		nodes = 12

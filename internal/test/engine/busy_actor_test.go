@@ -88,6 +88,7 @@ func TestNodeOfBusyActorIsStorer(t *testing.T) {
 
 // TestBusyActorOfAnyTransaction is TestNodeOfBusyActorIsStorer for the other ways in which transactions call a busy actor.
 func TestBusyActorOfAnyTransaction(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	t.Parallel()
 	add := func(ctx context.Context, from cajun.Caller, key string, amount int64, script string) error {
 		_, err := counterFrom(from, key).AddOnce(ctx, &probev1.AddRequest{Amount: amount, Script: script})

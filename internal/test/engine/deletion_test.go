@@ -457,6 +457,7 @@ func TestLateMessageOfFormerMember(t *testing.T) {
 
 // TestDeleteByOperator deletes an actor through the API for operators, while a call runs and another one waits.
 func TestDeleteByOperator(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	withDeletions(t, func(t *testing.T, w deletions, owner int) {
 		ctx := t.Context()
 		a := w.counterOn(0, owner, "a")

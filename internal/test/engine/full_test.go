@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -33,6 +34,7 @@ func (s *fullStore) Commit(ctx context.Context, commits []state.Commit) error {
 // TestFullStore checks a state store without free space. Reads succeed, writes fail at once, and a due timer is
 // retried until there is space.
 func TestFullStore(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	t.Parallel()
 	for owner, name := range []string{"local", "remote"} {
 		t.Run(name, func(t *testing.T) {

@@ -128,6 +128,7 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 
 // TestOutageRefusesNoPatientCallers checks that callers with time wait for the end of an outage, while others are refused.
 func TestOutageRefusesNoPatientCallers(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
 		const outage = 20 * time.Second
 		patient := adding(w.Node(0), "patient", 20, outage)
@@ -154,6 +155,7 @@ func TestBatchLeavesRoom(t *testing.T) {
 
 // TestQueriesDuringOverload checks that a flood of queries keeps the capacity of the store for them.
 func TestQueriesDuringOverload(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
 		s.load.Store(int64(perActor))
 		l := load{3 * capacity, 4 * time.Second, time.Second, func(ctx context.Context, _ int) error {

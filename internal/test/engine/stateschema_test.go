@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -152,6 +153,7 @@ func TestRollbackReadsOnlyValuesThatFit(t *testing.T) {
 
 // TestOnlyOneOfTwoSchemasStarts starts two programs at once that cannot read each other's states.
 func TestOnlyOneOfTwoSchemasStarts(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for range 20 {
 		v := newVersions(t)
 		var all sync.WaitGroup

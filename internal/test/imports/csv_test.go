@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/tablefile"
 	"github.com/cajun-go/cajun/internal/test/protosource"
 	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/internal/view/table"
 )
@@ -109,6 +110,7 @@ func (s sampler) value(f protoreflect.FieldDescriptor, empty func() protoreflect
 
 // TestCSVIsImportedUnchanged also checks that the import gives no other value without its flag.
 func TestCSVIsImportedUnchanged(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	state, random := dynamicpb.NewMessageType(protosource.Compile(t, allTypes).Messages().Get(0)), seed.For(t)
 	for round := range 300 {
 		s := sampler{random, round%2 == 0}

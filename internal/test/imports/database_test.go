@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -108,6 +109,7 @@ func TestRehearsalOnACopySkipsNothing(t *testing.T) {
 
 // Production has got a part of the file. The rest is tried on a copy first, which ends the import for this machine.
 func TestImportThatHasEndedOnACopyGoesOn(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	test(t, func(w *world) {
 		const actors = 2400 // more than are in flight
 		file, o := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), actors), bulk.Options{Kind: kind, Call: "Run"}

@@ -18,6 +18,7 @@ import (
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 const kind = "tenants.v1.Invoice"
@@ -138,6 +139,7 @@ func TestLoadAndRepair(t *testing.T) {
 }
 
 func TestLargeActor(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	test(t, func(w *world) {
 		w.apply(lines("key,number,text", "acme/1,%d,old", 6000), bulk.Options{Kind: kind, Rows: "lines"})
 		file := w.export(true)
@@ -202,6 +204,7 @@ func (w *world) interrupt(file string, o bulk.Options, phase string) {
 }
 
 func TestCancelledRestoreReleases(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	test(t, func(w *world) {
 		w.Fill(w.T, w.pid("acme/1"))
 		w.do("acme/2", tenants.Add(7))

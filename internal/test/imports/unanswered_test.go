@@ -21,6 +21,7 @@ import (
 	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
@@ -223,6 +224,7 @@ func TestMoreLinesThanKeysAreRefused(t *testing.T) {
 
 // A line that no result lists must stay open, or else nobody would know that it is missing.
 func TestTooManyRefusalsStopTheImport(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	test(t, func(w *world) {
 		const listed, more = 10_000, 3
 		refusals, o := w.refuseCalls(), bulk.Options{Kind: kind, Call: "Run"}

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // watchLog collects the entries of a log without their spaces, and its errors.
@@ -177,6 +178,7 @@ func TestEmptyStateRestartsNoLog(t *testing.T) {
 }
 
 func TestSlowReadersHoldFewLargePages(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	inWorld(t, func(t *testing.T, w *world) {
 		large := "1" + strings.Repeat(" ", 44<<20) // two have room
 		w.logs.Store("log", func(_ context.Context, _ *room, req *livev1.After) (*livev1.Page, error) {

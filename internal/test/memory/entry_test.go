@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -28,6 +29,7 @@ func (w *world) schedule(k *kind, key any, script string, after time.Duration) {
 
 // TestLoadedActorsWaitForRoom gives slow work to three times the limit in actors that are loaded, but have no instance.
 func TestLoadedActorsWaitForRoom(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	const cells, slow = 300, "wait 1s"
 	for name, work := range map[string]func(w *world, key int) error{
 		"timers": nil,

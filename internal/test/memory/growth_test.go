@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -113,6 +114,7 @@ func growByTimer(w *swellingWorld, i int) error {
 
 // TestStatesThatGrow lets actors in memory grow faster than the node measures its memory.
 func TestStatesThatGrow(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for name, grow := range map[string]func(*swellingWorld, int) error{
 		"calls": growByCall, "nested calls": growByRouter, "transactions": growAtomically, "timers": growByTimer,
 	} {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // addLight adds small actors without a state.
@@ -153,6 +154,7 @@ func TestFewActorsGrow(t *testing.T) {
 
 // TestSampleMissesHeavyActors has so few heavy actors that the node suspects its streams. It finds them later, and then refuses no more.
 func TestSampleMissesHeavyActors(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	inWorld(t, func(t *testing.T, w *world) {
 		w.openStreams(20)
 		fill := func(prefix string) error {

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestGiveUp has a step and a turn that give up after some attempts and some time, with a crash between them.
@@ -117,6 +118,7 @@ func TestCrashesAreAttempts(t *testing.T) {
 // TestRetriesAfterCrash lets the time jump at any moment between the failures of a process that was running at a crash. It must
 // not miss a retry. The test needs real time for that.
 func TestRetriesAfterCrash(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	t.Parallel()
 	begun := make(chan bool)
 	var isFirst atomic.Bool

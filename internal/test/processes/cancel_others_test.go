@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // This file has cancellations in actors with several processes or dead letters.
@@ -32,6 +33,7 @@ func resendAgents(t *testing.T, c *cajuntest.Cluster) (count int) {
 // TestDeleteBesideOtherCompensations cancels three processes, some of which delete the actor in their last compensation. These turns
 // also start a process of another actor, which shows that they are stored.
 func TestDeleteBesideOtherCompensations(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for _, deleters := range []int64{1, 2, 3} {
 		for _, dies := range []bool{false, true} {
 			t.Run(fmt.Sprint(deleters, " ", dies), func(t *testing.T) {

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // diary has the names of the steps that have had their effect, in that order and once for each key.
@@ -126,6 +127,7 @@ func cancellations() map[string]struct {
 
 // TestCompensations cancels a saga in each way, at each depth, and with a crash at each stage.
 func TestCompensations(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	depths := map[string]func(*diary) func(*process) error{
 		"plain": func(d *diary) func(*process) error { return d.trip },
 		"in All": func(d *diary) func(*process) error {

@@ -13,12 +13,14 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // This file deploys new code while compensations run.
 
 // TestRenamedStepOfCompensation renames a step that has run. The new name has another key, so it would refund once more.
 func TestRenamedStepOfCompensation(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	declined := func(p *process) error {
 		return p.Step("charge", func(context.Context, string) error { return cajun.Final(errBusy) })
 	}

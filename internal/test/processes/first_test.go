@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func stopped(p *process) error {
@@ -21,6 +22,7 @@ func stopped(p *process) error {
 
 // TestStopBeginsNoAttempt stops a payment before its first attempt, during its pause, and while no node runs and its pause ends.
 func TestStopBeginsNoAttempt(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for i := range 24 {
 			s, when, nests := newServices(), i%3, i%2 == 1
@@ -58,6 +60,7 @@ func TestStopBeginsNoAttempt(t *testing.T) {
 
 // TestFirstAfterAFailure lets one step fail beside a slow one. First still notices its other branch at once.
 func TestFirstAfterAFailure(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		_, pid := startOne(t, func(p *process) error {

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -23,6 +24,7 @@ func (l *library) rest() {
 
 // TestRemovalWithArchive has more archived processes with values than one step looks at.
 func TestRemovalWithArchive(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	fakeTime(t, func(t *testing.T) {
 		const n = journal.HeldDeadProcesses + 150
 		l := startLibrary(t, func(p *process, _ *blob) error {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // This file has large requests and replies.
@@ -47,6 +48,7 @@ func TestLargeRequests(t *testing.T) {
 
 // TestLargeRequestsInBacklog has elements that are not in memory. They keep their values and their order through a crash.
 func TestLargeRequestsInBacklog(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	fakeTime(t, func(t *testing.T) {
 		request := func(i int) *blob { return content(i, 1+i%2*120_000) }
 		var next atomic.Int64
@@ -123,6 +125,7 @@ func TestLargeReply(t *testing.T) {
 
 // TestLargeAwait has a child with a large request and a large reply, in another actor and in that of its parent.
 func TestLargeAwait(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for _, key := range []string{"a", "b"} {
 		t.Run(key, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -275,6 +276,7 @@ func TestValuesOfDeadLetters(t *testing.T) {
 
 // TestValueLimits exceeds each limit. The error names it at once, and nothing is stored apart.
 func TestValueLimits(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for name, c := range map[string]struct {
 		hasCollections bool
 		f              func(*process) error

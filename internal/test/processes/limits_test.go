@@ -111,6 +111,7 @@ func TestLargeState(t *testing.T) {
 
 // TestMaxProcesses starts more processes than an actor may have. A failed one counts, because it can continue.
 func TestMaxProcesses(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	fakeTime(t, func(t *testing.T) {
 		c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 			if r.GetValue() == 4200 {

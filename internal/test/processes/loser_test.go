@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestCrashWhileLoserCompensates has a branch of which only a wait is stored, because its step has been cancelled.
@@ -97,6 +98,7 @@ func hedges(d *diary) map[string]func(*process, *string) error {
 
 // TestWinnerKeepsItsVariable has losers that set the variable after the winner. A step that runs beside First must not be repeated.
 func TestWinnerKeepsItsVariable(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	type branch = func(*process) error
 	for place, run := range map[string]func(p *process, hedge, other branch) error{
 		"alone": func(p *process, hedge, other branch) error { return errors.Join(hedge(p), other(p)) },

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // TestGoroutineOutlivesStep has a goroutine that is blocked at its channel while the process sleeps, and runs further steps.
@@ -42,6 +43,7 @@ func consume(jobs <-chan int, job func(int) error) error {
 
 // TestPipelines has goroutines that an error would leave behind at their channels. Sleeps must not do that.
 func TestPipelines(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	t.Parallel()
 	for name, f := range map[string]func(job func(int) error) error{
 		"producer": func(job func(int) error) error {

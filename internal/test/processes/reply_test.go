@@ -16,6 +16,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // Agents have processes with replies, and the Go type of orders.
@@ -175,6 +176,7 @@ func TestEachEndIsAnswered(t *testing.T) {
 
 // TestManyChildren has children in actors of their own, in the parent's actor, and in one whose queue has no room for all.
 func TestManyChildren(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for name, of := range map[string]struct {
 		children int
 		method   func(p *process, i int) func(context.Context, *wrappedInt) (*wrappedInt, error)
@@ -347,6 +349,7 @@ func TestInternalTextStaysInternal(t *testing.T) {
 
 // TestCallOfProcessInStep calls a child that takes longer than an attempt of the step.
 func TestCallOfProcessInStep(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
 		c := startAgents(t, func(p *process, hasKey int64) (int64, error) {

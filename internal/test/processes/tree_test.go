@@ -210,6 +210,7 @@ var treeSeeds = flag.Int("trees.seeds", 0, "the number of seeds of TestTrees, in
 // TestTrees runs random programs with branches, children and compensations, while nodes are killed and added, and while processes are
 // cancelled. Package trees has the promises. A seed does not fix the order of goroutines, so repeat a failure with -count.
 func TestTrees(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	t.Parallel()
 	seeds := thorough.Rounds(50, 1000)
 	if bubble.RaceDetector { // as in TestModel

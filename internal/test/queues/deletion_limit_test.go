@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/queues"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -52,6 +53,7 @@ func deleteWorker(ctx context.Context, a *queues.Worker) error { return a.Delete
 
 // TestDeletionOfManyEndedProcesses is refused, also on the next owner, until their records have left.
 func TestDeletionOfManyEndedProcesses(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	store := &inflated{Store: memstate.New(), prefix: journal.EndedProcess}
 	inWorld(t, func(w world) {
 		w.send(w.worker.Wide, 1)
@@ -73,6 +75,7 @@ func TestDeletionOfManyEndedProcesses(t *testing.T) {
 
 // TestDeletionOfManyDeadProcesses counts the steps of the dead letters in the archive.
 func TestDeletionOfManyDeadProcesses(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	inWorld(t, func(w world) {
 		w.failing(cajun.Final(errAway), span(1, 128)...)
 		w.send(w.worker.Wide, span(1, 128)...)

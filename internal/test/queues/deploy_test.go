@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // site is a cluster with one node, whose program a test replaces.
@@ -151,6 +152,7 @@ func TestOptionIsAdded(t *testing.T) {
 }
 
 func TestRulesChange(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	atSite(t, func(s *site) {
 		s.deploy(queuedProcess(cajun.QueueOptions{StrictOrder: true, Rate: 2, Per: day}))
 		s.addMany(1, 300)

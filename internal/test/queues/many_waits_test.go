@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/queues"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func (w world) setOpen(ctx context.Context, isOpen bool) error {
@@ -53,6 +54,7 @@ func storesOtherChange(ctx context.Context, a *queues.Worker) error {
 
 // The queue is paused, so no process can look at the state itself.
 func TestAllWaitsSeeChangeThatIsTakenBack(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for name, load := range map[string]struct{ processes, waits, size int }{
 		"processes": {100, 1, 1}, "goroutines": {1, 150, 1}, "large results": {4, 1, 60_000},
 	} {

@@ -12,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 func TestDeletionKeepsRetriedMessages(t *testing.T) {
@@ -197,6 +198,7 @@ func TestUnschedulePassesFullQueue(t *testing.T) {
 }
 
 func TestLimitOfRemovedTimers(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for timers, isRefused := range map[int]bool{1: false, 200: true} {
 		run(t, fmt.Sprint(timers), 1, func(w *world) {
 			pid := w.cell("a")

@@ -25,6 +25,7 @@ import (
 	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -124,6 +125,7 @@ func (c processCluster) restart() {
 }
 
 func TestProcessesOfAKind(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	c := startProcesses(t, "waiting-1", "waiting-1", "waiting-1", "waiting-2", "failing-1", "dead-1", "dead-1", "ended-1", "ended-1")
 	for i := range 20 {
 		if _, err := auditv1cajun.NewAccountPid(c.Client(), fmt.Sprint("plain-", i)).Change(t.Context(), new(auditv1.Request)); err != nil {
@@ -180,6 +182,7 @@ func TestProcessesOfAKind(t *testing.T) {
 }
 
 func TestListSkipsUnreadableActor(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	c := startProcesses(t, "waiting-1", "waiting-2", "waiting-damaged", "waiting-3")
 	c.restart()
 	c.store.isDamaged.Store(true)
