@@ -17,8 +17,8 @@ var _ = testing.Testing() && simulation.DeclareFlags(flag.CommandLine)
 var ErrOutside = simulation.ErrOutside
 
 // Simulate looks for mistakes that only a fault shows, such as a payment without an idempotency key. It runs the scenario without
-// faults, then with each fault at each of its points, and then with several. It fails the test at the first failure, with a
-// timeline and the command that repeats it. docs/simulation.md lists the faults.
+// faults, then with each fault at each of its points, and then with several, within a budget. It fails the test at the first
+// failure, with a timeline and the command that repeats it. docs/simulation.md lists the faults.
 //
 //	cajuntest.Simulate(t, func(s *cajuntest.Sim) {
 //		card := &fakeCard{s: s} // its Charge calls s.Outside

@@ -91,7 +91,8 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 	}
 	var hit fault
 	before := len(r.result.done.faults)
-	isPoll := r.repeatsPoll(p.name) && p.steps == 0
+	// The first polls of a service often find work that was there from the start.
+	isPoll := r.repeatsPoll(p.name) && p.steps == 0 && (!p.isOfService || r.counts[p.name] > idleRounds)
 	for i, kind := range slices.Concat(offered.main, offered.others) {
 		if !o.canHave(kind) {
 			continue

@@ -10,7 +10,7 @@ import (
 )
 
 // A timeline of up to wholeLines events is shown whole. Of a longer one, a report has the events around each fault, the last ones, and
-// the last errors of the program's code. Repeated polls do not count, and are left out.
+// the last errors of the program's code. Repeated polls do not count, and are left out, except right after a fault.
 const wholeLines, linesBefore, linesAfter, lastLines, lastErrors = 40, 10, 12, 10, 3
 
 // report returns the failure, its timeline, and the command that repeats it.
@@ -57,8 +57,12 @@ func (r *result) describeTimeline(isWhole bool) string {
 // chooseLines returns for each line whether a report has it.
 func chooseLines(lines []line, isWhole bool) (isShown []bool) {
 	var events []int
+	keptUntil := -1 // a retry after a fault looks like a repeated poll
 	for i, l := range lines {
-		if isWhole || !l.isPoll || i == len(lines)-1 || lines[i+1].isFault {
+		if l.isFault {
+			keptUntil = i + linesAfter
+		}
+		if isWhole || !l.isPoll || i <= keptUntil || i == len(lines)-1 || lines[i+1].isFault {
 			events = append(events, i)
 		}
 	}

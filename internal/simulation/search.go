@@ -80,7 +80,7 @@ func (s *search) explore() *result {
 	}
 	singles := s.listSingles(calm, s.try(plan{seed: s.options.Seed}))
 	all := budget / defaultRuns * max(s.options.Runs, defaultRuns)
-	if n := len(slices.DeleteFunc(slices.Clone(singles), func(c chance) bool { return roundOf(c) > 1 })); calm.cost/maxBudgets > all/max(n, 1) {
+	if n := len(slices.DeleteFunc(slices.Clone(singles), func(c chance) bool { return roundOf(c) > 1 })); calm.netCost()/maxBudgets > all/max(n, 1) {
 		s.refusal = fmt.Sprintf("the scenario is too long for a search: each of its %d most important faults needs a run with %d events and %v of "+
 			"Go's time. Let less time pass, give timers and polls longer periods, use Sleep of the Sim in place of time.Sleep, or raise -%s",
 			n, len(calm.timeline), calm.lasted.Round(time.Second), runsFlag)
@@ -98,10 +98,13 @@ func (s *search) explore() *result {
 	return calm
 }
 
+// netCost returns what a run takes from the budget.
+func (r *result) netCost() int { return max(r.cost-r.costOfPolls, r.cost/maxStretch) }
+
 func (s *search) try(p plan) *result {
 	s.runs++
 	r := s.run(p)
-	s.spent += max(r.cost-r.costOfPolls, r.cost/maxStretch)
+	s.spent += r.netCost()
 	if r.failure != nil {
 		s.examine(r)
 	}

@@ -87,3 +87,66 @@ func TestEffectAfterPause(t *testing.T) {
 		t.Errorf("the report lacks the late request:\n%s", report.Text)
 	}
 }
+
+// TestRetryAmongPolls checks that a report has both effects if a poller repeats a request after a fault.
+func TestRetryAmongPolls(t *testing.T) {
+	thorough.Slow(t, "a search takes seconds")
+	report := simtest.Search(t, func(s *cajuntest.Sim) {
+		s.LeaveOut("crash")
+		pollingWorker(s, false)
+	})
+	if strings.Count(report.Text, "outside: mail") != 2 {
+		t.Errorf("the report does not have two mails:\n%s", report.Text)
+	}
+}
+
+// TestPollThatFindsWork checks that the first polls of a service get their faults early. The third one can lose an order.
+func TestPollThatFindsWork(t *testing.T) {
+	thorough.Slow(t, "a search takes seconds")
+	report := simtest.Search(t, func(s *cajuntest.Sim) {
+		_, client := payAfter(s, true, 30*time.Second)
+		stock, broker := pids.NewThingPid(client, "stock"), []string{"ping", "ping", "order"}
+		s.Worker("consumer", func(ctx context.Context) {
+			for {
+				s.Sleep(ctx, time.Second)
+				_ = s.Outside(ctx, "heartbeat", func() {})
+				event := ""
+				err := s.Outside(ctx, "pop", func() {
+					if len(broker) > 0 {
+						event, broker = broker[0], broker[1:]
+					}
+				})
+				if err == nil && event == "order" {
+					must(s, second(stock.Change(cajun.WithIdempotencyKey(ctx, event), &value{})))
+				}
+			}
+		})
+		s.Settle(time.Minute)
+		wantState(s, stock, &value{Number: 1})
+	})
+	if t.Logf("found in run %d: %s", report.Run, report.Plan); !strings.HasSuffix(report.Plan, "pop#3") || report.Run > 60 {
+		t.Errorf("want a fault at the third pop within 60 runs:\n%s", report.Text)
+	}
+}
+
+// TestPollsAreNotRefused has a scenario that would be too long for a search if its polls had their full cost.
+func TestPollsAreNotRefused(t *testing.T) {
+	thorough.Only(t, "a search takes seconds")
+	runs := 0
+	report := simtest.Search(t, func(s *cajuntest.Sim) {
+		if runs++; runs > 2 { // a refusal comes after two runs
+			s.Error("the search has begun")
+			return
+		}
+		payAfter(s, true, 0)
+		s.Worker("display", func(ctx context.Context) {
+			for ; ; s.Sleep(ctx, time.Second) {
+				for _, screen := range "abcdefghijkl" {
+					_ = s.Outside(ctx, "show "+string(screen), func() {})
+				}
+			}
+		})
+		s.Settle(45 * time.Minute)
+	})
+	wantTexts(t, report.Text, "the search has begun")
+}
