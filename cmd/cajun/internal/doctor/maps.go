@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/ast"
 	"slices"
+	"strings"
 )
 
 // checkMaps finds loops over maps that decide the order of steps, compensations or branches.
@@ -43,18 +44,47 @@ func (f codeFile) isUnordered(types typeFinder, function ast.Node, e ast.Expr) b
 		}
 	case *ast.Ident:
 		value, ok := lastValue(function, e).(*ast.CallExpr)
-		if !ok {
+		if !ok || f.maySort(function, value, e) {
 			return false
 		}
 		for n := range ast.Preorder(function) {
-			if use, ok := n.(*ast.Ident); ok && isVariable(use, e) && value.End() <= use.Pos() && use.Pos() < e.Pos() {
-				return false // this code may sort the list
-			}
-			if outer, ok := n.(*ast.RangeStmt); ok && outer.X == value {
+			loop, ok := n.(*ast.RangeStmt)
+			if ok && loop.X == value {
 				return false // the variable is only an element of the value
+			}
+			if ok && loop.Key != nil && loop.End() <= e.Pos() && contains(loop.Body, value.Pos()) && dotted(value.Fun) == "append" &&
+				f.isUnordered(types, function, loop.X) {
+				return true
 			}
 		}
 		return f.isUnordered(types, function, value)
+	}
+	return false
+}
+
+// maySort reports whether the code between the value of a list and a use of it may change its order.
+func (f codeFile) maySort(function, value ast.Node, list *ast.Ident) (may bool) {
+	ast.PreorderStack(function, nil, func(n ast.Node, above []ast.Node) bool {
+		if use, ok := n.(*ast.Ident); ok && isVariable(use, list) && value.End() <= use.Pos() && use.Pos() < list.Pos() {
+			may = may || !f.onlyReads(above)
+		}
+		return !may
+	})
+	return may
+}
+
+// onlyReads reports whether the nodes above a use of a list are known to keep its order.
+func (f codeFile) onlyReads(above []ast.Node) bool {
+	switch parent := above[len(above)-1].(type) {
+	case *ast.RangeStmt, *ast.BinaryExpr:
+		return true
+	case *ast.IndexExpr:
+		assignment, ok := above[len(above)-2].(*ast.AssignStmt)
+		return !ok || !slices.Contains(assignment.Lhs, ast.Expr(parent))
+	case *ast.CallExpr:
+		readers := []string{"fmt.", "log.", "log/slog.", "strings.", "slices.Contains", "slices.Index", "slices.Equal", "slices.Clone"}
+		return dotted(parent.Fun) == "len" || dotted(parent.Fun) == "cap" ||
+			slices.ContainsFunc(readers, func(prefix string) bool { return strings.HasPrefix(f.member(parent.Fun), prefix) })
 	}
 	return false
 }

@@ -35,6 +35,7 @@ func checkLoop(body string) (found, hints []Finding) {
 
 func TestLoopsOverMaps(t *testing.T) {
 	const step, branch = ` { p.Step(k, f.send) }`, `func(p *process) error { return p.Step(k, f.send) }`
+	const collect = `var keys []string; for k := range m { keys = append(keys, k) }; `
 	for want, loops := range map[string][]string{
 		"begins a step": {
 			`for k := range m` + step,
@@ -50,6 +51,9 @@ func TestLoopsOverMaps(t *testing.T) {
 			`for k := range maps.Values(unknown)` + step,
 			`for k := range maps.All(unknown)` + step,
 			`keys := slices.Collect(maps.Keys(m)); for _, k := range keys` + step,
+			`keys := slices.Collect(maps.Keys(m)); if len(keys) > 0 { f.log(keys[0]) }; for _, k := range keys` + step,
+			collect + `for _, k := range keys` + step,
+			collect + `if slices.Contains(keys, "a") { for range keys {} }; for _, k := range keys` + step,
 			`for _, list := range f.all() { for _, k := range list` + step + `}`,
 			`for k := range m { g.Go(func() error { return p.With(f.quick).Step(k, f.send) }) }`,
 		},
@@ -71,7 +75,12 @@ func TestLoopsOverMaps(t *testing.T) {
 	for _, code := range []string{
 		`for _, k := range slices.Sorted(maps.Keys(m))` + step,
 		`keys := slices.Collect(maps.Keys(m)); slices.Sort(keys); for _, k := range keys` + step,
-		`var keys []string; for k := range m { keys = append(keys, k) }; slices.Sort(keys); for _, k := range keys` + step,
+		collect + `f.arrange(keys); for _, k := range keys` + step,
+		collect + `keys[0], keys[1] = keys[1], keys[0]; for _, k := range keys` + step,
+		collect + `keys = f.sorted(keys); for _, k := range keys` + step,
+		`var keys []string; for _, k := range r.List.Items { keys = append(keys, k) }; for _, k := range keys` + step,
+		`var keys []string; for _, k := range keys { keys = append(keys, k) }; for _, k := range keys` + step,
+		collect + `slices.Sort(keys); for _, k := range keys` + step,
 		`for _, k := range r.GetList().GetItems()` + step,
 		`for _, k := range f.stock["a"]` + step,
 		`for k := range unknown` + step,
@@ -87,5 +96,16 @@ func TestLoopsOverMaps(t *testing.T) {
 		if found, hints := checkLoop(code + "\nfor k := range m" + step); len(found) > 0 || len(hints) != 1 || !strings.HasPrefix(hints[0].Where, "order.go:2:") {
 			t.Errorf("%s: found %q and %q", code, found, hints)
 		}
+	}
+}
+
+func TestProcessWithoutImport(t *testing.T) {
+	const code = `package shop; func ship(p *process, m map[string]int) { for k := range m { p.Step(k, send) } }`
+	p := &project{}
+	p.addCode(goFile{"types.go", processHead + `type process = cajun.Process[*order]`})
+	p.addCode(goFile{"order.go", code})
+	p.addCode(goFile{"other/order.go", code})
+	if found, hints := checkProcesses(p); len(found) > 0 || len(hints) != 1 || !strings.HasPrefix(hints[0].Where, "order.go:1:") {
+		t.Errorf("found %q and %q, want one hint in order.go", found, hints)
 	}
 }

@@ -35,7 +35,17 @@ type step struct {
 }
 
 // parseCode parses the project's own code. It leaves out files with syntax errors, because the compiler explains them.
-func parseCode(p *project) []codeFile { return parseFiles(p.code) }
+// In a package with processes, it includes files that do not import Cajun, because they can use an alias.
+func parseCode(p *project) []codeFile {
+	hasProcess := map[string]bool{}
+	for _, f := range p.code {
+		if strings.Contains(f.text, ".Process[") {
+			hasProcess[path.Dir(f.path)] = true
+		}
+	}
+	others := slices.DeleteFunc(slices.Clone(p.otherCode), func(f goFile) bool { return !hasProcess[path.Dir(f.path)] })
+	return parseFiles(slices.Concat(p.code, others))
+}
 
 func parseFiles(sources []goFile) []codeFile {
 	return slices.DeleteFunc(parseWithGenerated(sources), func(f codeFile) bool { return ast.IsGenerated(f.syntax) })
