@@ -3,6 +3,7 @@ package process
 import (
 	"bytes"
 	"runtime"
+	"runtime/debug"
 	"strings"
 
 	"github.com/cajun-go/cajun/internal/base/goroutineid"
@@ -19,6 +20,14 @@ const (
 	// stepMark is the function that starts the goroutine of a step. runMark is in the trace of a goroutine in the code of a process.
 	stepMark, runMark = "/internal/task/process.(*step).call", "/internal/task/process.(*Branch)."
 )
+
+// ownAndParent returns the number of the goroutine that calls it, and that of the one that has started it.
+func ownAndParent() (own, parent uint64) {
+	trace := debug.Stack()
+	_, number, _ := bytes.Cut(trace, []byte(parentMark))
+	number, _, _ = bytes.Cut(number, []byte("\n"))
+	return goroutineid.In(trace), goroutineid.In(number)
+}
 
 // placeInProfile returns the file and the line at which the goroutines of a record are.
 func placeInProfile(record string) string {

@@ -195,16 +195,17 @@ func (r *Run) keyOf(step string) string {
 //go:noinline
 func (r *Run) runStep(returned chan<- outcome, f func() ([]byte, error)) {
 	var o outcome
-	hasReturned := false
+	id, hasReturned := goroutineid.Own(), false
 	defer func() {
 		if cause := recover(); cause != nil {
 			o.err = r.panicked(cause)
 		} else if !hasReturned {
-			o.err = r.whyExited(goroutineid.Own())
+			o.err = r.whyExited(id)
 		}
 		<-r.process.Places.steps
 		returned <- o
 	}()
+	defer r.enterStep(id)()
 	o.value, o.err = f()
 	hasReturned = true
 }

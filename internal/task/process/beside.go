@@ -1,10 +1,11 @@
 package process
 
 import (
+	"cmp"
 	"slices"
-	"time"
 
-	"github.com/cajun-go/cajun/internal/sleep"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/nanos"
 )
 
 // This file keeps a goroutine from running a renamed step while the method goes on beside it.
@@ -12,37 +13,72 @@ import (
 // The method needs no time for its stored steps, so it overtakes the goroutines that it does not wait for. Their stored steps then look removed,
 // and their unknown ones look like those of a later goroutine. So the method waits for them once, before it gets its latest stored result.
 
-// beside has what the goroutines of the program have stored before that result.
+// beside has what the goroutines of the program have begun before that result. The goroutine of a lane takes the part of the method there.
 type beside struct {
-	// latest is the step of the result. steps has those of the goroutines that the run may still reach.
+	// own has the steps of the method, and latest is the one with that result. steps has those of the goroutines that the run may still reach.
+	own    *trail
 	latest namedStep
 	steps  []namedStep
-	// isOver is true when the method has gone on. hasBlocked is true if an unknown step has come before one of steps.
-	isOver, hasBlocked bool
+	// floor is replay.floor for a lane.
+	floor int64
+	// isReached and isPassed tell how far the method has come with latest. hasBlocked is true if an unknown step has come before one of steps.
+	isReached, isPassed, hasBlocked bool
 }
 
-// findBeside is called before the code runs.
+// findBeside fills r.beside before the code runs. Nothing adds or removes an entry later.
 func (r *Run) findBeside() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.search != nil || r.isAllowed || r.lanes.ordered[laneID{}].Step == nil {
+	if len(r.lanes.ordered) == 0 {
 		return
 	}
-	for _, stored := range r.lanes.trails[laneID{strand: codeStrand}].inOrder() {
-		if stored.GetEndedNanos() != 0 && !isNewSide(stored.Step) {
-			r.beside.latest = stored
+	r.beside = make(map[laneID]*beside)
+	for id, t := range r.lanes.trails {
+		if id.strand > stepStrand || r.lanes.ordered[id.anyStrand()].Step == nil {
+			continue
 		}
+		b := &beside{own: t}
+		for _, stored := range t.inOrder() {
+			if stored.GetEndedNanos() != 0 && !isNewSide(stored.Step) {
+				b.latest = stored
+			}
+		}
+		r.beside[id.anyStrand()] = b
 	}
 	for id, t := range r.lanes.trails {
-		if id.anyStrand() != (laneID{}) || id.strand <= stepStrand {
+		b := r.beside[id.anyStrand()]
+		if b == nil || id.strand <= stepStrand || r.search != nil {
 			continue
 		}
 		for _, stored := range t.steps {
-			if end := stored.GetEndedNanos(); end > r.row.GetAllowedNanos() && end < r.beside.latest.GetEndedNanos() && hasEffects(stored.GetKind()) && !r.knows(stored.name) {
-				r.beside.steps = append(r.beside.steps, stored)
+			end := cmp.Or(stored.GetEndedNanos(), nanos.Never)
+			if stored.GetBeganNanos() < b.latest.GetEndedNanos() && end > r.row.GetAllowedNanos() && (end > b.latest.GetBeganNanos() || r.mayBeRenamed(stored)) {
+				b.steps = append(b.steps, stored)
 			}
 		}
 	}
+}
+
+// mayBeRenamed reports whether a stored step has had an effect, and the code has not shown its name. r.mu is held.
+func (r *Run) mayBeRenamed(stored namedStep) bool {
+	return stored.GetEndedNanos() != 0 && hasEffects(stored.GetKind()) && !r.knows(stored.name)
+}
+
+// raiseLaneFloor notes that the code has reached a stored step of a lane. r.mu is held.
+func (s *step) raiseLaneFloor() {
+	if b := s.run.beside[storedLane(s.row)]; b != nil && s.role.isOwn() {
+		if b.floor = max(b.floor, placeOf(s.row)); s.kind == statev1.Step_KIND_STEP {
+			b.floor = max(b.floor, s.row.GetEndedNanos())
+		}
+	}
+}
+
+// laneFloor returns the time before which the lane of a stored step has passed all places. r.mu is held.
+func (r *Run) laneFloor(stored *statev1.Step) int64 {
+	if b := r.beside[storedLane(stored)]; b != nil {
+		return b.floor
+	}
+	return 0
 }
 
 // isBeside reports whether a goroutine may still reach one of beside.steps. r.mu is held.
@@ -50,34 +86,59 @@ func (r *Run) isBeside(stored namedStep) bool {
 	return !r.hasUsed(stored.name) && placeOf(stored.Step) >= r.floors[stored.GetStrand()]
 }
 
-// blockersBeside returns the steps of beside that keep an unknown one from running. r.mu is held.
-func (s *step) blockersBeside() (names []string) {
+// claimBeside returns the steps of beside that keep an unknown one from running, and keeps them from counting as removed. Also unchanged
+// code can leave out such steps, as in a goroutine that the method cancels. So those of another goroutine must have the same site. r.mu is held.
+func (s *step) claimBeside() (names []string) {
 	r := s.run
-	r.beside.steps = slices.DeleteFunc(r.beside.steps, func(stored namedStep) bool { return !r.isBeside(stored) })
-	for _, stored := range r.beside.steps {
-		if mine := r.strands[s.id]; mine == 0 || mine == stored.GetStrand() {
-			names, r.beside.hasBlocked = append(names, stored.name), true
+	b, mine := r.beside[s.ownLane().anyStrand()], r.strands[s.id]
+	if b == nil {
+		return nil
+	}
+	b.steps = slices.DeleteFunc(b.steps, func(stored namedStep) bool { return !r.isBeside(stored) })
+	for _, stored := range b.steps {
+		mayBeMine := mine == stored.GetStrand() || mine == 0 && (stored.GetSite() == s.source || s.kind == statev1.Step_KIND_MARK)
+		if mayBeMine && r.mayBeRenamed(stored) {
+			names, b.hasBlocked = append(names, stored.name), true
 		}
 	}
 	return names
 }
 
-// awaitBeside is called for each step of the method. Stored steps that no goroutine reaches in time count as removed, unless an unknown one has come.
-func (s *step) awaitBeside() {
-	r, b := s.run, &s.run.beside
-	if b.latest.Step == nil || b.isOver || s.row != nil && (s.row.GetStrand() != codeStrand || placeOf(s.row) < placeOf(b.latest.Step)) {
-		return
+// reachBeside returns what a step of the method has to wait for, or nil. The stored steps stay without a wait if the method has taken a loop in
+// another order, because a later round may start their goroutines. r.mu is held.
+func (s *step) reachBeside() *beside {
+	r := s.run
+	if len(r.beside) == 0 || !s.role.isOwn() || s.kind == statev1.Step_KIND_MARK || s.isChosen || s.isLost() {
+		return nil
 	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.noteSpawned()
-	waits := r.mayHaveSpawned && s.name == b.latest.name
-	for began := time.Now(); waits && r.over == nil && time.Since(began) < shortHold && slices.ContainsFunc(b.steps, r.isBeside); {
-		r.mu.Unlock()
-		waits = sleep.For(r.ctx, time.Millisecond)
-		r.mu.Lock()
+	b := r.beside[s.ownLane().anyStrand()]
+	if b == nil || b.isReached || s.row != nil && placeOf(s.row) < placeOf(b.latest.Step) {
+		return nil
 	}
-	if b.isOver = true; !b.hasBlocked {
+	if b.isReached = true; s.hasNoOrder() || !r.hasFixedOrder && r.firstOvertaken(b.own.steps) < len(b.own.steps) {
+		return nil
+	}
+	if r.noteSpawned(); r.mayHaveSpawned && s.name == b.latest.name && s.row != nil && r.waitsBeside(b) {
+		return b
+	}
+	b.pass()
+	return nil
+}
+
+// waitsBeside reports whether goroutines have yet to reach steps of b, which may be nil. r.mu is held.
+func (r *Run) waitsBeside(b *beside) bool {
+	if b == nil || b.isPassed {
+		return false
+	}
+	for len(b.steps) > 0 && !r.isBeside(b.steps[0]) {
+		b.steps = b.steps[1:]
+	}
+	return len(b.steps) > 0
+}
+
+// pass ends the wait of the method. The steps that no goroutine has reached count as removed, unless an unknown one has come.
+func (b *beside) pass() {
+	if b.isPassed = true; !b.hasBlocked {
 		b.steps = nil
 	}
 }

@@ -145,6 +145,7 @@ func (b *Branch) isShield() bool { return b.isCompensation && b.first == "" }
 func (g *group) compensate(b *Branch) bool {
 	r := b.run
 	r.mu.Lock()
+	b.checkCompensations()
 	all, shield := b.compensations, b.newShield()
 	shield.isUnordered = b.isUnordered
 	for _, c := range all {

@@ -88,7 +88,7 @@ func (r *Run) conclude(end error) error {
 		return end
 	}
 	if strings.HasPrefix(end.Error(), stopped) && !HasStopped(r.row) {
-		r.process.Logger.Warn(`a process has stopped before an unknown step; "cajun waiting" has the reason`, "kind",
+		r.process.Logger.Warn(`a process has stopped before an unknown step or its compensations; "cajun waiting" has the reason`, "kind",
 			r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 	}
 	if end == errDone && r.mayYetCompensate() {

@@ -10,8 +10,6 @@ import (
 	"strings"
 	"sync"
 	"time"
-
-	"github.com/cajun-go/cajun/internal/base/goroutineid"
 )
 
 // This file finds out which goroutine begins a step. Processes start their goroutines with the go statement, so only the stack
@@ -44,7 +42,8 @@ func (r role) isOwn() bool { return r == inCode || r == inBranch }
 type caller struct {
 	role role
 	// id is the number of the goroutine. It is 0 for that of the process's method. Those of branches get one from their run.
-	id uint64
+	// parent has started it.
+	id, parent uint64
 	// site is a hash of the addresses that lead to the step, so it is never stored. entry is the function that the program has started
 	// the goroutine with.
 	site  uint32
@@ -73,7 +72,7 @@ func identify() (c caller) {
 		}
 	}
 	if !c.role.isOwn() {
-		c.id = goroutineid.Own()
+		c.id, c.parent = ownAndParent()
 	}
 	return c
 }
@@ -175,6 +174,9 @@ type goroutines struct {
 	strands map[uint64]int64
 	// ofSteps tells which of them run the function of a step. The goroutines that they start do not belong to the run.
 	ofSteps map[uint64]bool
+	// inner has the goroutines that run the function of a step now, and those that these have started for steps. Later runs skip such steps
+	// together with the one around them, so they have no order.
+	inner map[uint64]bool
 	// innerFailures has the failures of the steps that they have begun, until the step around takes them.
 	innerFailures map[uint64]error
 	// hasForeign is true if a goroutine of the program has begun a step. hasPlain is true if such a goroutine belongs to no group.
@@ -230,9 +232,27 @@ func (g *goroutines) noteCaller(c caller) {
 	if c.role == inStep {
 		g.ofSteps[c.id] = true
 	}
+	if g.inner[c.parent] && c.role.isOfProgram() {
+		g.inner[c.id] = true
+	}
 	g.strands[c.id] += 0
 	g.mayHaveSpawned = true
 	g.hasForeign, g.hasPlain = g.hasForeign || c.role.isOfProgram(), g.hasPlain || c.role == inPlain
+}
+
+// enterStep adds the goroutine of a step's function to inner, until its result is called.
+func (r *Run) enterStep(id uint64) (exit func()) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.inner == nil {
+		r.inner = make(map[uint64]bool)
+	}
+	r.inner[id] = true
+	return func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		delete(r.inner, id)
+	}
 }
 
 // isParallel reports whether other goroutines have begun steps.

@@ -34,6 +34,11 @@ type laneID struct {
 // anyStrand returns the branch or the shield of a goroutine.
 func (id laneID) anyStrand() laneID { return laneID{branchID: id.branchID, shield: id.shield} }
 
+// storedLane returns the branch or the shield of a stored step.
+func storedLane(s *statev1.Step) laneID {
+	return laneID{branchID: branchID{s.GetFirst(), s.GetBranch()}, shield: s.GetShield()}
+}
+
 // shieldName returns Step.shield. The deferred functions and the compensations of a branch follow each other, so their shields have one name.
 func (b *Branch) shieldName() string {
 	if !b.isShield() {
@@ -45,9 +50,12 @@ func (b *Branch) shieldName() string {
 	return fmt.Sprintf("%d %s", b.index, b.first)
 }
 
-// ownLane returns the lane of the goroutine that the run has started for the branch. r.mu is held.
+// ownLane returns the lane of the goroutine that runs the code of the branch. r.mu is held.
 func (b *Branch) ownLane() laneID {
-	if b.isShield() {
+	switch {
+	case b.outer == nil:
+		return laneID{strand: codeStrand}
+	case b.isShield():
 		return laneID{strand: stepStrand, shield: b.shieldName()}
 	}
 	return laneID{branchID: b.branchID(), strand: cmp.Or(b.strand, laneStrand)}
@@ -106,7 +114,7 @@ func (l *lanes) add(name string, s *statev1.Step) {
 	if l.trails == nil {
 		*l = lanes{make(map[laneID]*trail), make(map[laneID][]namedStep), make(map[laneID]namedStep), make(map[branchID]bool), make(map[string]int)}
 	}
-	id, kind := laneID{branchID: branchID{s.GetFirst(), s.GetBranch()}, shield: s.GetShield()}, s.GetKind()
+	id, kind := storedLane(s), s.GetKind()
 	if id.first != "" {
 		l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
 		if s.GetEndedNanos() != 0 || hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
@@ -133,6 +141,9 @@ func hasEffects(k statev1.Step_Kind) bool { return isAttempted(k) || k == statev
 
 // isApart reports whether the step is outside of the order of the run. r.mu is held.
 func (s *step) isApart() bool {
+	if s.role.isOfProgram() && s.run.inner[s.id] {
+		return true
+	}
 	if s.role.isOfProgram() && s.isLane && !s.isChosen && !s.isLost() {
 		return false
 	}
@@ -185,6 +196,8 @@ func (s *step) enterLane() {
 	switch {
 	case s.row != nil && s.row.GetEndedNanos() == 0:
 		s.resume()
+	case s.role.isOwn() && !s.isLost() && r.beside[storedLane(s.row)] != nil && r.queuesCode(s):
+		r.enqueue(s, s.row.GetEndedNanos())
 	case s.row != nil, s.kind == statev1.Step_KIND_MARK, r.search != nil, s.isLost() && s.isPast, s.isSilenced():
 	case s.isBehindChoice():
 		r.finishLocked(stoppedBefore(s.name, s.first))

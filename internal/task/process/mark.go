@@ -39,6 +39,20 @@ func (s *step) isBeforeAttempt() bool {
 	})
 }
 
+// hasAlwaysAsked reports whether the code has at most another order, and has got the answer true at this site before. Each stored round of the loop has
+// its answer then, so this round is new. r.mu is held.
+func (s *step) hasAlwaysAsked() bool {
+	r := s.run
+	return s.wasNewBefore() && (s.isAllowed() || !s.isPassed() && r.knowsAll(s.skipped()))
+}
+
+// wasNewBefore reports whether the goroutine has stored the answer true at the site of this IsNew. r.mu is held.
+func (s *step) wasNewBefore() bool {
+	return slices.ContainsFunc(s.run.lanes.trails[s.laneID()].inOrder(), func(stored namedStep) bool {
+		return isNewSide(stored.Step) && stored.GetSite() == s.source
+	})
+}
+
 // mayBeAtCrash reports whether a node may have crashed at this place of the branch. Nobody knows then whether the next step of the old code
 // has begun. r.mu is held.
 func (b *Branch) mayBeAtCrash() bool {
@@ -72,7 +86,7 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 	}).do(func(s *step) bool {
 		r := s.run
 		r.mu.Lock()
-		mayHavePassed := s.isPassed() || len(s.skipped()) > 0 || s.mayBeAtCrash()
+		mayHavePassed := (s.isPassed() || len(s.skipped()) > 0 || s.mayBeAtCrash()) && !s.hasAlwaysAsked()
 		var strand int64
 		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
 			strand = s.strandOf()

@@ -88,7 +88,11 @@ func (r *Run) reach(s *step, isApart bool) {
 	if s.role.isOwn() && s.row.GetStrand() != 0 {
 		s.strand = s.row.GetStrand()
 	}
-	if s.row == nil || s.kind == statev1.Step_KIND_MARK || isApart {
+	if s.row == nil || s.kind == statev1.Step_KIND_MARK {
+		return
+	}
+	if isApart {
+		s.raiseLaneFloor()
 		return
 	}
 	place := placeOf(s.row)
@@ -122,7 +126,7 @@ func (r *Run) isAhead(name string) bool {
 	case s.GetFirst() != "" && r.steps[s.GetFirst()].GetEndedNanos() != 0:
 		return false // only one branch runs again, and nothing beside it
 	case strand > stepStrand:
-		return placeOf(s) >= r.floors[strand] && (s.GetEndedNanos() == 0 || s.GetEndedNanos() >= r.floor || isNewSide(s))
+		return placeOf(s) >= r.floors[strand] && (s.GetEndedNanos() == 0 || s.GetEndedNanos() >= max(r.floor, r.laneFloor(s)) || isNewSide(s))
 	}
 	return placeOf(s) >= r.floor
 }
@@ -165,9 +169,9 @@ func (r *Run) order(s *step) {
 }
 
 // queuesCode reports whether a stored result of the method's goroutine waits for the earlier ones of other goroutines. That takes time,
-// so it is only done after a run has missed stored steps. A select then finds the same channels ready as at first. r.mu is held.
+// so it is only done for beside, and after a run has missed stored steps. A select then finds the same channels ready as at first. r.mu is held.
 func (r *Run) queuesCode(s *step) bool {
-	return s.row.GetEndedNanos() != 0 && r.mayHaveSpawned && (r.doubts > 0 || HasStopped(r.row) && !r.isRoutine())
+	return s.row.GetEndedNanos() != 0 && r.mayHaveSpawned && (s.beside != nil || r.doubts > 0 || HasStopped(r.row) && !r.isRoutine())
 }
 
 // enqueue lets a step wait until the code has reached the stored steps that began before this time. r.mu is held.
@@ -188,7 +192,7 @@ func (r *Run) hasGaps() bool { return r.gaps < maxGaps*(1+r.doubts) }
 func (r *Run) dequeue() time.Duration {
 	for len(r.queue) > 0 {
 		s := r.queue[0]
-		if s.isReading || s.until > r.frontier() && (s.row == nil || !r.isUnordered) || len(s.outerBlockers()) > 0 {
+		if s.isReading || s.until > r.frontier() && (s.row == nil || !r.isUnordered) || r.waitsBeside(s.beside) || len(s.outerBlockers()) > 0 {
 			return 0
 		}
 		if left := time.Until(r.next); left > 0 {

@@ -76,7 +76,7 @@ type Run struct {
 	goroutines
 	retries
 	lanes  lanes
-	beside beside
+	beside map[laneID]*beside
 	// known has the stored steps that the code has shown in the runs that this one replaces, or after the end of this one, with their caller.site.
 	known map[string]uint32
 	// crashed is later than the steps that were stored when a node crashed with the process, and not later than the others. It is 0 without a crash.
@@ -126,9 +126,13 @@ type lessons struct {
 	allowedLanes []laneID
 	// hasFixedOrder is true if all runs of a survey have skipped the same stored steps, so that these count as removed.
 	hasFixedOrder bool
+	// hasSurveyedMark is true if a survey for IsNew has found nothing, so that the answer is false.
+	hasSurveyedMark bool
 	// recovers lets steps begin during a panic, because the code recovers from it.
 	recovers bool
 	survey   survey
+	// misses is the number of the runs before that have come to compensations without some stored steps.
+	misses int
 	// doubts is the number of the runs before that have not reached the latest stored steps.
 	doubts int
 }

@@ -45,6 +45,8 @@ type step struct {
 	// The step is in the queue until all stored steps that began before until are reached. Then ready is closed.
 	until int64
 	ready chan struct{}
+	// beside has further steps that it waits for, or is nil.
+	beside *beside
 	// These say in which counter of the run the step is.
 	isWorking, isWaiting, isFailing, isOverdue, isAtGate, isAttempting bool
 	// asks is true while a retry waits for its queue. isAdmitted is true for the attempt that follows.
@@ -82,9 +84,6 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 		return s.leave()
 	}
 	// 2. The step waits until the code has reached the stored steps that came before it.
-	if s.role == inCode && s.kind != statev1.Step_KIND_MARK {
-		s.awaitBeside()
-	}
 	if !s.load() || !s.awaitOrder() || !s.mayGoOn() || s.isCancelledCall() {
 		return s.leave()
 	}
@@ -166,6 +165,7 @@ func (s *step) enter() error {
 	isApart := s.isApart()
 	if r.over == nil {
 		r.reach(s, isApart)
+		s.beside = s.reachBeside()
 		s.noteRead()
 	}
 	isSkipped := s.role == inCode && s.row.GetEndedNanos() != 0 && r.over == nil
@@ -240,8 +240,8 @@ func (s *step) start() bool {
 	if needsQueue && r.search == nil && isAttempted(s.kind) && r.method.Spec.Options.Queue != nil {
 		r.finishLocked(errYields)
 	}
-	if r.over == nil && r.search == nil && s.row == nil && s.needsSurvey() {
-		r.stopAt(s, nil, s.laneID())
+	if r.over == nil && r.search == nil && s.row == nil {
+		s.stopForSurvey()
 	}
 	if r.over != nil || s.isRefused() || r.search != nil && s.kind != statev1.Step_KIND_MARK && !s.hasBranches() {
 		r.mu.Unlock()
@@ -250,7 +250,7 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
-		if s.row.KnowsCauses = r.hasCauses; s.role != inStep {
+		if s.row.KnowsCauses = r.hasCauses; !r.inner[s.id] {
 			s.row.Shield = s.shieldName()
 		}
 		if s.kind != statev1.Step_KIND_MARK { // see IsNew

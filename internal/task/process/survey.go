@@ -1,6 +1,7 @@
 package process
 
 import (
+	"fmt"
 	"maps"
 	"math"
 	"slices"
@@ -14,7 +15,7 @@ import (
 // names that its code uses. The unknown step runs when the code has shown the stored steps, so none of them has a new name.
 
 const (
-	// A survey ends after maxIdleRuns that have shown nothing new. Seven of eight runs can have the same order of a small map, so it needs many.
+	// A survey ends after maxIdleRuns or more that have shown nothing new. Seven of eight runs can have the same order of a small map, so it needs many.
 	// Until two runs differ, it has only maxWaitingRuns if these wait for goroutines, and maxRunsAfterStop in each retry of a process that has stopped.
 	maxIdleRuns, maxWaitingRuns, maxRunsAfterStop = 64, 8, 4
 	// maxSurveyRuns bounds all runs of a survey.
@@ -79,6 +80,8 @@ func (r *Run) surveys(u *unknownStep, next *lessons) bool {
 // idleRuns returns how many runs without a new name a survey may have. r.mu is held.
 func (r *Run) idleRuns(u *unknownStep, v *survey) int {
 	switch {
+	case v.varies && !u.hasWaited(): // each run may show only one of the names
+		return max(maxIdleRuns, 8*min(v.names, smallLoop))
 	case v.varies, v.hasSkipped && !u.hasNoOrder() && !u.hasWaited():
 	case r.isStillStopped() && r.isRoutine():
 		return 0
@@ -197,13 +200,49 @@ func (r *Run) firstOvertaken(steps []namedStep) int {
 	return first
 }
 
-// needsSurvey reports whether an unknown step that nothing blocks may be a skipped one with a new name. IsNew needs the survey only to find a fixed
-// order, because its answer is false otherwise. r.mu is held.
-func (s *step) needsSurvey() bool {
+// isAllowed reports whether the runs before have let unknown steps come before stored ones in the order of this step. r.mu is held.
+func (s *step) isAllowed() bool {
 	r := s.run
-	if s.kind == statev1.Step_KIND_MARK {
-		return !r.survey.varies && !r.survey.hasBlockers && !s.hasNoOrder() && !r.knowsAll(s.skipped()) && !s.isPassed()
+	return r.isAllowed && !s.isApart() || len(r.allowedLanes) > 0 && slices.Contains(r.allowedLanes, s.laneID())
+}
+
+// stopForSurvey ends the run if an unknown step that nothing has stopped may be a skipped one with a new name. IsNew needs a survey only where its answer
+// can be true: with a fixed order, or in a loop that has always asked. r.mu is held.
+func (s *step) stopForSurvey() {
+	r, isMark := s.run, s.kind == statev1.Step_KIND_MARK
+	switch {
+	case s.isAllowed(), isMark && r.hasSurveyedMark:
+	case !isMark || !s.isPassed():
+		if !r.knowsAll(s.skipped()) {
+			r.stopAt(s, nil, s.laneID())
+		}
+	case s.isLost(), s.isBehindChoice(), !s.role.isOwn(), !s.wasNewBefore():
+	case s.isApart() && len(s.laneBlockers()) > 0:
+		r.stopAt(s, s.laneBlockers(), s.laneID())
+	case !s.isApart() && len(r.blockers(s)) > 0:
+		r.stopAt(s, r.blockers(s), laneID{})
 	}
-	isAllowed := r.isAllowed && !s.isApart() || len(r.allowedLanes) > 0 && slices.Contains(r.allowedLanes, s.laneID())
-	return !isAllowed && !r.knowsAll(s.skipped())
+}
+
+// checkCompensations ends the run if the branch has ended without some of its stored steps, because it then lacks their compensations. A loop over
+// a map can come to its error first. Steps that no run shows count as removed. r.mu is held.
+func (b *Branch) checkCompensations() {
+	r := b.run
+	if len(b.compensations) == 0 || b.isPast || r.search != nil {
+		return
+	}
+	for _, stored := range r.lanes.trails[b.ownLane()].inOrder() {
+		switch next := r.lessons; {
+		case r.hasUsed(stored.name), !hasEffects(stored.GetKind()), placeOf(stored.Step) <= r.row.GetAllowedNanos():
+		case r.misses < maxIdleRuns:
+			next.misses++
+			r.finishLocked(again{next})
+			return
+		case r.knows(stored.name):
+			r.finishLocked(fmt.Errorf(`%s its compensations, because its code has another order in each run, and has not come to the stored step %q. `+
+				`Sort maps before loops. "cajun processes allow" lets it go on: then compare its steps with their compensations, and undo the rest yourself`,
+				stopped, stored.name))
+			return
+		}
+	}
 }

@@ -18,10 +18,10 @@ import (
 // its code then runs without steps, and endAtUnknown decides from what it reaches: the stored steps were removed, or they were only held up,
 // or they have another order (survey.go), or the process must stop.
 
-// stopped begins the reason of a process that has stopped before an unknown step.
-const stopped = "the process has stopped before the unknown step"
+// stopped begins the reason of a process that has stopped before an unknown step, or before its compensations.
+const stopped = "the process has stopped before"
 
-// HasStopped reports whether the latest run of a process has stopped before an unknown step.
+// HasStopped reports whether the latest run of a process has stopped, so that an operator can allow it to go on.
 func HasStopped(row *statev1.StoredTask) bool {
 	return strings.HasPrefix(row.GetRetry().GetReason(), stopped)
 }
@@ -74,7 +74,7 @@ type unknownStep struct {
 
 func (u *unknownStep) Error() string {
 	if u.mark != "" && !u.hasAsked {
-		return fmt.Sprintf(`%s %q, because it has taken the new side of IsNew(%q), and this code has not asked for that. Deploy the newer `+
+		return fmt.Sprintf(`%s the unknown step %q, because it has taken the new side of IsNew(%q), and this code has not asked for that. Deploy the newer `+
 			`code again. If the step belongs to the new side, let it run with "cajun processes allow"`, stopped, u.name,
 			strings.TrimPrefix(u.mark, markPrefix))
 	}
@@ -83,7 +83,7 @@ func (u *unknownStep) Error() string {
 
 // stoppedBefore returns the reason of a process that has reached an unknown step, and not a stored one.
 func stoppedBefore(unknown, stored string) error {
-	return fmt.Errorf(`%s %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, and keep a `+
+	return fmt.Errorf(`%s the unknown step %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, and keep a `+
 		`step that it replaces in the else. Only if it repeats no effect, let it run with "cajun processes allow". If the code is unchanged, this run has taken another way: sort maps before loops, and use cajun.First `+
 		`in place of select`, stopped, unknown, stored)
 }
@@ -128,9 +128,9 @@ func (s *step) outerBlockers() []string {
 	case s.row.GetEndedNanos() != 0, s.row != nil && s.kind != statev1.Step_KIND_MARK, !s.role.isOfProgram(), s.isApart():
 		return nil
 	case s.isLane:
-		return s.laneBlockers()
+		return append(s.claimBeside(), s.laneBlockers()...)
 	}
-	return s.blockersBeside()
+	return s.claimBeside()
 }
 
 // isBehindChoice reports whether an unknown step is in the branch that First has chosen, and must not run. The process has passed
@@ -149,7 +149,8 @@ func (r *Run) orderUnknown(s *step) {
 		r.stopAt(s, r.blockers(s), laneID{})
 		return
 	}
-	if len(s.outerBlockers()) == 0 && r.frontier() == nanos.Never || s.kind != statev1.Step_KIND_MARK && (r.isAllowed || r.search != nil) {
+	isMark := s.kind == statev1.Step_KIND_MARK
+	if r.search != nil && !isMark || len(s.outerBlockers()) == 0 && (r.frontier() == nanos.Never || r.isAllowed && !isMark) {
 		return
 	}
 	if s.role != inCode {
@@ -169,6 +170,14 @@ func (r *Run) orderUnknown(s *step) {
 
 // unstall is called when the steps of the queue have waited in vain. r.mu is held.
 func (r *Run) unstall() {
+	if r.waitsBeside(r.queue[0].beside) {
+		for _, s := range r.queue {
+			if s.beside != nil {
+				s.beside.pass()
+			}
+		}
+		return
+	}
 	if slices.ContainsFunc(r.queue, func(s *step) bool { return s.row != nil }) {
 		r.isUnordered = true
 		return
@@ -191,7 +200,7 @@ func (r *Run) unstall() {
 func (r *Run) stopAt(s *step, blockers []string, lane laneID) {
 	isOfRun := lane == laneID{}
 	u := &unknownStep{step: s, blockers: make(map[string]bool), skipped: s.skipped(), lane: lane, all: []string{s.name}, beyond: make(map[uint64]bool),
-		isAlone: isOfRun && s.role == inCode && len(r.active) == 1, isUnclear: !isOfRun || s.isBehindChoice()}
+		isAlone: isOfRun && s.role == inCode && len(r.active) == 1, isUnclear: !isOfRun || s.isBehindChoice() || s.kind == statev1.Step_KIND_MARK}
 	missed := slices.Concat(u.skipped, blockers)
 	u.latest = missed[len(missed)-1]
 	for _, name := range blockers {
@@ -199,8 +208,8 @@ func (r *Run) stopAt(s *step, blockers []string, lane laneID) {
 			u.mark = cmp.Or(u.mark, name)
 		}
 	}
-	for _, other := range r.queue {
-		if isOfRun {
+	if isOfRun {
+		for _, other := range r.queue {
 			u.all = append(u.all, other.name)
 		}
 	}
@@ -248,6 +257,8 @@ func (r *Run) endAtUnknown(u *unknownStep) error {
 	case wasHeld, isRemoved:
 		next.isAllowed = true
 	case r.surveys(u, &next):
+	case u.kind == statev1.Step_KIND_MARK:
+		next.survey, next.hasSurveyedMark = survey{}, true
 	case u.hasWaited() && !r.isPatient && !r.isStillStopped():
 		next.isPatient = true
 	default:
@@ -264,7 +275,7 @@ func (s *step) checkStored() error {
 			s.name, sortOf(s.row.GetKind()), sortOf(s.kind))
 	case s.first != "" && s.row.GetFirst() == s.first && s.row.GetBranch() != s.index:
 		return fmt.Errorf("the process has stopped, because its step %q is stored in branch %d of %q and is in branch %d now: add "+
-			"new branches at the end", s.name, s.row.GetBranch(), s.first, s.index)
+			"new branches at the end, and sort a map before you build branches from it", s.name, s.row.GetBranch(), s.first, s.index)
 	}
 	return nil
 }

@@ -87,12 +87,16 @@ func (r *payroll) effects() []string {
 	return slices.Clone(r.names)
 }
 
-func (r *payroll) overMap(p *process) error {
+func (r *payroll) set() map[string]bool {
 	people := make(map[string]bool)
 	for _, person := range r.people {
 		people[person] = true
 	}
-	for person := range people {
+	return people
+}
+
+func (r *payroll) overMap(p *process) error {
+	for person := range r.set() {
 		if err := r.pay(p, person); err != nil {
 			return err
 		}
@@ -203,10 +207,11 @@ func TestChangedGoroutinesOfLane(t *testing.T) {
 	thorough.Slow(t, "it has many cases")
 	t.Parallel()
 	for name, c := range map[string]struct{ old, new, ran string }{
-		"added in the past": {old: "a|b c !z", new: "a|b|fee c z"},
-		"renamed and moved": {old: "a|b !z", new: "a2 b2 z"},
-		"removed":           {old: "a|b c !z", new: "c z", ran: "z"},
-		"only for new ones": {old: "a|b !z", new: "+fee a|b z", ran: "z"},
+		"added in the past":    {old: "a|b c !z", new: "a|b|fee c z"},
+		"renamed and moved":    {old: "a|b !z", new: "a2 b2 z"},
+		"removed":              {old: "a|b c !z", new: "c z", ran: "z"},
+		"removed before later": {old: "a|b c !z", new: "c y|z", ran: "y z"},
+		"only for new ones":    {old: "a|b !z", new: "+fee a|b z", ran: "z"},
 	} {
 		for _, place := range []string{"All", "compensation"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
@@ -255,6 +260,102 @@ func TestRenameBesideMethod(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestUnchangedCodeGoesOn crashes code whose later runs do not come to each stored step, or not in its order.
+func TestUnchangedCodeGoesOn(t *testing.T) {
+	thorough.Slow(t, "it has many cases")
+	t.Parallel()
+	for name, code := range map[string]func(*payroll, *process) error{
+		"goroutines inside a step": func(r *payroll, p *process) error {
+			return p.Step("around", func(context.Context, string) error { return r.inGoroutines(p) })
+		},
+		"behind a cancelled goroutine": func(r *payroll, p *process) error {
+			var isDone atomic.Bool
+			var g errgroup.Group
+			g.Go(func() (err error) {
+				for i := 0; err == nil && !isDone.Load(); i++ {
+					err = new(diary).step(p, fmt.Sprint("beat ", i), 700*time.Millisecond)
+				}
+				return err
+			})
+			err := new(diary).step(p, "work", 2*time.Second)
+			isDone.Store(true)
+			return errors.Join(err, g.Wait(), r.inGoroutines(p))
+		},
+		"IsNew in a map": func(r *payroll, p *process) (err error) {
+			for person := range r.set() {
+				if p.IsNew(person) {
+					err = errors.Join(err, r.pay(p, person))
+				}
+				p.Sleep("pause "+person, 3*time.Second)
+			}
+			return err
+		},
+	} {
+		for place, within := range surroundings() {
+			if place == "First" && name != "goroutines inside a step" {
+				continue // its branches are like goroutines of the program
+			}
+			t.Run(name+" in "+place, func(t *testing.T) {
+				inBothModes(t, func(t *testing.T, mode cajun.Option) {
+					r := newPayroll(6, "none")
+					r.check(t, mode, 4, func(p *process) error { return within(p, func(p *process) error { return code(r, p) }) })
+				})
+			})
+		}
+	}
+}
+
+// TestCompensationsOfOtherOrder has a loop that comes to its error first after a crash. It must undo the earlier round, or stop if no run has both.
+func TestCompensationsOfOtherOrder(t *testing.T) {
+	for want, orders := range map[string][]string{"a, b, undo x, undo b, undo a": {"x", "bx", "abx"}, "a, b": {"ax", "bx"}} {
+		t.Run(want, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d := new(diary)
+				var runs atomic.Int64
+				var hasCrashed atomic.Bool
+				c, pid := startOne(t, func(p *process) error {
+					order := "abx"
+					if hasCrashed.Load() {
+						order = orders[int(runs.Add(1)-1)%len(orders)]
+					}
+					for _, name := range order[:len(order)-1] {
+						_ = d.book(p, string(name), 0)
+					}
+					p.Compensate(func(p *process) error { return d.step(p, "undo x", 10*time.Second) })
+					return p.Step("x", func(context.Context, string) error { return cajun.Final(errBusy) })
+				})
+				d.want(t, time.Second, "a, b")
+				c.Kill(0)
+				hasCrashed.Store(true)
+				c.Restart(0)
+				if d.want(t, 40*time.Second, want); strings.Contains(failure(t, c, pid), "before its compensations") != (want == "a, b") {
+					t.Errorf("the reason is %q", failure(t, c, pid))
+				}
+			})
+		})
+	}
+}
+
+// TestRenameInGoroutinesOfMap begins with the round of the crash, so that the goroutines of the other rounds look removed.
+func TestRenameInGoroutinesOfMap(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		r := newPayroll(3, "all")
+		r.check(t, cajun.Options(), 4, func(p *process) (err error) {
+			for i := 0; i < len(r.people) && err == nil; i++ {
+				person := r.people[i]
+				if r.isDeployed.Load() {
+					person = r.people[(i+2)%3]
+				}
+				var g errgroup.Group
+				err = new(diary).step(p, "look "+person, 0)
+				g.Go(func() error { return r.pay(p, person) })
+				err = errors.Join(err, g.Wait())
+			}
+			return err
+		})
+	})
 }
 
 // TestIsNewBehindInsertedStep replaces a step whose reply was lost, and adds another one before it. The retry must have the old key.

@@ -97,7 +97,7 @@ func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.N
 		return ok && found.file.isInProcess([]ast.Node{&ast.FuncLit{Type: signature}})
 	}
 	const (
-		ofSteps    = "the process may need many runs after a crash, and cannot notice a renamed step"
+		ofSteps    = "the process may need many runs after a crash, stop, or leave out a compensation"
 		ofBranches = "branches are stored by their numbers, so a later run can take one for another"
 	)
 	ast.PreorderStack(loop.Body, nil, func(n ast.Node, above []ast.Node) bool {
