@@ -57,6 +57,11 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 	case !isWhole && s.isLost():
 		s.endWith(lanes)
 		return nil, false
+	case hasFailed && r.misses.runs > 0 && r.misses.runs < maxSurveyRuns: // the branch comes to its error in another order
+		next := r.lessons
+		next.misses.runs++
+		r.finish(again{next})
+		return nil, false
 	case hasFailed, !isWhole:
 		r.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code", s.name))
 		return nil, false

@@ -21,10 +21,7 @@ func isNewSide(s *statev1.Step) bool {
 
 // isPassed reports whether the process has stored steps behind the place of an unknown one. r.mu is held.
 func (s *step) isPassed() bool {
-	switch {
-	case s.isBehindChoice(), s.isBeforeAttempt():
-		return true
-	case s.isApart():
+	if s.isApart() {
 		return s.isPast || s.role.isOwn() && (len(s.laneBlockers()) > 0 || s.isBeforeOrdered())
 	}
 	return len(s.run.blockers(s)) > 0
@@ -39,17 +36,21 @@ func (s *step) isBeforeAttempt() bool {
 	})
 }
 
-// hasAlwaysAsked reports whether the code has at most another order, and has got the answer true at this site before. Each stored round of the loop has
-// its answer then, so this round is new. r.mu is held.
-func (s *step) hasAlwaysAsked() bool {
-	r := s.run
-	return s.wasNewBefore() && (s.isAllowed() || !s.isPassed() && r.knowsAll(s.skipped()))
+// isNewRound reports whether the code has only another order, and each stored round of its loop has an answer. r.mu is held.
+func (s *step) isNewRound() bool {
+	return s.hasAlwaysAsked() && (s.isAllowed() || !s.isPassed() && s.run.knowsAll(s.skipped()))
 }
 
-// wasNewBefore reports whether the goroutine has stored the answer true at the site of this IsNew. r.mu is held.
-func (s *step) wasNewBefore() bool {
-	return slices.ContainsFunc(s.run.lanes.trails[s.laneID()].inOrder(), func(stored namedStep) bool {
-		return isNewSide(stored.Step) && stored.GetSite() == s.source
+// hasAlwaysAsked reports whether the goroutine has stored the answer true at the site of this IsNew as often as a step at any site that the run
+// has missed. r.mu is held.
+func (s *step) hasAlwaysAsked() bool {
+	steps, counts := s.run.lanes.trails[s.laneID()].inOrder(), make(map[uint32]int)
+	for _, stored := range steps {
+		counts[stored.GetSite()]++
+	}
+	isAnswer := func(stored namedStep) bool { return isNewSide(stored.Step) && stored.GetSite() == s.source }
+	return slices.ContainsFunc(steps, isAnswer) && !slices.ContainsFunc(steps, func(stored namedStep) bool {
+		return !s.run.hasUsed(stored.name) && counts[stored.GetSite()] > counts[s.source]
 	})
 }
 
@@ -86,7 +87,7 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 	}).do(func(s *step) bool {
 		r := s.run
 		r.mu.Lock()
-		mayHavePassed := (s.isPassed() || len(s.skipped()) > 0 || s.mayBeAtCrash()) && !s.hasAlwaysAsked()
+		mayHavePassed := s.mayBeAtCrash() || s.isBehindChoice() || s.isBeforeAttempt() || (s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()
 		var strand int64
 		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
 			strand = s.strandOf()

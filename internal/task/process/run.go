@@ -131,8 +131,7 @@ type lessons struct {
 	// recovers lets steps begin during a panic, because the code recovers from it.
 	recovers bool
 	survey   survey
-	// misses is the number of the runs before that have come to compensations without some stored steps.
-	misses int
+	misses   misses
 	// doubts is the number of the runs before that have not reached the latest stored steps.
 	doubts int
 }

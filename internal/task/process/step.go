@@ -257,6 +257,7 @@ func (s *step) start() bool {
 			s.row.Strand = s.strandOf()
 		}
 	}
+	s.saveAround()
 	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
 	announces := isNew && isAttempted(s.row.GetKind()) && r.waits > 0 && !s.isLane
 	if announces {
@@ -269,6 +270,17 @@ func (s *step) start() bool {
 	s.setWorking(true)
 	r.mu.Unlock()
 	return s.succeeded(r.storeGuard()) && (!announces && !saves && !wakes || s.succeeded(r.commit(r.awakeChanges)))
+}
+
+// saveAround lets the commit of a goroutine's step also store that the Step of its branch has begun. That one may have started the goroutine
+// through another one, and would otherwise be unknown before a stored step. r.mu is held.
+func (s *step) saveAround() {
+	switch r, around := s.run, s.current; {
+	case s.role.isOwn() && s.kind == statev1.Step_KIND_STEP:
+		s.current = s
+	case s.role.isOfProgram() && around != nil && around.isAttempting && r.steps[around.name] == nil && r.unsaved[around.name] == nil && around.row.GetEndedNanos() == 0:
+		r.unsaved[around.name] = around.row
+	}
 }
 
 // isAttempted reports whether steps of a kind run a function that can fail.

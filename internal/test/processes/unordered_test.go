@@ -283,14 +283,12 @@ func TestUnchangedCodeGoesOn(t *testing.T) {
 			isDone.Store(true)
 			return errors.Join(err, g.Wait(), r.inGoroutines(p))
 		},
-		"IsNew in a map": func(r *payroll, p *process) (err error) {
-			for person := range r.set() {
-				if p.IsNew(person) {
-					err = errors.Join(err, r.pay(p, person))
-				}
-				p.Sleep("pause "+person, 3*time.Second)
-			}
-			return err
+		"nested goroutines inside a step": func(r *payroll, p *process) error {
+			return p.Step("around", func(context.Context, string) error {
+				var g errgroup.Group
+				g.Go(func() error { return r.inGoroutines(p) })
+				return g.Wait()
+			})
 		},
 	} {
 		for place, within := range surroundings() {
@@ -305,6 +303,74 @@ func TestUnchangedCodeGoesOn(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestIsNewInMap has code that has always asked. Each sleep ends a run.
+func TestIsNewInMap(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		r := newPayroll(6, "none")
+		var runs atomic.Int64
+		_, pid := startOne(t, func(p *process) (err error) {
+			for run, i := int(runs.Add(1)), 0; i < len(r.people); i++ {
+				person := r.people[(run+i)%len(r.people)]
+				if p.IsNew(person) {
+					err = errors.Join(err, r.step(p, "pay "+person, 0))
+				}
+				p.Sleep("pause "+person, 3*time.Second)
+			}
+			return errors.Join(err, setEnd(p, 1))
+		}, mode)
+		if await(t, pid, "end"); r.count() != len(r.people) {
+			t.Errorf("the effects are %v", r.effects())
+		}
+	})
+}
+
+// TestCompensationBeforeMap has no compensation in its loop, so it needs no run with all stored steps.
+func TestCompensationBeforeMap(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		r, d := newPayroll(20, "none"), new(diary)
+		c, pid := startOne(t, func(p *process) error {
+			p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
+			return r.overMap(p)
+		})
+		time.Sleep(20 * time.Second)
+		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		crash(c)
+		d.want(t, time.Minute, "undo")
+	})
+}
+
+// TestErrorOfBranchInOtherOrder has a branch that comes to its stored error only in each tenth run after a crash.
+func TestErrorOfBranchInOtherOrder(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d := new(diary)
+		var runs atomic.Int64
+		var hasCrashed atomic.Bool
+		c, pid := startOne(t, func(p *process) error {
+			order := "abx"
+			if hasCrashed.Load() {
+				order = strings.Fields("x ac bd c d c d c d c")[(runs.Add(1)-1)%10]
+			}
+			return cajun.All(p, "all", 0, func(p *process) error {
+				p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
+				for _, name := range order {
+					_ = new(diary).step(p, string(name), 0)
+				}
+				return errBusy
+			})
+		})
+		time.Sleep(time.Second)
+		c.Kill(0)
+		hasCrashed.Store(true)
+		c.Restart(0)
+		until(t, "the compensation", func() bool { return d.count() > 0 })
+		time.Sleep(time.Second)
+		wantNoProcess(t, c, pid)
+	})
 }
 
 // TestCompensationsOfOtherOrder has a loop that comes to its error first after a crash. It must undo the earlier round, or stop if no run has both.
