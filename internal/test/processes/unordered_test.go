@@ -155,7 +155,7 @@ func TestRenameWithoutFixedPlace(t *testing.T) {
 	thorough.Slow(t, "it has many cases")
 	t.Parallel()
 	for _, change := range []string{"none", "IsNew", "all", "second", "one"} {
-		for _, effects := range []int{5, 12} {
+		for _, effects := range []int{7, 12} { // seven include a second step in each order
 			run := func(name string, code func(*payroll, *process) error) {
 				t.Run(fmt.Sprint(name, "/", change, "/", effects), func(t *testing.T) {
 					inBothModes(t, func(t *testing.T, mode cajun.Option) {
