@@ -70,6 +70,7 @@ func (r *Run) surveys(u *unknownStep, next *lessons) bool {
 			next.allowedLanes = append(slices.Clip(r.allowedLanes), u.lane)
 		}
 	case v.idle <= r.idleRuns(u, v) && v.runs < maxSurveyRuns:
+		next.isPatient = r.isPatient && !v.varies // or each of many runs would take seconds
 	case !v.varies && !v.hasBlockers && !u.hasNoOrder():
 		next.survey, next.hasFixedOrder = survey{}, true
 	default:

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/seed"
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
@@ -39,11 +40,12 @@ type payroll struct {
 	diary
 	people     []string
 	change     string
+	random     seed.Random
 	isDeployed atomic.Bool
 }
 
-func newPayroll(people int, change string) *payroll {
-	r := &payroll{change: change}
+func newPayroll(t *testing.T, people int, change string) *payroll {
+	r := &payroll{change: change, random: seed.For(t)}
 	for i := range people {
 		r.people = append(r.people, fmt.Sprint(i))
 	}
@@ -87,16 +89,15 @@ func (r *payroll) effects() []string {
 	return slices.Clone(r.names)
 }
 
-func (r *payroll) set() map[string]bool {
-	people := make(map[string]bool)
-	for _, person := range r.people {
-		people[person] = true
-	}
-	return people
-}
-
+// overMap has the orders of a loop over a map, but from a seed. Go begins a small map at one of eight slots, and mixes a larger one.
 func (r *payroll) overMap(p *process) error {
-	for person := range r.set() {
+	people := slices.Clone(r.people)
+	if slot := min(r.random.IntN(8), len(people)); len(people) <= 8 {
+		people = slices.Concat(people[slot:], people[:slot])
+	} else {
+		r.random.Shuffle(len(people), func(i, j int) { people[i], people[j] = people[j], people[i] })
+	}
+	for _, person := range people {
 		if err := r.pay(p, person); err != nil {
 			return err
 		}
@@ -143,7 +144,8 @@ func (r *payroll) check(t *testing.T, mode cajun.Option, effects int, code part)
 		}
 		return
 	}
-	time.Sleep(40 * time.Second)
+	until(t, "the stop", func() bool { return failure(t, c, pid) != "" })
+	time.Sleep(2 * time.Second) // for some retries
 	all, reason := slices.Sorted(slices.Values(r.effects())), failure(t, c, pid)
 	if len(slices.Compact(slices.Clone(all))) != len(all) || !strings.Contains(reason, "unknown step") {
 		t.Errorf("the effects are %v, and the reason is %q", all, reason)
@@ -159,7 +161,7 @@ func TestRenameWithoutFixedPlace(t *testing.T) {
 			run := func(name string, code func(*payroll, *process) error) {
 				t.Run(fmt.Sprint(name, "/", change, "/", effects), func(t *testing.T) {
 					inBothModes(t, func(t *testing.T, mode cajun.Option) {
-						r := newPayroll(6, change)
+						r := newPayroll(t, 6, change)
 						r.check(t, mode, effects, func(p *process) error { return code(r, p) })
 					})
 				})
@@ -186,7 +188,7 @@ func TestRenameInLargeMap(t *testing.T) {
 		for _, effects := range []int{2, 80} {
 			t.Run(fmt.Sprint(change, "/", effects), func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
-					r := newPayroll(50, change)
+					r := newPayroll(t, 50, change)
 					r.check(t, cajun.WithProcessReplay(false), effects, r.overMap)
 				})
 			})
@@ -197,7 +199,7 @@ func TestRenameInLargeMap(t *testing.T) {
 // TestRenameInMap is the quick form of TestRenameWithoutFixedPlace.
 func TestRenameInMap(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		r := newPayroll(4, "all")
+		r := newPayroll(t, 4, "all")
 		r.check(t, cajun.Options(), 3, r.overMap)
 	})
 }
@@ -248,7 +250,7 @@ func TestRenameBesideMethod(t *testing.T) {
 		for place, within := range surroundings() {
 			t.Run(place+"/"+change, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
-					r := newPayroll(1, change)
+					r := newPayroll(t, 1, change)
 					r.check(t, mode, 2, func(p *process) error {
 						return within(p, func(p *process) error {
 							var g errgroup.Group
@@ -297,7 +299,7 @@ func TestUnchangedCodeGoesOn(t *testing.T) {
 			}
 			t.Run(name+" in "+place, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
-					r := newPayroll(6, "none")
+					r := newPayroll(t, 6, "none")
 					r.check(t, mode, 4, func(p *process) error { return within(p, func(p *process) error { return code(r, p) }) })
 				})
 			})
@@ -308,7 +310,7 @@ func TestUnchangedCodeGoesOn(t *testing.T) {
 // TestIsNewInMap has code that has always asked. Each sleep ends a run.
 func TestIsNewInMap(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		r := newPayroll(6, "none")
+		r := newPayroll(t, 6, "none")
 		var runs atomic.Int64
 		_, pid := startOne(t, func(p *process) (err error) {
 			for run, i := int(runs.Add(1)), 0; i < len(r.people); i++ {
@@ -329,7 +331,7 @@ func TestIsNewInMap(t *testing.T) {
 // TestCompensationBeforeMap has no compensation in its loop, so it needs no run with all stored steps.
 func TestCompensationBeforeMap(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		r, d := newPayroll(20, "none"), new(diary)
+		r, d := newPayroll(t, 20, "none"), new(diary)
 		c, pid := startOne(t, func(p *process) error {
 			p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
 			return r.overMap(p)
@@ -407,7 +409,7 @@ func TestCompensationsOfOtherOrder(t *testing.T) {
 // TestRenameInGoroutinesOfMap begins with the round of the crash, so that the goroutines of the other rounds look removed.
 func TestRenameInGoroutinesOfMap(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		r := newPayroll(3, "all")
+		r := newPayroll(t, 3, "all")
 		r.check(t, cajun.Options(), 4, func(p *process) (err error) {
 			for i := 0; i < len(r.people) && err == nil; i++ {
 				person := r.people[i]
