@@ -264,7 +264,8 @@ func (s *step) start() bool {
 		r.unsaved[s.name] = s.row
 	}
 	// A run that is cancelled after a crash must come as far as this one, or it would miss the compensation of this step.
-	saves := r.root.mayCompensate && s.kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0
+	// A deferred step must not begin before dropResult is stored, or its next attempt could see that result.
+	saves := (r.root.mayCompensate || s.isCompensation) && s.kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0
 	wakes := r.isAsleep
 	r.isAsleep = false
 	s.setWorking(true)

@@ -221,6 +221,11 @@ func TestTrees(t *testing.T) {
 	}
 }
 
+// TestCrashInDeferredStepOfLoser has a seed that kills the node in the deferred step of a branch whose result came too late for First.
+func TestCrashInDeferredStepOfLoser(t *testing.T) {
+	fakeTime(t, func(t *testing.T) { playForest(t, 240901780) })
+}
+
 func playForest(t *testing.T, n uint64) {
 	random := func(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(n, stream)) }
 	r, stores := random(0), faults.NewStores(seed.New(n, 1))
