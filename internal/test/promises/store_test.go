@@ -164,5 +164,5 @@ func (s *store) endsLife(r *run) bool {
 
 // isDeletedAfter reports whether a deletion of an actor was stored after a moment.
 func (s *store) isDeletedAfter(key string, m moment) bool {
-	return slices.ContainsFunc(s.changes[key], func(r *run) bool { return r.deletes && r.stored > m })
+	return slices.ContainsFunc(s.changes[key], func(r *run) bool { return r.deletes && max(r.stored, s.emptied[r]) > m })
 }
