@@ -44,7 +44,7 @@ type Server struct {
 // Start starts a server with its data in the folder dir, and returns when the server is ready. Start creates the folder
 // if necessary, and keeps existing data. The server gets a new address on each start, unless WithClientAddress sets it.
 // If dir is empty, the server uses a temporary folder, which Close removes, and does not wait for the disk. ctx limits
-// only Start itself. Start fails immediately if another server uses the folder, or if the folder lacks a part.
+// only Start itself. Start fails if another server uses the folder, or if the folder lacks a part.
 //
 // If the server cannot write to its folder any more, it ends the process. The last line on standard error contains the
 // reason and the folder.

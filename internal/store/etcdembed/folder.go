@@ -8,10 +8,13 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.uber.org/zap"
+
+	"github.com/cajun-go/cajun/internal/sleep"
 )
 
 // The names in the folder of a server.
@@ -47,12 +50,17 @@ func filesIn(dir string, matches func(name string) bool) (paths []string, err er
 }
 
 // lock prevents that two servers use the same folder. etcd itself would wait for the other server without a limit.
-func (s *Server) lock(dir string) error {
+// A child process that is just starting has copies of all files, and so keeps the locks of a closed server for a moment.
+func (s *Server) lock(ctx context.Context, dir string) error {
+	const retries, pause = 20, 10 * time.Millisecond
 	if err := os.MkdirAll(dir, fileutil.PrivateDirMode); err != nil {
 		return err
 	}
 	path := filepath.Join(dir, lockFile)
 	file, err := fileutil.TryLockFile(path, os.O_WRONLY|os.O_CREATE, fileutil.PrivateFileMode)
+	for i := 0; i < retries && errors.Is(err, fileutil.ErrLocked) && sleep.For(ctx, pause); i++ {
+		file, err = fileutil.TryLockFile(path, os.O_WRONLY|os.O_CREATE, fileutil.PrivateFileMode)
+	}
 	if errors.Is(err, fileutil.ErrLocked) {
 		return fmt.Errorf("%w %s: close that one or choose another folder", ErrInUse, dir)
 	}

@@ -57,7 +57,7 @@ func (s *Server) start(ctx context.Context, c Config) (err error) {
 		}
 		c.Dir = s.scratch
 	}
-	if err := s.lock(c.Dir); err != nil {
+	if err := s.lock(ctx, c.Dir); err != nil {
 		return err
 	}
 	if err := CheckRoom(c.Dir, startRoom); err != nil {
