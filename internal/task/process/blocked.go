@@ -19,7 +19,8 @@ const (
 	// runLabel is the profiler label of the goroutines of a run. Goroutines inherit it.
 	runLabel = "cajun.run"
 	// lookShare bounds the cost: after a look at all goroutines, the next one waits this many times as long as it took.
-	lookShare = 100
+	// maxLookPause bounds that wait, because a look also takes long if the program gets no processor meanwhile.
+	lookShare, maxLookPause = 100, 15 * time.Second
 )
 
 // newLabel returns the label of a run, and a context with it.
@@ -107,7 +108,7 @@ func (b *blockedRuns) after(since time.Time) (blocked sighting, wait time.Durati
 		}
 		b.taken = time.Now()
 		b.seen = look(isAtChannel, &b.traced)
-		b.next = time.Now().Add(lookShare * time.Since(b.taken))
+		b.next = time.Now().Add(min(lookShare*time.Since(b.taken), maxLookPause))
 	}
 	return b.seen, 0
 }
