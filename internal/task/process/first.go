@@ -92,7 +92,7 @@ func (s *step) beginBranches() {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.steps[s.name] == nil && r.unsaved[s.name] == nil {
+	if s.row != nil && r.steps[s.name] == nil && r.unsaved[s.name] == nil { // an All that only pretends has no row
 		r.unsaved[s.name] = s.row
 	}
 	s.depart()
