@@ -54,16 +54,14 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 	switch isStored := s.row.GetEndedNanos() != 0; {
 	case hasFailed && failed < len(lanes) && lanes[failed].result != nil:
 		failure = lanes[failed].result
+	case hasFailed && failed < len(lanes) && lanes[failed].seeksError():
+		return nil, false
 	case !isWhole && s.isLost():
 		s.endWith(lanes)
 		return nil, false
-	case hasFailed && r.misses.runs > 0 && r.misses.runs < maxSurveyRuns: // the branch comes to its error in another order
-		next := r.lessons
-		next.misses.runs++
-		r.finish(again{next})
-		return nil, false
 	case hasFailed, !isWhole:
-		r.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code", s.name))
+		r.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code. If "+
+			"the code is unchanged, a retry may find their order: sort maps before loops", s.name))
 		return nil, false
 	case !isStored && !s.isPast:
 		s.save(s.ended(nil, nil)) // each run finds that again, so it needs no commit

@@ -34,6 +34,8 @@ var (
 // cancellation is what a branch needs for its cancellation.
 type cancellation struct {
 	compensations []compensation
+	// missedInside has the missedSteps of the inner branches that have passed their compensations to this one.
+	missedInside []string
 	// hasActed is true if the branch has done more than to begin its first wait. hasEffects is true if it has a compensation, or has come
 	// to a step with effects.
 	hasActed, hasEffects bool
@@ -44,8 +46,9 @@ type cancellation struct {
 	hasLost, isCut bool
 	// isSilent is true if the branch had not acted by then. Later runs leave it out, so it gets no result any more.
 	isSilent bool
-	// cuts counts these steps.
-	cuts int
+	// cuts counts these steps. cutAt is the name of the one that has ended the goroutine of the branch, or empty.
+	cuts  int
+	cutAt string
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
 	shield *Branch
 	// isUnordered is true if a goroutine of the program has added one of the compensations that the branch has, or that it runs as a shield. Each run
@@ -90,6 +93,9 @@ func (b *Branch) noteAct(hasEffects bool) {
 
 // adopt takes over the compensations of an inner branch. r.mu is held.
 func (s *step) adopt(inner *Branch) {
+	if inner.hasReturned && inner.result == nil {
+		s.missedInside = append(s.missedInside, inner.missedSteps()...)
+	}
 	s.isUnordered = s.isUnordered || len(inner.compensations) > 0 && (inner.isUnordered || s.role.isOfProgram())
 	s.compensations, inner.compensations = append(s.compensations, inner.compensations...), nil
 }
@@ -350,7 +356,7 @@ func (s *step) cut() error {
 		s.dropResult()
 	}
 	if s.isCut, s.cuts = true, s.cuts+1; s.role.isOwn() {
-		s.shield = s.newShield()
+		s.shield, s.cutAt = s.newShield(), s.name
 	}
 	exits := s.role.isOwn() || s.role == inStep || s.cuts >= maxRefused ||
 		s.role == inWaitGroup && s.read != nil && s.kind != statev1.Step_KIND_WAIT && !r.method.needsErrors.Load()

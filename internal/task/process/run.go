@@ -264,7 +264,11 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	_, continues := errors.AsType[*continuation](err)
 	r.mu.Lock()
 	isCut, hasReturned := b.isCut || continues && b.isLost(), b.hasReturned // the next round would lack the compensations
-	compensates := len(b.compensations) > 0 && r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
+	needsUndo := r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
+	compensates := needsUndo && len(b.compensations) > 0
+	if needsUndo && !compensates {
+		b.checkCompensations()
+	}
 	r.mu.Unlock()
 	if compensates {
 		b.compensateMethod()

@@ -250,6 +250,7 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
+		s.row.MayCompensate = s.mayCompensate
 		if s.row.KnowsCauses = r.hasCauses; !r.inner[s.id] {
 			s.row.Shield = s.shieldName()
 		}

@@ -1,8 +1,6 @@
 package process
 
 import (
-	"cmp"
-	"fmt"
 	"maps"
 	"math"
 	"slices"
@@ -223,53 +221,5 @@ func (s *step) stopForSurvey() {
 		r.stopAt(s, s.laneBlockers(), s.laneID())
 	case !s.isApart() && len(r.blockers(s)) > 0:
 		r.stopAt(s, r.blockers(s), laneID{})
-	}
-}
-
-// misses is about the runs before that have come to compensations without some stored steps.
-type misses struct {
-	runs  int
-	lanes map[laneID]laneMisses
-}
-
-// laneMisses has the numbers of the missed steps and of the compensations in the first such run of a branch, and whether others have differed.
-type laneMisses struct {
-	steps, compensations         int
-	stepsVary, compensationsVary bool
-}
-
-// add returns the misses with a further run.
-func (m misses) add(id laneID, steps, compensations int) misses {
-	l := cmp.Or(m.lanes[id], laneMisses{steps: steps, compensations: compensations})
-	l.stepsVary, l.compensationsVary = l.stepsVary || steps != l.steps, l.compensationsVary || compensations != l.compensations
-	next := misses{m.runs + 1, make(map[laneID]laneMisses)}
-	maps.Copy(next.lanes, m.lanes)
-	next.lanes[id] = l
-	return next
-}
-
-// checkCompensations ends the run if the branch has ended without some of its stored steps, because it may lack their compensations. A loop over
-// a map can come to its error first. The branch goes on if no run shows these steps, or if they add no compensations. r.mu is held.
-func (b *Branch) checkCompensations() {
-	r, id := b.run, b.ownLane()
-	if len(b.compensations) == 0 || b.isPast || r.search != nil {
-		return
-	}
-	var missed []string
-	for _, stored := range r.lanes.trails[id].inOrder() {
-		if !r.hasUsed(stored.name) && hasEffects(stored.GetKind()) && placeOf(stored.Step) > r.row.GetAllowedNanos() {
-			missed = append(missed, stored.name)
-		}
-	}
-	known, before := slices.IndexFunc(missed, r.knows), r.misses.lanes[id]
-	switch {
-	case len(missed) > 0 && r.misses.runs < maxIdleRuns:
-		next := r.lessons
-		next.misses = r.misses.add(id, len(missed), len(b.compensations))
-		r.finishLocked(again{next})
-	case known >= 0 && (before.compensationsVary || !before.stepsVary):
-		r.finishLocked(fmt.Errorf(`%s its compensations, because its code has another order in each run, and has not come to the stored step %q. `+
-			`Sort maps before loops. "cajun processes allow" lets it go on: then compare its steps with their compensations, and undo the rest yourself`,
-			stopped, missed[known]))
 	}
 }

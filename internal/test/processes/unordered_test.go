@@ -145,7 +145,7 @@ func (r *payroll) check(t *testing.T, mode cajun.Option, effects int, code part)
 		return
 	}
 	until(t, "the stop", func() bool { return failure(t, c, pid) != "" })
-	time.Sleep(2 * time.Second) // for some retries
+	time.Sleep(time.Duration(thorough.Rounds(2, 40)) * time.Second) // for some retries
 	all, reason := slices.Sorted(slices.Values(r.effects())), failure(t, c, pid)
 	if len(slices.Compact(slices.Clone(all))) != len(all) || !strings.Contains(reason, "unknown step") {
 		t.Errorf("the effects are %v, and the reason is %q", all, reason)
@@ -326,84 +326,6 @@ func TestIsNewInMap(t *testing.T) {
 			t.Errorf("the effects are %v", r.effects())
 		}
 	})
-}
-
-// TestCompensationBeforeMap has no compensation in its loop, so it needs no run with all stored steps.
-func TestCompensationBeforeMap(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		r, d := newPayroll(t, 20, "none"), new(diary)
-		c, pid := startOne(t, func(p *process) error {
-			p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
-			return r.overMap(p)
-		})
-		time.Sleep(20 * time.Second)
-		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
-			t.Fatal(err)
-		}
-		time.Sleep(time.Second)
-		crash(c)
-		d.want(t, time.Minute, "undo")
-	})
-}
-
-// TestErrorOfBranchInOtherOrder has a branch that comes to its stored error only in each tenth run after a crash.
-func TestErrorOfBranchInOtherOrder(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		d := new(diary)
-		var runs atomic.Int64
-		var hasCrashed atomic.Bool
-		c, pid := startOne(t, func(p *process) error {
-			order := "abx"
-			if hasCrashed.Load() {
-				order = strings.Fields("x ac bd c d c d c d c")[(runs.Add(1)-1)%10]
-			}
-			return cajun.All(p, "all", 0, func(p *process) error {
-				p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
-				for _, name := range order {
-					_ = new(diary).step(p, string(name), 0)
-				}
-				return errBusy
-			})
-		})
-		time.Sleep(time.Second)
-		c.Kill(0)
-		hasCrashed.Store(true)
-		c.Restart(0)
-		until(t, "the compensation", func() bool { return d.count() > 0 })
-		time.Sleep(time.Second)
-		wantNoProcess(t, c, pid)
-	})
-}
-
-// TestCompensationsOfOtherOrder has a loop that comes to its error first after a crash. It must undo the earlier round, or stop if no run has both.
-func TestCompensationsOfOtherOrder(t *testing.T) {
-	for want, orders := range map[string][]string{"a, b, undo x, undo b, undo a": {"x", "bx", "abx"}, "a, b": {"ax", "bx"}} {
-		t.Run(want, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				d := new(diary)
-				var runs atomic.Int64
-				var hasCrashed atomic.Bool
-				c, pid := startOne(t, func(p *process) error {
-					order := "abx"
-					if hasCrashed.Load() {
-						order = orders[int(runs.Add(1)-1)%len(orders)]
-					}
-					for _, name := range order[:len(order)-1] {
-						_ = d.book(p, string(name), 0)
-					}
-					p.Compensate(func(p *process) error { return d.step(p, "undo x", 10*time.Second) })
-					return p.Step("x", func(context.Context, string) error { return cajun.Final(errBusy) })
-				})
-				d.want(t, time.Second, "a, b")
-				c.Kill(0)
-				hasCrashed.Store(true)
-				c.Restart(0)
-				if d.want(t, 40*time.Second, want); strings.Contains(failure(t, c, pid), "before its compensations") != (want == "a, b") {
-					t.Errorf("the reason is %q", failure(t, c, pid))
-				}
-			})
-		})
-	}
 }
 
 // TestRenameInGoroutinesOfMap begins with the round of the crash, so that the goroutines of the other rounds look removed.
