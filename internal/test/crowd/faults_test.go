@@ -187,7 +187,6 @@ func TestHandlerThatKills(t *testing.T) {
 
 // TestPostgres kills the sender's node in the second page.
 func TestPostgres(t *testing.T) {
-	t.Parallel()
 	store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t)))
 	if err != nil {
 		t.Fatal(err)

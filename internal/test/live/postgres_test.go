@@ -17,7 +17,6 @@ func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
 
 // onPostgres starts a world in real time whose states are in PostgreSQL.
 func onPostgres(t *testing.T) *world {
-	t.Parallel()
 	store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t)))
 	if err != nil {
 		t.Fatal(err)

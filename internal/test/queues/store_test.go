@@ -132,7 +132,6 @@ func TestStoreWithoutCollectionsIsRefused(t *testing.T) {
 
 // TestRealStores works off backlogs of small and of large elements in each store, with a kill in the middle.
 func TestRealStores(t *testing.T) {
-	t.Parallel()
 	thorough.Only(t, "it starts PostgreSQL and etcd")
 	postgres := func(t *testing.T) state.Store {
 		store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t)))
