@@ -135,6 +135,7 @@ func (m *Import) counting(phase string, total int64, f func(context.Context, []*
 
 // writeAll makes all last steps, also those that an earlier command has made.
 func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
+	total := m.head.Planned + m.log.late // before the batches write to the log
 	var mu sync.Mutex
 	write := func(isRetry bool) func(context.Context, []*planned) error {
 		return func(ctx context.Context, batch []*planned) error {
@@ -148,7 +149,7 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 				return err
 			}
 			err = m.log.add(entry{Actors: all.finished, IsKnown: o.isKnown && !isRetry})
-			m.report("writing", all.finished, m.head.Planned+m.log.late)
+			m.report("writing", all.finished, total)
 			return err
 		}
 	}
@@ -161,7 +162,7 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 			return all, err
 		}
 	}
-	if all.finished+int64(len(all.later)) != m.head.Planned+m.log.late {
+	if all.finished+int64(len(all.later)) != total {
 		return all, errors.New("the plan is damaged, so begin anew: " + m.wayAnew(m.head))
 	}
 	err = m.retryAll(ctx, &all, write(true))
