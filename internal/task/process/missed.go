@@ -14,11 +14,15 @@ import (
 
 // misses is about the runs before in which a branch has ended too early.
 type misses struct {
-	// ofSteps counts the runs that have missed stored steps, by Branch.first. ofError counts those that have missed the stored error of an All.
-	ofSteps map[string]int
+	// These count the runs that have missed stored steps. A step that is removed is so in each branch, so ofSites counts by Step.site. But each
+	// First and All has to find its own order, so ofGroups counts by Branch.first. hasMissed has the branches.
+	ofSites   map[uint32]int
+	ofGroups  map[string]int
+	hasMissed map[laneID]bool
+	// ofError counts the runs that have missed the stored error of an All.
 	ofError int
-	// cuts has the step at which a cancellation has first ended each branch. varies is true if it has also ended one at another step, or if
-	// other runs have ended at an unknown one.
+	// cuts has the step at which a cancellation has first ended each branch. varies is true if it has also ended one at another step, if
+	// a branch has missed steps in only some runs, or if other runs have ended at an unknown one.
 	cuts   map[laneID]string
 	varies bool
 }
@@ -26,7 +30,8 @@ type misses struct {
 // with returns the misses after this end of a branch. r.mu is held.
 func (m misses) with(b *Branch) misses {
 	if m.cuts == nil {
-		m.ofSteps, m.cuts = make(map[string]int), make(map[laneID]string)
+		m.ofSites, m.ofGroups = make(map[uint32]int), make(map[string]int)
+		m.hasMissed, m.cuts = make(map[laneID]bool), make(map[laneID]string)
 	}
 	id := b.ownLane().anyStrand()
 	if m.cuts[id] == "" {
@@ -56,24 +61,50 @@ func (b *Branch) missedSteps() (missed []string) {
 	return slices.DeleteFunc(append(missed, b.missedInside...), r.hasUsed)
 }
 
-// checkCompensations ends the run if the branch may lack compensations. The missed steps count as removed if no run shows one of them, and
-// all runs end at the same step. r.mu is held.
+// mayFollow reports whether the code may have a missed step behind the place at which the branch has ended. New steps may come before one
+// that fails, and a cancellation can end a branch at an All that it had passed. r.mu is held.
+func (b *Branch) mayFollow(missed string) bool {
+	stored, passed := b.run.steps[missed], b.run.steps[b.cutAt].GetEndedNanos()
+	if !b.hasFailed() || storedLane(stored) != b.ownLane().anyStrand() {
+		return false
+	}
+	return isRepairable(stored) && stored.GetMayCompensate() || passed != 0 && stored.GetBeganNanos() > passed
+}
+
+// checkCompensations ends the run if the branch may lack compensations. The missed steps count as removed if the code has passed their
+// places, no run shows one of them, and all runs end at the same step. r.mu is held.
 func (b *Branch) checkCompensations() {
 	r := b.run
 	if b.isPast || r.search != nil || r.over != nil {
 		return
 	}
-	switch missed := b.missedSteps(); {
-	case len(missed) == 0:
-	case r.misses.ofSteps[b.first] < maxIdleRuns:
+	missed, id := b.missedSteps(), b.ownLane().anyStrand()
+	if len(missed) == 0 {
+		r.misses.varies = r.misses.varies || r.misses.hasMissed[id]
+		return
+	}
+	sites, isOpen := make(map[uint32]bool), false
+	for _, name := range missed {
+		site := r.steps[name].GetSite()
+		sites[site], isOpen = true, isOpen || r.misses.ofSites[site] < maxIdleRuns
+	}
+	const advice = `"cajun processes allow" lets it go on: then compare its steps with their compensations, and undo the rest yourself`
+	switch varies, i := r.misses.varies || slices.ContainsFunc(missed, r.knows), slices.IndexFunc(missed, b.mayFollow); {
+	case isOpen, varies && r.misses.ofGroups[b.first] < maxIdleRuns:
 		next := r.lessons
 		next.misses = r.misses.with(b)
-		next.misses.ofSteps[b.first]++
+		next.misses.hasMissed[id] = true
+		next.misses.ofGroups[b.first]++
+		for site := range sites {
+			next.misses.ofSites[site]++
+		}
 		r.finishLocked(again{next})
-	case r.misses.varies || slices.ContainsFunc(missed, r.knows):
+	case varies:
 		r.finishLocked(fmt.Errorf(`%s its compensations, because its code has another order in each run, and has not come to the stored step %q. `+
-			`Sort maps before loops. "cajun processes allow" lets it go on: then compare its steps with their compensations, and undo the rest yourself`,
-			stopped, missed[0]))
+			`Sort maps before loops. %s`, stopped, missed[0], advice))
+	case i >= 0:
+		r.finishLocked(fmt.Errorf(`%s its compensations, because its code ends before the stored step %q, which may have had its effect. `+
+			`Deploy the earlier code, or put the change behind Process.IsNew. %s`, stopped, missed[i], advice))
 	}
 }
 
