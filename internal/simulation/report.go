@@ -22,7 +22,7 @@ func (f *finding) report(test string) string {
 	}
 	fmt.Fprintf(&b, ": %s\n%s", f.failure.text, f.describeTimeline(false))
 	if !f.isFinal && f.repeated < f.tried {
-		fmt.Fprintf(&b, "The failure came back in %d of %d runs with this plan, because it also needs a certain order of goroutines or chance.\n",
+		fmt.Fprintf(&b, "The failure came back in %d of %d runs with this plan, because it also needs a certain order of goroutines or of a map, or chance.\n",
 			f.repeated, f.tried)
 	}
 	fmt.Fprintf(&b, "replay: %s -%s=%s", goTest(test), replayFlag, seed.Quote(f.done.String()))

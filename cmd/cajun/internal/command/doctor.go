@@ -82,6 +82,9 @@ func printReport(w io.Writer, dir string, report doctor.Report, compared doctor.
 		fmt.Fprintln(w, "a rollback undoes all of this plan")
 	}
 	fmt.Fprintf(w, "nothing wrong found in the settings, %d proto files and %d generated files\n", report.Protos, report.Generated)
+	if len(report.Hints) > 0 {
+		fmt.Fprintln(w, "read the warnings and hints above: they can be real mistakes, but do not change the exit code")
+	}
 	if compared.Kinds > 0 {
 		fmt.Fprintf(w, "the program can read the stored states of all %d compared kinds\n", compared.Kinds)
 	}
