@@ -35,6 +35,9 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 		r.finish(Mistake("the limit of the step %q is %d: give All a positive one, or 0 for none", s.name, limit))
 		return nil, false
 	}
+	if !s.checkBranches(len(branches)) {
+		return nil, false
+	}
 	g := s.newGroup(s.role)
 	defer g.close()
 	defer s.enterAll()()
@@ -50,7 +53,7 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 		s.adopt(b)
 	}
 	r.mu.Unlock()
-	failed, hasFailed := s.failedLane()
+	failed, hasFailed := resultBranch(s.row)
 	switch isStored := s.row.GetEndedNanos() != 0; {
 	case hasFailed && failed < len(lanes) && lanes[failed].result != nil:
 		failure = lanes[failed].result
@@ -91,16 +94,16 @@ func (s *step) enterAll() (exit func()) {
 	}
 }
 
-// failedLane returns the number of the branch whose error is the stored result of an All.
-func (s *step) failedLane() (index int, hasFailed bool) {
-	index, err := strconv.Atoi(string(s.row.GetValue()))
+// resultBranch returns the number of the branch whose error is the stored result of an All, or that a First has chosen.
+func resultBranch(s *statev1.Step) (index int, found bool) {
+	index, err := strconv.Atoi(string(s.GetValue()))
 	return index, err == nil
 }
 
 // runLanes returns the branches that have begun, after their compensations. Only one that returns nil makes room for the next one, also
 // after a cancellation. So a later run enters each branch that may have begun an attempt.
 func (s *step) runLanes(g *group, limit int, branches []func(*Branch) error) (lanes []*Branch, ok bool) {
-	failed, hasFailed := s.failedLane()
+	failed, hasFailed := resultBranch(s.row)
 	if hasFailed {
 		g.cancel()
 	}

@@ -35,7 +35,7 @@ var (
 type cancellation struct {
 	compensations []compensation
 	// missedInside has the missedSteps of the inner branches that have passed their compensations to this one.
-	missedInside []string
+	missedInside []missedStep
 	// hasActed is true if the branch has done more than to begin its first wait. hasEffects is true if it has a compensation, or has come
 	// to a step with effects.
 	hasActed, hasEffects bool

@@ -47,6 +47,9 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 		r.finish(Mistake("the step %q has no branches: give First at least one", s.name))
 		return nil
 	}
+	if !s.checkBranches(len(branches)) {
+		return nil
+	}
 	g, all := s.newGroup(s.role), make([]*Branch, len(branches))
 	defer g.close()
 	gate := &gate{branches: all, missing: len(all), open: make(chan struct{})}
@@ -146,6 +149,9 @@ func (s *step) settleChoice(chosen *Branch, g *group) {
 // repeatChoice runs the branches of a First whose choice is stored. The others come first, so the variables of the chosen one
 // last. It returns nil if the run ends.
 func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
+	if !s.checkBranches(len(branches)) {
+		return nil
+	}
 	g := s.newGroup(s.role)
 	defer g.close()
 	g.cancel()

@@ -47,8 +47,10 @@ func (b *Branch) shieldName() string {
 	for b.isShield() {
 		b = b.outer
 	}
-	return fmt.Sprintf("%d %s", b.index, b.first)
+	return b.branchID().shieldName()
 }
+
+func (id branchID) shieldName() string { return fmt.Sprintf("%d %s", id.index, id.first) }
 
 // ownLane returns the lane of the goroutine that runs the code of the branch. r.mu is held.
 func (b *Branch) ownLane() laneID {
@@ -107,23 +109,27 @@ type lanes struct {
 	// hasActed is true for the branches with more than open waits. counts has the number of the branches up to the last one with a step.
 	hasActed map[branchID]bool
 	counts   map[string]int
+	// ofBranches has the steps of all trails of each branch and shield. Its keys have no strand.
+	ofBranches map[laneID][]namedStep
 }
 
 // add adds a stored step.
 func (l *lanes) add(name string, s *statev1.Step) {
 	if l.trails == nil {
-		*l = lanes{make(map[laneID]*trail), make(map[laneID][]namedStep), make(map[laneID]namedStep), make(map[branchID]bool), make(map[string]int)}
+		*l = lanes{make(map[laneID]*trail), make(map[laneID][]namedStep), make(map[laneID]namedStep), make(map[branchID]bool), make(map[string]int),
+			make(map[laneID][]namedStep)}
 	}
 	id, kind := storedLane(s), s.GetKind()
 	if id.first != "" {
 		l.counts[id.first] = max(l.counts[id.first], int(id.index)+1)
-		if s.GetEndedNanos() != 0 || hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL {
+		if s.GetEndedNanos() != 0 || hasEffects(kind) || hasBranches(kind) {
 			l.hasActed[id.branchID] = true
 		}
 	}
 	if kind == statev1.Step_KIND_MARK && !isNewSide(s) || s.GetStrand() == 0 || s.GetStrand() == stepStrand && id.shield == "" {
 		return
 	}
+	l.ofBranches[id] = append(l.ofBranches[id], namedStep{s, name})
 	if isRepairable(s) {
 		l.attempted[id] = append(l.attempted[id], namedStep{s, name})
 	}

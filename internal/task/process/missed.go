@@ -3,14 +3,18 @@ package process
 import (
 	"fmt"
 	"slices"
-
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
 // This file keeps a branch from ending without the compensations of its stored steps.
 //
 // Only the code adds compensations, and a loop over a map can come to its error or its cancellation before the stored rounds. The process then
 // runs again, until a run has all of them. If none has, it stops: nothing tells whether those rounds add compensations.
+
+// These begin and end the reason of a process that has stopped because it may lack compensations.
+const (
+	stoppedUndo  = stopped + " its compensations"
+	undoYourself = `"cajun processes allow" lets it go on: then compare its steps with their compensations, and undo the rest yourself`
+)
 
 // misses is about the runs before in which a branch has ended too early.
 type misses struct {
@@ -41,38 +45,8 @@ func (m misses) with(b *Branch) misses {
 	return m
 }
 
-// missedSteps returns the stored steps that the branch has not reached, and that may have compensations. r.mu is held.
-func (b *Branch) missedSteps() (missed []string) {
-	r, id, mayCompensate := b.run, b.ownLane(), len(b.compensations) > 0
-	if b.first != "" && !b.isOfAll && b.cutAt != "" && r.lanes.trails[id] == nil { // no stored step has told the strand of this branch of First
-		id.strand = r.lanes.ordered[id.anyStrand()].GetStrand()
-	}
-	for _, stored := range r.lanes.trails[id].inOrder() {
-		mayCompensate = mayCompensate || stored.GetMayCompensate()
-		kind := stored.GetKind()
-		mayHaveEffects := hasEffects(kind) || kind == statev1.Step_KIND_FIRST || kind == statev1.Step_KIND_ALL
-		if !r.hasUsed(stored.name) && mayHaveEffects && stored.GetBeganNanos() > r.row.GetAllowedNanos() {
-			missed = append(missed, stored.name)
-		}
-	}
-	if !mayCompensate {
-		missed = nil
-	}
-	return slices.DeleteFunc(append(missed, b.missedInside...), r.hasUsed)
-}
-
-// mayFollow reports whether the code may have a missed step behind the place at which the branch has ended. New steps may come before one
-// that fails, and a cancellation can end a branch at an All that it had passed. r.mu is held.
-func (b *Branch) mayFollow(missed string) bool {
-	stored, passed := b.run.steps[missed], b.run.steps[b.cutAt].GetEndedNanos()
-	if !b.hasFailed() || storedLane(stored) != b.ownLane().anyStrand() {
-		return false
-	}
-	return isRepairable(stored) && stored.GetMayCompensate() || passed != 0 && stored.GetBeganNanos() > passed
-}
-
-// checkCompensations ends the run if the branch may lack compensations. The missed steps count as removed if the code has passed their
-// places, no run shows one of them, and all runs end at the same step. r.mu is held.
+// checkCompensations ends the run if the branch may lack compensations. It goes on without missed steps only if the code has lost no
+// compensation with them, no run shows one of them, and all runs end at the same step. r.mu is held.
 func (b *Branch) checkCompensations() {
 	r := b.run
 	if b.isPast || r.search != nil || r.over != nil {
@@ -83,13 +57,13 @@ func (b *Branch) checkCompensations() {
 		r.misses.varies = r.misses.varies || r.misses.hasMissed[id]
 		return
 	}
-	sites, isOpen := make(map[uint32]bool), false
-	for _, name := range missed {
-		site := r.steps[name].GetSite()
-		sites[site], isOpen = true, isOpen || r.misses.ofSites[site] < maxIdleRuns
+	sites, isOpen, varies := make(map[uint32]bool), false, r.misses.varies
+	for _, m := range missed {
+		site := r.steps[m.name].GetSite()
+		sites[site], isOpen, varies = true, isOpen || r.misses.ofSites[site] < maxIdleRuns, varies || r.knows(m.name)
 	}
-	const advice = `"cajun processes allow" lets it go on: then compare its steps with their compensations, and undo the rest yourself`
-	switch varies, i := r.misses.varies || slices.ContainsFunc(missed, r.knows), slices.IndexFunc(missed, b.mayFollow); {
+	lacking := slices.IndexFunc(missed, func(m missedStep) bool { return m.lacksCompensation })
+	switch {
 	case isOpen, varies && r.misses.ofGroups[b.first] < maxIdleRuns:
 		next := r.lessons
 		next.misses = r.misses.with(b)
@@ -100,11 +74,10 @@ func (b *Branch) checkCompensations() {
 		}
 		r.finishLocked(again{next})
 	case varies:
-		r.finishLocked(fmt.Errorf(`%s its compensations, because its code has another order in each run, and has not come to the stored step %q. `+
-			`Sort maps before loops. %s`, stopped, missed[0], advice))
-	case i >= 0:
-		r.finishLocked(fmt.Errorf(`%s its compensations, because its code ends before the stored step %q, which may have had its effect. `+
-			`Deploy the earlier code, or put the change behind Process.IsNew. %s`, stopped, missed[i], advice))
+		r.finishLocked(fmt.Errorf(`%s, because its code has another order in each run, and has not come to the stored step %q. `+
+			`Sort maps before loops. %s`, stoppedUndo, missed[0].name, undoYourself))
+	case lacking >= 0:
+		r.finishLocked(errLacking(missed[lacking].name))
 	}
 }
 

@@ -42,10 +42,10 @@ type replay struct {
 	isUnordered bool
 }
 
-// use is how a run has come to a step: after how many others, and at which caller.site.
+// use is how a run has come to a step: after how many others, with how many compensations in its branch, and at which caller.site.
 type use struct {
-	index int
-	site  uint32
+	index, compensations int
+	site                 uint32
 }
 
 func (r *replay) hasUsed(name string) bool {
@@ -77,7 +77,7 @@ func (r *Run) reach(s *step, isApart bool) {
 		r.added++
 	}
 	if !r.hasUsed(s.name) {
-		r.used[s.name] = use{len(r.used), s.site}
+		r.used[s.name] = use{len(r.used), len(s.compensations), s.site}
 	}
 	if hasEffects(s.kind) {
 		s.noteAct(true)

@@ -68,8 +68,10 @@ func (b *Branch) newStep(name string, kind statev1.Step_Kind, read Read) *step {
 }
 
 // hasBranches reports whether the step is a First or All.
-func (s *step) hasBranches() bool {
-	return s.kind == statev1.Step_KIND_FIRST || s.kind == statev1.Step_KIND_ALL
+func (s *step) hasBranches() bool { return hasBranches(s.kind) }
+
+func hasBranches(k statev1.Step_Kind) bool {
+	return k == statev1.Step_KIND_FIRST || k == statev1.Step_KIND_ALL
 }
 
 // do is the life of a step. work runs it, and returns false if the step cannot end in this run. The result of do is the ended
@@ -250,7 +252,7 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
-		s.row.MayCompensate = s.mayCompensate
+		s.row.Compensations = uint32(len(s.compensations))
 		if s.row.KnowsCauses = r.hasCauses; !r.inner[s.id] {
 			s.row.Shield = s.shieldName()
 		}

@@ -83,8 +83,8 @@ func (u *unknownStep) Error() string {
 
 // stoppedBefore returns the reason of a process that has reached an unknown step, and not a stored one.
 func stoppedBefore(unknown, stored string) error {
-	return fmt.Errorf(`%s the unknown step %q, because it has stored the later step %q. If the step is new, put it behind Process.IsNew, and keep a `+
-		`step that it replaces in the else. Only if it repeats no effect, let it run with "cajun processes allow". If the code is unchanged, this run has taken another way: sort maps before loops, and use cajun.First `+
+	return fmt.Errorf(`%s the unknown step %q, because it has not come to the stored step %q. Put a new step behind Process.IsNew, and keep a `+
+		`step that you replace or remove in the else. Only if it repeats no effect, let it run with "cajun processes allow". If the code is unchanged, this run has taken another way: sort maps before loops, and use cajun.First `+
 		`in place of select`, stopped, unknown, stored)
 }
 

@@ -36,7 +36,7 @@ func (r *reordered) crash(c *cajuntest.Cluster) {
 	c.Restart(0)
 }
 
-// TestCancelledLoopInOtherOrder has booked a and b, and sleeps in the round of b. It must undo both or stop, unless they are removed.
+// TestCancelledLoopInOtherOrder has booked a and b, and sleeps in the round of b. It must undo both or stop.
 func TestCancelledLoopInOtherOrder(t *testing.T) {
 	t.Parallel()
 	before := func(d *diary, p *process, key string) error { return d.book(p, key, 0) }
@@ -58,7 +58,7 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 		"no compensation yet":    {round: after, later: "c d ac b", stops: true},
 		"a later run has all":    {round: after, later: "c b ab", undone: ", undo b, undo a"},
 		"compensations of lanes": {round: inAll, later: "c b ab", undone: ", undo b, undo a"},
-		"removed":                {round: before, later: "b", undone: ", undo b"},
+		"removed":                {round: before, later: "b", stops: true},
 		"nothing to undo":        {round: plain, later: "b c"},
 	} {
 		for _, place := range []string{"method", "All", "First"} {

@@ -4,11 +4,13 @@ import (
 	"context"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 // This file ends branches before their stored steps, as new code does.
@@ -40,6 +42,12 @@ func TestNewCodeEndsBeforeCompensation(t *testing.T) {
 	}{
 		"unknown step": {beforeFailing(refuse), 0},
 		"stored wait":  {beforeFailing(pause), 15 * time.Second},
+		"failing step": {func(d *diary, p *process, isNew bool) error {
+			_ = new(diary).book(p, "flight", 0)
+			return beforeFailing(func(p *process) error {
+				return p.Step("check", func(context.Context, string) error { return cajun.RetryIn(errBusy, 10*time.Second) })
+			})(d, p, isNew)
+		}, 15 * time.Second},
 		"stored error": {beforeFailing(refuse), 15 * time.Second},
 		"All without its error": {code: func(d *diary, p *process, isNew bool) error {
 			_ = cajun.All(p, "try", 0, pause, func(p *process) error {
@@ -53,24 +61,28 @@ func TestNewCodeEndsBeforeCompensation(t *testing.T) {
 			return nil
 		}},
 	} {
-		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				d, isNew := new(diary), new(atomic.Bool)
-				c, pid := startOne(t, func(p *process) error { return test.code(d, p, isNew.Load()) }, cajun.WithProcessReplay(false))
-				d.want(t, time.Second, "hotel")
-				c.Kill(0)
-				isNew.Store(true)
-				c.Restart(0)
-				time.Sleep(test.untilCancel)
-				if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
-					t.Fatal(err)
-				}
-				until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), `ends before the stored step "hotel"`) })
-				isNew.Store(false)
-				d.want(t, time.Minute, "hotel, undo hotel")
-				wantNoProcess(t, c, pid)
+		for _, place := range []string{"method", "All", "First"} {
+			t.Run(name+" in "+place, func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) {
+					d, isNew := new(diary), new(atomic.Bool)
+					c, pid := startOne(t, func(p *process) error {
+						return surroundings()[place](p, func(p *process) error { return test.code(d, p, isNew.Load()) })
+					}, cajun.WithProcessReplay(false))
+					d.want(t, time.Second, "hotel")
+					c.Kill(0)
+					isNew.Store(true)
+					c.Restart(0)
+					time.Sleep(test.untilCancel)
+					if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+						t.Fatal(err)
+					}
+					until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), `does not come to the stored step "hotel"`) })
+					isNew.Store(false)
+					d.want(t, time.Minute, "hotel, undo hotel")
+					wantNoProcess(t, c, pid)
+				})
 			})
-		})
+		}
 	}
 }
 
@@ -115,8 +127,8 @@ func TestRemovedStepBesideOtherOrder(t *testing.T) {
 		c, pid := startOne(t, func(p *process) error {
 			keys := loop.keys()
 			return cajun.All(p, "all", 0, func(p *process) error {
-				if !loop.hasCrashed.Load() {
-					_ = new(diary).book(p, "removed", 0)
+				if new(diary).undo(p, "kept"); !loop.hasCrashed.Load() {
+					_ = new(diary).step(p, "removed", 0)
 				}
 				p.Sleep("rest", day)
 				return nil
@@ -135,5 +147,181 @@ func TestRemovedStepBesideOtherOrder(t *testing.T) {
 			t.Fatal(err)
 		}
 		d.want(t, 40*time.Second, "a, b, undo b, undo a")
+	})
+}
+
+// TestRollbackOfCompensation is cancelled under code that lacks the step "car". It must wait for the newer code if it lacks a compensation, too.
+func TestRollbackOfCompensation(t *testing.T) {
+	t.Parallel()
+	type code = func(d *diary, p *process, isNew bool)
+	car := func(d *diary) part { return func(p *process) error { return d.book(p, "car", 0) } }
+	nothing := func(*process) error { return nil }
+	onlyNew := func(f func(*diary, *process) error) code {
+		return func(d *diary, p *process, isNew bool) {
+			if isNew && p.IsNew("cars") {
+				_ = f(d, p)
+			}
+		}
+	}
+	branches := func(isNew bool, old, added part) []part {
+		if isNew {
+			return []part{old, added}
+		}
+		return []part{old}
+	}
+	pause := func(p *process) error { p.Sleep("pause", day); return nil }
+	for name, test := range map[string]struct {
+		code         code
+		done, undone string
+		stops        bool
+	}{
+		"step": {onlyNew(func(d *diary, p *process) error { return car(d)(p) }), "car, hotel", "undo hotel, undo car", true},
+		"compensation behind its step": {onlyNew(func(d *diary, p *process) error {
+			err := d.step(p, "car", 0)
+			d.undo(p, "undo car")
+			return err
+		}), "car, hotel", "undo hotel, undo car", true},
+		"All": {onlyNew(func(d *diary, p *process) error { return cajun.All(p, "extras", 0, car(d)) }), "car, hotel", "undo hotel, undo car", true},
+		"branch of an ended All": {func(d *diary, p *process, isNew bool) {
+			_ = cajun.All(p, "extras", 0, branches(isNew, nothing, car(d))...)
+		}, "car, hotel", "undo hotel, undo car", true},
+		"inner branch of an ended All": {func(d *diary, p *process, isNew bool) {
+			_ = cajun.All(p, "outer", 0, func(p *process) error { return cajun.All(p, "extras", 0, branches(isNew, nothing, car(d))...) })
+		}, "car, hotel", "undo hotel, undo car", true},
+		"returned branch of a failed All": {func(d *diary, p *process, isNew bool) {
+			_ = cajun.All(p, "extras", 0, branches(isNew, func(p *process) error { p.Sleep("soon", time.Second); return errBusy }, car(d))...)
+		}, "car, hotel", "undo hotel, undo car", true},
+		"compensation at the end of a branch": {func(d *diary, p *process, isNew bool) {
+			_ = cajun.All(p, "extras", 0, branches(isNew, nothing, func(p *process) error { defer d.undo(p, "undo car"); return d.step(p, "car", 0) })...)
+		}, "car, hotel", "undo hotel, undo car", true},
+		"goroutine": {func(d *diary, p *process, isNew bool) {
+			if isNew {
+				var g sync.WaitGroup
+				d.undo(p, "undo car")
+				g.Go(func() { _ = d.step(p, "car", 0) })
+				g.Wait()
+			}
+		}, "car, hotel", "undo hotel, undo car", true},
+		"inner branch of an open All": {func(d *diary, p *process, isNew bool) {
+			_ = cajun.All(p, "extras", 0, branches(isNew, pause, func(p *process) error { return cajun.All(p, "inner", 0, car(d)) })...)
+		}, "car", "undo car", true},
+		"branch of an open First": {func(d *diary, p *process, isNew bool) {
+			_, _ = cajun.First(p, "extras", branches(isNew, pause, func(p *process) error { _ = car(d)(p); p.Sleep("drive", day); return nil })...)
+		}, "car", "undo car", true},
+		"branch that is undone": {func(d *diary, p *process, isNew bool) {
+			soon := func(p *process) error { p.Sleep("soon", time.Second); return nil }
+			_, _ = cajun.First(p, "extras", branches(isNew, soon, func(p *process) error { _ = car(d)(p); return pause(p) })...)
+		}, "car, undo car, hotel", "undo hotel", false},
+		"no compensation": {onlyNew(func(d *diary, p *process) error { return d.step(p, "car", 0) }), "car, hotel", "undo hotel", false},
+		"compensation in both versions": {func(d *diary, p *process, isNew bool) {
+			if d.undo(p, "undo car"); isNew {
+				_ = d.step(p, "car", 0)
+			}
+		}, "car, hotel", "undo hotel, undo car", false},
+	} {
+		for _, place := range []string{"method", "All", "First"} {
+			t.Run(name+" in "+place, func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) {
+					d, isOld := new(diary), new(atomic.Bool)
+					c, pid := startOne(t, func(p *process) error {
+						return surroundings()[place](p, func(p *process) error {
+							_ = d.book(p, "flight", 0)
+							test.code(d, p, !isOld.Load())
+							_ = d.book(p, "hotel", 0)
+							p.Sleep("end", day)
+							return nil
+						})
+					}, cajun.WithProcessReplay(false))
+					d.want(t, 15*time.Second, "flight, "+test.done)
+					c.Kill(0)
+					isOld.Store(true)
+					c.Restart(0)
+					if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+						t.Fatal(err)
+					}
+					if test.stops {
+						until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), "may lack a compensation") })
+						isOld.Store(false)
+					}
+					d.want(t, 50*time.Second, "flight, "+test.done+", "+test.undone+", undo flight")
+					wantNoProcess(t, c, pid)
+				})
+			})
+		}
+	}
+}
+
+// TestCompensationLostInThirdVersion has deployments after which the code has as many compensations as the stored step "car", but not its own.
+// An operator who has allowed a new step has not heard of that.
+func TestCompensationLostInThirdVersion(t *testing.T) {
+	t.Parallel()
+	for name, code := range map[string]func(d *diary, p *process, version int64){
+		"before a failing step": func(d *diary, p *process, version int64) {
+			if version == 1 {
+				_ = d.book(p, "car", 0)
+			}
+			d.undo(p, "undo hotel")
+			_ = p.Step("hotel", func(context.Context, string) error { return cajun.RetryIn(errBusy, 10*time.Second) })
+		},
+		"allowed": func(d *diary, p *process, version int64) {
+			if version < 2 {
+				_ = d.book(p, "car", 0)
+			}
+			if d.undo(p, "undo hotel"); version > 0 {
+				_ = new(diary).step(p, "mail", 0)
+			}
+			p.Sleep("soon", 20*time.Second)
+			p.Sleep("end", day)
+		},
+	} {
+		for _, place := range []string{"method", "All", "First"} {
+			t.Run(name+" in "+place, func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) {
+					d, version := new(diary), new(atomic.Int64)
+					c, pid := startOne(t, func(p *process) error {
+						return surroundings()[place](p, func(p *process) error { code(d, p, version.Load()); return nil })
+					}, cajun.WithProcessReplay(false))
+					deploy := func() { time.Sleep(15 * time.Second); c.Kill(0); version.Add(1); c.Restart(0) }
+					allow := func(reason string, status adminv1.Process_Status) {
+						until(t, reason, func() bool { return strings.Contains(failure(t, c, pid), reason) })
+						if err := change(t, c, status, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
+							t.Fatal(err)
+						}
+					}
+					if deploy(); name == "allowed" {
+						allow("unknown step", adminv1.Process_STATUS_FAILING)
+					}
+					deploy()
+					if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+						t.Fatal(err)
+					}
+					allow(`"car", and may lack`, adminv1.Process_STATUS_CANCELLING)
+					d.want(t, 20*time.Second, "car, undo hotel")
+					wantNoProcess(t, c, pid)
+				})
+			})
+		}
+	}
+}
+
+// TestRemovedBranchOfOpenFirst checks that First does not choose while the code lacks a branch whose compensation would then have to run.
+func TestRemovedBranchOfOpenFirst(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d, removed := new(diary), new(atomic.Int64)
+		branches := []part{
+			func(p *process) error { p.Sleep("limit", 10*time.Second); return nil },
+			func(p *process) error { _ = d.book(p, "car", 0); p.Sleep("drive", day); return nil },
+		}
+		c, pid := startOne(t, func(p *process) error {
+			_, err := cajun.First(p, "first", branches[:2-removed.Load()]...)
+			return err
+		})
+		d.want(t, time.Second, "car")
+		c.Kill(0)
+		removed.Store(1)
+		c.Restart(0)
+		until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), "may lack a compensation") })
+		removed.Store(0)
+		d.want(t, 30*time.Second, "car, undo car")
 	})
 }

@@ -1,0 +1,168 @@
+package process
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file finds the stored steps that a branch has not reached, and tells whether a compensation is lost with them, as after a rollback.
+//
+// Each step stores how many compensations its branch had. The code has lost one if it adds fewer between two stored steps than it did then.
+
+// missedStep is a stored step that a branch has not reached. lacksCompensation is true if the run may lack one that came with it.
+type missedStep struct {
+	name              string
+	lacksCompensation bool
+}
+
+// missedSteps returns the stored steps that the branch has not reached, and that may have compensations. r.mu is held.
+func (b *Branch) missedSteps() (missed []missedStep) {
+	r := b.run
+	steps, strand := b.storedSteps()
+	mayCompensate := len(b.compensations) > 0 || slices.ContainsFunc(steps, func(s namedStep) bool { return s.GetCompensations() > 0 })
+	for from, to := 0, 0; from < len(steps); from = to + 1 {
+		for to = from; to < len(steps) && !r.hasUsed(steps[to].name); to++ {
+		}
+		lacks := b.addsFewer(steps, from, to)
+		if lacks && from > 0 { // it may have followed the last step of an inner branch
+			missed = append(missed, r.missedIn(steps[from-1], 0, r.mayNeedUndo)...)
+		}
+		for i := from; i < to; i++ {
+			isOwn := steps[i].GetStrand() == strand
+			// A new first step gives a branch of First another strand.
+			lacks := lacks || (isOwn || b.isOfFirst() && !r.hasForeign) && b.mayLack(steps[:from], steps[i], steps[to-1:])
+			if r.mayNeedUndo(steps[i]) && (lacks || isOwn && mayCompensate) {
+				missed = append(missed, missedStep{steps[i].name, lacks})
+			}
+		}
+	}
+	return slices.DeleteFunc(append(missed, b.missedInside...), func(m missedStep) bool { return r.hasUsed(m.name) })
+}
+
+func (b *Branch) isOfFirst() bool { return b.first != "" && !b.isOfAll }
+
+// mayNeedUndo reports whether a stored step may have had effects, and no operator has taken them over. r.mu is held.
+func (r *Run) mayNeedUndo(s namedStep) bool {
+	return (hasEffects(s.GetKind()) || hasBranches(s.GetKind())) && s.GetBeganNanos() > r.row.GetWaivedNanos()
+}
+
+// storedSteps returns the stored steps of the branch's own goroutine with its strand, and among them those of its other goroutines that the run
+// has not reached. They are ordered by their begins. r.mu is held.
+func (b *Branch) storedSteps() (steps []namedStep, strand int64) {
+	r, id := b.run, b.ownLane()
+	if b.isOfFirst() && b.cutAt != "" && r.lanes.trails[id] == nil { // no stored step has told the strand
+		id.strand = r.lanes.ordered[id.anyStrand()].GetStrand()
+	}
+	for _, s := range r.lanes.ofBranches[id.anyStrand()] {
+		if s.GetStrand() == id.strand || !r.hasUsed(s.name) {
+			steps = append(steps, s)
+		}
+	}
+	slices.SortFunc(steps, func(x, y namedStep) int { return cmp.Compare(x.GetBeganNanos(), y.GetBeganNanos()) })
+	return steps, id.strand
+}
+
+// addsFewer reports whether the run has added fewer compensations around steps[from:to] than these have stored. It has reached the steps before
+// and behind them, if there are any. r.mu is held.
+func (b *Branch) addsFewer(steps []namedStep, from, to int) bool {
+	r, then, now := b.run, 0, len(b.compensations)
+	if to < len(steps) {
+		then, now = int(steps[to].GetCompensations()), r.used[steps[to].name].compensations
+	}
+	for _, s := range steps[from:to] {
+		then = max(then, r.compensationsAfter(s))
+	}
+	if from > 0 {
+		then, now = then-int(steps[from-1].GetCompensations()), now-r.used[steps[from-1].name].compensations
+	}
+	return now < then
+}
+
+// mayLack reports whether a compensation came with a missed step, and the numbers cannot tell that the code still has it, because they may count
+// that of a new step. That is so behind the latest steps, and around a failing one. rest begins with the last of the missed steps. r.mu is held.
+func (b *Branch) mayLack(before []namedStep, s namedStep, rest []namedStep) bool {
+	r, earlier := b.run, 0
+	isUnclear := len(rest) == 1 && b.hasFailed() || len(rest) > 1 && rest[0].GetEndedNanos() == 0
+	for _, other := range slices.Backward(before) {
+		if isRepairable(other.Step) || isAttempted(other.GetKind()) && other.GetEndedNanos() > s.GetBeganNanos() { // s was added before it
+			isUnclear = true
+		} else if r.hasUsed(other.name) {
+			earlier = r.compensationsAfter(other)
+			break
+		}
+	}
+	return isUnclear && r.compensationsAfter(s) > earlier
+}
+
+// compensationsAfter returns how many compensations the branch of a stored step had at least at its end. r.mu is held.
+func (r *Run) compensationsAfter(s namedStep) int {
+	n := int(s.GetCompensations())
+	for _, steps := range r.owingBranches(s, 0) {
+		most := 0
+		for _, inner := range steps {
+			most = max(most, r.compensationsAfter(inner))
+		}
+		n += most
+	}
+	return n
+}
+
+// owingBranches returns the stored steps of the branches of a First or All, from this number on, apart from those whose compensations
+// have run. r.mu is held.
+func (r *Run) owingBranches(group namedStep, from int) (branches [][]namedStep) {
+	for outer, depth := group.GetFirst(), 0; outer != "" && depth < maxNesting; outer, depth = r.steps[outer].GetFirst(), depth+1 {
+		if outer == group.name { // a Resend has removed its row, and new code has put it into its former branch
+			return nil
+		}
+	}
+	for i := from; i < r.lanes.counts[group.name]; i++ {
+		id := branchID{group.name, uint32(i)}
+		result, isDecided := resultBranch(group.Step)
+		isUndone := i != result
+		if group.GetKind() == statev1.Step_KIND_ALL {
+			isUndone = i == result
+		}
+		isUndone = isUndone || len(r.lanes.ofBranches[laneID{shield: id.shieldName()}]) > 0
+		if !isDecided || group.GetIsCompensating() || !isUndone {
+			branches = append(branches, r.lanes.ofBranches[laneID{branchID: id}])
+		}
+	}
+	return branches
+}
+
+// missedIn returns the steps in the owingBranches, also in inner ones, that the run has not reached, and that may lack a compensation. r.mu is held.
+func (r *Run) missedIn(group namedStep, from int, lacks func(namedStep) bool) (missed []missedStep) {
+	for _, s := range slices.Concat(r.owingBranches(group, from)...) {
+		if !r.hasUsed(s.name) && lacks(s) {
+			missed = append(missed, missedStep{s.name, true})
+		}
+		missed = append(missed, r.missedIn(s, 0, lacks)...)
+	}
+	return missed
+}
+
+// checkBranches is called before a First or All starts so many branches, and reports whether the run goes on. If further stored ones have
+// compensations, the process stops: at once if this step may have to run them, and otherwise when the branch around needs them.
+func (s *step) checkBranches(n int) bool {
+	r := s.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	removed := r.missedIn(namedStep{s.row, s.name}, n, func(s namedStep) bool {
+		return s.GetCompensations() > 0 && s.GetBeganNanos() > r.row.GetWaivedNanos()
+	})
+	if len(removed) == 0 || r.search != nil || s.isPast || s.row.GetEndedNanos() != 0 && !s.row.GetIsCompensating() {
+		s.missedInside = append(s.missedInside, removed...)
+		return true
+	}
+	r.finishLocked(errLacking(removed[0].name))
+	return false
+}
+
+// errLacking returns the reason of a process that stops, because its code lacks a stored step, and perhaps its compensation.
+func errLacking(step string) error {
+	return fmt.Errorf("%s, because its code does not come to the stored step %q, and may lack a compensation that came with it. Deploy the code "+
+		"that has stored this step, or keep the step in the else of Process.IsNew. %s", stoppedUndo, step, undoYourself)
+}
