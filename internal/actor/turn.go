@@ -3,6 +3,7 @@ package actor
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"runtime/debug"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/task/process"
 )
 
 // runStages is the life of a turn. Each stage may end it.
@@ -320,6 +322,10 @@ func (c *call) handlerFailure(err error) *rpc.Failure {
 		// A timeout is not a reply. It must not be stored, because a repeat of the call can come from a
 		// caller with more time.
 		return c.interruptedTurn(cause)
+	}
+	if c.durableOneWay() && errors.Is(err, rpc.ErrMemoryFull) && !process.IsFinal(err) {
+		// The limit keeps this attempt from counting, also at the sender. No caller can take it for that of its own call.
+		return rpc.HandlerError(err).Exceeds(cajunv1.Limit_LIMIT_MEMORY)
 	}
 	return rpc.HandlerError(err)
 }

@@ -281,3 +281,27 @@ func TestWrongLimits(t *testing.T) {
 		}
 	}
 }
+
+// TestRefusedCallIsNoAttempt has a timer and a message whose handlers run, and return that the actor which they call has got no room.
+func TestRefusedCallIsNoAttempt(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.schedule(w.other, "held1", "call timer", 20*time.Second)
+		if _, err := w.stored.watch.Open(t.Context(), w.pid(w.stored, "held"), new(text)); err != nil {
+			t.Fatal(err)
+		}
+		leave, _ := w.fill()
+		w.allocate(12 * mib) // more than the reserve for the calls of handlers
+		w.Collect(false)
+		during(2 * time.Second)
+		w.add(w.other, "held2", "send held call message", 1)
+		during(30 * time.Second)
+		leave()
+		w.allocate(-12 * mib)
+		during(time.Minute)
+		w.add(w.stored, "timer", "", 2)
+		w.add(w.stored, "message", "", 2)
+		if got := w.metric("cajun_dead_letters_total"); got != 0 {
+			t.Errorf("there are %v dead letters", got)
+		}
+	})
+}
