@@ -324,7 +324,7 @@ func (c *call) handlerFailure(err error) *rpc.Failure {
 		return c.interruptedTurn(cause)
 	}
 	if c.durableOneWay() && errors.Is(err, rpc.ErrMemoryFull) && !process.IsFinal(err) {
-		// The limit keeps this attempt from counting, also at the sender. No caller can take it for that of its own call.
+		// The limit keeps this attempt from counting, also at the sender. Stored work has no caller whom the limit could mislead.
 		return rpc.HandlerError(err).Exceeds(cajunv1.Limit_LIMIT_MEMORY)
 	}
 	return rpc.HandlerError(err)

@@ -116,7 +116,7 @@ func (b *Branch) isAwaited() (_ bool, further <-chan struct{}) {
 	if cancelled.outer != nil {
 		further = cancelled.outer.over.Done()
 	}
-	return cancelled.first == "" || cancelled.isOfAll, further
+	return !cancelled.isOfFirst(), further
 }
 
 // mayBeCompensated reports whether a compensation may follow the steps of this branch, if it is cancelled with one around it. r.mu is held.

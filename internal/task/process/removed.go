@@ -49,8 +49,8 @@ func (r *Run) mayNeedUndo(s namedStep) bool {
 	return (hasEffects(s.GetKind()) || hasBranches(s.GetKind())) && s.GetBeganNanos() > r.row.GetWaivedNanos()
 }
 
-// storedSteps returns the stored steps of the branch's own goroutine with its strand, and among them those of its other goroutines that the run
-// has not reached. They are ordered by their begins. r.mu is held.
+// storedSteps returns the stored steps of the branch's own goroutine, and its strand. The list also has the unreached steps of the branch's
+// other goroutines, and is ordered by the begins. r.mu is held.
 func (b *Branch) storedSteps() (steps []namedStep, strand int64) {
 	r, id := b.run, b.ownLane()
 	if b.isOfFirst() && b.cutAt != "" && r.lanes.trails[id] == nil { // no stored step has told the strand
@@ -81,20 +81,20 @@ func (b *Branch) addsFewer(steps []namedStep, from, to int) bool {
 	return now < then
 }
 
-// mayLack reports whether a compensation came with a missed step, and the numbers cannot tell that the code still has it, because they may count
-// that of a new step. That is so behind the latest steps, and around a failing one. rest begins with the last of the missed steps. r.mu is held.
+// mayLack reports whether a missed step had a compensation that counting cannot confirm. Behind the latest steps and around a failing one, the
+// count may include the compensation of a new step. rest begins with the last of the missed steps. r.mu is held.
 func (b *Branch) mayLack(before []namedStep, s namedStep, rest []namedStep) bool {
-	r, earlier := b.run, 0
+	r, earlier := b.run, namedStep{}
 	isUnclear := len(rest) == 1 && b.hasFailed() || len(rest) > 1 && rest[0].GetEndedNanos() == 0
 	for _, other := range slices.Backward(before) {
 		if isRepairable(other.Step) || isAttempted(other.GetKind()) && other.GetEndedNanos() > s.GetBeganNanos() { // s was added before it
 			isUnclear = true
 		} else if r.hasUsed(other.name) {
-			earlier = r.compensationsAfter(other)
+			earlier = other
 			break
 		}
 	}
-	return isUnclear && r.compensationsAfter(s) > earlier
+	return isUnclear && r.compensationsAfter(s) > r.compensationsAfter(earlier)
 }
 
 // compensationsAfter returns how many compensations the branch of a stored step had at least at its end. r.mu is held.
@@ -113,14 +113,18 @@ func (r *Run) compensationsAfter(s namedStep) int {
 // owingBranches returns the stored steps of the branches of a First or All, from this number on, apart from those whose compensations
 // have run. r.mu is held.
 func (r *Run) owingBranches(group namedStep, from int) (branches [][]namedStep) {
+	count := r.lanes.counts[group.name]
+	if count <= from {
+		return nil
+	}
 	for outer, depth := group.GetFirst(), 0; outer != "" && depth < maxNesting; outer, depth = r.steps[outer].GetFirst(), depth+1 {
 		if outer == group.name { // a Resend has removed its row, and new code has put it into its former branch
 			return nil
 		}
 	}
-	for i := from; i < r.lanes.counts[group.name]; i++ {
+	result, isDecided := resultBranch(group.Step)
+	for i := from; i < count; i++ {
 		id := branchID{group.name, uint32(i)}
-		result, isDecided := resultBranch(group.Step)
 		isUndone := i != result
 		if group.GetKind() == statev1.Step_KIND_ALL {
 			isUndone = i == result
