@@ -166,7 +166,9 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if c.unfinished != nil {
 		return c.unfinished.failed(c, fail)
 	}
-	if fail.IsTransient() || fail.Outcome == guarantee.MaybeExecuted {
+	// Only this task needs the actor that has got no room. Its pause is stored, so that the other tasks go on.
+	needsMemory := fail.IsAnswer() && fail.IsMemoryFull()
+	if fail.IsTransient() && !needsMemory || fail.Outcome == guarantee.MaybeExecuted {
 		c.noteUndone()
 		return false
 	}
@@ -174,6 +176,9 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 		return false
 	}
 	failed := attempt.FailureOf(fail, 0)
+	if needsMemory {
+		failed.WaitForMemory()
+	}
 	failed.IsFinal = c.origin == originElement && process.IsFinal(fail.Cause)
 	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, failed)...)
 	return true

@@ -59,7 +59,7 @@ type Failure struct {
 	// Pause is the pause before the next attempt that the handler has named, or 0. PausesQueue extends it to the whole queue.
 	Pause       time.Duration
 	PausesQueue bool
-	// Waits is true if the message has not failed, but has to wait: its queue is full, or pauses as a whole. It is tried again after Pause.
+	// Waits is true if the message has not failed, but has to wait: its queue or a memory is full, or the queue pauses. It is tried again after Pause.
 	Waits bool
 	// IsFinal gives the message up.
 	IsFinal bool
@@ -68,6 +68,9 @@ type Failure struct {
 	Blocks  bool
 	Resumed int64
 }
+
+// WaitForMemory keeps an attempt from counting whose code has called an actor that got no room in memory.
+func (f *Failure) WaitForMemory() { f.Waits, f.Pause = true, cmp.Or(f.Pause, 5*time.Second) }
 
 // RetryPolicy returns the retry policy that is stored with a message.
 func RetryPolicy(m *statev1.Message) guarantee.RetryPolicy {

@@ -184,9 +184,6 @@ func (r *Run) allSteps() map[string]*statev1.Step {
 	return all
 }
 
-// roomPause is how long a process waits after a call whose actor got no room in memory.
-const roomPause = 5 * time.Second
-
 // failureChanges returns the changes after a failed run. The process runs again later, or becomes a dead letter, which is returned
 // too. The steps of a dead letter stay, so that it can continue.
 func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (changes []journal.Change, dead *statev1.StoredTask) {
@@ -204,13 +201,11 @@ func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (cha
 func (r *Run) addFailure(a Actor, row *statev1.StoredTask, cause error) (*statev1.RetryState, []journal.Change) {
 	fail := &attempt.Failure{Reason: cause.Error(), Timeout: time.Second}
 	fail.Pause, fail.PausesQueue = rpc.HandlerError(cause).NamedPause()
-	next, changes := a.AddFailure(row, fail)
-	if !errors.Is(cause, rpc.ErrMemoryFull) || IsFinal(cause) {
-		return next.GetRetry(), changes
+	if errors.Is(cause, rpc.ErrMemoryFull) && !IsFinal(cause) {
+		fail.WaitForMemory()
 	}
-	t := attempt.Unmarked(row.GetRetry()) // the attempt does not count, because the process is not the reason
-	t.Reason, t.RetryNanos = next.GetRetry().GetReason(), r.process.Clock.Now()+int64(roomPause)
-	return t, changes
+	next, changes := a.AddFailure(row, fail)
+	return next.GetRetry(), changes
 }
 
 // retryChanges returns the changes that store the row of a process after a failure. It modifies the row, and returns it as dead if the

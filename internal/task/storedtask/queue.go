@@ -27,7 +27,7 @@ func (r Rules) AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next 
 	method := row.GetMessage().GetMethod()
 	if q := r.Journal.Queue(method); q != nil {
 		fail.Blocks, fail.Resumed = q.GetRules().GetStrictOrder(), q.GetResumedNanos()
-		fail.Waits = fail.PausesQueue && !fail.IsFinal // the element is not the reason
+		fail.Waits = fail.Waits || fail.PausesQueue && !fail.IsFinal // the element is not the reason
 		if until := r.now() + int64(fail.Pause); fail.PausesQueue && until > q.GetHeldNanos() {
 			held := q.Edit()
 			held.HeldNanos = until

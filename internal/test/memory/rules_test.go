@@ -295,6 +295,11 @@ func TestRefusedCallIsNoAttempt(t *testing.T) {
 		during(2 * time.Second)
 		w.add(w.other, "held2", "send held call message", 1)
 		during(30 * time.Second)
+		if err := w.other.process.Send(t.Context(), w.pid(w.other, "held1"), wrapperspb.String("call held")); err != nil {
+			t.Fatal(err)
+		}
+		during(20 * time.Second)
+		w.add(w.other, "held1", "", 2) // the timer has not held up the process
 		leave()
 		w.allocate(-12 * mib)
 		during(time.Minute)
@@ -303,5 +308,18 @@ func TestRefusedCallIsNoAttempt(t *testing.T) {
 		if got := w.metric("cajun_dead_letters_total"); got != 0 {
 			t.Errorf("there are %v dead letters", got)
 		}
+	})
+}
+
+// TestRefusedActivationIsNoAttempt has a message whose receiver needs another actor to be created, which gets no room for a while.
+func TestRefusedActivationIsNoAttempt(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.add(w.other, "sender", "", 1)
+		w.change(func() { w.spawnError = fmt.Errorf("the settings: %w", cajun.ErrMemoryFull) })
+		w.add(w.other, "sender", "send receiver", 2)
+		during(30 * time.Second)
+		w.change(func() { w.spawnError = nil })
+		during(time.Minute)
+		w.add(w.stored, "receiver", "", 2)
 	})
 }

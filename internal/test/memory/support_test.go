@@ -99,8 +99,9 @@ type world struct {
 	// size is the size of new cells, and leaving how long their OnPassivate takes.
 	size    int64
 	leaving time.Duration
-	// left lists the keys of the cells that have left memory. The heap's lock guards it.
-	left []string
+	// left lists the keys of the cells that have left memory, and spawnError keeps new ones from being created. The heap's lock guards both.
+	left       []string
+	spawnError error
 }
 
 // inWorld runs a test in fake time, with a heap under GOMEMLIMIT.
@@ -117,7 +118,10 @@ func inWorld(t *testing.T, test func(*testing.T, *world), opts ...cajun.Option) 
 
 // hosts returns the options of a node of the world.
 func (w *world) hosts() cajun.Option {
-	spawn := func(self *cajun.Self, sum *number) (*cell, error) {
+	spawn := func(self *cajun.Self, sum *number) (_ *cell, err error) {
+		if w.change(func() { err = w.spawnError }); err != nil {
+			return nil, err
+		}
 		w.allocate(w.size)
 		return &cell{w, self, sum, w.size}, nil
 	}
