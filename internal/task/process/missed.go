@@ -77,7 +77,7 @@ func (b *Branch) checkCompensations() {
 		r.finishLocked(fmt.Errorf(`%s, because its code has another order in each run, and has not come to the stored step %q. `+
 			`Sort maps before loops. %s`, stoppedUndo, missed[0].name, undoYourself))
 	case lacking >= 0:
-		r.finishLocked(errLacking(missed[lacking].name))
+		r.finishLocked(r.errLacking(missed[lacking].name))
 	}
 }
 

@@ -86,8 +86,8 @@ func (s *Processes) Retry(number uint64, row *statev1.StoredTask, j *journal.Act
 	return []journal.Change{journal.PutProcess(number, Hurried(number, row, j, now))}, nil
 }
 
-// Allow returns the changes that let a process or its dead letter run the unknown steps before which it has stopped. It waives
-// missing compensations only if the reason has told the operator about them.
+// Allow returns the changes that let a process or its dead letter run the unknown steps before which it has stopped. If it has
+// stopped before its compensations, they waive the missing ones instead: the operator allows only what the reason has told.
 func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Actor) ([]journal.Change, *rpc.Failure) {
 	if !HasStopped(row) {
 		return nil, rpc.FailedPrecondition("the process %d has not stopped before an unknown step, so there is nothing to allow", number)
@@ -95,7 +95,7 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 	s.End(row.GetMessage().GetKey(), errAllowed, number) // a run that has begun meanwhile would stop again
 	next := restartedRow(row, latestPlace(number, j), latestFailure(number, j))
 	if strings.HasPrefix(row.GetRetry().GetReason(), stoppedUndo) {
-		next.WaivedNanos = next.AllowedNanos
+		next.WaivedAfterNanos, next.WaivedNanos, next.AllowedNanos = 0, next.AllowedNanos, row.GetAllowedNanos()
 	}
 	changes := []journal.Change{journal.PutProcess(number, next)}
 	if j.Dead(number) != nil {
@@ -110,7 +110,11 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 	restarted := latestFailure(number, j)
 	if failed := dead.GetFailedStep(); failed != "" {
 		next := restartedRow(dead, latestPlace(number, j), restarted)
-		next.WaivedNanos = next.AllowedNanos // the steps that have followed the error do not come again
+		// The steps that have followed the error do not come again.
+		if began := j.Step(number, failed).GetBeganNanos(); next.WaivedNanos == 0 || began < next.WaivedAfterNanos {
+			next.WaivedAfterNanos = began
+		}
+		next.WaivedNanos = next.AllowedNanos
 		changes := []journal.Change{journal.PutProcess(number, next), journal.RemoveStep(number, failed)}
 		for s := j.Step(number, failed); s.GetFirst() != "" && len(changes) < maxForgotten; s = j.Step(number, s.GetFirst()) {
 			if j.Step(number, s.GetFirst()).GetKind() == statev1.Step_KIND_ALL { // the branches that it has cancelled go on
@@ -126,7 +130,8 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 // places up to allowed.
 func restartedRow(row *statev1.StoredTask, allowed, restarted int64) *statev1.StoredTask {
 	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(),
-		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, WaivedNanos: row.GetWaivedNanos(), RestartedNanos: restarted, Awaiter: row.GetAwaiter()}
+		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted, Awaiter: row.GetAwaiter(),
+		WaivedAfterNanos: row.GetWaivedAfterNanos(), WaivedNanos: row.GetWaivedNanos()}
 }
 
 // latestPlace returns the place of the latest stored step of a process.

@@ -10,7 +10,7 @@ import (
 
 // This file finds the stored steps that a branch has not reached, and tells whether a compensation is lost with them, as after a rollback.
 //
-// Each step stores how many compensations its branch had. The code has lost one if it adds fewer between two stored steps than it did then.
+// Each step stores how many compensations its branch had. The code has lost one if it adds fewer until a stored step, or between two, than it did then.
 
 // missedStep is a stored step that a branch has not reached. lacksCompensation is true if the run may lack one that came with it.
 type missedStep struct {
@@ -23,10 +23,11 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 	r := b.run
 	steps, strand := b.storedSteps()
 	mayCompensate := len(b.compensations) > 0 || slices.ContainsFunc(steps, func(s namedStep) bool { return s.GetCompensations() > 0 })
+	hasFewer := b.hasFewer(steps) // other steps can stand between a step and its compensation
 	for from, to := 0, 0; from < len(steps); from = to + 1 {
 		for to = from; to < len(steps) && !r.hasUsed(steps[to].name); to++ {
 		}
-		lacks := b.addsFewer(steps, from, to)
+		lacks := hasFewer || b.addsFewer(steps, from, to)
 		if lacks && from > 0 { // it may have followed the last step of an inner branch
 			missed = append(missed, r.missedIn(steps[from-1], 0, r.mayNeedUndo)...)
 		}
@@ -46,7 +47,12 @@ func (b *Branch) isOfFirst() bool { return b.first != "" && !b.isOfAll }
 
 // mayNeedUndo reports whether a stored step may have had effects, and no operator has taken them over. r.mu is held.
 func (r *Run) mayNeedUndo(s namedStep) bool {
-	return (hasEffects(s.GetKind()) || hasBranches(s.GetKind())) && s.GetBeganNanos() > r.row.GetWaivedNanos()
+	return (hasEffects(s.GetKind()) || hasBranches(s.GetKind())) && !r.isWaived(s)
+}
+
+// isWaived reports whether an operator has let the process go on without the compensation of a stored step.
+func (r *Run) isWaived(s namedStep) bool {
+	return r.row.GetWaivedAfterNanos() < s.GetBeganNanos() && s.GetBeganNanos() <= r.row.GetWaivedNanos()
 }
 
 // storedSteps returns the stored steps of the branch's own goroutine, and its strand. The list also has the unreached steps of the branch's
@@ -65,12 +71,27 @@ func (b *Branch) storedSteps() (steps []namedStep, strand int64) {
 	return steps, id.strand
 }
 
+// hasFewer reports whether the run has reached one of the steps with fewer compensations than it has stored. r.mu is held.
+func (b *Branch) hasFewer(steps []namedStep) bool {
+	if b.isUnordered { // goroutines give other counts in each run
+		return false
+	}
+	r, most := b.run, 0
+	return slices.ContainsFunc(steps, func(s namedStep) bool {
+		most = max(most, r.used[s.name].compensations) // a loop over a map may have reached the earlier steps later
+		return r.hasUsed(s.name) && !r.isWaived(s) && most < int(s.GetCompensations())
+	})
+}
+
 // addsFewer reports whether the run has added fewer compensations around steps[from:to] than these have stored. It has reached the steps before
 // and behind them, if there are any. r.mu is held.
 func (b *Branch) addsFewer(steps []namedStep, from, to int) bool {
 	r, then, now := b.run, 0, len(b.compensations)
 	if to < len(steps) {
 		then, now = int(steps[to].GetCompensations()), r.used[steps[to].name].compensations
+		if to > from && isRepairable(steps[to-1].Step) && steps[to-1].GetStrand() == steps[to].GetStrand() {
+			then = 0 // other code has stored the step behind a failing one
+		}
 	}
 	for _, s := range steps[from:to] {
 		then = max(then, r.compensationsAfter(s))
@@ -155,18 +176,22 @@ func (s *step) checkBranches(n int) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	removed := r.missedIn(namedStep{s.row, s.name}, n, func(s namedStep) bool {
-		return s.GetCompensations() > 0 && s.GetBeganNanos() > r.row.GetWaivedNanos()
+		return s.GetCompensations() > 0 && !r.isWaived(s)
 	})
 	if len(removed) == 0 || r.search != nil || s.isPast || s.row.GetEndedNanos() != 0 && !s.row.GetIsCompensating() {
 		s.missedInside = append(s.missedInside, removed...)
 		return true
 	}
-	r.finishLocked(errLacking(removed[0].name))
+	r.finishLocked(r.errLacking(removed[0].name))
 	return false
 }
 
-// errLacking returns the reason of a process that stops, because its code lacks a stored step, and perhaps its compensation.
-func errLacking(step string) error {
-	return fmt.Errorf("%s, because its code does not come to the stored step %q, and may lack a compensation that came with it. Deploy the code "+
-		"that has stored this step, or keep the step in the else of Process.IsNew. %s", stoppedUndo, step, undoYourself)
+// errLacking returns the reason of a process that stops, because its code lacks a stored step, and perhaps its compensation. r.mu is held.
+func (r *Run) errLacking(step string) error {
+	advice := "Deploy the code that has stored this step, or keep the step in the else of Process.IsNew"
+	if isRepairable(r.steps[step]) { // that code would end here, before the steps that were stored since
+		advice += ". If the process has gone on without this failing step, deploy code that only adds its compensation there, and allow the process"
+	}
+	return fmt.Errorf("%s, because its code does not come to the stored step %q, and may lack a compensation that came with it. %s. %s",
+		stoppedUndo, step, advice, undoYourself)
 }

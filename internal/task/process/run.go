@@ -156,7 +156,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	r := &Run{process: p, method: p.Method(row.GetMessage().GetMethod()), row: row, steps: steps, stored: len(steps),
 		unsaved: make(map[string]*statev1.Step), replay: replay{used: make(map[string]use)}, active: make(map[*step]bool),
 		nudged: make(chan struct{}, 1), changed: make(chan struct{}), closed: make(chan struct{}), since: time.Now(),
-		latest: max(row.GetAllowedNanos(), row.GetRetriedNanos(), row.GetRestartedNanos())}
+		latest: max(row.GetAllowedNanos(), row.GetWaivedNanos(), row.GetRetriedNanos(), row.GetRestartedNanos())}
 	for name, s := range steps {
 		r.lanes.add(name, s)
 		r.noteStored(s)

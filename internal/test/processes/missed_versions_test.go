@@ -181,6 +181,14 @@ func TestRollbackOfCompensation(t *testing.T) {
 			d.undo(p, "undo car")
 			return err
 		}), "car, hotel", "undo hotel, undo car", true},
+		"wait between a compensation and its step": {func(d *diary, p *process, isNew bool) {
+			if isNew {
+				d.undo(p, "undo car")
+			}
+			if p.Sleep("soon", time.Second); isNew {
+				_ = d.step(p, "car", 0)
+			}
+		}, "car, hotel", "undo hotel, undo car", true},
 		"All": {onlyNew(func(d *diary, p *process) error { return cajun.All(p, "extras", 0, car(d)) }), "car, hotel", "undo hotel, undo car", true},
 		"branch of an ended All": {func(d *diary, p *process, isNew bool) {
 			_ = cajun.All(p, "extras", 0, branches(isNew, nothing, car(d))...)
@@ -324,4 +332,98 @@ func TestRemovedBranchOfOpenFirst(t *testing.T) {
 		removed.Store(0)
 		d.want(t, 30*time.Second, "car, undo car")
 	})
+}
+
+// TestResendKeepsEarlierCompensations resends a failed compensation under code that lacks another one.
+func TestResendKeepsEarlierCompensations(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d, version := new(diary), new(atomic.Int64)
+		c, pid := startOne(t, func(p *process) error {
+			if version.Load() != 1 {
+				_ = d.book(p, "car", 0)
+			}
+			p.Compensate(func(p *process) error {
+				return p.Step("undo hotel", func(context.Context, string) error {
+					if version.Load() == 0 {
+						return cajun.Final(errBusy)
+					}
+					return nil
+				})
+			})
+			_ = d.step(p, "hotel", 0)
+			return errBusy
+		}, cajun.WithProcessReplay(false))
+		d.want(t, 15*time.Second, "car, hotel")
+		version.Add(1)
+		resendAll(t, c)
+		until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), `"car", and may lack`) })
+		version.Add(1)
+		d.want(t, 30*time.Second, "car, hotel, undo car")
+	})
+}
+
+// TestAllowedCompensationIsNoAllowedRename removes a branch and renames a step in one deployment. The operator has to hear of both.
+func TestAllowedCompensationIsNoAllowedRename(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d, version := new(diary), new(atomic.Int64)
+		branches := []part{func(p *process) error {
+			_ = d.step(p, []string{"charge", "pay"}[version.Load()], 0)
+			p.Sleep("soon", 10*time.Second)
+			return nil
+		}, func(p *process) error { return d.book(p, "car", time.Second) }}
+		c, pid := startOne(t, func(p *process) error { return cajun.All(p, "all", 0, branches[:2-version.Load()]...) })
+		time.Sleep(5 * time.Second)
+		c.Kill(0)
+		version.Add(1)
+		c.Restart(0)
+		until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), "may lack a compensation") })
+		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
+			t.Fatal(err)
+		}
+		until(t, "the second stop", func() bool { return strings.Contains(failure(t, c, pid), `"pay"`) })
+	})
+}
+
+// TestReplacedFailingStep goes on without the failing step "mail", and is cancelled later. It may stop only if that step had a compensation,
+// and the advice of the stop must lead to all compensations.
+func TestReplacedFailingStep(t *testing.T) {
+	t.Parallel()
+	for _, hadOne := range []bool{false, true} {
+		t.Run(strconv.FormatBool(hadOne), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d, version, want := new(diary), new(atomic.Int64), "flight, hotel, undo hotel, undo flight"
+				c, pid := startOne(t, func(p *process) error {
+					if version.Load() > 0 {
+						d.undo(p, "undo flight")
+					}
+					if _ = d.step(p, "flight", 0); hadOne && version.Load() != 1 {
+						d.undo(p, "undo mail")
+					}
+					if version.Load() == 0 {
+						_ = p.Step("mail", func(context.Context, string) error { return cajun.RetryIn(errBusy, 10*time.Second) })
+					}
+					_ = d.book(p, "hotel", 0)
+					p.Sleep("end", day)
+					return nil
+				}, cajun.WithProcessReplay(false))
+				d.want(t, time.Second, "flight")
+				c.Kill(0)
+				version.Add(1)
+				c.Restart(0)
+				d.want(t, 20*time.Second, "flight, hotel")
+				if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+					t.Fatal(err)
+				}
+				if hadOne {
+					until(t, "the advice", func() bool { return strings.Contains(failure(t, c, pid), "adds its compensation") })
+					version.Add(1)
+					if err := change(t, c, adminv1.Process_STATUS_CANCELLING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
+						t.Fatal(err)
+					}
+					want = "flight, hotel, undo hotel, undo mail, undo flight"
+				}
+				d.want(t, 30*time.Second, want)
+			})
+		})
+	}
 }

@@ -7,7 +7,7 @@ import { queueStatus } from "./queues.js"
 
 const changes = {
   RETRY: ["Retry now", "It continues at the step that has failed."],
-  ALLOW_STEPS: ["Allow new steps", "It runs all new steps at places that it has passed, so they run late."],
+  ALLOW_STEPS: ["Allow new steps", "It runs all new steps at places that it has passed, so they run late. If it has stopped before its compensations, it goes on without those that its code lacks."],
   SKIP_WAIT: ["Skip wait", "Its next wait ends as if the time were over."],
   COMPENSATE: ["Cancel and compensate", "It begins no further attempt, and ends when its compensations have run."],
   CANCEL: ["Cancel", "Its code does not run any more, also not to undo earlier steps. A running step may have had its effect."],
