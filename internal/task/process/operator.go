@@ -3,6 +3,7 @@ package process
 import (
 	"errors"
 	"maps"
+	"slices"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -23,6 +24,9 @@ var errAllowed = errors.New("an operator has allowed new steps, and the process 
 
 // maxForgotten is how many old records the end of a process removes at most.
 const maxForgotten = 32
+
+// maxSpans bounds StoredTask.after_errors. Without the older ones, a process may stop before its compensations.
+const maxSpans = 32
 
 // Cancel returns the changes that end a process or its dead letter. The caller calls stored after their commit. It ends the
 // running step.
@@ -95,7 +99,7 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 	s.End(row.GetMessage().GetKey(), errAllowed, number) // a run that has begun meanwhile would stop again
 	next := restartedRow(row, latestPlace(number, j), latestFailure(number, j))
 	if strings.HasPrefix(row.GetRetry().GetReason(), stoppedUndo) {
-		next.WaivedAfterNanos, next.WaivedNanos, next.AllowedNanos = 0, next.AllowedNanos, row.GetAllowedNanos()
+		next.WaivedNanos, next.AllowedNanos = next.AllowedNanos, row.GetAllowedNanos()
 	}
 	changes := []journal.Change{journal.PutProcess(number, next)}
 	if j.Dead(number) != nil {
@@ -110,11 +114,10 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 	restarted := latestFailure(number, j)
 	if failed := dead.GetFailedStep(); failed != "" {
 		next := restartedRow(dead, latestPlace(number, j), restarted)
-		// The steps that have followed the error do not come again.
-		if began := j.Step(number, failed).GetBeganNanos(); next.WaivedNanos == 0 || began < next.WaivedAfterNanos {
-			next.WaivedAfterNanos = began
+		if ended := j.Step(number, failed).GetEndedNanos(); ended != 0 && ended < next.AllowedNanos {
+			kept := next.AfterErrors[max(0, len(next.AfterErrors)+1-maxSpans):]
+			next.AfterErrors = append(slices.Clone(kept), &statev1.StoredTask_Span{FromNanos: ended, ToNanos: next.AllowedNanos})
 		}
-		next.WaivedNanos = next.AllowedNanos
 		changes := []journal.Change{journal.PutProcess(number, next), journal.RemoveStep(number, failed)}
 		for s := j.Step(number, failed); s.GetFirst() != "" && len(changes) < maxForgotten; s = j.Step(number, s.GetFirst()) {
 			if j.Step(number, s.GetFirst()).GetKind() == statev1.Step_KIND_ALL { // the branches that it has cancelled go on
@@ -131,7 +134,7 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 func restartedRow(row *statev1.StoredTask, allowed, restarted int64) *statev1.StoredTask {
 	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(),
 		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted, Awaiter: row.GetAwaiter(),
-		WaivedAfterNanos: row.GetWaivedAfterNanos(), WaivedNanos: row.GetWaivedNanos()}
+		AfterErrors: row.GetAfterErrors(), WaivedNanos: row.GetWaivedNanos()}
 }
 
 // latestPlace returns the place of the latest stored step of a process.

@@ -52,7 +52,10 @@ func (r *Run) mayNeedUndo(s namedStep) bool {
 
 // isWaived reports whether an operator has let the process go on without the compensation of a stored step.
 func (r *Run) isWaived(s namedStep) bool {
-	return r.row.GetWaivedAfterNanos() < s.GetBeganNanos() && s.GetBeganNanos() <= r.row.GetWaivedNanos()
+	began := s.GetBeganNanos()
+	return began <= r.row.GetWaivedNanos() || slices.ContainsFunc(r.row.GetAfterErrors(), func(span *statev1.StoredTask_Span) bool {
+		return span.GetFromNanos() < began && began <= span.GetToNanos()
+	})
 }
 
 // storedSteps returns the stored steps of the branch's own goroutine, and its strand. The list also has the unreached steps of the branch's
@@ -76,11 +79,19 @@ func (b *Branch) hasFewer(steps []namedStep) bool {
 	if b.isUnordered { // goroutines give other counts in each run
 		return false
 	}
-	r, most := b.run, 0
-	return slices.ContainsFunc(steps, func(s namedStep) bool {
-		most = max(most, r.used[s.name].compensations) // a loop over a map may have reached the earlier steps later
-		return r.hasUsed(s.name) && !r.isWaived(s) && most < int(s.GetCompensations())
-	})
+	r := b.run
+	stored := slices.DeleteFunc(slices.Clone(steps), func(s namedStep) bool { return !r.hasUsed(s.name) })
+	reached := slices.SortedFunc(slices.Values(stored), func(x, y namedStep) int { return r.used[x.name].index - r.used[y.name].index })
+	latest := 0
+	for i, s := range stored {
+		now := r.used[s.name]
+		latest = max(latest, now.index)
+		followsSameSteps := reached[i].name == s.name && now.index == latest // in a loop over a map, it may not
+		if followsSameSteps && !r.isWaived(s) && now.compensations < int(s.GetCompensations()) {
+			return true
+		}
+	}
+	return false
 }
 
 // addsFewer reports whether the run has added fewer compensations around steps[from:to] than these have stored. It has reached the steps before

@@ -96,7 +96,9 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 	t := next.GetRetry()
 	switch row {
 	case dead:
-		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
+		if !fail.Waits {
+			r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
+		}
 		return []journal.Change{journal.PutDead(task.Inbox, next)}
 	case inbox:
 		if fate == attempt.StepAside && hasRoom || fate == attempt.GiveUp {

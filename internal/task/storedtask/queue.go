@@ -49,7 +49,9 @@ func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail 
 	case fate == attempt.StepAside && (have.DeadInInbox >= MaxInbox/2 || have.Bytes >= MaxPending/2):
 		next.Since = cmp.Or(next.GetSince(), r.now()/1e6)
 	case isPassed && row.GetInbox(): // it was a dead letter before this attempt
-		r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
+		if !fail.Waits {
+			r.Outbox.LogDeadLetter(next, int(t.GetAttempts()))
+		}
 		return append(changes, journal.RemoveFront(number), journal.PutDead(number, next))
 	default:
 		return append(changes, journal.RemoveFront(number), r.NewDeadLetter(number, next))

@@ -334,11 +334,21 @@ func TestRemovedBranchOfOpenFirst(t *testing.T) {
 	})
 }
 
-// TestResendKeepsEarlierCompensations resends a failed compensation under code that lacks another one.
+// TestResendKeepsEarlierCompensations resends a failed compensation under code that lacks another one. An earlier Resend has left
+// a step behind that does not come again.
 func TestResendKeepsEarlierCompensations(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		d, version := new(diary), new(atomic.Int64)
 		c, pid := startOne(t, func(p *process) error {
+			if err := p.Step("pay", func(context.Context, string) error {
+				if d.count() == 0 {
+					return cajun.Final(errBusy)
+				}
+				return nil
+			}); err != nil {
+				_ = d.step(p, "sorry", 0)
+				return err
+			}
 			if version.Load() != 1 {
 				_ = d.book(p, "car", 0)
 			}
@@ -353,12 +363,14 @@ func TestResendKeepsEarlierCompensations(t *testing.T) {
 			_ = d.step(p, "hotel", 0)
 			return errBusy
 		}, cajun.WithProcessReplay(false))
-		d.want(t, 15*time.Second, "car, hotel")
+		d.want(t, 15*time.Second, "sorry")
+		resendAll(t, c)
+		d.want(t, 15*time.Second, "sorry, car, hotel")
 		version.Add(1)
 		resendAll(t, c)
 		until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), `"car", and may lack`) })
 		version.Add(1)
-		d.want(t, 30*time.Second, "car, hotel, undo car")
+		d.want(t, 30*time.Second, "sorry, car, hotel, undo car")
 	})
 }
 
@@ -426,4 +438,29 @@ func TestReplacedFailingStep(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestRemovedStepBeforeOtherOrder checks that another order of a loop, which changes the counts of its steps, is no lost compensation.
+func TestRemovedStepBeforeOtherOrder(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d, loop := new(diary), &reordered{first: "ab", later: "ba"}
+		c, pid := startOne(t, func(p *process) error {
+			if !loop.hasCrashed.Load() {
+				_ = d.step(p, "fax", 0)
+			}
+			for _, key := range loop.keys() {
+				if _ = d.step(p, key, 0); key == "a" {
+					d.undo(p, "undo a")
+				}
+			}
+			p.Sleep("end", day)
+			return nil
+		}, cajun.WithProcessReplay(false))
+		d.want(t, 5*time.Second, "fax, a, b")
+		loop.crash(c)
+		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+			t.Fatal(err)
+		}
+		d.want(t, 40*time.Second, "fax, a, b, undo a")
+	})
 }
