@@ -72,8 +72,7 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 	if failure != nil && r.haveUndone(lanes) {
 		r.noteCompensated(failure)
 	}
-	s.settle(g)
-	return failure, true
+	return failure, s.settle(g)
 }
 
 // enterAll is called before an All starts its branches, and its result after their end.

@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -427,24 +428,51 @@ func (s *step) decide(branch uint32, replayed []uint32) bool {
 }
 
 // settle notes that the compensations behind a First or All have ended, so that no later code adds some. Later runs leave out the branches
-// that the group has given up.
-func (s *step) settle(g *group) {
+// that the group has given up. It reports whether the step may return.
+func (s *step) settle(g *group) bool {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if s.depart(); s.row.GetIsCompensating() && !s.isPast {
-		s.row = proto.CloneOf(s.row)
-		s.row.IsCompensating = false
-		for _, b := range g.losers {
-			if b.isSilent && b.hasEffects && !g.running[b] {
-				s.row.Deferring = append(s.row.Deferring, b.index)
-			}
-		}
-		for stuck := range g.running {
-			s.row.Replayed = slices.DeleteFunc(s.row.Replayed, func(i uint32) bool { return i == stuck.index })
-		}
-		r.unsaved[s.name] = s.row
+	if s.depart(); !s.row.GetIsCompensating() || s.isPast {
+		return true
 	}
+	s.row = proto.CloneOf(s.row)
+	s.row.IsCompensating = false
+	for _, b := range g.losers {
+		if b.isSilent && b.hasEffects && !g.running[b] {
+			s.row.Deferring = append(s.row.Deferring, b.index)
+		}
+	}
+	for stuck := range g.running {
+		s.row.Replayed = slices.DeleteFunc(s.row.Replayed, func(i uint32) bool { return i == stuck.index })
+	}
+	r.unsaved[s.name] = s.row
+	if r.search != nil || !r.hasUnsavedProgress() {
+		return true
+	}
+	// The next step may use variables of the cancelled branches, and its attempt after a crash must get the same ones.
+	s.setWorking(true)
+	r.mu.Unlock()
+	err := r.insist("the end of cancelled branches", r.awakeChanges)
+	r.mu.Lock()
+	if s.setWorking(false); err != nil {
+		r.finishLocked(err)
+	}
+	r.since, r.isAsleep = time.Now(), false
+	return err == nil
+}
+
+// hasUnsavedProgress reports whether a cancelled branch of a First or All would end at another step after a crash. While the cancellation is
+// being stored, a sleep may end, an inner First or All may begin, or a result may come too late. r.mu is held.
+func (r *Run) hasUnsavedProgress() bool {
+	known := func(name string) *statev1.Step { return cmp.Or(r.unsaved[name], r.steps[name]) }
+	for _, s := range r.unsaved {
+		isCutWait := s.GetIsCancelled() && s.GetElapsed() // it ends its branch also without this row
+		if (s.GetEndedNanos() != 0 && !isCutWait || hasBranches(s.GetKind())) && isCancelled(s, nil, known) {
+			return true
+		}
+	}
+	return false
 }
 
 // NoteCancelled lets the runs of some processes know that their cancellation is stored.

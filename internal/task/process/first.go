@@ -83,7 +83,10 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 		s.endWith(all)
 		return nil
 	}
-	if s.settleChoice(chosen, g); s.needsNewRun(all, chosen) {
+	if !s.settleChoice(chosen, g) {
+		return nil
+	}
+	if s.needsNewRun(all, chosen) {
 		s.awaitNewRun()
 		return nil
 	}
@@ -138,12 +141,12 @@ func (s *step) noteChoice(all []*Branch, chosen *Branch) (replayed []uint32) {
 	return replayed
 }
 
-// settleChoice ends a First after the compensations of its branches.
-func (s *step) settleChoice(chosen *Branch, g *group) {
+// settleChoice ends a First after the compensations of its branches, and reports whether it may return.
+func (s *step) settleChoice(chosen *Branch, g *group) bool {
 	s.run.mu.Lock()
 	s.adopt(chosen)
 	s.run.mu.Unlock()
-	s.settle(g)
+	return s.settle(g)
 }
 
 // repeatChoice runs the branches of a First whose choice is stored. The others come first, so the variables of the chosen one
@@ -175,10 +178,9 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 	if g.isHasty, g.isStuck = false, false; chosen.hasFailed() && g.compensate(chosen) {
 		s.run.noteCompensated(chosen.result)
 	}
-	if g.endLosers(); !g.goesOn() {
+	if g.endLosers(); !g.goesOn() || !s.settleChoice(chosen, g) {
 		return nil
 	}
-	s.settleChoice(chosen, g)
 	return chosen
 }
 
