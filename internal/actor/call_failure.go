@@ -61,7 +61,7 @@ func notActivated(kind string, err error) *rpc.Failure {
 	if f.IsTimeoutOrCancel() || f.Code == connect.CodeResourceExhausted {
 		f.Code = connect.CodeUnavailable
 	}
-	if errors.Is(err, rpc.ErrMemoryFull) && !process.IsFinal(err) { // so stored work waits, as if this actor had got no room
+	if process.WaitsForMemory(err) { // so stored work waits, as if this actor had got no room
 		return f.Exceeds(cajunv1.Limit_LIMIT_MEMORY)
 	}
 	return f

@@ -3,7 +3,6 @@ package actor
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"runtime/debug"
 	"time"
@@ -323,7 +322,7 @@ func (c *call) handlerFailure(err error) *rpc.Failure {
 		// caller with more time.
 		return c.interruptedTurn(cause)
 	}
-	if c.durableOneWay() && errors.Is(err, rpc.ErrMemoryFull) && !process.IsFinal(err) {
+	if c.durableOneWay() && process.WaitsForMemory(err) {
 		// The limit keeps this attempt from counting, also at the sender. Stored work has no caller whom the limit could mislead.
 		return rpc.HandlerError(err).Exceeds(cajunv1.Limit_LIMIT_MEMORY)
 	}

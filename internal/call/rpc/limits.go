@@ -11,7 +11,6 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/link"
 )
 
 // The errors of calls that have exceeded a limit. They match with errors.Is also if the actor is on
@@ -31,7 +30,7 @@ const limitType = "cajun.v1.ExceededLimit"
 
 // Exceeds adds the exceeded limit to the details, and returns f.
 func (f *Failure) Exceeds(l cajunv1.Limit) *Failure {
-	f.Details = appendExceeded(f.Details[:min(len(f.Details), link.MaxDetails-1)], &cajunv1.ExceededLimit{Limit: l})
+	f.Details = appendExceeded(f.detailsWithRoom(), &cajunv1.ExceededLimit{Limit: l})
 	return f
 }
 

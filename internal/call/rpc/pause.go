@@ -42,10 +42,15 @@ const pauseType = "cajun.v1.NamedPause"
 func (f *Failure) addPause(err error) *Failure {
 	if named, ok := errors.AsType[*pausingError](err); ok {
 		if d, err := connectproto.NewErrorDetail(named.pause); err == nil {
-			f.Details = append([]*connect.ErrorDetail{d}, f.Details[:min(len(f.Details), link.MaxDetails-1)]...)
+			f.Details = append([]*connect.ErrorDetail{d}, f.detailsWithRoom()...)
 		}
 	}
 	return f
+}
+
+// detailsWithRoom returns the details, without the last one if a link could not carry a further one.
+func (f *Failure) detailsWithRoom() []*connect.ErrorDetail {
+	return f.Details[:min(len(f.Details), link.MaxDetails-1)]
 }
 
 // NamedPause returns the pause that the error of a handler has named, or 0.

@@ -201,7 +201,7 @@ func (r *Run) failureChanges(a Actor, row *statev1.StoredTask, cause error) (cha
 func (r *Run) addFailure(a Actor, row *statev1.StoredTask, cause error) (*statev1.RetryState, []journal.Change) {
 	fail := &attempt.Failure{Reason: cause.Error(), Timeout: time.Second}
 	fail.Pause, fail.PausesQueue = rpc.HandlerError(cause).NamedPause()
-	if errors.Is(cause, rpc.ErrMemoryFull) && !IsFinal(cause) {
+	if WaitsForMemory(cause) {
 		fail.WaitForMemory()
 	}
 	next, changes := a.AddFailure(row, fail)

@@ -47,6 +47,9 @@ func IsFinal(err error) bool {
 	return ok
 }
 
+// WaitsForMemory reports whether stored work that has failed with this error waits for room, without counting the attempt.
+func WaitsForMemory(err error) bool { return errors.Is(err, rpc.ErrMemoryFull) && !IsFinal(err) }
+
 // Error implements error.
 func (f *Final) Error() string { return f.err.Error() }
 

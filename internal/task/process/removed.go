@@ -23,7 +23,7 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 	r := b.run
 	steps, strand := b.storedSteps()
 	mayCompensate := len(b.compensations) > 0 || slices.ContainsFunc(steps, func(s namedStep) bool { return s.GetCompensations() > 0 })
-	hasFewer := b.hasFewer(steps) // other steps can stand between a step and its compensation
+	hasFewer := mayCompensate && b.hasFewer(steps) // other steps can stand between a step and its compensation
 	for from, to := 0, 0; from < len(steps); from = to + 1 {
 		for to = from; to < len(steps) && !r.hasUsed(steps[to].name); to++ {
 		}

@@ -227,7 +227,7 @@ const (
 	// The next wait of a waiting process ends as if its time were over. Only test clusters allow this.
 	ProcessChange_PROCESS_CHANGE_SKIP_WAIT ProcessChange = 3
 	// A process that has stopped before an unknown step runs it now, and all other new steps at places that it has passed.
-	// One that has stopped before its compensations goes on without those that its code lacks.
+	// A process that has stopped before its compensations goes on without those that its code lacks.
 	ProcessChange_PROCESS_CHANGE_ALLOW_STEPS ProcessChange = 4
 	// The process is cancelled, and ends when its compensations have run. Nodes before v0.5.0 refuse it.
 	ProcessChange_PROCESS_CHANGE_COMPENSATE ProcessChange = 5
