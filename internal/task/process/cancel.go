@@ -1,7 +1,6 @@
 package process
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,7 +44,7 @@ type cancellation struct {
 	mayCompensate, hasUndone bool
 	// hasLost is true if First has chosen in this run. isCut is true if a step has had no result because the branch is cancelled.
 	hasLost, isCut bool
-	// isSilent is true if the branch had not acted by then. Later runs leave it out, so it gets no result any more.
+	// isSilent is true if the branch had not acted by then. It gets no result any more, so each run ends it at its first step.
 	isSilent bool
 	// cuts counts these steps. cutAt is the name of the one that has ended the goroutine of the branch, or empty.
 	cuts  int
@@ -425,54 +424,6 @@ func (s *step) decide(branch uint32, replayed []uint32) bool {
 	delete(r.unsaved, s.name)
 	s.row, r.steps[s.name], r.hasProgressed, r.since, r.isAsleep = row, row, true, time.Now(), false
 	return true
-}
-
-// settle notes that the compensations behind a First or All have ended, so that no later code adds some. Later runs leave out the branches
-// that the group has given up. It reports whether the step may return.
-func (s *step) settle(g *group) bool {
-	r := s.run
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if s.depart(); !s.row.GetIsCompensating() || s.isPast {
-		return true
-	}
-	s.row = proto.CloneOf(s.row)
-	s.row.IsCompensating = false
-	for _, b := range g.losers {
-		if b.isSilent && b.hasEffects && !g.running[b] {
-			s.row.Deferring = append(s.row.Deferring, b.index)
-		}
-	}
-	for stuck := range g.running {
-		s.row.Replayed = slices.DeleteFunc(s.row.Replayed, func(i uint32) bool { return i == stuck.index })
-	}
-	r.unsaved[s.name] = s.row
-	if r.search != nil || !r.hasUnsavedProgress() {
-		return true
-	}
-	// The next step may use variables of the cancelled branches, and its attempt after a crash must get the same ones.
-	s.setWorking(true)
-	r.mu.Unlock()
-	err := r.insist("the end of cancelled branches", r.awakeChanges)
-	r.mu.Lock()
-	if s.setWorking(false); err != nil {
-		r.finishLocked(err)
-	}
-	r.since, r.isAsleep = time.Now(), false
-	return err == nil
-}
-
-// hasUnsavedProgress reports whether a cancelled branch of a First or All would end at another step after a crash. While the cancellation is
-// being stored, a sleep may end, an inner First or All may begin, or a result may come too late. r.mu is held.
-func (r *Run) hasUnsavedProgress() bool {
-	known := func(name string) *statev1.Step { return cmp.Or(r.unsaved[name], r.steps[name]) }
-	for _, s := range r.unsaved {
-		isCutWait := s.GetIsCancelled() && s.GetElapsed() // it ends its branch also without this row
-		if (s.GetEndedNanos() != 0 && !isCutWait || hasBranches(s.GetKind())) && isCancelled(s, nil, known) {
-			return true
-		}
-	}
-	return false
 }
 
 // NoteCancelled lets the runs of some processes know that their cancellation is stored.

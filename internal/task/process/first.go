@@ -158,16 +158,7 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 	g := s.newGroup(s.role)
 	defer g.close()
 	g.cancel()
-	for i, f := range branches {
-		if isReplayed := slices.Contains(s.row.GetReplayed(), uint32(i)); i != index && (isReplayed || s.row.GetIsCompensating() || slices.Contains(s.row.GetDeferring(), uint32(i))) {
-			b := g.add(s, i)
-			b.isLane, b.hasLost, b.isSilent = true, true, !isReplayed // a silent one may have deferred steps
-			b.hasEffects, g.losers = isReplayed && !b.isPast, append(g.losers, b)
-			g.start(b, f)
-		}
-	}
-	g.isHasty = true // one may wait at a channel for the chosen branch
-	if g.endLosers(); s.run.hasEnded() {
+	if s.repeatLosers(g, branches, index); s.run.hasEnded() {
 		return nil
 	}
 	chosen := s.branch(index)
@@ -175,13 +166,50 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 		chosen.isPast = s.isPast
 	}
 	s.runChosen(chosen, branches[index])
-	if g.isHasty, g.isStuck = false, false; chosen.hasFailed() && g.compensate(chosen) {
+	if chosen.hasFailed() && g.compensate(chosen) {
 		s.run.noteCompensated(chosen.result)
 	}
 	if g.endLosers(); !g.goesOn() || !s.settleChoice(chosen, g) {
 		return nil
 	}
 	return chosen
+}
+
+// branchSite is a branch of all calls of First at one place of the code.
+type branchSite struct{ site, index uint32 }
+
+// repeatLosers starts the losers of a stored choice, and waits for them. That wait is short, because one may be at a channel of the chosen branch.
+// A silent one gets no value that could overwrite the winner's, so the further rounds of a loop do not wait for it again.
+func (s *step) repeatLosers(g *group, branches []func(*Branch) error, chosen int) {
+	r := s.run
+	var followers []*Branch
+	for i, f := range branches {
+		isReplayed := slices.Contains(s.row.GetReplayed(), uint32(i))
+		if i == chosen || !isReplayed && !s.row.GetIsCompensating() && !slices.Contains(s.row.GetSilent(), uint32(i)) {
+			continue
+		}
+		b := g.add(s, i)
+		b.isLane, b.hasLost, b.isSilent = true, true, !isReplayed // a silent one may set variables, and have deferred steps
+		b.hasEffects, g.losers = isReplayed && !b.isPast, append(g.losers, b)
+		if _, follows := r.followers.Load(branchSite{s.site, b.index}); follows && b.isSilent {
+			followers = append(followers, b)
+		} else {
+			g.start(b, f)
+		}
+	}
+	g.isHasty = true
+	if g.endLosers(); r.hasEnded() {
+		return
+	}
+	g.isHasty, g.isStuck = false, false
+	for _, b := range g.losers {
+		if g.running[b] {
+			r.followers.Store(branchSite{s.site, b.index}, nil)
+		}
+	}
+	for _, b := range followers {
+		g.start(b, branches[b.index])
+	}
 }
 
 // endLosers waits for the branches of the group, and for their compensations.

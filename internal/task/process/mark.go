@@ -79,8 +79,19 @@ func (s *step) noteProgress() {
 	}
 }
 
+// hasLostSilently reports whether the code is on its way to a first wait, in which its branch has lost in an earlier run. An IsNew would have
+// ended that silence, so the code of that run had none.
+func (b *Branch) hasLostSilently() bool {
+	b.run.mu.Lock()
+	defer b.run.mu.Unlock()
+	return b.gate == nil && b.isSilent && b.shield == nil
+}
+
 // IsNew reports whether the process had not passed this place when it first reached it with code that asks.
 func (b *Branch) IsNew(name string) (isNew bool) {
+	if b.hasLostSilently() {
+		return false
+	}
 	_, _ = b.newStep(markPrefix+name+b.laneSuffix(), statev1.Step_KIND_MARK, func(result []byte) error {
 		isNew = string(result) == "true"
 		return nil

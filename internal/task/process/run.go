@@ -52,7 +52,9 @@ type Run struct {
 	cancelCode func()
 	// needsGuard is true after needsNewNodes, and isGuarded if the guard is stored.
 	needsGuard, isGuarded atomic.Bool
-	admission             admission
+	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
+	followers sync.Map
+	admission admission
 	causeReaders
 	// search is set in a run that only finds the conditions of waits. It runs no step, and stores nothing.
 	search *search

@@ -268,12 +268,23 @@ func (s *step) start() bool {
 	}
 	// A run that is cancelled after a crash must come as far as this one, or it would miss the compensation of this step.
 	// A deferred step must not begin before dropResult is stored, or its next attempt could see that result.
-	saves := (r.root.mayCompensate || s.isCompensation) && s.kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0
+	saves := s.kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0 && (r.root.mayCompensate || s.isCompensation || r.hasUnsavedResult())
 	wakes := r.isAsleep
 	r.isAsleep = false
 	s.setWorking(true)
 	r.mu.Unlock()
 	return s.succeeded(r.storeGuard()) && (!announces && !saves && !wakes || s.succeeded(r.commit(r.awakeChanges)))
+}
+
+// hasUnsavedResult reports whether the code has gone on with a result that a crash could take back. A sleep would end again later, so it could
+// lose a select or be cancelled. An All ends again from its stored steps, so only its place among goroutines could change. r.mu is held.
+func (r *Run) hasUnsavedResult() bool {
+	for _, s := range r.unsaved {
+		if s.GetEndedNanos() != 0 && (s.GetKind() == statev1.Step_KIND_SLEEP || s.GetKind() == statev1.Step_KIND_ALL && r.hasForeign) {
+			return true
+		}
+	}
+	return false
 }
 
 // saveAround lets the commit of a goroutine's step also store that the Step of its branch has begun. That one may have started the goroutine

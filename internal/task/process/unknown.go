@@ -270,6 +270,7 @@ func (r *Run) endAtUnknown(u *unknownStep) error {
 // checkStored returns an error if the stored step with this name had another meaning.
 func (s *step) checkStored() error {
 	switch {
+	case s.isPast && s.isSilenced(): // the step neither runs nor gets a result
 	case s.row.GetKind() != s.kind:
 		return fmt.Errorf("the process has stopped, because its step %q is stored as %s and is %s now: give the new step another name",
 			s.name, sortOf(s.row.GetKind()), sortOf(s.kind))

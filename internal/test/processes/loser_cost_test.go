@@ -125,3 +125,34 @@ func TestHedgesWithResultsAtOnce(t *testing.T) {
 		s.want(t, time.Minute, map[string]int{"end": 2})
 	})
 }
+
+// TestLoserWaitsForWinner has time limits that begin after the first step of the work. A later run must not wait for each of them.
+func TestLoserWaitsForWinner(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d, s := new(diary), newServices()
+		c, pid := startOne(t, func(p *process) error {
+			limits := 0
+			for i := range 40 {
+				begun := make(chan struct{})
+				if _, err := cajun.First(p, fmt.Sprint(i), func(p *process) error {
+					err := d.step(p, fmt.Sprint("connect ", i), 0)
+					close(begun)
+					return errors.Join(err, d.step(p, fmt.Sprint("work ", i), time.Second))
+				}, func(p *process) error {
+					<-begun
+					limits++
+					p.Sleep(fmt.Sprint("limit ", i), day)
+					return nil
+				}); err != nil {
+					return err
+				}
+			}
+			cajun.Wait(p, "approval", day, approved)
+			return s.note(p, fmt.Sprint("limits: ", limits))
+		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+		time.Sleep(3 * time.Minute)
+		crash(c)
+		answer(t, pid, true)
+		s.want(t, 5*time.Second, map[string]int{"limits: 40": 1})
+	})
+}

@@ -217,49 +217,28 @@ func TestLateResultInCancelledAll(t *testing.T) {
 	})
 }
 
-// TestCrashBehindCancelledBranch kills the node in the step behind a First or All. Its next attempt has the same key, so it must see the same variables.
-func TestCrashBehindCancelledBranch(t *testing.T) {
-	type branch = func(*process) error
-	quick := func(p *process) error { p.Sleep("quick", time.Second); return errBusy }
-	// The commit of the cancellation waits for this turn, and the sleeper wakes up meanwhile.
-	turn := func(p *process) error {
-		return p.Turn("turn", func(context.Context, *order) error { time.Sleep(2 * time.Second); return nil })
-	}
-	sleeper := func(seen *string) branch {
-		return func(p *process) error {
-			p.Sleep("begin", 0)
-			p.Sleep("slow", 1500*time.Millisecond)
-			*seen = "slow"
-			p.Sleep("rest", day)
-			return nil
-		}
-	}
-	late := func(seen *string) branch {
-		return func(p *process) (err error) { *seen, err = deaf(p, "slow", 1050*time.Millisecond); return err }
-	}
-	for name, group := range map[string]func(*process, *string){
-		"late step": func(p *process, seen *string) { _, _ = cajun.First(p, "group", quick, late(seen)) },
-		"late inner step": func(p *process, seen *string) {
-			_, _ = cajun.First(p, "group", quick, func(p *process) error { return cajun.All(p, "inner", 0, late(seen)) })
-		},
-		"sleep in First": func(p *process, seen *string) { _, _ = cajun.First(p, "group", quick, turn, sleeper(seen)) },
-		"sleep in All":   func(p *process, seen *string) { _ = cajun.All(p, "group", 0, quick, turn, sleeper(seen)) },
-	} {
-		t.Run(name, func(t *testing.T) {
-			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				attempts := make(chan string, 2)
-				c, _ := startOne(t, func(p *process) error {
-					seen := "nothing"
-					group(p, &seen)
-					return p.Step("pay", func(ctx context.Context, _ string) error { attempts <- seen; <-ctx.Done(); return ctx.Err() })
-				}, mode)
-				first := <-attempts
-				crash(c)
-				if second := <-attempts; second != first {
-					t.Errorf("the first attempt has seen %q, and the second one %q", first, second)
-				}
-				c.Kill(0)
-			})
-		})
-	}
+// TestIsNewInEarlierLosers deploys a new step before a wait that has lost in two rounds.
+func TestIsNewInEarlierLosers(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s, isDeployed := newServices(), new(atomic.Bool)
+		c, pid := startOne(t, func(p *process) error {
+			waits := 0
+			for i := range 2 {
+				_, _ = cajun.First(p, fmt.Sprint(i), func(p *process) error { return s.note(p, fmt.Sprint("work ", i)) }, func(p *process) error {
+					if isDeployed.Load() && p.IsNew("remind") {
+						_ = s.note(p, "remind")
+					}
+					waits++
+					p.Sleep(fmt.Sprint("limit ", i), day)
+					return nil
+				})
+			}
+			cajun.Wait(p, "approval", day, approved)
+			return s.note(p, fmt.Sprint("waits: ", waits))
+		}, mode)
+		sleeps(t, c, pid)
+		isDeployed.Store(true)
+		answer(t, pid, true)
+		s.want(t, time.Second, map[string]int{"waits: 2": 1, "remind": 0})
+	})
 }

@@ -254,6 +254,31 @@ func TestChangedBranches(t *testing.T) {
 	})
 }
 
+// TestChangedLosers changes branches that have lost in their first wait. None of their steps may run, or stop the process.
+func TestChangedLosers(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		for _, changed := range [][]string{{"a", "~w"}, {"a", "~w", "~v"}, {"a", "~renamed", "new ~w"}, {"a", "v", "~w", "added"}} {
+			var code atomic.Value
+			code.Store([]string{"a", "~v", "~w"})
+			s := newServices()
+			c, pid := startOne(t, func(p *process) error {
+				var branches []func(*process) error
+				for _, branch := range code.Load().([]string) {
+					branches = append(branches, func(p *process) error { return play(p, s, branch) })
+				}
+				_, err := cajun.First(p, "first", branches...)
+				p.Sleep("night", day)
+				return errors.Join(err, s.note(p, "end"))
+			}, mode)
+			sleeps(t, c, pid)
+			code.Store(changed)
+			if c.Advance(day + time.Second); s.called() != "a end" {
+				t.Errorf("%q has called %q; the failure is %q", changed, s.called(), failure(t, c, pid))
+			}
+		}
+	})
+}
+
 // TestAllow lets an operator run the steps of a deployment. That does not hold for the next deployment, and a process that has stopped
 // also goes on after a rollback.
 func TestAllow(t *testing.T) {

@@ -39,8 +39,8 @@ type variables struct {
 	inherited int
 	// pending has the nodes whose compensations the block has.
 	pending []*node
-	// hasResult is true after the result of a step with effects. hasSucceeded is true after the block has returned nil.
-	hasResult, hasSucceeded bool
+	// hasSucceeded is true after the block has returned nil.
+	hasSucceeded bool
 }
 
 func (v *variables) inner() *variables {
@@ -102,6 +102,7 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 		return errors.New(n.name + " fails")
 	case sortSleep:
 		p.Sleep(n.name, n.takes)
+		v.see(n)
 		return nil
 	case sortWait:
 		signal, ok := cajun.Wait(p, n.name, n.takes, func(a A) (int64, bool) { return r.Signal(a), r.Signal(a)%3 == int64(n.number) })
@@ -123,7 +124,6 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 			b.hasResult = true
 		}
 	})
-	v.hasResult = true
 	return err
 }
 
@@ -133,6 +133,7 @@ func (r runner[A]) branches(p *cajun.Process[A], n *node, v *variables) (err err
 	for _, b := range n.branches {
 		own := v.inner()
 		inner, branches = append(inner, own), append(branches, func(p *cajun.Process[A]) error {
+			own.see(n, "entered")
 			err := r.block(p, b, own)
 			own.hasSucceeded = err == nil
 			return err
@@ -146,13 +147,10 @@ func (r runner[A]) branches(p *cajun.Process[A], n *node, v *variables) (err err
 	}
 	r.note("%s %s returns %d, %v", n.sort, n.name, first, err)
 	for i, own := range inner {
-		lasts := own.hasSucceeded && (n.sort == sortAll || i == first)
-		if lasts {
+		if own.hasSucceeded && (n.sort == sortAll || i == first) {
 			v.pending = append(v.pending, own.pending...)
 		}
-		if lasts || own.hasResult { // later runs may leave out a branch that has only waited
-			v.seen, v.hasResult = append(v.seen, own.seen[own.inherited:]...), v.hasResult || own.hasResult
-		}
+		v.seen = append(v.seen, own.seen[own.inherited:]...)
 	}
 	v.see(n, first, err)
 	return err
