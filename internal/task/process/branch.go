@@ -46,6 +46,8 @@ type Branch struct {
 	strand int64
 	// number stands for the number of that goroutine, or is 0.
 	number uint64
+	// line is nil until a goroutine of the program needs it.
+	line *line
 	// current is the latest Step that the goroutine of the branch has started, or nil.
 	current *step
 	// running counts the goroutines that the run has started for the branch, and that have not ended.

@@ -78,6 +78,7 @@ type Run struct {
 	goroutines
 	retries
 	lanes  lanes
+	lines  lines
 	beside map[laneID]*beside
 	// known has the stored steps that the code has shown in the runs that this one replaces, or after the end of this one, with their caller.site.
 	known map[string]uint32

@@ -45,6 +45,8 @@ type step struct {
 	// The step is in the queue until all stored steps that began before until are reached. Then ready is closed.
 	until int64
 	ready chan struct{}
+	// ticket is its place in the line of its branch, or nil.
+	ticket *ticket
 	// beside has further steps that it waits for, or is nil.
 	beside *beside
 	// These say in which counter of the run the step is.
@@ -86,7 +88,7 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 		return s.leave()
 	}
 	// 2. The step waits until the code has reached the stored steps that came before it.
-	if !s.load() || !s.awaitOrder() || !s.mayGoOn() || s.isCancelledCall() {
+	if !s.load() || !s.awaitOrder() || !s.awaitLine() || !s.mayGoOn() || s.isCancelledCall() {
 		return s.leave()
 	}
 	// 3. It runs after the step before it is stored, unless it has a result. The results of several goroutines return in the order of
@@ -169,6 +171,8 @@ func (s *step) enter() error {
 		r.reach(s, isApart)
 		s.beside = s.reachBeside()
 		s.noteRead()
+		s.joinLine(s.resultTime())
+		s.line.wakeFirst()
 	}
 	isSkipped := s.role == inCode && s.row.GetEndedNanos() != 0 && r.over == nil
 	if !isSkipped || r.doubts > 0 || HasStopped(r.row) {
@@ -262,7 +266,9 @@ func (s *step) start() bool {
 	}
 	s.saveAround()
 	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
-	announces := isNew && isAttempted(s.row.GetKind()) && r.waits > 0 && !s.isLane
+	// Beside steps of goroutines, a cancelled run must know it, too: their errors wait until the code has added its compensation again.
+	announces := isNew && (isAttempted(s.kind) && r.waits > 0 && !s.isLane ||
+		s.kind == statev1.Step_KIND_STEP && r.root.mayCompensate && r.hasForeign && r.hasJoined && len(r.active) > 1)
 	if announces {
 		r.unsaved[s.name] = s.row
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/nanos"
 )
 
 // This file ends the goroutines of a run that has ended.
@@ -101,6 +102,7 @@ func (s *step) leave() (*statev1.Step, error) {
 	r := s.run
 	r.mu.Lock()
 	s.setWorking(false)
+	s.passLine() // if its result could not be read
 	s.rest.set(r, true)
 	waits := r.active[s] && s.role != inStep && s.role != inTurn
 	lost := s.over.Done()
@@ -116,6 +118,10 @@ func (s *step) leave() (*statev1.Step, error) {
 		}
 	}
 	r.mu.Lock()
+	if waits && r.over == nil { // the cancellation may have come while the run went through stored results
+		s.joinLine(nanos.Never)
+		s.passLine()
+	}
 	if waits && r.over != nil && r.unwound.IsZero() { // the branch was cancelled, but the end of the run has come first
 		r.mu.Unlock()
 		<-s.released

@@ -1,0 +1,146 @@
+package process
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/nanos"
+)
+
+// This file keeps the order of the program's goroutines in a branch that has ended or is cancelled.
+//
+// The order of the run, in replay.go, does not hold there, because later runs go through such branches at other times than the first one. So each
+// has a line of its own, with the same rule: a result returns when the code has reached the steps of the branch that began before it existed.
+// The error of a cancellation comes last, or the code would return before it has added its compensations again.
+
+// line has the steps of the program's goroutines in one branch that have yet to go on. Run.mu guards it.
+type line struct {
+	// ahead has the stored steps of the branch, ordered by their begins. waiting is ordered by until.
+	ahead   []namedStep
+	waiting []*ticket
+	// returned is the time at which the latest stored result has left the line.
+	returned time.Time
+}
+
+// ticket is the place of a step in a line. until is the end of the step, or nanos.Never.
+type ticket struct {
+	until int64
+	wake  chan struct{}
+}
+
+// lines is what the lines of a run share, so that a loop does not multiply their waits.
+type lines struct {
+	gaps int
+	// missed has the sites of the stored steps that a line has waited for in vain. The code may have removed them.
+	missed map[uint32]bool
+}
+
+// joinLine gives a step of a goroutine of the program a place in the line of its branch. r.mu is held.
+func (s *step) joinLine(until int64) {
+	r := s.run
+	if !s.role.isOfProgram() || r.inner[s.id] || s.kind == statev1.Step_KIND_MARK || until == nanos.Never && !s.needsLine() {
+		return
+	}
+	if s.line == nil {
+		stored := slices.Values(r.lanes.ofBranches[s.ownLane().anyStrand()])
+		s.line = &line{ahead: slices.SortedFunc(stored, func(x, y namedStep) int { return cmp.Compare(x.GetBeganNanos(), y.GetBeganNanos()) })}
+	}
+	s.ticket = &ticket{until, make(chan struct{}, 1)}
+	i, _ := slices.BinarySearchFunc(s.line.waiting, until, func(t *ticket, until int64) int { return cmp.Or(cmp.Compare(t.until, until), -1) })
+	s.line.waiting = slices.Insert(s.line.waiting, i, s.ticket)
+}
+
+// resultTime returns ticket.until for a step that the code has just reached.
+func (s *step) resultTime() int64 {
+	switch {
+	case s.hasBranches() && s.row != nil && s.row.GetEndedNanos() == 0: // its branches may have results
+		return s.row.GetBeganNanos()
+	case s.row.GetEndedNanos() == 0, s.row.GetIsCancelled():
+		return nanos.Never
+	}
+	return s.row.GetEndedNanos()
+}
+
+// needsLine reports whether the steps of the branch wait in its line. Otherwise results only stand in it, because a cancellation may come. r.mu is held.
+func (b *Branch) needsLine() bool { return !b.hasReturned && (b.isChosen || b.isLost()) }
+
+// wakeFirst lets the first step of a line look again. l may be nil.
+func (l *line) wakeFirst() {
+	if l != nil && len(l.waiting) > 0 {
+		select {
+		case l.waiting[0].wake <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// awaitLine returns true when the step has left its line, and false if the run has ended meanwhile.
+func (s *step) awaitLine() bool {
+	if s.ticket == nil {
+		return true
+	}
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	waits := s.needsLine()
+	s.passLine()
+	return !waits || s.run.over == nil
+}
+
+// passLine is awaitLine. r.mu is held, and released meanwhile.
+func (s *step) passLine() {
+	r, l, t := s.run, s.line, s.ticket
+	if t == nil {
+		return
+	}
+	for began := time.Now(); r.over == nil && s.needsLine(); {
+		var due <-chan time.Time
+		if l.waiting[0] == t {
+			left := s.timeInLine(began)
+			if left <= 0 {
+				break
+			}
+			due = time.After(left)
+		}
+		r.working++ // so the run is not idle
+		r.mu.Unlock()
+		select {
+		case <-t.wake:
+		case <-due:
+		case <-r.closed:
+		}
+		r.mu.Lock()
+		r.working--
+		r.nudge()
+	}
+	i := slices.Index(l.waiting, t)
+	if l.waiting, s.ticket = slices.Delete(l.waiting, i, i+1), nil; t.until != nanos.Never {
+		l.returned = time.Now()
+	}
+	r.since = time.Now()
+	l.wakeFirst()
+}
+
+// timeInLine returns how long the first step of a line has yet to wait, unless the code reaches another step. r.mu is held.
+func (s *step) timeInLine(began time.Time) time.Duration {
+	r, l := s.run, s.line
+	for ; len(l.ahead) > 0 && l.ahead[0].GetBeganNanos() < s.ticket.until; l.ahead = l.ahead[1:] {
+		stored := l.ahead[0]
+		if r.hasUsed(stored.name) || r.lines.missed[stored.GetSite()] {
+			continue
+		}
+		if left := min(shortHold-time.Since(r.since), longHold-min(time.Since(began), time.Since(l.returned))); left > 0 {
+			return left
+		}
+		if r.lines.missed == nil {
+			r.lines.missed = make(map[uint32]bool)
+		}
+		r.lines.missed[stored.GetSite()] = true
+	}
+	if left := gap - time.Since(l.returned); left > 0 && r.lines.gaps < maxGaps*(1+r.doubts) {
+		r.lines.gaps++
+		return left
+	}
+	return 0
+}

@@ -1,0 +1,196 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+)
+
+// This file checks the order of the program's goroutines in branches that have ended or are cancelled.
+
+type quote struct {
+	from string
+	err  error
+}
+
+// askBoth returns the results of two steps. The goroutine of the quick one starts later, so stored results would arrive in the other order.
+func askBoth(p *process, name string, slowTakes time.Duration) <-chan quote {
+	quotes := make(chan quote, 2)
+	go func() {
+		time.Sleep(10 * time.Millisecond)
+		quotes <- quote{"quick", new(diary).step(p, name+" quick", 0)}
+	}()
+	go func() { quotes <- quote{"slow", new(diary).step(p, name+" slow", slowTakes)} }()
+	return quotes
+}
+
+// placesOfCode run a function in each sort of branch.
+func placesOfCode() map[string]func(*process, func(*process) error) error {
+	return map[string]func(*process, func(*process) error) error{
+		"method": func(p *process, f func(*process) error) error { return f(p) },
+		"All":    func(p *process, f func(*process) error) error { return cajun.All(p, "group", 0, f) },
+		"winner": func(p *process, f func(*process) error) error {
+			_, err := cajun.First(p, "group", f, stopped)
+			return err
+		},
+		"loser": func(p *process, f func(*process) error) error {
+			_, err := cajun.First(p, "group", func(p *process) error { p.Sleep("limit", 20*time.Second); return nil }, func(p *process) error {
+				if err := f(p); err != nil {
+					return err
+				}
+				return stopped(p)
+			})
+			return err
+		},
+	}
+}
+
+func TestGoroutinesKeepOrderInEndedBranch(t *testing.T) {
+	for name, place := range placesOfCode() {
+		t.Run(name, func(t *testing.T) {
+			wantSameArguments(t, func(p *process, y *payment) error {
+				var order string
+				if err := place(p, func(p *process) error {
+					quotes := askBoth(p, "ask", time.Second)
+					first, second := <-quotes, <-quotes
+					order = first.from + " " + second.from
+					return errors.Join(first.err, second.err)
+				}); err != nil {
+					return err
+				}
+				if order != "quick slow" {
+					t.Errorf("the order is %q", order)
+				}
+				return y.pay(p, order)
+			})
+		})
+	}
+}
+
+// TestCancellationComesAfterResults kills the node in a step that has followed the first of two results, and again in its compensation.
+func TestCancellationComesAfterResults(t *testing.T) {
+	for name, place := range placesOfCode() {
+		for _, by := range []string{"branch", "goroutine"} {
+			t.Run(name+" "+by, func(t *testing.T) {
+				inBothModes(t, func(t *testing.T, mode cajun.Option) {
+					testCancellationComesAfterResults(t, mode, place, by == "goroutine")
+				})
+			})
+		}
+	}
+}
+
+func testCancellationComesAfterResults(t *testing.T, mode cajun.Option, place func(*process, func(*process) error) error, inGoroutine bool) {
+	d, hasCrashed, cancelled := new(diary), new(atomic.Bool), make(chan struct{})
+	book := func(p *process) error {
+		failed, quoted := make(chan error, 2), make(chan error, 1)
+		go func() { failed <- d.step(p, "slow", 4*time.Minute) }()
+		go func() {
+			err := p.Step("quick", func(context.Context, string) error { return nil })
+			time.Sleep(100 * time.Millisecond) // on a busy node
+			quoted <- err
+		}()
+		select {
+		case err := <-failed:
+			return err
+		case err := <-quoted:
+			if err != nil {
+				return err
+			}
+		}
+		p.Compensate(func(p *process) error { return d.step(p, "void", 30*time.Second) })
+		return d.step(p, "charge", time.Minute)
+	}
+	c, pid := startOne(t, func(p *process) error {
+		if hasCrashed.Load() {
+			<-cancelled
+		}
+		return place(p, func(p *process) error {
+			if inGoroutine {
+				return together(func() error { return book(p) })
+			}
+			return book(p)
+		})
+	}, mode)
+	time.Sleep(5 * time.Second)
+	hasCrashed.Store(true)
+	crash(c)
+	if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
+		t.Error(err)
+	}
+	time.Sleep(time.Second)
+	close(cancelled)
+	time.Sleep(15 * time.Second)
+	crash(c)
+	d.want(t, 2*time.Minute, "void")
+}
+
+// TestRemovedStepInEndedBranches has goroutines that wait in vain for a stored step. They must keep their order, and not wait in each round.
+func TestRemovedStepInEndedBranches(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		s, isDeployed := newServices(), new(atomic.Bool)
+		c, pid := startOne(t, func(p *process) error {
+			quick := 0
+			for i := range 100 {
+				if err := cajun.All(p, fmt.Sprint(i), 0, func(p *process) error {
+					if !isDeployed.Load() {
+						_ = s.note(p, fmt.Sprint("removed ", i))
+					}
+					quotes := askBoth(p, fmt.Sprint(i), time.Second)
+					first, second := <-quotes, <-quotes
+					if first.from == "quick" {
+						quick++
+					}
+					return errors.Join(first.err, second.err)
+				}); err != nil {
+					return err
+				}
+			}
+			p.Sleep("night", day)
+			return s.note(p, fmt.Sprint("quick: ", quick))
+		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+		time.Sleep(90 * time.Second)
+		sleeps(t, c, pid)
+		isDeployed.Store(true)
+		c.Advance(day)
+		s.want(t, 5*time.Second, map[string]int{"quick: 100": 1})
+	})
+}
+
+// TestCancellationDuringReplay cancels a run whose slow step has begun again, while the goroutine of the stored result is still on its way.
+func TestCancellationDuringReplay(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d, hasCrashed, again := new(diary), new(atomic.Bool), make(chan struct{}, 100)
+		c, pid := startOne(t, func(p *process) error {
+			results := make(chan error, 2)
+			go func() {
+				if hasCrashed.Load() {
+					again <- struct{}{}
+					time.Sleep(100 * time.Millisecond)
+				}
+				results <- d.step(p, "quick", time.Second)
+			}()
+			go func() { results <- p.Step("slow", func(context.Context, string) error { return errBusy }) }()
+			if err := <-results; err != nil {
+				return err
+			}
+			return d.book(p, "hotel", time.Minute)
+		}, mode)
+		time.Sleep(5 * time.Second)
+		hasCrashed.Store(true)
+		crash(c)
+		<-again
+		time.Sleep(10 * time.Millisecond)
+		if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
+			t.Error(err)
+		}
+		if d.want(t, time.Minute, "quick, undo hotel"); len(again) > 0 {
+			t.Errorf("the compensation has needed %d further runs", len(again))
+		}
+	})
+}
