@@ -74,6 +74,12 @@ func (b *Branch) noteResult(s *statev1.Step) {
 	}
 }
 
+// noteReturn notes what the code of the branch has returned. r.mu is held.
+func (b *Branch) noteReturn(result error) {
+	b.result, b.hasReturned = result, true
+	b.line.wakeFirst()
+}
+
 // goroutine returns a number for the goroutine of the branch, which no goroutine of Go has. r.mu is held.
 func (b *Branch) goroutine() uint64 {
 	for b.number == 0 && b.outer != nil {
@@ -250,7 +256,7 @@ func (b *Branch) runBranch(f func(*Branch) error, g *group) {
 		case !hasReturned:
 			r.finishLocked(fmt.Errorf("a branch of %q has called runtime.Goexit: return an error instead", b.first))
 		default:
-			b.result, b.hasReturned = result, true
+			b.noteReturn(result)
 			if b.noteCode(nil); b.gate != nil {
 				b.depart()
 			}

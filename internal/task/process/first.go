@@ -231,8 +231,10 @@ func (s *step) runChosen(chosen *Branch, f func(*Branch) error) {
 			s.isCut, s.shield, s.hasUndone = true, chosen.shield, chosen.hasUndone
 		}
 	}()
-	chosen.result = f(chosen)
-	chosen.hasReturned = true
+	result := f(chosen)
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	chosen.noteReturn(result)
 }
 
 // earliest returns the branch that was first, after one has ended. After a crash or a pause, several may be able to return at

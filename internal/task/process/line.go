@@ -15,7 +15,7 @@ import (
 // has a line of its own, with the same rule: a result returns when the code has reached the steps of the branch that began before it existed.
 // The error of a cancellation comes last, or the code would return before it has added its compensations again.
 
-// line has the steps of the program's goroutines in one branch that have yet to go on. Run.mu guards it.
+// line has the steps of one branch that have yet to go on. Run.mu guards it.
 type line struct {
 	// ahead has the stored steps of the branch, ordered by their begins. waiting is ordered by until.
 	ahead   []namedStep
@@ -28,6 +28,8 @@ type line struct {
 type ticket struct {
 	until int64
 	wake  chan struct{}
+	// hasGap is true if lines.gaps has counted the step.
+	hasGap bool
 }
 
 // lines is what the lines of a run share, so that a loop does not multiply their waits.
@@ -37,19 +39,26 @@ type lines struct {
 	missed map[uint32]bool
 }
 
-// joinLine gives a step of a goroutine of the program a place in the line of its branch. r.mu is held.
+// joinLine gives a step a place in the line of its branch, if that has goroutines of the program. r.mu is held.
 func (s *step) joinLine(until int64) {
 	r := s.run
-	if !s.role.isOfProgram() || r.inner[s.id] || s.kind == statev1.Step_KIND_MARK || until == nanos.Never && !s.needsLine() {
+	belongs := s.role.isOfProgram() && !r.inner[s.id] || s.role.isOwn() && s.needsLine() && s.hasOtherStrands()
+	if !belongs || s.kind == statev1.Step_KIND_MARK || until == nanos.Never && !s.needsLine() {
 		return
 	}
 	if s.line == nil {
 		stored := slices.Values(r.lanes.ofBranches[s.ownLane().anyStrand()])
 		s.line = &line{ahead: slices.SortedFunc(stored, func(x, y namedStep) int { return cmp.Compare(x.GetBeganNanos(), y.GetBeganNanos()) })}
 	}
-	s.ticket = &ticket{until, make(chan struct{}, 1)}
+	s.ticket = &ticket{until: until, wake: make(chan struct{}, 1)}
 	i, _ := slices.BinarySearchFunc(s.line.waiting, until, func(t *ticket, until int64) int { return cmp.Or(cmp.Compare(t.until, until), -1) })
 	s.line.waiting = slices.Insert(s.line.waiting, i, s.ticket)
+}
+
+// hasOtherStrands reports whether the branch has stored steps that may not be those of its own goroutine. r.mu is held.
+func (b *Branch) hasOtherStrands() bool {
+	l, id := &b.run.lanes, b.ownLane()
+	return !b.isSilent && len(l.trails[id].inOrder()) < len(l.ofBranches[id.anyStrand()])
 }
 
 // resultTime returns ticket.until for a step that the code has just reached.
@@ -63,8 +72,9 @@ func (s *step) resultTime() int64 {
 	return s.row.GetEndedNanos()
 }
 
-// needsLine reports whether the steps of the branch wait in its line. Otherwise results only stand in it, because a cancellation may come. r.mu is held.
-func (b *Branch) needsLine() bool { return !b.hasReturned && (b.isChosen || b.isLost()) }
+// needsLine reports whether the steps of the branch wait for its stored steps. Otherwise the order of the run does that, and the line only
+// lets results return one after the other. r.mu is held.
+func (b *Branch) needsLine() bool { return !b.hasReturned && (b.isChosen || b.hasLost || b.isLost()) }
 
 // wakeFirst lets the first step of a line look again. l may be nil.
 func (l *line) wakeFirst() {
@@ -94,7 +104,7 @@ func (s *step) passLine() {
 	if t == nil {
 		return
 	}
-	for began := time.Now(); r.over == nil && s.needsLine(); {
+	for began := time.Now(); r.over == nil; {
 		var due <-chan time.Time
 		if l.waiting[0] == t {
 			left := s.timeInLine(began)
@@ -115,7 +125,7 @@ func (s *step) passLine() {
 		r.nudge()
 	}
 	i := slices.Index(l.waiting, t)
-	if l.waiting, s.ticket = slices.Delete(l.waiting, i, i+1), nil; t.until != nanos.Never {
+	if l.waiting, s.ticket = slices.Delete(l.waiting, i, i+1), nil; t.until != nanos.Never && s.role.isOfProgram() {
 		l.returned = time.Now()
 	}
 	r.since = time.Now()
@@ -124,13 +134,19 @@ func (s *step) passLine() {
 
 // timeInLine returns how long the first step of a line has yet to wait, unless the code reaches another step. r.mu is held.
 func (s *step) timeInLine(began time.Time) time.Duration {
-	r, l := s.run, s.line
+	r, l, patience := s.run, s.line, shortHold
+	if !s.needsLine() {
+		return 0
+	}
+	if s.isLost() && !s.isPast && r.search == nil && !r.misses.any() { // a compensation may depend on it
+		patience = longHold
+	}
 	for ; len(l.ahead) > 0 && l.ahead[0].GetBeganNanos() < s.ticket.until; l.ahead = l.ahead[1:] {
 		stored := l.ahead[0]
 		if r.hasUsed(stored.name) || r.lines.missed[stored.GetSite()] {
 			continue
 		}
-		if left := min(shortHold-time.Since(r.since), longHold-min(time.Since(began), time.Since(l.returned))); left > 0 {
+		if left := min(patience-time.Since(r.since), longHold-min(time.Since(began), time.Since(l.returned))); left > 0 {
 			return left
 		}
 		if r.lines.missed == nil {
@@ -138,8 +154,14 @@ func (s *step) timeInLine(began time.Time) time.Duration {
 		}
 		r.lines.missed[stored.GetSite()] = true
 	}
-	if left := gap - time.Since(l.returned); left > 0 && r.lines.gaps < maxGaps*(1+r.doubts) {
-		r.lines.gaps++
+	quiet := time.Since(l.returned)
+	if s.began != 0 && s.ticket.until != nanos.Never { // an earlier result may be on its way from the same commit
+		quiet = min(quiet, time.Since(began))
+	}
+	if left := gap - quiet; left > 0 && (s.ticket.hasGap || r.lines.gaps < maxGaps*(1+r.doubts)) {
+		if !s.ticket.hasGap {
+			s.ticket.hasGap, r.lines.gaps = true, r.lines.gaps+1
+		}
 		return left
 	}
 	return 0

@@ -21,10 +21,27 @@ func isNewSide(s *statev1.Step) bool {
 
 // isPassed reports whether the process has stored steps behind the place of an unknown one. r.mu is held.
 func (s *step) isPassed() bool {
+	if s.hasStoredUndo() {
+		return true
+	}
+	if s.role.isOfProgram() && s.isLost() { // nothing may tell yet which stored steps are those of its goroutine
+		isAhead := func(stored namedStep) bool { return !s.run.hasUsed(stored.name) }
+		return s.isPast || slices.ContainsFunc(s.run.lanes.ofBranches[s.ownLane().anyStrand()], isAhead)
+	}
 	if s.isApart() {
 		return s.isPast || s.role.isOwn() && (len(s.laneBlockers()) > 0 || s.isBeforeOrdered())
 	}
 	return len(s.run.blockers(s)) > 0
+}
+
+// hasStoredUndo reports whether an earlier run has stored deferred steps or compensations after the cancellation of the branch. r.mu is held.
+func (b *Branch) hasStoredUndo() bool {
+	for ; b != nil && b.isLost() && !b.isShield(); b = b.outer {
+		if len(b.run.lanes.ofBranches[laneID{shield: b.branchID().shieldName()}]) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // isBeforeAttempt reports whether the goroutine has yet to reach a step that has begun, and has no result. New steps may run before

@@ -31,6 +31,9 @@ type misses struct {
 	varies bool
 }
 
+// any reports whether a run has ended too early.
+func (m misses) any() bool { return m.cuts != nil }
+
 // with returns the misses after this end of a branch. r.mu is held.
 func (m misses) with(b *Branch) misses {
 	if m.cuts == nil {

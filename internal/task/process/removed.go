@@ -24,6 +24,7 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 	steps, strand := b.storedSteps()
 	mayCompensate := len(b.compensations) > 0 || slices.ContainsFunc(steps, func(s namedStep) bool { return s.GetCompensations() > 0 })
 	hasFewer := mayCompensate && b.hasFewer(steps) // other steps can stand between a step and its compensation
+	newSides := make(map[int64]uint32)             // by strand, the compensations at a missed IsNew
 	for from, to := 0, 0; from < len(steps); from = to + 1 {
 		for to = from; to < len(steps) && !r.hasUsed(steps[to].name); to++ {
 		}
@@ -35,6 +36,11 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 			isOwn := steps[i].GetStrand() == strand
 			// A new first step gives a branch of First another strand.
 			lacks := lacks || (isOwn || b.isOfFirst() && !r.hasForeign) && b.mayLack(steps[:from], steps[i], steps[to-1:])
+			if !isOwn && isNewSide(steps[i].Step) {
+				newSides[steps[i].GetStrand()] = steps[i].GetCompensations()
+			} else if before, found := newSides[steps[i].GetStrand()]; found && steps[i].GetCompensations() > before {
+				lacks = true // after a rollback, other goroutines may have filled up the sum
+			}
 			if r.mayNeedUndo(steps[i]) && (lacks || isOwn && mayCompensate) {
 				missed = append(missed, missedStep{steps[i].name, lacks})
 			}
@@ -76,10 +82,12 @@ func (b *Branch) storedSteps() (steps []namedStep, strand int64) {
 
 // hasFewer reports whether the run has reached one of the steps with fewer compensations than it has stored. r.mu is held.
 func (b *Branch) hasFewer(steps []namedStep) bool {
-	if b.isUnordered { // goroutines give other counts in each run
-		return false
-	}
 	r := b.run
+	if b.isUnordered { // goroutines give other counts in each run, but the same sum
+		return slices.ContainsFunc(r.lanes.ofBranches[b.ownLane().anyStrand()], func(s namedStep) bool {
+			return int(s.GetCompensations()) > len(b.compensations) && !r.isWaived(s)
+		})
+	}
 	stored := slices.DeleteFunc(slices.Clone(steps), func(s namedStep) bool { return !r.hasUsed(s.name) })
 	reached := slices.SortedFunc(slices.Values(stored), func(x, y namedStep) int { return r.used[x.name].index - r.used[y.name].index })
 	latest := 0

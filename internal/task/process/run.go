@@ -257,7 +257,7 @@ func (b *Branch) runCode() {
 	reply, result = r.method.Run(b, req)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	b.result, b.hasReturned = result, true
+	b.noteReturn(result)
 }
 
 // endCode runs the compensations of a method that was cancelled or has failed. It returns how the run ends.

@@ -98,7 +98,7 @@ func (s *step) do(work func(*step) bool) (*statev1.Step, error) {
 		leaveCode()
 		defer r.enterCode()
 	}
-	if ran && !(r.storeHeld() == nil && s.start() && work(s) && s.end() && s.load() && s.awaitOrder() && s.mayGoOn()) {
+	if ran && !(r.storeHeld() == nil && s.start() && work(s) && s.end() && s.load() && s.awaitOrder() && s.awaitLine() && s.mayGoOn()) {
 		return s.leave()
 	}
 	// 4. The code gets the result.
@@ -266,9 +266,9 @@ func (s *step) start() bool {
 	}
 	s.saveAround()
 	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
-	// Beside steps of goroutines, a cancelled run must know it, too: their errors wait until the code has added its compensation again.
+	// With goroutines, a cancelled run must know it, too: the other steps then wait until the code has added its compensation again.
 	announces := isNew && (isAttempted(s.kind) && r.waits > 0 && !s.isLane ||
-		s.kind == statev1.Step_KIND_STEP && r.root.mayCompensate && r.hasForeign && r.hasJoined && len(r.active) > 1)
+		s.kind == statev1.Step_KIND_STEP && r.root.mayCompensate && (s.role.isOfProgram() && !r.inner[s.id] || r.hasForeign && len(r.active) > 1))
 	if announces {
 		r.unsaved[s.name] = s.row
 	}
@@ -358,6 +358,7 @@ func (s *step) end() bool {
 	if s.role != inCode && s.role != inStep && (len(r.active) > 1 || s.isReading) && !s.isApart() {
 		r.enqueue(s, s.row.GetEndedNanos())
 	}
+	s.joinLine(s.resultTime())
 	return r.over == nil
 }
 

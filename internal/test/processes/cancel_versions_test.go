@@ -304,3 +304,31 @@ func TestIsNewAtTopOfLoser(t *testing.T) {
 		d.want(t, time.Minute, "flight, undo flight")
 	})
 }
+
+// TestIsNewBeforeRefusedStep deploys between two compensations. The first one belongs to a step that the cancellation has kept from beginning.
+func TestIsNewBeforeRefusedStep(t *testing.T) {
+	for name, place := range placesOfCode() {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d, isDeployed := new(diary), new(atomic.Bool)
+				c, pid := startOne(t, func(p *process) error {
+					return place(p, func(p *process) error {
+						p.Compensate(func(p *process) error { p.Sleep("pause", time.Minute); return d.step(p, "undo flight", 0) })
+						_, _ = deaf(p, "flight", 2*time.Second)
+						if isDeployed.Load() && p.IsNew("fee") {
+							_ = d.book(p, "fee", 0)
+						}
+						return d.book(p, "hotel", 0)
+					})
+				}, mode)
+				time.Sleep(time.Second)
+				if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
+					t.Fatal(err)
+				}
+				sleeps(t, c, pid)
+				isDeployed.Store(true)
+				d.want(t, 2*time.Minute, "undo hotel, undo flight")
+			})
+		})
+	}
+}

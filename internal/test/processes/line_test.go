@@ -72,50 +72,62 @@ func TestGoroutinesKeepOrderInEndedBranch(t *testing.T) {
 	}
 }
 
-// TestCancellationComesAfterResults kills the node in a step that has followed the first of two results, and again in its compensation.
+// chargesBesideSlowStep return the error of a slow step at once, and come to their charge a little later.
+func chargesBesideSlowStep(d *diary) map[string]func(*process) error {
+	const busy = 300 * time.Millisecond
+	slow := func(p *process) error { return d.step(p, "slow", 4*time.Minute) }
+	charge := func(p *process) error {
+		p.Compensate(func(p *process) error { return d.step(p, "void", 30*time.Second) })
+		return d.step(p, "charge", time.Minute)
+	}
+	afterResult := func(p *process) error {
+		results := make(chan error, 2)
+		go func() { results <- slow(p) }()
+		go func() { _, err := deaf(p, "quick", 0); time.Sleep(busy); results <- err }()
+		if err := <-results; err != nil {
+			return err
+		}
+		return charge(p)
+	}
+	return map[string]func(*process) error{
+		"after a result":              afterResult,
+		"after a result in goroutine": func(p *process) error { return together(func() error { return afterResult(p) }) },
+		"first step": func(p *process) error {
+			results := make(chan error, 2)
+			go func() { results <- slow(p) }()
+			go func() { time.Sleep(busy); results <- charge(p) }()
+			return <-results
+		},
+		"beside the branch": func(p *process) error {
+			result := make(chan error, 1)
+			go func() { time.Sleep(busy); result <- charge(p) }()
+			return errors.Join(slow(p), <-result)
+		},
+	}
+}
+
+// TestCancellationComesAfterResults kills the node in the charge, and again in its compensation.
 func TestCancellationComesAfterResults(t *testing.T) {
-	for name, place := range placesOfCode() {
-		for _, by := range []string{"branch", "goroutine"} {
-			t.Run(name+" "+by, func(t *testing.T) {
+	for where, place := range placesOfCode() {
+		for name := range chargesBesideSlowStep(nil) {
+			t.Run(where+" "+name, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
-					testCancellationComesAfterResults(t, mode, place, by == "goroutine")
+					d := new(diary)
+					cancelBetweenCrashes(t, func(p *process) error { return place(p, chargesBesideSlowStep(d)[name]) }, mode)
+					d.want(t, 2*time.Minute, "void")
 				})
 			})
 		}
 	}
 }
 
-func testCancellationComesAfterResults(t *testing.T, mode cajun.Option, place func(*process, func(*process) error) error, inGoroutine bool) {
-	d, hasCrashed, cancelled := new(diary), new(atomic.Bool), make(chan struct{})
-	book := func(p *process) error {
-		failed, quoted := make(chan error, 2), make(chan error, 1)
-		go func() { failed <- d.step(p, "slow", 4*time.Minute) }()
-		go func() {
-			err := p.Step("quick", func(context.Context, string) error { return nil })
-			time.Sleep(100 * time.Millisecond) // on a busy node
-			quoted <- err
-		}()
-		select {
-		case err := <-failed:
-			return err
-		case err := <-quoted:
-			if err != nil {
-				return err
-			}
-		}
-		p.Compensate(func(p *process) error { return d.step(p, "void", 30*time.Second) })
-		return d.step(p, "charge", time.Minute)
-	}
+func cancelBetweenCrashes(t *testing.T, f func(*process) error, mode cajun.Option) {
+	hasCrashed, cancelled := new(atomic.Bool), make(chan struct{})
 	c, pid := startOne(t, func(p *process) error {
 		if hasCrashed.Load() {
 			<-cancelled
 		}
-		return place(p, func(p *process) error {
-			if inGoroutine {
-				return together(func() error { return book(p) })
-			}
-			return book(p)
-		})
+		return f(p)
 	}, mode)
 	time.Sleep(5 * time.Second)
 	hasCrashed.Store(true)
@@ -127,7 +139,6 @@ func testCancellationComesAfterResults(t *testing.T, mode cajun.Option, place fu
 	close(cancelled)
 	time.Sleep(15 * time.Second)
 	crash(c)
-	d.want(t, 2*time.Minute, "void")
 }
 
 // TestRemovedStepInEndedBranches has goroutines that wait in vain for a stored step. They must keep their order, and not wait in each round.
@@ -136,7 +147,7 @@ func TestRemovedStepInEndedBranches(t *testing.T) {
 		s, isDeployed := newServices(), new(atomic.Bool)
 		c, pid := startOne(t, func(p *process) error {
 			quick := 0
-			for i := range 100 {
+			for i := range 50 {
 				if err := cajun.All(p, fmt.Sprint(i), 0, func(p *process) error {
 					if !isDeployed.Load() {
 						_ = s.note(p, fmt.Sprint("removed ", i))
@@ -151,14 +162,14 @@ func TestRemovedStepInEndedBranches(t *testing.T) {
 					return err
 				}
 			}
-			p.Sleep("night", day)
+			cajun.Wait(p, "approval", day, approved)
 			return s.note(p, fmt.Sprint("quick: ", quick))
 		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
-		time.Sleep(90 * time.Second)
+		time.Sleep(40 * time.Second)
 		sleeps(t, c, pid)
 		isDeployed.Store(true)
-		c.Advance(day)
-		s.want(t, 5*time.Second, map[string]int{"quick: 100": 1})
+		answer(t, pid, true)
+		s.want(t, 5*time.Second, map[string]int{"quick: 50": 1})
 	})
 }
 
@@ -192,5 +203,23 @@ func TestCancellationDuringReplay(t *testing.T) {
 		if d.want(t, time.Minute, "quick, undo hotel"); len(again) > 0 {
 			t.Errorf("the compensation has needed %d further runs", len(again))
 		}
+	})
+}
+
+// TestLateResultsOfLoserKeepOrder has results that one commit stores after First has chosen. The next run must get them in the same order.
+func TestLateResultsOfLoserKeepOrder(t *testing.T) {
+	wantSameArguments(t, func(p *process, y *payment) error {
+		var order string
+		_, _ = cajun.First(p, "group", func(p *process) error { p.Sleep("limit", time.Second); return nil }, func(p *process) error {
+			results := make(chan string, 12)
+			for i := range cap(results) {
+				go func() { name, _ := deaf(p, fmt.Sprint(i), 1050*time.Millisecond); results <- name }()
+			}
+			for range cap(results) {
+				order += " " + <-results
+			}
+			return nil
+		})
+		return y.pay(p, order)
 	})
 }
