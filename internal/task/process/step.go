@@ -171,7 +171,9 @@ func (s *step) enter() error {
 		r.reach(s, isApart)
 		s.beside = s.reachBeside()
 		s.noteRead()
-		s.joinLine(s.resultTime())
+		if s.row != nil { // an unknown step may wait in the queue until the line is empty
+			s.joinLine(s.resultTime())
+		}
 		s.line.wakeFirst()
 	}
 	isSkipped := s.role == inCode && s.row.GetEndedNanos() != 0 && r.over == nil

@@ -38,14 +38,17 @@ func TestIsNewInGoroutineOfLoser(t *testing.T) {
 		d, isDeployed := new(diary), new(atomic.Bool)
 		c, _ := startOne(t, func(p *process) error {
 			_, err := cajun.First(p, "group", func(p *process) error { return d.step(p, "winner", 20*time.Second) }, func(p *process) error {
-				defer time.Sleep(20 * time.Second) // so the crash comes before the compensations
+				defer time.Sleep(20 * time.Second) // so the deployment comes before the compensations
 				return bookWithFees(p, d, func(item string) bool { return isDeployed.Load() && p.IsNew(item) }, "hotel")
 			})
 			return err
 		}, mode)
 		time.Sleep(30 * time.Second)
 		isDeployed.Store(true)
-		crash(c)
+		c.Add()
+		if err := c.Node(0).Close(); err != nil { // after a crash, IsNew would be false anyway
+			t.Fatal(err)
+		}
 		d.want(t, 3*time.Minute, "hotel, winner, undo hotel")
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
 // This file checks the order of the program's goroutines in branches that have ended or are cancelled.
@@ -108,6 +109,7 @@ func chargesBesideSlowStep(d *diary) map[string]func(*process) error {
 
 // TestCancellationComesAfterResults kills the node in the charge, and again in its compensation.
 func TestCancellationComesAfterResults(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	for where, place := range placesOfCode() {
 		for name := range chargesBesideSlowStep(nil) {
 			t.Run(where+" "+name, func(t *testing.T) {
@@ -222,4 +224,36 @@ func TestLateResultsOfLoserKeepOrder(t *testing.T) {
 		})
 		return y.pay(p, order)
 	})
+}
+
+// TestCancelledBehindSemaphore has a later run in which a goroutine without a stored step gets the semaphore first.
+func TestCancelledBehindSemaphore(t *testing.T) {
+	for name, place := range placesOfCode() {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d, began := new(diary), time.Now()
+				cancelBetweenCrashes(t, func(p *process) error {
+					return place(p, func(p *process) error {
+						p.Compensate(func(p *process) error { return d.step(p, "void", 30*time.Second) })
+						semaphore, isLaterRun := make(chan bool, 1), time.Since(began) > 4*time.Second
+						jobs := []func() error{func() error { time.Sleep(10 * time.Millisecond); return d.step(p, "slow", time.Minute) }}
+						for i := range 3 {
+							jobs = append(jobs, func() error {
+								rank := i
+								if isLaterRun {
+									rank = 2 - i
+								}
+								time.Sleep(time.Duration(rank) * time.Millisecond)
+								semaphore <- true
+								defer func() { <-semaphore }()
+								return new(diary).step(p, fmt.Sprint(i), 4*time.Second)
+							})
+						}
+						return together(jobs...)
+					})
+				}, mode)
+				d.want(t, 2*time.Minute, "void")
+			})
+		})
+	}
 }
