@@ -365,7 +365,7 @@ func (r *Run) awaitSearch(ended context.Context) bool {
 		case <-time.After(left):
 		}
 		r.mu.Lock()
-		left = longHold - time.Since(r.search.since)
+		left = longHold - r.waitedForCode(r.search.since)
 		isReading := r.search.reads > 0
 		r.mu.Unlock()
 		if left <= 0 {

@@ -112,8 +112,8 @@ func (s *step) awaitRivals() bool {
 		if s.isAtGate, r.atGates = false, r.atGates-1; r.over != nil || s.ctx.Err() != nil {
 			return false
 		}
-		if s.setWorking(true); g != nil && g.missing > 0 && time.Since(began) >= settleTime && time.Since(g.looked) >= settleTime {
-			r.stopWaitingAt(g, time.Since(began) >= longHold)
+		if s.setWorking(true); g != nil && g.missing > 0 && r.waitedForCode(began) >= settleTime && time.Since(g.looked) >= settleTime {
+			r.stopWaitingAt(g, r.waitedForCode(began) >= longHold)
 		}
 	}
 }

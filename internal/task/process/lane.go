@@ -142,6 +142,11 @@ func (l *lanes) add(name string, s *statev1.Step) {
 	l.trails[id].steps = append(l.trails[id].steps, namedStep{s, name})
 }
 
+// hasUndo reports whether deferred steps or compensations of a cancelled branch are stored.
+func (l *lanes) hasUndo(id branchID) bool {
+	return len(l.ofBranches[laneID{shield: id.shieldName()}]) > 0
+}
+
 // hasEffects reports whether steps of a kind may change something.
 func hasEffects(k statev1.Step_Kind) bool { return isAttempted(k) || k == statev1.Step_KIND_CALL }
 

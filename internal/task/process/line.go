@@ -20,8 +20,7 @@ type line struct {
 	// ahead has the stored steps of the branch, ordered by their begins. waiting is ordered by until.
 	ahead   []namedStep
 	waiting []*ticket
-	// returned is the time at which the latest stored result has left the line.
-	returned time.Time
+	pace
 }
 
 // ticket is the place of a step in a line. until is the end of the step, or nanos.Never.
@@ -42,7 +41,7 @@ type lines struct {
 // joinLine gives a step a place in the line of its branch, if that has goroutines of the program. r.mu is held.
 func (s *step) joinLine(until int64) {
 	r := s.run
-	belongs := s.role.isOfProgram() && !r.inner[s.id] || s.role.isOwn() && s.needsLine() && s.hasOtherStrands()
+	belongs := s.isInGoroutineOfCode() || s.role.isOwn() && s.needsLine() && s.hasOtherStrands()
 	if !belongs || s.kind == statev1.Step_KIND_MARK || until == nanos.Never && !s.needsLine() {
 		return
 	}
@@ -61,10 +60,10 @@ func (b *Branch) hasOtherStrands() bool {
 	return !b.isSilent && len(l.trails[id].inOrder()) < len(l.ofBranches[id.anyStrand()])
 }
 
-// resultTime returns ticket.until for a step that the code has just reached.
+// resultTime returns ticket.until for a step that has a row.
 func (s *step) resultTime() int64 {
 	switch {
-	case s.hasBranches() && s.row != nil && s.row.GetEndedNanos() == 0: // its branches may have results
+	case s.hasBranches() && s.row.GetEndedNanos() == 0: // its branches may have results
 		return s.row.GetBeganNanos()
 	case s.row.GetEndedNanos() == 0, s.row.GetIsCancelled():
 		return nanos.Never
@@ -107,7 +106,7 @@ func (s *step) passLine() {
 	for began := time.Now(); r.over == nil; {
 		var due <-chan time.Time
 		if l.waiting[0] == t {
-			left := s.timeInLine(began)
+			left := s.advanceLine(began)
 			if left <= 0 {
 				break
 			}
@@ -125,15 +124,17 @@ func (s *step) passLine() {
 		r.nudge()
 	}
 	i := slices.Index(l.waiting, t)
-	if l.waiting, s.ticket = slices.Delete(l.waiting, i, i+1), nil; t.until != nanos.Never && s.role.isOfProgram() {
-		l.returned = time.Now()
+	copy(l.waiting[1:], l.waiting[:i]) // it is the first one, unless the run has ended
+	if l.waiting, s.ticket = l.waiting[1:], nil; t.until != nanos.Never {
+		l.noteResult(s, t.until)
 	}
 	r.since = time.Now()
 	l.wakeFirst()
 }
 
-// timeInLine returns how long the first step of a line has yet to wait, unless the code reaches another step. r.mu is held.
-func (s *step) timeInLine(began time.Time) time.Duration {
+// advanceLine passes the stored steps that the first step of a line need not wait for any more. It returns how long that step has yet to wait,
+// unless the code reaches another one. r.mu is held.
+func (s *step) advanceLine(began time.Time) time.Duration {
 	r, l, patience := s.run, s.line, shortHold
 	if !s.needsLine() {
 		return 0
@@ -146,7 +147,7 @@ func (s *step) timeInLine(began time.Time) time.Duration {
 		if r.hasUsed(stored.name) || r.lines.missed[stored.GetSite()] {
 			continue
 		}
-		if left := min(patience-time.Since(r.since), longHold-min(time.Since(began), time.Since(l.returned))); left > 0 {
+		if left := min(patience-time.Since(r.since), longHold-min(r.waitedForCode(began), time.Since(l.returned))); left > 0 {
 			return left
 		}
 		if r.lines.missed == nil {
@@ -164,5 +165,5 @@ func (s *step) timeInLine(began time.Time) time.Duration {
 		}
 		return left
 	}
-	return 0
+	return l.hold(s, s.ticket.until)
 }

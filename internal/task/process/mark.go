@@ -37,7 +37,7 @@ func (s *step) isPassed() bool {
 // hasStoredUndo reports whether an earlier run has stored deferred steps or compensations after the cancellation of the branch. r.mu is held.
 func (b *Branch) hasStoredUndo() bool {
 	for ; b != nil && b.isLost() && !b.isShield(); b = b.outer {
-		if len(b.run.lanes.ofBranches[laneID{shield: b.branchID().shieldName()}]) > 0 {
+		if b.run.lanes.hasUndo(b.branchID()) {
 			return true
 		}
 	}

@@ -80,7 +80,8 @@ func (b *Branch) storedSteps() (steps []namedStep, strand int64) {
 	return steps, id.strand
 }
 
-// hasFewer reports whether the run has reached one of the steps with fewer compensations than it has stored. r.mu is held.
+// hasFewer reports whether the run has reached one of the steps with fewer compensations than it has stored. If goroutines add
+// them, it compares their sum with all steps of the branch. r.mu is held.
 func (b *Branch) hasFewer(steps []namedStep) bool {
 	r := b.run
 	if b.isUnordered { // goroutines give other counts in each run, but the same sum
@@ -169,7 +170,7 @@ func (r *Run) owingBranches(group namedStep, from int) (branches [][]namedStep) 
 		if group.GetKind() == statev1.Step_KIND_ALL {
 			isUndone = i == result
 		}
-		isUndone = isUndone || len(r.lanes.ofBranches[laneID{shield: id.shieldName()}]) > 0
+		isUndone = isUndone || r.lanes.hasUndo(id)
 		if !isDecided || group.GetIsCompensating() || !isUndone {
 			branches = append(branches, r.lanes.ofBranches[laneID{branchID: id}])
 		}

@@ -17,12 +17,6 @@ import (
 // The strands of the method's goroutine, and of the functions of steps. Steps of release v0.3.0 have the strand 0.
 const codeStrand, stepStrand = 1, 2
 
-const (
-	// gap is the time between two results for different goroutines, in which the first one can arrive at a channel. A run has at
-	// most maxGaps of them, so that it stays quick.
-	gap, maxGaps = 200 * time.Microsecond, 64
-)
-
 // replay is how far a run has come among the stored steps.
 type replay struct {
 	// used has the names that this run has used.
@@ -38,6 +32,9 @@ type replay struct {
 	queue []*step
 	next  time.Time
 	gaps  int
+	pace  pace
+	// paced is the latest time at which the pace of the queue or of a line has held back a stored result.
+	paced time.Time
 	// isUnordered is true if the goroutines cannot keep the order of the runs before, for example behind a semaphore.
 	isUnordered bool
 }
@@ -78,6 +75,12 @@ func (r *Run) reach(s *step, isApart bool) {
 	}
 	if !r.hasUsed(s.name) {
 		r.used[s.name] = use{len(r.used), len(s.compensations), s.site}
+	}
+	if !isApart {
+		r.pace.noteStep(r)
+	}
+	if s.line != nil {
+		s.line.noteStep(r)
 	}
 	if hasEffects(s.kind) {
 		s.noteAct(true)
@@ -185,7 +188,7 @@ func (r *Run) enqueue(s *step, until int64) {
 	r.nudge()
 }
 
-// hasGaps reports whether the run still leaves gaps between results. r.mu is held.
+// hasGaps reports whether the run still leaves a gap after each result. r.mu is held.
 func (r *Run) hasGaps() bool { return r.gaps < maxGaps*(1+r.doubts) }
 
 // dequeue lets the steps of the queue go on that are in order now. It returns the time until the next one is, or 0. r.mu is held.
@@ -195,11 +198,14 @@ func (r *Run) dequeue() time.Duration {
 		if s.isReading || s.until > r.frontier() && (s.row == nil || !r.isUnordered) || r.waitsBeside(s.beside) || len(s.outerBlockers()) > 0 {
 			return 0
 		}
-		if left := time.Until(r.next); left > 0 {
+		if left := max(time.Until(r.next), r.pace.hold(s, s.until)); left > 0 {
 			return left
 		}
 		r.queue, r.since = r.queue[1:], time.Now()
-		if s.letGoOn(); s.row != nil && r.hasGaps() {
+		if s.letGoOn(); s.row == nil {
+			continue
+		}
+		if r.pace.noteResult(s, s.until); r.hasGaps() {
 			r.gaps, r.next = r.gaps+1, r.since.Add(gap)
 		}
 	}

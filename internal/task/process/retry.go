@@ -290,7 +290,7 @@ func (s *step) setOverdue(is bool) {
 }
 
 // isEnding reports whether no attempt begins any more, because a step has been overdue for a while. r.mu is held.
-func (r *Run) isEnding() bool { return r.overdue > 0 && time.Since(r.overdueAt) >= shortHold }
+func (r *Run) isEnding() bool { return r.overdue > 0 && r.waitedForCode(r.overdueAt) >= shortHold }
 
 // never is the time until something that does not come.
 const never time.Duration = math.MaxInt64

@@ -40,8 +40,9 @@ func (s *step) settle(g *group) bool {
 func (g *group) settled(row *statev1.Step) *statev1.Step {
 	row = proto.CloneOf(row)
 	row.IsCompensating = false
+	winner, _ := resultBranch(row)
 	for _, b := range g.losers {
-		if winner, _ := resultBranch(row); b.isSilent && !g.running[b] && int(b.index) != winner {
+		if b.isSilent && !g.running[b] && int(b.index) != winner {
 			row.Silent = append(row.Silent, b.index)
 		}
 	}

@@ -267,10 +267,7 @@ func (s *step) start() bool {
 		}
 	}
 	s.saveAround()
-	// A select may have chosen this step while its other waits go on. The next run must know that, also after a crash.
-	// With goroutines, a cancelled run must know it, too: the other steps then wait until the code has added its compensation again.
-	announces := isNew && (isAttempted(s.kind) && r.waits > 0 && !s.isLane ||
-		s.kind == statev1.Step_KIND_STEP && r.root.mayCompensate && (s.role.isOfProgram() && !r.inner[s.id] || r.hasForeign && len(r.active) > 1))
+	announces := isNew && s.needsStoredBegin()
 	if announces {
 		r.unsaved[s.name] = s.row
 	}
@@ -283,6 +280,19 @@ func (s *step) start() bool {
 	r.mu.Unlock()
 	return s.succeeded(r.storeGuard()) && (!announces && !saves && !wakes || s.succeeded(r.commit(r.awakeChanges)))
 }
+
+// needsStoredBegin reports whether the next run must know that the step has begun, also after a crash. r.mu is held.
+func (s *step) needsStoredBegin() bool {
+	r := s.run
+	if isAttempted(s.kind) && r.waits > 0 && !s.isLane { // a select may have chosen it while its other waits go on
+		return true
+	}
+	// In a cancelled run, the steps of other goroutines then wait until the code has added its compensation again.
+	return s.kind == statev1.Step_KIND_STEP && r.root.mayCompensate && (s.isInGoroutineOfCode() || r.hasForeign && len(r.active) > 1)
+}
+
+// isInGoroutineOfCode reports whether the program has started the goroutine of the step outside of other steps. r.mu is held.
+func (s *step) isInGoroutineOfCode() bool { return s.role.isOfProgram() && !s.run.inner[s.id] }
 
 // hasUnsavedResult reports whether the code has gone on with a result that a crash could take back. A sleep would end again later, so it could
 // lose a select or be cancelled. An All ends again from its stored steps, so only its place among goroutines could change. r.mu is held.

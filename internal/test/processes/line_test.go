@@ -149,7 +149,7 @@ func TestRemovedStepInEndedBranches(t *testing.T) {
 		s, isDeployed := newServices(), new(atomic.Bool)
 		c, pid := startOne(t, func(p *process) error {
 			quick := 0
-			for i := range 50 {
+			for i := range 100 {
 				if err := cajun.All(p, fmt.Sprint(i), 0, func(p *process) error {
 					if !isDeployed.Load() {
 						_ = s.note(p, fmt.Sprint("removed ", i))
@@ -167,11 +167,11 @@ func TestRemovedStepInEndedBranches(t *testing.T) {
 			cajun.Wait(p, "approval", day, approved)
 			return s.note(p, fmt.Sprint("quick: ", quick))
 		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
-		time.Sleep(40 * time.Second)
+		time.Sleep(90 * time.Second)
 		sleeps(t, c, pid)
 		isDeployed.Store(true)
 		answer(t, pid, true)
-		s.want(t, 5*time.Second, map[string]int{"quick: 50": 1})
+		s.want(t, 5*time.Second, map[string]int{"quick: 100": 1})
 	})
 }
 

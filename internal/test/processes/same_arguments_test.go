@@ -172,5 +172,6 @@ func TestCancelAfterCrashBehindSleep(t *testing.T) {
 		if time.Sleep(time.Minute); len(y.attempts) > 0 {
 			t.Errorf("the first attempt has got %v, and one after the cancellation %v", first, <-y.attempts)
 		}
+		wantNoProcess(t, c, pid)
 	})
 }

@@ -1,0 +1,60 @@
+package process
+
+import "time"
+
+// This file leaves time between the results for different goroutines, so that a result can arrive at a channel before the next one returns.
+
+const (
+	// gap is that time. The first maxGaps results of a run get one in any case. Later ones only get those of pace, so that the run stays quick.
+	gap, maxGaps = 200 * time.Microsecond, 64
+	// simultaneous is the time within which the ends of steps have no reliable order.
+	simultaneous = int64(time.Millisecond)
+)
+
+// pace has the results of a queue or a line that may still be on their way through goroutines of the program. Run.mu guards it.
+type pace struct {
+	recent []pacedResult
+	// returned is the time at which the latest result has returned to such a goroutine.
+	returned time.Time
+}
+
+type pacedResult struct {
+	step  *step
+	ended int64
+}
+
+// noteResult notes that a result returns now.
+func (p *pace) noteResult(s *step, ended int64) {
+	if s.role.isOfProgram() {
+		p.recent, p.returned = append(p.recent, pacedResult{s, ended}), time.Now()
+	}
+}
+
+// noteStep notes that the code has reached another step, and takes the results that have left their steps for arrived. Pools and
+// pipelines therefore need few gaps.
+func (p *pace) noteStep(r *Run) {
+	for len(p.recent) > 0 && !r.active[p.recent[0].step] {
+		p.recent = p.recent[1:]
+	}
+}
+
+// hold holds back a result with this end, if it could overtake a clearly earlier one. It returns for how long, or 0.
+func (p *pace) hold(s *step, ended int64) time.Duration {
+	left := gap - time.Since(p.returned)
+	if left <= 0 {
+		p.recent = nil
+	}
+	if len(p.recent) == 0 || ended-p.recent[0].ended < simultaneous {
+		return 0
+	}
+	if s.began == 0 {
+		s.run.paced = time.Now()
+	}
+	return left
+}
+
+// waitedForCode returns how long the run has waited for its code since a time. Gaps between stored results can add up to seconds, in which
+// the code is not slow. So the wait begins again at each of them. r.mu is held.
+func (r *Run) waitedForCode(since time.Time) time.Duration {
+	return min(time.Since(since), time.Since(r.paced))
+}

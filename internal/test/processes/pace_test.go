@@ -1,0 +1,137 @@
+package processes
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+)
+
+// This file checks the gaps between many results of goroutines. Thousands of gaps take seconds. To need fewer, the code of some tests sleeps
+// until shortly before the time limit that the gaps must not use up.
+
+// TestManyResultsKeepOrder has no step between the results, which a later run could wait for.
+func TestManyResultsKeepOrder(t *testing.T) {
+	for name, place := range placesOfCode() {
+		t.Run(name, func(t *testing.T) {
+			wantSameArguments(t, func(p *process, y *payment) error {
+				var order []int
+				if err := place(p, func(p *process) error { order = arrivals(p, 100); return nil }); err != nil {
+					return err
+				}
+				return y.pay(p, fmt.Sprint(order))
+			})
+		})
+	}
+}
+
+// TestSearchBehindManyResults has a brief state, whose search needs more than its two seconds because of the gaps between results.
+func TestSearchBehindManyResults(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		c, pid := startOne(t, func(p *process) error {
+			spend(t.Context(), 1950*time.Millisecond)
+			arrivals(p, 400)
+			_, isSeen := cajun.Wait(p, "alarm", day, func(o *order) (bool, bool) { yes, _ := approved(o); return true, yes })
+			return setEnd(p, isSeen)
+		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+		sleeps(t, c, pid)
+		crash(c)
+		answer(t, pid, true)
+		answer(t, pid, false)
+		if !await(t, pid, "end").GetBoolValue() {
+			t.Error("the wait has ended without a result")
+		}
+	})
+}
+
+// arrivals returns the order in which the results of n steps arrive. Every second goroutine needs a moment to pass its result on.
+func arrivals(p *process, n int) (order []int) {
+	results := make(chan int, n)
+	for i := range n {
+		go func() {
+			_, _ = deaf(p, fmt.Sprint(i), time.Duration(i+1)*50*time.Millisecond)
+			time.Sleep(time.Duration(i%2) * 50 * time.Microsecond)
+			results <- i
+		}()
+	}
+	for range n {
+		order = append(order, <-results)
+	}
+	return order
+}
+
+// TestRetryBesideManyResults has a step whose retries need new runs. These must still come to the next step of the other branch.
+func TestRetryBesideManyResults(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		s := newServices()
+		startOne(t, func(p *process) error {
+			return cajun.All(p, "group", 0, func(p *process) error {
+				spend(t.Context(), 1180*time.Millisecond)
+				arrivals(p, 200)
+				p.Sleep("pause", 20*time.Second)
+				return s.note(p, "next")
+			}, func(p *process) error { return newServices().failing(p, "charge", 1000, time.Second) })
+		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+		s.want(t, 40*time.Second, map[string]int{"next": 1})
+	})
+}
+
+func TestOrderAroundManyResults(t *testing.T) {
+	wantSameArguments(t, func(p *process, y *payment) error {
+		var order string
+		_ = cajun.All(p, "outer", 0, func(p *process) error {
+			results := make(chan string, 2)
+			go func() { name, _ := deaf(p, "slow", time.Minute); results <- name }()
+			go func() {
+				_ = cajun.All(p, "inner", 0, func(p *process) error {
+					for i := range 11 {
+						time.Sleep(180 * time.Millisecond)
+						_, _ = deaf(p, fmt.Sprint("early ", i), 0)
+					}
+					arrivals(p, 200)
+					return nil
+				})
+				name, _ := deaf(p, "quick", time.Second)
+				results <- name
+			}()
+			order = <-results + " " + <-results
+			return nil
+		})
+		return y.pay(p, order)
+	})
+}
+
+// TestRivalBehindManyResults wants no attempt before the other branch has looked whether it wins.
+func TestRivalBehindManyResults(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		y := &payment{attempts: make(chan any, 100)}
+		c, _ := startOne(t, func(p *process) error {
+			isAtWait := new(atomic.Bool)
+			_, err := cajun.First(p, "group", func(p *process) error {
+				spend(t.Context(), 1980*time.Millisecond)
+				_ = cajun.All(p, "many", 0, func(p *process) error { arrivals(p, 200); return nil })
+				isAtWait.Store(true)
+				return stopped(p)
+			}, func(p *process) error {
+				return p.Step("pay", func(context.Context, string) error {
+					if y.hasCrashed.Load() {
+						y.attempts <- isAtWait.Load()
+					}
+					return errBusy
+				})
+			})
+			return err
+		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+		time.Sleep(30 * time.Second)
+		c.Kill(0)
+		y.hasCrashed.Store(true)
+		time.Sleep(time.Minute)
+		c.Restart(0)
+		if y.next(t) != true {
+			t.Error("an attempt has begun before the other branch has reached its wait")
+		}
+	})
+}
