@@ -13,7 +13,8 @@ func checkProcesses(p *project) (found, hints []Finding) {
 	for _, f := range parseCode(p) {
 		steps := f.steps()
 		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps))
-		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f), checkInnerTurns(f, steps), checkReaders(f, steps), checkMaps(f, steps, types))
+		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f), checkInnerTurns(f, steps), checkReaders(f, steps),
+			checkMaps(f, steps, types), checkArrivals(f, steps, types))
 	}
 	return found, hints
 }

@@ -17,7 +17,7 @@ type typeFinder struct {
 	parsed  map[string][]codeFile // by folder
 }
 
-// typeLiteral is a map, list, struct or function type, with the file that declares it. Its syntax is nil for other and unknown types.
+// typeLiteral is a map, list, channel, struct or function type, with the file that declares it. Its syntax is nil for other and unknown types.
 type typeLiteral struct {
 	file   codeFile
 	syntax ast.Expr
@@ -56,7 +56,7 @@ func (t typeFinder) of(f codeFile, e ast.Expr, depth int) typeLiteral {
 		return typeLiteral{}
 	}
 	switch e := ast.Unparen(e).(type) {
-	case *ast.MapType, *ast.ArrayType, *ast.StructType, *ast.FuncType:
+	case *ast.MapType, *ast.ArrayType, *ast.ChanType, *ast.StructType, *ast.FuncType:
 		return typeLiteral{f, e}
 	case *ast.FuncLit:
 		return typeLiteral{f, e.Type}
