@@ -92,12 +92,16 @@ func Await[A any, Req, Res proto.Message](p *Process[A], name string, method fun
 
 //go:noinline // see "Compile time" in docs/architecture.md
 func await(b branch, name string, method any, reply proto.Message, call func(context.Context) error) error {
-	return b.(*process.Branch).Await(name, dispatch.StartChild(method, call), func(encoded []byte) error {
+	err := b.(*process.Branch).Await(name, dispatch.StartChild(method, call), func(encoded []byte) error {
 		if err := rpc.DecodeStored(encoded, reply); err != nil {
 			return process.Mistake("the stored reply of the step %q cannot be read: %v: restore a type that fits, and resend the process", name, err)
 		}
 		return nil
 	})
+	if err != nil { // see process.Read
+		proto.Reset(reply)
+	}
+	return err
 }
 
 // Cancel cancels the processes that a method has started in an actor, also those that wait for their turn. Pass the method of a Pid, such as

@@ -42,5 +42,9 @@ func (r *result[T]) get(err error) T {
 	if t := reflect.TypeFor[T](); err == ErrRunEnded && t.Kind() == reflect.Pointer {
 		return reflect.New(t.Elem()).Convert(t).Interface().(T)
 	}
+	if err != nil { // see process.Read
+		var none T
+		return none
+	}
 	return r.value
 }

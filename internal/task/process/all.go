@@ -25,6 +25,7 @@ func (b *Branch) All(name string, limit int, branches []func(*Branch) error) (fa
 		_, _ = s.leave()
 		return ErrRunEnded
 	}
+	s.returnInOrder()
 	return failure
 }
 

@@ -354,7 +354,7 @@ func (p *process) searchConditions(a Actor) bool {
 	return false
 }
 
-// awaitSearch gives up if the code or one read takes longHold. It returns false if that is a read.
+// awaitSearch gives up if one read takes longHold, or the code since the latest read or gap. It returns false if that is a read.
 func (r *Run) awaitSearch(ended context.Context) bool {
 	for left := longHold; ; {
 		select {

@@ -31,11 +31,13 @@ func (b *Branch) First(name string, branches []func(*Branch) error) (int, error)
 		return -1, ErrRunEnded
 	}
 	if chosen == nil {
+		defer s.abandonGroup()
 		if chosen = s.repeatChoice(branches, index); chosen == nil {
 			_, _ = s.leave()
 			return -1, ErrRunEnded
 		}
 	}
+	s.returnInOrder()
 	return index, chosen.result
 }
 

@@ -29,11 +29,14 @@ type heldStep struct {
 
 // hold gives a step its result without a commit, if that is safe. It reports whether it has done so.
 func (s *step) hold(value []byte) bool {
+	if s.role != inCode { // it gets the time of its end in its commit
+		return false
+	}
 	r, row := s.run, s.ended(value, nil)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch {
-	case s.role != inCode || len(r.active) > 1: // a step that runs could get the result through a channel
+	case len(r.active) > 1: // a step that runs could get the result through a channel
 	case r.row.GetRetry() != nil && !r.hasProgressed: // the code behind the step may kill each node before the commit
 	case r.process.Replay: // the next run begins now, and needs the stored result
 	default:

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -155,39 +154,6 @@ func (r *Run) request() ([]byte, error) {
 		return stored, nil
 	}
 	return r.readValue(v, "the request")
-}
-
-// noteRead notes that the step has to read its stored result. Meanwhile the run is not idle, and later results wait. r.mu is held.
-func (s *step) noteRead() {
-	if _, isApart := collection.ValueIn(s.row.GetValue()); isApart && s.read != nil && !s.isReading {
-		s.isReading = true
-		s.run.reading++
-	}
-}
-
-// load gives the step the result that its row refers to, and reports whether the run goes on.
-func (s *step) load() bool {
-	r := s.run
-	v, isApart := collection.ValueIn(s.row.GetValue())
-	if !isApart || s.read == nil {
-		s.value = s.row.GetValue()
-		return true
-	}
-	r.needsNewNodes() // the commit of the result had no guard if the process was a dead letter
-	var err error
-	if !v.Is(s.value) { // otherwise this run has just made it
-		s.value, err = r.readValue(v, fmt.Sprintf("the result of the step %q", s.name))
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if err != nil {
-		r.finishLocked(err)
-	}
-	if s.isReading {
-		s.isReading, r.reading, r.since = false, r.reading-1, time.Now()
-		r.nudge()
-	}
-	return err == nil
 }
 
 // readValue reads a value, also after an outage. It needs no turn, because one may wait for a search. An error is the reason why the

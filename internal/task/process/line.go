@@ -20,6 +20,9 @@ type line struct {
 	// ahead has the stored steps of the branch, ordered by their begins. waiting is ordered by until.
 	ahead   []namedStep
 	waiting []*ticket
+	// groups has the steps whose branches run again. hasGroups stays true, because the results behind them have lost their gaps.
+	groups    []openGroup
+	hasGroups bool
 	pace
 }
 
@@ -29,13 +32,27 @@ type ticket struct {
 	wake  chan struct{}
 	// hasGap is true if lines.gaps has counted the step.
 	hasGap bool
+	// opensGroup is true for the first pass of a step that repeats its branches.
+	opensGroup bool
+	// isSettled is true for its second pass, if that has a later time than the one that the order of the run has waited for.
+	isSettled bool
 }
 
 // lines is what the lines of a run share, so that a loop does not multiply their waits.
 type lines struct {
 	gaps int
+	// A result may wait for a group until heldUntil. Meanwhile its goroutine cannot reach the steps that the queue waits for.
+	heldUntil time.Time
 	// missed has the sites of the stored steps that a line has waited for in vain. The code may have removed them.
 	missed map[uint32]bool
+}
+
+// miss notes that a line has waited for a stored step in vain.
+func (l *lines) miss(stored *statev1.Step) {
+	if l.missed == nil {
+		l.missed = make(map[uint32]bool)
+	}
+	l.missed[stored.GetSite()] = true
 }
 
 // joinLine gives a step a place in the line of its branch, if that has goroutines of the program. r.mu is held.
@@ -68,7 +85,7 @@ func (s *step) resultTime() int64 {
 	case s.row.GetEndedNanos() == 0, s.row.GetIsCancelled():
 		return nanos.Never
 	}
-	return s.row.GetEndedNanos()
+	return returnOf(s.row)
 }
 
 // needsLine reports whether the steps of the branch wait for its stored steps. Otherwise the order of the run does that, and the line only
@@ -125,7 +142,9 @@ func (s *step) passLine() {
 	}
 	i := slices.Index(l.waiting, t)
 	copy(l.waiting[1:], l.waiting[:i]) // it is the first one, unless the run has ended
-	if l.waiting, s.ticket = l.waiting[1:], nil; t.until != nanos.Never {
+	if l.waiting, s.ticket = l.waiting[1:], nil; t.opensGroup {
+		l.groups, l.hasGroups = append(l.groups, openGroup{s, s.row}), true
+	} else if t.until != nanos.Never {
 		l.noteResult(s, t.until)
 	}
 	r.since = time.Now()
@@ -136,13 +155,14 @@ func (s *step) passLine() {
 // unless the code reaches another one. r.mu is held.
 func (s *step) advanceLine(began time.Time) time.Duration {
 	r, l, patience := s.run, s.line, shortHold
-	if !s.needsLine() {
+	if !s.needsLine() && !l.hasGroups {
 		return 0
 	}
 	if s.isLost() && !s.isPast && r.search == nil && !r.misses.any() { // a compensation may depend on it
 		patience = longHold
 	}
-	for ; len(l.ahead) > 0 && l.ahead[0].GetBeganNanos() < s.ticket.until; l.ahead = l.ahead[1:] {
+	awaitsSteps := s.needsLine() || s.ticket.isSettled
+	for ; awaitsSteps && len(l.ahead) > 0 && l.ahead[0].GetBeganNanos() < s.ticket.until; l.ahead = l.ahead[1:] {
 		stored := l.ahead[0]
 		if r.hasUsed(stored.name) || r.lines.missed[stored.GetSite()] {
 			continue
@@ -150,10 +170,13 @@ func (s *step) advanceLine(began time.Time) time.Duration {
 		if left := min(patience-time.Since(r.since), longHold-min(r.waitedForCode(began), time.Since(l.returned))); left > 0 {
 			return left
 		}
-		if r.lines.missed == nil {
-			r.lines.missed = make(map[uint32]bool)
-		}
-		r.lines.missed[stored.GetSite()] = true
+		r.lines.miss(stored.Step)
+	}
+	if s.ticket.opensGroup {
+		return 0
+	}
+	if left := s.holdForGroups(began); left > 0 {
+		return left
 	}
 	quiet := time.Since(l.returned)
 	if s.began != 0 && s.ticket.until != nanos.Never { // an earlier result may be on its way from the same commit

@@ -47,14 +47,20 @@ func (p *pace) hold(s *step, ended int64) time.Duration {
 	if len(p.recent) == 0 || ended-p.recent[0].ended < simultaneous {
 		return 0
 	}
-	if s.began == 0 {
+	if s.began == 0 { // steps that have worked in this run could extend the limits again and again
 		s.run.paced = time.Now()
 	}
 	return left
 }
 
-// waitedForCode returns how long the run has waited for its code since a time. Gaps between stored results can add up to seconds, in which
+// afterGaps returns the time from which a wait for the code counts. Gaps between stored results can add up to seconds, in which
 // the code is not slow. So the wait begins again at each of them. r.mu is held.
-func (r *Run) waitedForCode(since time.Time) time.Duration {
-	return min(time.Since(since), time.Since(r.paced))
+func (r *Run) afterGaps(began time.Time) time.Time {
+	if r.paced.After(began) {
+		return r.paced
+	}
+	return began
 }
+
+// waitedForCode returns how long such a wait has lasted. r.mu is held.
+func (r *Run) waitedForCode(began time.Time) time.Duration { return time.Since(r.afterGaps(began)) }

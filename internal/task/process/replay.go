@@ -35,6 +35,8 @@ type replay struct {
 	pace  pace
 	// paced is the latest time at which the pace of the queue or of a line has held back a stored result.
 	paced time.Time
+	// storing has the ends of the steps in goroutines of the program whose commits are on their way.
+	storing map[*step]int64
 	// isUnordered is true if the goroutines cannot keep the order of the runs before, for example behind a semaphore.
 	isUnordered bool
 }
@@ -52,6 +54,9 @@ func (r *replay) hasUsed(name string) bool {
 
 // placeOf returns the time that gives a step its place among the others.
 func placeOf(s *statev1.Step) int64 { return max(s.GetBeganNanos(), s.GetResumedNanos()) }
+
+// returnOf returns the time that gives the result of an ended step its place among the others.
+func returnOf(s *statev1.Step) int64 { return max(s.GetEndedNanos(), s.GetSettledNanos()) }
 
 // strandOf returns the strand of the goroutine whose step begins. r.mu is held.
 func (s *step) strandOf() int64 {
@@ -191,11 +196,36 @@ func (r *Run) enqueue(s *step, until int64) {
 // hasGaps reports whether the run still leaves a gap after each result. r.mu is held.
 func (r *Run) hasGaps() bool { return r.gaps < maxGaps*(1+r.doubts) }
 
+// noteStoring notes that a step has got the time of its end in a commit. It lasts until the step stops working. r.mu is held.
+func (s *step) noteStoring(ended int64) {
+	if r := s.run; s.isWorking && !s.hasBranches() && s.isInGoroutineOfCode() {
+		if r.storing == nil {
+			r.storing = make(map[*step]int64)
+		}
+		r.storing[s] = ended
+		r.nudge() // a repeated commit has a later time
+	}
+}
+
+// awaitsCommit reports whether the first result of the queue has to wait for an earlier one that is being stored. A sleep needs no commit, so
+// it would overtake that result in this run only. r.mu is held.
+func (r *Run) awaitsCommit() bool {
+	if len(r.queue) == 0 || !r.queue[0].role.isOfProgram() || r.queue[0].row == nil {
+		return false
+	}
+	for _, ended := range r.storing {
+		if ended < r.queue[0].until {
+			return true
+		}
+	}
+	return false
+}
+
 // dequeue lets the steps of the queue go on that are in order now. It returns the time until the next one is, or 0. r.mu is held.
 func (r *Run) dequeue() time.Duration {
 	for len(r.queue) > 0 {
 		s := r.queue[0]
-		if s.isReading || s.until > r.frontier() && (s.row == nil || !r.isUnordered) || r.waitsBeside(s.beside) || len(s.outerBlockers()) > 0 {
+		if s.isReading || r.awaitsCommit() || s.until > r.frontier() && (s.row == nil || !r.isUnordered) || r.waitsBeside(s.beside) || len(s.outerBlockers()) > 0 {
 			return 0
 		}
 		if left := max(time.Until(r.next), r.pace.hold(s, s.until)); left > 0 {

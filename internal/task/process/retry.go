@@ -289,7 +289,7 @@ func (s *step) setOverdue(is bool) {
 	s.isOverdue = is
 }
 
-// isEnding reports whether no attempt begins any more, because a step has been overdue for a while. r.mu is held.
+// isEnding reports whether no attempt begins any more, because a step has been overdue for a while without a gap. r.mu is held.
 func (r *Run) isEnding() bool { return r.overdue > 0 && r.waitedForCode(r.overdueAt) >= shortHold }
 
 // never is the time until something that does not come.

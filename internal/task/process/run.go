@@ -93,7 +93,7 @@ type Run struct {
 	// the actor or for a time, and atGates those whose attempts are held back.
 	active                  map[*step]bool
 	working, waits, atGates int
-	// reading counts the steps that read their stored results.
+	// reading counts the steps that read or decode their results.
 	reading int
 	// added is the number of the used names that were not stored before the run, and stored the number of those that were.
 	added, stored int
@@ -163,7 +163,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	for name, s := range steps {
 		r.lanes.add(name, s)
 		r.noteStored(s)
-		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetRetry().GetFailedNanos())
+		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetSettledNanos(), s.GetRetry().GetFailedNanos())
 	}
 	if row.GetRetry().GetCrashes() > 0 {
 		r.crashed = r.latest + 1

@@ -22,6 +22,9 @@ func (s *step) settle(g *group) bool {
 		return true
 	}
 	row := g.settled(s.row)
+	if s.isInGoroutineOfCode() {
+		row.SettledNanos = r.nextTime()
+	}
 	leavesOut := len(row.GetReplayed()) < len(s.row.GetReplayed())
 	s.row, r.unsaved[s.name] = row, row
 	saves := r.search == nil && (leavesOut || r.hasUnsavedProgress())

@@ -21,7 +21,8 @@ const (
 	MaxResult = journal.MaxItem - 1<<10
 )
 
-// Read takes the result of a step. It is nil for a step without a result. An error ends the run.
+// Read takes the result of a step. It is nil for a step without a result. An error ends the run. Read can be called more than once,
+// and also for a step that then returns an error: the code must not get the result in that case.
 type Read func(result []byte) error
 
 // step is one call of Step, Turn, Wait, Await, First, All or IsNew.
@@ -35,9 +36,9 @@ type step struct {
 	options StepOptions
 	// row is the step as it is stored, or as it has begun. It is nil before an unknown step begins, and it is never changed.
 	row *statev1.Step
-	// value is the result for the code. isReading is true while it has to come from the store.
-	value     []byte
-	isReading bool
+	// value is the result for the code. isReading is true until load has prepared it, and isDecoded if read has taken it there.
+	value                []byte
+	isReading, isDecoded bool
 	// began is the begin of this attempt.
 	began int64
 	// earlier is the record of the attempts that have failed before it, or nil.
@@ -172,7 +173,7 @@ func (s *step) enter() error {
 		s.beside = s.reachBeside()
 		s.noteRead()
 		if s.row != nil { // an unknown step may wait in the queue until the line is empty
-			s.joinLine(s.resultTime())
+			s.joinLineAsStored()
 		}
 		s.line.wakeFirst()
 	}
@@ -295,10 +296,10 @@ func (s *step) needsStoredBegin() bool {
 func (s *step) isInGoroutineOfCode() bool { return s.role.isOfProgram() && !s.run.inner[s.id] }
 
 // hasUnsavedResult reports whether the code has gone on with a result that a crash could take back. A sleep would end again later, so it could
-// lose a select or be cancelled. An All ends again from its stored steps, so only its place among goroutines could change. r.mu is held.
+// lose a select or be cancelled. A First or All ends again from its stored steps, so only its place among goroutines could change. r.mu is held.
 func (r *Run) hasUnsavedResult() bool {
 	for _, s := range r.unsaved {
-		if s.GetEndedNanos() != 0 && (s.GetKind() == statev1.Step_KIND_SLEEP || s.GetKind() == statev1.Step_KIND_ALL && r.hasForeign) {
+		if s.GetSettledNanos() != 0 || s.GetEndedNanos() != 0 && (s.GetKind() == statev1.Step_KIND_SLEEP || s.GetKind() == statev1.Step_KIND_ALL && r.hasForeign) {
 			return true
 		}
 	}
@@ -335,6 +336,7 @@ func (s *step) setWorking(works bool) {
 	case works && !s.isWorking:
 		r.working++
 	case !works && s.isWorking:
+		delete(r.storing, s)
 		if r.working--; r.mayHaveSpawned || r.over != nil {
 			r.nudge()
 		}
@@ -350,6 +352,7 @@ func (s *step) ended(value []byte, failure *statev1.Failure) *statev1.Step {
 	row := proto.CloneOf(s.row)
 	row.Value, row.Failure, row.EndedNanos, row.Retry = value, failure, r.nextTime(), nil
 	r.noteEnded(row)
+	s.noteStoring(row.GetEndedNanos())
 	return row
 }
 
@@ -368,18 +371,10 @@ func (s *step) end() bool {
 	s.setWorking(false)
 	s.noteRead()
 	if s.role != inCode && s.role != inStep && (len(r.active) > 1 || s.isReading) && !s.isApart() {
-		r.enqueue(s, s.row.GetEndedNanos())
+		r.enqueue(s, returnOf(s.row))
 	}
 	s.joinLine(s.resultTime())
 	return r.over == nil
-}
-
-// deliver passes the result to the code.
-func (s *step) deliver() error {
-	if s.read == nil || s.row.GetFailure() != nil || s.row.GetElapsed() {
-		return nil
-	}
-	return s.read(s.value)
 }
 
 // exit lets a step return its result. It returns false if the run has ended, or ends now because a test cluster runs the
@@ -409,6 +404,9 @@ func (s *step) exit(ran bool) bool {
 		return false
 	}
 	delete(r.active, s)
+	if !s.hasBranches() { // a pace may keep the step
+		s.value, s.read = nil, nil
+	}
 	r.hasJoined = r.hasJoined || s.role != inCode
 	if r.since = time.Now(); r.mayHaveSpawned {
 		r.nudge()

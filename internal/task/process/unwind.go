@@ -103,6 +103,7 @@ func (s *step) leave() (*statev1.Step, error) {
 	r.mu.Lock()
 	s.setWorking(false)
 	s.passLine() // if its result could not be read
+	s.leaveGroups()
 	s.rest.set(r, true)
 	waits := r.active[s] && s.role != inStep && s.role != inTurn
 	lost := s.over.Done()

@@ -85,7 +85,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		}
 		return left <= 0
 	}
-	isSlow := r.reading > 0 || len(r.active) > 0 && r.isBetweenSteps() && !hasPassed(stuckTime, r.since)
+	isSlow := r.reading > 0 || r.awaitsCommit() || len(r.active) > 0 && r.isBetweenSteps() && !hasPassed(stuckTime, r.since)
 	isIdle := r.working+r.atGates == 0 && len(r.queue) == 0 && len(r.active) > 0 && !isSlow
 	switch {
 	case r.result != nil && r.result != errDone:
@@ -99,9 +99,9 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 	case r.working == 0 && len(r.active) > 0 && r.process.isDraining() && r.search == nil:
 		r.finishLocked(errStopped)
 	case len(r.failing) > 0 && r.choosing.Load() == 0 && (isIdle && hasPassed(r.idleBeforePause(), r.since) ||
-		r.overdue > 0 && r.attempting == 0 && hasPassed(shortHold, r.overdueAt) && hasPassed(shortHold, r.paced) && hasPassed(shortHold, r.attemptEnded)):
+		r.overdue > 0 && r.attempting == 0 && hasPassed(shortHold, r.afterGaps(r.overdueAt)) && hasPassed(shortHold, r.attemptEnded)):
 		r.finishLocked(r.pause())
-	case len(r.queue) > 0 && !isDequeuing && !isSlow && hasPassed(r.patience(), r.since):
+	case len(r.queue) > 0 && !isDequeuing && !isSlow && hasPassed(shortHold, r.lines.heldUntil) && hasPassed(r.patience(), r.since):
 		r.unstall()
 		r.since = time.Now()
 		r.nudge()

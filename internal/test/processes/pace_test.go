@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // This file checks the gaps between many results of goroutines. Thousands of gaps take seconds. To need fewer, the code of some tests sleeps
@@ -134,4 +136,36 @@ func TestRivalBehindManyResults(t *testing.T) {
 			t.Error("an attempt has begun before the other branch has reached its wait")
 		}
 	})
+}
+
+type tardyStore struct{ state.Store }
+
+func (s tardyStore) Commit(ctx context.Context, commits []state.Commit) error {
+	spend(ctx, 500*time.Millisecond)
+	return s.Store.Commit(ctx, commits)
+}
+
+// TestSleepEndsDuringCommit has a time limit that ends after a step, and before its result is stored.
+func TestSleepEndsDuringCommit(t *testing.T) {
+	for name, place := range placesOfCode() {
+		t.Run(name, func(t *testing.T) {
+			wantSameArguments(t, func(p *process, y *payment) error {
+				var order string
+				if err := place(p, func(p *process) error {
+					results := make(chan string, 2)
+					go func() { name, _ := deaf(p, "step", 3*time.Second); results <- name }()
+					go func() {
+						time.Sleep(10 * time.Millisecond)
+						p.Sleep("timeout", 3100*time.Millisecond)
+						results <- "timeout"
+					}()
+					order = <-results + " " + <-results
+					return nil
+				}); err != nil {
+					return err
+				}
+				return y.pay(p, order)
+			}, func() cajun.Option { return cajun.WithState(tardyStore{memstate.New()}) })
+		})
+	}
 }

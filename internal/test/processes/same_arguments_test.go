@@ -32,9 +32,12 @@ func (y *payment) pay(p *process, argument any) error {
 }
 
 // wantSameArguments runs a process that pays. It kills the node in the first attempt, and after some more.
-func wantSameArguments(t *testing.T, f func(*process, *payment) error) {
+func wantSameArguments(t *testing.T, f func(*process, *payment) error, more ...func() cajun.Option) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		y := &payment{attempts: make(chan any, 100), never: t.Context().Done()}
+		for _, option := range more {
+			mode = cajun.Options(mode, option())
+		}
 		c, _ := startOne(t, func(p *process) error { return f(p, y) }, mode)
 		first := y.next(t)
 		for range 2 {

@@ -1,0 +1,84 @@
+package process
+
+import (
+	"slices"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file keeps the place of a stored First or All in a goroutine of the program, while a later run goes through its branches again.
+//
+// Such a step passes its line twice: before its branches, and when it returns. In between, later results wait. Later branches do not,
+// because they may share a channel with these.
+
+// openGroup is such a step, and its row at the first pass. If that is still compensating, the step returns after all stored results.
+type openGroup struct {
+	step *step
+	row  *statev1.Step
+}
+
+// joinLineAsStored is joinLine for a stored step that the code has reached. A first pass has the time of the decision, because the cancelled
+// branches may have caused the steps after that. r.mu is held.
+func (s *step) joinLineAsStored() {
+	if ended := s.row.GetEndedNanos(); s.hasBranches() && s.isInGoroutineOfCode() && ended != 0 {
+		s.joinLine(ended)
+		s.ticket.opensGroup = true
+	} else {
+		s.joinLine(s.resultTime())
+	}
+}
+
+// holdForGroups returns how long the first step of a line has yet to wait for earlier groups, unless these return or reach a step. r.mu is held.
+func (s *step) holdForGroups(began time.Time) time.Duration {
+	r := s.run
+	for _, g := range s.line.groups {
+		if g.row.GetIsCompensating() || returnOf(g.row) >= s.ticket.until || r.lines.missed[g.row.GetSite()] {
+			continue
+		}
+		left := min(shortHold-time.Since(r.since), longHold-r.waitedForCode(began))
+		if r.reading > 0 && time.Since(began) < stuckTime {
+			left = shortHold
+		}
+		if left > 0 {
+			r.lines.heldUntil = time.Now().Add(left)
+			return left
+		}
+		r.lines.miss(g.row) // its branches may wait for this step
+	}
+	return 0
+}
+
+// leaveGroups lets later results go on, and reports whether the step has had a first pass. r.mu is held.
+func (s *step) leaveGroups() bool {
+	if s.line == nil {
+		return false
+	}
+	for i, g := range s.line.groups {
+		if g.step == s {
+			s.line.groups = slices.Delete(s.line.groups, i, i+1)
+			s.line.wakeFirst()
+			return true
+		}
+	}
+	return false
+}
+
+// abandonGroup is leaveGroups for a goroutine that may have ended in a branch.
+func (s *step) abandonGroup() {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	s.leaveGroups()
+}
+
+// returnInOrder is the second pass.
+func (s *step) returnInOrder() {
+	s.run.mu.Lock()
+	defer s.run.mu.Unlock()
+	if s.leaveGroups() {
+		if s.joinLine(s.resultTime()); s.ticket != nil {
+			s.ticket.isSettled = s.row.GetSettledNanos() != 0
+		}
+		s.passLine()
+	}
+}
