@@ -214,7 +214,9 @@ func TestClockJumps(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				clock := newJumpClock()
-				s := join(t, newFaultyStore(t), func(c *Config) { c.Clock = clock })
+				w := newFaultyStore(t)
+				s := join(t, w, func(c *Config) { c.Clock = clock })
+				w.set(func() { w.beforeAck = func() { pass(time.Millisecond) } }) // or a renewal could end the suspension within Check
 				wantCheck(t, s, nil)
 				clock.jump(tc.mono, tc.wall, tc.boot)
 				wantCheck(t, s, tc.want)
