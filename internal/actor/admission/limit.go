@@ -151,11 +151,17 @@ func (s state) relearn(x *sample, b Bottleneck) state {
 	if b == Loads {
 		r = x.loads
 	}
+	// A fall needs the time of two requests to show, and more if running work causes further commits, as messages do. Only a lane that refuses
+	// calls cannot afford to wait for that.
+	shows := 4 * r.takes
+	if x.isFull {
+		shows = 2 * r.takes
+	}
 	switch {
 	case b != Commits && b != Loads:
 	case d.since.IsZero() || r.takes < d.takes*7/8:
 		s.descent = descent{first: max(d.first, s.limit), limit: s.limit, takes: r.takes, since: x.now}
-	case x.now.Sub(d.since) >= 2*r.takes && s.limit <= max(d.limit/2, leastLimit):
+	case x.now.Sub(d.since) >= shows && s.limit <= max(d.limit/2, leastLimit):
 		s.limit, s.descent, s.relearns = d.first, descent{}, b
 	}
 	return s

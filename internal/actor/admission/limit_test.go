@@ -1,0 +1,21 @@
+package admission
+
+import (
+	"testing"
+	"time"
+)
+
+// TestFallsGetTimeToShow checks when a lane takes a queue in the state store for that store's own time. Calls would then wait in that queue.
+func TestFallsGetTimeToShow(t *testing.T) {
+	const takes = 300 * time.Millisecond
+	s := state{limit: 12, descent: descent{first: 48, limit: 48, takes: takes, since: time.Now()}}
+	for _, c := range []struct {
+		after        time.Duration
+		isFull, want bool
+	}{{takes, true, false}, {2 * takes, true, true}, {3 * takes, false, false}, {4 * takes, false, true}} {
+		x := sample{pressure: pressure{now: s.descent.since.Add(c.after), commits: requests{takes: takes}}, isFull: c.isFull}
+		if got := s.relearn(&x, Commits).relearns == Commits; got != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}
