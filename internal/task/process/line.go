@@ -44,15 +44,19 @@ type lines struct {
 	// A result may wait for a group until heldUntil. Meanwhile its goroutine cannot reach the steps that the queue waits for.
 	heldUntil time.Time
 	// missed has the sites of the stored steps that a line has waited for in vain. The code may have removed them.
-	missed map[uint32]bool
+	missed siteSet
+	// quiet has the sites of the groups that a result has waited for in vain. The code still has them, so lines wait until it reaches them.
+	quiet siteSet
 }
 
-// miss notes that a line has waited for a stored step in vain.
-func (l *lines) miss(stored *statev1.Step) {
-	if l.missed == nil {
-		l.missed = make(map[uint32]bool)
+// siteSet is a set of values of Step.site.
+type siteSet map[uint32]bool
+
+func (s *siteSet) add(site uint32) {
+	if *s == nil {
+		*s = make(siteSet)
 	}
-	l.missed[stored.GetSite()] = true
+	(*s)[site] = true
 }
 
 // joinLine gives a step a place in the line of its branch, if that has goroutines of the program. r.mu is held.
@@ -170,7 +174,7 @@ func (s *step) advanceLine(began time.Time) time.Duration {
 		if left := min(patience-time.Since(r.since), longHold-min(r.waitedForCode(began), time.Since(l.returned))); left > 0 {
 			return left
 		}
-		r.lines.miss(stored.Step)
+		r.lines.missed.add(stored.GetSite())
 	}
 	if s.ticket.opensGroup {
 		return 0

@@ -7,7 +7,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
-// This file keeps the place of a stored First or All in a goroutine of the program, while a later run goes through its branches again.
+// A later run goes through the branches of a stored First or All again. This file keeps its place among the program's goroutines meanwhile.
 //
 // Such a step passes its line twice: before its branches, and when it returns. In between, later results wait. Later branches do not,
 // because they may share a channel with these.
@@ -33,7 +33,7 @@ func (s *step) joinLineAsStored() {
 func (s *step) holdForGroups(began time.Time) time.Duration {
 	r := s.run
 	for _, g := range s.line.groups {
-		if g.row.GetIsCompensating() || returnOf(g.row) >= s.ticket.until || r.lines.missed[g.row.GetSite()] {
+		if g.row.GetIsCompensating() || returnOf(g.row) >= s.ticket.until || r.lines.quiet[g.row.GetSite()] {
 			continue
 		}
 		left := min(shortHold-time.Since(r.since), longHold-r.waitedForCode(began))
@@ -44,7 +44,7 @@ func (s *step) holdForGroups(began time.Time) time.Duration {
 			r.lines.heldUntil = time.Now().Add(left)
 			return left
 		}
-		r.lines.miss(g.row) // its branches may wait for this step
+		r.lines.quiet.add(g.row.GetSite()) // its branches may wait for this step
 	}
 	return 0
 }

@@ -163,7 +163,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	for name, s := range steps {
 		r.lanes.add(name, s)
 		r.noteStored(s)
-		r.latest = max(r.latest, placeOf(s), s.GetEndedNanos(), s.GetSettledNanos(), s.GetRetry().GetFailedNanos())
+		r.latest = max(r.latest, placeOf(s), returnOf(s), s.GetRetry().GetFailedNanos())
 	}
 	if row.GetRetry().GetCrashes() > 0 {
 		r.crashed = r.latest + 1

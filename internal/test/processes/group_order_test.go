@@ -176,3 +176,28 @@ func TestRemovedStepBesideGroups(t *testing.T) {
 		s.want(t, time.Minute, map[string]int{"next": 1})
 	})
 }
+
+// TestLoserBehindQuietGroup has a loop whose first group lets a result wait in vain. The next loser must still get as far as it had come.
+func TestLoserBehindQuietGroup(t *testing.T) {
+	wantSameArguments(t, func(p *process, y *payment) error {
+		var reached []bool
+		for _, quiet := range []time.Duration{time.Second, 0} {
+			name := quiet.String()
+			if _, err := cajun.First(p, name, func(p *process) error { _, err := deaf(p, name+" wins", 5*time.Second); return err }, func(p *process) error {
+				var hasReached atomic.Bool
+				go func() {
+					time.Sleep(50 * time.Millisecond)
+					hasReached.Store(true)
+					_ = cajun.All(p, name+" group", 0, func(*process) error { time.Sleep(quiet); return nil })
+				}()
+				_, err := deaf(p, name+" beside", 2*time.Second)
+				reached = append(reached, hasReached.Load())
+				p.Sleep(name+" loses", day)
+				return err
+			}); err != nil {
+				return err
+			}
+		}
+		return y.pay(p, [2]bool(reached))
+	})
+}
