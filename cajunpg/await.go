@@ -25,19 +25,13 @@ func await[S any](ctx context.Context, open func() (S, error)) (S, error) {
 		if err == nil {
 			return s, nil
 		}
-		if reason == nil || !isOver(ctx) {
+		if reason == nil || !sleep.IsOver(ctx) {
 			reason = err // the end of ctx would hide why earlier attempts have failed
 		}
 		if !isAway(err) || !sleep.For(ctx, awaitPause) {
 			return s, fmt.Errorf("cajunpg: %w", reason)
 		}
 	}
-}
-
-// isOver reports whether ctx has ended, or is about to. A connection notices its deadline a moment before ctx does.
-func isOver(ctx context.Context) bool {
-	deadline, ok := ctx.Deadline()
-	return ctx.Err() != nil || ok && !time.Now().Before(deadline)
 }
 
 // isAway reports whether err can end without a change of the settings. During a failover, all servers may be standbys.

@@ -17,3 +17,9 @@ func For(ctx context.Context, d time.Duration) bool {
 		return false
 	}
 }
+
+// IsOver reports whether ctx has ended, or is about to. A connection notices its deadline a moment before ctx does.
+func IsOver(ctx context.Context) bool {
+	deadline, ok := ctx.Deadline()
+	return ctx.Err() != nil || ok && !time.Now().Before(deadline)
+}

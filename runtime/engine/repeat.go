@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -22,6 +23,8 @@ func (n *Parts) repeat(ctx context.Context, write func(context.Context) error) e
 		earlier := err
 		if err = write(ctx); err == nil {
 			n.logger.Info("a step of the start has succeeded after an error", "error", earlier)
+		} else if sleep.IsOver(ctx) { // this error may only say that the time is over
+			return fmt.Errorf("%w; the attempt before has failed with: %v", err, earlier)
 		}
 	}
 	return err
