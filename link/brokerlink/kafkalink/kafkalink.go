@@ -44,6 +44,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
 
 	"github.com/cajun-go/cajun/link"
@@ -322,9 +323,36 @@ func (c *conn) shutdown() (err error) {
 		ctx, cancel := context.WithTimeout(context.Background(), flushTimeout)
 		defer cancel()
 		_ = c.client.Flush(ctx)
-		_, err = c.admin.DeleteTopic(ctx, c.topic)
+		err = c.deleteTopic(ctx)
 	}
 	c.client.Close()
 	c.running.Wait()
 	return err
+}
+
+// deleteTopic deletes the topic, and waits for its leader. That broker learns of the deletion after the controller has answered, and accepts
+// messages until then. Their senders would not hear that the inbox is missing.
+func (c *conn) deleteTopic(ctx context.Context) error {
+	leader, _, _ := c.client.PartitionLeader(c.topic, 0)
+	if _, err := c.admin.DeleteTopic(ctx, c.topic); err != nil {
+		return err
+	}
+	for leader >= 0 && c.isLeader(ctx, leader) {
+		select {
+		case <-time.After(checkPause):
+		case <-ctx.Done():
+			return nil // Kafka finishes the deletion by itself
+		}
+	}
+	return nil
+}
+
+// isLeader reports whether a broker answers for the topic. Its metadata would not tell that, because it updates those first.
+func (c *conn) isLeader(ctx context.Context, broker int32) bool {
+	end := kmsg.NewListOffsetsRequestTopicPartition()
+	end.Timestamp = -1
+	request := kmsg.NewPtrListOffsetsRequest()
+	request.Topics = []kmsg.ListOffsetsRequestTopic{{Topic: c.topic, Partitions: []kmsg.ListOffsetsRequestTopicPartition{end}}}
+	reply, err := request.RequestWith(ctx, c.client.Broker(int(broker)))
+	return err == nil && len(reply.Topics) == 1 && len(reply.Topics[0].Partitions) == 1 && reply.Topics[0].Partitions[0].ErrorCode == 0
 }

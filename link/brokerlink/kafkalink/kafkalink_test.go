@@ -3,8 +3,10 @@ package kafkalink
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/netip"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -63,6 +65,7 @@ func TestBroker(t *testing.T) {
 func testAll(t *testing.T, b broker, admin admin, s brokertest.Server) {
 	t.Run("DeletedTopic", func(t *testing.T) { testDeletedTopic(t, admin, b) })
 	t.Run("DeadNodes", func(t *testing.T) { testDeadNodes(t, admin, b) })
+	t.Run("ManyCloses", func(t *testing.T) { testManyCloses(t, b) })
 	t.Run("Retention", func(t *testing.T) {
 		brokertest.Connect(t, b, "own")
 		await(t, "short segments", func() bool { return admin.setting(t, prefix+"own", "segment.ms") == "600000" })
@@ -79,6 +82,26 @@ func testAll(t *testing.T, b broker, admin admin, s brokertest.Server) {
 		brokertest.RunLink(t, b, func(c brokerlink.Conn) { c.(*conn).end() })
 	})
 	brokertest.Run(t, b, s)
+}
+
+// testManyCloses deletes many topics at once, so that the brokers are behind their controller.
+func testManyCloses(t *testing.T, b broker) {
+	var all sync.WaitGroup
+	for i := range 12 {
+		name := fmt.Sprint("closes.", i)
+		all.Go(func() {
+			t.Run(name, func(t *testing.T) {
+				x, y := brokertest.Connect(t, b, name+".sender"), brokertest.Connect(t, b, name)
+				x.Send(name, "m")
+				y.Await(1)
+				if err := y.Close(); err != nil {
+					t.Error(err)
+				}
+				x.AwaitNoInbox(name)
+			})
+		})
+	}
+	all.Wait()
 }
 
 // testLateMetadata sends to a topic that the brokers do not know yet.
