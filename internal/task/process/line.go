@@ -44,19 +44,17 @@ type lines struct {
 	// A result may wait for a group until heldUntil. Meanwhile its goroutine cannot reach the steps that the queue waits for.
 	heldUntil time.Time
 	// missed has the sites of the stored steps that a line has waited for in vain. The code may have removed them.
-	missed siteSet
-	// quiet has the sites of the groups that a result has waited for in vain. The code still has them, so lines wait until it reaches them.
-	quiet siteSet
+	missed map[uint32]bool
+	// quiet counts by site the groups that a result has waited for in vain. They are not missed, because the code still has them.
+	quiet map[uint32]int
 }
 
-// siteSet is a set of values of Step.site.
-type siteSet map[uint32]bool
-
-func (s *siteSet) add(site uint32) {
-	if *s == nil {
-		*s = make(siteSet)
+// miss notes that a line has waited for a stored step in vain.
+func (l *lines) miss(stored *statev1.Step) {
+	if l.missed == nil {
+		l.missed = make(map[uint32]bool)
 	}
-	(*s)[site] = true
+	l.missed[stored.GetSite()] = true
 }
 
 // joinLine gives a step a place in the line of its branch, if that has goroutines of the program. r.mu is held.
@@ -147,7 +145,7 @@ func (s *step) passLine() {
 	i := slices.Index(l.waiting, t)
 	copy(l.waiting[1:], l.waiting[:i]) // it is the first one, unless the run has ended
 	if l.waiting, s.ticket = l.waiting[1:], nil; t.opensGroup {
-		l.groups, l.hasGroups = append(l.groups, openGroup{s, s.row}), true
+		l.groups, l.hasGroups = append(l.groups, openGroup{step: s, row: s.row}), true
 	} else if t.until != nanos.Never {
 		l.noteResult(s, t.until)
 	}
@@ -174,7 +172,7 @@ func (s *step) advanceLine(began time.Time) time.Duration {
 		if left := min(patience-time.Since(r.since), longHold-min(r.waitedForCode(began), time.Since(l.returned))); left > 0 {
 			return left
 		}
-		r.lines.missed.add(stored.GetSite())
+		r.lines.miss(stored.Step)
 	}
 	if s.ticket.opensGroup {
 		return 0

@@ -16,6 +16,19 @@ import (
 type openGroup struct {
 	step *step
 	row  *statev1.Step
+	// isQuiet is true when a result has waited for the group in vain.
+	isQuiet bool
+}
+
+// maxQuiet bounds the groups of one site that a run waits for in vain. In changed code, each group of a long loop may need a later result.
+const maxQuiet = int(longHold / shortHold)
+
+func (l *lines) noteQuiet(g *openGroup) {
+	if l.quiet == nil {
+		l.quiet = make(map[uint32]int)
+	}
+	g.isQuiet = true
+	l.quiet[g.row.GetSite()]++
 }
 
 // joinLineAsStored is joinLine for a stored step that the code has reached. A first pass has the time of the decision, because the cancelled
@@ -32,8 +45,8 @@ func (s *step) joinLineAsStored() {
 // holdForGroups returns how long the first step of a line has yet to wait for earlier groups, unless these return or reach a step. r.mu is held.
 func (s *step) holdForGroups(began time.Time) time.Duration {
 	r := s.run
-	for _, g := range s.line.groups {
-		if g.row.GetIsCompensating() || returnOf(g.row) >= s.ticket.until || r.lines.quiet[g.row.GetSite()] {
+	for i, g := range s.line.groups {
+		if g.row.GetIsCompensating() || returnOf(g.row) >= s.ticket.until || g.isQuiet || r.lines.quiet[g.row.GetSite()] >= maxQuiet {
 			continue
 		}
 		left := min(shortHold-time.Since(r.since), longHold-r.waitedForCode(began))
@@ -44,7 +57,7 @@ func (s *step) holdForGroups(began time.Time) time.Duration {
 			r.lines.heldUntil = time.Now().Add(left)
 			return left
 		}
-		r.lines.quiet.add(g.row.GetSite()) // its branches may wait for this step
+		r.lines.noteQuiet(&s.line.groups[i]) // its branches may wait for this step
 	}
 	return 0
 }

@@ -2,6 +2,7 @@ package processes
 
 import (
 	"context"
+	"fmt"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -199,5 +200,52 @@ func TestLoserBehindQuietGroup(t *testing.T) {
 			}
 		}
 		return y.pay(p, [2]bool(reached))
+	})
+}
+
+// TestGroupBehindQuietGroup has such a loop, too. Its next group must keep its place.
+func TestGroupBehindQuietGroup(t *testing.T) {
+	wantSameArguments(t, func(p *process, y *payment) error {
+		var order string
+		for _, quiet := range []time.Duration{time.Second, 50 * time.Millisecond} {
+			results := make(chan string, 2)
+			go func() {
+				_ = cajun.All(p, quiet.String(), 0, func(*process) error { time.Sleep(quiet); return nil })
+				results <- "group"
+			}()
+			go func() { name, _ := deaf(p, "beside "+quiet.String(), 2*time.Second); results <- name }()
+			order = <-results + " " + <-results
+		}
+		return y.pay(p, order)
+	})
+}
+
+// TestManyQuietGroups has new code in which each group of a loop needs a later result. The waits for them must not add up.
+func TestManyQuietGroups(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		var isNew atomic.Bool
+		s := newServices()
+		c, _ := startOne(t, func(p *process) error {
+			for i := range 200 {
+				var all, later sync.WaitGroup
+				later.Go(func() { _, _ = deaf(p, fmt.Sprint("later ", i), 10*time.Millisecond) })
+				all.Go(func() {
+					_ = cajun.All(p, fmt.Sprint("group ", i), 0, func(*process) error {
+						if isNew.Load() {
+							later.Wait()
+						}
+						return nil
+					})
+				})
+				all.Wait()
+				later.Wait()
+			}
+			p.Sleep("pause", 10*time.Second)
+			return s.note(p, "next")
+		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+		time.Sleep(5 * time.Second)
+		isNew.Store(true)
+		crash(c)
+		s.want(t, 20*time.Second, map[string]int{"next": 1})
 	})
 }
