@@ -106,7 +106,7 @@ func (s summary) String() string {
 		text += fmt.Sprintf(". The budget has left out %d points: shorten the scenario, or raise -%s", s.pointsLeft, runsFlag)
 	}
 	if s.missed > 0 {
-		text += fmt.Sprintf(". %d runs have not reached their fault, because the scenario differs between runs", s.missed)
+		text += fmt.Sprintf(". %d of the single faults did not happen, because their runs have taken another way than the first one", s.missed)
 	}
 	return text
 }
