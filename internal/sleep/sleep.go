@@ -3,6 +3,7 @@ package sleep
 
 import (
 	"context"
+	"fmt"
 	"time"
 )
 
@@ -22,4 +23,13 @@ func For(ctx context.Context, d time.Duration) bool {
 func IsOver(ctx context.Context) bool {
 	deadline, ok := ctx.Deadline()
 	return ctx.Err() != nil || ok && !time.Now().Before(deadline)
+}
+
+// KeepReason returns the error of a last attempt. If ctx has ended, that error may say nothing else, so it gets the text of the earlier one.
+// Both may be nil.
+func KeepReason(ctx context.Context, last, earlier error) error {
+	if last == nil || earlier == nil || !IsOver(ctx) || last.Error() == earlier.Error() {
+		return last
+	}
+	return fmt.Errorf("%w; the attempt before has failed with: %v", last, earlier)
 }

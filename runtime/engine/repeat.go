@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -21,10 +20,8 @@ func (n *Parts) repeat(ctx context.Context, write func(context.Context) error) e
 	err := write(ctx)
 	for attempt := 1; err != nil && attempt < startAttempts && ctx.Err() == nil && pauses.Wait(ctx, attempt); attempt++ {
 		earlier := err
-		if err = write(ctx); err == nil {
+		if err = sleep.KeepReason(ctx, write(ctx), earlier); err == nil {
 			n.logger.Info("a step of the start has succeeded after an error", "error", earlier)
-		} else if sleep.IsOver(ctx) { // this error may only say that the time is over
-			return fmt.Errorf("%w; the attempt before has failed with: %v", err, earlier)
 		}
 	}
 	return err

@@ -63,10 +63,11 @@ func (s *Store) Cluster(ctx context.Context) (string, error) {
 // If only some of the stores are bound, another node may be starting the cluster for the first time. Otherwise the
 // empty store is not the one that the cluster has used. So Bind waits, and then returns an error.
 func (s *Store) Bind(ctx context.Context, clusterID string) error {
+	var reason error
 	for began := time.Now(); ; {
 		bound, err := each(s, func(one state.Store) (string, error) { return one.Cluster(ctx) })
 		if err != nil {
-			return err
+			return sleep.KeepReason(ctx, err, reason)
 		}
 		empty, err := s.checkPlaces(clusterID, bound)
 		if err != nil {
@@ -78,8 +79,8 @@ func (s *Store) Bind(ctx context.Context, clusterID string) error {
 		case len(bound):
 			return s.bindAll(ctx, clusterID)
 		}
-		if time.Since(began) > bindTimeout || !sleep.For(ctx, bindPause) {
-			return incomplete(clusterID, bound)
+		if reason = incomplete(clusterID, bound); time.Since(began) > bindTimeout || !sleep.For(ctx, bindPause) {
+			return reason
 		}
 	}
 }

@@ -43,6 +43,7 @@ const attempts = 8
 // eachPage calls page with the token that it has returned before, until that is empty.
 func eachPage(ctx context.Context, page func(token string) (next string, err error)) error {
 	backoff := sleep.Backoff{First: 100 * time.Millisecond, Longest: 3 * time.Second}
+	var earlier error
 	for token, attempt := "", 1; ; attempt++ {
 		next, err := page(token)
 		switch {
@@ -51,8 +52,9 @@ func eachPage(ctx context.Context, page func(token string) (next string, err err
 		case err == nil:
 			token, attempt = next, 0
 		case !mayPass(err, attempt) || !backoff.Wait(ctx, attempt):
-			return err
+			return sleep.KeepReason(ctx, err, earlier)
 		}
+		earlier = err
 	}
 }
 

@@ -99,6 +99,7 @@ func Open(ctx context.Context, cfg clientv3.Config, log *slog.Logger) (*Client, 
 		return nil, fmt.Errorf("no etcd answers at %q: start one there, or correct the endpoints or the TLS settings: %w",
 			cfg.Endpoints, err)
 	}
+	var reason error
 	for {
 		attempt := cfg
 		if deadline, ok := ctx.Deadline(); ok && attempt.DialTimeout == 0 {
@@ -114,8 +115,8 @@ func Open(ctx context.Context, cfg clientv3.Config, log *slog.Logger) (*Client, 
 		if answered(err) {
 			return nil, fmt.Errorf("cannot open a client for etcd at %q: %w", cfg.Endpoints, err)
 		}
-		if !sleep.For(ctx, attemptPause) {
-			return nil, fmt.Errorf("cannot log in to etcd at %q: %w: %w", cfg.Endpoints, ctx.Err(), err)
+		if reason = sleep.KeepReason(ctx, err, reason); !sleep.For(ctx, attemptPause) {
+			return nil, fmt.Errorf("cannot log in to etcd at %q: %w: %w", cfg.Endpoints, ctx.Err(), reason)
 		}
 	}
 }
@@ -128,6 +129,7 @@ func reach(ctx context.Context, cfg clientv3.Config) error {
 		return err
 	}
 	defer client.Close()
+	var reason error
 	for {
 		attempt, cancel := context.WithTimeout(ctx, attemptTimeout)
 		err := ask(attempt, client)
@@ -135,8 +137,8 @@ func reach(ctx context.Context, cfg clientv3.Config) error {
 		if answered(err) {
 			return nil
 		}
-		if !sleep.For(ctx, attemptPause) {
-			return fmt.Errorf("%w: %w", ctx.Err(), err)
+		if reason = sleep.KeepReason(ctx, err, reason); !sleep.For(ctx, attemptPause) {
+			return fmt.Errorf("%w: %w", ctx.Err(), reason)
 		}
 	}
 }
