@@ -56,7 +56,7 @@ type summary struct {
 	randoms        int
 	// refusal says why the search has not begun, or is empty.
 	refusal string
-	// pointsLeft counts the points at which no fault was tried, and missed the runs that have not reached all their faults.
+	// pointsLeft counts the points at which no fault was tried, and missed the single faults that did not happen.
 	pointsLeft, missed int
 }
 
