@@ -46,6 +46,9 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	if verdict == guarantee.Full && c.stores != nil {
 		return rpc.Result{}, false // the calls whose replies fill the window may wait for this transaction
 	}
+	if verdict == guarantee.Full && c.CallID.Key == "" && rpc.GoesAhead(c.task.Kind) {
+		return rpc.Result{}, false // guarantee.MaxOpen bounds the replies before it
+	}
 	switch verdict {
 	case guarantee.Known:
 		d.activation.shard.kind.metrics.Count(telemetry.Repeat)

@@ -160,11 +160,15 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 	if o.CallID.Key != "" || o.joined != nil || o.isStored() {
 		return nil // the key, or the commit of the caller, makes it take effect once
 	}
+	begin := d.sequencer.Begin
+	if rpc.GoesAhead(o.Task.Kind) {
+		begin = d.sequencer.BeginAhead
+	}
 	for {
 		if fail := d.refuseUnnumbered(o); fail != nil {
 			return fail
 		}
-		sequence, room := d.sequencer.Begin(o.ActorID)
+		sequence, room := begin(o.ActorID)
 		if room == nil {
 			o.CallID, o.outstanding = guarantee.CallID{Session: d.session, Sequence: sequence}, true
 			return nil

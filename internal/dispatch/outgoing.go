@@ -106,7 +106,9 @@ func (o *outgoing) prepareAttempt() {
 	if o.Transaction != nil && o.tries > 0 {
 		o.Transaction = o.joined.Again(&o.Call)
 	}
-	if o.joined == nil && (o.Level == guarantee.ExactlyOnce || o.Task.Kind == link.TaskDeliver) {
+	if o.outstanding && rpc.GoesAhead(o.Task.Kind) {
+		o.Watermark, o.Open = o.sequencer.WatermarkAt(o.ActorID, o.CallID.Sequence)
+	} else if o.joined == nil && (o.Level == guarantee.ExactlyOnce || o.Task.Kind == link.TaskDeliver) {
 		o.Watermark, o.Open = o.sequencer.Watermark(o.ActorID)
 	}
 }

@@ -154,3 +154,7 @@ func (t *Timing) Remaining() time.Duration { return t.Deadline.Sub(t.Now()) }
 // ImportedCall begins the idempotency key of a line of an import. Such a key also keeps a panic, and the refusal of a unique field or a statement.
 // Otherwise a continued import would run the line behind later ones, although it has reported its failure.
 const ImportedCall = "cajun import "
+
+// GoesAhead reports whether a request is exempt from guarantee.MaxOutstanding. Calls wait while an import has closed their actor, so they must
+// not delay its steps.
+func GoesAhead(task link.TaskKind) bool { return task == link.TaskImport }

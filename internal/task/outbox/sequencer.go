@@ -2,6 +2,7 @@ package outbox
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -12,7 +13,7 @@ import (
 
 // Sequencer numbers the calls and messages of one caller, and knows which of them each actor may still receive.
 // The caller is a node, or a shard for the messages of its actors. The zero value is ready to use. The calls in
-// progress and the stored messages bound its size.
+// progress, those that have gone ahead of them, and the stored messages bound its size.
 type Sequencer struct {
 	last atomic.Uint64
 	mu   sync.Mutex
@@ -77,10 +78,35 @@ func (s *Sequencer) Begin(to rpc.ActorID) (sequence uint64, room <-chan struct{}
 	if len(w.calls) < guarantee.MaxOutstanding {
 		return s.append(w), nil
 	}
+	return 0, w.nextRoom()
+}
+
+// BeginAhead is Begin for a call that the earlier ones may wait for, so they must not delay it. Its attempts use WatermarkAt.
+func (s *Sequencer) BeginAhead(to rpc.ActorID) (sequence uint64, room <-chan struct{}) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	w := s.window(to)
+	if len(w.openBelow(math.MaxUint64)) < guarantee.MaxOpen {
+		return s.append(w), nil
+	}
+	return 0, w.nextRoom()
+}
+
+func (w *window) nextRoom() <-chan struct{} {
 	if w.room == nil {
 		w.room = make(chan struct{})
 	}
-	return 0, w.room
+	return w.room
+}
+
+// openBelow returns the calls before a number that the actor may still receive.
+func (w *window) openBelow(sequence uint64) (open []uint64) {
+	for _, c := range w.calls {
+		if c.sequence < sequence && c.status != finished {
+			open = append(open, c.sequence)
+		}
+	}
+	return open
 }
 
 // append adds a call to a window. s.mu is held, so that the numbers in the window ascend.
@@ -170,6 +196,13 @@ func (s *Sequencer) Watermark(to rpc.ActorID) (watermark uint64, open []uint64) 
 	return s.last.Load() + 1, open // later calls get higher numbers
 }
 
+// WatermarkAt is Watermark for an outstanding call from BeginAhead. It passes the earlier calls, so the actor forgets the finished ones among them.
+func (s *Sequencer) WatermarkAt(to rpc.ActorID, sequence uint64) (watermark uint64, open []uint64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return sequence, s.window(to).openBelow(sequence)
+}
+
 // Finish notes that a call will not be sent again: it was answered or given up.
 func (s *Sequencer) Finish(to rpc.ActorID, sequence uint64) {
 	s.mu.Lock()
@@ -190,7 +223,7 @@ func (s *Sequencer) trim(to rpc.ActorID, w *window) {
 		passed = passed && c.status != outstanding
 		return passed && c.status == finished
 	})
-	if len(w.calls) < before && w.room != nil {
+	if w.room != nil && (len(w.calls) < before || before >= guarantee.MaxOpen) { // the end of any call makes room for BeginAhead
 		close(w.room)
 		w.room = nil
 	}
