@@ -6,10 +6,10 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )
@@ -17,7 +17,7 @@ import (
 // TestStartKeepsReason has a deadline that ends the second or the third attempt to open a store.
 func TestStartKeepsReason(t *testing.T) {
 	for _, limit := range []time.Duration{1500 * time.Millisecond, 2500 * time.Millisecond} {
-		synctest.Test(t, func(t *testing.T) {
+		bubble.Test(t, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), limit)
 			defer cancel()
 			_, err := cajun.Start(ctx, cajun.WithStores(func(ctx context.Context, _ string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {
