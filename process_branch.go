@@ -111,5 +111,7 @@ func await(b branch, name string, method any, reply proto.Message, call func(con
 // Cancel returns when the cancellation is stored. No attempt of a step begins after that, apart from those of compensations: see
 // [Process.Compensate]. In a handler, the cancellation is stored with the turn. It reaches another actor as a message.
 //
+// A process that has not begun still runs up to its first step, and then runs its compensations. Only one with a reply may end without a run.
+//
 //go:noinline
 func Cancel(ctx context.Context, method any) error { return dispatch.Cancel(ctx, method) }

@@ -65,7 +65,8 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	if c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()) {
 		return nil
 	}
-	if c.origin == originMessage && e.durable.tasks().WillCancel(c.storedTask) { // a call has let it pass the job that cancels it
+	isCancelled := c.origin == originMessage && e.durable.tasks().IsCancelled(c.storedTask)
+	if isCancelled && row.Awaiter != nil {
 		var n process.Notices
 		n.DropStart(row)
 		e.changes = append(e.changes, a.shard.processes.Post(n)...)
@@ -89,6 +90,9 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	}
 	if fail := c.putLargeRequest(e, large); fail != nil {
 		return fail
+	}
+	if isCancelled {
+		row = process.Cancelled(row, a.shard.node.Clock.Now())
 	}
 	e.changes = append(e.changes, journal.PutProcess(a.shard.outbox.Sequencer.Next(), row))
 	if c.noteTask(e, m, link.Task{}); c.awaitsProcess() {

@@ -53,12 +53,12 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 			return fail
 		}
 		d.participant.Lock()
-		deletes, fail := d.tasks().MayDelete(t.call.storedTask, e.changes)
+		deletes, more, fail := d.tasks().MayDelete(t.call.storedTask, e.changes)
 		d.participant.Unlock()
 		if deletes {
 			e.deletion.wanted, e.deletion.state = true, d.presentState()
 		} else if fail == nil {
-			e.deletion.isPostponed = true
+			e.deletion.isPostponed, e.changes = true, append(e.changes, more...)
 		}
 		return fail
 	})

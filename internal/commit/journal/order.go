@@ -30,16 +30,24 @@ func (s *sequences) set(n uint64, isMember bool) {
 // line has the processes of one method, which take turns.
 type line struct {
 	sequences
-	// ofTimer counts the processes that each timer has started.
+	// ofTimer counts the processes for each result of timerOf.
 	ofTimer map[string]int
+}
+
+// timerOf returns the timer that has started a process, or "". A cancelled process has none, because it cannot do the work of a later tick.
+func timerOf(m *statev1.Message) string {
+	if m.GetCancelledNanos() != 0 {
+		return ""
+	}
+	return m.GetTimer()
 }
 
 // lineUp replaces a process in the line of its method. Both rows can be nil.
 func (p *processes) lineUp(sequence uint64, old, row *statev1.StoredTask) {
 	if m := old.GetMessage(); old != nil {
 		l := p.lines[m.GetMethod()]
-		if l.ofTimer[m.GetTimer()]--; l.ofTimer[m.GetTimer()] == 0 {
-			delete(l.ofTimer, m.GetTimer())
+		if l.ofTimer[timerOf(m)]--; l.ofTimer[timerOf(m)] == 0 {
+			delete(l.ofTimer, timerOf(m))
 		}
 		if l.set(sequence, row != nil && row.GetMessage().GetMethod() == m.GetMethod()); len(l.sequences) == 0 {
 			delete(p.lines, m.GetMethod())
@@ -55,7 +63,7 @@ func (p *processes) lineUp(sequence uint64, old, row *statev1.StoredTask) {
 			p.lines[m.GetMethod()] = l
 		}
 		l.set(sequence, true)
-		l.ofTimer[m.GetTimer()]++
+		l.ofTimer[timerOf(m)]++
 	}
 }
 
@@ -85,14 +93,14 @@ func (it *items) NextProcesses(yield func(sequence uint64, row *statev1.StoredTa
 	}
 }
 
-// WaitsForTurn reports whether a timer has started a process that waits for an earlier one of the same method.
+// WaitsForTurn reports whether a timer has started a process that waits for an earlier one of the same method, and is not cancelled.
 func (p *processes) WaitsForTurn(method, timer string) bool {
 	l := p.lines[method]
 	if l == nil {
 		return false
 	}
 	started := l.ofTimer[timer]
-	return started > 1 || started == 1 && p.bySequence[l.sequences[0]].GetMessage().GetTimer() != timer
+	return started > 1 || started == 1 && timerOf(p.bySequence[l.sequences[0]].GetMessage()) != timer
 }
 
 // reorder updates the lists before a change is applied.

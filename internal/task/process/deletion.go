@@ -13,8 +13,9 @@ import (
 // DeletionStep is the name of the Turn that does so. It has no code of the program, which might not ask a second time.
 const DeletionStep = "(delete the actor)"
 
-// OwesDeletion reports whether a process with these steps has yet to pass its DeletionStep.
-func OwesDeletion(steps iter.Seq2[string, *statev1.Step]) (owes bool) {
+// OwesDeletion reports whether a process with this row and these steps has yet to pass its DeletionStep.
+func OwesDeletion(row *statev1.StoredTask, steps iter.Seq2[string, *statev1.Step]) bool {
+	owes := row.GetMessage().GetInheritsDeletion()
 	for name, s := range steps {
 		if name == DeletionStep {
 			return s.GetEndedNanos() == 0 || s.GetFailure() != nil
@@ -28,7 +29,7 @@ func OwesDeletion(steps iter.Seq2[string, *statev1.Step]) (owes bool) {
 func (b *Branch) deleteIfOwed() {
 	r := b.run
 	r.mu.Lock()
-	owes := r.over == nil && r.deferred == nil && (r.steps[DeletionStep] != nil || OwesDeletion(maps.All(r.steps)))
+	owes := r.over == nil && r.deferred == nil && (r.steps[DeletionStep] != nil || OwesDeletion(r.row, maps.All(r.steps)))
 	if owes {
 		b.compensations = []compensation{{deleteActor, b}}
 	}

@@ -15,7 +15,7 @@ func TestOwesDeletion(t *testing.T) {
 		{EndedNanos: 2, WantsDeletion: true}:           false,
 	} {
 		steps := map[string]*statev1.Step{"close": {EndedNanos: 1, WantsDeletion: true}, DeletionStep: last}
-		if got := OwesDeletion(maps.All(steps)); got != want {
+		if got := OwesDeletion(nil, maps.All(steps)); got != want {
 			t.Errorf("OwesDeletion = %v after the step %v", got, last)
 		}
 	}

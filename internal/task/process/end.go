@@ -158,7 +158,7 @@ func (n *Notices) answer(row *statev1.StoredTask, e ending) {
 	}
 }
 
-// DropStart adds the answer for an accepted start that is cancelled, if a parent has sent it.
+// DropStart adds the answer for the accepted start of a child that is cancelled.
 func (n *Notices) DropStart(row *statev1.StoredTask) {
 	n.answer(&statev1.StoredTask{Awaiter: DecodeAwaiter(row.GetMessage().GetHeaders()[AwaiterHeader])}, cancelled(neverBegun))
 }

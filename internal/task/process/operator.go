@@ -59,7 +59,7 @@ func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journa
 	return append(changes, journal.PutProcess(number, next))
 }
 
-// Cancelled returns a copy of the row of a process or of its dead letter, with a cancellation at this time.
+// Cancelled returns a copy of the row of a process, of its accepted start or of its dead letter, with a cancellation at this time.
 func Cancelled(row *statev1.StoredTask, now int64) *statev1.StoredTask {
 	row = guarded(row)
 	row.Message.CancelledNanos = now
@@ -72,7 +72,7 @@ func (s *Processes) KnowsAllRuns(number uint64, row *statev1.StoredTask) bool {
 	return number > s.FirstNumber && number < s.NextNumber() && row.GetAwaiter() != nil && !s.isDraining()
 }
 
-// Drop returns the changes that cancel a process whose code has not begun.
+// Drop returns the changes that cancel a process whose code has not begun, and tell its awaiter so.
 func (s *Processes) Drop(key string, number uint64, row *statev1.StoredTask, n *Notices) []journal.Change {
 	return s.ended(key, number, row, nil, cancelled(neverBegun), n)
 }

@@ -22,7 +22,10 @@ import (
 const maxCancelled = 12
 
 // Cancel adds the cancellation of the processes that a request names to a write. That includes the starts that the actor has accepted.
-// A dead letter stays one, and only compensates after a Resend. If isLater is true, it leaves all of them to a notice.
+// The dead letter of a process stays one, and only compensates after a Resend. If isLater is true, it leaves all of them to a notice.
+//
+// A process that has not begun still runs up to its first step, because its compensations may take back what the handler did that has started it.
+// Only one with a reply is dropped: no handler can start it, and its awaiter learns that it has not begun.
 func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *rpc.Failure {
 	var n process.Notices
 	var marked []uint64
@@ -45,10 +48,12 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 		switch {
 		case r.Journal.Dead(number) != nil:
 			w.Change(journal.PutDead(number, process.Cancelled(row, r.now())))
+		case row.GetStartedNanos() == 0 && !startsChild(row):
+			w.Change(journal.PutInbox(number, process.Cancelled(row, r.now())))
 		case row.GetStartedNanos() == 0:
 			n.DropStart(row)
 			w.Change(journal.RemoveInbox(number))
-		case mayHaveBegun[number] || r.hasBegun(number, row):
+		case row.GetAwaiter() == nil || mayHaveBegun[number] || r.hasBegun(number, row):
 			w.Change(r.Processes.Compensate(number, row, r.Journal)...)
 			marked = append(marked, number)
 		default:
@@ -80,9 +85,28 @@ func (r Rules) CancelLater(q *statev1.ChildRequest) []journal.Change {
 	return r.Processes.Post(process.Notices{Requests: []*statev1.ChildRequest{q}})
 }
 
-// WillCancel reports whether a notice has yet to cancel the start that an accepted message is.
-func (r Rules) WillCancel(start Attempt) bool {
-	return process.HasCancelNotice(r.Journal, func(q *statev1.ChildRequest) bool {
+// isRetriedMessage reports whether a dead letter is an accepted message that is still retried, and no element of a queue.
+func isRetriedMessage(row *statev1.StoredTask) bool {
+	return row.GetInbox() && row.GetRetry().GetRetryNanos() != 0 && row.GetAddedNanos() == 0
+}
+
+// willCancel reports whether the changes of a turn, or a notice, have yet to cancel a process.
+func (r Rules) willCancel(changes []journal.Change, number uint64, row *statev1.StoredTask) bool {
+	names := func(q *statev1.ChildRequest) bool { return journal.CancelsOwn(q) && r.namedBy(q)(number, row) }
+	return process.HasCancelNotice(r.Journal, names) || slices.ContainsFunc(changes, func(c journal.Change) bool {
+		return c.CancelsProcess() && c.IsAboutSame(journal.RemoveProcess(number)) || slices.ContainsFunc(c.ChildRequests(), names)
+	})
+}
+
+// startsChild reports whether a parent has sent an accepted start.
+func startsChild(row *statev1.StoredTask) bool {
+	return row.GetMessage().GetHeaders()[process.AwaiterHeader] != ""
+}
+
+// IsCancelled reports whether the start that an accepted message is has a cancellation: in its row, or in a notice whose job it has passed.
+func (r Rules) IsCancelled(start Attempt) bool {
+	row, _, _ := r.Row(start)
+	return row.GetMessage().GetCancelledNanos() != 0 || process.HasCancelNotice(r.Journal, func(q *statev1.ChildRequest) bool {
 		return len(q.GetCallKeys()) == 0 && start.Inbox < q.GetBelow() && r.IsSameMethod(start.Method, q.GetMethod())
 	})
 }
@@ -142,7 +166,7 @@ func (r Rules) named(q *statev1.ChildRequest) iter.Seq2[uint64, *statev1.StoredT
 			}
 		}
 		for number, row := range r.Journal.DeadLetters {
-			if row.GetStartedNanos() != 0 && isNamed(number, row) && !yield(number, row) {
+			if (row.GetStartedNanos() != 0 || isRetriedMessage(row) && !startsChild(row)) && isNamed(number, row) && !yield(number, row) {
 				return
 			}
 		}

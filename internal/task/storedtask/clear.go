@@ -60,32 +60,54 @@ type Cleared struct {
 // process has yet to end, other than the one that it compensates.
 //
 // Cancelled processes would refuse each other for ever. So their turns succeed, and leave the deletion to their process.DeletionStep. That one
-// leaves it to another process which has yet to pass its own.
-func (r Rules) MayDelete(turn Attempt, changes []journal.Change) (deletes bool, _ *rpc.Failure) {
+// leaves it to another process which has yet to pass its own, or which waits for its turn. The turn has to store more for that.
+func (r Rules) MayDelete(turn Attempt, changes []journal.Change) (deletes bool, more []journal.Change, _ *rpc.Failure) {
 	if _, _, fail := r.divide(nil, KeepAccepted); fail != nil {
-		return false, fail
+		return false, nil, fail
 	}
 	isLast := turn.Compensates != 0 && turn.Step == process.DeletionStep
 	hasOthers := process.HasCancelNotice(r.Journal, nil) || slices.ContainsFunc(changes, journal.Change.AddsCancellation)
-	for number := range r.Journal.CancelledProcesses {
+	for number, row := range r.Journal.CancelledProcesses {
 		if number == turn.Compensates {
 			continue
 		}
-		if hasOthers = true; isLast && process.OwesDeletion(r.Journal.Steps(number)) {
-			return false, nil
+		if hasOthers = true; isLast && process.OwesDeletion(row, r.Journal.Steps(number)) {
+			return false, nil, nil
+		}
+	}
+	if isLast {
+		if more = r.passDeletionOn(turn.Compensates); more != nil {
+			return false, more, nil
 		}
 	}
 	switch {
 	case !hasOthers:
-		return true, nil
+		return true, nil, nil
 	case turn.Compensates != 0 && !isLast && r.Journal.Process(turn.Compensates).GetMessage().GetCancelledNanos() != 0:
-		return false, nil
+		return false, nil, nil
 	case turn.Compensates != 0:
-		return false, rpc.FailedPrecondition("%s is not deleted, because another cancelled process would lose its compensations: a retry of "+
-			"the Turn deletes it after that process. If that process is a dead letter, resend or discard it", r.Kind)
+		return false, nil, rpc.FailedPrecondition("%s is not deleted, because another cancelled process would lose its compensations: a retry of "+
+			"the Turn deletes it after that process. If that process is a dead letter, resend or discard it. If it waits behind this one, "+
+			"cancel this one, too", r.Kind)
 	}
-	return false, rpc.FailedPrecondition("%s is not deleted, because a cancelled process would lose its compensations: delete it in a later call "+
+	return false, nil, rpc.FailedPrecondition("%s is not deleted, because a cancelled process would lose its compensations: delete it in a later call "+
 		"after the end of the process or of its dead letter, or in a Turn of its last compensation. Without cajun.Cancel, a deletion ends the process at once", r.Kind)
+}
+
+// passDeletionOn returns the change that leaves the deletion to the last cancelled process that waits behind this one, or nil. Otherwise
+// both would wait for each other. A process that runs is no choice, because it has read its row already.
+func (r Rules) passDeletionOn(from uint64) []journal.Change {
+	method := r.Journal.Process(from).GetMessage().GetMethod()
+	line := r.Journal.Line(method)
+	for _, number := range slices.Backward(line[min(len(line), r.Journal.Queue(method).AtOnce()):]) {
+		row := r.Journal.Process(number)
+		if row.GetMessage().GetCancelledNanos() != 0 && !r.Processes.Runs(r.Key, number) && r.Journal.Step(number, process.DeletionStep) == nil {
+			row = proto.CloneOf(row)
+			row.Message.InheritsDeletion = true
+			return []journal.Change{journal.PutProcess(number, row)}
+		}
+	}
+	return nil
 }
 
 // Clear adds the removal of the tasks to the turn that deletes the actor.
@@ -161,7 +183,7 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 	return slices.Concat(kept, posted, r.Processes.Post(notices)), cleared, nil
 }
 
-// hasBegun reports whether the code of a process runs, or has left a trace.
+// hasBegun reports whether the code of a process runs, or has left a trace. A cancellation counts as one, because compensations must follow.
 func (r Rules) hasBegun(number uint64, row *statev1.StoredTask) bool {
 	for range r.Journal.Steps(number) {
 		return true

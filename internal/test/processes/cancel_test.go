@@ -350,19 +350,21 @@ func TestFailedCompensation(t *testing.T) {
 	})
 }
 
-// TestCancelsItsLine has more processes than one write cancels. One that starts afterwards runs.
+// TestCancelsItsLine has more processes than one write cancels. Each compensates in its turn. One that starts afterwards runs.
 func TestCancelsItsLine(t *testing.T) {
 	for _, way := range []string{"program", "handler"} {
 		t.Run(way, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
 				c, pid := start(t, func(p *process, n *wrappedInt) error { return d.book(p, fmt.Sprint(n.GetValue()), time.Second) }, mode)
-				for n := range int64(100) {
+				want := "undo 4200, "
+				for n := range int64(40) {
 					begin(t, pid, n)
+					want += fmt.Sprint("undo ", n, ", ")
 				}
 				cancellations()[way].cancel(t, c, pid)
 				begin(t, pid, -1)
-				d.want(t, time.Minute, "undo 4200, -1")
+				d.want(t, 7*time.Minute, want+"-1")
 				wantNoProcess(t, c, pid)
 			})
 		})

@@ -72,6 +72,9 @@ func (l *Ledger) checkProcess(j Judge, g *Program) {
 	if g.parent == nil && g.Method == Tree {
 		j.Expect(NothingStuck, len(g.answers) > 0, "no caller has got the end of %v", g)
 	}
+	if g.Method == Saga && g.isStarted && !j.IsDeleted(g.Key) {
+		j.Expect(Compensated, g.runs > 0, "%v has never come to its first compensation", g)
+	}
 	for ; g.next != nil && g.next.runs > 0; g = g.next {
 		j.checkCompensations(g, g.latest)
 	}
