@@ -76,6 +76,25 @@ type verdict struct {
 	doubt int64
 	// isFutile is true if the oldest actors take little memory. isSure is true if no further trial has to confirm that.
 	isFutile, isSure bool
+	// hits is how many more samples have freed memory than have not, up to maxHits.
+	hits int
+}
+
+// maxHits bounds the further samples, whose actors lose their data in vain if no heavy one is left.
+const maxHits = 3
+
+// countSample reports whether the samples so far show that the actors are light. One that frees nothing may have missed the heavy ones by
+// chance, so it only outweighs one that has found some.
+func (v *verdict) countSample() (areLight bool) {
+	switch {
+	case !v.isFutile:
+		v.hits = min(v.hits+1, maxHits)
+	case v.hits > 0:
+		v.hits--
+	default:
+		return true
+	}
+	return false
 }
 
 // hasGrown reports whether the heap has grown so much that actors may be heavy now which were light.
@@ -183,7 +202,7 @@ func (k *Keeper) judge(live int64, m marks) {
 	}
 	each := freed / int64(max(1, t.removed))
 	l.isOpen, l.isFutile = false, each*int64(t.candidates) < little
-	l.isSure = l.isFutile && (t.hasGrown || t.choice == sample)
+	l.isSure = l.isFutile && t.hasGrown || t.choice == sample && l.countSample()
 	switch l.best = max(l.best, each); {
 	case l.isFutile, t.choice != oldest, each <= l.best/2: // light actors have left
 		l.part, l.best = oldestPart, 0

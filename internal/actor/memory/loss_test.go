@@ -133,3 +133,24 @@ func TestHiddenActorLeavesInTime(t *testing.T) {
 		})
 	}
 }
+
+// TestSampleMissesAfterHits checks that one unlucky sample does not make the node refuse new actors, and that the further ones end.
+func TestSampleMissesAfterHits(t *testing.T) {
+	for hits, want := range map[int]int{0: 1, 1: 2, 9: maxHits + 1} {
+		k := new(Keeper)
+		try := func(freed int64) {
+			k.losses.latest = trial{choice: sample, live: 80 << 20, candidates: 1280, removed: 40}
+			k.judge(80<<20-freed, marks{limit: 100 << 20})
+		}
+		for range hits {
+			try(1 << 20)
+		}
+		misses := 0
+		for ; !k.losses.isSure && misses <= want; misses++ {
+			try(0)
+		}
+		if misses != want {
+			t.Errorf("after %d hits, the samples end with miss %d, want %d", hits, misses, want)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -109,6 +110,7 @@ func TestLightActorsStay(t *testing.T) {
 }
 
 // TestHeavyActorsBehindLightOnes checks that the node stays below its limit and refuses nothing, although its first removal frees nothing.
+// A sample can miss all heavy actors, see TestSampleMissesHeavyActors. So the node comes to rest between calls, and the scheduler does not choose it.
 func TestHeavyActorsBehindLightOnes(t *testing.T) {
 	for _, c := range []struct{ streams, between int }{{0, 0}, {0, 10}, {20, 0}, {20, 10}} {
 		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
@@ -117,7 +119,11 @@ func TestHeavyActorsBehindLightOnes(t *testing.T) {
 				w.addLight("light", 512)
 				for i := 0; i < 200 && !t.Failed(); i++ {
 					w.add(w.unstored, i, "", 1)
-					w.addLight(fmt.Sprint(i, "/"), c.between)
+					for j := range c.between {
+						synctest.Wait()
+						w.addLight(fmt.Sprint(i, "/", j, "/"), 1)
+						synctest.Wait()
+					}
 				}
 				w.wantPeak(95 * mib)
 			})
