@@ -51,6 +51,8 @@ type cancellation struct {
 	cutAt string
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
 	shield *Branch
+	// runsLast is true if a shield has come to its last compensation.
+	runsLast bool
 	// isUnordered is true if a goroutine of the program has added one of the compensations that the branch has, or that it runs as a shield. Each run
 	// may then have them in another order.
 	isUnordered bool
@@ -189,6 +191,9 @@ func (b *Branch) runCompensations(left []compensation) {
 	for len(left) > 0 {
 		c := left[len(left)-1]
 		left = left[:len(left)-1]
+		r.mu.Lock()
+		b.runsLast = len(left) == 0
+		r.mu.Unlock()
 		if err := c.run(b); err != nil && !b.isPast {
 			r.finish(NewFinal(fmt.Errorf("a compensation has failed: %w", err)))
 			return

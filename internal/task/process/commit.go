@@ -115,7 +115,7 @@ func (r *Run) commit(f changer) error { return r.commitTurn(TurnWork{}, f) }
 func (r *Run) commitStep(s *step, f changer) error {
 	t := TurnWork{Step: s.name, ID: r.keyOf(s.name), Timeout: s.options.Timeout}
 	if s.isCompensation {
-		t.Compensates = r.process.number
+		t.Compensates = s.compensating()
 	}
 	return r.commitTurn(t, f)
 }

@@ -8,10 +8,28 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
-// This file deletes an actor for a compensation that has asked for that while other cancelled processes had yet to end.
+// This file deletes an actor for a compensation that has asked for that while other compensations had yet to run.
 
 // DeletionStep is the name of the Turn that does so. It has no code of the program, which might not ask a second time.
 const DeletionStep = "(delete the actor)"
+
+// Compensating is what a deletion has to know about the compensation that asks for it.
+type Compensating struct {
+	Process uint64
+	// IsEnding is true if the whole process is cancelled or has failed, so that it comes to its DeletionStep.
+	IsEnding bool
+	// HasMore is true if other compensations or deferred steps of the process may follow.
+	HasMore bool
+}
+
+// compensating describes a branch within a shield.
+func (b *Branch) compensating() *Compensating {
+	r := b.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	isEnding, isLast := r.root.isLost(), b.runsLast && b.outer == r.root
+	return &Compensating{Process: r.process.number, IsEnding: isEnding, HasMore: !isLast && (isEnding || r.root.mayCompensate)}
+}
 
 // OwesDeletion reports whether a process with this row and these steps has yet to pass its DeletionStep.
 func OwesDeletion(row *statev1.StoredTask, steps iter.Seq2[string, *statev1.Step]) bool {

@@ -30,8 +30,8 @@ type Shard interface {
 type TurnWork struct {
 	// Step is the name of the step that runs in the turn, and ID its key. Both are empty if the turn only stores something.
 	Step, ID string
-	// Compensates is the number of the process if the step is a compensation, or a deferred step of cancelled code. Otherwise it is 0.
-	Compensates uint64
+	// Compensates is nil unless the step is a compensation, or a deferred step of cancelled code.
+	Compensates *Compensating
 	// Timeout replaces that of the method, unless it is 0.
 	Timeout time.Duration
 	Run     func(context.Context, Actor) error

@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/timer"
 )
 
@@ -30,7 +31,7 @@ type Attempt struct {
 	Due, Ticks, Next int64
 	// Step is the name of a process's step, and Compensates is that of process.TurnWork.
 	Step        string
-	Compensates uint64
+	Compensates *process.Compensating
 	// CallID is the ID of the call. It is empty if the turn runs no stored task.
 	CallID string
 }

@@ -1,6 +1,7 @@
 package storedtask
 
 import (
+	"cmp"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -59,16 +60,17 @@ type Cleared struct {
 // MayDelete reports whether a turn with these changes deletes its actor when its handler asks for that. It is refused while a cancelled
 // process has yet to end, other than the one that it compensates.
 //
-// Cancelled processes would refuse each other for ever. So their turns succeed, and leave the deletion to their process.DeletionStep. That one
+// Compensations would refuse each other for ever. So their turns succeed, and leave the deletion to their process.DeletionStep. That one
 // leaves it to another process which has yet to pass its own, or which waits for its turn. The turn has to store more for that.
 func (r Rules) MayDelete(turn Attempt, changes []journal.Change) (deletes bool, more []journal.Change, _ *rpc.Failure) {
 	if _, _, fail := r.divide(nil, KeepAccepted); fail != nil {
 		return false, nil, fail
 	}
-	isLast := turn.Compensates != 0 && turn.Step == process.DeletionStep
+	own := cmp.Or(turn.Compensates, new(process.Compensating))
+	isLast := own.Process != 0 && turn.Step == process.DeletionStep
 	hasOthers := process.HasCancelNotice(r.Journal, nil) || slices.ContainsFunc(changes, journal.Change.AddsCancellation)
 	for number, row := range r.Journal.CancelledProcesses {
-		if number == turn.Compensates {
+		if number == own.Process {
 			continue
 		}
 		if hasOthers = true; isLast && process.OwesDeletion(row, r.Journal.Steps(number)) {
@@ -76,19 +78,21 @@ func (r Rules) MayDelete(turn Attempt, changes []journal.Change) (deletes bool, 
 		}
 	}
 	if isLast {
-		if more = r.passDeletionOn(turn.Compensates); more != nil {
+		if more = r.passDeletionOn(own.Process); more != nil {
 			return false, more, nil
 		}
 	}
 	switch {
-	case !hasOthers:
+	case !hasOthers && !own.HasMore:
 		return true, nil, nil
-	case turn.Compensates != 0 && !isLast && r.Journal.Process(turn.Compensates).GetMessage().GetCancelledNanos() != 0:
+	case !isLast && (own.IsEnding || r.Journal.Process(own.Process).GetMessage().GetCancelledNanos() != 0):
 		return false, nil, nil
-	case turn.Compensates != 0:
+	case own.HasMore:
+		return false, nil, rpc.FailedPrecondition("%s is not deleted, because only a branch has ended, and its process could lose other compensations: "+
+			"delete it after First or All has returned, or in a compensation outside of branches. To end this process, cancel it with its compensations", r.Kind)
+	case own.Process != 0:
 		return false, nil, rpc.FailedPrecondition("%s is not deleted, because another cancelled process would lose its compensations: a retry of "+
-			"the Turn deletes it after that process. If that process is a dead letter, resend or discard it. If it waits behind this one, "+
-			"cancel this one, too", r.Kind)
+			"the Turn deletes it after that process. If that process is a dead letter, resend or discard it", r.Kind)
 	}
 	return false, nil, rpc.FailedPrecondition("%s is not deleted, because a cancelled process would lose its compensations: delete it in a later call "+
 		"after the end of the process or of its dead letter, or in a Turn of its last compensation. Without cajun.Cancel, a deletion ends the process at once", r.Kind)

@@ -82,9 +82,7 @@ func TestDeleteBeforeCancelledLine(t *testing.T) {
 				d := new(diary)
 				c := cajuntest.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
 					if n.GetValue() < deleters {
-						p.Compensate(func(p *process) error {
-							return p.Turn("close", func(ctx context.Context, o *order) error { return o.self.Delete(ctx) })
-						})
+						p.Compensate(deleteOrder)
 					}
 					return d.bookRequest(p, n)
 				}))

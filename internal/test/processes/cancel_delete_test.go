@@ -1,0 +1,77 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// This file has compensations that delete the actor before other compensations of the same process.
+
+func deleteOrder(p *process) error {
+	return p.Turn("close", func(ctx context.Context, o *order) error { return o.self.Delete(ctx) })
+}
+
+func TestDeleteBeforeOwnCompensation(t *testing.T) {
+	closes := func(p *process) error { p.Compensate(deleteOrder); p.Sleep("work", time.Minute); return errBusy }
+	for name, rest := range map[string]func(*process) error{
+		"cancelled": closes,
+		"failed":    closes,
+		"in All":    func(p *process) error { return cajun.All(p, "all", 0, closes) },
+		"deferred":  func(p *process) error { defer deleteOrder(p); p.Sleep("work", day); return nil },
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d := new(diary)
+				c, pid := startOne(t, func(p *process) error { return errors.Join(d.book(p, "flight", 0), rest(p)) }, mode)
+				answer(t, pid, true)
+				d.want(t, 58*time.Second, "flight")
+				if name != "failed" {
+					cancelOrder(t, pid)
+				}
+				d.want(t, 5*time.Second, "flight")
+				crash(c)
+				d.want(t, time.Minute, "flight, undo flight")
+				if s := stateOf(t, pid); len(s.GetFields()) > 0 {
+					t.Errorf("the actor is not deleted: %v", s)
+				}
+			})
+		})
+	}
+}
+
+// TestDeleteInCompensationOfBranch has a process that may go on after its branch, so the deletion cannot wait for its end.
+func TestDeleteInCompensationOfBranch(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d := new(diary)
+		c, pid := startOne(t, func(p *process) error {
+			return errors.Join(d.book(p, "flight", 0), cajun.All(p, "all", 0, func(p *process) error { p.Compensate(deleteOrder); return errBusy }))
+		})
+		d.want(t, 20*time.Second, "flight")
+		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		if !strings.Contains(r.String(), "after First or All") {
+			t.Errorf("operators do not see the refusal in %v: %v", r, err)
+		}
+		cancelOrder(t, pid)
+		d.want(t, 2*time.Minute, "flight, undo flight")
+		wantNoProcess(t, c, pid)
+	})
+}
+
+func TestDeleteBeforeDeferredStep(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d := new(diary)
+		_, pid := startOne(t, func(p *process) error {
+			defer d.step(p, "release", time.Second)
+			defer deleteOrder(p)
+			return d.step(p, "work", time.Minute)
+		})
+		cancelOrder(t, pid)
+		d.want(t, time.Minute, "release")
+	})
+}
