@@ -1,7 +1,6 @@
 package process
 
 import (
-	"fmt"
 	"strconv"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -56,7 +55,7 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 	r.mu.Unlock()
 	failed, hasFailed := resultBranch(s.row)
 	switch isStored := s.row.GetEndedNanos() != 0; {
-	case hasFailed && failed < len(lanes) && lanes[failed].result != nil:
+	case hasFailed && failed < len(lanes) && lanes[failed].result != nil && !s.hidesFailure(lanes[failed]):
 		failure = lanes[failed].result
 	case hasFailed && failed < len(lanes) && lanes[failed].seeksError():
 		return nil, false
@@ -64,8 +63,7 @@ func (s *step) runAll(limit int, branches []func(*Branch) error) (failure error,
 		s.endWith(lanes)
 		return nil, false
 	case hasFailed, !isWhole:
-		r.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code. If "+
-			"the code is unchanged, a retry may find their order: sort maps before loops", s.name))
+		s.stopAtOtherEnd()
 		return nil, false
 	case !isStored && !s.isPast:
 		s.save(s.ended(nil, nil)) // each run finds that again, so it needs no commit
@@ -124,7 +122,7 @@ func (s *step) runLanes(g *group, limit int, branches []func(*Branch) error) (la
 			room, isAtCrash = room+1, s.mayHaveRunAtCrash(b)
 		default:
 			if b.hasReturned && s.row.GetEndedNanos() == 0 && !s.isLost() {
-				if s.run.search != nil || !s.decide(b.index, nil) {
+				if s.run.search != nil || !s.decide(b, nil) {
 					return nil, false
 				}
 				hasFailed = true

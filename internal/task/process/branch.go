@@ -249,8 +249,9 @@ func (b *Branch) runBranch(f func(*Branch) error, g *group) {
 		cause := recover()
 		r.mu.Lock()
 		defer r.mu.Unlock()
+		isAsStored := b.isChosen && hasReturned && result == nil // only a goroutine that it has left behind can be cut then
 		switch {
-		case r.over != nil, b.isCut && cause == nil, !hasReturned && b.isSilent:
+		case r.over != nil, b.isCut && cause == nil && !isAsStored, !hasReturned && b.isSilent:
 		case cause != nil:
 			r.finishLocked(r.panicked(cause))
 		case !hasReturned:

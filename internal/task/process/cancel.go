@@ -330,6 +330,13 @@ func (s *step) isRefused() bool {
 	return true
 }
 
+// passesFailure reports whether the work of the step would let a process go on that has begun to compensate for its error. A wait in a
+// goroutine does not count, because unchanged code may have left it behind, and must see no cancellation. r.mu is held.
+func (s *step) passesFailure() bool {
+	return s.run.isFailureStored.Load() && !s.isCompensation && !s.isLost() && s.row.GetEndedNanos() == 0 &&
+		(hasEffects(s.kind) || s.role.isOwn() && s.kind != statev1.Step_KIND_MARK)
+}
+
 // isSilenced reports whether the step is in a silent branch. r.mu is held.
 func (s *step) isSilenced() bool {
 	for b := s.Branch; b != nil && !b.isShield(); b = b.outer {
@@ -406,17 +413,18 @@ func (s *step) isCancelledIn(a Actor, process *statev1.StoredTask) bool {
 
 // decide stores the result of a First or All before its branches are cancelled, and reports whether that has succeeded. replayed
 // has the branches that have lost, and that later runs go through.
-func (s *step) decide(branch uint32, replayed []uint32) bool {
+func (s *step) decide(result *Branch, replayed []uint32) bool {
 	r := s.run
 	r.mu.Lock()
+	isUndone := len(result.compensations) > 0 && result.hasFailed()
 	s.setWorking(true)
 	r.mu.Unlock()
 	var row *statev1.Step
 	err := r.storeGuard()
 	if err == nil {
 		row, err = r.storeStep(s.name, func() *statev1.Step {
-			row := s.ended(strconv.AppendUint(nil, uint64(branch), 10), nil)
-			row.IsCompensating, row.Replayed = true, replayed
+			row := s.ended(strconv.AppendUint(nil, uint64(result.index), 10), nil)
+			row.IsCompensating, row.IsUndone, row.Replayed = true, isUndone, replayed
 			return row
 		})
 	}
@@ -429,6 +437,15 @@ func (s *step) decide(branch uint32, replayed []uint32) bool {
 	delete(r.unsaved, s.name)
 	s.row, r.steps[s.name], r.hasProgressed, r.since, r.isAsleep = row, row, true, time.Now(), false
 	return true
+}
+
+// hidesFailure reports whether the branch in the result of a First or All has succeeded, although an earlier run has compensated for its error.
+func (s *step) hidesFailure(result *Branch) bool { return s.row.GetIsUndone() && !result.hasFailed() }
+
+// stopAtOtherEnd ends a run in which the branches of a First or All do not come to its stored result.
+func (s *step) stopAtOtherEnd() {
+	s.run.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code. If "+
+		"the code is unchanged, a retry may find their order: sort maps before loops", s.name))
 }
 
 // NoteCancelled lets the runs of some processes know that their cancellation is stored.

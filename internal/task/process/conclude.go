@@ -66,6 +66,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next.recovers, next.hasProgressed = l.recovers || r.recovers, r.hasProgressed
 	next.known, next.hasFixedOrder, next.crashed = r.knownOf(next.steps), l.hasFixedOrder || r.hasFixedOrder, r.crashed
 	next.isGuarded.Store(r.isGuarded.Load())
+	next.isFailureStored.Store(r.isFailureStored.Load())
 	next.hasRested, next.hasPassedQueue = r.hasRested || r.over == errWaits, r.hasPassedQueue
 	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
 	r.mu.Unlock()

@@ -70,7 +70,7 @@ func (s *step) choose(branches []func(*Branch) error) *Branch {
 		return nil
 	}
 	chosen := s.earliest(all)
-	if chosen != nil && (r.search != nil || !s.decide(chosen.index, s.noteChoice(all, chosen))) || r.hasEnded() {
+	if chosen != nil && (r.search != nil || !s.decide(chosen, s.noteChoice(all, chosen))) || r.hasEnded() {
 		return nil
 	}
 	g.cancel()
@@ -167,7 +167,10 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 	if chosen.isChosen = true; s.row.GetBeganNanos() <= s.run.row.GetAllowedNanos() { // after a Resend, it may fail in another way
 		chosen.isPast = s.isPast
 	}
-	s.runChosen(chosen, branches[index])
+	if s.runChosen(chosen, branches[index]); s.hidesFailure(chosen) {
+		s.stopAtOtherEnd()
+		return nil
+	}
 	if chosen.hasFailed() && g.compensate(chosen) {
 		s.run.noteCompensated(chosen.result)
 	}

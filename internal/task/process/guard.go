@@ -33,14 +33,21 @@ func guarded(row *statev1.StoredTask) *statev1.StoredTask {
 // needsNewNodes notes that the code has taken a way which it would not take on a node of v0.4.0.
 func (r *Run) needsNewNodes() { r.needsGuard.Store(true) }
 
-// storeGuard is called before a step works. An error is the reason why the run must end.
+// storeGuard is called before a step works. It also stores that the code has failed, which needs the guard. An error is the reason why the run must end.
 func (r *Run) storeGuard() error {
-	if !r.needsGuard.Load() || r.isGuarded.Load() || r.search != nil {
+	hasFailed := r.owesFailure.Load()
+	if !hasFailed && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
 		return nil
 	}
 	err := r.commit(func(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-		return []journal.Change{journal.PutProcess(r.process.number, guarded(row))}, nil
+		row = guarded(row)
+		row.Message.HasFailed = row.Message.HasFailed || hasFailed
+		return []journal.Change{journal.PutProcess(r.process.number, row)}, nil
 	})
+	if hasFailed && err == nil {
+		r.isFailureStored.Store(true)
+		r.owesFailure.Store(false)
+	}
 	r.isGuarded.Store(err == nil)
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -52,6 +53,8 @@ type Run struct {
 	cancelCode func()
 	// needsGuard is true after needsNewNodes, and isGuarded if the guard is stored.
 	needsGuard, isGuarded atomic.Bool
+	// owesFailure is true while Message.has_failed has yet to be stored, and isFailureStored afterwards.
+	owesFailure, isFailureStored atomic.Bool
 	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
 	followers sync.Map
 	admission admission
@@ -174,6 +177,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	over, endOver := context.WithCancel(context.Background())
 	ctx, endCtx := context.WithCancelCause(r.codeCtx)
 	r.root, r.cancelCode = &Branch{run: r, over: over, ctx: ctx}, func() { endOver(); endCtx(errCancelled) }
+	r.isFailureStored.Store(row.GetMessage().GetHasFailed())
 	if r.isGuarded.Store(isGuarded(row)); row.GetMessage().GetCancelledNanos() != 0 {
 		r.cancelCode()
 	}
@@ -267,6 +271,10 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	_, continues := errors.AsType[*continuation](err)
 	r.mu.Lock()
 	isCut, hasReturned := b.isCut || continues && b.isLost(), b.hasReturned // the next round would lack the compensations
+	hadFailed := r.isFailureStored.Load()
+	if !b.hasFailed() && (hadFailed || b.isLost() && r.lanes.hasUndo(b.branchID())) { // other code has begun to compensate
+		isCut = true
+	}
 	needsUndo := r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
 	compensates := needsUndo && len(b.compensations) > 0
 	if needsUndo && !compensates {
@@ -274,18 +282,23 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	}
 	r.mu.Unlock()
 	if compensates {
+		r.owesFailure.Store(!isCut && !hadFailed)
 		b.compensateMethod()
 	}
 	if b.isLost() && (isCut || hasReturned) {
 		b.deleteIfOwed()
 	}
 	switch {
+	case isCut && hadFailed:
+		if !hasReturned || err == nil || continues || errors.Is(err, ErrRunEnded) {
+			err = connect.NewError(connect.CodeAborted, "the process has failed and has run its compensations; its present code no longer returns the error")
+		}
 	case isCut:
 		return cancelled("the process was cancelled"), errDone
 	case !hasReturned:
 		return ending{}, err
 	}
-	return r.endingOf(reply, err, compensates || err != nil && r.isCompensated(err))
+	return r.endingOf(reply, err, compensates || hadFailed || err != nil && r.isCompensated(err))
 }
 
 // compensateMethod runs the compensations of the method's own branch.

@@ -252,6 +252,9 @@ func (s *step) start() bool {
 	if r.over == nil && r.search == nil && s.row == nil {
 		s.stopForSurvey()
 	}
+	if s.passesFailure() {
+		r.cancelCode()
+	}
 	if r.over != nil || s.isRefused() || r.search != nil && s.kind != statev1.Step_KIND_MARK && !s.hasBranches() {
 		r.mu.Unlock()
 		return false

@@ -57,7 +57,7 @@ type Cleared struct {
 	Unhandled int
 }
 
-// MayDelete reports whether a turn with these changes deletes its actor when its handler asks for that. It is refused while a cancelled
+// MayDelete reports whether a turn with these changes deletes its actor when its handler asks for that. It is refused while a cancelled or failed
 // process has yet to end, other than the one that it compensates.
 //
 // Compensations would refuse each other for ever. So their turns succeed, and leave the deletion to their process.DeletionStep. That one
@@ -69,7 +69,7 @@ func (r Rules) MayDelete(turn Attempt, changes []journal.Change) (deletes bool, 
 	own := cmp.Or(turn.Compensates, new(process.Compensating))
 	isLast := own.Process != 0 && turn.Step == process.DeletionStep
 	hasOthers := process.HasCancelNotice(r.Journal, nil) || slices.ContainsFunc(changes, journal.Change.AddsCancellation)
-	for number, row := range r.Journal.CancelledProcesses {
+	for number, row := range r.Journal.CompensatingProcesses {
 		if number == own.Process {
 			continue
 		}
@@ -91,11 +91,11 @@ func (r Rules) MayDelete(turn Attempt, changes []journal.Change) (deletes bool, 
 		return false, nil, rpc.FailedPrecondition("%s is not deleted, because only a branch has ended, and its process could lose other compensations: "+
 			"delete it after First or All has returned, or in a compensation outside of branches. To end this process, cancel it with its compensations", r.Kind)
 	case own.Process != 0:
-		return false, nil, rpc.FailedPrecondition("%s is not deleted, because another cancelled process would lose its compensations: a retry of "+
+		return false, nil, rpc.FailedPrecondition("%s is not deleted, because another process would lose its compensations: a retry of "+
 			"the Turn deletes it after that process. If that process is a dead letter, resend or discard it", r.Kind)
 	}
-	return false, nil, rpc.FailedPrecondition("%s is not deleted, because a cancelled process would lose its compensations: delete it in a later call "+
-		"after the end of the process or of its dead letter, or in a Turn of its last compensation. Without cajun.Cancel, a deletion ends the process at once", r.Kind)
+	return false, nil, rpc.FailedPrecondition("%s is not deleted, because a cancelled or failed process would lose its compensations: delete it in a later call "+
+		"after the end of the process or of its dead letter, or in a Turn of its last compensation. Other processes end at once with a deletion", r.Kind)
 }
 
 // passDeletionOn returns the change that leaves the deletion to the last cancelled process that waits behind this one, or nil. Otherwise
@@ -105,7 +105,7 @@ func (r Rules) passDeletionOn(from uint64) []journal.Change {
 	line := r.Journal.Line(method)
 	for _, number := range slices.Backward(line[min(len(line), r.Journal.Queue(method).AtOnce()):]) {
 		row := r.Journal.Process(number)
-		if row.GetMessage().GetCancelledNanos() != 0 && !r.Processes.Runs(r.Key, number) && r.Journal.Step(number, process.DeletionStep) == nil {
+		if journal.MustCompensate(row) && !r.Processes.Runs(r.Key, number) && r.Journal.Step(number, process.DeletionStep) == nil {
 			row = proto.CloneOf(row)
 			row.Message.InheritsDeletion = true
 			return []journal.Change{journal.PutProcess(number, row)}

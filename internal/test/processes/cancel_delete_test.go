@@ -75,3 +75,15 @@ func TestDeleteBeforeDeferredStep(t *testing.T) {
 		d.want(t, time.Minute, "release")
 	})
 }
+
+func TestDeleteBesideFailedProcess(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d := new(diary)
+		_, pid := startOne(t, func(p *process) error { return errors.Join(d.book(p, "flight", 0), errBusy) })
+		d.want(t, time.Second, "flight")
+		if _, err := remove.Call(t.Context(), pid, new(wrappedBool)); err == nil {
+			t.Error("the actor is deleted with an open compensation")
+		}
+		d.want(t, time.Minute, "flight, undo flight")
+	})
+}

@@ -1,0 +1,125 @@
+package processes
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+)
+
+// This file deploys code that succeeds, while a process compensates for the old code. It must not go on with half of its steps undone.
+
+func TestMendedDuringCompensations(t *testing.T) {
+	for name, rest := range map[string]func(*diary, *process) error{
+		"nil":      func(*diary, *process) error { return nil },
+		"step":     func(d *diary, p *process) error { return d.step(p, "car", 0) },
+		"Continue": func(_ *diary, p *process) error { return p.Continue(number(0)) },
+	} {
+		for _, in := range []string{"method", "All", "First"} {
+			for _, at := range []time.Duration{5 * time.Second, 15 * time.Second} { // before and after the first result of a compensation
+				t.Run(fmt.Sprint(name, " ", in, " ", at), func(t *testing.T) {
+					fakeTime(t, func(t *testing.T) { mendDuringCompensations(t, rest, in, at) })
+				})
+			}
+		}
+	}
+}
+
+func mendDuringCompensations(t *testing.T, rest func(*diary, *process) error, in string, at time.Duration) {
+	var isMended atomic.Bool
+	d := new(diary)
+	trip := func(p *process) error {
+		if err := errors.Join(d.book(p, "flight", time.Second), d.book(p, "hotel", 0)); err != nil || !isMended.Load() {
+			return errBusy
+		}
+		return rest(d, p)
+	}
+	c, pid := startOne(t, func(p *process) (err error) {
+		switch in {
+		case "All":
+			return cajun.All(p, "trip", 0, trip)
+		case "First":
+			_, err = cajun.First(p, "trip", trip, stopped)
+			return err
+		}
+		return trip(p)
+	}, cajun.WithProcessReplay(false))
+	time.Sleep(at)
+	isMended.Store(true)
+	if crash(c); in != "method" { // a branch needs the earlier code
+		time.Sleep(20 * time.Second)
+		isMended.Store(false)
+	}
+	d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
+	wantNoProcess(t, c, pid)
+}
+
+// TestReplyAfterMendedFailure also has a cancelled process, whose new code lacks the step at which it has ended.
+func TestReplyAfterMendedFailure(t *testing.T) {
+	for _, code := range []string{"aborted", "canceled"} {
+		t.Run(code, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				var isMended atomic.Bool
+				d := new(diary)
+				c := startAgents(t, func(p *process, n int64) (int64, error) {
+					if err := errors.Join(d.book(p, "flight", 0), d.book(p, "hotel", 0)); err != nil || isMended.Load() {
+						return n, err
+					}
+					p.Sleep("check", 2*time.Second)
+					return 0, errBusy
+				}, nil, mode)
+				pid := agent(c.Client(), "a")
+				reply := later(t.Context(), pid.Plan, 1)
+				if time.Sleep(time.Second); code == "canceled" {
+					if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
+						t.Fatal(err)
+					}
+				}
+				d.want(t, 15*time.Second, "flight, hotel, undo hotel")
+				isMended.Store(true)
+				restart(c, pid)
+				if got := reply(); !strings.Contains(got, code) {
+					t.Errorf("the caller gets %s", got)
+				}
+				d.want(t, 0, "flight, hotel, undo hotel, undo flight")
+			})
+		})
+	}
+}
+
+// TestReplayBesideLeftGoroutine has a branch that has succeeded, and has left a step behind. In the run after a crash, the cancellation ends
+// that step before the branch returns.
+func TestReplayBesideLeftGoroutine(t *testing.T) {
+	for _, way := range []string{"failed", "cancelled"} {
+		for name, left := range map[string]func(*diary, *process){
+			"Sleep": func(_ *diary, p *process) { p.Sleep("limit", time.Hour) },
+			"Step":  func(d *diary, p *process) { _ = d.step(p, "slow", time.Minute) },
+		} {
+			t.Run(way+" "+name, func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) {
+					d := new(diary)
+					c, pid := startOne(t, func(p *process) error {
+						err := cajun.All(p, "all", 0, func(p *process) error {
+							go left(d, p)
+							defer time.Sleep(time.Microsecond)
+							return d.book(p, "flight", time.Second)
+						})
+						return errors.Join(err, d.book(p, "hotel", 0), d.step(p, "check", 3*time.Second), errBusy)
+					}, cajun.WithProcessReplay(false))
+					want := "flight, hotel, check, undo hotel, undo flight"
+					if time.Sleep(3 * time.Second); way == "cancelled" {
+						cancelOrder(t, pid)
+						want = "flight, hotel, undo hotel, undo flight"
+					}
+					time.Sleep(5 * time.Second)
+					crash(c)
+					d.want(t, time.Minute, want)
+				})
+			})
+		}
+	}
+}
