@@ -420,7 +420,7 @@ func (s *step) decide(result *Branch, replayed []uint32) bool {
 	s.setWorking(true)
 	r.mu.Unlock()
 	var row *statev1.Step
-	err := r.storeGuard()
+	err := s.storeGuards()
 	if err == nil {
 		row, err = r.storeStep(s.name, func() *statev1.Step {
 			row := s.ended(strconv.AppendUint(nil, uint64(result.index), 10), nil)
@@ -446,6 +446,13 @@ func (s *step) hidesFailure(result *Branch) bool { return s.row.GetIsUndone() &&
 func (s *step) stopAtOtherEnd() {
 	s.run.finish(fmt.Errorf("the process has stopped, because the branches of %q end in another way than before: deploy the earlier code. If "+
 		"the code is unchanged, a retry may find their order: sort maps before loops", s.name))
+}
+
+// isCancelled reports whether the run knows of a stored cancellation of its process.
+func (r *Run) isCancelled() bool {
+	r.process.mu.Lock()
+	defer r.process.mu.Unlock()
+	return r.process.isCancelled || r.row.GetMessage().GetCancelledNanos() != 0
 }
 
 // NoteCancelled lets the runs of some processes know that their cancellation is stored.

@@ -33,9 +33,11 @@ func guarded(row *statev1.StoredTask) *statev1.StoredTask {
 // needsNewNodes notes that the code has taken a way which it would not take on a node of v0.4.0.
 func (r *Run) needsNewNodes() { r.needsGuard.Store(true) }
 
-// storeGuard is called before a step works. It also stores that the code has failed, which needs the guard. An error is the reason why the run must end.
-func (r *Run) storeGuard() error {
-	hasFailed := r.owesFailure.Load()
+// storeGuards is called before a step works. It stores the guard against old nodes, and Message.has_failed against new code that would go on
+// with half of the steps undone. An error is the reason why the run must end.
+func (s *step) storeGuards() error {
+	r := s.run
+	hasFailed := !r.isFailureStored.Load() && s.undoesProcess()
 	if !hasFailed && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
 		return nil
 	}
@@ -46,8 +48,22 @@ func (r *Run) storeGuard() error {
 	})
 	if hasFailed && err == nil {
 		r.isFailureStored.Store(true)
-		r.owesFailure.Store(false)
 	}
 	r.isGuarded.Store(err == nil)
 	return err
+}
+
+// undoesProcess reports whether the steps of the branch follow from the error or the cancellation of the whole process. Those that follow
+// from the stored result of a First or All are due anyway, so the process may still succeed after them.
+func (b *Branch) undoesProcess() bool {
+	r := b.run
+	if !b.isCompensation || !r.root.isLost() {
+		return false
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for b != nil && len(r.steps[b.first].GetValue()) == 0 {
+		b = b.outer
+	}
+	return b == nil || r.root.shield != nil
 }

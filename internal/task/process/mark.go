@@ -44,6 +44,11 @@ func (b *Branch) hasStoredUndo() bool {
 	return false
 }
 
+// isBeforeFailure reports whether the code is on its way to compensations that an earlier run has begun.
+func (s *step) isBeforeFailure() bool {
+	return !s.isCompensation && s.run.row.GetMessage().GetHasFailed()
+}
+
 // isBeforeAttempt reports whether the goroutine has yet to reach a step that has begun, and has no result. New steps may run before
 // such a step, so its time does not tell where it is. In a branch of First, they may also have another strand. r.mu is held.
 func (s *step) isBeforeAttempt() bool {
@@ -115,7 +120,8 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 	}).do(func(s *step) bool {
 		r := s.run
 		r.mu.Lock()
-		mayHavePassed := s.mayBeAtCrash() || s.isBehindChoice() || s.isBeforeAttempt() || (s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()
+		mayHavePassed := s.isBeforeFailure() || s.mayBeAtCrash() || s.isBehindChoice() || s.isBeforeAttempt() ||
+			(s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()
 		var strand int64
 		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
 			strand = s.strandOf()

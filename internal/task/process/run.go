@@ -53,8 +53,8 @@ type Run struct {
 	cancelCode func()
 	// needsGuard is true after needsNewNodes, and isGuarded if the guard is stored.
 	needsGuard, isGuarded atomic.Bool
-	// owesFailure is true while Message.has_failed has yet to be stored, and isFailureStored afterwards.
-	owesFailure, isFailureStored atomic.Bool
+	// isFailureStored is true if Message.has_failed is stored.
+	isFailureStored atomic.Bool
 	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
 	followers sync.Map
 	admission admission
@@ -272,7 +272,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	r.mu.Lock()
 	isCut, hasReturned := b.isCut || continues && b.isLost(), b.hasReturned // the next round would lack the compensations
 	hadFailed := r.isFailureStored.Load()
-	if !b.hasFailed() && (hadFailed || b.isLost() && r.lanes.hasUndo(b.branchID())) { // other code has begun to compensate
+	if !b.hasFailed() && hadFailed { // other code may have begun to compensate
 		isCut = true
 	}
 	needsUndo := r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
@@ -282,14 +282,13 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	}
 	r.mu.Unlock()
 	if compensates {
-		r.owesFailure.Store(!isCut && !hadFailed)
 		b.compensateMethod()
 	}
 	if b.isLost() && (isCut || hasReturned) {
 		b.deleteIfOwed()
 	}
 	switch {
-	case isCut && hadFailed:
+	case isCut && hadFailed && !r.isCancelled():
 		if !hasReturned || err == nil || continues || errors.Is(err, ErrRunEnded) {
 			err = connect.NewError(connect.CodeAborted, "the process has failed and has run its compensations; its present code no longer returns the error")
 		}

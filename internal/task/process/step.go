@@ -282,7 +282,7 @@ func (s *step) start() bool {
 	r.isAsleep = false
 	s.setWorking(true)
 	r.mu.Unlock()
-	return s.succeeded(r.storeGuard()) && (!announces && !saves && !wakes || s.succeeded(r.commit(r.awakeChanges)))
+	return s.succeeded(s.storeGuards()) && (!announces && !saves && !wakes || s.succeeded(r.commit(r.awakeChanges)))
 }
 
 // needsStoredBegin reports whether the next run must know that the step has begun, also after a crash. r.mu is held.

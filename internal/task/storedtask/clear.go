@@ -187,11 +187,11 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 	return slices.Concat(kept, posted, r.Processes.Post(notices)), cleared, nil
 }
 
-// hasBegun reports whether the code of a process runs, or has left a trace. A cancellation counts as one, because compensations must follow.
+// hasBegun reports whether the code of a process runs, or has left a trace. A cancellation or failure counts as one, because compensations must follow.
 func (r Rules) hasBegun(number uint64, row *statev1.StoredTask) bool {
 	for range r.Journal.Steps(number) {
 		return true
 	}
-	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || row.GetMessage().GetContinuations() > 0 || row.GetMessage().GetCancelledNanos() != 0 ||
+	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || row.GetMessage().GetContinuations() > 0 || journal.MustCompensate(row) ||
 		r.Processes.Runs(r.Key, number)
 }

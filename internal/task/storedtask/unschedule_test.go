@@ -1,10 +1,12 @@
 package storedtask
 
 import (
+	"slices"
 	"testing"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/process"
 )
 
 func TestStoredHashOfTimer(t *testing.T) {
@@ -23,5 +25,19 @@ func TestUnscheduleReachesOlderBacklog(t *testing.T) {
 	tick := &statev1.StoredTask{Message: &statev1.Message{Timer: "reminder"}}
 	if q = changes.Queue("M"); fail != nil || !IsRemovedTick(q, 5, tick) || IsRemovedTick(q, 7, tick) {
 		t.Errorf("the queue is %v (%v), want the calls up to position 5 removed", q, fail)
+	}
+}
+
+// TestUnscheduleLeavesFailedProcess has the row that a crash leaves in the first compensation of a process without a stored step.
+func TestUnscheduleLeavesFailedProcess(t *testing.T) {
+	for _, hasFailed := range []bool{false, true} {
+		r, writer := newRules(t)
+		r.Processes = process.New(process.Config{})
+		row := &statev1.StoredTask{Message: &statev1.Message{Method: "M", Timer: "reminder", HasFailed: hasFailed}}
+		writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutProcess(1, row)}})
+		changes, fail := r.Unschedule(nil, "reminder")
+		if isRemoved := slices.ContainsFunc(changes, journal.Change.EndsProcess); fail != nil || isRemoved == hasFailed {
+			t.Errorf("the process has failed: %t, and is removed: %t (%v)", hasFailed, isRemoved, fail)
+		}
 	}
 }

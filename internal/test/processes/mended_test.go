@@ -91,6 +91,123 @@ func TestReplyAfterMendedFailure(t *testing.T) {
 	}
 }
 
+// TestMendedDuringCancellation removes the step at which a process was cancelled. Its first compensation may have had its effect without a result.
+func TestMendedDuringCancellation(t *testing.T) {
+	for name, wrap := range map[string]func(*process, func(*process) error) error{
+		"method": func(p *process, f func(*process) error) error { return f(p) },
+		"All":    func(p *process, f func(*process) error) error { return cajun.All(p, "trip", 0, f) },
+		"First": func(p *process, f func(*process) error) error {
+			_, err := cajun.First(p, "trip", f, stopped)
+			return err
+		},
+	} {
+		for _, at := range []time.Duration{5 * time.Second, 15 * time.Second} {
+			t.Run(fmt.Sprint(name, " ", at), func(t *testing.T) {
+				inBothModes(t, func(t *testing.T, mode cajun.Option) {
+					var isMended atomic.Bool
+					d := new(diary)
+					c, pid := startOne(t, func(p *process) error {
+						return wrap(p, func(p *process) error {
+							if err := errors.Join(d.book(p, "flight", 0), d.book(p, "hotel", 0)); err != nil || isMended.Load() {
+								return err
+							}
+							return d.step(p, "check", time.Hour)
+						})
+					}, mode)
+					d.want(t, time.Second, "flight, hotel")
+					cancelOrder(t, pid)
+					time.Sleep(at)
+					isMended.Store(true)
+					crash(c)
+					d.want(t, time.Minute, "flight, hotel, undo hotel, undo flight")
+					wantNoProcess(t, c, pid)
+				})
+			})
+		}
+	}
+}
+
+// TestCancelWhileLoserCompensates has a process whose work is done. The compensations of its loser undo none of it.
+func TestCancelWhileLoserCompensates(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c, pid := startOne(t, func(p *process) error {
+			_, err := cajun.First(p, "trip", d.trip, func(p *process) error { return d.book(p, "train", time.Second) })
+			return err
+		}, mode)
+		d.want(t, 5*time.Second, "flight, train")
+		cancelOrder(t, pid)
+		d.want(t, time.Minute, "flight, train, undo hotel, undo flight")
+		wantNoProcess(t, c, pid)
+	})
+}
+
+// TestResendOfMendedFailure has a process that has become a dead letter in the middle of its compensations.
+func TestResendOfMendedFailure(t *testing.T) {
+	for name, rest := range map[string]func(*diary, *process) error{
+		"step": func(d *diary, p *process) error { return d.step(p, "car", 0) },
+		"IsNew": func(d *diary, p *process) error {
+			if !p.IsNew("lenient") {
+				return errBusy
+			}
+			return d.book(p, "car", 0)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				var isMended atomic.Bool
+				d := new(diary)
+				c, pid := startOne(t, func(p *process) error {
+					p.Compensate(func(p *process) error {
+						if !isMended.Load() {
+							return errBusy
+						}
+						return d.step(p, "refund", 0)
+					})
+					if err := d.book(p, "hotel", 0); err != nil || !isMended.Load() {
+						return errBusy
+					}
+					return rest(d, p)
+				}, mode)
+				d.want(t, 20*time.Second, "hotel, undo hotel")
+				isMended.Store(true)
+				resendAll(t, c)
+				d.want(t, 20*time.Second, "hotel, undo hotel, refund")
+				wantNoProcess(t, c, pid)
+			})
+		})
+	}
+}
+
+func TestMendedInPausedQueue(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		var isMended atomic.Bool
+		d := new(diary)
+		c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
+			if err := d.book(p, "flight", 0); err != nil || !isMended.Load() {
+				return 0, errBusy
+			}
+			return n, d.step(p, "car", 0)
+		}, mode)
+		pid := agent(c.Client(), "a")
+		reply, queue := later(t.Context(), pid.Shared, 1), cajun.QueueOfCall(pid.Shared)
+		d.want(t, time.Second, "flight")
+		if err := queue.Pause(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		isMended.Store(true)
+		restart(c, pid)
+		d.want(t, time.Minute, "flight")
+		if err := queue.Resume(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		d.want(t, time.Minute, "flight, undo flight")
+		if got := reply(); !strings.Contains(got, "aborted") {
+			t.Errorf("the caller gets %s", got)
+		}
+	})
+}
+
 // TestReplayBesideLeftGoroutine has a branch that has succeeded, and has left a step behind. In the run after a crash, the cancellation ends
 // that step before the branch returns.
 func TestReplayBesideLeftGoroutine(t *testing.T) {
