@@ -297,7 +297,8 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	case !hasReturned:
 		return ending{}, err
 	}
-	return r.endingOf(reply, err, compensates || hadFailed || err != nil && r.isCompensated(err))
+	// hadFailed alone ends nothing: the error may be that of new code, which has not come to the compensations.
+	return r.endingOf(reply, err, compensates || isCut || err != nil && r.isCompensated(err))
 }
 
 // compensateMethod runs the compensations of the method's own branch.

@@ -1,6 +1,7 @@
 package processes
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -11,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
-// This file deploys code that succeeds, while a process compensates for the old code. It must not go on with half of its steps undone.
+// This file deploys other code while a process compensates. It must not go on or end with half of its steps undone.
 
 func TestMendedDuringCompensations(t *testing.T) {
 	for name, rest := range map[string]func(*diary, *process) error{
@@ -238,5 +239,81 @@ func TestReplayBesideLeftGoroutine(t *testing.T) {
 				})
 			})
 		}
+	}
+}
+
+// TestMendedInResentWinner cancels a branch that does new work, although its First has a stored result.
+func TestMendedInResentWinner(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		var isResent, isMended atomic.Bool
+		d := new(diary)
+		trip := func(p *process) error {
+			if err := errors.Join(d.book(p, "flight", 0), d.book(p, "hotel", 0)); err != nil || isMended.Load() {
+				return err
+			}
+			return d.step(p, "check", time.Hour)
+		}
+		visa := func(context.Context, string) error {
+			if !isResent.Load() {
+				return cajun.Final(errBusy)
+			}
+			return nil
+		}
+		c, pid := startOne(t, func(p *process) error {
+			_, err := cajun.First(p, "race", func(p *process) error {
+				if err := p.Step("visa", visa); err != nil {
+					return err
+				}
+				return cajun.All(p, "trip", 0, trip)
+			}, stopped)
+			return err
+		}, cajun.WithProcessReplay(false))
+		time.Sleep(5 * time.Second)
+		isResent.Store(true)
+		resendAll(t, c)
+		d.want(t, 5*time.Second, "flight, hotel")
+		cancelOrder(t, pid)
+		d.want(t, 15*time.Second, "flight, hotel, undo hotel")
+		isMended.Store(true)
+		crash(c)
+		d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
+		wantNoProcess(t, c, pid)
+	})
+}
+
+// TestBrokenDuringCompensation deploys code that fails in its first line, and takes it back. That error must not end the process.
+func TestBrokenDuringCompensation(t *testing.T) {
+	for _, cause := range []string{"error", "cancellation", "cancellation with defer"} {
+		t.Run(cause, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				var isBroken atomic.Bool
+				d := new(diary)
+				release := func(p *process) error { return d.step(p, "release", 10*time.Second) }
+				c, pid := startOne(t, func(p *process) error {
+					switch {
+					case isBroken.Load():
+						return errBusy
+					case cause == "cancellation with defer":
+						defer release(p)
+					default:
+						p.Compensate(release)
+					}
+					if cause != "error" {
+						p.Sleep("check", time.Hour)
+					}
+					return errBusy
+				}, cajun.WithProcessReplay(false))
+				if time.Sleep(time.Second); cause != "error" {
+					cancelOrder(t, pid)
+				}
+				time.Sleep(5 * time.Second)
+				isBroken.Store(true)
+				crash(c)
+				d.want(t, 20*time.Second, "")
+				isBroken.Store(false)
+				d.want(t, 2*time.Minute, "release")
+				wantNoProcess(t, c, pid)
+			})
+		})
 	}
 }
