@@ -24,6 +24,8 @@ type Branch struct {
 	index uint32
 	// isChosen is true if the branch has returned in an earlier run, and that is stored.
 	isChosen bool
+	// isReopened is true for the winner of a First that began before a Resend or Allow. It may end in another way than is stored.
+	isReopened bool
 	// isLane is true if the steps of the branch have an order of their own, see lane.go. isOfAll is true if first is an All.
 	isLane, isOfAll bool
 	// isCompensation is true in a compensation and in all its branches. isPast is true if the compensations of the branch have ended in

@@ -164,7 +164,8 @@ func (s *step) repeatChoice(branches []func(*Branch) error, index int) *Branch {
 		return nil
 	}
 	chosen := s.branch(index)
-	if chosen.isChosen = true; s.row.GetBeganNanos() <= s.run.row.GetAllowedNanos() { // after a Resend, it may fail in another way
+	chosen.isChosen, chosen.isReopened = true, s.row.GetBeganNanos() <= s.run.row.GetAllowedNanos()
+	if chosen.isReopened {
 		chosen.isPast = s.isPast
 	}
 	if s.runChosen(chosen, branches[index]); s.hidesFailure(chosen) {
@@ -240,6 +241,9 @@ func (s *step) runChosen(chosen *Branch, f func(*Branch) error) {
 	s.run.mu.Lock()
 	defer s.run.mu.Unlock()
 	chosen.noteReturn(result)
+	if chosen.isReopened && chosen.isCut && chosen.hasFailed() { // one of its goroutines has got the cancellation as an error
+		s.isCut = true
+	}
 }
 
 // earliest returns the branch that was first, after one has ended. After a crash or a pause, several may be able to return at

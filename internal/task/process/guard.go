@@ -55,7 +55,7 @@ func (s *step) storeGuards() error {
 
 // undoesProcess reports whether the steps of the branch follow from the error or the cancellation of the whole process. Those that follow
 // from the stored result of a First or All are due anyway, so the process may still succeed after them. That does not hold inside of a
-// winner that has yet to return, because it does new work after a Resend.
+// reopened winner, which can do new work until it returns.
 func (b *Branch) undoesProcess() bool {
 	r := b.run
 	if !b.isCompensation || !r.root.isLost() {
@@ -63,7 +63,7 @@ func (b *Branch) undoesProcess() bool {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for b != nil && (len(r.steps[b.first].GetValue()) == 0 || b.isChosen && !b.hasReturned) {
+	for b != nil && (len(r.steps[b.first].GetValue()) == 0 || b.isReopened && !b.hasReturned) {
 		b = b.outer
 	}
 	return b == nil || r.root.shield != nil

@@ -244,40 +244,79 @@ func TestReplayBesideLeftGoroutine(t *testing.T) {
 
 // TestMendedInResentWinner cancels a branch that does new work, although its First has a stored result.
 func TestMendedInResentWinner(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		var isResent, isMended atomic.Bool
-		d := new(diary)
-		trip := func(p *process) error {
-			if err := errors.Join(d.book(p, "flight", 0), d.book(p, "hotel", 0)); err != nil || isMended.Load() {
+	for _, in := range []string{"branch", "goroutine"} {
+		for _, mends := range []bool{false, true} {
+			t.Run(fmt.Sprint(in, " ", mends), func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) { cancelResentWinner(t, in, mends) })
+			})
+		}
+	}
+}
+
+func cancelResentWinner(t *testing.T, in string, mends bool) {
+	var isResent, isMended atomic.Bool
+	d := new(diary)
+	trip := func(p *process) error {
+		if err := errors.Join(d.book(p, "flight", 0), d.book(p, "hotel", 0)); err != nil || isMended.Load() {
+			return err
+		}
+		return d.step(p, "check", time.Hour)
+	}
+	visa := func(context.Context, string) error {
+		if !isResent.Load() {
+			return cajun.Final(errBusy)
+		}
+		return nil
+	}
+	c, pid := startOne(t, func(p *process) error {
+		_, err := cajun.First(p, "race", func(p *process) error {
+			if err := p.Step("visa", visa); err != nil {
 				return err
 			}
-			return d.step(p, "check", time.Hour)
-		}
-		visa := func(context.Context, string) error {
-			if !isResent.Load() {
-				return cajun.Final(errBusy)
-			}
-			return nil
-		}
-		c, pid := startOne(t, func(p *process) error {
-			_, err := cajun.First(p, "race", func(p *process) error {
-				if err := p.Step("visa", visa); err != nil {
-					return err
-				}
+			if in == "branch" {
 				return cajun.All(p, "trip", 0, trip)
-			}, stopped)
-			return err
-		}, cajun.WithProcessReplay(false))
+			}
+			ended := make(chan error, 1)
+			go func() { ended <- cajun.All(p, "trip", 0, trip) }()
+			return <-ended
+		}, stopped)
+		return err
+	}, cajun.WithProcessReplay(false))
+	time.Sleep(5 * time.Second)
+	isResent.Store(true)
+	resendAll(t, c)
+	d.want(t, 5*time.Second, "flight, hotel")
+	cancelOrder(t, pid)
+	d.want(t, 15*time.Second, "flight, hotel, undo hotel")
+	isMended.Store(mends)
+	crash(c)
+	d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
+	wantNoProcess(t, c, pid)
+}
+
+// TestCancelBehindWinner has no Resend. What the winner has left behind is undone anyway, so the process still succeeds.
+func TestCancelBehindWinner(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d := new(diary)
+		c := startAgents(t, func(p *process, n int64) (int64, error) {
+			_, err := cajun.First(p, "race", func(p *process) error { return d.book(p, "bus", time.Hour) }, func(p *process) error {
+				go cajun.All(p, "trip", 0, d.trip)
+				defer time.Sleep(time.Millisecond) // in a later run, the compensations of All go on before the return
+				return d.book(p, "train", time.Second)
+			})
+			return n, err
+		}, nil, cajun.WithProcessReplay(false))
+		pid := agent(c.Client(), "a")
+		reply := later(t.Context(), pid.Plan, 1)
 		time.Sleep(5 * time.Second)
-		isResent.Store(true)
-		resendAll(t, c)
-		d.want(t, 5*time.Second, "flight, hotel")
-		cancelOrder(t, pid)
-		d.want(t, 15*time.Second, "flight, hotel, undo hotel")
-		isMended.Store(true)
-		crash(c)
-		d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
-		wantNoProcess(t, c, pid)
+		if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		restart(c, pid)
+		if got := reply(); got != "1" {
+			t.Errorf("the caller gets %s", got)
+		}
 	})
 }
 
