@@ -373,7 +373,8 @@ func (s *step) end() bool {
 	r.hasForeignResult = r.hasForeignResult || s.role.isOfProgram()
 	s.setWorking(false)
 	s.noteRead()
-	if s.role != inCode && s.role != inStep && (len(r.active) > 1 || s.isReading) && !s.isApart() {
+	// A goroutine of the program may only seem alone, because the one with an earlier result has yet to come to its step.
+	if s.role != inCode && s.role != inStep && (s.role.isOfProgram() || len(r.active) > 1 || s.isReading) && !s.isApart() {
 		r.enqueue(s, returnOf(s.row))
 	}
 	s.joinLine(s.resultTime())

@@ -150,6 +150,48 @@ func TestCrashBehindSleepInSelect(t *testing.T) {
 	})
 }
 
+// TestLateGoroutineAfterCrash has a rival that ends before the goroutine with the stored result has begun, as on a busy machine.
+func TestLateGoroutineAfterCrash(t *testing.T) {
+	choose := func(p *process, y *payment) error {
+		first := make(chan string, 2)
+		go func() {
+			if y.hasCrashed.Load() {
+				time.Sleep(time.Millisecond)
+			}
+			p.Sleep("limit", time.Second)
+			first <- "limit"
+		}()
+		go func() {
+			if !y.hasCrashed.Load() {
+				time.Sleep(time.Millisecond) // the begin of a step is stored beside a wait
+			}
+			_ = p.Step("quote", func(ctx context.Context, _ string) error {
+				if !y.hasCrashed.Load() {
+					<-ctx.Done()
+				}
+				return ctx.Err()
+			})
+			first <- "rival"
+		}()
+		return y.pay(p, <-first)
+	}
+	for _, in := range []string{"method", "All", "First"} {
+		t.Run(in, func(t *testing.T) {
+			wantSameArguments(t, func(p *process, y *payment) (err error) {
+				branch := func(p *process) error { return choose(p, y) }
+				switch in {
+				case "All":
+					return cajun.All(p, "all", 0, branch)
+				case "First":
+					_, err = cajun.First(p, "first", branch, stopped)
+					return err
+				}
+				return branch(p)
+			})
+		})
+	}
+}
+
 // TestCancelAfterCrashBehindSleep has a deferred step that begins after the sleep has ended. A cancellation must not end that sleep again.
 func TestCancelAfterCrashBehindSleep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
