@@ -35,6 +35,8 @@ type replay struct {
 	pace  pace
 	// paced is the latest time at which the pace of the queue or of a line has held back a stored result.
 	paced time.Time
+	// advanced is the latest time at which the queue has begun or moved, or the code has reached a stored step.
+	advanced time.Time
 	// storing has the ends of the steps in goroutines of the program whose commits are on their way.
 	storing map[*step]int64
 	// isUnordered is true if the goroutines cannot keep the order of the runs before, for example behind a semaphore.
@@ -58,6 +60,12 @@ func placeOf(s *statev1.Step) int64 { return max(s.GetBeganNanos(), s.GetResumed
 // returnOf returns the time that gives the result of an ended step its place among the others.
 func returnOf(s *statev1.Step) int64 { return max(s.GetEndedNanos(), s.GetSettledNanos()) }
 
+// hasOrder reports whether the result of a step waits for earlier ones. The answer false of IsNew can be younger than the steps behind it, and
+// would wait for them in vain.
+func hasOrder(s *statev1.Step) bool {
+	return s.GetKind() != statev1.Step_KIND_MARK || string(s.GetValue()) == "true"
+}
+
 // strandOf returns the strand of the goroutine whose step begins. r.mu is held.
 func (s *step) strandOf() int64 {
 	r, isApart := s.run, s.isApart()
@@ -77,6 +85,8 @@ func (s *step) strandOf() int64 {
 func (r *Run) reach(s *step, isApart bool) {
 	if s.row == nil {
 		r.added++
+	} else if len(r.queue) > 0 {
+		r.advanced = time.Now()
 	}
 	if !r.hasUsed(s.name) {
 		r.used[s.name] = use{len(r.used), len(s.compensations), s.site}
@@ -165,6 +175,7 @@ func (r *Run) order(s *step) {
 	case s.role == inStep:
 	case s.row == nil:
 		r.orderUnknown(s)
+	case !hasOrder(s.row):
 	case s.role == inCode && !r.queuesCode(s), isAttempted(s.row.GetKind()) && s.row.GetEndedNanos() == 0, s.hasBranches() && s.row.GetEndedNanos() == 0:
 	case s.row.GetEndedNanos() != 0:
 		r.enqueue(s, s.row.GetEndedNanos())
@@ -185,6 +196,9 @@ func (r *Run) queuesCode(s *step) bool {
 // enqueue lets a step wait until the code has reached the stored steps that began before this time. r.mu is held.
 func (r *Run) enqueue(s *step, until int64) {
 	s.until, s.ready = until, make(chan struct{})
+	if len(r.queue) == 0 || r.queue[0].row == nil {
+		r.advanced = time.Now()
+	}
 	if len(r.queue) == 0 && s.row != nil && r.hasGaps() {
 		r.next = time.Now().Add(gap) // an earlier result may be on its way from the same commit
 	}
@@ -232,6 +246,7 @@ func (r *Run) dequeue() time.Duration {
 			return left
 		}
 		r.queue, r.since = r.queue[1:], time.Now()
+		r.advanced = r.since
 		if s.letGoOn(); s.row == nil {
 			continue
 		}

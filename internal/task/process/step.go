@@ -374,7 +374,8 @@ func (s *step) end() bool {
 	s.setWorking(false)
 	s.noteRead()
 	// A goroutine of the program may only seem alone, because the one with an earlier result has yet to come to its step.
-	if s.role != inCode && s.role != inStep && (s.role.isOfProgram() || len(r.active) > 1 || s.isReading) && !s.isApart() {
+	mayOvertake := s.role.isOfProgram() || len(r.active) > 1 || s.isReading
+	if s.role != inCode && s.role != inStep && mayOvertake && hasOrder(s.row) && !s.isApart() {
 		r.enqueue(s, returnOf(s.row))
 	}
 	s.joinLine(s.resultTime())

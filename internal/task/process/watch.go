@@ -101,9 +101,11 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 	case len(r.failing) > 0 && r.choosing.Load() == 0 && (isIdle && hasPassed(r.idleBeforePause(), r.since) ||
 		r.overdue > 0 && r.attempting == 0 && hasPassed(shortHold, r.afterGaps(r.overdueAt)) && hasPassed(shortHold, r.attemptEnded)):
 		r.finishLocked(r.pause())
-	case len(r.queue) > 0 && !isDequeuing && !isSlow && hasPassed(shortHold, r.lines.heldUntil) && hasPassed(r.patience(), r.since):
+	case len(r.queue) > 0 && !isDequeuing && !isSlow && hasPassed(shortHold, r.lines.heldUntil) && (hasPassed(r.patience(), r.since) ||
+		r.queue[0].row != nil && hasPassed(stuckTime, r.afterGaps(r.advanced))): // new steps do not hold back a result without end
 		r.unstall()
 		r.since = time.Now()
+		r.advanced = r.since
 		r.nudge()
 	case r.search != nil:
 		if r.search.isDone || isIdle && hasPassed(r.byGoroutines(0, shortHold, shortHold), r.since) {
