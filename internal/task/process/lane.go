@@ -111,13 +111,15 @@ type lanes struct {
 	counts   map[string]int
 	// ofBranches has the steps of all trails of each branch and shield. Its keys have no strand.
 	ofBranches map[laneID][]namedStep
+	// oldSides has the names of their answers false of IsNew. ignoresOldSide removes those that the run has asked for.
+	oldSides map[laneID][]string
 }
 
 // add adds a stored step.
 func (l *lanes) add(name string, s *statev1.Step) {
 	if l.trails == nil {
 		*l = lanes{make(map[laneID]*trail), make(map[laneID][]namedStep), make(map[laneID]namedStep), make(map[branchID]bool), make(map[string]int),
-			make(map[laneID][]namedStep)}
+			make(map[laneID][]namedStep), make(map[laneID][]string)}
 	}
 	id, kind := storedLane(s), s.GetKind()
 	if id.first != "" {
@@ -125,6 +127,9 @@ func (l *lanes) add(name string, s *statev1.Step) {
 		if s.GetEndedNanos() != 0 || hasEffects(kind) || hasBranches(kind) {
 			l.hasActed[id.branchID] = true
 		}
+	}
+	if isOldSide(s) {
+		l.oldSides[id] = append(l.oldSides[id], name)
 	}
 	if kind == statev1.Step_KIND_MARK && !isNewSide(s) || s.GetStrand() == 0 || s.GetStrand() == stepStrand && id.shield == "" {
 		return

@@ -16,7 +16,24 @@ const markPrefix = "is new: "
 // run the other side, too. So it blocks unknown steps like any stored step, until the code has reached a later one of its goroutine.
 // An answer of release v0.4.0 has no strand, so nothing would tell when it is passed.
 func isNewSide(s *statev1.Step) bool {
-	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) == "true" && s.GetStrand() != 0
+	return s.GetKind() == statev1.Step_KIND_MARK && !isOldSide(s) && s.GetStrand() != 0
+}
+
+// isOldSide reports whether a step is the answer false of IsNew.
+func isOldSide(s *statev1.Step) bool {
+	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) != "true"
+}
+
+// ignoresOldSide reports whether the branch, or one around it, has stored an answer false that the run has not asked for. r.mu is held.
+func (b *Branch) ignoresOldSide() bool {
+	for r := b.run; b != nil && len(r.lanes.oldSides) > 0; b = b.outer {
+		for id := b.ownLane().anyStrand(); len(r.lanes.oldSides[id]) > 0; r.lanes.oldSides[id] = r.lanes.oldSides[id][1:] {
+			if !r.hasUsed(r.lanes.oldSides[id][0]) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // isPassed reports whether the process has stored steps behind the place of an unknown one. r.mu is held.

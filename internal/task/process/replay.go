@@ -62,9 +62,7 @@ func returnOf(s *statev1.Step) int64 { return max(s.GetEndedNanos(), s.GetSettle
 
 // hasOrder reports whether the result of a step waits for earlier ones. The answer false of IsNew can be younger than the steps behind it, and
 // would wait for them in vain.
-func hasOrder(s *statev1.Step) bool {
-	return s.GetKind() != statev1.Step_KIND_MARK || string(s.GetValue()) == "true"
-}
+func hasOrder(s *statev1.Step) bool { return !isOldSide(s) }
 
 // strandOf returns the strand of the goroutine whose step begins. r.mu is held.
 func (s *step) strandOf() int64 {

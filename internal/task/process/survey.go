@@ -175,7 +175,7 @@ func (s *step) skipped() []string {
 		}
 		t.skipped, t.reached = nil, reached
 		for _, stored := range steps {
-			if !r.hasUsed(stored.name) && placeOf(stored.Step) > r.row.GetAllowedNanos() && hasEffects(stored.GetKind()) && !isRepairable(stored.Step) {
+			if !r.hasUsed(stored.name) && placeOf(stored.Step) > r.row.GetAllowedNanos() && hasEffects(stored.GetKind()) && !s.mayReplace(stored.Step) {
 				t.skipped = append(t.skipped, stored.name)
 			}
 		}

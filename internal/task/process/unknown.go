@@ -91,9 +91,15 @@ func stoppedBefore(unknown, stored string) error {
 // isRepairable reports whether a stored step has begun an attempt, and has no result. New code may replace it, because it may fail for ever.
 func isRepairable(s *statev1.Step) bool { return isAttempted(s.GetKind()) && s.GetEndedNanos() == 0 }
 
+// mayReplace reports whether an unknown step may take the place of a stored one. It must not if the code has dropped an IsNew that may have
+// kept the process at that step, because the new side would repeat the effect of an attempt. r.mu is held.
+func (s *step) mayReplace(stored *statev1.Step) bool {
+	return isRepairable(stored) && !s.ignoresOldSide()
+}
+
 // heeds reports whether an unknown step must not come before a stored one. r.mu is held.
 func (s *step) heeds(stored *statev1.Step) bool {
-	return s.kind == statev1.Step_KIND_MARK || placeOf(stored) > s.run.row.GetAllowedNanos() && !isRepairable(stored)
+	return s.kind == statev1.Step_KIND_MARK || placeOf(stored) > s.run.row.GetAllowedNanos() && !s.mayReplace(stored)
 }
 
 // blocks reports whether a stored step that is ahead keeps an unknown one from running. r.mu is held.

@@ -1,0 +1,93 @@
+package processes
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+)
+
+// This file changes the code while a process retries a step on the old side of an IsNew. An attempt may have had its effect.
+
+// switchover replaces the step "charge", which always fails, by "pay".
+type switchover struct {
+	*services
+	version atomic.Int64
+}
+
+const (
+	beforeIsNew = iota
+	withIsNew
+	afterIsNew
+	repairedOldSide
+)
+
+func (s *switchover) asks(p *process) bool {
+	version := s.version.Load()
+	return version == afterIsNew || version != beforeIsNew && p.IsNew("bank")
+}
+
+func (s *switchover) pay(p *process, isNew bool) error {
+	switch {
+	case isNew:
+		return s.note(p, "pay")
+	case s.version.Load() == repairedOldSide:
+		return s.note(p, "repair")
+	}
+	return s.failing(p, "charge", 1000, 5*time.Second)
+}
+
+func TestRetriedOldSide(t *testing.T) {
+	places := surroundings()
+	places["goroutine"] = func(p *process, f part) error { return together(func() error { return f(p) }) }
+	places["beside"] = func(p *process, f part) error {
+		ended := make(chan error, 1)
+		go func() { ended <- f(p) }()
+		p.Sleep("first", time.Second)
+		return errors.Join(rest(p), <-ended)
+	}
+	for name, place := range places {
+		for _, asks := range []string{"inside", "outside"} {
+			t.Run(fmt.Sprint(name, " ", asks), func(t *testing.T) {
+				inBothModes(t, func(t *testing.T, mode cajun.Option) {
+					s := &switchover{services: newServices()}
+					s.check(t, mode, asks == "inside", func(p *process) error {
+						isNew := asks == "outside" && s.asks(p)
+						return place(p, func(p *process) error { return s.pay(p, isNew || asks == "inside" && s.asks(p)) })
+					})
+				})
+			})
+		}
+	}
+}
+
+// check removes the IsNew too early. The process then goes on because an operator allows it, or because the old side is repaired.
+func (s *switchover) check(t *testing.T, mode cajun.Option, allows bool, code part) {
+	c, pid := startOne(t, code, mode)
+	deploy := func(version int64) {
+		c.Kill(0)
+		s.version.Store(version)
+		c.Restart(0)
+		time.Sleep(20 * time.Second)
+	}
+	time.Sleep(time.Second)
+	deploy(withIsNew)
+	deploy(afterIsNew)
+	if reason := failure(t, c, pid); s.count("pay") != 0 || !strings.Contains(reason, `stored step "charge"`) {
+		t.Fatalf("the calls are %s, and the reason is %q", s.called(), reason)
+	}
+	if !allows {
+		deploy(repairedOldSide)
+		s.want(t, 20*time.Second, map[string]int{"pay": 0, "repair": 1})
+	} else if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
+		t.Fatal(err)
+	} else {
+		s.want(t, 10*time.Second, map[string]int{"pay": 1})
+	}
+	wantNoProcess(t, c, pid)
+}
