@@ -135,6 +135,8 @@ func (b *Branch) hasFailed() bool {
 	return !b.hasReturned || b.result != nil && !errors.As(b.result, new(*continuation))
 }
 
+func (b *Branch) hasReturnedError() bool { return b.hasReturned && b.hasFailed() }
+
 // newShield returns a branch for the steps that follow the end of this one. In the past, it only has stored results.
 func (b *Branch) newShield() *Branch {
 	shield := &Branch{run: b.run, over: context.Background(), ctx: b.run.codeCtx, outer: b, isLane: true, isCompensation: true, isPast: b.isPast}
@@ -416,6 +418,11 @@ func (s *step) isCancelledIn(a Actor, process *statev1.StoredTask) bool {
 func (s *step) decide(result *Branch, replayed []uint32) bool {
 	r := s.run
 	r.mu.Lock()
+	if !result.mayDecide() {
+		s.setWorking(false)
+		r.mu.Unlock()
+		return false
+	}
 	isUndone := len(result.compensations) > 0 && result.hasFailed()
 	s.setWorking(true)
 	r.mu.Unlock()

@@ -48,13 +48,47 @@ func (m misses) with(b *Branch) misses {
 	return m
 }
 
-// checkCompensations ends the run if the branch may lack compensations. It goes on without missed steps only if the code has lost no
-// compensation with them, no run shows one of them, and all runs end at the same step. r.mu is held.
+// checkCompensations ends the run if the branch may lack compensations. r.mu is held.
 func (b *Branch) checkCompensations() {
 	r := b.run
 	if b.isPast || r.search != nil || r.over != nil {
 		return
 	}
+	if b.checkMissedSteps(); b.dropsCompensations() {
+		r.finishLocked(fmt.Errorf("%s, because they have begun, but its code now fails before it adds them. Deploy the earlier code. %s. "+
+			"The error is: %v", stoppedUndo, undoYourself, b.result))
+	}
+}
+
+// dropsCompensations reports whether the branch has returned an error without compensations, although an earlier run has begun some. r.mu is held.
+func (b *Branch) dropsCompensations() bool {
+	r := b.run
+	if !b.hasReturnedError() || len(b.compensations) > 0 || b.hasUndone || b.isCut {
+		return false
+	}
+	if b.outer == nil {
+		return r.isFailureStored.Load() && !r.isAllWaived()
+	}
+	group := namedStep{r.steps[b.first], b.first}
+	result, _ := resultBranch(group.Step)
+	return group.GetIsUndone() && group.GetIsCompensating() && result == int(b.index) && !r.isWaived(group)
+}
+
+// mayDecide is called before the end of the branch is stored as the result of its First or All, and reports whether the run goes on. An error
+// that stops the process must not be stored, because the earlier code would never come to it, so a rollback could not help. r.mu is held.
+func (b *Branch) mayDecide() bool {
+	r := b.run
+	if !slices.ContainsFunc(r.lanes.ofBranches[b.ownLane().anyStrand()], b.failsBefore) {
+		return true
+	}
+	b.checkCompensations()
+	return r.over == nil
+}
+
+// checkMissedSteps lets the run go on without missed steps only if the code has lost no compensation with them, no run shows one of them,
+// and all runs end at the same step. r.mu is held.
+func (b *Branch) checkMissedSteps() {
+	r := b.run
 	missed, id := b.missedSteps(), b.ownLane().anyStrand()
 	if len(missed) == 0 {
 		r.misses.varies = r.misses.varies || r.misses.hasMissed[id]

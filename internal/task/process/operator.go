@@ -99,7 +99,7 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 	s.End(row.GetMessage().GetKey(), errAllowed, number) // a run that has begun meanwhile would stop again
 	next := restartedRow(row, latestPlace(number, j), latestFailure(number, j))
 	if strings.HasPrefix(row.GetRetry().GetReason(), stoppedUndo) {
-		next.WaivedNanos, next.AllowedNanos = next.AllowedNanos, row.GetAllowedNanos()
+		next.WaivedNanos, next.AllowedNanos = max(next.AllowedNanos, 1), row.GetAllowedNanos() // it may have no step
 	}
 	changes := []journal.Change{journal.PutProcess(number, next)}
 	if j.Dead(number) != nil {

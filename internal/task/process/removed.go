@@ -43,10 +43,19 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 			}
 			if r.mayNeedUndo(steps[i]) && (lacks || isOwn && mayCompensate) {
 				missed = append(missed, missedStep{steps[i].name, lacks})
+			} else if b.failsBefore(steps[i]) {
+				missed = append(missed, missedStep{steps[i].name, true})
 			}
 		}
 	}
 	return slices.DeleteFunc(append(missed, b.missedInside...), func(m missedStep) bool { return r.hasUsed(m.name) })
+}
+
+// failsBefore reports whether the code has returned an error before a later stored step, at which it had more compensations. Even a wait
+// counts, because a compensation can also undo what a handler or an earlier step has done. r.mu is held.
+func (b *Branch) failsBefore(s namedStep) bool {
+	r := b.run
+	return int(s.GetCompensations()) > len(b.compensations) && s.GetBeganNanos() > b.last && !r.hasUsed(s.name) && !r.isWaived(s) && b.hasReturnedError()
 }
 
 func (b *Branch) isOfFirst() bool { return b.first != "" && !b.isOfAll }
@@ -62,6 +71,16 @@ func (r *Run) isWaived(s namedStep) bool {
 	return began <= r.row.GetWaivedNanos() || slices.ContainsFunc(r.row.GetAfterErrors(), func(span *statev1.StoredTask_Span) bool {
 		return span.GetFromNanos() < began && began <= span.GetToNanos()
 	})
+}
+
+// isAllWaived reports whether an operator has waived compensations, and no step has begun since. r.mu is held.
+func (r *Run) isAllWaived() bool {
+	for name, s := range r.steps {
+		if !r.isWaived(namedStep{s, name}) {
+			return false
+		}
+	}
+	return r.row.GetWaivedNanos() != 0
 }
 
 // storedSteps returns the stored steps of the branch's own goroutine, and its strand. The list also has the unreached steps of the branch's

@@ -275,7 +275,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	if !b.hasFailed() && hadFailed { // other code may have begun to compensate
 		isCut = true
 	}
-	needsUndo := r.over == nil && r.deferred == nil && (isCut || hasReturned && b.hasFailed() && (final == nil || !final.mistake))
+	needsUndo := r.over == nil && r.deferred == nil && (isCut || b.hasReturnedError() && (final == nil || !final.mistake))
 	compensates := needsUndo && len(b.compensations) > 0
 	if needsUndo && !compensates {
 		b.checkCompensations()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 // This file deploys other code while a process compensates. It must not go on or end with half of its steps undone.
@@ -355,4 +356,58 @@ func TestBrokenDuringCompensation(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestBrokenBeforeReply has a process that each error would end. Only a wait, or the begin of its compensation, shows that it owes one.
+func TestBrokenBeforeReply(t *testing.T) {
+	for _, in := range []string{"method", "All", "First"} {
+		for _, during := range []string{"wait", "compensation"} {
+			for _, remedy := range []string{"rollback", "allow"} {
+				t.Run(fmt.Sprint(in, " ", during, " ", remedy), func(t *testing.T) {
+					fakeTime(t, func(t *testing.T) { breakBeforeReply(t, in, during, remedy) })
+				})
+			}
+		}
+	}
+}
+
+func breakBeforeReply(t *testing.T, in, during, remedy string) {
+	var isBroken atomic.Bool
+	d := new(diary)
+	c := startAgents(t, func(p *process, _ int64) (int64, error) {
+		return 0, surroundings()[in](p, func(p *process) error {
+			if isBroken.Load() {
+				return errors.New("broken")
+			}
+			p.Compensate(func(p *process) error { return d.step(p, "release", 10*time.Second) })
+			if during == "wait" {
+				p.Sleep("check", 10*time.Second)
+			}
+			return errBusy
+		})
+	}, nil, cajun.WithProcessReplay(false))
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	pid, admin := agent(c.Client(), "a"), c.Client().Runtime().Admin()
+	reply := later(ctx, pid.Plan, 1)
+	time.Sleep(5 * time.Second)
+	isBroken.Store(true)
+	restart(c, pid)
+	d.want(t, 20*time.Second, "")
+	r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "a"})
+	if len(r.GetProcesses()) != 1 || !strings.Contains(r.GetProcesses()[0].GetError(), "stopped before its compensations") {
+		t.Fatalf("the processes are %v, with the error %v", r.GetProcesses(), err)
+	}
+	wantReply, wantEffects := "broken", ""
+	if remedy == "rollback" {
+		isBroken.Store(false)
+		wantReply, wantEffects = errBusy.Error(), "release"
+	} else if _, err := admin.ChangeProcess(ctx, &adminv1.ChangeProcessRequest{Kind: agents.Name, Key: "a", Id: r.GetProcesses()[0].GetId(),
+		Change: adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS}); err != nil {
+		t.Fatal(err)
+	}
+	if got := reply(); !strings.Contains(got, wantReply) {
+		t.Errorf("the caller gets %s", got)
+	}
+	d.want(t, 0, wantEffects)
 }
