@@ -111,7 +111,7 @@ type lanes struct {
 	counts   map[string]int
 	// ofBranches has the steps of all trails of each branch and shield. Its keys have no strand.
 	ofBranches map[laneID][]namedStep
-	// oldSides has the names of their answers false of IsNew. ignoresOldSide removes those that the run has asked for.
+	// oldSides has the names of their answers false of IsNew. ignoredOldSide removes those that the run has asked for.
 	oldSides map[laneID][]string
 }
 

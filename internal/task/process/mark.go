@@ -24,16 +24,34 @@ func isOldSide(s *statev1.Step) bool {
 	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) != "true"
 }
 
-// ignoresOldSide reports whether the branch, or one around it, has stored an answer false that the run has not asked for. r.mu is held.
-func (b *Branch) ignoresOldSide() bool {
+// ignoredOldSide returns the name of a stored answer false that the run has not asked for, in the branch or one around it, or "". r.mu is held.
+func (b *Branch) ignoredOldSide() string {
 	for r := b.run; b != nil && len(r.lanes.oldSides) > 0; b = b.outer {
 		for id := b.ownLane().anyStrand(); len(r.lanes.oldSides[id]) > 0; r.lanes.oldSides[id] = r.lanes.oldSides[id][1:] {
-			if !r.hasUsed(r.lanes.oldSides[id][0]) {
-				return true
+			if name := r.lanes.oldSides[id][0]; !r.hasUsed(name) {
+				return name
 			}
 		}
 	}
-	return false
+	return ""
+}
+
+// isOvertakenOldSide reports whether a step that is retried may be on an old side, and new code has run a step before it. r.mu is held.
+func (s *step) isOvertakenOldSide() bool {
+	before := s.last
+	if s.role.isOwn() {
+		before = s.ownBegan
+	}
+	return s.run.hasOldSide.Load() && isRepairable(s.row) && placeOf(s.row) < before
+}
+
+// adoptOldSides takes over the answers false of an inner branch, because its compensations and variables may depend on them. r.mu is held.
+func (b *Branch) adoptOldSides(inner *Branch) {
+	all := b.run.lanes.oldSides
+	if names := all[inner.ownLane().anyStrand()]; len(names) > 0 {
+		id := b.ownLane().anyStrand()
+		all[id] = append(all[id], names...)
+	}
 }
 
 // isPassed reports whether the process has stored steps behind the place of an unknown one. r.mu is held.
@@ -73,6 +91,11 @@ func (s *step) isBeforeAttempt() bool {
 	return slices.ContainsFunc(s.run.lanes.attempted[id.anyStrand()], func(stored namedStep) bool {
 		return !s.run.hasUsed(stored.name) && (stored.GetStrand() == id.strand || s.role == inBranch && !s.isLane)
 	})
+}
+
+// mayHaveLeftStrand reports whether a stored step of another strand may belong to this goroutine. A new first step gives it a younger one. r.mu is held.
+func (s *step) mayHaveLeftStrand(stored *statev1.Step) bool {
+	return storedLane(stored) == s.ownLane().anyStrand() && s.run.strands[s.id] > stored.GetBeganNanos()
 }
 
 // isNewRound reports whether the code has only another order, and each stored round of its loop has an answer. r.mu is held.
@@ -149,5 +172,8 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 		s.save(answer)
 		return mayHavePassed || r.search != nil || s.succeeded(r.commit(r.awakeChanges)) // so the answer stays after such a crash
 	})
+	if !isNew {
+		b.run.hasOldSide.Store(true)
+	}
 	return isNew
 }

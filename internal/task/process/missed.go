@@ -55,8 +55,8 @@ func (b *Branch) checkCompensations() {
 		return
 	}
 	if b.checkMissedSteps(); b.dropsCompensations() {
-		r.finishLocked(fmt.Errorf("%s, because they have begun, but its code now fails before it adds them. Deploy the earlier code. %s. "+
-			"The error is: %v", stoppedUndo, undoYourself, b.result))
+		r.finishLocked(fmt.Errorf("%s, because they have begun, but its code now fails without adding them. Deploy the earlier code. %s. "+
+			"The code has returned: %v", stoppedUndo, undoYourself, b.result))
 	}
 }
 
@@ -113,6 +113,8 @@ func (b *Branch) checkMissedSteps() {
 	case varies:
 		r.finishLocked(fmt.Errorf(`%s, because its code has another order in each run, and has not come to the stored step %q. `+
 			`Sort maps before loops. %s`, stoppedUndo, missed[0].name, undoYourself))
+	case lacking >= 0 && b.hasReturnedError():
+		r.finishLocked(fmt.Errorf("%w. The code has returned: %v", r.errLacking(missed[lacking].name), b.result))
 	case lacking >= 0:
 		r.finishLocked(r.errLacking(missed[lacking].name))
 	}

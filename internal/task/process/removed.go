@@ -55,7 +55,10 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 // counts, because a compensation can also undo what a handler or an earlier step has done. r.mu is held.
 func (b *Branch) failsBefore(s namedStep) bool {
 	r := b.run
-	return int(s.GetCompensations()) > len(b.compensations) && s.GetBeganNanos() > b.last && !r.hasUsed(s.name) && !r.isWaived(s) && b.hasReturnedError()
+	if r.hasUsed(s.name) || r.isWaived(s) || !b.hasReturnedError() {
+		return false
+	}
+	return s.GetBeganNanos() > b.ownBegan && r.compensationsAfter(s) > len(b.compensations)
 }
 
 func (b *Branch) isOfFirst() bool { return b.first != "" && !b.isOfAll }

@@ -55,6 +55,8 @@ type Run struct {
 	needsGuard, isGuarded atomic.Bool
 	// isFailureStored is true if Message.has_failed is stored.
 	isFailureStored atomic.Bool
+	// hasOldSide is true after IsNew has answered false.
+	hasOldSide atomic.Bool
 	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
 	followers sync.Map
 	admission admission

@@ -391,7 +391,9 @@ func (s *step) exit(ran bool) bool {
 	if s.isLate = ran && s.isTooLate(); s.isLate || s.isSilenced() {
 		return false
 	}
-	s.Branch.noteResult(s.row)
+	if s.Branch.noteResult(s.row); s.role.isOwn() && hasOrder(s.row) {
+		s.ownBegan = max(s.ownBegan, s.row.GetBeganNanos())
+	}
 	s.noteProgress()
 	s.noteAct(false)
 	s.noteCode(s)

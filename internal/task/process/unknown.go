@@ -64,10 +64,14 @@ type unknownStep struct {
 	// mark is the name of a blocker that is an answer of IsNew, or empty. hasAsked is true if the rest of the code has reached it.
 	mark     string
 	hasAsked bool
+	// oldSide is the name of the answer false because of which latest must not be replaced, or empty.
+	oldSide string
 	// isAlone is true if the method's goroutine has reached the step while no other step was active.
 	isAlone bool
 	// beyond has the goroutines that have gone on behind an unknown step.
 	beyond map[uint64]bool
+	// effects has the kinds of the unknown steps with effects in the rest of the code. Each may be a blocker with a new name.
+	effects map[statev1.Step_Kind]bool
 	// isUnclear is true if the rest of the code has reached a blocker behind an unknown step, or has needed a result.
 	isUnclear bool
 }
@@ -77,6 +81,11 @@ func (u *unknownStep) Error() string {
 		return fmt.Sprintf(`%s the unknown step %q, because it has taken the new side of IsNew(%q), and this code has not asked for that. Deploy the newer `+
 			`code again. If the step belongs to the new side, let it run with "cajun processes allow"`, stopped, u.name,
 			strings.TrimPrefix(u.mark, markPrefix))
+	}
+	if u.oldSide != "" {
+		return fmt.Sprintf(`%s the unknown step %q, because it has attempted %q, perhaps on the old side of IsNew(%q), and this code has not asked for `+
+			`that yet. Deploy code that asks before this step. Only if the step repeats no effect, let it run with "cajun processes allow"`, stopped, u.name,
+			u.latest, strings.TrimPrefix(u.oldSide, markPrefix))
 	}
 	return stoppedBefore(u.name, u.latest).Error()
 }
@@ -94,7 +103,7 @@ func isRepairable(s *statev1.Step) bool { return isAttempted(s.GetKind()) && s.G
 // mayReplace reports whether an unknown step may take the place of a stored one. It must not if the code has dropped an IsNew that may have
 // kept the process at that step, because the new side would repeat the effect of an attempt. r.mu is held.
 func (s *step) mayReplace(stored *statev1.Step) bool {
-	return isRepairable(stored) && !s.ignoresOldSide()
+	return isRepairable(stored) && s.ignoredOldSide() == ""
 }
 
 // heeds reports whether an unknown step must not come before a stored one. r.mu is held.
@@ -109,6 +118,9 @@ func (r *Run) blocks(stored *statev1.Step, s *step) bool {
 		return false
 	}
 	if mine := r.strands[s.id]; strand <= codeStrand || strand == mine || s.role != inCode && mine == 0 {
+		return true
+	}
+	if isRepairable(stored) && s.mayHaveLeftStrand(stored) {
 		return true
 	}
 	return place > r.reached // otherwise it ran beside a step that the code has reached
@@ -205,10 +217,13 @@ func (r *Run) unstall() {
 // stopAt ends the run before an unknown step. r.mu is held.
 func (r *Run) stopAt(s *step, blockers []string, lane laneID) {
 	isOfRun := lane == laneID{}
-	u := &unknownStep{step: s, blockers: make(map[string]bool), skipped: s.skipped(), lane: lane, all: []string{s.name}, beyond: make(map[uint64]bool),
+	u := &unknownStep{step: s, blockers: make(map[string]bool), skipped: s.skipped(), lane: lane, all: []string{s.name},
+		beyond: make(map[uint64]bool), effects: make(map[statev1.Step_Kind]bool),
 		isAlone: isOfRun && s.role == inCode && len(r.active) == 1, isUnclear: !isOfRun || s.isBehindChoice() || s.kind == statev1.Step_KIND_MARK}
 	missed := slices.Concat(u.skipped, blockers)
-	u.latest = missed[len(missed)-1]
+	if u.latest = missed[len(missed)-1]; isRepairable(r.steps[u.latest]) {
+		u.oldSide = s.ignoredOldSide()
+	}
 	for _, name := range blockers {
 		if u.blockers[name] = false; isNewSide(r.steps[name]) {
 			u.mark = cmp.Or(u.mark, name)
@@ -227,7 +242,8 @@ func (r *Run) stopAt(s *step, blockers []string, lane laneID) {
 // observe notes a step that the rest of the code has reached. It reports whether the step pretends to succeed, so that the code
 // shows what comes behind it. r.mu is held.
 func (u *unknownStep) observe(s *step) (pretends bool) {
-	if _, blocks := u.blockers[s.name]; blocks && (s.entry != u.entry || s.role == inCode || u.beyond[s.id]) {
+	// A retried step that the code still has is not replaced, and new steps may come before it.
+	if _, blocks := u.blockers[s.name]; blocks && !isRepairable(s.row) && (s.entry != u.entry || s.role == inCode || u.beyond[s.id]) {
 		u.isUnclear = true
 	} else if blocks && !u.blockers[s.name] {
 		u.blockers[s.name] = true
@@ -238,7 +254,7 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 		u.hasAsked = u.hasAsked || s.name == u.mark
 		return false
 	}
-	u.beyond[s.id] = true
+	u.beyond[s.id], u.effects[s.kind] = true, hasEffects(s.kind)
 	u.isUnclear = u.isUnclear || u.isAlone && (s.role != inCode || s.read != nil)
 	return u.isAlone && !u.isUnclear
 }
@@ -253,7 +269,8 @@ func (u *unknownStep) isDecided() bool { return u.isUnclear || u.reached == len(
 func (r *Run) endAtUnknown(u *unknownStep) error {
 	wasHeld, isRenamed := !u.isUnclear && u.reached == len(u.blockers), false
 	for name := range u.blockers {
-		isRenamed = isRenamed || r.steps[name].GetKind() == u.kind
+		kind := r.steps[name].GetKind()
+		isRenamed = isRenamed || kind == u.kind || u.effects[kind] && r.doubts >= maxDoubts // a select may yet take the stored way
 	}
 	isRemoved := u.isAlone && !u.isUnclear && !isRenamed && u.mark == "" && r.result == errDone
 	next := r.lessons
@@ -297,7 +314,7 @@ func sortOf(k statev1.Step_Kind) string {
 // resume makes a step that goes on the latest one again, after new steps were allowed before it. So it stops the next new
 // ones. r.mu is held.
 func (s *step) resume() {
-	if r := s.run; r.isAllowed || placeOf(s.row) <= r.row.GetAllowedNanos() {
+	if r := s.run; r.isAllowed || placeOf(s.row) <= r.row.GetAllowedNanos() || s.isOvertakenOldSide() {
 		s.row = proto.CloneOf(s.row)
 		s.row.ResumedNanos = r.nextTime()
 		r.unsaved[s.name] = s.row

@@ -1,6 +1,7 @@
 package processes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // This file deploys other code while a process compensates. It must not go on or end with half of its steps undone.
@@ -361,7 +363,7 @@ func TestBrokenDuringCompensation(t *testing.T) {
 // TestBrokenBeforeReply has a process that each error would end. Only a wait, or the begin of its compensation, shows that it owes one.
 func TestBrokenBeforeReply(t *testing.T) {
 	for _, in := range []string{"method", "All", "First"} {
-		for _, during := range []string{"wait", "compensation"} {
+		for _, during := range []string{"wait", "compensation", "inner All", "goroutine"} {
 			for _, remedy := range []string{"rollback", "allow"} {
 				t.Run(fmt.Sprint(in, " ", during, " ", remedy), func(t *testing.T) {
 					fakeTime(t, func(t *testing.T) { breakBeforeReply(t, in, during, remedy) })
@@ -374,19 +376,33 @@ func TestBrokenBeforeReply(t *testing.T) {
 func breakBeforeReply(t *testing.T, in, during, remedy string) {
 	var isBroken atomic.Bool
 	d := new(diary)
+	reserve := func(p *process) error {
+		p.Compensate(func(p *process) error { return d.step(p, "release", 10*time.Second) })
+		if during != "compensation" {
+			p.Sleep("check", 10*time.Second)
+		}
+		return nil
+	}
+	work := func(p *process) error {
+		switch {
+		case isBroken.Load():
+			return errors.New("broken")
+		case during == "inner All":
+			return cajun.All(p, "inner", 0, reserve)
+		case during == "compensation":
+			return errors.Join(reserve(p), errBusy)
+		}
+		return reserve(p)
+	}
 	c := startAgents(t, func(p *process, _ int64) (int64, error) {
-		return 0, surroundings()[in](p, func(p *process) error {
-			if isBroken.Load() {
-				return errors.New("broken")
+		return 0, cmp.Or(surroundings()[in](p, func(p *process) error {
+			if during == "goroutine" {
+				return together(func() error { return work(p) }, func() error { return busy(p, "sibling", time.Second) })
 			}
-			p.Compensate(func(p *process) error { return d.step(p, "release", 10*time.Second) })
-			if during == "wait" {
-				p.Sleep("check", 10*time.Second)
-			}
-			return errBusy
-		})
+			return work(p)
+		}), errBusy)
 	}, nil, cajun.WithProcessReplay(false))
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), guarantee.DefaultOneWayMaxBackoff+time.Minute)
 	defer cancel()
 	pid, admin := agent(c.Client(), "a"), c.Client().Runtime().Admin()
 	reply := later(ctx, pid.Plan, 1)
@@ -395,7 +411,7 @@ func breakBeforeReply(t *testing.T, in, during, remedy string) {
 	restart(c, pid)
 	d.want(t, 20*time.Second, "")
 	r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "a"})
-	if len(r.GetProcesses()) != 1 || !strings.Contains(r.GetProcesses()[0].GetError(), "stopped before its compensations") {
+	if len(r.GetProcesses()) != 1 || !strings.Contains(r.GetProcesses()[0].GetError(), "undo the rest yourself. The code has returned: broken") {
 		t.Fatalf("the processes are %v, with the error %v", r.GetProcesses(), err)
 	}
 	wantReply, wantEffects := "broken", ""
@@ -407,7 +423,8 @@ func breakBeforeReply(t *testing.T, in, during, remedy string) {
 		t.Fatal(err)
 	}
 	if got := reply(); !strings.Contains(got, wantReply) {
-		t.Errorf("the caller gets %s", got)
+		r, _ := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: agents.Name, Key: "a"})
+		t.Errorf("the processes are %v, and the caller gets %s", r.GetProcesses(), got)
 	}
 	d.want(t, 0, wantEffects)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // This file changes the code while a process retries a step on the old side of an IsNew. An attempt may have had its effect.
@@ -52,17 +53,34 @@ func TestRetriedOldSide(t *testing.T) {
 		return errors.Join(rest(p), <-ended)
 	}
 	for name, place := range places {
-		for _, asks := range []string{"inside", "outside"} {
+		for _, asks := range []string{"inside", "outside", "earlier branch", "behind a new step"} {
 			t.Run(fmt.Sprint(name, " ", asks), func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
 					s := &switchover{services: newServices()}
-					s.check(t, mode, asks == "inside", func(p *process) error {
-						isNew := asks == "outside" && s.asks(p)
-						return place(p, func(p *process) error { return s.pay(p, isNew || asks == "inside" && s.asks(p)) })
-					})
+					s.check(t, mode, asks == "inside", s.code(place, asks))
 				})
 			})
 		}
+	}
+}
+
+// code pays in a place, and asks IsNew there or before.
+func (s *switchover) code(place func(*process, part) error, asks string) part {
+	return func(p *process) error {
+		isNew := asks == "outside" && s.asks(p)
+		if asks == "earlier branch" {
+			if err := cajun.All(p, "earlier", 0, func(p *process) error { isNew = s.asks(p); return nil }); err != nil {
+				return err
+			}
+		}
+		return place(p, func(p *process) error {
+			if asks == "behind a new step" && s.version.Load() != beforeIsNew {
+				if err := s.note(p, "check"); err != nil {
+					return err
+				}
+			}
+			return s.pay(p, isNew || (asks == "inside" || asks == "behind a new step") && s.asks(p))
+		})
 	}
 }
 
@@ -78,16 +96,68 @@ func (s *switchover) check(t *testing.T, mode cajun.Option, allows bool, code pa
 	time.Sleep(time.Second)
 	deploy(withIsNew)
 	deploy(afterIsNew)
-	if reason := failure(t, c, pid); s.count("pay") != 0 || !strings.Contains(reason, `stored step "charge"`) {
+	if reason := failure(t, c, pid); s.count("pay") != 0 || !strings.Contains(reason, `"charge", perhaps on the old side of IsNew("bank`) {
 		t.Fatalf("the calls are %s, and the reason is %q", s.called(), reason)
 	}
 	if !allows {
 		deploy(repairedOldSide)
-		s.want(t, 20*time.Second, map[string]int{"pay": 0, "repair": 1})
+		s.want(t, guarantee.DefaultOneWayMaxBackoff, map[string]int{"pay": 0, "repair": 1})
 	} else if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
 		t.Fatal(err)
 	} else {
 		s.want(t, 10*time.Second, map[string]int{"pay": 1})
 	}
 	wantNoProcess(t, c, pid)
+}
+
+// TestOldSideBehindSemaphore keeps the IsNew. But after the second crash, another goroutine comes first to its unknown step.
+func TestOldSideBehindSemaphore(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := &switchover{services: newServices()}
+		var isLate atomic.Bool
+		c, _ := startOne(t, func(p *process) error {
+			semaphore, ended := make(chan struct{}, 1), make(chan error, 2)
+			go func() {
+				if isLate.Load() {
+					time.Sleep(2 * time.Millisecond)
+				}
+				semaphore <- struct{}{}
+				ended <- s.pay(p, s.asks(p))
+				<-semaphore
+			}()
+			go func() {
+				time.Sleep(time.Millisecond)
+				semaphore <- struct{}{}
+				ended <- s.note(p, "mail")
+				<-semaphore
+			}()
+			return errors.Join(<-ended, <-ended)
+		}, mode)
+		time.Sleep(time.Second)
+		s.version.Store(withIsNew)
+		crash(c)
+		s.want(t, 20*time.Second, map[string]int{"mail": 0})
+		isLate.Store(true)
+		crash(c)
+		s.want(t, 20*time.Second, map[string]int{"mail": 1, "pay": 0})
+	})
+}
+
+// TestOtherWayIsNoRename has unchanged code that takes another way in some runs, as with a select. That must not count as a failure.
+func TestOtherWayIsNoRename(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		var otherWays atomic.Int64
+		c := startWith(t, limit(3), func(p *process) error {
+			if otherWays.Add(-1) >= 0 {
+				p.Sleep("pause", time.Second)
+				return s.note(p, "pay")
+			}
+			return errors.Join(s.note(p, "charge"), s.failing(p, "ship", 1, 5*time.Second))
+		}, mode)
+		time.Sleep(time.Second)
+		otherWays.Store(10)
+		crash(c)
+		s.want(t, 20*time.Second, map[string]int{"charge": 1, "pay": 0, "ship": 2})
+	})
 }

@@ -84,6 +84,8 @@ func TestDeployments(t *testing.T) {
 		"added sleep":                 {old: "a b !z", new: "a ~pause b z", stops: `"pause" "b"`},
 		"renamed":                     {old: "a ~w z", new: "a2 ~w z", stops: `"a2" "w"`},
 		"renamed latest":              {old: "a !z", new: "a2 z", stops: `"a2" "a"`},
+		"renamed behind a sleep":      {old: "a !z", new: "~pause a2", stops: `"pause" "a"`},
+		"renamed behind a turn":       {old: "a !z", new: "=note a2", stops: `"note" "a"`},
 		"renamed wait":                {old: "a ~w z", new: "a ~w2 z", stops: `"w2" "w"`},
 		"added in a branch":           {old: "a.~w|b.~v z", new: "a.fee.~w|b.~v z", stops: `"fee" "w"`},
 		"added in the other branch":   {old: "a.~w|b.~v z", new: "a.~w|b.fee.~v z", stops: `"fee" "v"`},
