@@ -126,17 +126,17 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 func (e *effects) sendsToItself() bool {
 	d := e.durable
 	a := d.activation
-	isOwn := func(m journal.Outgoing) bool {
-		to, _ := a.shard.Receiver(m.Row.GetMessage())
+	isOwn := func(m *statev1.Message) bool {
+		to, _ := a.shard.Receiver(m)
 		return to.Kind == a.id().Kind && (to.Key == a.self.key || to.Key == outbox.Everybody)
 	}
-	if slices.ContainsFunc(e.outbox, isOwn) {
+	if slices.ContainsFunc(e.changes, func(c journal.Change) bool { return c.Sent() != nil && isOwn(c.Sent()) }) { // e.outbox lacks held ones
 		return true
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	for sequence, row := range d.journal.Sent {
-		if isOwn(journal.Outgoing{Sequence: sequence, Row: row}) {
+	for _, row := range d.journal.Sent {
+		if isOwn(row.GetMessage()) {
 			return true
 		}
 	}

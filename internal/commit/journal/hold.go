@@ -2,6 +2,7 @@ package journal
 
 import (
 	"math"
+	"strings"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/state"
@@ -30,6 +31,14 @@ func PutHeld(sequence uint64, m *statev1.Message) Change {
 
 // RemoveSent removes a message to another actor, or a broadcast.
 func RemoveSent(m Outgoing) Change { return Change{name: PutOutbox(m.Sequence, m.Row).name} }
+
+// Sent returns the message or the broadcast that the change puts into the outbox, held or not, or nil.
+func (c Change) Sent() *statev1.Message {
+	if !strings.HasPrefix(c.name, outboxRow) {
+		return nil
+	}
+	return c.row.GetMessage()
+}
 
 // Delivers reports whether the actor has messages to others that are not held.
 func (it *items) Delivers() bool { return len(it.outbox) > it.heldSent }

@@ -1,0 +1,58 @@
+package holds
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+)
+
+// A message of an actor to itself goes straight into its inbox, unless it would pass a SendAll there.
+func TestOwnMessageFollowsSendAll(t *testing.T) {
+	for _, isHeld := range []bool{false, true} {
+		for _, in := range []string{"one turn", "one transaction", "two transactions"} {
+			t.Run(fmt.Sprint(in, " ", isHeld), func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) {
+					w := newWorld(t)
+					if isHeld {
+						w.want(done, "acme/1", only(hold))
+					}
+					w.sendAllAndTell("acme/1", in)
+					must(w.try("acme/1", only(release)))
+					w.pass(time.Minute)
+					w.wantCents("acme/1", 12)
+				})
+			})
+		}
+	}
+}
+
+// sendAllAndTell lets an invoice send itself the digits 1 and 2.
+func (w world) sendAllAndTell(key, in string) {
+	first, tell := w.program.Request(digit(1)), w.tell(key, digit(2))
+	sendAll := func(ctx context.Context, _ *tenants.Invoice) error {
+		return cajun.SendAll(ctx, tenantsv1cajun.InvoicePid.Tell, first, cajun.Keys{key})
+	}
+	switch in {
+	case "one turn":
+		w.run(key, func(ctx context.Context, i *tenants.Invoice) error { return errors.Join(sendAll(ctx, i), tell(ctx, i)) })
+	case "one transaction":
+		w.run("acme/caller", func(ctx context.Context, i *tenants.Invoice) error {
+			pid := tenantsv1cajun.NewInvoicePid(i.Self, key)
+			if _, err := pid.Run(ctx, w.program.Request(sendAll)); err != nil {
+				return err
+			}
+			_, err := pid.Run(ctx, w.program.Request(tell))
+			return err
+		})
+	default:
+		w.run(key, sendAll)
+		w.run(key, tell)
+	}
+}
