@@ -142,6 +142,8 @@ type lessons struct {
 	misses   misses
 	// doubts is the number of the runs before that have not reached the latest stored steps.
 	doubts int
+	// suspectsRename is true if one of them has shown a step that may be such a step with a new name.
+	suspectsRename bool
 }
 
 // again ends a run because another one follows at once.

@@ -242,8 +242,9 @@ func (r *Run) stopAt(s *step, blockers []string, lane laneID) {
 // observe notes a step that the rest of the code has reached. It reports whether the step pretends to succeed, so that the code
 // shows what comes behind it. r.mu is held.
 func (u *unknownStep) observe(s *step) (pretends bool) {
-	// A retried step that the code still has is not replaced, and new steps may come before it.
-	if _, blocks := u.blockers[s.name]; blocks && !isRepairable(s.row) && (s.entry != u.entry || s.role == inCode || u.beyond[s.id]) {
+	// A retried step that the code still has is not replaced, and new steps may come before it. But behind ErrRunEnded, it may be a fallback.
+	isKept := isRepairable(s.row) && (u.isAlone || !u.beyond[s.id])
+	if _, blocks := u.blockers[s.name]; blocks && !isKept && (s.entry != u.entry || s.role == inCode || u.beyond[s.id]) {
 		u.isUnclear = true
 	} else if blocks && !u.blockers[s.name] {
 		u.blockers[s.name] = true
@@ -270,8 +271,9 @@ func (r *Run) endAtUnknown(u *unknownStep) error {
 	wasHeld, isRenamed := !u.isUnclear && u.reached == len(u.blockers), false
 	for name := range u.blockers {
 		kind := r.steps[name].GetKind()
-		isRenamed = isRenamed || kind == u.kind || u.effects[kind] && r.doubts >= maxDoubts // a select may yet take the stored way
+		isRenamed, r.suspectsRename = isRenamed || kind == u.kind, r.suspectsRename || u.effects[kind]
 	}
+	isRenamed = isRenamed || r.suspectsRename && r.doubts >= maxDoubts // until then, a select may take the stored way
 	isRemoved := u.isAlone && !u.isUnclear && !isRenamed && u.mark == "" && r.result == errDone
 	next := r.lessons
 	switch {

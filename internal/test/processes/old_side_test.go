@@ -161,3 +161,48 @@ func TestOtherWayIsNoRename(t *testing.T) {
 		s.want(t, 20*time.Second, map[string]int{"charge": 1, "pay": 0, "ship": 2})
 	})
 }
+
+// TestOldSideAsFallback has code that comes to the old step only because the end of its run has failed the new one.
+func TestOldSideAsFallback(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := &switchover{services: newServices()}
+		s.check(t, mode, true, func(p *process) error {
+			ended := make(chan error, 1)
+			go func() {
+				if s.asks(p) && s.pay(p, true) == nil {
+					ended <- nil
+				} else {
+					ended <- s.pay(p, false)
+				}
+			}()
+			return <-ended
+		})
+	})
+}
+
+// TestRenameInSomeRuns has code that shows the new name only in every second run.
+func TestRenameInSomeRuns(t *testing.T) {
+	for parity := range int64(2) {
+		t.Run(fmt.Sprint(parity), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				s := &switchover{services: newServices()}
+				var runs atomic.Int64
+				c, pid := startOne(t, func(p *process) error {
+					if s.version.Load() == beforeIsNew {
+						return errors.Join(s.note(p, "charge"), s.failing(p, "ship", 1, 5*time.Second))
+					}
+					if p.Sleep("pause", time.Millisecond); runs.Add(1)%2 == parity {
+						return s.note(p, "pay")
+					}
+					return nil
+				}, cajun.WithProcessReplay(false))
+				time.Sleep(time.Second)
+				s.version.Store(afterIsNew)
+				crash(c)
+				if s.want(t, 10*time.Second, map[string]int{"pay": 0}); !strings.Contains(failure(t, c, pid), `stored step "charge"`) {
+					t.Error("the process has not stopped")
+				}
+			})
+		})
+	}
+}
