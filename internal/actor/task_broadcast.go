@@ -56,7 +56,7 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 		}
 		d := e.durable
 		d.participant.Lock()
-		fail = cmp.Or(broadcast.CheckSize(m), e.roomToSend(), d.tasks().RoomFor(proto.Size(m)), d.tasks().RoomInOutbox(len(e.reserved)))
+		fail = cmp.Or(broadcast.CheckSize(m), e.roomToSend(), d.tasks().RoomFor(proto.Size(m)), d.tasks().RoomInOutbox(e.countSent()))
 		d.participant.Unlock()
 		if fail != nil {
 			return fail

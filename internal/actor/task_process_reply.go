@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -201,6 +202,10 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	if err := proto.Unmarshal(m.GetPayload(), q); err != nil {
 		return rpc.Unreadable(err)
 	}
+	if len(q.GetCallKeys()) == 0 && e.sendsOwnStart(q.GetMethod()) {
+		return rpc.Refuse(connect.CodeUnavailable, "nothing was cancelled, because a start of %s may still be on its way to this actor, in or behind "+
+			"its own SendAll: cancel before SendAll, or in a later call", q.GetMethod())
+	}
 	var w journal.Write
 	d.participant.Lock()
 	// The turn of a process writes its row again, and the journal lacks the starts that this turn has made.
@@ -218,4 +223,16 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	defer c.turn.mu.Unlock()
 	c.turn.afterCommit = append(c.turn.afterCommit, func() { w.Callback()(nil) })
 	return nil
+}
+
+// sendsOwnStart reports whether the outbox may have a start of a method for the actor itself. A cancellation cannot change it there. If it
+// followed as a message, it would also cancel what others start meanwhile. e.mu is held.
+func (e *effects) sendsOwnStart(method string) bool {
+	d := e.durable
+	a, tasks := d.activation, d.tasks()
+	return e.isSending(func(m *statev1.Message) bool {
+		to := m.GetAudience()
+		mayBeListed := to == nil || to.GetCollection() != 0 || slices.Contains(to.GetKeys(), a.self.key)
+		return link.TaskKind(m.GetTask()) == link.TaskDeliver && a.isAddressedBy(m) && mayBeListed && tasks.IsSameMethod(m.GetMethod(), method)
+	})
 }

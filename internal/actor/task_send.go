@@ -92,7 +92,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		return fail
 	}
 	d.participant.Lock()
-	tooLarge, tooMany := tasks.RoomFor(proto.Size(m)), tasks.RoomInOutbox(len(e.reserved))
+	tooLarge, tooMany := tasks.RoomFor(proto.Size(m)), tasks.RoomInOutbox(e.countSent())
 	d.participant.Unlock()
 	switch {
 	case tooLarge != nil:
@@ -123,24 +123,38 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 
 // sendsToItself reports whether an earlier message that is on its way may be for the actor itself: a broadcast to its kind, or a message
 // that follows one. A further message to itself then takes the same way, so that it does not pass these. e.mu is held.
-func (e *effects) sendsToItself() bool {
-	d := e.durable
-	a := d.activation
-	isOwn := func(m *statev1.Message) bool {
-		to, _ := a.shard.Receiver(m)
-		return to.Kind == a.id().Kind && (to.Key == a.self.key || to.Key == outbox.Everybody)
-	}
-	if slices.ContainsFunc(e.changes, func(c journal.Change) bool { return c.Sent() != nil && isOwn(c.Sent()) }) { // e.outbox lacks held ones
+func (e *effects) sendsToItself() bool { return e.isSending(e.durable.activation.isAddressedBy) }
+
+// isAddressedBy reports whether a message is for the actor, or is a broadcast to its kind.
+func (a *activation) isAddressedBy(m *statev1.Message) bool {
+	to, _ := a.shard.Receiver(m)
+	return to.Kind == a.id().Kind && (to.Key == a.self.key || to.Key == outbox.Everybody)
+}
+
+// isSending reports whether the turn or the actor's outbox has a message that matches, held or not. e.mu is held.
+func (e *effects) isSending(matches func(*statev1.Message) bool) bool {
+	if slices.ContainsFunc(e.changes, func(c journal.Change) bool { return c.Sent() != nil && matches(c.Sent()) }) {
 		return true
 	}
+	d := e.durable
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	for _, row := range d.journal.Sent {
-		if isOwn(row.GetMessage()) {
+		if matches(row.GetMessage()) {
 			return true
 		}
 	}
 	return false
+}
+
+// countSent returns how many messages the turn puts into the outbox, held or not. e.mu is held.
+func (e *effects) countSent() (n int) {
+	for _, c := range e.changes {
+		if c.Sent() != nil {
+			n++
+		}
+	}
+	return n
 }
 
 const (

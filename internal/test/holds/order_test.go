@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
@@ -55,4 +56,24 @@ func (w world) sendAllAndTell(key, in string) {
 		w.run(key, sendAll)
 		w.run(key, tell)
 	}
+}
+
+func TestHeldMessagesCountInTheirTurn(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const perTurn = 61 // so the limit is in the middle of a turn
+		w := newWorld(t)
+		w.want(done, "acme/1", only(hold))
+		send, sent := w.tell("acme/9", tenants.Add(1)), int64(0)
+		for range storedtask.MaxOutbox/perTurn + 1 {
+			sent = w.run("acme/1", func(ctx context.Context, i *tenants.Invoice) error {
+				for n := 0; n < perTurn && send(ctx, i) == nil; n++ {
+					i.State.Cents++
+				}
+				return nil
+			}).GetCents()
+		}
+		if sent != storedtask.MaxOutbox {
+			t.Errorf("the actor has %d messages, want %d", sent, storedtask.MaxOutbox)
+		}
+	})
 }

@@ -148,3 +148,42 @@ func tick(t *testing.T, pid cajun.Pid, n int64) {
 	}
 	time.Sleep(2 * time.Second)
 }
+
+// TestCancelBehindSendAll has a start that the actor has sent to itself, and that is still on its way. Cancel cannot reach it there.
+func TestCancelBehindSendAll(t *testing.T) {
+	for _, start := range []string{"message", "SendAll", "none"} {
+		t.Run(start, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d := new(diary)
+				c := cajuntest.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+					cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (_ *wrappedInt, err error) {
+						own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
+						if n.GetValue() != 0 {
+							to := map[bool]string{true: "a", false: "b"}[start == "SendAll"]
+							if err = cajun.SendAll(ctx, orderPid.Fulfil, n, cajun.Keys{to}); err == nil && start == "message" {
+								err = own.Fulfil(ctx, n)
+							}
+						}
+						if err == nil && n.GetValue() != 2 {
+							err = cajun.Cancel(ctx, own.Fulfil)
+						}
+						return n, err
+					})))
+				call := func(n int64) error {
+					_, err := halt.Call(t.Context(), cajun.NewPid(c.Client(), orders, "a"), number(n))
+					time.Sleep(time.Second)
+					return err
+				}
+				if err := call(1); strings.Contains(fmt.Sprint(err), "nothing was cancelled") == (start == "none") {
+					t.Fatalf("in the turn of the start, the error is %v", err)
+				}
+				if err := errors.Join(call(2), call(0)); err != nil {
+					t.Fatal(err)
+				}
+				if start != "none" {
+					d.want(t, 20*time.Second, "undo 2")
+				}
+			})
+		})
+	}
+}
