@@ -39,6 +39,7 @@ func (s *step) hold(value []byte) bool {
 	case len(r.active) > 1: // a step that runs could get the result through a channel
 	case r.row.GetRetry() != nil && !r.hasProgressed: // the code behind the step may kill each node before the commit
 	case r.process.Replay: // the next run begins now, and needs the stored result
+	case r.ctx.Err() != nil: // the run is over, although watch may not have seen that yet
 	default:
 		s.row, r.held = row, &heldStep{name: s.name, row: row, timer: time.AfterFunc(holdTime, func() { _ = r.storeHeld() })}
 		return true
