@@ -37,11 +37,11 @@ type Branch struct {
 	moments
 	// last is the time at which the latest step of the branch has got its result. result is what the branch has returned, if
 	// hasReturned is true.
-	last int64
-	// ownBegan is the latest begin of the steps that have returned to the goroutine of the branch.
-	ownBegan    int64
+	last        int64
 	result      error
 	hasReturned bool
+	// ownBegan is the latest begin of the steps that have returned to the goroutine of the branch.
+	ownBegan int64
 	// isAtCrash is true for a branch of All that may have run at a crash, and has stored nothing since.
 	isAtCrash bool
 	// hasArrived is true from arrive to depart.

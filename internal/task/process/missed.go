@@ -55,9 +55,17 @@ func (b *Branch) checkCompensations() {
 		return
 	}
 	if b.checkMissedSteps(); b.dropsCompensations() {
-		r.finishLocked(fmt.Errorf("%s, because they have begun, but its code now fails without adding them. Deploy the earlier code. %s. "+
-			"The code has returned: %v", stoppedUndo, undoYourself, b.result))
+		b.stopFor(fmt.Errorf("%s, because they have begun, but its code now fails without adding them. Deploy the earlier code. %s",
+			stoppedUndo, undoYourself))
 	}
+}
+
+// stopFor ends the run with a reason. It adds the error of the branch, which is stored nowhere else. r.mu is held.
+func (b *Branch) stopFor(reason error) {
+	if b.hasReturnedError() {
+		reason = fmt.Errorf("%w. The code has returned: %v", reason, b.result)
+	}
+	b.run.finishLocked(reason)
 }
 
 // dropsCompensations reports whether the branch has returned an error without compensations, although an earlier run has begun some. r.mu is held.
@@ -78,7 +86,7 @@ func (b *Branch) dropsCompensations() bool {
 // that stops the process must not be stored, because the earlier code would never come to it, so a rollback could not help. r.mu is held.
 func (b *Branch) mayDecide() bool {
 	r := b.run
-	if !slices.ContainsFunc(r.lanes.ofBranches[b.ownLane().anyStrand()], b.failsBefore) {
+	if !b.hasReturnedError() || !slices.ContainsFunc(r.lanes.ofBranches[b.ownLane().anyStrand()], b.failsBefore) {
 		return true
 	}
 	b.checkCompensations()
@@ -113,10 +121,8 @@ func (b *Branch) checkMissedSteps() {
 	case varies:
 		r.finishLocked(fmt.Errorf(`%s, because its code has another order in each run, and has not come to the stored step %q. `+
 			`Sort maps before loops. %s`, stoppedUndo, missed[0].name, undoYourself))
-	case lacking >= 0 && b.hasReturnedError():
-		r.finishLocked(fmt.Errorf("%w. The code has returned: %v", r.errLacking(missed[lacking].name), b.result))
 	case lacking >= 0:
-		r.finishLocked(r.errLacking(missed[lacking].name))
+		b.stopFor(r.errLacking(missed[lacking].name))
 	}
 }
 

@@ -151,6 +151,7 @@ func tick(t *testing.T, pid cajun.Pid, n int64) {
 
 // TestCancelBehindSendAll has a start that the actor has sent to itself, and that is still on its way. Cancel cannot reach it there.
 func TestCancelBehindSendAll(t *testing.T) {
+	const onlyCancel, sendAndCancel, onlySend = 0, 1, 2
 	for _, start := range []string{"message", "SendAll", "none"} {
 		t.Run(start, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
@@ -158,13 +159,13 @@ func TestCancelBehindSendAll(t *testing.T) {
 				c := cajuntest.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 					cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (_ *wrappedInt, err error) {
 						own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
-						if n.GetValue() != 0 {
+						if n.GetValue() != onlyCancel {
 							to := map[bool]string{true: "a", false: "b"}[start == "SendAll"]
 							if err = cajun.SendAll(ctx, orderPid.Fulfil, n, cajun.Keys{to}); err == nil && start == "message" {
 								err = own.Fulfil(ctx, n)
 							}
 						}
-						if err == nil && n.GetValue() != 2 {
+						if err == nil && n.GetValue() != onlySend {
 							err = cajun.Cancel(ctx, own.Fulfil)
 						}
 						return n, err
@@ -174,14 +175,14 @@ func TestCancelBehindSendAll(t *testing.T) {
 					time.Sleep(time.Second)
 					return err
 				}
-				if err := call(1); strings.Contains(fmt.Sprint(err), "nothing was cancelled") == (start == "none") {
+				if err := call(sendAndCancel); strings.Contains(fmt.Sprint(err), "nothing was cancelled") == (start == "none") {
 					t.Fatalf("in the turn of the start, the error is %v", err)
 				}
-				if err := errors.Join(call(2), call(0)); err != nil {
+				if err := errors.Join(call(onlySend), call(onlyCancel)); err != nil {
 					t.Fatal(err)
 				}
 				if start != "none" {
-					d.want(t, 20*time.Second, "undo 2")
+					d.want(t, 20*time.Second, fmt.Sprint("undo ", onlySend))
 				}
 			})
 		})
