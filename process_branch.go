@@ -110,6 +110,7 @@ func await(b branch, name string, method any, reply proto.Message, call func(con
 //
 // Cancel returns when the cancellation is stored. No attempt of a step begins after that, apart from those of compensations: see
 // [Process.Compensate]. In a handler, the cancellation is stored with the turn. It reaches another actor as a message.
+// An actor cannot cancel its own processes after [Self.Delete], or while its own [SendAll] may still bring it a start.
 //
 // A process that has not begun still runs up to its first step, and then runs its compensations. Only one with a reply may end without a run.
 //

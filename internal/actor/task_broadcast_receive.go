@@ -124,6 +124,15 @@ func (b *receivers) Register(uint64, interface{ Cancel() }) {}
 // Streams implements Peer. A one-way method opens no stream.
 func (b *receivers) Streams() *stream.Set { return nil }
 
+// isOwnBroadcast reports whether the call is a broadcast of its own actor, accepted or not.
+func (c *call) isOwnBroadcast() bool {
+	a, sender := c.activation, c.storedTask.Sender
+	if c.broadcast != nil {
+		sender = journal.BroadcastSender(c.CallID.Session, c.hash)
+	}
+	return sender == a.shard.outbox.BroadcastSender(a.self.key)
+}
+
 // recallBroadcast is recall for the call of a broadcast. The actor stores the message instead of running it, if the call asks for that or
 // if an earlier message of the sender waits. A method with a queue stores each message anyway.
 func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {

@@ -202,10 +202,10 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	if err := proto.Unmarshal(m.GetPayload(), q); err != nil {
 		return rpc.Unreadable(err)
 	}
-	if len(q.GetCallKeys()) == 0 && e.sendsOwnStart(q.GetMethod()) {
-		return rpc.Refuse(connect.CodeUnavailable, "nothing was cancelled, because a start of %s may still be on its way to this actor, in or behind "+
-			"its own SendAll: cancel before SendAll, or in a later call", q.GetMethod())
+	if fail := e.checkSentStarts(c, q); fail != nil {
+		return fail
 	}
+	d.tasks().SpareLaterStarts(q, c.storedTask)
 	var w journal.Write
 	d.participant.Lock()
 	// The turn of a process writes its row again, and the journal lacks the starts that this turn has made.
@@ -225,14 +225,24 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	return nil
 }
 
-// sendsOwnStart reports whether the outbox may have a start of a method for the actor itself. A cancellation cannot change it there. If it
+// checkSentStarts refuses a cancellation while the outbox may have a start for the actor itself. A cancellation cannot change it there. If it
 // followed as a message, it would also cancel what others start meanwhile. e.mu is held.
-func (e *effects) sendsOwnStart(method string) bool {
-	d := e.durable
-	a, tasks := d.activation, d.tasks()
-	return e.isSending(func(m *statev1.Message) bool {
+func (e *effects) checkSentStarts(c *call, q *statev1.ChildRequest) *rpc.Failure {
+	const reason = "nothing was cancelled, because a start of %s may still be on its way to this actor, in or behind its own SendAll: "
+	a, tasks := c.activation, e.durable.tasks()
+	isStart := func(m *statev1.Message) bool {
 		to := m.GetAudience()
 		mayBeListed := to == nil || to.GetCollection() != 0 || slices.Contains(to.GetKeys(), a.self.key)
-		return link.TaskKind(m.GetTask()) == link.TaskDeliver && a.isAddressedBy(m) && mayBeListed && tasks.IsSameMethod(m.GetMethod(), method)
-	})
+		return link.TaskKind(m.GetTask()) == link.TaskDeliver && a.isAddressedBy(m) && mayBeListed && tasks.IsSameMethod(m.GetMethod(), q.GetMethod())
+	}
+	// For the handler of a broadcast, the earlier ones have arrived, and the later ones stay, as at each other receiver.
+	isMissed := func(m *statev1.Message) bool { return isStart(m) && (m.GetAudience() == nil || !c.isOwnBroadcast()) }
+	switch {
+	case len(q.GetCallKeys()) > 0:
+	case e.sends(isStart):
+		return rpc.FailedPrecondition(reason+"cancel before SendAll", q.GetMethod())
+	case e.durable.hasInOutbox(isMissed):
+		return rpc.Refuse(connect.CodeUnavailable, reason+"repeat the call when that has reached all its receivers", q.GetMethod())
+	}
+	return nil
 }

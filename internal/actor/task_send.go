@@ -123,7 +123,10 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 
 // sendsToItself reports whether an earlier message that is on its way may be for the actor itself: a broadcast to its kind, or a message
 // that follows one. A further message to itself then takes the same way, so that it does not pass these. e.mu is held.
-func (e *effects) sendsToItself() bool { return e.isSending(e.durable.activation.isAddressedBy) }
+func (e *effects) sendsToItself() bool {
+	a := e.durable.activation
+	return e.sends(a.isAddressedBy) || e.durable.hasInOutbox(a.isAddressedBy)
+}
 
 // isAddressedBy reports whether a message is for the actor, or is a broadcast to its kind.
 func (a *activation) isAddressedBy(m *statev1.Message) bool {
@@ -131,12 +134,13 @@ func (a *activation) isAddressedBy(m *statev1.Message) bool {
 	return to.Kind == a.id().Kind && (to.Key == a.self.key || to.Key == outbox.Everybody)
 }
 
-// isSending reports whether the turn or the actor's outbox has a message that matches, held or not. e.mu is held.
-func (e *effects) isSending(matches func(*statev1.Message) bool) bool {
-	if slices.ContainsFunc(e.changes, func(c journal.Change) bool { return c.Sent() != nil && matches(c.Sent()) }) {
-		return true
-	}
-	d := e.durable
+// sends reports whether the turn puts a message that matches into the outbox, held or not. e.mu is held.
+func (e *effects) sends(matches func(*statev1.Message) bool) bool {
+	return slices.ContainsFunc(e.changes, func(c journal.Change) bool { return c.Sent() != nil && matches(c.Sent()) })
+}
+
+// hasInOutbox reports whether an earlier turn has left a message that matches in the outbox, held or not.
+func (d *durable) hasInOutbox(matches func(*statev1.Message) bool) bool {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	for _, row := range d.journal.Sent {

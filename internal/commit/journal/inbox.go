@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"encoding/hex"
 	"strings"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -42,6 +43,11 @@ func (it *items) Unhandled() uint64 {
 // UnhandledOf is Unhandled for the messages of one caller.
 func (it *items) UnhandledOf(caller string) uint64 {
 	return it.firstUnhandled(func(sender string) bool { return IsSentBy(sender, caller) })
+}
+
+// BroadcastSender returns the sender of an accepted broadcast. hash stands for the key of that actor.
+func BroadcastSender(caller string, hash []byte) string {
+	return caller + "/" + hex.EncodeToString(hash)
 }
 
 // IsSentBy reports whether the sender of an accepted message is this caller. A shard stands for all its actors, also in broadcasts.

@@ -3,7 +3,6 @@ package broadcast
 import (
 	"cmp"
 	"context"
-	"encoding/hex"
 	"sync"
 	"time"
 
@@ -43,7 +42,7 @@ type Request struct {
 
 // NewRequest returns a request whose calls are not made yet.
 func NewRequest(m *linkv1.BroadcastRequest, call func(i int, accepts bool, now time.Time) *rpc.Failure) *Request {
-	r := &Request{BroadcastRequest: m, call: call, sender: m.GetCallSession() + "/" + hex.EncodeToString(m.GetSender()),
+	r := &Request{BroadcastRequest: m, call: call, sender: journal.BroadcastSender(m.GetCallSession(), m.GetSender()),
 		results: make([]*rpc.Failure, len(m.Keys)), failed: make([]*rpc.Failure, len(m.Keys)),
 		unanswered: rpc.Lost("the actor has not handled the message in time"), open: len(m.Keys) + 1, done: make(chan struct{}, 1)}
 	for i := range r.results {

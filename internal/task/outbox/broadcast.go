@@ -99,6 +99,17 @@ func progressTo(sequence uint64, rest *statev1.Message) Update {
 		Passed: rest.GetAudience().GetPassed()}
 }
 
+// senderHash stands for the key of an actor in its broadcasts.
+func senderHash(key string) []byte {
+	sum := sha256.Sum256([]byte(key))
+	return sum[:8]
+}
+
+// BroadcastSender returns the name under which the receivers of its broadcasts know an actor of the shard.
+func (o *Outbox) BroadcastSender(key string) string {
+	return journal.BroadcastSender(journal.BroadcastCaller(o.ID), senderHash(key))
+}
+
 // sendPage brings a broadcast to the open receivers of its page. It returns the reason if some need another attempt.
 //
 // After a crash, the receivers only store the message, because its handler may be the cause. They then count the crashes, as for a
@@ -108,9 +119,8 @@ func (q *queue) sendPage(e *entry) (reason string) {
 	if len(p.open) == 0 {
 		return ""
 	}
-	sender := sha256.Sum256([]byte(q.id.sender))
 	r := &linkv1.BroadcastRequest{Message: single(p.of, ""), Keys: make([]string, len(p.open)), CallSession: journal.BroadcastCaller(o.ID),
-		CallSequence: e.sequence, Sender: sender[:8], Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
+		CallSequence: e.sequence, Sender: senderHash(q.id.sender), Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
 		TimeoutNanos: int64(o.Shard.Timeout(p.of))}
 	o.mu.Lock()
 	r.Awaited, e.missed = q.isAwaited(), nil

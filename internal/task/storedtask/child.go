@@ -78,6 +78,19 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	return nil
 }
 
+// SpareLaterStarts limits the request of a message's handler, so that it keeps the order of that message's sender. It spares no message of
+// the actor to itself, because the actor has sent that before it cancels.
+func (r Rules) SpareLaterStarts(q *statev1.ChildRequest, handled Attempt) {
+	if handled.Sender != r.OwnSender() {
+		q.Handled, q.HandledSender = handled.Inbox, handled.Sender
+	}
+}
+
+// spares reports whether an accepted start follows the message whose handler has made a request.
+func spares(q *statev1.ChildRequest, number uint64, sender string) bool {
+	return sender != "" && sender == q.GetHandledSender() && number > q.GetHandled()
+}
+
 // CancelLater returns the notice that cancels what an earlier Cancel of the same write could not see.
 func (r Rules) CancelLater(q *statev1.ChildRequest) []journal.Change {
 	q = proto.CloneOf(q)
@@ -107,7 +120,8 @@ func startsChild(row *statev1.StoredTask) bool {
 func (r Rules) IsCancelled(start Attempt) bool {
 	row, _, _ := r.Row(start)
 	return row.GetMessage().GetCancelledNanos() != 0 || process.HasCancelNotice(r.Journal, func(q *statev1.ChildRequest) bool {
-		return len(q.GetCallKeys()) == 0 && start.Inbox < q.GetBelow() && r.IsSameMethod(start.Method, q.GetMethod())
+		return len(q.GetCallKeys()) == 0 && start.Inbox < q.GetBelow() && !spares(q, start.Inbox, start.Sender) &&
+			r.IsSameMethod(start.Method, q.GetMethod())
 	})
 }
 
@@ -147,6 +161,8 @@ func (r Rules) namedBy(q *statev1.ChildRequest) func(number uint64, row *statev1
 		case step != "":
 			return have.GetStartedNanos() == q.GetAwaiter().GetStartedNanos() && proto.Equal(have, q.GetAwaiter())
 		case len(q.GetCallKeys()) > 0 && !slices.Contains(q.GetCallKeys(), have.GetCallKey()):
+			return false
+		case row.GetStartedNanos() == 0 && spares(q, number, row.GetSender()):
 			return false
 		}
 		return number < q.GetBelow() && r.IsSameMethod(m.GetMethod(), q.GetMethod()) && (row.GetStartedNanos() != 0 || r.Processes.Method(m.GetMethod()) != nil)
