@@ -64,8 +64,10 @@ type unknownStep struct {
 	// mark is the name of a blocker that is an answer of IsNew, or empty. hasAsked is true if the rest of the code has reached it.
 	mark     string
 	hasAsked bool
-	// oldSide is the name of the answer false because of which latest must not be replaced, or empty.
-	oldSide string
+	// oldSide is the name of the answer false because of which latest must not be replaced, or empty. hasAskedOldSide is true if the rest of
+	// the code has reached it.
+	oldSide         string
+	hasAskedOldSide bool
 	// isAlone is true if the method's goroutine has reached the step while no other step was active.
 	isAlone bool
 	// beyond has the goroutines that have gone on behind an unknown step.
@@ -253,6 +255,7 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 	if s.row != nil {
 		s.run.noteKnown(s.name, s.site)
 		u.hasAsked = u.hasAsked || s.name == u.mark
+		u.hasAskedOldSide = u.hasAskedOldSide || s.name == u.oldSide
 		return false
 	}
 	u.beyond[s.id], u.effects[s.kind] = true, hasEffects(s.kind)
@@ -264,11 +267,17 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 func (u *unknownStep) hasWaited() bool { return !u.isAlone && u.lane == laneID{} }
 
 // isDecided reports whether the rest of the code can show nothing more. r.mu is held.
-func (u *unknownStep) isDecided() bool { return u.isUnclear || u.reached == len(u.blockers) }
+func (u *unknownStep) isDecided() bool { return u.isUnclear || u.wasHeld() }
+
+// wasHeld reports whether the rest of the code has shown that the blockers were only held up. An old side without its IsNew does not show that:
+// it may be the fallback of a goroutine that has got ErrRunEnded through a channel. r.mu is held.
+func (u *unknownStep) wasHeld() bool {
+	return !u.isUnclear && u.reached == len(u.blockers) && (u.oldSide == "" || u.isAlone || u.hasAskedOldSide)
+}
 
 // endAtUnknown returns how a run ends that has stopped before an unknown step. r.mu is held.
 func (r *Run) endAtUnknown(u *unknownStep) error {
-	wasHeld, isRenamed := !u.isUnclear && u.reached == len(u.blockers), false
+	isRenamed := false
 	for name := range u.blockers {
 		kind := r.steps[name].GetKind()
 		isRenamed, r.suspectsRename = isRenamed || kind == u.kind, r.suspectsRename || u.effects[kind]
@@ -279,7 +288,7 @@ func (r *Run) endAtUnknown(u *unknownStep) error {
 	switch {
 	case isRemoved && r.doubts < maxDoubts:
 		return r.endAfterMiss()
-	case wasHeld, isRemoved:
+	case u.wasHeld(), isRemoved:
 		next.isAllowed = true
 	case r.surveys(u, &next):
 	case u.kind == statev1.Step_KIND_MARK:

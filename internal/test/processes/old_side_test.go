@@ -164,20 +164,29 @@ func TestOtherWayIsNoRename(t *testing.T) {
 
 // TestOldSideAsFallback has code that comes to the old step only because the end of its run has failed the new one.
 func TestOldSideAsFallback(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		s := &switchover{services: newServices()}
-		s.check(t, mode, true, func(p *process) error {
+	for _, apart := range []string{"both", "new", "new and old"} { // the sides that get a goroutine
+		run := func(side string, f func() error) error {
+			if !strings.Contains(apart, side) {
+				return f()
+			}
 			ended := make(chan error, 1)
-			go func() {
-				if s.asks(p) && s.pay(p, true) == nil {
-					ended <- nil
-				} else {
-					ended <- s.pay(p, false)
-				}
-			}()
+			go func() { ended <- f() }()
 			return <-ended
+		}
+		t.Run(apart, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s := &switchover{services: newServices()}
+				s.check(t, mode, true, func(p *process) error {
+					return run("both", func() error {
+						if s.asks(p) && run("new", func() error { return s.pay(p, true) }) == nil {
+							return nil
+						}
+						return run("old", func() error { return s.pay(p, false) })
+					})
+				})
+			})
 		})
-	})
+	}
 }
 
 // TestRenameInSomeRuns has code that shows the new name only in every second run.
