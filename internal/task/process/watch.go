@@ -115,6 +115,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 			}
 		}
 	case !isIdle || len(r.failing) > 0 || r.waits == 0 || r.stays.Equal(r.since):
+	case r.choosing.Load() > 0: // a branch of First has returned, and nothing would wake the process for that after a crash
 	case hasPassed(r.byGoroutines(shortHold, longHold, longHold), r.since):
 		return pause, r.endIdle
 	case !r.isAsleep && hasPassed(r.byGoroutines(0, startTime, settleTime), r.since):

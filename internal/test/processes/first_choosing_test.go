@@ -1,0 +1,36 @@
+package processes
+
+import (
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+)
+
+// TestCrashWhileFirstChooses kills the node after one branch has returned and the other has begun to sleep, but before First has seen that.
+func TestCrashWhileFirstChooses(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s, sleeps := newServices(), make(chan struct{})
+		announce := sync.OnceFunc(func() { close(sleeps) })
+		atOnce := func(*process) error { return nil }
+		c, _ := startOne(t, func(p *process) error {
+			if err := cajun.All(p, "earlier", 0, atOnce); err != nil { // after an All, a run stores its waits without a delay
+				return err
+			}
+			if _, err := cajun.First(p, "choice", atOnce, func(p *process) error {
+				time.Sleep(20500 * time.Microsecond)
+				announce()
+				p.Sleep("limit", time.Hour)
+				return nil
+			}); err != nil {
+				return err
+			}
+			return s.note(p, "ship")
+		}, mode)
+		<-sleeps
+		time.Sleep(300 * time.Microsecond)
+		crash(c)
+		s.want(t, time.Minute, map[string]int{"ship": 1})
+	})
+}
