@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -185,12 +186,15 @@ func (g *group) next() *Branch {
 			return b
 		}
 		if g.isStuck = g.hasWaitedInVain(began); g.isStuck {
+			r.since = time.Now() // the code goes on, so the run is not idle
+			r.nudge()
 			return nil
 		}
 		lost := g.over.Done()
 		if g.over.Err() != nil {
 			lost = nil
 			timer.Reset(g.shortPatience())
+			r.cancelled = append(r.cancelled, g)
 		}
 		g.rest.set(r, true)
 		r.mu.Unlock()
@@ -202,8 +206,21 @@ func (g *group) next() *Branch {
 		case <-r.closed:
 		}
 		r.mu.Lock()
+		if i := slices.Index(r.cancelled, g); i >= 0 {
+			r.cancelled = slices.Delete(r.cancelled, i, i+1)
+		}
 	}
 	return nil
+}
+
+// mayGiveUp reports whether no branch of a cancelled group is in a step, so that next returns by itself after some time. r.mu is held.
+func (g *group) mayGiveUp() bool {
+	for b := range g.running {
+		if g.run.hasStepIn(b) {
+			return false
+		}
+	}
+	return true
 }
 
 // shortPatience returns how long next waits for a cancelled branch outside of steps if no compensation can depend on that.

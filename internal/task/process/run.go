@@ -111,6 +111,8 @@ type Run struct {
 	changed chan struct{}
 	// hasProgressed is true if a step has stored its result since row was read, so that its failures are outdated.
 	hasProgressed bool
+	// cancelled has the groups that wait for the end of cancelled branches.
+	cancelled []*group
 	// isAsleep is true if the row of the process may say that it only waits.
 	isAsleep bool
 	// hasRested is true if the process has only waited for a while, in this run or in one that it has replaced.

@@ -115,9 +115,10 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 			}
 		}
 	case !isIdle || len(r.failing) > 0 || r.waits == 0 || r.stays.Equal(r.since):
-	case r.choosing.Load() > 0: // a branch of First has returned, and nothing would wake the process for that after a crash
+	case r.choosing.Load() > 0, slices.ContainsFunc(r.cancelled, (*group).mayGiveUp): // nothing would wake the process for that after a crash
 	case hasPassed(r.byGoroutines(shortHold, longHold, longHold), r.since):
-		return pause, r.endIdle
+		since := r.since
+		return pause, func() time.Duration { return r.endIdle(since) }
 	case !r.isAsleep && hasPassed(r.byGoroutines(0, startTime, settleTime), r.since):
 		if r.isAsleep = r.nextDue() > r.process.Clock.Now()+int64(shortHold); r.isAsleep {
 			return pause, r.fallAsleep
@@ -181,10 +182,10 @@ func (r *Run) isSurelyIdle() bool {
 	return r.over != nil || !r.mayHaveSpawned || r.isExact() && !r.isBetweenSteps() || r.stays.Equal(r.since)
 }
 
-// endIdle ends a run that has only waited for some time, unless it has to stay. It returns the time until it can tell, or 0.
-func (r *Run) endIdle() (wait time.Duration) {
+// endIdle ends a run that has only waited since a time, unless it has to stay. It returns the time until it can tell, or 0.
+func (r *Run) endIdle(since time.Time) (wait time.Duration) {
 	r.mu.Lock()
-	since, mayStay := r.since, r.mayHaveSpawned && !r.isExact()
+	mayStay := r.mayHaveSpawned && !r.isExact()
 	r.mu.Unlock()
 	var blocked sighting
 	if places := r.process.Places; mayStay && !places.isCrowded() {

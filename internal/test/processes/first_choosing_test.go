@@ -34,3 +34,29 @@ func TestCrashWhileFirstChooses(t *testing.T) {
 		s.want(t, time.Minute, map[string]int{"ship": 1})
 	})
 }
+
+// TestCrashWhileFirstWaitsForLoser has a loser that is blocked at a channel. First goes on without it after a minute, which no stored wait tells.
+func TestCrashWhileFirstWaitsForLoser(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c, _ := startOne(t, func(p *process) error {
+			blocked := make(chan struct{})
+			defer close(blocked)
+			go p.Sleep("reminder", time.Hour)
+			if _, err := cajun.First(p, "choice", func(p *process) error {
+				p.Sleep("limit", 100*time.Millisecond)
+				return nil
+			}, func(p *process) error {
+				err := s.note(p, "ask")
+				<-blocked
+				return err
+			}); err != nil {
+				return err
+			}
+			return s.note(p, "ship")
+		}, mode)
+		s.want(t, 20*time.Second, map[string]int{"ship": 0})
+		crash(c)
+		s.want(t, 5*time.Minute, map[string]int{"ship": 1})
+	})
+}
