@@ -115,7 +115,8 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 			}
 		}
 	case !isIdle || len(r.failing) > 0 || r.waits == 0 || r.stays.Equal(r.since):
-	case r.choosing.Load() > 0, slices.ContainsFunc(r.cancelled, (*group).mayGiveUp): // nothing would wake the process for that after a crash
+	case r.choosing.Load() > 0: // a branch of First has returned, and nothing would wake the process for that after a crash
+	case !r.process.SkipsWaits && slices.ContainsFunc(r.cancelled, (*group).mayGiveUp): // the same, but the time of a test cluster must go on
 	case hasPassed(r.byGoroutines(shortHold, longHold, longHold), r.since):
 		since := r.since
 		return pause, func() time.Duration { return r.endIdle(since) }

@@ -35,28 +35,42 @@ func TestCrashWhileFirstChooses(t *testing.T) {
 	})
 }
 
-// TestCrashWhileFirstWaitsForLoser has a loser that is blocked at a channel. First goes on without it after a minute, which no stored wait tells.
+// shipBehindBlockedLoser has a loser that is blocked at a channel for an hour. First goes on without it after a minute, which no stored wait tells.
+func (s *services) shipBehindBlockedLoser(p *process) error {
+	blocked := make(chan struct{})
+	go func() {
+		defer close(blocked)
+		p.Sleep("reminder", time.Hour)
+	}()
+	if _, err := cajun.First(p, "choice", func(p *process) error {
+		p.Sleep("limit", 100*time.Millisecond)
+		return nil
+	}, func(p *process) error {
+		err := s.note(p, "ask")
+		<-blocked
+		return err
+	}); err != nil {
+		return err
+	}
+	return s.note(p, "ship")
+}
+
 func TestCrashWhileFirstWaitsForLoser(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
-		c, _ := startOne(t, func(p *process) error {
-			blocked := make(chan struct{})
-			defer close(blocked)
-			go p.Sleep("reminder", time.Hour)
-			if _, err := cajun.First(p, "choice", func(p *process) error {
-				p.Sleep("limit", 100*time.Millisecond)
-				return nil
-			}, func(p *process) error {
-				err := s.note(p, "ask")
-				<-blocked
-				return err
-			}); err != nil {
-				return err
-			}
-			return s.note(p, "ship")
-		}, mode)
+		c, _ := startOne(t, s.shipBehindBlockedLoser, mode, cajun.WithWaitSkipping(false))
 		s.want(t, 20*time.Second, map[string]int{"ship": 0})
 		crash(c)
 		s.want(t, 5*time.Minute, map[string]int{"ship": 1})
+	})
+}
+
+func TestAdvanceWhileFirstWaitsForLoser(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		c, _ := startOne(t, s.shipBehindBlockedLoser, mode, cajun.WithWaitSkipping(true))
+		s.want(t, time.Second, map[string]int{"ship": 0})
+		c.Advance(2 * time.Hour)
+		s.want(t, time.Second, map[string]int{"ship": 1})
 	})
 }
