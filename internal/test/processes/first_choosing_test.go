@@ -1,11 +1,17 @@
 package processes
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // TestCrashWhileFirstChooses kills the node after one branch has returned and the other has begun to sleep, but before First has seen that.
@@ -73,4 +79,35 @@ func TestAdvanceWhileFirstWaitsForLoser(t *testing.T) {
 		c.Advance(2 * time.Hour)
 		s.want(t, time.Second, map[string]int{"ship": 1})
 	})
+}
+
+// TestCancelWhileFirstStoresError cancels at many moments. At some, the deferred step begins before the result of First is stored.
+func TestCancelWhileFirstStoresError(t *testing.T) {
+	for n := range uint64(12) {
+		t.Run(fmt.Sprint(n), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				s, stores, fails := newServices(), faults.NewStores(seed.New(n, 1)), make(chan struct{})
+				announce := sync.OnceFunc(func() { close(fails) })
+				t.Cleanup(stores.Wait)
+				c, pid := startOne(t, func(p *process) error {
+					_, err := cajun.First(p, "choice", func(p *process) error {
+						p.Compensate(func(p *process) error { return s.note(p, "undo") })
+						p.Sleep("limit", time.Second)
+						announce()
+						time.Sleep(time.Duration(n+1) * 200 * time.Microsecond)
+						return errBusy
+					}, func(p *process) (err error) {
+						defer func() { err = errors.Join(err, s.note(p, "release")) }()
+						return p.Step("work", func(ctx context.Context, _ string) error { <-ctx.Done(); return ctx.Err() })
+					})
+					return err
+				}, cajun.WithProcessReplay(false), cajun.WithState(stores.Connect().State(memstate.New())))
+				stores.SetPace(5*time.Millisecond, 0)
+				<-fails
+				cancelOrder(t, pid)
+				s.want(t, 10*time.Second, map[string]int{"undo": 1, "release": 1})
+				wantNoProcess(t, c, pid)
+			})
+		})
+	}
 }
