@@ -67,6 +67,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next.known, next.hasFixedOrder, next.crashed = r.knownOf(next.steps), l.hasFixedOrder || r.hasFixedOrder, r.crashed
 	next.isGuarded.Store(r.isGuarded.Load())
 	next.isFailureStored.Store(r.isFailureStored.Load())
+	next.isUndoStored.Store(r.isUndoStored.Load())
 	next.hasRested, next.hasPassedQueue = r.hasRested || r.over == errWaits, r.hasPassedQueue
 	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
 	r.mu.Unlock()

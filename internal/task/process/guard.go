@@ -34,20 +34,26 @@ func guarded(row *statev1.StoredTask) *statev1.StoredTask {
 func (r *Run) needsNewNodes() { r.needsGuard.Store(true) }
 
 // storeGuards is called before a step works. It stores the guard against old nodes, and Message.has_failed against new code that would go on
-// with half of the steps undone. An error is the reason why the run must end.
+// with half of the steps undone. Message.has_begun_undo is against new code that would end without the rest of them.
+// An error is the reason why the run must end.
 func (s *step) storeGuards() error {
 	r := s.run
 	hasFailed := !r.isFailureStored.Load() && s.undoesProcess()
-	if !hasFailed && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
+	beginsUndo := r.undoesMethod.Load() && !r.isUndoStored.Load() && s.undoesProcess()
+	if !hasFailed && !beginsUndo && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
 		return nil
 	}
 	err := r.commit(func(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 		row = guarded(row)
 		row.Message.HasFailed = row.Message.HasFailed || hasFailed
+		row.Message.HasBegunUndo = row.Message.HasBegunUndo || beginsUndo
 		return []journal.Change{journal.PutProcess(r.process.number, row)}, nil
 	})
 	if hasFailed && err == nil {
 		r.isFailureStored.Store(true)
+	}
+	if beginsUndo && err == nil {
+		r.isUndoStored.Store(true)
 	}
 	r.isGuarded.Store(err == nil)
 	return err

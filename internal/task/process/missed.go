@@ -75,25 +75,11 @@ func (b *Branch) dropsCompensations() bool {
 		return false
 	}
 	if b.outer == nil {
-		return r.isFailureStored.Load() && !r.isAllWaived() && !r.mayHaveUndoneOnlyBranches()
+		return r.isUndoStored.Load() && !r.isAllWaived()
 	}
 	group := namedStep{r.steps[b.first], b.first}
 	result, _ := resultBranch(group.Step)
 	return group.GetIsUndone() && group.GetIsCompensating() && result == int(b.index) && !r.isWaived(group)
-}
-
-// mayHaveUndoneOnlyBranches reports whether Message.has_failed can be stored although the method has never had compensations. A cancellation may
-// begin the deferred step of a branch while First or All stores its result, and the method then still gets that result. r.mu is held.
-func (r *Run) mayHaveUndoneOnlyBranches() bool {
-	if !r.root.isLost() {
-		return false
-	}
-	for _, s := range r.steps {
-		if hasBranches(s.GetKind()) && len(s.GetValue()) > 0 {
-			return true
-		}
-	}
-	return false
 }
 
 // mayDecide is called before the end of the branch is stored as the result of its First or All, and reports whether the run goes on. An error

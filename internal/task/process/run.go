@@ -55,6 +55,8 @@ type Run struct {
 	needsGuard, isGuarded atomic.Bool
 	// isFailureStored is true if Message.has_failed is stored.
 	isFailureStored atomic.Bool
+	// undoesMethod is true if the run has come to the compensations of the method. isUndoStored is true if Message.has_begun_undo is stored.
+	undoesMethod, isUndoStored atomic.Bool
 	// hasOldSide is true after IsNew has answered false.
 	hasOldSide atomic.Bool
 	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
@@ -184,6 +186,7 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	ctx, endCtx := context.WithCancelCause(r.codeCtx)
 	r.root, r.cancelCode = &Branch{run: r, over: over, ctx: ctx}, func() { endOver(); endCtx(errCancelled) }
 	r.isFailureStored.Store(row.GetMessage().GetHasFailed())
+	r.isUndoStored.Store(row.GetMessage().GetHasBegunUndo())
 	if r.isGuarded.Store(isGuarded(row)); row.GetMessage().GetCancelledNanos() != 0 {
 		r.cancelCode()
 	}
@@ -288,6 +291,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	}
 	r.mu.Unlock()
 	if compensates {
+		r.undoesMethod.Store(true)
 		b.compensateMethod()
 	}
 	if b.isLost() && (isCut || hasReturned) {

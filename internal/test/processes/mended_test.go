@@ -373,6 +373,32 @@ func TestBrokenBeforeReply(t *testing.T) {
 	}
 }
 
+// TestBrokenAfterCancel has a process with the result of a First, which is cancelled while its method compensates.
+func TestBrokenAfterCancel(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		var isBroken atomic.Bool
+		d := new(diary)
+		c := startAgents(t, func(p *process, _ int64) (int64, error) {
+			if _, err := cajun.First(p, "approval", func(*process) error { return nil }); err != nil || isBroken.Load() {
+				return 0, errors.New("broken")
+			}
+			p.Compensate(func(p *process) error { return d.step(p, "release", 10*time.Second) })
+			return 0, errBusy
+		}, nil, cajun.WithProcessReplay(false))
+		pid := agent(c.Client(), "a")
+		later(t.Context(), pid.Plan, 1)
+		time.Sleep(5 * time.Second)
+		if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
+			t.Fatal(err)
+		}
+		isBroken.Store(true)
+		restart(c, pid)
+		d.want(t, 20*time.Second, "")
+		isBroken.Store(false)
+		d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, "release")
+	})
+}
+
 func breakBeforeReply(t *testing.T, in, during, remedy string) {
 	var isBroken atomic.Bool
 	d := new(diary)
