@@ -91,9 +91,12 @@ func TestRemovalWithBacklog(t *testing.T) {
 					return nil
 				}))
 				crash(l.Cluster)
+				// A call that begins earlier, or at the client, would also measure the search for the actor's new owner.
+				until(t, "the walk has begun", func() bool { return pages.Load() > 0 })
+				local := cajun.NewPid(l.Node(0), documents, l.pid.Key())
 				for began := time.Now(); pages.Load() < pagesBeforeRelease && time.Since(began) < 40*time.Second; {
 					asked := time.Now()
-					if l.must(note.Send(t.Context(), l.pid, content(0, 1))); pages.Load() > 1 && time.Since(asked) > 250*time.Millisecond {
+					if l.must(note.Send(t.Context(), local, content(0, 1))); time.Since(asked) > 250*time.Millisecond {
 						t.Fatalf("a call has waited for %v", time.Since(asked))
 					}
 					until(t, "the next call", func() bool { return time.Since(asked) > 100*time.Millisecond })
