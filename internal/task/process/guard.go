@@ -39,7 +39,7 @@ func (r *Run) needsNewNodes() { r.needsGuard.Store(true) }
 func (s *step) storeGuards() error {
 	r := s.run
 	hasFailed := !r.isFailureStored.Load() && s.undoesProcess()
-	beginsUndo := r.undoesMethod.Load() && !r.isUndoStored.Load() && s.undoesProcess()
+	beginsUndo := !r.isUndoStored.Load() && s.undoesProcess() && r.undoesMethod()
 	if !hasFailed && !beginsUndo && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
 		return nil
 	}
@@ -57,6 +57,13 @@ func (s *step) storeGuards() error {
 	}
 	r.isGuarded.Store(err == nil)
 	return err
+}
+
+// undoesMethod reports whether the run has come to the method's own compensations, or to its deferred functions after a cancellation.
+func (r *Run) undoesMethod() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.root.shield != nil
 }
 
 // undoesProcess reports whether the steps of the branch follow from the error or the cancellation of the whole process. Those that follow

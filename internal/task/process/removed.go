@@ -34,16 +34,19 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 		}
 		for i := from; i < to; i++ {
 			isOwn := steps[i].GetStrand() == strand
-			// A new first step gives a branch of First another strand.
-			lacks := lacks || (isOwn || b.isOfFirst() && !r.hasForeign) && b.mayLack(steps[:from], steps[i], steps[to-1:])
+			mayBeOwn := isOwn || b.isOfFirst() && !r.hasForeign // a new first step gives a branch of First another strand
+			lacks := lacks || mayBeOwn && b.mayLack(steps[:from], steps[i], steps[to-1:])
 			if !isOwn && isNewSide(steps[i].Step) {
 				newSides[steps[i].GetStrand()] = steps[i].GetCompensations()
 			} else if before, found := newSides[steps[i].GetStrand()]; found && steps[i].GetCompensations() > before {
 				lacks = true // after a rollback, other goroutines may have filled up the sum
 			}
-			if r.mayNeedUndo(steps[i]) && (lacks || isOwn && mayCompensate) {
+			switch {
+			case (isOwn || mayBeOwn && b.ownBegan == 0) && b.failsBeforeCut(steps[i]): // after a step of its own, the branch knows its strand
+				missed = append(missed, missedStep{steps[i].name, true})
+			case r.mayNeedUndo(steps[i]) && (lacks || isOwn && mayCompensate):
 				missed = append(missed, missedStep{steps[i].name, lacks})
-			} else if b.failsBefore(steps[i]) {
+			case b.failsBefore(steps[i]):
 				missed = append(missed, missedStep{steps[i].name, true})
 			}
 		}
@@ -54,11 +57,20 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 // failsBefore reports whether the code has returned an error before a later stored step, at which it had more compensations. Even a wait
 // counts, because a compensation can also undo what a handler or an earlier step has done. r.mu is held.
 func (b *Branch) failsBefore(s namedStep) bool {
-	r := b.run
-	if r.hasUsed(s.name) || r.isWaived(s) || !b.hasReturnedError() {
-		return false
-	}
-	return s.GetBeganNanos() > b.ownBegan && r.compensationsAfter(s) > len(b.compensations)
+	return b.hasErrorBefore(s) && b.run.compensationsAfter(s) > len(b.compensations)
+}
+
+// failsBeforeCut reports whether the code has returned an error before a later stored step, although a cancellation has begun to undo the
+// process. Nothing counts deferred functions, so one with a begun step may stand behind that error. A branch with compensations goes on,
+// because they may be all that has begun. r.mu is held.
+func (b *Branch) failsBeforeCut(s namedStep) bool {
+	m := b.run.row.GetMessage()
+	return m.GetCancelledNanos() != 0 && m.GetHasFailed() && !b.isCut && len(b.compensations) == 0 && b.hasErrorBefore(s)
+}
+
+// hasErrorBefore reports whether the code has returned an error before a later stored step that no operator has taken over. r.mu is held.
+func (b *Branch) hasErrorBefore(s namedStep) bool {
+	return b.hasReturnedError() && !b.run.hasUsed(s.name) && !b.run.isWaived(s) && s.GetBeganNanos() > b.ownBegan
 }
 
 func (b *Branch) isOfFirst() bool { return b.first != "" && !b.isOfAll }

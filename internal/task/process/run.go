@@ -55,8 +55,8 @@ type Run struct {
 	needsGuard, isGuarded atomic.Bool
 	// isFailureStored is true if Message.has_failed is stored.
 	isFailureStored atomic.Bool
-	// undoesMethod is true if the run has come to the compensations of the method. isUndoStored is true if Message.has_begun_undo is stored.
-	undoesMethod, isUndoStored atomic.Bool
+	// isUndoStored is true if Message.has_begun_undo is stored.
+	isUndoStored atomic.Bool
 	// hasOldSide is true after IsNew has answered false.
 	hasOldSide atomic.Bool
 	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
@@ -291,7 +291,6 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	}
 	r.mu.Unlock()
 	if compensates {
-		r.undoesMethod.Store(true)
 		b.compensateMethod()
 	}
 	if b.isLost() && (isCut || hasReturned) {
