@@ -60,20 +60,29 @@ func TestEveryPoint(t *testing.T) {
 	})
 }
 
+// TestSamePoint lets each node fail before it removes its first delivered message. So the same messages meet many crashes, and the deck pauses.
+func TestSamePoint(t *testing.T) {
+	thorough.Only(t, "it takes half a minute")
+	s := settings{Cluster: "same", Postgres: pgtest.New(t, "fsync = off\n").Conn, TTL: 5 * time.Second}
+	failAt(t, s, slices.Repeat([]aim{{point: "removed.before", hit: 1}}, 40))
+}
+
 // failAt makes nodes fail at each of the aims, and checks the guarantees.
 func failAt(t *testing.T, s settings, aims []aim) {
 	c := startCluster(t, 3, s)
-	l := begin(c, "every", 6, 3, 40, 2, everything)
 	d := newDeck(slices.Clone(aims))
 	began := time.Now()
-	c.fail(d)
-	t.Logf("%d failures in %v: %v", len(d.log), time.Since(began), d)
-	l.end()
-	for _, w := range l.audit(auditTimeout) {
-		t.Error(w)
+	for round := 0; len(d.aims) > 0 && !t.Failed(); round++ { // a pause ends a round
+		l := begin(c, fmt.Sprint("every-", round), 6, 3, 40, 2, everything)
+		c.fail(d)
+		t.Logf("%d failures in %v: %v", len(d.log), time.Since(began), d)
+		l.end()
+		for _, w := range l.audit(auditTimeout) {
+			t.Error(w)
+		}
+		compareCopies(t, s)
+		t.Logf("%d calls; audited after %v", l.next.Load(), time.Since(began))
 	}
-	compareCopies(t, s)
-	t.Logf("%d calls; audited after %v", l.next.Load(), time.Since(began))
 	for _, a := range aims {
 		if d.done[a.point] == 0 {
 			t.Errorf("no node reached the point %s, so no failure was tested there", a.point)

@@ -83,10 +83,11 @@ func (c *cluster) client(name string) *cajun.Node {
 // anyClient returns one of the clients.
 func (c *cluster) anyClient() *cajun.Node { return c.clients[c.random.IntN(len(c.clients))] }
 
-// fail makes nodes fail at the points of the deck. When it returns, all nodes run again.
+// fail makes nodes fail at the points of the deck, until that is empty or pauses. When it returns, all nodes run again.
 func (c *cluster) fail(d *deck) {
 	c.t.Helper()
 	c.deck = d
+	d.resume()
 	for i := range c.nodes {
 		c.keepers.Go(func() { c.keep(i) })
 	}
@@ -104,7 +105,9 @@ func (c *cluster) keep(i int) {
 		_ = c.nodes[i].TryTell("aim %v", a)
 	}
 	for more && !c.t.Failed() {
-		c.watch(c.nodes[i], a)
+		if isSpared := c.watch(c.nodes[i], a); isSpared {
+			return
+		}
 		a, more = c.deck.draw()
 		c.nodes[i] = c.launch(i, a)
 	}
@@ -117,28 +120,45 @@ const (
 	killAfter     = 4 * time.Second
 )
 
-// watch waits until a node has failed. It kills the node if it does not reach its point.
-func (c *cluster) watch(n *process.Process, a aim) {
+// watch waits until a node has failed, or a pause has spared it. It kills the node if it does not reach its point.
+func (c *cluster) watch(n *process.Process, a aim) (isSpared bool) {
 	retarget, kill := time.NewTimer(process.Patience(retargetAfter)), time.NewTimer(process.Patience(killAfter<<c.deck.missesOf(a)))
 	defer retarget.Stop()
 	defer kill.Stop()
+	paused, earlier := c.deck.paused, len(n.Said())
 	for {
 		_, stopped, news := n.Find("stopped ")
+		said := n.Said()[earlier:]
+		if slices.Contains(said, "suspect") {
+			c.deck.pause()
+		}
+		if slices.Contains(said, "spared") {
+			c.deck.putBack(a)
+			return true
+		}
 		if stopped {
 			c.wake(n)
 			c.deck.did(a)
-			return
+			return false
 		}
 		select {
 		case <-news:
 			continue
+		case <-paused:
+			paused = nil
+			retarget.Stop()
+			_ = n.TryTell("spare")
+			continue
 		case <-n.Ended():
+			if slices.Contains(n.Said()[earlier:], "suspect") {
+				c.deck.pause()
+			}
 			if _, died, _ := n.Find("died "); !died {
 				c.t.Errorf("%s ended before it reached %v; its output was %q", n.Name(), a, n.Said())
-				return
+				return false
 			}
 			c.deck.did(a)
-			return
+			return false
 		case <-retarget.C:
 			a.hit = 1
 			_ = n.TryTell("aim %v", a) // the node may have failed just now
@@ -151,7 +171,7 @@ func (c *cluster) watch(n *process.Process, a aim) {
 		} else {
 			c.deck.missed(a)
 		}
-		return
+		return false
 	}
 }
 
@@ -214,6 +234,9 @@ type deck struct {
 	// stopping reports whether a node is about to stop itself. Only one node may do so at a time, because the others
 	// have to take over its shards.
 	stopping bool
+	// paused is closed while isPaused is true.
+	isPaused bool
+	paused   chan struct{}
 	// done counts the failures at each point. misses counts how often a node did not reach the point in time.
 	done, misses map[string]int
 	log          []string
@@ -226,7 +249,7 @@ func newDeck(aims []aim) *deck {
 func (d *deck) draw() (aim, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if len(d.aims) == 0 {
+	if len(d.aims) == 0 || d.isPaused {
 		return aim{}, false
 	}
 	i := slices.IndexFunc(d.aims, func(a aim) bool { return !a.stop || !d.stopping })

@@ -80,7 +80,7 @@ func nodeMain() int {
 			random: seed.New(s.Seed, 0)})),
 		cajun.WithInbound(trap.aroundHandlers),
 		cajun.WithCluster(s.Cluster), cajun.WithName(s.Name), cajun.WithLeaseTTL(s.TTL), hostScribes(),
-		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: level}))),
+		cajun.WithLogger(slog.New(slog.NewMultiHandler(reportSuspects(out), slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: level})))),
 	)
 	if err != nil {
 		out.Say("failed %v", err)
@@ -108,6 +108,8 @@ func (t *trap) obey(commands *bufio.Scanner) {
 			if err := t.told(rest); err != nil {
 				t.out.Say("ended badly %v", err)
 			}
+		case "spare":
+			t.spare()
 		case "go-on":
 			close(t.goOn)
 		}
