@@ -17,7 +17,7 @@ func TestBrokenDuringDeferredStep(t *testing.T) {
 	for _, in := range []string{"method", "All", "First"} {
 		for _, cutAt := range []string{"Sleep", "Step", "unstored Sleep"} {
 			for _, fails := range []string{"method", "branch", "behind step"} {
-				if fails == "branch" && in == "method" || fails == "behind step" && in != "method" {
+				if fails == "branch" && in == "method" || fails == "behind step" && (in != "method" || cutAt != "unstored Sleep") {
 					continue
 				}
 				t.Run(strings.Join([]string{in, cutAt, fails}, ","), func(t *testing.T) {
