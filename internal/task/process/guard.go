@@ -38,8 +38,9 @@ func (r *Run) needsNewNodes() { r.needsGuard.Store(true) }
 // An error is the reason why the run must end.
 func (s *step) storeGuards() error {
 	r := s.run
-	hasFailed := !r.isFailureStored.Load() && s.undoesProcess()
-	beginsUndo := !r.isUndoStored.Load() && s.undoesProcess() && r.undoesMethod()
+	undoes := s.undoesProcess()
+	hasFailed := undoes && !r.isFailureStored.Load()
+	beginsUndo := undoes && !r.isUndoStored.Load() && s.undoesMethod()
 	if !hasFailed && !beginsUndo && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
 		return nil
 	}
@@ -60,10 +61,12 @@ func (s *step) storeGuards() error {
 }
 
 // undoesMethod reports whether the run has come to the method's own compensations, or to its deferred functions after a cancellation.
-func (r *Run) undoesMethod() bool {
+// The DeletionStep is neither: the code does not add it, so later runs must not demand it from the code.
+func (s *step) undoesMethod() bool {
+	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.root.shield != nil
+	return r.root.shield != nil && s.name != DeletionStep
 }
 
 // undoesProcess reports whether the steps of the branch follow from the error or the cancellation of the whole process. Those that follow

@@ -87,3 +87,45 @@ func TestDeleteBesideFailedProcess(t *testing.T) {
 		d.want(t, time.Minute, "flight, undo flight")
 	})
 }
+
+// TestDeleteAfterErrorOfBranch has a method without compensations, whose postponed deletion is retried until another process has ended.
+func TestDeleteAfterErrorOfBranch(t *testing.T) {
+	for _, in := range []string{"All", "First"} {
+		t.Run(in, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d := new(diary)
+				c := startAgents(t, func(p *process, _ int64) (int64, error) {
+					return 0, surroundings()[in](p, func(p *process) error {
+						p.Compensate(deleteOrder)
+						p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
+						return errBusy
+					})
+				}, func(p *process, _ int64) (int64, error) {
+					p.Compensate(func(p *process) error { return d.step(p, "other", time.Minute) })
+					err := p.Turn("open", func(_ context.Context, o *order) error { return o.set("isOpen", true) })
+					p.Sleep("work", day)
+					return 0, err
+				}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+				pid := agent(c.Client(), "a")
+				wantState := func(exists bool) {
+					t.Helper()
+					r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: agents.Name, Key: pid.Key()})
+					if err != nil || strings.Contains(r.GetStateJson(), "isOpen") != exists {
+						t.Errorf("the state is %q, with the processes %v: %v", r.GetStateJson(), r.GetProcesses(), err)
+					}
+				}
+				later(t.Context(), pid.Plan, 1)
+				later(t.Context(), pid.Research, 1)
+				time.Sleep(2 * time.Second)
+				if err := errors.Join(cajun.Cancel(t.Context(), pid.Plan), cajun.Cancel(t.Context(), pid.Research)); err != nil {
+					t.Fatal(err)
+				}
+				d.want(t, 15*time.Second, "undo")
+				wantState(true)
+				restart(c, pid)
+				d.want(t, 5*time.Minute, "undo, other")
+				wantState(false)
+			})
+		})
+	}
+}
