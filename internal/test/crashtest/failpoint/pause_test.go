@@ -31,7 +31,7 @@ func reportSuspects(out *process.Speaker) slog.Handler {
 func (t *trap) spare() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.left > 0 {
+	if t.left > 0 && !t.hasSprung {
 		t.aim, t.left = aim{}, 0
 		t.out.Say("spared")
 	}

@@ -114,6 +114,8 @@ type trap struct {
 	mu   sync.Mutex
 	aim  aim
 	left int
+	// hasSprung stays true, even if a new aim arrives before the failure.
+	hasSprung bool
 }
 
 func newTrap(out *process.Speaker) *trap { return &trap{out: out, goOn: make(chan struct{})} }
@@ -148,6 +150,7 @@ func (t *trap) springs(point string) bool {
 		return false
 	}
 	t.left--
+	t.hasSprung = t.hasSprung || t.left == 0
 	return t.left == 0
 }
 
