@@ -119,6 +119,9 @@ func (s *step) runLanes(g *group, limit int, branches []func(*Branch) error) (la
 			return lanes, g.goesOn()
 		case b.isShield():
 		case b.hasReturned && b.result == nil:
+			s.run.mu.Lock()
+			b.checkDeferred() // before the All is stored as a success
+			s.run.mu.Unlock()
 			room, isAtCrash = room+1, s.mayHaveRunAtCrash(b)
 		default:
 			if b.hasReturned && s.row.GetEndedNanos() == 0 && !s.isLost() {

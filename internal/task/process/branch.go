@@ -103,7 +103,7 @@ func (b *Branch) isWithin(other *Branch) bool {
 // branch returns a branch of a First or All, which is cancelled with the branch around it.
 func (s *step) branch(index int) *Branch {
 	return &Branch{run: s.run, over: s.over, ctx: s.ctx, outer: s.Branch, first: s.name, index: uint32(index), isLane: s.isLane,
-		isOfAll:        s.kind == statev1.Step_KIND_ALL,
+		isOfAll: s.kind == statev1.Step_KIND_ALL, cancellation: cancellation{isOfMethod: s.role.isOwn() && s.holdsMethod()},
 		isCompensation: s.isCompensation, isPast: s.isPast || s.row.GetEndedNanos() != 0 && !s.row.GetIsCompensating()}
 }
 

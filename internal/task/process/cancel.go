@@ -51,8 +51,10 @@ type cancellation struct {
 	cutAt string
 	// shield takes the steps that the run's own goroutines begin in the branch after its end, or is nil.
 	shield *Branch
-	// runsLast is true if a shield has come to its last compensation.
-	runsLast bool
+	// runsDeferred is true for the shield of deferred functions. runsLast is true if a shield has come to its last compensation.
+	runsDeferred, runsLast bool
+	// isOfMethod is the answer of holdsMethod for a branch of First or All.
+	isOfMethod bool
 	// isUnordered is true if a goroutine of the program has added one of the compensations that the branch has, or that it runs as a shield. Each run
 	// may then have them in another order.
 	isUnordered bool
@@ -372,7 +374,9 @@ func (s *step) cut() error {
 	}
 	if s.isCut, s.cuts = true, s.cuts+1; s.role.isOwn() {
 		s.shield, s.cutAt = s.newShield(), s.name
+		s.shield.runsDeferred = true
 	}
+	r.hasCutGoroutine = r.hasCutGoroutine || s.isInGoroutineOfCode() && r.root.isLost()
 	exits := s.role.isOwn() || s.role == inStep || s.cuts >= maxRefused ||
 		s.role == inWaitGroup && s.read != nil && s.kind != statev1.Step_KIND_WAIT && !r.method.needsErrors.Load()
 	r.since = time.Now()

@@ -38,9 +38,8 @@ func (r *Run) needsNewNodes() { r.needsGuard.Store(true) }
 // An error is the reason why the run must end.
 func (s *step) storeGuards() error {
 	r := s.run
-	undoes := s.undoesProcess()
-	hasFailed := undoes && !r.isFailureStored.Load()
-	beginsUndo := undoes && !r.isUndoStored.Load() && s.undoesMethod()
+	hasFailed := !r.isFailureStored.Load() && s.undoesProcess()
+	beginsUndo := r.undoesMethod.Load() && !r.isUndoStored.Load() && s.undoesProcess()
 	if !hasFailed && !beginsUndo && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
 		return nil
 	}
@@ -60,15 +59,6 @@ func (s *step) storeGuards() error {
 	return err
 }
 
-// undoesMethod reports whether the run has come to the method's own compensations, or to its deferred functions after a cancellation.
-// The DeletionStep is neither: the code does not add it, so later runs must not demand it from the code.
-func (s *step) undoesMethod() bool {
-	r := s.run
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.root.shield != nil && s.name != DeletionStep
-}
-
 // undoesProcess reports whether the steps of the branch follow from the error or the cancellation of the whole process. Those that follow
 // from the stored result of a First or All are due anyway, so the process may still succeed after them. That does not hold inside of a
 // reopened winner, which can do new work until it returns.
@@ -79,8 +69,13 @@ func (b *Branch) undoesProcess() bool {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for b != nil && (len(r.steps[b.first].GetValue()) == 0 || b.isReopened && !b.hasReturned) {
+	return !b.followsResult() || r.root.shield != nil
+}
+
+// followsResult reports whether the branch is within a First or All whose stored result stands. r.mu is held.
+func (b *Branch) followsResult() bool {
+	for b != nil && (len(b.run.steps[b.first].GetValue()) == 0 || b.isReopened && !b.hasReturned) {
 		b = b.outer
 	}
-	return b == nil || r.root.shield != nil
+	return b != nil
 }

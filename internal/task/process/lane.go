@@ -113,13 +113,15 @@ type lanes struct {
 	ofBranches map[laneID][]namedStep
 	// oldSides has the names of their answers false of IsNew. ignoredOldSide removes those that the run has asked for.
 	oldSides map[laneID][]string
+	// deferred has the steps with Step.is_deferred of each shield. missedDeferred removes those that the run no longer owes.
+	deferred map[string][]namedStep
 }
 
 // add adds a stored step.
 func (l *lanes) add(name string, s *statev1.Step) {
 	if l.trails == nil {
 		*l = lanes{make(map[laneID]*trail), make(map[laneID][]namedStep), make(map[laneID]namedStep), make(map[branchID]bool), make(map[string]int),
-			make(map[laneID][]namedStep), make(map[laneID][]string)}
+			make(map[laneID][]namedStep), make(map[laneID][]string), make(map[string][]namedStep)}
 	}
 	id, kind := storedLane(s), s.GetKind()
 	if id.first != "" {
@@ -127,6 +129,9 @@ func (l *lanes) add(name string, s *statev1.Step) {
 		if s.GetEndedNanos() != 0 || hasEffects(kind) || hasBranches(kind) {
 			l.hasActed[id.branchID] = true
 		}
+	}
+	if s.GetIsDeferred() {
+		l.deferred[id.shield] = append(l.deferred[id.shield], namedStep{s, name})
 	}
 	if isOldSide(s) {
 		l.oldSides[id] = append(l.oldSides[id], name)

@@ -58,6 +58,7 @@ func (b *Branch) checkCompensations() {
 		b.stopFor(fmt.Errorf("%s, because they have begun, but its code now fails without adding them. Deploy the earlier code. %s",
 			stoppedUndo, undoYourself))
 	}
+	b.checkDeferred()
 }
 
 // stopFor ends the run with a reason. It adds the error of the branch, which is stored nowhere else. r.mu is held.

@@ -61,8 +61,8 @@ func (b *Branch) failsBefore(s namedStep) bool {
 }
 
 // failsBeforeCut reports whether the code has returned an error before a later stored step, although a cancellation has begun to undo the
-// process. Nothing counts deferred functions, so one with a begun step may stand behind that error. A branch with compensations goes on,
-// because they may be all that has begun. r.mu is held.
+// process. A deferred function or a compensation that no stored step shows may stand behind that error. A branch with compensations goes on,
+// because they may be all that it had. r.mu is held.
 func (b *Branch) failsBeforeCut(s namedStep) bool {
 	m := b.run.row.GetMessage()
 	return m.GetCancelledNanos() != 0 && m.GetHasFailed() && !b.isCut && len(b.compensations) == 0 && b.hasErrorBefore(s)

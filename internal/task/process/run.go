@@ -55,8 +55,8 @@ type Run struct {
 	needsGuard, isGuarded atomic.Bool
 	// isFailureStored is true if Message.has_failed is stored.
 	isFailureStored atomic.Bool
-	// isUndoStored is true if Message.has_begun_undo is stored.
-	isUndoStored atomic.Bool
+	// undoesMethod is true if the run has come to the compensations of the method. isUndoStored is true if Message.has_begun_undo is stored.
+	undoesMethod, isUndoStored atomic.Bool
 	// hasOldSide is true after IsNew has answered false.
 	hasOldSide atomic.Bool
 	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
@@ -94,6 +94,8 @@ type Run struct {
 	// compensated has the errors of branches that compensations have followed, and compensatedSteps the steps of such errors.
 	compensated      []error
 	compensatedSteps []string
+	// hasCutGoroutine is true after the cancellation of the process has ended a step in a goroutine of the program.
+	hasCutGoroutine bool
 	// ending is how the process ends after errDone.
 	ending ending
 	// active has the steps that have begun and not returned. working counts those that run code or a turn, waits those that wait for
@@ -291,6 +293,7 @@ func (b *Branch) endCode(reply proto.Message, err error) (ending, error) {
 	}
 	r.mu.Unlock()
 	if compensates {
+		r.undoesMethod.Store(true)
 		b.compensateMethod()
 	}
 	if b.isLost() && (isCut || hasReturned) {

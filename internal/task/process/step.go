@@ -215,8 +215,12 @@ func (s *step) check() error {
 		return Mistake("two steps have the name %q: give each step a name of its own, in loops with a number", s.name)
 	case s.row == nil && r.stored+r.added >= MaxStored:
 		return Mistake("the process has %d steps, and no more are stored: return Process.Continue after some rounds", MaxStored)
+	case !s.isCompensation && !s.panics && r.owesDeferred(namedStep{s.row, s.name}):
+		return errDropsDeferred(s.name)
 	case s.row != nil:
 		return s.checkStored()
+	case s.passesDeferred():
+		return errDropsDeferred(r.missedDeferred(s.shieldName()))
 	case s.role == inCode && !s.isCompensation && r.hasForeignResult && s.restarts(0):
 		return again{} // the goroutines have ended, so their results must come from the store
 	}
@@ -262,7 +266,7 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
-		s.row.Compensations = uint32(len(s.compensations))
+		s.row.Compensations, s.row.IsDeferred = uint32(len(s.compensations)), s.isDeferredUndo()
 		if s.row.KnowsCauses = r.hasCauses; !r.inner[s.id] {
 			s.row.Shield = s.shieldName()
 		}
@@ -288,6 +292,9 @@ func (s *step) start() bool {
 // needsStoredBegin reports whether the next run must know that the step has begun, also after a crash. r.mu is held.
 func (s *step) needsStoredBegin() bool {
 	r := s.run
+	if isAttempted(s.kind) && s.row.GetIsDeferred() { // the other sorts store themselves before they wait
+		return true
+	}
 	if isAttempted(s.kind) && r.waits > 0 && !s.isLane { // a select may have chosen it while its other waits go on
 		return true
 	}

@@ -95,6 +95,11 @@ func TestDeleteAfterErrorOfBranch(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				c := startAgents(t, func(p *process, _ int64) (int64, error) {
+					go cajun.All(p, "beside", 0, func(p *process) error { // its last compensation begins after the end of the method
+						p.Compensate(func(p *process) error { return d.step(p, "b", time.Second) })
+						p.Compensate(func(p *process) error { return d.step(p, "a", 20*time.Second) })
+						return errBusy
+					})
 					return 0, surroundings()[in](p, func(p *process) error {
 						p.Compensate(deleteOrder)
 						p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
@@ -120,10 +125,10 @@ func TestDeleteAfterErrorOfBranch(t *testing.T) {
 				if err := errors.Join(cajun.Cancel(t.Context(), pid.Plan), cajun.Cancel(t.Context(), pid.Research)); err != nil {
 					t.Fatal(err)
 				}
-				d.want(t, 15*time.Second, "undo")
+				d.want(t, 30*time.Second, "undo, a, b")
 				wantState(true)
 				restart(c, pid)
-				d.want(t, 5*time.Minute, "undo, other")
+				d.want(t, 5*time.Minute, "undo, a, b, other")
 				wantState(false)
 			})
 		})

@@ -3,23 +3,22 @@ package processes
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// TestBrokenDuringDeferredStep deploys code that fails before a defer, while a cancelled process with a reply runs the step in it.
+// TestBrokenDuringDeferredStep deploys code that fails at some place, while a cancelled process with a reply runs a deferred step.
 func TestBrokenDuringDeferredStep(t *testing.T) {
 	for _, in := range []string{"method", "All", "First"} {
 		for _, cutAt := range []string{"Sleep", "Step", "unstored Sleep"} {
-			for _, fails := range []string{"method", "branch", "behind step"} {
-				if fails == "branch" && in == "method" || fails == "behind step" && (in != "method" || cutAt != "unstored Sleep") {
-					continue
-				}
+			for _, fails := range []string{"nowhere", "at the top", "in an ended All", "before the defer", "behind the defer", "between defers", "behind Compensate"} {
 				t.Run(strings.Join([]string{in, cutAt, fails}, ","), func(t *testing.T) {
 					fakeTime(t, func(t *testing.T) { breakDeferredStep(t, in, cutAt, fails) })
 				})
@@ -30,18 +29,30 @@ func TestBrokenDuringDeferredStep(t *testing.T) {
 
 func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 	var isBroken atomic.Bool
-	d, errBroken := new(diary), errors.New("broken")
+	d := new(diary)
+	errAt := func(places ...string) error {
+		if isBroken.Load() && slices.Contains(places, fails) {
+			return errors.New("broken")
+		}
+		return nil
+	}
 	work := func(p *process) (err error) {
-		if fails == "branch" && isBroken.Load() {
-			return errBroken
+		switch fails {
+		case "between defers":
+			defer d.step(p, "last", time.Second)
+		case "behind Compensate":
+			p.Compensate(func(p *process) error { return d.step(p, "last", time.Second) })
 		}
 		if cutAt == "unstored Sleep" { // the cancellation comes during this step, which ignores it
 			err = p.Step("reserve", func(context.Context, string) error { time.Sleep(2 * time.Second); return nil })
 		}
-		if err != nil || isBroken.Load() {
-			return errBroken
+		if err = errors.Join(err, errAt("before the defer", "between defers", "behind Compensate")); err != nil {
+			return err
 		}
-		defer func() { err = errors.Join(err, d.step(p, "release", 10*time.Second)) }()
+		defer func() { err = errors.Join(err, d.step(p, "release", 30*time.Second)) }()
+		if err := errAt("behind the defer"); err != nil {
+			return err
+		}
 		if cutAt == "Step" {
 			return d.step(p, "work", time.Hour)
 		}
@@ -49,8 +60,12 @@ func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 		return nil
 	}
 	c := startAgents(t, func(p *process, _ int64) (int64, error) {
-		if fails == "method" && isBroken.Load() {
-			return 0, errBroken
+		err := errAt("at the top")
+		if fails == "in an ended All" {
+			err = cajun.All(p, "ended", 0, func(*process) error { return errAt(fails) })
+		}
+		if err != nil {
+			return 0, err
 		}
 		return 0, surroundings()[in](p, work)
 	}, nil, cajun.WithProcessReplay(false))
@@ -65,7 +80,11 @@ func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 	restart(c, pid)
 	d.want(t, 20*time.Second, "")
 	isBroken.Store(false)
-	d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, "release")
+	want := "release"
+	if fails == "between defers" || fails == "behind Compensate" {
+		want += ", last"
+	}
+	d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, want)
 }
 
 // TestCancelledUndoPassesUnreachedStep has stored steps behind an error, with which the process loses nothing.
@@ -110,4 +129,28 @@ func failAfterInnerStep(p *process) error {
 		}()
 		return <-done
 	}), errBusy)
+}
+
+// TestRemovedDeferredStep lets an operator end a cancelled process whose begun deferred step is gone for good.
+func TestRemovedDeferredStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		var isDeployed atomic.Bool
+		d := new(diary)
+		c, pid := startOne(t, func(p *process) error {
+			if !isDeployed.Load() {
+				defer d.step(p, "release", time.Minute)
+			}
+			return d.book(p, "flight", time.Minute)
+		}, mode)
+		cancelOrder(t, pid)
+		d.want(t, 5*time.Second, "")
+		isDeployed.Store(true)
+		crash(c)
+		d.want(t, time.Minute, "")
+		if err := change(t, c, adminv1.Process_STATUS_CANCELLING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
+			t.Fatal(err)
+		}
+		d.want(t, time.Minute, "undo flight")
+		wantNoProcess(t, c, pid)
+	})
 }
