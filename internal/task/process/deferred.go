@@ -39,7 +39,7 @@ func (r *Run) owesDeferred(s namedStep) bool {
 	return s.GetIsDeferred() && r.root.isLost() && r.search == nil && !r.isWaived(s)
 }
 
-// missedDeferred returns a step of a shield that the run owes and has not reached, or "". r.mu is held.
+// missedDeferred returns the first step of a shield that the run owes and has not reached, or "". r.mu is held.
 func (r *Run) missedDeferred(shield string) string {
 	for steps := r.lanes.deferred[shield]; len(steps) > 0 && r.root.isLost(); steps = r.lanes.deferred[shield] {
 		if r.owesDeferred(steps[0]) && !r.hasUsed(steps[0].name) {
@@ -70,6 +70,6 @@ func (b *Branch) checkDeferred() {
 }
 
 func errDropsDeferred(step string) error {
-	return fmt.Errorf("%s, because the deferred step %q has begun after its cancellation, but its code now returns earlier or defers other steps. "+
-		"Deploy the earlier code. If the code is unchanged, sort maps before loops. %s", stoppedUndo, step, undoYourself)
+	return fmt.Errorf("%s, because it is cancelled and has begun the deferred step %q, but its code now returns earlier or defers other steps. "+
+		"Deploy the earlier code, or put the change behind Process.IsNew. If the code is unchanged, sort maps before loops. %s", stoppedUndo, step, undoYourself)
 }

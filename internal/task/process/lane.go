@@ -113,7 +113,7 @@ type lanes struct {
 	ofBranches map[laneID][]namedStep
 	// oldSides has the names of their answers false of IsNew. ignoredOldSide removes those that the run has asked for.
 	oldSides map[laneID][]string
-	// deferred has the steps with Step.is_deferred of each shield. missedDeferred removes those that the run no longer owes.
+	// deferred has the steps with Step.is_deferred of each shield, by their begins. missedDeferred removes those that the run no longer owes.
 	deferred map[string][]namedStep
 }
 
@@ -131,7 +131,9 @@ func (l *lanes) add(name string, s *statev1.Step) {
 		}
 	}
 	if s.GetIsDeferred() {
-		l.deferred[id.shield] = append(l.deferred[id.shield], namedStep{s, name})
+		steps := l.deferred[id.shield]
+		i, _ := slices.BinarySearchFunc(steps, s.GetBeganNanos(), func(other namedStep, began int64) int { return cmp.Compare(other.GetBeganNanos(), began) })
+		l.deferred[id.shield] = slices.Insert(steps, i, namedStep{s, name})
 	}
 	if isOldSide(s) {
 		l.oldSides[id] = append(l.oldSides[id], name)
