@@ -29,6 +29,7 @@ func shared(t *testing.T, f func(t *testing.T, c *crowd), opts ...cajun.Option) 
 		for i := range 21 {
 			prove(t, c.actor(i))
 		}
+		synctest.Wait() // a call that meets the arrival of its shard's record is retried after a pause
 		f(t, c)
 	})
 }
