@@ -100,7 +100,7 @@ func (f *forest) Write(line []byte) (int, error) {
 }
 
 // Turn sometimes changes the limits of the queue, or cancels processes of the actor, perhaps its own.
-func (f *forest) Turn(ctx context.Context, o *order, _ string) (isStored func() bool, err error) {
+func (f *forest) Turn(ctx context.Context, o *order, _ string, _ bool) (isStored func() bool, err error) {
 	id, key := f.turns.Add(1), o.self.Key()
 	switch own := grove(o.self, key); f.chance.IntN(24) {
 	case 0, 1, 2:

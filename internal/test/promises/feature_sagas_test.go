@@ -108,13 +108,14 @@ func (c sagaClient) Cancel(ctx context.Context, line trees.Line) error {
 type sagaHost struct{ w *world }
 
 // Turn runs a plan. All attempts of a step have the same request.
-func (h sagaHost) Turn(ctx context.Context, a *actor, name string) (isStored func() bool, _ error) {
+func (h sagaHost) Turn(ctx context.Context, a *actor, name string, undoesBranch bool) (isStored func() bool, _ error) {
 	w, key := h.w, a.self.Key()
 	message, _ := w.turns.LoadOrStore(name, sync.OnceValue(func() *promisesv1.Request {
 		c := w.newClient(1000 + int(crc32.ChecksumIEEE([]byte(name))>>2))
 		d := c.sent(key)
 		d.isSure, d.depth = true, 1 // a refused statement would be the result of its turn
 		q := &request{way: waySagaTurn, to: key, plan: d.plan(), isWork: true, client: c, session: name, mayLack: func() bool { return true }}
+		q.undoesBranch = undoesBranch
 		defer func() { _ = w.end(q, nil, nil) }()
 		return w.begin(q)
 	}))

@@ -25,6 +25,8 @@ type request struct {
 	isWork, isUndone bool
 	// hasTimeout is true if the caller may give up early.
 	hasTimeout bool
+	// undoesBranch is true for a turn in the compensation of a branch.
+	undoesBranch bool
 	// key is its idempotency key, or empty.
 	key string
 	// parts has a request for each receiver, if there are several.

@@ -51,6 +51,8 @@ type block struct {
 	// deferred is a step, or nil.
 	deferred *node
 	outer    *block
+	// undoesBranch is true for a compensation that a branch has added.
+	undoesBranch bool
 	// These tell what any run has done in it.
 	isEntered, hasResult, hasReturned bool
 }
@@ -193,7 +195,7 @@ func (d draft) node() *node {
 }
 
 func (d draft) compensation() *block {
-	b := new(block)
+	b := &block{undoesBranch: d.in.outer != nil}
 	if d.in, d.isShielded, d.isDoomed = b, true, false; d.IntN(5) == 0 {
 		d.depth = d.IntN(2)
 		n := d.node()
@@ -242,4 +244,13 @@ func (n *node) String() string {
 	}
 	add(n.undo != nil, "undo", n.undo)
 	return text
+}
+
+// undoesBranch reports whether the node is within a compensation that a branch has added.
+func (n *node) undoesBranch() bool {
+	b := n.in
+	for b.outer != nil {
+		b = b.outer
+	}
+	return b.undoesBranch
 }

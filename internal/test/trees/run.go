@@ -17,8 +17,8 @@ import (
 
 // Host is what programs need from their actors.
 type Host[A any] interface {
-	// Turn changes the actor for the step with this name. The checks call isStored.
-	Turn(ctx context.Context, actor A, name string) (isStored func() bool, err error)
+	// Turn changes the actor for the step with this name, which may belong to the compensation of a branch. The checks call isStored.
+	Turn(ctx context.Context, actor A, name string, undoesBranch bool) (isStored func() bool, err error)
 	// Signal returns a number that most changes of the actor change.
 	Signal(actor A) int64
 	Await(p *cajun.Process[A], name string, child *Program) (int64, error)
@@ -177,7 +177,7 @@ func (l *Ledger) step(ctx context.Context, n *node, seen, key string) (int64, er
 
 func (r runner[A]) turn(ctx context.Context, n *node, seen string, actor A) (int64, error) {
 	a := r.beginAttempt(n, seen, "")
-	isStored, err := r.Turn(ctx, actor, n.name)
+	isStored, err := r.Turn(ctx, actor, n.name, n.undoesBranch())
 	if r.noteEffect(a, isStored); err != nil {
 		return 0, err
 	}
