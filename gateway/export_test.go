@@ -50,7 +50,7 @@ func Limits(opts ...Option) (streams, connections int) {
 const MaxDecisions = maxDecisions
 
 // WithIntake joins a handler and a connection as the server of a gateway does.
-func WithIntake(h http.Handler, conn net.Conn, round uint64, yield func()) (http.Handler, net.Conn) {
-	in := &intake{round: round, yield: yield}
+func WithIntake(h http.Handler, conn net.Conn, round uint64, yield func(), goroutines func() int) (http.Handler, net.Conn) {
+	in := &intake{round: round, yield: yield, goroutines: goroutines}
 	return in.counting(h), in.conn(conn)
 }

@@ -24,17 +24,23 @@ const (
 // intake keeps refusals from starving the rest of the node, such as commits and the renewal of its lease. Go runs all goroutines in turn,
 // and a flood can start any number of them. So after each round of refusals, the gateway takes no further bytes from its connections until the
 // goroutines that wait for a processor have run. That takes no time while a processor is free.
+//
+// A refusal counts only when its goroutine has run, and HTTP/2 can start those of all connections before that. So a round of new goroutines
+// makes a pause, too.
 type intake struct {
-	round    uint64
-	yield    func()
-	refused  atomic.Uint64
+	round      uint64
+	yield      func()
+	goroutines func() int
+	refused    atomic.Uint64
+	// fewest is the lowest number of goroutines since their growth has last made a pause.
+	fewest   atomic.Int64
 	halvings atomic.Int32
 	// pause is closed at the end of the present pause. It is nil without one.
 	pause atomic.Pointer[chan struct{}]
 }
 
 func newIntake() *intake {
-	return &intake{round: refusalsPerRound * uint64(runtime.GOMAXPROCS(0)), yield: runtime.Gosched}
+	return &intake{round: refusalsPerRound * uint64(runtime.GOMAXPROCS(0)), yield: runtime.Gosched, goroutines: runtime.NumGoroutine}
 }
 
 // counting returns a handler that counts the refusals of next. These are all responses with the outcome NOT_EXECUTED, whatever their reason is.
@@ -50,10 +56,25 @@ func (in *intake) counting(next http.Handler) http.Handler {
 
 // noteRefusal counts a refusal. The last one of a round makes the pause, or extends it.
 func (in *intake) noteRefusal() {
-	halvings := in.halvings.Load()
-	if in.refused.Add(1)%(in.round>>halvings) != 0 {
-		return
+	if in.refused.Add(1)%in.presentRound() == 0 {
+		in.giveWay()
 	}
+}
+
+func (in *intake) presentRound() uint64 { return in.round >> in.halvings.Load() }
+
+// hasGrown reports to one caller that the program has a round of further goroutines.
+func (in *intake) hasGrown() bool {
+	fewest, now := in.fewest.Load(), int64(in.goroutines())
+	if now < fewest {
+		in.fewest.CompareAndSwap(fewest, now)
+	}
+	return now-fewest >= int64(in.presentRound()) && in.fewest.CompareAndSwap(fewest, now)
+}
+
+// giveWay makes a pause, or extends it. It returns when the goroutines that waited for a processor have run.
+func (in *intake) giveWay() {
+	halvings := in.halvings.Load()
 	pause, began := make(chan struct{}), time.Now()
 	in.pause.Store(&pause)
 	in.yield()
@@ -68,8 +89,14 @@ func (in *intake) noteRefusal() {
 
 // wait returns when there is no pause. It needs no context, because a pause only waits for a processor.
 func (in *intake) wait() {
-	for pause := in.pause.Load(); pause != nil; pause = in.pause.Load() {
-		<-*pause
+	for {
+		if pause := in.pause.Load(); pause != nil {
+			<-*pause
+		} else if in.hasGrown() {
+			in.giveWay()
+		} else {
+			return
+		}
 	}
 }
 

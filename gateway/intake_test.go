@@ -37,7 +37,7 @@ func TestRefusalsGiveWay(t *testing.T) {
 		othersRun := make(chan struct{})
 		defer close(othersRun)
 		node := cajuntest.Start(t, 1, new(lab.Lab).Host()).Node(0)
-		h, conn := gateway.WithIntake(gateway.NewHandler(node), server, round, func() { <-othersRun })
+		h, conn := gateway.WithIntake(gateway.NewHandler(node), server, round, func() { <-othersRun }, func() int { return 0 })
 		var read atomic.Int64
 		go func() {
 			for n := 1; n > 0; read.Add(int64(n)) {
@@ -57,6 +57,38 @@ func TestRefusalsGiveWay(t *testing.T) {
 				t.Fatalf("after %d refusals, %d bytes were read", i, read.Load())
 			} else if isPaused {
 				<-time.After(pauses[i])
+				othersRun <- struct{}{}
+				synctest.Wait()
+			}
+		}
+	})
+}
+
+// TestNewGoroutinesGiveWay has requests that are read, but have not run yet. No refusal counts them, so their goroutines have to make the pause.
+func TestNewGoroutinesGiveWay(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const round = 4
+		client, server := net.Pipe()
+		defer client.Close()
+		othersRun := make(chan struct{})
+		defer close(othersRun)
+		var goroutines, read atomic.Int64
+		_, conn := gateway.WithIntake(nil, server, round, func() { <-othersRun }, func() int { return int(goroutines.Load()) })
+		go func() {
+			for n := 1; n > 0; read.Add(int64(n)) {
+				n, _ = conn.Read(make([]byte, 1))
+			}
+		}()
+		for i, c := range []struct {
+			goroutines int64
+			pauses     bool
+		}{{3, false}, {4, true}, {4, false}, {7, false}, {100, true}, {103, false}, {10, false}, {13, false}, {14, true}} {
+			goroutines.Store(c.goroutines)
+			client.Write([]byte{0})
+			synctest.Wait()
+			if isPaused := read.Load() == int64(i); isPaused != c.pauses {
+				t.Fatalf("with %d goroutines, read %d is paused: %v", c.goroutines, i+1, isPaused)
+			} else if isPaused {
 				othersRun <- struct{}{}
 				synctest.Wait()
 			}
