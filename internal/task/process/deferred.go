@@ -11,6 +11,15 @@ import (
 // This file keeps a cancelled process from ending without the deferred steps that it has begun. Nothing counts deferred functions, so their
 // steps are marked with Step.is_deferred before they work. A later run that does not come to one in a shield stops, so that a rollback can finish it.
 
+// markDeferred sets Step.is_deferred for a new step. If the method's own deferred step cannot have that mark, Message.has_begun_undo
+// stands in for it. That only stops code which fails before the defer. r.mu is held.
+func (s *step) markDeferred() {
+	s.row.IsDeferred = s.isDeferredUndo()
+	if !s.row.IsDeferred && s.runsDeferred && s.outer == s.run.root && hasEffects(s.kind) {
+		s.run.undoesMethod.Store(true)
+	}
+}
+
 // isDeferredUndo reports whether a new step gets Step.is_deferred. Later runs of the same code must be able to come to all marked steps before
 // the end of the method. r.mu is held.
 func (s *step) isDeferredUndo() bool {

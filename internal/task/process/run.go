@@ -55,7 +55,7 @@ type Run struct {
 	needsGuard, isGuarded atomic.Bool
 	// isFailureStored is true if Message.has_failed is stored.
 	isFailureStored atomic.Bool
-	// undoesMethod is true if the run has come to the compensations of the method. isUndoStored is true if Message.has_begun_undo is stored.
+	// undoesMethod is true if the next step of an undo has to store Message.has_begun_undo. isUndoStored is true if that is stored.
 	undoesMethod, isUndoStored atomic.Bool
 	// hasOldSide is true after IsNew has answered false.
 	hasOldSide atomic.Bool

@@ -266,7 +266,8 @@ func (s *step) start() bool {
 	isNew := s.row == nil
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
-		s.row.Compensations, s.row.IsDeferred = uint32(len(s.compensations)), s.isDeferredUndo()
+		s.row.Compensations = uint32(len(s.compensations))
+		s.markDeferred()
 		if s.row.KnowsCauses = r.hasCauses; !r.inner[s.id] {
 			s.row.Shield = s.shieldName()
 		}

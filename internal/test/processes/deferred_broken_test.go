@@ -3,6 +3,7 @@ package processes
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -18,7 +19,8 @@ import (
 func TestBrokenDuringDeferredStep(t *testing.T) {
 	for _, in := range []string{"method", "All", "First"} {
 		for _, cutAt := range []string{"Sleep", "Step", "unstored Sleep"} {
-			for _, fails := range []string{"nowhere", "at the top", "in an ended All", "before the defer", "behind the defer", "between defers", "behind Compensate"} {
+			for _, fails := range []string{"nowhere", "at the top", "in an ended All", "at the top of the work", "before the defer", "behind the defer",
+				"between defers", "behind Compensate"} {
 				t.Run(strings.Join([]string{in, cutAt, fails}, ","), func(t *testing.T) {
 					fakeTime(t, func(t *testing.T) { breakDeferredStep(t, in, cutAt, fails) })
 				})
@@ -37,6 +39,9 @@ func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 		return nil
 	}
 	work := func(p *process) (err error) {
+		if err := errAt("at the top of the work"); err != nil {
+			return err
+		}
 		switch fails {
 		case "between defers":
 			defer d.step(p, "last", time.Second)
@@ -49,7 +54,7 @@ func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 		if err = errors.Join(err, errAt("before the defer", "between defers", "behind Compensate")); err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, d.step(p, "release", 30*time.Second)) }()
+		defer func() { err = errors.Join(err, d.step(p, "release", 10*time.Second)) }()
 		if err := errAt("behind the defer"); err != nil {
 			return err
 		}
@@ -78,6 +83,10 @@ func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 	time.Sleep(5 * time.Second)
 	isBroken.Store(true)
 	restart(c, pid)
+	if fails == "nowhere" {
+		d.want(t, 20*time.Second, "release")
+		return
+	}
 	d.want(t, 20*time.Second, "")
 	isBroken.Store(false)
 	want := "release"
@@ -85,6 +94,42 @@ func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 		want += ", last"
 	}
 	d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, want)
+}
+
+// TestBrokenAfterCutGoroutine deploys code that fails before a begun deferred step. That step has no mark, because the cancellation has also
+// ended a step in a goroutine, and no other step is stored behind the error.
+func TestBrokenAfterCutGoroutine(t *testing.T) {
+	for _, isBroken := range []bool{false, true} {
+		t.Run(fmt.Sprint(isBroken), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				var isDeployed atomic.Bool
+				d := new(diary)
+				c := startAgents(t, func(p *process, _ int64) (int64, error) {
+					if err := ignoreCancel(p); err != nil || isBroken && isDeployed.Load() {
+						return 0, errBusy
+					}
+					defer d.step(p, "release", 10*time.Second)
+					checked := make(chan struct{})
+					go func() { defer close(checked); p.Sleep("check", time.Hour) }()
+					<-checked
+					p.Sleep("rest", time.Hour)
+					return 0, nil
+				}, nil, cajun.WithProcessReplay(false))
+				pid := agent(c.Client(), "a")
+				later(t.Context(), pid.Plan, 1)
+				time.Sleep(time.Second)
+				if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
+					t.Fatal(err)
+				}
+				time.Sleep(5 * time.Second)
+				isDeployed.Store(true)
+				restart(c, pid)
+				d.want(t, 20*time.Second, map[bool]string{false: "release"}[isBroken])
+				isDeployed.Store(false)
+				d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, "release")
+			})
+		})
+	}
 }
 
 // TestCancelledUndoPassesUnreachedStep has stored steps behind an error, with which the process loses nothing.
