@@ -25,8 +25,8 @@ func (catalog) Deletion() feature {
 			return &step{text: "delete", rank: 1, do: func(ctx context.Context, r *run) error {
 				w.locked(func() { r.deletes = true })
 				err := cmp.Or(r.mark(ctx), r.prove(ctx), r.actor.self.Delete(ctx))
-				if err != nil && w.has["sagas"] && (strings.Contains(err.Error(), "would lose its compensations") ||
-					r.request != nil && r.request.undoesBranch && strings.Contains(err.Error(), "only a branch has ended")) {
+				if w.has["sagas"] && (says(err, "would lose its compensations") ||
+					r.request != nil && r.request.undoesBranch && says(err, "only a branch has ended")) {
 					w.locked(func() { r.deletes = false }) // the other checks now expect that the cell stays
 					return nil
 				}
