@@ -12,10 +12,10 @@ import (
 // steps are marked with Step.is_deferred before they work. A later run that does not come to one in a shield stops, so that a rollback can finish it.
 
 // markDeferred sets Step.is_deferred for a new step. If the method's own deferred step cannot have that mark, Message.has_begun_undo
-// stands in for it. That only stops code which fails before the defer. r.mu is held.
+// stands in for it. That only stops a run which fails before the defer, because of new code or another choice of a select. r.mu is held.
 func (s *step) markDeferred() {
 	s.row.IsDeferred = s.isDeferredUndo()
-	if !s.row.IsDeferred && s.runsDeferred && s.outer == s.run.root && hasEffects(s.kind) {
+	if !s.row.IsDeferred && s.runsDeferred && s.outer == s.run.root && s.kind != statev1.Step_KIND_MARK {
 		s.run.undoesMethod.Store(true)
 	}
 }
@@ -79,6 +79,6 @@ func (b *Branch) checkDeferred() {
 }
 
 func errDropsDeferred(step string) error {
-	return fmt.Errorf("%s, because it is cancelled and has begun the deferred step %q, but its code now returns earlier or defers other steps. "+
+	return fmt.Errorf("%s, because it undoes its work and has begun the deferred step %q, but its code now returns earlier or defers other steps. "+
 		"Deploy the earlier code, or put the change behind Process.IsNew. If the code is unchanged, sort maps before loops. %s", stoppedUndo, step, undoYourself)
 }

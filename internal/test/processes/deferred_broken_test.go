@@ -99,37 +99,49 @@ func breakDeferredStep(t *testing.T, in, cutAt, fails string) {
 // TestBrokenAfterCutGoroutine deploys code that fails before a begun deferred step. That step has no mark, because the cancellation has also
 // ended a step in a goroutine, and no other step is stored behind the error.
 func TestBrokenAfterCutGoroutine(t *testing.T) {
-	for _, isBroken := range []bool{false, true} {
-		t.Run(fmt.Sprint(isBroken), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				var isDeployed atomic.Bool
-				d := new(diary)
-				c := startAgents(t, func(p *process, _ int64) (int64, error) {
-					if err := ignoreCancel(p); err != nil || isBroken && isDeployed.Load() {
-						return 0, errBusy
-					}
-					defer d.step(p, "release", 10*time.Second)
-					checked := make(chan struct{})
-					go func() { defer close(checked); p.Sleep("check", time.Hour) }()
-					<-checked
-					p.Sleep("rest", time.Hour)
-					return 0, nil
-				}, nil, cajun.WithProcessReplay(false))
-				pid := agent(c.Client(), "a")
-				later(t.Context(), pid.Plan, 1)
-				time.Sleep(time.Second)
-				if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
-					t.Fatal(err)
-				}
-				time.Sleep(5 * time.Second)
-				isDeployed.Store(true)
-				restart(c, pid)
-				d.want(t, 20*time.Second, map[bool]string{false: "release"}[isBroken])
-				isDeployed.Store(false)
-				d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, "release")
+	for _, begun := range []string{"Step", "Sleep", "All"} {
+		for _, breaks := range []bool{false, true} {
+			t.Run(fmt.Sprint(begun, ",", breaks), func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) { breakAfterCutGoroutine(t, begun, breaks) })
 			})
-		})
+		}
 	}
+}
+
+func breakAfterCutGoroutine(t *testing.T, begun string, breaks bool) {
+	var isDeployed atomic.Bool
+	d := new(diary)
+	release := func(p *process) error { return d.step(p, "release", 10*time.Second) }
+	c := startAgents(t, func(p *process, _ int64) (int64, error) {
+		if err := ignoreCancel(p); err != nil || breaks && isDeployed.Load() {
+			return 0, errBusy
+		}
+		if begun == "All" {
+			defer cajun.All(p, "all", 0, release)
+		} else {
+			defer release(p)
+		}
+		if begun == "Sleep" {
+			defer p.Sleep("pause", 5*time.Second)
+		}
+		checked := make(chan struct{})
+		go func() { defer close(checked); p.Sleep("check", time.Hour) }()
+		<-checked
+		p.Sleep("rest", time.Hour)
+		return 0, nil
+	}, nil, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
+	pid := agent(c.Client(), "a")
+	later(t.Context(), pid.Plan, 1)
+	time.Sleep(time.Second)
+	if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
+		t.Fatal(err)
+	}
+	time.Sleep(5 * time.Second)
+	isDeployed.Store(true)
+	restart(c, pid)
+	d.want(t, 20*time.Second, map[bool]string{false: "release"}[breaks])
+	isDeployed.Store(false)
+	d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, "release")
 }
 
 // TestCancelledUndoPassesUnreachedStep has stored steps behind an error, with which the process loses nothing.
