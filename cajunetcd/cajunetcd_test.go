@@ -5,6 +5,7 @@ package cajunetcd
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"io"
 	"log"
@@ -40,6 +41,7 @@ func TestNoEtcd(t *testing.T) {
 	stranger.EnableHTTP2 = true
 	stranger.StartTLS()
 	t.Cleanup(stranger.Close)
+	x509.SystemCertPool() // otherwise the first handshake loads these roots, which can take longer than the limit of a start
 	for name, c := range map[string]struct {
 		cfg    clientv3.Config
 		reason string
