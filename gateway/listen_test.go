@@ -299,8 +299,10 @@ func TestKeepAliveEndsDuringDrain(t *testing.T) {
 		<-release
 		return nil
 	})
+	// Calls to the shard of the held turn wait during the drain, so kept calls an actor of the node that stays.
+	key, other := o.keyOn(t, 0), o.keyOn(t, 1)
 	kept := func() bool {
-		res, err := http.Post(o.here+"/actors/kept/desk.v1.Desk/Try", "application/json", strings.NewReader(`{}`))
+		res, err := http.Post(o.here+"/actors/"+other+"/desk.v1.Desk/Try", "application/json", strings.NewReader(`{}`))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -310,7 +312,6 @@ func TestKeepAliveEndsDuringDrain(t *testing.T) {
 		}
 		return !res.Close
 	}
-	key := o.keyOn(t, 0)
 	done := make(chan error, 1)
 	go func() {
 		_, err := try(testContext(t), t, clientFor(t, o.elsewhere+"/actors/"+key), &deskv1.TryRequest{Script: "wait"})
