@@ -44,6 +44,8 @@ type office struct {
 	later   *cajun.OneWay[*request]
 	scripts sync.Map
 	next    atomic.Int64
+	// latest is the state of the counter after its latest turn, which may not be stored yet.
+	latest atomic.Uint64
 }
 
 type clerk struct {
@@ -58,18 +60,27 @@ const invoices = `create table invoices (number bigint primary key, ref text uni
 	stored_by bigint default txid_current())`
 
 func newOffice(t *testing.T, nodes int) *office {
+	o, host := newClerks(t)
+	o.Cluster, o.db = cajunpgtest.Start(t, nodes, invoices, host)
+	return o
+}
+
+// newClerks returns an office without a cluster, and the option that hosts its actors.
+func newClerks(t *testing.T) (*office, cajun.Option) {
 	o := &office{t: t, kind: &cajun.Kind{Name: "test.v1.Clerk"}}
 	o.do = cajun.NewMethod[*request, *reply](o.kind, "Do", cajun.MethodOptions{})
 	o.later = cajun.NewOneWay[*request](o.kind, "Later", cajun.MethodOptions{})
 	run := func(c *clerk, ctx context.Context, r *request) (*reply, error) {
 		s, _ := o.scripts.Load(r.GetName())
 		n, err := s.(script)(ctx, c)
+		if c.self.Key() == "counter" {
+			o.latest.Store(c.state.ExactlyOnce)
+		}
 		return &reply{Greetings: n}, err
 	}
 	spawn := func(self *cajun.Self, s *greeterv1.GreeterState) (*clerk, error) { return &clerk{self, s}, nil }
-	o.Cluster, o.db = cajunpgtest.Start(t, nodes, invoices, cajun.HostWithState(o.kind, spawn, cajun.Handle(o.do, run),
-		cajun.HandleOneWay(o.later, func(c *clerk, ctx context.Context, r *request) error { _, err := run(c, ctx, r); return err })))
-	return o
+	return o, cajun.HostWithState(o.kind, spawn, cajun.Handle(o.do, run),
+		cajun.HandleOneWay(o.later, func(c *clerk, ctx context.Context, r *request) error { _, err := run(c, ctx, r); return err }))
 }
 
 // onTestServer makes cajunpgtest use the server of this package. Its subtests can run in parallel.
@@ -232,7 +243,7 @@ func (o *office) sumOfCustomers() (sum uint64) {
 	return sum
 }
 
-// TestSharedCommits checks that transactions with statements share commits, and that a refusal fails no other call.
+// TestSharedCommits checks that a refusal fails no other call of a shared commit. TestWaitingCallsShareCommits checks how much is shared.
 func TestSharedCommits(t *testing.T) {
 	onTestServer(t)
 	for name, way := range shapes() {
@@ -241,7 +252,7 @@ func TestSharedCommits(t *testing.T) {
 			o := newOffice(t, 3)
 			answered := o.issueMany([]func(*office, order) (uint64, error){way}, thorough.Rounds(10, 40), false)
 			rows, commits := o.audit(answered), o.number("select count(distinct stored_by) from invoices")
-			if t.Logf("%d rows in %d commits", rows, commits); rows != uint64(len(answered)) || commits > rows*9/10 {
+			if t.Logf("%d rows in %d commits", rows, commits); rows != uint64(len(answered)) || commits >= rows {
 				t.Errorf("%d calls have succeeded, with %d rows in %d commits", len(answered), rows, commits)
 			}
 			if sum := o.sumOfCustomers(); sum != rows && name != "only the counter" {
