@@ -140,6 +140,9 @@ func breakAfterCutGoroutine(t *testing.T, begun string, breaks bool) {
 	isDeployed.Store(true)
 	restart(c, pid)
 	d.want(t, 20*time.Second, map[bool]string{false: "release"}[breaks])
+	if reason := failureIn(t, c, agents, pid.Key()); strings.Contains(reason, "has begun a compensation or a deferred step") != breaks {
+		t.Errorf("the reason is %q", reason)
+	}
 	isDeployed.Store(false)
 	d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, "release")
 }

@@ -241,10 +241,16 @@ func (s *services) note(p *process, name string) error {
 	return p.Step(name, func(_ context.Context, key string) error { s.call(name, key); return nil })
 }
 
-// failure returns the reason why the latest run of an actor's process has failed, or "".
+// failure returns the reason why the latest run of an order's process has failed, or "".
 func failure(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
 	t.Helper()
-	r, _ := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+	return failureIn(t, c, orders, pid.Key())
+}
+
+// failureIn is failure for an actor of any kind.
+func failureIn(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string) string {
+	t.Helper()
+	r, _ := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: kind.Name, Key: key})
 	for _, p := range r.GetProcesses() { // none while its owner is away
 		if p.GetError() != "" {
 			return p.GetError()
