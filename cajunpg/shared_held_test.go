@@ -45,33 +45,37 @@ func newHeldOffice(t *testing.T, gate *sync.RWMutex) *office {
 	return o
 }
 
-// TestWaitingCallsShareCommits checks how many transactions share a commit after a refusal. It holds a commit, because the number
+// TestWaitingCallsShareCommits checks how many transactions share a commit after refusals. It holds a commit, because the number
 // would otherwise depend on the speed of the machine.
 func TestWaitingCallsShareCommits(t *testing.T) {
 	onTestServer(t)
 	for name, way := range shapes() {
-		// The counter runs ahead by two thirds of the turns before the refusal, and at least by four turns.
-		t.Run(name+", rare refusals", func(t *testing.T) { shareAfterRefusal(t, way, 24, 12) })
-		t.Run(name+", frequent refusals", func(t *testing.T) { shareAfterRefusal(t, way, 0, 3) })
+		// The counter runs ahead by two thirds of the turns between two refusals, and at least by four turns.
+		t.Run(name+", rare refusals", func(t *testing.T) { shareAfterRefusals(t, way, 24, 12) })
+		t.Run(name+", frequent refusals", func(t *testing.T) { shareAfterRefusals(t, way, 0, 3) })
 	}
 }
 
-// shareAfterRefusal stores the earlier invoices, and lets the database refuse one. Then it holds the next commit of the counter until
-// all callers have got their numbers.
-func shareAfterRefusal(t *testing.T, way func(*office, order) (uint64, error), earlier, callers uint64) {
+// shareAfterRefusals lets the database refuse some invoices, and stores gap invoices before each. Then it holds the next commit of the
+// counter until all callers have got their numbers.
+func shareAfterRefusals(t *testing.T, way func(*office, order) (uint64, error), gap, callers uint64) {
 	var gate sync.RWMutex
 	o := newHeldOffice(t, &gate)
 	direct := shapes()["only the counter"]
+	levels := []guarantee.Level{guarantee.AtMostOnce, guarantee.ExactlyOnce}
 	invoice := func(i uint64, cents int) order {
-		return order{guarantee.AtMostOnce, fmt.Sprint("customer", i%callers), fmt.Sprint(i), cents}
+		return order{levels[i%2], fmt.Sprint("customer", i%callers), fmt.Sprint(i), cents}
 	}
-	for i := range earlier {
-		if _, err := direct(o, invoice(i, 1)); err != nil {
-			t.Fatal(err)
+	var earlier uint64
+	for range 3 {
+		for end := earlier + gap; earlier < end; earlier++ {
+			if _, err := direct(o, invoice(earlier, 1)); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	if _, err := direct(o, invoice(earlier, 0)); err == nil {
-		t.Fatal("the database has taken an invoice without cents")
+		if _, err := direct(o, invoice(earlier, 0)); err == nil {
+			t.Fatal("the database has taken an invoice without cents")
+		}
 	}
 	// These calls load the actors. At EXACTLY_ONCE, the counter would store its reply, which counts as a turn after the refusal.
 	o.sumOfCustomers()
@@ -102,9 +106,9 @@ func shareAfterRefusal(t *testing.T, way func(*office, order) (uint64, error), e
 	open()
 	all.Wait()
 
-	// The transaction with the last number may not have been staged when the others were stored.
-	rows, commits := o.audit(nil)-held, o.number("select count(distinct stored_by) from invoices where number > $1", held)
+	// The first callers may have joined the held commit, and the last one may not have been staged when the others were stored.
+	rows, commits := o.audit(nil)-held, o.number("select count(distinct stored_by) - 1 from invoices where number >= $1", held)
 	if rows != callers || commits > 2 {
-		t.Errorf("%d calls have stored %d rows in %d commits", callers, rows, commits)
+		t.Errorf("%d calls have stored %d rows, with %d commits after the held one", callers, rows, commits)
 	}
 }

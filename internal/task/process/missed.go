@@ -55,8 +55,8 @@ func (b *Branch) checkCompensations() {
 		return
 	}
 	if b.checkMissedSteps(); b.dropsCompensations() {
-		b.stopFor(fmt.Errorf("%s, because it has begun a compensation or a deferred step, but its code now fails without it. "+
-			"Deploy the earlier code. If the code is unchanged, a select may have chosen otherwise: use First. %s", stoppedUndo, undoYourself))
+		b.stopFor(fmt.Errorf("%s, because it has begun to undo its work, but its code now returns an error before that Compensate "+
+			"or defer. Deploy the earlier code. If the code is unchanged, a select may have chosen otherwise: use First. %s", stoppedUndo, undoYourself))
 	}
 	b.checkDeferred()
 }

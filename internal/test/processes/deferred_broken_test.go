@@ -140,7 +140,7 @@ func breakAfterCutGoroutine(t *testing.T, begun string, breaks bool) {
 	isDeployed.Store(true)
 	restart(c, pid)
 	d.want(t, 20*time.Second, map[bool]string{false: "release"}[breaks])
-	if reason := failureIn(t, c, agents, pid.Key()); strings.Contains(reason, "has begun a compensation or a deferred step") != breaks {
+	if reason := failureIn(t, c, agents, pid.Key()); strings.Contains(reason, "before that Compensate or defer") != breaks {
 		t.Errorf("the reason is %q", reason)
 	}
 	isDeployed.Store(false)
