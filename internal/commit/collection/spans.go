@@ -3,6 +3,7 @@ package collection
 import (
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/cajun-go/cajun/state"
 )
@@ -37,6 +38,18 @@ func Plus(spans []state.Span, more state.Span) []state.Span {
 		more = state.Span{From: min(more.From, spans[from].From), To: max(more.To, spans[to-1].To)}
 	}
 	return slices.Concat(spans[:from], []state.Span{more}, spans[to:])
+}
+
+// union returns a list with the keys of some spans, which may have any order, and may overlap. Plus for each would take quadratic time.
+func union(spans []state.Span) (list []state.Span) {
+	for _, s := range slices.SortedFunc(slices.Values(spans), func(a, b state.Span) int { return strings.Compare(a.From, b.From) }) {
+		if n := len(list); n > 0 && s.From <= list[n-1].To {
+			list[n-1].To = max(list[n-1].To, s.To)
+		} else {
+			list = append(list, s)
+		}
+	}
+	return list
 }
 
 // firstPart returns the part at which a read of a span begins. It is within a gap, or it touches none.
