@@ -103,12 +103,14 @@ func (o *owner) send() {
 	}
 	c := state.Commit{Actor: testActor, Fence: testFence, Version: o.version}
 	Encode(o.staged, &c)
-	most := 0
+	most := Size{Bytes: len(testActor.Key)}
 	for _, turn := range o.staged {
-		most += turn.Size().Bytes
+		s := turn.Size()
+		most = Size{Rows: most.Rows + s.Rows, Headers: most.Headers + s.Headers, Bytes: most.Bytes + s.Bytes}
 	}
-	if c.Size() > most+len(testActor.Key) {
-		o.t.Fatalf("the commit has %d bytes, and its estimate %d", c.Size(), most)
+	if got := (Size{Rows: c.CollectionRowCount(), Headers: c.RowCount(), Bytes: c.Size()}); got.Rows > most.Rows ||
+		got.Headers > most.Headers || got.Bytes > most.Bytes {
+		o.t.Fatalf("the commit has the size %+v, and its estimate is %+v", got, most)
 	}
 	if err := o.store.Commit(o.t.Context(), []state.Commit{c}); err != nil {
 		o.t.Fatal(err)
