@@ -96,7 +96,7 @@ func (o *owner) stage(turns ...*Changes) {
 	}
 }
 
-// send ends the commit on its way, and lets the store apply the staged turns.
+// send confirms the previous commit, checks the size of the next one, and stores it. It has the staged turns.
 func (o *owner) send() {
 	if o.land(); len(o.staged) == 0 {
 		return
