@@ -43,7 +43,7 @@ type (
 	// Decimal, Null, Exact and Unescape.
 	Table = tablefile.Options
 	// Preview tells what an import would do. It has the counts Actors, Rows, Created, Changed, Unchanged, Deleted, Calls, Held and Refused,
-	// the first Examples and Refusals, and Notes for people. Continues is true if an import of the file was interrupted after at least Done actors.
+	// the first Examples and Refusals, and Notes for people. Continues is true if an import of the file was interrupted.
 	Preview = importer.Preview
 	// Change is an example in a [Preview], with its Line, Kind, Key, Action and Fields.
 	Change = importer.Change
@@ -61,7 +61,8 @@ type (
 var (
 	// ErrRefused means that the [Preview] has refusals, so nothing was written.
 	ErrRefused = importer.ErrRefused
-	// ErrIncomplete means that an import has written all but the Problems of its [Result].
+	// ErrIncomplete means that an import has come to its end, but lines may be missing in the database. The text of the error says why.
+	// The Problems of its [Result] list the lines that have failed, and may be empty.
 	ErrIncomplete = importer.ErrIncomplete
 )
 

@@ -86,7 +86,7 @@ func (o Options) hash() string {
 var (
 	// ErrRefused means that the preview has refusals, so nothing was written.
 	ErrRefused = errors.New("nothing was written, because the import is refused")
-	// ErrIncomplete means that an import has come to its end, but has not written the lines or actors in Result.Problems.
+	// ErrIncomplete means that an import has come to its end, but lines may be missing in the database. Result.Problems may be empty.
 	ErrIncomplete = errors.New("the import is incomplete")
 )
 

@@ -25,6 +25,8 @@ import (
 type kind struct {
 	exportfile.Target
 	declared *declared.Kind
+	// methodIdentities has the names under which the cluster stores the work of renamed methods.
+	methodIdentities map[string]string
 	// uniques returns the unique values of a state. It is nil if the kind has none.
 	uniques func(key string, encoded []byte) []state.IndexEntry
 }
@@ -58,6 +60,7 @@ func readKind(described *adminv1.ImportKind) (*kind, error) {
 		return nil, errBadAnswer
 	}
 	k := &kind{Target: exportfile.Target{Identity: described.GetIdentity(), Home: described.GetHome(), Service: service, Types: dynamicpb.NewTypes(files)}}
+	k.methodIdentities = described.GetMethodIdentities()
 	if k.declared, err = declared.Of(service, k.Types); err != nil {
 		return nil, err
 	} else if k.declared == nil {

@@ -3,6 +3,7 @@ package importer
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
@@ -47,7 +48,7 @@ type table struct {
 	unknown, stopped tally
 }
 
-// identify also finds the kind, and the present name of the method. The result has its first name.
+// identify also finds the kind, and the present name of the method. The result has the method's identity, which outlasts its aliases.
 func (t *table) identify(ctx context.Context) (_ string, err error) {
 	if t.kind, err = t.client.kind(ctx, t.options.Kind); err != nil {
 		return "", err
@@ -58,6 +59,7 @@ func (t *table) identify(ctx context.Context) (_ string, err error) {
 			method, t.options.Call = m.Aliases[0], m.Name
 		}
 	}
+	method = cmp.Or(t.kind.methodIdentities[t.options.Call], method) // the youngest host may still lack the new name
 	return fmt.Sprintf("%q %q %q table", t.kind.Identity, t.options.Actor, method), nil
 }
 

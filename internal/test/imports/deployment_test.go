@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/tenants"
@@ -21,11 +22,29 @@ import (
 
 // This file imports after a deployment that has changed the proto file.
 
-// deployed describes invoices like a program in which one message has other fields.
+// deployed describes kinds like a program with other proto files.
 type deployed struct {
 	*bulkapi.Service
-	message string
-	change  func(*descriptorpb.DescriptorProto)
+	change func(*descriptorpb.FileDescriptorProto)
+}
+
+// withMessage returns a program in which one message has other fields.
+func withMessage(name string, change func(*descriptorpb.DescriptorProto)) deployed {
+	return deployed{change: func(f *descriptorpb.FileDescriptorProto) {
+		if i := slices.IndexFunc(f.GetMessageType(), func(m *descriptorpb.DescriptorProto) bool { return m.GetName() == name }); i >= 0 {
+			change(f.GetMessageType()[i])
+		}
+	}}
+}
+
+func removeAliases(f *descriptorpb.FileDescriptorProto) {
+	for _, s := range f.GetService() {
+		for _, m := range s.GetMethod() {
+			if options := proto.GetExtension(m.GetOptions(), cajunv1.E_Method).(*cajunv1.Method); options != nil {
+				options.Aliases = nil
+			}
+		}
+	}
 }
 
 func (d deployed) PrepareImport(ctx context.Context, r *adminv1.PrepareImportRequest) (*adminv1.PrepareImportResponse, error) {
@@ -36,17 +55,15 @@ func (d deployed) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 			return nil, err
 		}
 		for _, f := range set.GetFile() {
-			if i := slices.IndexFunc(f.GetMessageType(), func(m *descriptorpb.DescriptorProto) bool { return m.GetName() == d.message }); i >= 0 {
-				d.change(f.GetMessageType()[i])
-			}
+			d.change(f)
 		}
 		k.Files, err = proto.Marshal(set)
 	}
 	return reply, err
 }
 
-// applyAfter is apply for a cluster with such a program. It returns the notes of the preview.
-func (w *world) applyAfter(d deployed, file string, o importer.Options) string {
+// applyAfter is apply for a cluster with such a program. It returns the notes of the preview, and the error of Apply.
+func (w *world) applyAfter(d deployed, file string, o importer.Options) (string, error) {
 	w.Helper()
 	d.Service, o.Folder = bulkapi.New(engine.InspectorOf(w.node.Runtime())), w.folder
 	m, err := importer.Check(w.Context(), d, strings.NewReader(file), o)
@@ -54,10 +71,18 @@ func (w *world) applyAfter(d deployed, file string, o importer.Options) string {
 		w.Fatal(err)
 	}
 	defer m.Close()
-	if _, err := m.Apply(w.Context()); err != nil {
+	_, err = m.Apply(w.Context())
+	return fmt.Sprint(m.Preview().Notes), err
+}
+
+// notesAfter is applyAfter for an import that has to succeed.
+func (w *world) notesAfter(d deployed, file string, o importer.Options) string {
+	w.Helper()
+	notes, err := w.applyAfter(d, file, o)
+	if err != nil {
 		w.Fatal(err)
 	}
-	return fmt.Sprint(m.Preview().Notes)
+	return notes
 }
 
 // The file is longer than the part that is read until its header is refused.
@@ -65,8 +90,8 @@ func TestImportGoesOnAfterARename(t *testing.T) {
 	test(t, func(w *world) {
 		file := "key,cents,scan\nacme/1,1,\n" + strings.Repeat("\n", 3<<20) + "acme/2,2,\n"
 		w.beginOnly(file, bulk.Options{Kind: kind})
-		rename := deployed{message: "InvoiceState", change: func(m *descriptorpb.DescriptorProto) { m.Field[4].Name, m.Field[4].JsonName = new("image"), nil }}
-		w.wantTexts(w.applyAfter(rename, file, importer.Options{Kind: kind}), "The interrupted import")
+		rename := withMessage("InvoiceState", func(m *descriptorpb.DescriptorProto) { m.Field[4].Name, m.Field[4].JsonName = new("image"), nil })
+		w.wantTexts(w.notesAfter(rename, file, importer.Options{Kind: kind}), "The interrupted import")
 		w.wantCents("acme/2", 2)
 	})
 }
@@ -83,14 +108,23 @@ func TestImportTakesEachNameOfAMethod(t *testing.T) {
 	})
 }
 
+func TestImportCallsOnceAfterAnAliasIsRemoved(t *testing.T) {
+	test(t, func(w *world) {
+		w.hostSleepers()
+		w.apply("key,number\na,1\n", bulk.Options{Kind: promisesv1cajun.CellKind, Call: "Tree"})
+		_, err := w.applyAfter(deployed{change: removeAliases}, "key,number\na,1\n", importer.Options{Kind: promisesv1cajun.CellKind, Call: "Tree"})
+		w.wantTexts(fmt.Sprint(err), "nothing was called")
+	})
+}
+
 func TestRestoreLeavesOutARemovedCollection(t *testing.T) {
 	test(t, func(w *world) {
 		w.do("acme/1", tenants.Add(1))
 		w.apply("key,number,text\nacme/1,1,a\n", bulk.Options{Kind: kind, Rows: "lines"})
 		file := w.export(true)
 		w.do("acme/1", tenants.Add(1))
-		removal := deployed{message: "InvoiceRows", change: func(m *descriptorpb.DescriptorProto) { m.Field = m.Field[1:] }}
-		w.wantTexts(w.applyAfter(removal, file, importer.Options{Replace: true, Hidden: true}), "Left out: rows of lines")
+		removal := withMessage("InvoiceRows", func(m *descriptorpb.DescriptorProto) { m.Field = m.Field[1:] })
+		w.wantTexts(w.notesAfter(removal, file, importer.Options{Replace: true, Hidden: true}), "Left out: rows of lines")
 		w.wantCents("acme/1", 1)
 	})
 }

@@ -16,12 +16,14 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/base/protofile"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/view/inspect"
 	"github.com/cajun-go/cajun/internal/view/schema"
@@ -207,9 +209,20 @@ func (s *Service) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 			return nil, rpc.Refuse(connect.CodeInternal, "the kind %s cannot be described: %v", name, err).Err()
 		}
 		reply.Kinds = append(reply.Kinds, &adminv1.ImportKind{Identity: k.Identity, Home: k.Home, Files: files,
-			Service: string(k.schema.Descriptor().FullName())})
+			Service: string(k.schema.Descriptor().FullName()), MethodIdentities: methodIdentities(s.node.View.Snapshot().Service(k.Identity))})
 	}
 	return reply, nil
+}
+
+// methodIdentities returns the identities of the renamed methods of a service, by each of their names.
+func methodIdentities(s *statev1.ServiceSchema) map[string]string {
+	identities := make(map[string]string)
+	for _, m := range s.GetMethods() {
+		for _, name := range m.GetNames() {
+			identities[name] = declared.NamesOf(m)[0]
+		}
+	}
+	return identities
 }
 
 // files returns the encoded files of the service, the state and the rows, each behind those that it imports.

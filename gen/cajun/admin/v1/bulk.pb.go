@@ -388,10 +388,12 @@ type ImportKind struct {
 	// The option home.
 	Home string `protobuf:"bytes,2,opt,name=home,proto3" json:"home,omitempty"`
 	// An encoded google.protobuf.FileDescriptorSet, and the full name of the service in it.
-	Files         []byte `protobuf:"bytes,3,opt,name=files,proto3" json:"files,omitempty"`
-	Service       string `protobuf:"bytes,4,opt,name=service,proto3" json:"service,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Files   []byte `protobuf:"bytes,3,opt,name=files,proto3" json:"files,omitempty"`
+	Service string `protobuf:"bytes,4,opt,name=service,proto3" json:"service,omitempty"`
+	// For each name of a renamed method, the name under which the cluster stores its work. It stays when an alias is removed.
+	MethodIdentities map[string]string `protobuf:"bytes,5,rep,name=method_identities,json=methodIdentities,proto3" json:"method_identities,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *ImportKind) Reset() {
@@ -450,6 +452,13 @@ func (x *ImportKind) GetService() string {
 		return x.Service
 	}
 	return ""
+}
+
+func (x *ImportKind) GetMethodIdentities() map[string]string {
+	if x != nil {
+		return x.MethodIdentities
+	}
+	return nil
 }
 
 // ActorSteps has steps of one actor in their order.
@@ -1966,13 +1975,17 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"step_bytes\x18\x04 \x01(\rR\tstepBytes\x12\x1b\n" +
 	"\tnow_nanos\x18\x05 \x01(\x03R\bnowNanos\x12\x1d\n" +
 	"\n" +
-	"actor_keys\x18\x06 \x01(\rR\tactorKeys\"l\n" +
+	"actor_keys\x18\x06 \x01(\rR\tactorKeys\"\x90\x02\n" +
 	"\n" +
 	"ImportKind\x12\x1a\n" +
 	"\bidentity\x18\x01 \x01(\tR\bidentity\x12\x12\n" +
 	"\x04home\x18\x02 \x01(\tR\x04home\x12\x14\n" +
 	"\x05files\x18\x03 \x01(\fR\x05files\x12\x18\n" +
-	"\aservice\x18\x04 \x01(\tR\aservice\"\x89\x01\n" +
+	"\aservice\x18\x04 \x01(\tR\aservice\x12]\n" +
+	"\x11method_identities\x18\x05 \x03(\v20.cajun.admin.v1.ImportKind.MethodIdentitiesEntryR\x10methodIdentities\x1aC\n" +
+	"\x15MethodIdentitiesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x89\x01\n" +
 	"\n" +
 	"ActorSteps\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
@@ -2112,7 +2125,7 @@ func file_cajun_admin_v1_bulk_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_bulk_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_cajun_admin_v1_bulk_proto_msgTypes = make([]protoimpl.MessageInfo, 29)
+var file_cajun_admin_v1_bulk_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
 var file_cajun_admin_v1_bulk_proto_goTypes = []any{
 	(DueWork_Sort)(0),             // 0: cajun.admin.v1.DueWork.Sort
 	(*Selection)(nil),             // 1: cajun.admin.v1.Selection
@@ -2144,55 +2157,57 @@ var file_cajun_admin_v1_bulk_proto_goTypes = []any{
 	(*EraseHistoryResponse)(nil),  // 27: cajun.admin.v1.EraseHistoryResponse
 	(*HistoryErasure)(nil),        // 28: cajun.admin.v1.HistoryErasure
 	(*ErasedPath)(nil),            // 29: cajun.admin.v1.ErasedPath
-	(*v1.ImportStep)(nil),         // 30: cajun.state.v1.ImportStep
-	(v1.ImportResult_Outcome)(0),  // 31: cajun.state.v1.ImportResult.Outcome
-	(*v1.ImportResult)(nil),       // 32: cajun.state.v1.ImportResult
+	nil,                           // 30: cajun.admin.v1.ImportKind.MethodIdentitiesEntry
+	(*v1.ImportStep)(nil),         // 31: cajun.state.v1.ImportStep
+	(v1.ImportResult_Outcome)(0),  // 32: cajun.state.v1.ImportResult.Outcome
+	(*v1.ImportResult)(nil),       // 33: cajun.state.v1.ImportResult
 }
 var file_cajun_admin_v1_bulk_proto_depIdxs = []int32{
 	1,  // 0: cajun.admin.v1.ExportRequest.selection:type_name -> cajun.admin.v1.Selection
 	6,  // 1: cajun.admin.v1.PrepareImportResponse.kinds:type_name -> cajun.admin.v1.ImportKind
-	30, // 2: cajun.admin.v1.ActorSteps.steps:type_name -> cajun.state.v1.ImportStep
-	7,  // 3: cajun.admin.v1.CheckImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
-	10, // 4: cajun.admin.v1.CheckImportResponse.actors:type_name -> cajun.admin.v1.CheckedActor
-	11, // 5: cajun.admin.v1.CheckedActor.rows:type_name -> cajun.admin.v1.CheckedRow
-	12, // 6: cajun.admin.v1.CheckedActor.stored:type_name -> cajun.admin.v1.StoredActor
-	31, // 7: cajun.admin.v1.CheckedRow.outcome:type_name -> cajun.state.v1.ImportResult.Outcome
-	13, // 8: cajun.admin.v1.StoredActor.due:type_name -> cajun.admin.v1.DueWork
-	0,  // 9: cajun.admin.v1.DueWork.sort:type_name -> cajun.admin.v1.DueWork.Sort
-	1,  // 10: cajun.admin.v1.ListStoredRequest.selection:type_name -> cajun.admin.v1.Selection
-	12, // 11: cajun.admin.v1.ListStoredResponse.actors:type_name -> cajun.admin.v1.StoredActor
-	1,  // 12: cajun.admin.v1.ListHeldRequest.selection:type_name -> cajun.admin.v1.Selection
-	12, // 13: cajun.admin.v1.ListHeldResponse.actors:type_name -> cajun.admin.v1.StoredActor
-	7,  // 14: cajun.admin.v1.ImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
-	20, // 15: cajun.admin.v1.ImportResponse.actors:type_name -> cajun.admin.v1.ImportedActor
-	32, // 16: cajun.admin.v1.ImportedActor.result:type_name -> cajun.state.v1.ImportResult
-	21, // 17: cajun.admin.v1.ImportedActor.failure:type_name -> cajun.admin.v1.BulkFailure
-	12, // 18: cajun.admin.v1.ImportedActor.after_repeat:type_name -> cajun.admin.v1.StoredActor
-	23, // 19: cajun.admin.v1.CallEachRequest.calls:type_name -> cajun.admin.v1.KeyedCall
-	25, // 20: cajun.admin.v1.CallEachResponse.results:type_name -> cajun.admin.v1.KeyedCallResult
-	21, // 21: cajun.admin.v1.KeyedCallResult.failure:type_name -> cajun.admin.v1.BulkFailure
-	29, // 22: cajun.admin.v1.HistoryErasure.paths:type_name -> cajun.admin.v1.ErasedPath
-	2,  // 23: cajun.admin.v1.BulkService.Export:input_type -> cajun.admin.v1.ExportRequest
-	4,  // 24: cajun.admin.v1.BulkService.PrepareImport:input_type -> cajun.admin.v1.PrepareImportRequest
-	8,  // 25: cajun.admin.v1.BulkService.CheckImport:input_type -> cajun.admin.v1.CheckImportRequest
-	14, // 26: cajun.admin.v1.BulkService.ListStored:input_type -> cajun.admin.v1.ListStoredRequest
-	16, // 27: cajun.admin.v1.BulkService.ListHeld:input_type -> cajun.admin.v1.ListHeldRequest
-	18, // 28: cajun.admin.v1.BulkService.Import:input_type -> cajun.admin.v1.ImportRequest
-	22, // 29: cajun.admin.v1.BulkService.CallEach:input_type -> cajun.admin.v1.CallEachRequest
-	26, // 30: cajun.admin.v1.BulkService.EraseHistory:input_type -> cajun.admin.v1.EraseHistoryRequest
-	3,  // 31: cajun.admin.v1.BulkService.Export:output_type -> cajun.admin.v1.ExportResponse
-	5,  // 32: cajun.admin.v1.BulkService.PrepareImport:output_type -> cajun.admin.v1.PrepareImportResponse
-	9,  // 33: cajun.admin.v1.BulkService.CheckImport:output_type -> cajun.admin.v1.CheckImportResponse
-	15, // 34: cajun.admin.v1.BulkService.ListStored:output_type -> cajun.admin.v1.ListStoredResponse
-	17, // 35: cajun.admin.v1.BulkService.ListHeld:output_type -> cajun.admin.v1.ListHeldResponse
-	19, // 36: cajun.admin.v1.BulkService.Import:output_type -> cajun.admin.v1.ImportResponse
-	24, // 37: cajun.admin.v1.BulkService.CallEach:output_type -> cajun.admin.v1.CallEachResponse
-	27, // 38: cajun.admin.v1.BulkService.EraseHistory:output_type -> cajun.admin.v1.EraseHistoryResponse
-	31, // [31:39] is the sub-list for method output_type
-	23, // [23:31] is the sub-list for method input_type
-	23, // [23:23] is the sub-list for extension type_name
-	23, // [23:23] is the sub-list for extension extendee
-	0,  // [0:23] is the sub-list for field type_name
+	30, // 2: cajun.admin.v1.ImportKind.method_identities:type_name -> cajun.admin.v1.ImportKind.MethodIdentitiesEntry
+	31, // 3: cajun.admin.v1.ActorSteps.steps:type_name -> cajun.state.v1.ImportStep
+	7,  // 4: cajun.admin.v1.CheckImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
+	10, // 5: cajun.admin.v1.CheckImportResponse.actors:type_name -> cajun.admin.v1.CheckedActor
+	11, // 6: cajun.admin.v1.CheckedActor.rows:type_name -> cajun.admin.v1.CheckedRow
+	12, // 7: cajun.admin.v1.CheckedActor.stored:type_name -> cajun.admin.v1.StoredActor
+	32, // 8: cajun.admin.v1.CheckedRow.outcome:type_name -> cajun.state.v1.ImportResult.Outcome
+	13, // 9: cajun.admin.v1.StoredActor.due:type_name -> cajun.admin.v1.DueWork
+	0,  // 10: cajun.admin.v1.DueWork.sort:type_name -> cajun.admin.v1.DueWork.Sort
+	1,  // 11: cajun.admin.v1.ListStoredRequest.selection:type_name -> cajun.admin.v1.Selection
+	12, // 12: cajun.admin.v1.ListStoredResponse.actors:type_name -> cajun.admin.v1.StoredActor
+	1,  // 13: cajun.admin.v1.ListHeldRequest.selection:type_name -> cajun.admin.v1.Selection
+	12, // 14: cajun.admin.v1.ListHeldResponse.actors:type_name -> cajun.admin.v1.StoredActor
+	7,  // 15: cajun.admin.v1.ImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
+	20, // 16: cajun.admin.v1.ImportResponse.actors:type_name -> cajun.admin.v1.ImportedActor
+	33, // 17: cajun.admin.v1.ImportedActor.result:type_name -> cajun.state.v1.ImportResult
+	21, // 18: cajun.admin.v1.ImportedActor.failure:type_name -> cajun.admin.v1.BulkFailure
+	12, // 19: cajun.admin.v1.ImportedActor.after_repeat:type_name -> cajun.admin.v1.StoredActor
+	23, // 20: cajun.admin.v1.CallEachRequest.calls:type_name -> cajun.admin.v1.KeyedCall
+	25, // 21: cajun.admin.v1.CallEachResponse.results:type_name -> cajun.admin.v1.KeyedCallResult
+	21, // 22: cajun.admin.v1.KeyedCallResult.failure:type_name -> cajun.admin.v1.BulkFailure
+	29, // 23: cajun.admin.v1.HistoryErasure.paths:type_name -> cajun.admin.v1.ErasedPath
+	2,  // 24: cajun.admin.v1.BulkService.Export:input_type -> cajun.admin.v1.ExportRequest
+	4,  // 25: cajun.admin.v1.BulkService.PrepareImport:input_type -> cajun.admin.v1.PrepareImportRequest
+	8,  // 26: cajun.admin.v1.BulkService.CheckImport:input_type -> cajun.admin.v1.CheckImportRequest
+	14, // 27: cajun.admin.v1.BulkService.ListStored:input_type -> cajun.admin.v1.ListStoredRequest
+	16, // 28: cajun.admin.v1.BulkService.ListHeld:input_type -> cajun.admin.v1.ListHeldRequest
+	18, // 29: cajun.admin.v1.BulkService.Import:input_type -> cajun.admin.v1.ImportRequest
+	22, // 30: cajun.admin.v1.BulkService.CallEach:input_type -> cajun.admin.v1.CallEachRequest
+	26, // 31: cajun.admin.v1.BulkService.EraseHistory:input_type -> cajun.admin.v1.EraseHistoryRequest
+	3,  // 32: cajun.admin.v1.BulkService.Export:output_type -> cajun.admin.v1.ExportResponse
+	5,  // 33: cajun.admin.v1.BulkService.PrepareImport:output_type -> cajun.admin.v1.PrepareImportResponse
+	9,  // 34: cajun.admin.v1.BulkService.CheckImport:output_type -> cajun.admin.v1.CheckImportResponse
+	15, // 35: cajun.admin.v1.BulkService.ListStored:output_type -> cajun.admin.v1.ListStoredResponse
+	17, // 36: cajun.admin.v1.BulkService.ListHeld:output_type -> cajun.admin.v1.ListHeldResponse
+	19, // 37: cajun.admin.v1.BulkService.Import:output_type -> cajun.admin.v1.ImportResponse
+	24, // 38: cajun.admin.v1.BulkService.CallEach:output_type -> cajun.admin.v1.CallEachResponse
+	27, // 39: cajun.admin.v1.BulkService.EraseHistory:output_type -> cajun.admin.v1.EraseHistoryResponse
+	32, // [32:40] is the sub-list for method output_type
+	24, // [24:32] is the sub-list for method input_type
+	24, // [24:24] is the sub-list for extension type_name
+	24, // [24:24] is the sub-list for extension extendee
+	0,  // [0:24] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_bulk_proto_init() }
@@ -2206,7 +2221,7 @@ func file_cajun_admin_v1_bulk_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_bulk_proto_rawDesc), len(file_cajun_admin_v1_bulk_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   29,
+			NumMessages:   30,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
