@@ -91,8 +91,9 @@ func (s *Sim) Go(name string, f func(ctx context.Context)) { s.run.Go(name, fals
 
 // Worker is Go for code that production starts again after a crash, such as the consumer of a message broker. A run may end f
 // after each of its calls of actors, of Atomically and of Outside, as with [runtime.Goexit], and call it again. f need not return:
-// Settle goes on when it does nothing any more, and its context ends with the run. Without work, f waits for a channel, or polls with
-// [Sim.Sleep], which ends its goroutine at the end of the run.
+// Settle goes on when it does nothing any more, and its context ends with the run. Without work, f waits for a channel and for its
+// context, or polls with [Sim.Sleep], which ends its goroutine at the end of the run. Other goroutines of f see a crash as the end of
+// their context.
 func (s *Sim) Worker(name string, f func(ctx context.Context)) { s.run.Go(name, true, f) }
 
 // Outside is one call of a fake service, such as a payment provider. It takes time, and calls effect at most once, before it returns.

@@ -1,6 +1,8 @@
 package simulation
 
 import (
+	"context"
+	"errors"
 	"log/slog"
 	"slices"
 	"strconv"
@@ -213,6 +215,19 @@ func (o *origin) hasPaused() bool {
 	defer o.run.mu.Unlock()
 	return !o.node.resumes.IsZero()
 }
+
+// hasExpiredInPause reports whether the node of o goes on at this very moment, after a pause in which the deadline of ctx has passed.
+func (o *origin) hasExpiredInPause(ctx context.Context) bool {
+	deadline, _ := ctx.Deadline()
+	if o.node == nil || !errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return false
+	}
+	o.run.mu.Lock()
+	defer o.run.mu.Unlock()
+	return time.Now().Equal(o.node.resumes) && time.Since(deadline) < o.node.pauseTime()
+}
+
+func (n *node) pauseTime() time.Duration { return n.lease + pauseMargin }
 
 // awaitResume waits while the node of o is paused. cajuntest can only cut such a node off.
 func (o *origin) awaitResume() {

@@ -32,7 +32,11 @@ func (r *Run) Outside(ctx context.Context, name string, effect func()) error {
 func (o *origin) callOutside(ctx context.Context, name string, effect func()) error {
 	r := o.run
 	defer r.work()()
-	if o.awaitResume(); ctx.Err() != nil {
+	sending := ctx
+	if o.awaitResume(); o.hasExpiredInPause(ctx) { // in production, a pause can begin between the look at ctx and the request
+		sending = context.WithoutCancel(ctx)
+	}
+	if sending.Err() != nil {
 		return ctx.Err()
 	}
 	fault := o.reach(servicePoint(outsidePrefix, name), offer{main: []faults.Kind{faults.LoseReply, faults.LoseRequest, slowRequest, slowReply}}, true)
@@ -43,7 +47,7 @@ func (o *origin) callOutside(ctx context.Context, name string, effect func()) er
 	case slowReply:
 		back = delayTime
 	}
-	if !sleep.For(ctx, there) {
+	if !sleep.For(sending, there) {
 		return ctx.Err()
 	}
 	if fault == faults.LoseRequest || o.isDead.Load() {

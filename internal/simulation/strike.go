@@ -47,7 +47,7 @@ func (o *origin) canHave(kind faults.Kind) bool {
 	case faults.Kill, faults.Close, faults.Lose:
 		return slices.Contains(r.nodes, o.node)
 	case faults.Pause:
-		return slices.Contains(r.nodes, o.node) && r.paused+o.node.lease+pauseMargin <= maxPaused
+		return slices.Contains(r.nodes, o.node) && r.paused+o.node.pauseTime() <= maxPaused
 	case faults.Partition:
 		return o.node == nil || slices.Contains(r.nodes, o.node)
 	case crash:
@@ -75,8 +75,11 @@ func (o *origin) strike(kind faults.Kind) (wait func()) {
 		return r.stop(o.node, kind)
 	case faults.Pause:
 		n := o.node
-		r.paused += n.lease + pauseMargin
-		n.resumes = time.Now().Add(n.lease + pauseMargin)
+		if !slices.ContainsFunc(r.nodes, func(other *node) bool { return other != n && !other.resumes.After(time.Now()) }) {
+			r.goFault(r.addNode) // a request is late only if another node goes on meanwhile
+		}
+		r.paused += n.pauseTime()
+		n.resumes = time.Now().Add(n.pauseTime())
 		r.goFault(func() {
 			n.awaitResume()
 			r.mu.Lock()
@@ -85,7 +88,7 @@ func (o *origin) strike(kind faults.Kind) (wait func()) {
 				r.note(line{who: n.name, text: "goes on after its pause, and does not know yet that it has lost its lease", isFault: true})
 			}
 		})
-		return r.lasting(r.injection(faults.Fault{Kind: kind, Node: n.number}), n.lease+pauseMargin+wakeTime)
+		return r.lasting(r.injection(faults.Fault{Kind: kind, Node: n.number}), n.pauseTime()+wakeTime)
 	case faults.Partition, faults.Lose:
 		return r.cut(o.node, kind)
 	case faults.Link:

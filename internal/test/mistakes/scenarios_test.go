@@ -52,6 +52,8 @@ func allMistakes() []mistake {
 		{"ServiceInTimeForRetries", serviceInTimeForRetries, `^1; lose-reply at outside start#1$`},
 		{"UserAfterRetries", userAfterRetries, `^1; kill at stored Thing/likes#1$`},
 		{"LateStep", lateStep, `^1; pause at step Order/17 paid begins#1$`},
+		{"LateStepWithTimeout", lateStepWithTimeout, `^1; pause at step Order/17 paid begins#1$`},
+		{"LateStepOnOneNode", lateStepOnOneNode, `^1; pause at step Order/17 paid begins#1$`},
 		{"LateChargeBesidePoller", lateChargeBesidePoller, `^1; pause at step Order/last pay begins#1$`},
 		{"RandomSteps", randomSteps, `^1; pause at step Order/\* \* begins#1$`},
 		{"GivesUp", givesUp, `^1(; lose-reply at outside start#[123]){3}$`},
@@ -387,19 +389,35 @@ func consumerInAtomically(s *cajuntest.Sim, isMended bool) {
 	wantState(s, stock, &value{Number: 1})
 }
 
-func lateStep(s *cajuntest.Sim, isMended bool)    { tellStatuses(s, isMended, "") }
-func randomSteps(s *cajuntest.Sim, isMended bool) { tellStatuses(s, isMended, rand.Text()) }
+func lateStep(s *cajuntest.Sim, isMended bool)          { statuses{nodes: 3}.tell(s, isMended) }
+func lateStepOnOneNode(s *cajuntest.Sim, isMended bool) { statuses{nodes: 1}.tell(s, isMended) }
+func randomSteps(s *cajuntest.Sim, isMended bool) {
+	statuses{nodes: 3, id: rand.Text()}.tell(s, isMended)
+}
 
-// tellStatuses tells a service two statuses, and the last request wins. The names of its steps end with the ID.
-func tellStatuses(s *cajuntest.Sim, isMended bool, id string) {
+// lateStepWithTimeout has steps whose deadline passes during a pause.
+func lateStepWithTimeout(s *cajuntest.Sim, isMended bool) {
+	statuses{nodes: 3, timeout: 5 * time.Second}.tell(s, isMended)
+}
+
+// statuses is a process that tells a service two statuses, and the last request wins. The names of its steps end with the ID.
+type statuses struct {
+	nodes   int
+	id      string
+	timeout time.Duration
+}
+
+func (c statuses) tell(s *cajuntest.Sim, isMended bool) {
 	if isMended {
 		s.LeaveOut("pause")
 	}
 	status := ""
 	tell := func(p *process, text string) error {
-		return p.Step(text+id, func(ctx context.Context, _ string) error { return s.Outside(ctx, "status", func() { status = text }) })
+		return p.With(cajun.StepOptions{Timeout: c.timeout}).Step(text+c.id, func(ctx context.Context, _ string) error {
+			return s.Outside(ctx, "status", func() { status = text })
+		})
 	}
-	fulfil(s, s.Start(3, orders(func(p *process) error { return errors.Join(tell(p, "paid"), tell(p, "shipped")) })))
+	fulfil(s, s.Start(c.nodes, orders(func(p *process) error { return errors.Join(tell(p, "paid"), tell(p, "shipped")) })))
 	if s.Settle(0); status != "shipped" {
 		s.Errorf("the status is %q", status)
 	}
