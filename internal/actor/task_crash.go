@@ -69,7 +69,7 @@ func (a *activation) screenTask(c *call, awaited bool) taskResult {
 	t := row.GetRetry()
 	switch verdict := out.Before(t, out.MayHaveRun(number, max(row.GetDueNanos(), t.GetRetryNanos()))); {
 	case c.unfinished != nil || c.loadFailure != nil:
-	case c.origin != originElement && d.isQueued(c.method):
+	case d.belongsInQueue(c):
 		return d.moveToQueue(c)
 	case verdict == attempt.CountCrash:
 		a.logCrash(row)

@@ -65,7 +65,7 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	if c.origin == originTimer && e.durable.journal.WaitsForTurn(m.GetMethod(), m.GetTimer()) {
 		return nil
 	}
-	isCancelled := c.origin == originMessage && e.durable.tasks().IsCancelled(c.storedTask)
+	isCancelled := c.hasCancellation(e.durable)
 	if isCancelled && row.Awaiter != nil {
 		var n process.Notices
 		n.DropStart(row)
@@ -99,6 +99,11 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 		c.beginAwait()
 	}
 	return nil
+}
+
+// hasCancellation reports whether the call is an accepted start that Cancel has named. The caller holds d.participant.
+func (c *call) hasCancellation(d *durable) bool {
+	return c.origin == originMessage && d.tasks().IsCancelled(c.storedTask)
 }
 
 // roomForProcess refuses the start of a process for which the actor has no room. The caller holds d.participant.

@@ -62,6 +62,18 @@ func (e *effects) enqueue(method *hostedMethod, m *statev1.Message, from storedt
 	return fail
 }
 
+// belongsInQueue reports whether a stored task has yet to enter the queue of its method. A start that was cancelled before it got there
+// becomes a process at once, because no cancellation holds for an element.
+func (d *durable) belongsInQueue(c *call) bool {
+	if c.origin == originElement || !d.isQueued(c.method) {
+		return false
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	wasElement := c.storedTask.Added != 0
+	return wasElement || !c.hasCancellation(d)
+}
+
 // moveToQueue puts a timer, an accepted message or a dead letter into the queue of its method.
 func (d *durable) moveToQueue(c *call) taskResult {
 	d.participant.Lock()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
@@ -69,6 +70,53 @@ func TestCancelOfRetriedStart(t *testing.T) {
 				crash(c)
 				isOpen.Store(true)
 				d.want(t, 5*time.Minute, "undo 1")
+			})
+		})
+	}
+}
+
+// eager is an actor that starts processes when it enters memory. Such starts reach a queue only behind the first call.
+type eager struct {
+	own   jobPid
+	start func(context.Context, jobPid) error
+}
+
+func (e *eager) OnActivate(ctx context.Context) error { return e.start(ctx, e.own) }
+
+// TestCancelOnWayToQueue has accepted starts that are no elements yet. Behind many of them, only a notice has the cancellation.
+func TestCancelOnWayToQueue(t *testing.T) {
+	type text = wrapperspb.StringValue
+	for _, starts := range []int{1, 14} {
+		t.Run(fmt.Sprint(starts), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d, kind := new(diary), &cajun.Kind{Name: "shop.v1.Job", Delivery: cajun.ExactlyOnce}
+				run := cajun.NewOneWay[*text](kind, "Run", cajun.MethodOptions{Queue: new(cajun.QueueOptions)})
+				stop := cajun.NewMethod[*text, *text](kind, "Stop", cajun.MethodOptions{})
+				var left atomic.Int64
+				left.Store(int64(starts))
+				start := func(ctx context.Context, own jobPid) (err error) {
+					for range left.Swap(0) {
+						err = errors.Join(err, own.Run(ctx, new(text)))
+					}
+					return err
+				}
+				spawn := func(self *cajun.Self, _ *text) (*eager, error) {
+					return &eager{jobPid{cajun.NewPid(self, kind, "a"), run}, start}, nil
+				}
+				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, spawn,
+					cajun.HandleProcess(run, func(p *cajun.Process[*eager], _ *text) error {
+						note := func(p *cajun.Process[*eager], name string) error {
+							return p.Step(name, func(_ context.Context, key string) error { d.write(name, key); return nil })
+						}
+						p.Compensate(func(p *cajun.Process[*eager]) error { return note(p, "undo") })
+						p.Sleep("pause", time.Second)
+						return note(p, "charge")
+					}),
+					cajun.Handle(stop, func(e *eager, ctx context.Context, r *text) (*text, error) { return r, cajun.Cancel(ctx, e.own.Run) })))
+				if _, err := stop.Call(t.Context(), cajun.NewPid(c.Client(), kind, "a"), new(text)); err != nil {
+					t.Fatal(err)
+				}
+				d.want(t, time.Minute, strings.Repeat("undo, ", starts-1)+"undo")
 			})
 		})
 	}
