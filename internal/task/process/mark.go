@@ -60,13 +60,17 @@ func (s *step) isPassed() bool {
 		return true
 	}
 	if s.role.isOfProgram() && s.isLost() { // nothing may tell yet which stored steps are those of its goroutine
-		isAhead := func(stored namedStep) bool { return !s.run.hasUsed(stored.name) }
-		return s.isPast || slices.ContainsFunc(s.run.lanes.ofBranches[s.ownLane().anyStrand()], isAhead)
+		return s.isPast || s.hasUnreachedSteps()
 	}
 	if s.isApart() {
 		return s.isPast || s.role.isOwn() && (len(s.laneBlockers()) > 0 || s.isBeforeOrdered())
 	}
 	return len(s.run.blockers(s)) > 0
+}
+
+// hasUnreachedSteps reports whether the branch has stored steps that the code has not reached. r.mu is held.
+func (s *step) hasUnreachedSteps() bool {
+	return slices.ContainsFunc(s.run.lanes.ofBranches[s.ownLane().anyStrand()], func(stored namedStep) bool { return !s.run.hasUsed(stored.name) })
 }
 
 // hasStoredUndo reports whether an earlier run has stored deferred steps or compensations after the cancellation of the branch. r.mu is held.
@@ -149,6 +153,15 @@ func (b *Branch) hasLostSilently() bool {
 	return b.gate == nil && b.isSilent && b.shield == nil
 }
 
+// warnOfDoubt tells the operators that only a crash has made an answer false. A process that has never seen the old code can get it, too.
+func (r *Run) warnOfDoubt(name string) {
+	about := []any{"kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name}
+	if r.process.LogsKeys { // the name may have an ID
+		about = append(about, "key", r.process.key, "name", name)
+	}
+	r.process.Logger.Warn("IsNew is false, because a node has crashed at this place, and an old step may have begun; the process skips the new steps", about...)
+}
+
 // IsNew reports whether the process had not passed this place when it first reached it with code that asks.
 func (b *Branch) IsNew(name string) (isNew bool) {
 	if b.hasLostSilently() {
@@ -162,11 +175,15 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 		r.mu.Lock()
 		mayHavePassed := s.isBeforeFailure() || s.mayBeAtCrash() || s.isBehindChoice() || s.isBeforeAttempt() ||
 			(s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()
+		isInDoubt := s.mayBeAtCrash() && r.search == nil && !s.isBeforeFailure() && !s.hasUnreachedSteps()
 		var strand int64
 		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
 			strand = s.strandOf()
 		}
 		r.mu.Unlock()
+		if isInDoubt {
+			r.warnOfDoubt(name)
+		}
 		answer := s.ended(fmt.Append(nil, !mayHavePassed), nil)
 		answer.Strand = strand
 		s.save(answer)

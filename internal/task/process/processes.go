@@ -41,6 +41,8 @@ type Config struct {
 	// DeadLetter is called when a process becomes a dead letter.
 	DeadLetter func(row *statev1.StoredTask)
 	Logger     *slog.Logger
+	// LogsKeys is true if log lines may contain the keys of actors.
+	LogsKeys bool
 	// Trace is nil without traces.
 	Trace *telemetry.Tracer
 }
