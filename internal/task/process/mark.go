@@ -69,8 +69,13 @@ func (s *step) isPassed() bool {
 }
 
 // hasUnreachedSteps reports whether the branch has stored steps that the code has not reached. r.mu is held.
-func (s *step) hasUnreachedSteps() bool {
-	return slices.ContainsFunc(s.run.lanes.ofBranches[s.ownLane().anyStrand()], func(stored namedStep) bool { return !s.run.hasUsed(stored.name) })
+func (b *Branch) hasUnreachedSteps() bool {
+	return slices.ContainsFunc(b.run.lanes.ofBranches[b.ownLane().anyStrand()], func(stored namedStep) bool { return !b.run.hasUsed(stored.name) })
+}
+
+// isBeforeStoredSteps is hasUnreachedSteps for the branch and those around it. r.mu is held.
+func (b *Branch) isBeforeStoredSteps() bool {
+	return b.hasUnreachedSteps() || b.outer != nil && b.outer.isBeforeStoredSteps()
 }
 
 // hasStoredUndo reports whether an earlier run has stored deferred steps or compensations after the cancellation of the branch. r.mu is held.
@@ -175,7 +180,7 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 		r.mu.Lock()
 		mayHavePassed := s.isBeforeFailure() || s.mayBeAtCrash() || s.isBehindChoice() || s.isBeforeAttempt() ||
 			(s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()
-		isInDoubt := s.mayBeAtCrash() && r.search == nil && !s.isBeforeFailure() && !s.hasUnreachedSteps()
+		isInDoubt := s.mayBeAtCrash() && r.search == nil && !s.isBeforeFailure() && !s.isBeforeStoredSteps()
 		var strand int64
 		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
 			strand = s.strandOf()

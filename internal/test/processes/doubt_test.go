@@ -1,6 +1,7 @@
 package processes
 
 import (
+	"errors"
 	"fmt"
 	"log/slog"
 	"strings"
@@ -11,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
-// TestIsNewWarnsAtCrash has two questions that are false after a crash. Stored steps answer the first one, and only the crash the second.
+// TestIsNewWarnsAtCrash has three questions that are false after a crash. A stored step answers two of them, and only the crash the last one.
 func TestIsNewWarnsAtCrash(t *testing.T) {
 	for _, logsKeys := range []bool{false, true} {
 		t.Run(fmt.Sprint(logsKeys), func(t *testing.T) {
@@ -23,10 +24,13 @@ func TestIsNewWarnsAtCrash(t *testing.T) {
 				}
 				var isDeployed atomic.Bool
 				c, pid := startOne(t, func(p *process) error {
-					if isDeployed.Load() && p.IsNew("check") {
-						t.Error("the answer before a stored step is true")
+					check := func(p *process) error {
+						if isDeployed.Load() && p.IsNew("check") {
+							t.Error("the answer before a stored step is true")
+						}
+						return nil
 					}
-					if err := s.note(p, "toll"); err != nil {
+					if err := errors.Join(check(p), cajun.All(p, "all", 0, check), s.note(p, "toll")); err != nil {
 						return err
 					}
 					if !isDeployed.Load() {
