@@ -69,13 +69,8 @@ func (s *step) isPassed() bool {
 }
 
 // hasUnreachedSteps reports whether the branch has stored steps that the code has not reached. r.mu is held.
-func (b *Branch) hasUnreachedSteps() bool {
-	return slices.ContainsFunc(b.run.lanes.ofBranches[b.ownLane().anyStrand()], func(stored namedStep) bool { return !b.run.hasUsed(stored.name) })
-}
-
-// isBeforeStoredSteps is hasUnreachedSteps for the branch and those around it. r.mu is held.
-func (b *Branch) isBeforeStoredSteps() bool {
-	return b.hasUnreachedSteps() || b.outer != nil && b.outer.isBeforeStoredSteps()
+func (s *step) hasUnreachedSteps() bool {
+	return slices.ContainsFunc(s.run.lanes.ofBranches[s.ownLane().anyStrand()], func(stored namedStep) bool { return !s.run.hasUsed(stored.name) })
 }
 
 // hasStoredUndo reports whether an earlier run has stored deferred steps or compensations after the cancellation of the branch. r.mu is held.
@@ -178,15 +173,15 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 	}).do(func(s *step) bool {
 		r := s.run
 		r.mu.Lock()
-		mayHavePassed := s.isBeforeFailure() || s.mayBeAtCrash() || s.isBehindChoice() || s.isBeforeAttempt() ||
-			(s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()
-		isInDoubt := s.mayBeAtCrash() && r.search == nil && !s.isBeforeFailure() && !s.isBeforeStoredSteps()
+		isOld := s.isBeforeFailure() || s.isBehindChoice() || s.isBeforeAttempt() || (s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()
+		isInDoubt := !isOld && s.mayBeAtCrash()
+		mayHavePassed := isOld || isInDoubt
 		var strand int64
 		if !mayHavePassed { // otherwise nothing tells yet which stored steps are those of its goroutine
 			strand = s.strandOf()
 		}
 		r.mu.Unlock()
-		if isInDoubt {
+		if isInDoubt && r.search == nil {
 			r.warnOfDoubt(name)
 		}
 		answer := s.ended(fmt.Append(nil, !mayHavePassed), nil)

@@ -18,7 +18,14 @@ func TestIsNewWarnsAtCrash(t *testing.T) {
 		t.Run(fmt.Sprint(logsKeys), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				s, log := newServices(), new(logDiary)
-				options := []cajun.Option{cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil)))}
+				var lines atomic.Int64
+				numbered := &slog.HandlerOptions{ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
+					if a.Key == slog.TimeKey { // the diary keeps equal lines once
+						return slog.Int64("line", lines.Add(1))
+					}
+					return a
+				}}
+				options := []cajun.Option{cajun.WithLogger(slog.New(slog.NewTextHandler(log, numbered)))}
 				if logsKeys {
 					options = append(options, cajun.WithLoggedKeys())
 				}
@@ -48,6 +55,64 @@ func TestIsNewWarnsAtCrash(t *testing.T) {
 				log.mu.Lock()
 				defer log.mu.Unlock()
 				if text := fmt.Sprint(log.names); strings.Count(text, "IsNew is false") != 1 || strings.Contains(text, "name=levy") != logsKeys {
+					t.Errorf("the log is %s", text)
+				}
+			})
+		})
+	}
+}
+
+// TestIsNewWarnsBesideUnreachedStep has a stored step that the code has not reached when it asks, and that is not behind the place of the question.
+func TestIsNewWarnsBesideUnreachedStep(t *testing.T) {
+	for _, form := range []string{"removed", "removed before All", "late goroutine"} {
+		t.Run(form, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				s, log := newServices(), new(logDiary)
+				var isDeployed atomic.Bool
+				ask := func(p *process) error {
+					if err := s.note(p, "toll"); err != nil {
+						return err
+					}
+					if !isDeployed.Load() {
+						time.Sleep(2 * time.Second) // until its node is dead
+					} else if p.IsNew("levy") {
+						t.Error("the answer at the crash is true")
+					}
+					return nil
+				}
+				c, pid := startOne(t, func(p *process) (err error) {
+					side := make(chan error, 1)
+					switch {
+					case form == "late goroutine":
+						go func() {
+							if isDeployed.Load() {
+								time.Sleep(50 * time.Millisecond)
+							}
+							side <- s.note(p, "fax")
+						}()
+					case isDeployed.Load():
+						side <- nil
+					default:
+						side <- s.note(p, "fax")
+					}
+					if form == "removed" {
+						err = ask(p)
+					} else {
+						err = cajun.All(p, "all", 0, ask)
+					}
+					if err := errors.Join(err, <-side); err != nil {
+						return err
+					}
+					return setEnd(p, 1)
+				}, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+				time.Sleep(time.Second)
+				c.Kill(0)
+				isDeployed.Store(true)
+				c.Restart(0)
+				await(t, pid, "end")
+				log.mu.Lock()
+				defer log.mu.Unlock()
+				if text := fmt.Sprint(log.names); !strings.Contains(text, "IsNew is false") {
 					t.Errorf("the log is %s", text)
 				}
 			})
