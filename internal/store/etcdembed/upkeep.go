@@ -19,6 +19,7 @@ import (
 	etcdlease "go.etcd.io/etcd/server/v3/lease"
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
 	"google.golang.org/grpc"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -48,6 +49,8 @@ type upkeep struct {
 	readsPast atomic.Bool
 	log       *slog.Logger
 	written   sleep.Bell
+	// requested is the sum of the sizes of the requests that may have written.
+	requested atomic.Int64
 	// compacted is the smallest size of the data since the latest compaction.
 	compacted int64
 	// keepsSize is true after a defragmentation has failed. Each attempt stops all requests, so the next one waits for the next start.
@@ -62,6 +65,9 @@ func (u *upkeep) intercept(ctx context.Context, request any, _ *grpc.UnaryServer
 		u.readsPast.Store(true)
 	} else if _, isRead := request.(*pb.RangeRequest); !isRead {
 		defer u.written.Ring()
+		if m, ok := request.(proto.Message); ok {
+			defer u.requested.Add(int64(proto.Size(m)))
+		}
 	}
 	return handle(ctx, request)
 }
@@ -157,7 +163,7 @@ func (u *upkeep) run(ctx context.Context) {
 func (u *upkeep) shrink(ctx context.Context) {
 	db := u.server.Backend()
 	if u.compacted = min(u.compacted, db.SizeInUse()); db.SizeInUse() > 2*u.compacted+slack {
-		revision, before := u.server.KV().Rev(), db.SizeInUse()
+		requested, revision, before := u.requested.Load(), u.server.KV().Rev(), db.SizeInUse()
 		if u.readsPast.Store(false); !sleep.For(ctx, readerGrace) || u.readsPast.Load() {
 			return // etcd's own compaction follows within two minutes
 		}
@@ -165,7 +171,8 @@ func (u *upkeep) shrink(ctx context.Context) {
 		if err := u.compact(ctx, revision); err != nil && ctx.Err() == nil {
 			u.log.Warn("old revisions stay in the folder until the next attempt", "error", err)
 		}
-		u.compacted = max(u.compacted-younger, 0)
+		// Younger revisions may be waste, too. The size does not show those that have come during the compaction, but the requests do.
+		u.compacted = max(u.compacted-max(younger, u.requested.Load()-requested), 0)
 	}
 	if ctx.Err() == nil && db.Size() > 4*db.SizeInUse()+32*slack {
 		u.defragment()
