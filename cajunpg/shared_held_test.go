@@ -99,10 +99,12 @@ func shareAfterRefusals(t *testing.T, way func(*office, order) (uint64, error), 
 	start(direct, earlier)
 	held := earlier + 1
 	pgtest.Until(t, "the counter is busy", func() bool { return o.latest.Load() == held })
+	// The callers reach the counter in the order of their ages. Otherwise an older one could undo a slow younger one, whose next
+	// attempt may have no storer, and would then wait for the held commit.
 	for i := range callers {
 		start(way, held+i)
+		pgtest.Until(t, fmt.Sprint("caller ", i, " has got its number"), func() bool { return o.latest.Load() == held+i+1 })
 	}
-	pgtest.Until(t, "the counter has given out all numbers", func() bool { return o.latest.Load() == held+callers })
 	open()
 	all.Wait()
 
