@@ -53,13 +53,15 @@ func (d *durable) isClosed() bool {
 	return hold.GetUnpacking() != nil || hold.GetIsClosed()
 }
 
-// stopWork ends the runs of the actor's processes. It reports whether these or its messages can still reach other actors.
+// stopWork ends the runs of the actor's processes, and urges its messages. It reports whether any of these can still reach other actors.
 func (d *durable) stopWork() (isBusy bool) {
 	s, key := d.activation.shard, d.activation.self.key
 	isBusy = s.processes.EndAll(key, errHeld) || s.outbox.IsRetrying(key)
 	d.participant.Lock()
-	defer d.participant.Unlock()
-	return isBusy || d.journal.Delivers()
+	delivers, sent := d.journal.Delivers(), d.journal.Outbox()
+	d.participant.Unlock()
+	s.outbox.Urge(key, sent) // a full queue would never get room if its actor is held, too
+	return isBusy || delivers
 }
 
 // answerHold holds or closes the actor, and answers whether it is still busy.

@@ -47,7 +47,7 @@ func (q *queue) holdsOtherMethod() bool {
 
 // holdsMany returns Delivery.HoldsMany for the first message.
 func (q *queue) holdsMany() bool {
-	return q.holdsBroadcast() || q.waits > 0 && q.holdsOtherMethod() || q.hasBefore(q.unschedule)
+	return q.holdsBroadcast() || q.waits > 0 && q.holdsOtherMethod() || q.hasBefore(q.urgentBelow)
 }
 
 // readsRows reports whether the receivers of a broadcast are rows.
@@ -107,6 +107,12 @@ func (q *queue) isHeld() bool {
 		last.schedule(0) // in a shard that drains, it may have become awaited only now
 	}
 	return true
+}
+
+// urge lets a full queue of the receiver take the messages with lower numbers.
+func (q *queue) urge(below uint64) {
+	q.urgentBelow = max(q.urgentBelow, below)
+	q.hurry()
 }
 
 // hurry ends the pause of a message that has found its receiver full, because that takes it now. See Delivery.HoldsMany.

@@ -61,7 +61,7 @@ type Delivery struct {
 	IsAwaited func() bool
 	// IsOwn is true if the sender is the receiver.
 	IsOwn bool
-	// HoldsMany is true if a broadcast or an Unschedule waits for the message, or a call that holds up all callers of the sender.
+	// HoldsMany is true if a broadcast, an Unschedule or a hold waits for the message, or a call that holds up all callers of the sender.
 	HoldsMany bool
 	// Retry is the record of the earlier attempts, or nil.
 	Retry *statev1.RetryState
@@ -198,6 +198,18 @@ func (o *Outbox) IsRetrying(sender string) bool {
 	return o.retrying[sender] > 0
 }
 
+// Urge lets full queues take these messages of a sender. It ignores those that are held, or not added yet.
+func (o *Outbox) Urge(sender string, messages []journal.Outgoing) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for _, m := range messages {
+		to, _ := o.Shard.Receiver(m.Row.GetMessage())
+		if q := o.queues[queueID{sender: sender, receiver: to}]; q != nil && q.stored[m.Sequence] != nil {
+			q.urge(m.Sequence + 1)
+		}
+	}
+}
+
 // Started reports whether Start was called.
 func (o *Outbox) Started() bool { return o.started.Load() }
 
@@ -266,8 +278,7 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		o.undelivered.Add(1)
 		o.Sequencer.track(to, m.Sequence)
 		if q.schedule(0); link.TaskKind(e.message.GetTask()) == link.TaskUnschedule {
-			q.unschedule = m.Sequence
-			q.hurry()
+			q.urge(m.Sequence)
 		}
 	}
 	o.mu.Unlock()

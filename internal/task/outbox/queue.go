@@ -63,8 +63,9 @@ type queue struct {
 	awaitsUpdate bool
 	// awaitsRoom is true if the receiver was full at the latest attempt, which had no HoldsMany.
 	awaitsRoom bool
-	// unschedule is the number of the latest Unschedule, or 0. Its timer would go on while that waits behind a full queue.
-	unschedule uint64
+	// The messages with numbers below urgentBelow must not wait for room in a queue. An Unschedule is behind them, whose timer would go
+	// on, or a hold of the sender waits for them.
+	urgentBelow uint64
 	// deadlocks counts the deadlocks of the calls that wait for the first message. See Wait.CountDeadlock.
 	deadlocks map[uint64]int
 }

@@ -65,6 +65,46 @@ func TestListOfQueuesFollowsImports(t *testing.T) {
 	})
 }
 
+// A full queue may never get room: it is blocked here, and in a restore its actor is held, too. So it takes the messages for which a
+// hold waits, and no later ones.
+func TestFullQueueTakesTheMessagesOfAHeldSender(t *testing.T) {
+	for _, sender := range []string{"other", "full"} {
+		t.Run(sender, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				w, _ := withWorkers(t, queues.Code{
+					Job: func(_ context.Context, r queues.Run) error {
+						if r.Method == "Limited" {
+							return errors.New("the test wants this")
+						}
+						return nil
+					},
+					Handler: func(ctx context.Context, from *queues.Worker) error {
+						job, to := new(queuesv1.Job), queuesv1cajun.NewWorkerPid(from.Self, "full")
+						// Behind a SendAll, also the messages of an actor to itself wait at their sender.
+						return errors.Join(cajun.SendAll(ctx, queuesv1cajun.WorkerPid.Plain, job, cajun.Keys{"full"}),
+							to.Limited(ctx, job), to.Limited(ctx, job))
+					},
+				})
+				for range 4 { // the first one becomes the dead letter that blocks the others
+					w.check(w.worker("full").Limited(t.Context(), new(queuesv1.Job)))
+					w.pass(time.Minute)
+				}
+				send := func() {
+					must(w.worker(sender).Run(t.Context(), new(queuesv1.Job)))
+					w.pass(time.Minute)
+				}
+				send()
+				w.wantQueues("full 3")
+				w.want(busy, sender, only(hold))
+				w.wantQueues("full 5")
+				w.want(done, sender, only(hold), only(release))
+				send()
+				w.wantQueues("full 5")
+			})
+		})
+	}
+}
+
 // A receiver remembers the numbers of the dead letters that may still come. Only guarantee.MaxOpen fit, and then a message that fails
 // blocks all later ones. So it has to forget those that a replacement has removed.
 func TestReplacementFreesTheNumbersOfDeadLetters(t *testing.T) {
