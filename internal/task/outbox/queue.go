@@ -63,8 +63,8 @@ type queue struct {
 	awaitsUpdate bool
 	// awaitsRoom is true if the receiver was full at the latest attempt, which had no HoldsMany.
 	awaitsRoom bool
-	// The messages with numbers below urgentBelow must not wait for room in a queue. An Unschedule is behind them, whose timer would go
-	// on, or a hold of the sender waits for them.
+	// The messages with numbers below urgentBelow must not wait for room in a queue, because an Unschedule or a hold of the sender
+	// waits for them. The timer of an Unschedule would go on meanwhile.
 	urgentBelow uint64
 	// deadlocks counts the deadlocks of the calls that wait for the first message. See Wait.CountDeadlock.
 	deadlocks map[uint64]int

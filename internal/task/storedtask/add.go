@@ -19,7 +19,7 @@ type Origin struct {
 	Attempt Attempt
 	// Pending is the number of changes that the same turn has made before. The journal does not count them yet.
 	Pending int
-	// HoldsMany is true if the receivers of a broadcast would wait with the message. So max_length does not refuse it.
+	// HoldsMany is true if other work would wait with the message, as link.Task lists it. So max_length does not refuse it.
 	HoldsMany bool
 }
 

@@ -65,8 +65,8 @@ func TestListOfQueuesFollowsImports(t *testing.T) {
 	})
 }
 
-// A full queue may never get room: it is blocked here, and in a restore its actor is held, too. So it takes the messages for which a
-// hold waits, and no later ones.
+// A full queue may never get room: it is blocked here, and its actor is held, as in a restore. So it takes the messages for which a
+// hold waits. After the hold, its limit applies again.
 func TestFullQueueTakesTheMessagesOfAHeldSender(t *testing.T) {
 	for _, sender := range []string{"other", "full"} {
 		t.Run(sender, func(t *testing.T) {
@@ -95,6 +95,9 @@ func TestFullQueueTakesTheMessagesOfAHeldSender(t *testing.T) {
 				}
 				send()
 				w.wantQueues("full 3")
+				if sender != "full" {
+					w.want(done, "full", only(hold))
+				}
 				w.want(busy, sender, only(hold))
 				w.wantQueues("full 5")
 				w.want(done, sender, only(hold), only(release))
