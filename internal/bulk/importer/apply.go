@@ -266,8 +266,8 @@ func reasonOf(a *planned, got answer) string {
 	case outcome == statev1.ImportResult_OUTCOME_DIFFERS:
 		return "its values have changed after the preview, so it was not written" + others
 	case outcome == statev1.ImportResult_OUTCOME_BUSY:
-		return fmt.Sprintf("it still delivers messages or runs steps of processes after %s: look at cajun waiting, and at cajun status "+
-			"for a paused cluster", busyTimeout)
+		return "it still delivers messages or runs steps of processes, and the time to wait for that is over: look at cajun waiting, " +
+			"and at cajun status for a paused cluster"
 	case outcome == statev1.ImportResult_OUTCOME_OPEN:
 		return "another import has held it meanwhile: look at cajun waiting, and run this import again if you still need it"
 	case outcome == statev1.ImportResult_OUTCOME_UNSTAGED:
