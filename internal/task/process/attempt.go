@@ -144,7 +144,8 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 		return o.value, o.err
 	case <-ctx.Done():
 	}
-	if end, _ := ctx.Deadline(); s.isLost() {
+	end, _ := ctx.Deadline()
+	if s.isLost() {
 		if o, ok := s.awaitCancelled(returned, end); ok {
 			return o.value, o.err
 		}
@@ -153,6 +154,9 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	case o := <-returned:
 		return o.value, o.err
 	case <-time.After(graceTime):
+	}
+	if r.codeCtx.Err() != nil {
+		p.noteStray(returned, end)
 	}
 	p.Logger.Warn("a step ignores the end of its context; its result will be dropped", "kind", m.Kind.Name, "method", m.Name)
 	return nil, fmt.Errorf("it has not returned within its timeout of %v, and may still have its effect: pass its context on to "+

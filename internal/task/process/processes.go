@@ -69,6 +69,10 @@ type Processes struct {
 	byKey map[string]map[uint64]*process
 	// queued has the keys of the actors that wait for a place to run a process.
 	queued map[string]bool
+	// strays counts the functions of steps that have outlived their run, see stray.go.
+	strays map[processID]int
+	// heldBelow is higher than the numbers of all processes that a hold may have interrupted, or that an import has brought.
+	heldBelow atomic.Uint64
 	// draining is closed when the shard is about to move. No step begins after that.
 	draining chan struct{}
 	drain    sync.Once
@@ -82,7 +86,7 @@ type Processes struct {
 // New returns the processes of a shard.
 func New(c Config) *Processes {
 	return &Processes{Config: c, byKey: make(map[string]map[uint64]*process), queued: make(map[string]bool),
-		draining: make(chan struct{}), idle: make(chan struct{}, 1)}
+		strays: make(map[processID]int), draining: make(chan struct{}), idle: make(chan struct{}, 1)}
 }
 
 // process is a process in memory.
@@ -118,6 +122,7 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 	running, awaitsNotice := s.countRuns(key, j), HasCancelNotice(j, nil)
 	for number, row := range j.NextProcesses {
 		p, at, method := s.byKey[key][number], j.ProcessDue(row), row.GetMessage().GetMethod()
+		canRun := s.Method(method) != nil && s.strays[processID{key, number}] == 0
 		switch {
 		case method == NoticeMethod:
 		case p != nil && p.run != nil && row.GetMessage().GetCancelledNanos() != 0 && !p.isCancelled:
@@ -146,9 +151,9 @@ func (s *Processes) Start(key string, j *journal.Actor, now int64, admit func(me
 		case s.isDraining(), awaitsNotice: // the job of the notice wakes the actor
 		case at <= now && attempt.LacksMark(row.GetRetry()): // a suspect of a crash waits until its actor has stored the mark
 		case at <= now && running[method] >= j.Queue(method).AtOnce(): // a dead letter has come back, and the end of a run wakes the actor
-		case at <= now && s.Method(method) != nil && !s.queued[key] && !j.PassesQueue(row) && !admit(method, number):
+		case at <= now && canRun && !s.queued[key] && !j.PassesQueue(row) && !admit(method, number):
 			next = now
-		case at <= now && (s.Method(method) == nil || !s.takePlace(key)):
+		case at <= now && (!canRun || !s.takePlace(key)):
 			at = now + int64(LookAgain)
 			fallthrough
 		case at > now:
@@ -305,10 +310,13 @@ func (s *Processes) End(key string, cause error, numbers ...uint64) {
 	}
 }
 
-// EndAll is End for all processes of an actor, which stay stored. It reports whether a run has yet to end.
+// EndAll is End for all processes of an actor, which stay stored. As in a crash, their runs store nothing more. It reports whether a run has
+// yet to end.
 func (s *Processes) EndAll(key string, cause error) (isRunning bool) {
+	below := s.NextNumber()
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.heldBelow.Store(max(s.heldBelow.Load(), below))
 	for _, p := range s.byKey[key] {
 		if p.run == nil {
 			s.forget(p)

@@ -264,7 +264,8 @@ func (f *forest) check() {
 	for letter, err := range f.cluster.Client().DeadLetters(f.t.Context(), groves.Name) {
 		expect(trees.NothingStuck, false, "%+v, %v", letter, err)
 	}
-	f.ledger.Check(trees.Judge{Expect: expect, IsDeleted: func(string) bool { return false }})
+	never := func(string) bool { return false }
+	f.ledger.Check(trees.Judge{Expect: expect, IsDeleted: never, IsHeld: never})
 	if f.t.Failed() {
 		programs := f.ledger.String()
 		f.mu.Lock()

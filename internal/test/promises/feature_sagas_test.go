@@ -45,6 +45,7 @@ func (catalog) Sagas() feature {
 		})
 		w.checks = append(w.checks, func() {
 			w.ledger.Check(trees.Judge{IsDeleted: func(key string) bool { return w.store.isDeletedAfter(key, 0) },
+				IsHeld: func(key string) bool { return len(w.holds[key]) > 0 },
 				Expect: func(p string, holds bool, format string, arguments ...any) {
 					w.expect(promise(p), holds, format, arguments...)
 				}})

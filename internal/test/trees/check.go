@@ -30,8 +30,8 @@ func Promises() []string {
 type Judge struct {
 	// Expect gets each check of a promise.
 	Expect func(promise string, holds bool, format string, arguments ...any)
-	// IsDeleted reports whether an actor was deleted at any time.
-	IsDeleted func(key string) bool
+	// IsDeleted reports whether an actor was deleted at any time, and IsHeld whether an import has held it.
+	IsDeleted, IsHeld func(key string) bool
 }
 
 // Check checks what the processes have done. They must have ended.
@@ -48,11 +48,12 @@ func (l *Ledger) Check(j Judge) {
 			l.checkProcess(j, g)
 		}
 		j.Expect(NothingStuck, g.runs <= mostRuns, "%v has run %d times", g, g.runs)
+		isUndisturbed := l.SeesFaults && l.faults == 0 && !j.IsHeld(g.Key)
 		for _, n := range g.nodes {
 			j.checkAttempts(n)
 			j.checkOrder(n)
-			// After a crash, the code may end before the block, unless that has a result.
-			if b := n.in; n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || b.isEntered && l.SeesFaults && l.faults == 0) {
+			// After a crash or a hold, the code may end before the block, unless that has a result.
+			if b := n.in; n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || b.isEntered && isUndisturbed) {
 				j.Expect(DeferredRun, n.hasEffect(), "%s has had no effect in %v", n.name, g)
 			}
 		}
