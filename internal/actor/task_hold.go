@@ -54,14 +54,20 @@ func (d *durable) isClosed() bool {
 }
 
 // stopWork ends the runs of the actor's processes, and urges its messages. It reports whether any of these can still reach other actors.
-func (d *durable) stopWork() (isBusy bool) {
+func (d *durable) stopWork() (isBusy bool, _ *rpc.Failure) {
 	s, key := d.activation.shard, d.activation.self.key
-	isBusy = s.processes.EndAll(key, errHeld) || s.outbox.IsRetrying(key)
+	isRetrying := s.outbox.IsRetrying(key)
 	d.participant.Lock()
+	begun, isRunning := s.processes.EndAll(key, d.journal, errHeld)
 	delivers, sent := d.journal.Delivers(), d.journal.Outbox()
 	d.participant.Unlock()
 	s.outbox.Urge(key, sent) // a full queue would never get room if its actor is held, too
-	return isBusy || delivers
+	for _, changes := range begun {
+		if fail := d.submit(journal.Write{Cause: journal.ByUpkeep, UseReserve: true, Changes: changes}); fail != nil {
+			return true, fail
+		}
+	}
+	return isRunning || isRetrying || delivers, nil
 }
 
 // answerHold holds or closes the actor, and answers whether it is still busy.
@@ -70,10 +76,11 @@ func (d *durable) answerHold(w *journal.Write, run uint64, closes bool) rpc.Resu
 		return rpc.Failed(fail)
 	}
 	result := &statev1.ImportResult{Outcome: imports.Done, IsHeld: true}
-	if d.stopWork() {
+	isBusy, fail := d.stopWork()
+	if isBusy {
 		result.Outcome = imports.Busy
 	}
-	return unwritten(result, nil)
+	return unwritten(result, fail)
 }
 
 // putOnHold holds the actor for a run, and closes or opens it.

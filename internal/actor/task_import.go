@@ -168,7 +168,11 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 	if d.withImport(func(m imports.Import) { result, fail = m.Replace(step, &filled) }); fail != nil || result.GetOutcome() != imports.Done {
 		return unwritten(result, fail)
 	}
-	if hold := d.hold.Load(); d.stopWork() { // even if the work ends meanwhile, only a repeat replaces the actor
+	isBusy, fail := d.stopWork()
+	if fail != nil {
+		return rpc.Failed(fail)
+	}
+	if hold := d.hold.Load(); isBusy { // even if the work ends meanwhile, only a repeat replaces the actor
 		return unwritten(&statev1.ImportResult{Outcome: imports.Busy, IsHeld: true}, d.putOnHold(w, hold.GetClosedBy(), hold.GetIsClosed()))
 	}
 	d.participant.Lock()

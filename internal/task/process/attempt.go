@@ -109,7 +109,7 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	if leave == nil {
 		return nil, errStopped
 	}
-	defer leave()
+	defer func() { leave() }()
 	select {
 	case p.Places.steps <- struct{}{}:
 	case <-s.ctx.Done():
@@ -156,7 +156,8 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	case <-time.After(graceTime):
 	}
 	if r.codeCtx.Err() != nil {
-		p.noteStray(returned, end)
+		r.noteStray(returned, end, leave)
+		leave = func() {}
 	}
 	p.Logger.Warn("a step ignores the end of its context; its result will be dropped", "kind", m.Kind.Name, "method", m.Name)
 	return nil, fmt.Errorf("it has not returned within its timeout of %v, and may still have its effect: pass its context on to "+

@@ -147,7 +147,7 @@ func (r *Run) commitWith(unsaved map[string]*statev1.Step, t TurnWork, f changer
 			isCancelled = row.GetMessage().GetCancelledNanos() != 0
 			changes, answer = f(ctx, a, row)
 			if stores = answer == nil && len(changes) > 0; stores {
-				more := slices.DeleteFunc(r.stepChanges(a, unsaved), func(c journal.Change) bool {
+				more := slices.DeleteFunc(r.stepChanges(a.Step, unsaved), func(c journal.Change) bool {
 					return slices.ContainsFunc(changes, c.IsAboutSame) // a step that has just ended
 				})
 				answer = a.Store(append(changes, more...)...)
@@ -212,9 +212,9 @@ func (r *Run) forgetUnsaved(saved map[string]*statev1.Step) {
 }
 
 // stepChanges returns the changes that store steps, except for those that have ended or failed meanwhile.
-func (r *Run) stepChanges(a Actor, steps map[string]*statev1.Step) (changes []journal.Change) {
+func (r *Run) stepChanges(storedStep func(process uint64, name string) *statev1.Step, steps map[string]*statev1.Step) (changes []journal.Change) {
 	for name, s := range steps {
-		if stored := a.Step(r.process.number, name); stored.GetIsCompensating() && s.GetEndedNanos() != 0 ||
+		if stored := storedStep(r.process.number, name); stored.GetIsCompensating() && s.GetEndedNanos() != 0 ||
 			s.GetIsCancelled() && s.GetKind() == statev1.Step_KIND_STEP || // see dropResult
 			stored.GetEndedNanos() == 0 && stored.GetFailures() <= s.GetFailures() && stored.GetChild() == nil {
 			changes = append(changes, journal.PutStep(r.process.number, name, &statev1.StoredTask{Step: s}))

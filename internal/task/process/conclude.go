@@ -31,7 +31,7 @@ func (p *process) runAndConclude() {
 			}
 			return
 		}
-		if !p.replace(r, next.lessons) {
+		if r.awaitStrays(); !p.replace(r, next.lessons) {
 			p.leave(false)
 			p.Wake(p.key)
 			return

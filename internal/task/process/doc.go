@@ -17,7 +17,7 @@
 //     be cancelled (cancel.go). Its result is stored (commit.go).
 //     The result of the last step needs no commit before the end (held.go). A step that fails waits for its next attempt (retry.go).
 //     A large result is stored apart from its row (large.go).
-//  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go). The next run waits for steps that go on (stray.go).
+//  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go). A move or an import ends it early (interrupt.go).
 //  5. Run.conclude stores how it has ended (conclude.go), and who has to be told (end.go).
 //
 // A wait must not miss a change of the state. So the actor checks its waits in the turn that changes the state, and their

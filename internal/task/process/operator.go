@@ -66,7 +66,7 @@ func Cancelled(row *statev1.StoredTask, now int64) *statev1.StoredTask {
 	return row
 }
 
-// KnowsAllRuns reports whether each ended run of a process has left a trace, because it has had no other owner, has met no hold, and
+// KnowsAllRuns reports whether each ended run of a process has left a trace, because it has had no other owner, has met no import, and
 // was never a dead letter, which has no awaiter.
 func (s *Processes) KnowsAllRuns(number uint64, row *statev1.StoredTask) bool {
 	return number > max(s.FirstNumber, s.heldBelow.Load()) && number < s.NextNumber() && row.GetAwaiter() != nil && !s.isDraining()

@@ -69,9 +69,9 @@ type Processes struct {
 	byKey map[string]map[uint64]*process
 	// queued has the keys of the actors that wait for a place to run a process.
 	queued map[string]bool
-	// strays counts the functions of steps that have outlived their run, see stray.go.
+	// strays counts the functions of steps that have outlived their run, see interrupt.go.
 	strays map[processID]int
-	// heldBelow is higher than the numbers of all processes that a hold may have interrupted, or that an import has brought.
+	// heldBelow is higher than the numbers of all processes that an import has held or brought.
 	heldBelow atomic.Uint64
 	// draining is closed when the shard is about to move. No step begins after that.
 	draining chan struct{}
@@ -308,24 +308,6 @@ func (s *Processes) End(key string, cause error, numbers ...uint64) {
 			p.run.cancel(cause)
 		}
 	}
-}
-
-// EndAll is End for all processes of an actor, which stay stored. As in a crash, their runs store nothing more. It reports whether a run has
-// yet to end.
-func (s *Processes) EndAll(key string, cause error) (isRunning bool) {
-	below := s.NextNumber()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.heldBelow.Store(max(s.heldBelow.Load(), below))
-	for _, p := range s.byKey[key] {
-		if p.run == nil {
-			s.forget(p)
-		} else {
-			p.run.cancel(cause)
-			isRunning = true
-		}
-	}
-	return isRunning
 }
 
 // Forget removes the waiting processes of an actor that leaves memory.

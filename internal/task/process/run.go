@@ -69,6 +69,8 @@ type Run struct {
 	hasWaited atomic.Bool
 	// choosing counts the steps of First that have a branch which has returned.
 	choosing atomic.Int32
+	// strays has a channel for each call of noteStray, which is closed at its end. process.mu guards the field.
+	strays []chan struct{}
 	// nudged makes watch look at the run again.
 	nudged chan struct{}
 	// conditions is held while another turn calls a condition of this run. They are outdated when the code has gone on

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
@@ -213,31 +212,6 @@ func (r *Run) endIdle(since time.Time) (wait time.Duration) {
 		return r.fallAsleep()
 	}
 	return 0
-}
-
-// interrupt ends a run whose shard has to move. It first stores that its steps have begun, because new code may follow.
-func (r *Run) interrupt() {
-	defer r.cancel(rpc.ErrMoved)
-	defer time.AfterFunc(lateTime/2, func() { r.cancel(rpc.ErrMoved) }).Stop()
-	if r.storeHeld() != nil {
-		return
-	}
-	r.mu.Lock()
-	found := r.saveBegun()
-	r.mu.Unlock()
-	if found {
-		_ = r.commit(r.awakeChanges) // the move must not fail because of that
-	}
-}
-
-// saveBegun lets the next commit store that the running steps have begun, and reports whether that is new for one. r.mu is held.
-func (r *Run) saveBegun() (found bool) {
-	for s := range r.active {
-		if s.isWorking && s.kind == statev1.Step_KIND_STEP && s.row.GetEndedNanos() == 0 && r.steps[s.name] == nil && r.unsaved[s.name] == nil {
-			r.unsaved[s.name], found = s.row, true
-		}
-	}
-	return found
 }
 
 // awaitSteps returns when no step of a run that has ended works any more. Their results are stored, so that they need not run

@@ -31,7 +31,7 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	var marked []uint64
 	q = proto.CloneOf(q)
 	q.Kind, q.Key, q.Below = "", "", cmp.Or(q.GetBelow(), r.NextNumber())
-	mayHaveBegun := make(map[uint64]bool) // a crash or a hold leaves no trace of a first attempt
+	mayHaveBegun := make(map[uint64]bool) // a crash or an export leaves no trace of a first attempt
 	for number, row := range r.Journal.NextProcesses {
 		mayHaveBegun[number] = !r.Processes.KnowsAllRuns(number, row)
 	}

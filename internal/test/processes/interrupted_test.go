@@ -2,6 +2,11 @@ package processes
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -10,29 +15,36 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // This file has runs that end in the middle of a step, because an import holds their actor, or their node crashes.
 
+// importStep makes a step of an import, and reports whether it is done.
+func importStep(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, action statev1.ImportStep_Action, rows ...*statev1.ImportedRow) bool {
+	t.Helper()
+	step, _ := proto.Marshal(&statev1.ImportStep{Action: action, Run: 1, Rows: rows})
+	answer, err := dispatch.Ask(t.Context(), c.Client().Runtime(), kind.Name, key, link.TaskImport, step)
+	result := new(statev1.ImportResult)
+	if err != nil || proto.Unmarshal(answer, result) != nil {
+		t.Fatalf("%v: %q, %v", action, answer, err)
+	}
+	return result.GetOutcome() == statev1.ImportResult_OUTCOME_DONE
+}
+
 // whileHeld holds an actor as an import does, runs f, and releases the actor.
 func whileHeld(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, f func()) {
 	t.Helper()
-	isDone := func(action statev1.ImportStep_Action) bool {
-		step, _ := proto.Marshal(&statev1.ImportStep{Action: action, Run: 1})
-		answer, err := dispatch.Ask(t.Context(), c.Client().Runtime(), kind.Name, key, link.TaskImport, step)
-		result := new(statev1.ImportResult)
-		if err != nil || proto.Unmarshal(answer, result) != nil {
-			t.Fatalf("%v: %q, %v", action, answer, err)
-		}
-		return result.GetOutcome() == statev1.ImportResult_OUTCOME_DONE
-	}
-	isDone(statev1.ImportStep_ACTION_HOLD)
-	if time.Sleep(time.Second); !isDone(statev1.ImportStep_ACTION_HOLD) {
+	importStep(t, c, kind, key, statev1.ImportStep_ACTION_HOLD)
+	if time.Sleep(time.Second); !importStep(t, c, kind, key, statev1.ImportStep_ACTION_HOLD) {
 		t.Fatal("the held actor is still busy")
 	}
-	if f(); !isDone(statev1.ImportStep_ACTION_RELEASE) {
+	if f(); !importStep(t, c, kind, key, statev1.ImportStep_ACTION_RELEASE) {
 		t.Fatal("the actor is not released")
 	}
 }
@@ -50,24 +62,92 @@ func (d *diary) charge(p *process) error {
 	})
 }
 
-// The first attempt has stored nothing, so the process looks like one that has not begun.
+// stubborn is a step that ignores its context.
+func (d *diary) stubborn(p *process, takes time.Duration) error {
+	return p.Step("charge", func(_ context.Context, key string) error {
+		time.Sleep(takes)
+		d.write("charge", key)
+		return nil
+	})
+}
+
+// The first attempt has stored nothing, so the process looks like one that has not begun. It does so again after a restore.
 func TestCancelAfterHoldInFirstStep(t *testing.T) {
+	for _, restores := range []bool{false, true} {
+		t.Run(fmt.Sprint(restores), func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				d, store := new(diary), memstate.New()
+				c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
+					d.undo(p, "refund")
+					return n, d.charge(p)
+				}, mode, cajun.WithState(store))
+				method := agent(c.Client(), "a").Research
+				reply := later(t.Context(), method, 1)
+				d.want(t, time.Second, "charge")
+				id := state.Actor{Shard: state.Shard{Kind: agents.Name, Number: placement.ShardOf("a", agents.Shards)}, Key: "a"}
+				exported, err := state.Peek(t.Context(), store, id, new(state.Fence))
+				var rows []*statev1.ImportedRow
+				for _, row := range exported.Rows {
+					if strings.HasPrefix(row.Name, string(journal.Process)) {
+						rows = append(rows, &statev1.ImportedRow{Key: []byte(row.Name), Value: row.Value})
+					}
+				}
+				if err != nil || len(rows) != 1 {
+					t.Fatalf("the processes are %v, %v", rows, err)
+				}
+				whileHeld(t, c, agents, "a", func() {
+					if restores && !importStep(t, c, agents, "a", statev1.ImportStep_ACTION_REPLACE, rows...) {
+						t.Fatal("the actor is not replaced")
+					}
+					if err := cajun.Cancel(t.Context(), method); err != nil {
+						t.Fatal(err)
+					}
+				})
+				d.want(t, time.Second, "charge, refund")
+				reply()
+			})
+		})
+	}
+}
+
+// The hold comes while the old step runs, or while its result waits for the next commit.
+func TestDeploymentAfterHold(t *testing.T) {
+	for _, hasReturned := range []bool{false, true} {
+		t.Run(fmt.Sprint(hasReturned), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d, answered := new(diary), make(chan struct{}, 2)
+				var isDeployed atomic.Bool
+				c, pid := startOne(t, func(p *process) error {
+					if isDeployed.Load() && p.IsNew("provider") {
+						return d.step(p, "other charge", 0)
+					}
+					err := d.charge(p)
+					answered <- struct{}{}
+					time.Sleep(5 * time.Millisecond)
+					return errors.Join(err, d.step(p, "deliver", 0))
+				}, cajun.WithProcessReplay(false))
+				if d.want(t, time.Second, "charge"); hasReturned {
+					<-answered
+				}
+				whileHeld(t, c, orders, pid.Key(), func() { isDeployed.Store(true) })
+				d.want(t, 2*time.Minute, "charge, deliver")
+			})
+		})
+	}
+}
+
+func TestDeferredStepAfterHold(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
-		c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
-			d.undo(p, "refund")
-			return n, d.charge(p)
+		c, pid := startOne(t, func(p *process) error {
+			return cajun.All(p, "all", 0, func(p *process) error {
+				defer func() { _ = d.step(p, "close", 0) }()
+				return d.charge(p)
+			})
 		}, mode)
-		method := agent(c.Client(), "a").Research
-		reply := later(t.Context(), method, 1)
 		d.want(t, time.Second, "charge")
-		whileHeld(t, c, agents, "a", func() {
-			if err := cajun.Cancel(t.Context(), method); err != nil {
-				t.Fatal(err)
-			}
-		})
-		d.want(t, time.Second, "charge, refund")
-		reply()
+		whileHeld(t, c, orders, pid.Key(), func() { cancelOrder(t, pid) })
+		d.want(t, time.Second, "charge, close")
 	})
 }
 
@@ -112,11 +192,7 @@ func TestCompensationAfterHoldWaitsForStep(t *testing.T) {
 				d := new(diary)
 				c, pid := startOne(t, func(p *process) error {
 					d.undo(p, "refund")
-					return p.With(cajun.StepOptions{Timeout: test.timeout}).Step("charge", func(_ context.Context, key string) error {
-						time.Sleep(20 * time.Second)
-						d.write("charge", key)
-						return nil
-					})
+					return d.stubborn(p.With(cajun.StepOptions{Timeout: test.timeout}), 20*time.Second)
 				}, mode)
 				time.Sleep(time.Second)
 				whileHeld(t, c, orders, pid.Key(), func() { cancelOrder(t, pid) })
@@ -125,4 +201,50 @@ func TestCompensationAfterHoldWaitsForStep(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The next owner would know nothing of the step.
+func TestMoveAfterHoldWaitsForStep(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		var diaries [16]diary
+		c := cajuntest.Start(t, 1, host(func(p *process, n *wrappedInt) error {
+			diaries[n.GetValue()].undo(p, "refund")
+			return diaries[n.GetValue()].stubborn(p.With(cajun.StepOptions{Timeout: time.Hour}), 20*time.Minute)
+		}))
+		var pids []cajun.Pid
+		for i := range diaries {
+			pid := cajun.NewPid(c.Client(), orders, fmt.Sprint(i))
+			begin(t, pid, int64(i))
+			time.Sleep(time.Second)
+			whileHeld(t, c, orders, pid.Key(), func() { cancelOrder(t, pid) })
+			pids = append(pids, pid)
+		}
+		c.Add()
+		time.Sleep(30 * time.Minute)
+		for i := range diaries {
+			diaries[i].want(t, 0, "charge, refund")
+		}
+		if !slices.ContainsFunc(pids, func(pid cajun.Pid) bool { return c.Owner(pid) == 1 }) {
+			t.Error("no actor has moved")
+		}
+	})
+}
+
+// A retry finds an inner step twice. That ends the run, and the next one follows at once.
+func TestRepeatedNameWaitsForStep(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d, s := new(diary), newServices()
+		_, pid := startOne(t, func(p *process) error {
+			d.undo(p, "refund")
+			return together(func() error { return d.stubborn(p, time.Minute) }, func() error {
+				return p.Step("outer", func(context.Context, string) error {
+					_ = together(func() error { return s.note(p, "inner") })
+					return cajun.RetryIn(errBusy, 10*time.Second)
+				})
+			})
+		}, mode)
+		time.Sleep(20 * time.Second)
+		cancelOrder(t, pid)
+		d.want(t, 45*time.Second, "charge, refund") // a second attempt of the step would still run
+	})
 }

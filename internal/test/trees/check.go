@@ -48,12 +48,13 @@ func (l *Ledger) Check(j Judge) {
 			l.checkProcess(j, g)
 		}
 		j.Expect(NothingStuck, g.runs <= mostRuns, "%v has run %d times", g, g.runs)
-		isUndisturbed := l.SeesFaults && l.faults == 0 && !j.IsHeld(g.Key)
+		hasNoFault, isHeld := l.SeesFaults && l.faults == 0, j.IsHeld(g.Key)
 		for _, n := range g.nodes {
 			j.checkAttempts(n)
 			j.checkOrder(n)
-			// After a crash or a hold, the code may end before the block, unless that has a result.
-			if b := n.in; n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || b.isEntered && isUndisturbed) {
+			// After a crash, the code may end before the block, unless that has a result. After a hold, an attempt of a step is enough.
+			b := n.in
+			if n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || hasNoFault && (b.hasAttempt || b.isEntered && !isHeld)) {
 				j.Expect(DeferredRun, n.hasEffect(), "%s has had no effect in %v", n.name, g)
 			}
 		}

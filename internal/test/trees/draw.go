@@ -54,7 +54,7 @@ type block struct {
 	// undoesBranch is true for a compensation that a branch has added.
 	undoesBranch bool
 	// These tell what any run has done in it.
-	isEntered, hasResult, hasReturned bool
+	isEntered, hasAttempt, hasResult, hasReturned bool
 }
 
 type sort string

@@ -135,6 +135,9 @@ func (l *Ledger) beginAttempt(n *node, seen, key string) *attempt {
 	l.locked(func() {
 		l.events++
 		n.attempts = append(n.attempts, a)
+		for b := n.in; b != nil && n.sort == sortStep; b = b.outer {
+			b.hasAttempt = true
+		}
 		a.number, a.faults, a.began = len(n.attempts), l.faults, l.events
 	})
 	l.note("%s begins attempt %d", n.name, a.began)
