@@ -40,42 +40,62 @@ func (r *Run) saveBegun() (found bool) {
 	return found
 }
 
-// EndAll is End for all processes of an actor, which stay stored. It reports whether a run has yet to end. The caller holds the lock of j in
-// a turn, and stores the begun steps, each list in one write.
+// Begun returns the changes that store that the running steps of an actor have begun, each list for one write. It reports whether a process
+// runs. The caller holds the lock of j in a turn.
+func (s *Processes) Begun(key string, j *journal.Actor) (begun [][]journal.Change, isRunning bool) {
+	return s.collectBegun(key, j, func(*Run) {})
+}
+
+// EndAll is Begun, and End for all processes of an actor, which stay stored. No further step begins between the two.
 func (s *Processes) EndAll(key string, j *journal.Actor, cause error) (begun [][]journal.Change, isRunning bool) {
-	below := s.NextNumber()
+	defer s.Forget(key)
+	s.mu.Lock()
+	s.heldBelow.Store(s.NextNumber())
+	s.mu.Unlock()
+	return s.collectBegun(key, j, func(r *Run) { r.cancel(cause) })
+}
+
+// collectBegun is Begun. It calls then for each run, while it holds its lock.
+func (s *Processes) collectBegun(key string, j *journal.Actor, then func(*Run)) (begun [][]journal.Change, isRunning bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.heldBelow.Store(max(s.heldBelow.Load(), below))
 	for _, p := range s.byKey[key] {
-		if p.run == nil {
-			s.forget(p)
-		} else {
-			begun, isRunning = slices.AppendSeq(begun, slices.Chunk(p.run.endInTurn(j, cause), maxUnsaved)), true
+		if r := p.run; r != nil {
+			r.mu.Lock()
+			begun, isRunning = slices.AppendSeq(begun, slices.Chunk(r.begunChanges(j), maxUnsaved)), true
+			then(r)
+			r.mu.Unlock()
 		}
 	}
 	return begun, isRunning
 }
 
-// endInTurn is interrupt for a turn that stores the begun steps itself, so that the run can end at once.
-func (r *Run) endInTurn(j *journal.Actor, cause error) []journal.Change {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	defer r.cancel(cause)
-	row := j.Process(r.process.number)
-	if r.ctx.Err() != nil || row == nil || row.GetMessage().GetContinuations() != r.row.GetMessage().GetContinuations() {
+// begunChanges returns the changes that store the unsaved steps, if j lacks one that may have had its effect. r.mu is held.
+func (r *Run) begunChanges(j *journal.Actor) []journal.Change {
+	number := r.process.number
+	if row := j.Process(number); r.ctx.Err() != nil || row == nil || row.GetMessage().GetContinuations() != r.row.GetMessage().GetContinuations() {
 		return nil
 	}
-	r.saveBegun()
-	steps := maps.Clone(r.unsaved)
-	for name, s := range r.steps {
-		if s.GetKind() == statev1.Step_KIND_STEP && j.Step(r.process.number, name) == nil { // its result is held back, see held.go
+	isLacking := func(name string, s *statev1.Step) bool {
+		return s.GetKind() == statev1.Step_KIND_STEP && j.Step(number, name) == nil
+	}
+	steps := make(map[string]*statev1.Step)
+	addHeld := func(name string, s *statev1.Step) {
+		if isLacking(name, s) {
 			steps[name] = proto.CloneOf(s)
 			steps[name].Value, steps[name].EndedNanos = nil, 0
 		}
 	}
-	for _, s := range steps {
-		if s.GetKind() == statev1.Step_KIND_STEP {
+	if h := r.held; h != nil {
+		addHeld(h.name, h.row)
+	}
+	for name, s := range r.steps { // the last result of a process is only there, see settleHeld
+		addHeld(name, s)
+	}
+	r.saveBegun()
+	maps.Copy(steps, r.unsaved)
+	for name, s := range steps {
+		if isLacking(name, s) {
 			return r.stepChanges(j.Step, steps)
 		}
 	}

@@ -71,7 +71,7 @@ func (d *diary) stubborn(p *process, takes time.Duration) error {
 	})
 }
 
-// The first attempt has stored nothing, so the process looks like one that has not begun. It does so again after a restore.
+// A first attempt stores nothing by itself. So in an export, its process looks like one that has not begun.
 func TestCancelAfterHoldInFirstStep(t *testing.T) {
 	for _, restores := range []bool{false, true} {
 		t.Run(fmt.Sprint(restores), func(t *testing.T) {
@@ -86,14 +86,17 @@ func TestCancelAfterHoldInFirstStep(t *testing.T) {
 				d.want(t, time.Second, "charge")
 				id := state.Actor{Shard: state.Shard{Kind: agents.Name, Number: placement.ShardOf("a", agents.Shards)}, Key: "a"}
 				exported, err := state.Peek(t.Context(), store, id, new(state.Fence))
+				if err != nil {
+					t.Fatal(err)
+				}
 				var rows []*statev1.ImportedRow
 				for _, row := range exported.Rows {
 					if strings.HasPrefix(row.Name, string(journal.Process)) {
 						rows = append(rows, &statev1.ImportedRow{Key: []byte(row.Name), Value: row.Value})
 					}
 				}
-				if err != nil || len(rows) != 1 {
-					t.Fatalf("the processes are %v, %v", rows, err)
+				if len(rows) != 1 {
+					t.Fatalf("the processes are %v", rows)
 				}
 				whileHeld(t, c, agents, "a", func() {
 					if restores && !importStep(t, c, agents, "a", statev1.ImportStep_ACTION_REPLACE, rows...) {
@@ -110,12 +113,24 @@ func TestCancelAfterHoldInFirstStep(t *testing.T) {
 	}
 }
 
-// The hold comes while the old step runs, or while its result waits for the next commit.
+// failsOnce is a store that refuses the first commit with a step after isArmed is set.
+type failsOnce struct {
+	*memstate.Store
+	isArmed atomic.Bool
+}
+
+func (s *failsOnce) Commit(ctx context.Context, commits []state.Commit) error {
+	if strings.Contains(fmt.Sprint(commits), "charge") && s.isArmed.Swap(false) {
+		return &state.ConflictError{Actor: commits[0].Actor}
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
 func TestDeploymentAfterHold(t *testing.T) {
-	for _, hasReturned := range []bool{false, true} {
-		t.Run(fmt.Sprint(hasReturned), func(t *testing.T) {
+	for _, moment := range []string{"running step", "held result", "failed commit"} {
+		t.Run(moment, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, answered := new(diary), make(chan struct{}, 2)
+				d, answered, store := new(diary), make(chan struct{}, 2), &failsOnce{Store: memstate.New()}
 				var isDeployed atomic.Bool
 				c, pid := startOne(t, func(p *process) error {
 					if isDeployed.Load() && p.IsNew("provider") {
@@ -125,12 +140,15 @@ func TestDeploymentAfterHold(t *testing.T) {
 					answered <- struct{}{}
 					time.Sleep(5 * time.Millisecond)
 					return errors.Join(err, d.step(p, "deliver", 0))
-				}, cajun.WithProcessReplay(false))
-				if d.want(t, time.Second, "charge"); hasReturned {
+				}, cajun.WithProcessReplay(false), cajun.WithState(store))
+				if d.want(t, time.Second, "charge"); moment == "held result" {
 					<-answered
 				}
+				store.isArmed.Store(moment == "failed commit")
 				whileHeld(t, c, orders, pid.Key(), func() { isDeployed.Store(true) })
-				d.want(t, 2*time.Minute, "charge, deliver")
+				if d.want(t, 2*time.Minute, "charge, deliver"); store.isArmed.Load() {
+					t.Error("no commit has failed")
+				}
 			})
 		})
 	}
