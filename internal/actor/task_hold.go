@@ -56,38 +56,37 @@ func (d *durable) isClosed() bool {
 // stopWork ends the runs of the actor's processes, and urges its messages. It reports whether any of these can still reach other actors.
 func (d *durable) stopWork() (isBusy bool, _ *rpc.Failure) {
 	s, key := d.activation.shard, d.activation.self.key
-	// Only the runs know which steps have begun, so they stay until that is stored.
+	isRunning, fail := d.endRuns()
+	isBusy = isRunning || s.outbox.IsRetrying(key)
 	d.participant.Lock()
-	begun, hasRun := s.processes.Begun(key, d.journal)
-	d.participant.Unlock()
-	if hasRun {
-		if fail := d.storeBegun(begun); fail != nil {
-			return true, fail
-		}
-	}
-	isRetrying := s.outbox.IsRetrying(key)
-	d.participant.Lock()
-	begun, isRunning := s.processes.EndAll(key, d.journal, errHeld)
 	delivers, sent := d.journal.Delivers(), d.journal.Outbox()
 	d.participant.Unlock()
 	s.outbox.Urge(key, sent) // a full queue would never get room if its actor is held, too
-	if len(begun) > 0 {
-		return true, d.storeBegun(begun)
-	}
-	return hasRun || isRunning || isRetrying || delivers, nil
+	return isBusy || delivers, fail
 }
 
-// storeBegun makes a write of each list, and returns when these and all earlier ones are stored.
-func (d *durable) storeBegun(begun [][]journal.Change) *rpc.Failure {
-	for _, changes := range begun {
-		if fail := d.submit(journal.Write{Cause: journal.ByUpkeep, UseReserve: true, Changes: changes}); fail != nil {
-			return fail
+// endRounds bounds the commits of endRuns. Further steps can begin during each one, but only a few, because no result is stored meanwhile.
+const endRounds = 4
+
+// endRuns ends the runs of the actor's processes, after it has stored which steps they have begun. It reports whether it has found a run.
+func (d *durable) endRuns() (hasFound bool, _ *rpc.Failure) {
+	for range endRounds {
+		if err := d.settle(); err != nil {
+			return hasFound, undoneBy(err)
+		}
+		d.participant.Lock()
+		begun, isRunning := d.activation.shard.processes.EndAll(d.activation.self.key, d.journal, errHeld)
+		d.participant.Unlock()
+		if hasFound = hasFound || isRunning; len(begun) == 0 {
+			break
+		}
+		for _, changes := range begun {
+			if fail := d.submit(journal.Write{Cause: journal.ByUpkeep, UseReserve: true, Changes: changes}); fail != nil {
+				return hasFound, fail
+			}
 		}
 	}
-	if err := d.settle(); err != nil {
-		return undoneBy(err)
-	}
-	return nil
+	return hasFound, nil
 }
 
 // answerHold holds or closes the actor, and answers whether it is still busy.

@@ -40,32 +40,26 @@ func (r *Run) saveBegun() (found bool) {
 	return found
 }
 
-// Begun returns the changes that store that the running steps of an actor have begun, each list for one write. It reports whether a process
-// runs. The caller holds the lock of j in a turn.
-func (s *Processes) Begun(key string, j *journal.Actor) (begun [][]journal.Change, isRunning bool) {
-	return s.collectBegun(key, j, func(*Run) {})
-}
-
-// EndAll is Begun, and End for all processes of an actor, which stay stored. No further step begins between the two.
+// EndAll is End for all processes of an actor, which stay stored. It reports whether a run has yet to end. Only a run knows which of its steps
+// have begun, so it goes on if j lacks one. The caller then stores begun, each list in one write, and calls EndAll again.
+// It holds the lock of j in a turn, and everything in j is stored.
 func (s *Processes) EndAll(key string, j *journal.Actor, cause error) (begun [][]journal.Change, isRunning bool) {
-	defer s.Forget(key)
-	s.mu.Lock()
-	s.heldBelow.Store(s.NextNumber())
-	s.mu.Unlock()
-	return s.collectBegun(key, j, func(r *Run) { r.cancel(cause) })
-}
-
-// collectBegun is Begun. It calls then for each run, while it holds its lock.
-func (s *Processes) collectBegun(key string, j *journal.Actor, then func(*Run)) (begun [][]journal.Change, isRunning bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.heldBelow.Store(s.NextNumber())
 	for _, p := range s.byKey[key] {
-		if r := p.run; r != nil {
-			r.mu.Lock()
-			begun, isRunning = slices.AppendSeq(begun, slices.Chunk(r.begunChanges(j), maxUnsaved)), true
-			then(r)
-			r.mu.Unlock()
+		r := p.run
+		if r == nil {
+			s.forget(p)
+			continue
 		}
+		r.mu.Lock()
+		changes := r.begunChanges(j)
+		if len(changes) == 0 {
+			r.cancel(cause)
+		}
+		r.mu.Unlock()
+		begun, isRunning = slices.AppendSeq(begun, slices.Chunk(changes, maxUnsaved)), true
 	}
 	return begun, isRunning
 }
@@ -76,12 +70,9 @@ func (r *Run) begunChanges(j *journal.Actor) []journal.Change {
 	if row := j.Process(number); r.ctx.Err() != nil || row == nil || row.GetMessage().GetContinuations() != r.row.GetMessage().GetContinuations() {
 		return nil
 	}
-	isLacking := func(name string, s *statev1.Step) bool {
-		return s.GetKind() == statev1.Step_KIND_STEP && j.Step(number, name) == nil
-	}
 	steps := make(map[string]*statev1.Step)
 	addHeld := func(name string, s *statev1.Step) {
-		if isLacking(name, s) {
+		if s.GetKind() == statev1.Step_KIND_STEP && j.Step(number, name) == nil {
 			steps[name] = proto.CloneOf(s)
 			steps[name].Value, steps[name].EndedNanos = nil, 0
 		}
@@ -94,8 +85,9 @@ func (r *Run) begunChanges(j *journal.Actor) []journal.Change {
 	}
 	r.saveBegun()
 	maps.Copy(steps, r.unsaved)
-	for name, s := range steps {
-		if isLacking(name, s) {
+	maps.DeleteFunc(steps, func(name string, s *statev1.Step) bool { return proto.Equal(s, j.Step(number, name)) })
+	for _, s := range steps {
+		if s.GetKind() == statev1.Step_KIND_STEP {
 			return r.stepChanges(j.Step, steps)
 		}
 	}

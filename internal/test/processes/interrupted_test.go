@@ -113,14 +113,14 @@ func TestCancelAfterHoldInFirstStep(t *testing.T) {
 	}
 }
 
-// failsOnce is a store that refuses the first commit with a step after isArmed is set.
+// failsOnce is a store whose commits take 2 ms. It refuses the first one with the step "charge" after isArmed is set.
 type failsOnce struct {
 	*memstate.Store
 	isArmed atomic.Bool
 }
 
 func (s *failsOnce) Commit(ctx context.Context, commits []state.Commit) error {
-	if strings.Contains(fmt.Sprint(commits), "charge") && s.isArmed.Swap(false) {
+	if time.Sleep(2 * time.Millisecond); strings.Contains(fmt.Sprint(commits), "charge") && s.isArmed.Swap(false) {
 		return &state.ConflictError{Actor: commits[0].Actor}
 	}
 	return s.Store.Commit(ctx, commits)
@@ -152,6 +152,31 @@ func TestDeploymentAfterHold(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The step begins while the hold is stored, and the commit of that begin is refused.
+func TestStepBeginsDuringHold(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		d, goesOn, store := new(diary), make(chan struct{}), &failsOnce{Store: memstate.New()}
+		var isDeployed atomic.Bool
+		c, pid := startOne(t, func(p *process) error {
+			<-goesOn
+			if isDeployed.Load() && p.IsNew("provider") {
+				return d.step(p, "other charge", 0)
+			}
+			return d.charge(p)
+		}, cajun.WithProcessReplay(false), cajun.WithState(store))
+		time.Sleep(100 * time.Millisecond)
+		store.isArmed.Store(true)
+		time.AfterFunc(time.Millisecond, func() { close(goesOn) })
+		whileHeld(t, c, orders, pid.Key(), func() {
+			d.want(t, 0, "charge")
+			isDeployed.Store(true)
+		})
+		if d.want(t, 2*time.Minute, "charge"); store.isArmed.Load() {
+			t.Error("no commit has failed")
+		}
+	})
 }
 
 func TestDeferredStepAfterHold(t *testing.T) {
