@@ -10,6 +10,7 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
 // This file removes a timer together with its calls that wait. A queue can have any number of these, and most are not in memory. So its
@@ -40,11 +41,21 @@ func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending,
 		return before, fail
 	}
 	for number, row := range r.Journal.Processes {
-		if name != "" && row.GetMessage().GetTimer() == name && !r.hasBegun(number, row) && !r.willCancel(before, number, row) {
+		if name != "" && row.GetMessage().GetTimer() == name && !r.hasBegun(number, row) && !r.isSuspect(number) && !r.willCancel(before, number, row) {
 			changes = append(changes, journal.RemoveProcess(number))
 		}
 	}
 	return append(changes, journal.RemoveTimer(name)), nil
+}
+
+// isSuspect reports whether a process may have run at a crash. Its first attempt may have had an effect then, and has left no trace.
+func (r Rules) isSuspect(wanted uint64) bool {
+	for number, row := range r.Journal.NextProcesses {
+		if number == wanted {
+			return attempt.Suspicion(row.GetRetry(), r.Outbox.MayHaveRun(number, r.Journal.ProcessDue(row))) != attempt.Run
+		}
+	}
+	return false
 }
 
 // cancelTicks lists a removed timer in the queues that may have calls of it. timer is its row, or nil.
