@@ -105,10 +105,10 @@ func (e *evidence) auditMails() (found []string) {
 	return found
 }
 
-// killedBetween reports whether a node was killed between two times.
+// killedBetween reports whether a node was killed between two times. In fake time, a kill can have the very time of the request that it cuts.
 func (e *evidence) killedBetween(from, to time.Time) bool {
 	for _, k := range e.kills {
-		if from.Before(k.to) && k.from.Before(to) {
+		if !from.After(k.to) && k.from.Before(to) {
 			return true
 		}
 	}

@@ -77,6 +77,10 @@ func TestAudit(t *testing.T) {
 			e.kills = []kill{{time.Unix(11, 0), time.Unix(12, 0)}}
 			again(e)
 		}, ""},
+		"mail at kill": {func(e *evidence) {
+			e.kills = []kill{{e.mails[0].asked, e.mails[0].asked}}
+			again(e)
+		}, ""},
 		"mail before kill": {func(e *evidence) {
 			e.kills = []kill{{time.Unix(51, 0), time.Unix(52, 0)}}
 			again(e)
