@@ -371,7 +371,7 @@ func (c *call) isCallOf(w *linkv1.Wait) bool {
 	return w.GetIsJoined() && c.transaction.ID == transaction.IDOf(w.GetTransaction())
 }
 
-// describeHolders returns what a call waits for at this actor: its own handler, or else another turn and a lock.
+// describeHolders returns what a call waits for at this actor: its own handler, or else another turn, a lock and a shared commit.
 func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 	var queued *call
 	isOutside := a.keepsOutside(w)
@@ -400,6 +400,9 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 		h = holderOf(l.Info)
 		h.IsLock, h.HasChanges = true, l.hasWrites.Load()
 		answer.Holders = append(answer.Holders, h)
+	}
+	if isOutside && running == nil { // the earlier calls have run, and wait for their commit
+		answer.Holders = append(answer.Holders, a.shard.node.waits.describeSharing()...)
 	}
 	return answer
 }

@@ -235,6 +235,7 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 	var requests []*receivers
 	n.waits.mu.Lock()
 	f := n.waits.followers[w.GetId()]
+	holdsCommits := len(n.waits.sharing) > 0 // then a receiver can be in a deadlock without a wait of its own: see describeSharing
 	for b := range n.waits.broadcasts {
 		if b.CallSession == w.GetCallSession() && b.CallSequence == w.GetCallSequence() {
 			requests = append(requests, b)
@@ -247,7 +248,7 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 	for _, b := range requests {
 		for _, key := range b.OpenKeys() {
 			to := state.Actor{Shard: state.Shard{Kind: b.kind.Identity, Number: b.kind.ShardOf(key)}, Key: key}
-			if a := n.find(to); a == nil || a.waitsFor().Since.IsZero() {
+			if a := n.find(to); a == nil || !holdsCommits && a.waitsFor().Since.IsZero() {
 				continue
 			}
 			if waits = append(waits, describeDelivery(to, n.id, b.CallSession, b.CallSequence)); len(waits) == maxToldWaits {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
 )
 
@@ -163,5 +164,36 @@ func TestCommitOfSharedTurnIsInTheDeadlock(t *testing.T) {
 		if took := time.Since(began); took > 5*time.Second {
 			w.t.Errorf("the calls have taken %v", took)
 		}
+	})
+}
+
+// TestSharedCommitBehindAnotherWait has a call that waits for other work at an actor. That work has run, and waits for its commit. A shared
+// turn holds the commit, and needs the actor that has made the call.
+func TestSharedCommitBehindAnotherWait(t *testing.T) {
+	// play lets a shared turn hold the commits of called. The functions begin then, and after them the turn calls waiter.
+	play := func(w *world, called, waiter string, functions ...func()) {
+		root, remote := w.on(0), w.on(1)
+		began := time.Now()
+		together(func() { w.do(root, call(called, add(1)), call(remote, add(1)), pause(130*time.Microsecond)) },
+			func() { w.do(root, call(remote, add(1)), pause(50*time.Millisecond), call(waiter)) },
+			func() { time.Sleep(10 * time.Millisecond); together(functions...) })
+		if took := time.Since(began); took > 2*time.Second {
+			w.t.Errorf("the calls have taken %v", took)
+		}
+	}
+	run(t, "a SendAll", 2, func(w *world) {
+		called, waiter := w.on(0), w.on(0)
+		play(w, called, waiter, func() {
+			w.do(waiter, toAll(called, note("1")), tell(called, note("2")))
+			w.do(waiter, call(called, note("3")))
+		})
+		w.want(called, 1, "123")
+	})
+	run(t, "outstanding calls", 2, func(w *world) {
+		called, waiter := w.on(0), w.on(0)
+		w.onPassivate[waiter] = call(called, note("left"))
+		calls := slices.Repeat([]func(){func() { w.do(called, add(1)) }}, guarantee.MaxOutstanding)
+		play(w, called, waiter, append(calls, func() { w.do(waiter, leave) })...)
+		w.want(called, 1+guarantee.MaxOutstanding, "left")
 	})
 }
