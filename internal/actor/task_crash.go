@@ -31,8 +31,7 @@ func (s *Shard) findSuspects(j *journal.Actor) *suspects {
 	}
 	found := &suspects{processes: make(map[uint64]bool)}
 	for number, row := range j.NextProcesses {
-		// Its queue does not count, because that may have closed while the process ran.
-		if s.outbox.MayHaveRun(number, max(row.GetWaitsNanos(), row.GetRetry().GetRetryNanos())) {
+		if s.outbox.ProcessMayHaveRun(number, row) {
 			found.processes[number] = true
 		}
 	}

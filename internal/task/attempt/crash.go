@@ -40,6 +40,11 @@ func (o Takeover) MayHaveRun(number uint64, due int64) bool {
 	return o.AfterCrash && number < guarantee.FirstSequence(o.Epoch) && due <= o.Began
 }
 
+// ProcessMayHaveRun is MayHaveRun for a process whose turn it is. Its queue does not count, because that may have closed while it ran.
+func (o Takeover) ProcessMayHaveRun(number uint64, row *statev1.StoredTask) bool {
+	return o.MayHaveRun(number, max(row.GetWaitsNanos(), row.GetRetry().GetRetryNanos()))
+}
+
 // HasCrashed reports whether the record has a mark that a crash has left behind.
 func (o Takeover) HasCrashed(t *statev1.RetryState) bool {
 	return o.AfterCrash && IsMarked(t) && t.GetRunningEpoch() != o.Epoch

@@ -52,7 +52,7 @@ func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending,
 func (r Rules) isSuspect(wanted uint64) bool {
 	for number, row := range r.Journal.NextProcesses {
 		if number == wanted {
-			return attempt.Suspicion(row.GetRetry(), r.Outbox.MayHaveRun(number, r.Journal.ProcessDue(row))) != attempt.Run
+			return attempt.Suspicion(row.GetRetry(), r.Outbox.ProcessMayHaveRun(number, row)) != attempt.Run
 		}
 	}
 	return false

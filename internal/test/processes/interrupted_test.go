@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/link"
@@ -222,6 +223,41 @@ func TestUnscheduleLeavesAnInterruptedProcess(t *testing.T) {
 			})
 		})
 	}
+}
+
+// queuedOrder is the Pid of an order whose process has a queue.
+type queuedOrder struct {
+	cajun.Pid
+	send func(context.Context, cajun.Pid, *wrappedInt) error
+}
+
+func (o queuedOrder) Fulfil(ctx context.Context, n *wrappedInt) error { return o.send(ctx, o.Pid, n) }
+
+// The queue closes while the first step runs, so the process is not due after the crash.
+func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		check := func(err error) {
+			if t.Helper(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		d, kind := new(diary), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+		method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: new(cajun.QueueOptions)})
+		c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+			if err := d.charge(p); err != nil {
+				return err
+			}
+			return d.step(p, "deliver", 0)
+		})))
+		pid := queuedOrder{cajun.NewPid(c.Client(), kind, "a"), method.Send}
+		check(cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "t", After: time.Second}))
+		d.want(t, 2*time.Second, "charge")
+		check(cajun.QueueOf(pid.Fulfil).Pause(t.Context()))
+		crash(c)
+		check(cajun.Unschedule(t.Context(), pid, "t"))
+		check(cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
+		d.want(t, 10*time.Minute, "charge, deliver")
+	})
 }
 
 // A step ignores its context. The hold does not wait for it, but the compensation does, up to the timeout of the step.
