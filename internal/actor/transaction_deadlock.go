@@ -401,7 +401,7 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 		h.IsLock, h.HasChanges = true, l.hasWrites.Load()
 		answer.Holders = append(answer.Holders, h)
 	}
-	if isOutside && running == nil { // the earlier calls have run, and wait for their commit
+	if isOutside && !w.GetFollowsMessages() { // it waits for its number, and the earlier calls may wait for their commit
 		answer.Holders = append(answer.Holders, a.shard.node.waits.describeSharing()...)
 	}
 	return answer

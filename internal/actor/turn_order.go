@@ -235,7 +235,7 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 	var requests []*receivers
 	n.waits.mu.Lock()
 	f := n.waits.followers[w.GetId()]
-	holdsCommits := len(n.waits.sharing) > 0 // then a receiver can be in a deadlock without a wait of its own: see describeSharing
+	holdsCommits := len(n.waits.sharing) > 0
 	for b := range n.waits.broadcasts {
 		if b.CallSession == w.GetCallSession() && b.CallSequence == w.GetCallSequence() {
 			requests = append(requests, b)
@@ -245,18 +245,23 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 	if f != nil {
 		return f.describeObstacles()
 	}
+	// Receivers that wait themselves come first. The others are in a deadlock only if a shared turn holds their commit: see describeSharing.
+	var others []*linkv1.Wait
 	for _, b := range requests {
 		for _, key := range b.OpenKeys() {
 			to := state.Actor{Shard: state.Shard{Kind: b.kind.Identity, Number: b.kind.ShardOf(key)}, Key: key}
-			if a := n.find(to); a == nil || !holdsCommits && a.waitsFor().Since.IsZero() {
-				continue
-			}
-			if waits = append(waits, describeDelivery(to, n.id, b.CallSession, b.CallSequence)); len(waits) == maxToldWaits {
-				return waits
+			switch a := n.find(to); {
+			case a == nil:
+			case !a.waitsFor().Since.IsZero():
+				if waits = append(waits, describeDelivery(to, n.id, b.CallSession, b.CallSequence)); len(waits) == maxToldWaits {
+					return waits
+				}
+			case holdsCommits && len(others) < maxToldWaits:
+				others = append(others, describeDelivery(to, n.id, b.CallSession, b.CallSequence))
 			}
 		}
 	}
-	return waits
+	return append(waits, others[:min(len(others), maxToldWaits-len(waits))]...)
 }
 
 // describeObstacles returns what the outbox waits for before the call can go on.

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/gen/seams/v1/seamsv1cajun"
 )
@@ -174,12 +175,13 @@ func TestSharedCommitBehindAnotherWait(t *testing.T) {
 	play := func(w *world, called, waiter string, functions ...func()) {
 		root, remote := w.on(0), w.on(1)
 		began := time.Now()
-		together(func() { w.do(root, call(called, add(1)), call(remote, add(1)), pause(130*time.Microsecond)) },
-			func() { w.do(root, call(remote, add(1)), pause(50*time.Millisecond), call(waiter)) },
+		together(func() {
+			w.do(root, call(called, add(1)), call(remote, add(1)), pause(130*time.Microsecond))
+			if took := time.Since(began); took > 2*time.Second {
+				w.t.Errorf("the commit has waited for %v", took)
+			}
+		}, func() { w.do(root, call(remote, add(1)), pause(50*time.Millisecond), call(waiter)) },
 			func() { time.Sleep(10 * time.Millisecond); together(functions...) })
-		if took := time.Since(began); took > 2*time.Second {
-			w.t.Errorf("the calls have taken %v", took)
-		}
 	}
 	run(t, "a SendAll", 2, func(w *world) {
 		called, waiter := w.on(0), w.on(0)
@@ -189,11 +191,49 @@ func TestSharedCommitBehindAnotherWait(t *testing.T) {
 		})
 		w.want(called, 1, "123")
 	})
-	run(t, "outstanding calls", 2, func(w *world) {
-		called, waiter := w.on(0), w.on(0)
-		w.onPassivate[waiter] = call(called, note("left"))
-		calls := slices.Repeat([]func(){func() { w.do(called, add(1)) }}, guarantee.MaxOutstanding)
-		play(w, called, waiter, append(calls, func() { w.do(waiter, leave) })...)
-		w.want(called, 1+guarantee.MaxOutstanding, "left")
+	for name, busy := range map[string]time.Duration{"outstanding calls": 0, "outstanding calls at a busy actor": 3 * time.Second} {
+		run(t, name, 2, func(w *world) {
+			called, waiter := w.on(0), w.on(0)
+			w.onPassivate[waiter] = call(called, note("left"))
+			calls := slices.Repeat([]func(){func() { w.do(called, add(1)) }}, guarantee.MaxOutstanding)
+			play(w, called, waiter, append(calls, func() { w.do(waiter, leave) }, func() {
+				w.check(errOf(w.cell(called).Get(w.ctx, w.script(pause(busy)))))
+			})...)
+			w.want(called, 1+guarantee.MaxOutstanding, "left")
+		})
+	}
+}
+
+// TestSharingHidesNoDeadlockOfSendAll has many slow receivers before the one that calls the sender, and a shared turn that has no part in it.
+func TestSharingHidesNoDeadlockOfSendAll(t *testing.T) {
+	run(t, "", 2, func(w *world) {
+		sender, slow, remote := w.on(0), w.on(0), w.on(1)
+		var keys cajun.Keys
+		for i := range 40 {
+			keys = append(keys, fmt.Sprintf("%s/%02d", slow, i)) // one shard keeps their order
+		}
+		last := keys[len(keys)-1]
+		receive := w.script(func(ctx context.Context, c *cell) error {
+			if c.Key() != last {
+				return pause(4*time.Second)(ctx, c)
+			}
+			began := time.Now()
+			err := all(pause(20*time.Millisecond), call(sender))(ctx, c)
+			if took := time.Since(began); took > 2*time.Second {
+				w.t.Errorf("the call of the receiver has taken %v", took)
+			}
+			return err
+		})
+		together(func() {
+			w.check(w.share(call(remote, add(1)), all(call(remote, add(1)), call(slow, pause(8*time.Second)))))
+		}, func() {
+			time.Sleep(500 * time.Millisecond)
+			w.do(sender, func(ctx context.Context, _ *cell) error {
+				return cajun.SendAll(ctx, seamsv1cajun.CellPid.Tell, receive, keys)
+			},
+				tell(last, note("1")))
+			w.do(sender, call(last, note("2")))
+		})
+		w.want(last, 0, "12")
 	})
 }
