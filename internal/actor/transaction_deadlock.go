@@ -81,7 +81,7 @@ type Wait struct {
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
 	timer   *time.Timer
-	// searches counts the searches so far, and alerts those soon after a deadlock. Only they use these fields.
+	// searches counts the searches so far, and alerts those soon after a deadlock that may come back. Only they use these fields.
 	searches, alerts int
 	breaker          deadlock.Breaker
 }
@@ -187,8 +187,10 @@ func (w *Wait) search() {
 	if own := w.describe(); own != nil && ws.searches.Try() {
 		if w.breaker.Break(n.Context, w.ask, own) {
 			pause = deadlock.AlertPause
-			if w.alerts++; w.refused != nil && w.alerts > maxAlertsForNumber && w.breaker.IsInDeadlock() {
-				w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
+			if w.refused != nil && w.breaker.MayComeBack() {
+				if w.alerts++; w.alerts > maxAlertsForNumber && w.breaker.IsInDeadlock() {
+					w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
+				}
 			}
 		}
 		ws.searches.Release()
@@ -217,7 +219,7 @@ func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
 	for w, s := range sharing {
 		if m := w.describe(); m != nil {
 			h := holderOf(s.Info)
-			h.Waits = []*linkv1.Wait{m}
+			h.Waits, h.RootTurn = []*linkv1.Wait{m}, &linkv1.RootTurn{IsShared: true}
 			holders = append(holders, h)
 		}
 	}

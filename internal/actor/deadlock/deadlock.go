@@ -39,6 +39,8 @@ type step struct {
 	// isQueued is true if the holder keeps the call waiting, usually in the mailbox. Otherwise holder is its own handler.
 	isQueued bool
 	holder   *linkv1.Holder
+	// holdsCommit is true if the actor's node has named the holder as a turn that shares a commit, and not as a holder of the actor.
+	holdsCommit bool
 }
 
 // find returns a deadlock that contains the call, or nil.
@@ -68,6 +70,7 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 		if !IsRelay(w) && s.isOnWay(w, h) {
 			continue // a holder with several calls would appear twice in one deadlock
 		}
+		holdsCommit := h.GetRootTurn().GetIsShared() // the root does not know that after an undo
 		if id := h.GetTransaction(); id != nil && answer.GetIsQueued() {
 			for _, root := range s.ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Transaction: id}).GetHolders() {
 				if h.RootTurn = root.GetRootTurn(); h.GetIsLock() {
@@ -75,7 +78,7 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 				}
 			}
 		}
-		s.way = append(s.way, step{w, answer.GetIsQueued(), h})
+		s.way = append(s.way, step{w, answer.GetIsQueued(), h, holdsCommit})
 		if slices.ContainsFunc(h.GetWaits(), func(next *linkv1.Wait) bool { return s.leadsBack(ctx, next) }) {
 			return true
 		}
