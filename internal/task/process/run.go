@@ -125,6 +125,8 @@ type Run struct {
 	hasRested bool
 	// hasPassedQueue is true if the run has begun without its queue, so that it must make no attempt.
 	hasPassedQueue bool
+	// hasRate is true if the run counts for the rate of a queue.
+	hasRate bool
 	// moment counts the calls of noteCode. wantsNewRun is true if a First waits for the end of the run.
 	moment      uint64
 	wantsNewRun bool

@@ -299,6 +299,10 @@ func (s *step) needsStoredBegin() bool {
 	if isAttempted(s.kind) && r.waits > 0 && !s.isLane { // a select may have chosen it while its other waits go on
 		return true
 	}
+	// Unschedule removes a process that has left no trace. A rate allows no commit between the begin of a run and its first attempt.
+	if m := r.row.GetMessage(); s.kind == statev1.Step_KIND_STEP && len(r.steps) == 0 && m.GetTimer() != "" && m.GetContinuations() == 0 && !r.hasRate {
+		return true
+	}
 	// In a cancelled run, the steps of other goroutines then wait until the code has added its compensation again.
 	return s.kind == statev1.Step_KIND_STEP && r.root.mayCompensate && (s.isInGoroutineOfCode() || r.hasForeign && len(r.active) > 1)
 }

@@ -233,31 +233,48 @@ type queuedOrder struct {
 
 func (o queuedOrder) Fulfil(ctx context.Context, n *wrappedInt) error { return o.send(ctx, o.Pid, n) }
 
-// The queue closes while the first step runs, so the process is not due after the crash.
+// The queue closes while the first step runs, so the process is not due after the crash. With a rate, the step has stored nothing, and only
+// the owner after the crash knows that it may have run.
 func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		check := func(err error) {
-			if t.Helper(); err != nil {
-				t.Fatal(err)
-			}
-		}
-		d, kind := new(diary), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
-		method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: new(cajun.QueueOptions)})
-		c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
-			if err := d.charge(p); err != nil {
-				return err
-			}
-			return d.step(p, "deliver", 0)
-		})))
-		pid := queuedOrder{cajun.NewPid(c.Client(), kind, "a"), method.Send}
-		check(cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "t", After: time.Second}))
-		d.want(t, 2*time.Second, "charge")
-		check(cajun.QueueOf(pid.Fulfil).Pause(t.Context()))
-		crash(c)
-		check(cajun.Unschedule(t.Context(), pid, "t"))
-		check(cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
-		d.want(t, 10*time.Minute, "charge, deliver")
-	})
+	for _, test := range []struct {
+		name     string
+		queue    cajun.QueueOptions
+		restarts bool
+	}{
+		{name: "with a rate", queue: cajun.QueueOptions{Rate: 10, Per: time.Second}},
+		{name: "after a deployment", restarts: true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				check := func(err error) {
+					if t.Helper(); err != nil {
+						t.Fatal(err)
+					}
+				}
+				d, kind := new(diary), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &test.queue})
+				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+					if err := d.charge(p); err != nil {
+						return err
+					}
+					return d.step(p, "deliver", 0)
+				})))
+				pid := queuedOrder{cajun.NewPid(c.Client(), kind, "a"), method.Send}
+				check(cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "t", After: time.Second}))
+				d.want(t, 2*time.Second, "charge")
+				check(cajun.QueueOf(pid.Fulfil).Pause(t.Context()))
+				if crash(c); test.restarts {
+					d.want(t, 20*time.Second, "charge")
+					check(c.Node(0).Drain(t.Context()))
+					c.Node(0).Close()
+					c.Restart(0)
+				}
+				check(cajun.Unschedule(t.Context(), pid, "t"))
+				check(cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
+				d.want(t, 10*time.Minute, "charge, deliver")
+			})
+		})
+	}
 }
 
 // A step ignores its context. The hold does not wait for it, but the compensation does, up to the timeout of the step.
