@@ -68,7 +68,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next.isGuarded.Store(r.isGuarded.Load())
 	next.isFailureStored.Store(r.isFailureStored.Load())
 	next.isUndoStored.Store(r.isUndoStored.Load())
-	next.hasRested, next.hasPassedQueue = r.hasRested || r.over == errWaits, r.hasPassedQueue
+	next.hasRested, next.hasPassedQueue, next.hasRate = r.hasRested || r.over == errWaits, r.hasPassedQueue, r.hasRate
 	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
 	r.mu.Unlock()
 	p.mu.Lock()

@@ -299,7 +299,7 @@ func (s *step) needsStoredBegin() bool {
 	if isAttempted(s.kind) && r.waits > 0 && !s.isLane { // a select may have chosen it while its other waits go on
 		return true
 	}
-	// Unschedule removes a process that has left no trace. A rate allows no commit between the begin of a run and its first attempt.
+	// Unschedule removes a process that has left no trace. But a rate has counted the run already, and a commit would delay its attempt.
 	if m := r.row.GetMessage(); s.kind == statev1.Step_KIND_STEP && len(r.steps) == 0 && m.GetTimer() != "" && m.GetContinuations() == 0 && !r.hasRate {
 		return true
 	}

@@ -76,9 +76,11 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 
 // sources keeps the field site of the latest stored step.
 type sources struct {
-	state.Store
+	*memstate.Store
 	latest atomic.Uint32
 }
+
+func (*sources) AllowsRows() bool { return true }
 
 func (s *sources) Commit(ctx context.Context, commits []state.Commit) error {
 	for _, c := range commits {

@@ -237,11 +237,12 @@ func (o queuedOrder) Fulfil(ctx context.Context, n *wrappedInt) error { return o
 // the owner after the crash knows that it may have run.
 func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 	for _, test := range []struct {
-		name     string
-		queue    cajun.QueueOptions
-		restarts bool
+		name             string
+		queue            cajun.QueueOptions
+		isHeld, restarts bool
 	}{
 		{name: "with a rate", queue: cajun.QueueOptions{Rate: 10, Per: time.Second}},
+		{name: "with a rate, after a hold", queue: cajun.QueueOptions{Rate: 10, Per: time.Second}, isHeld: true},
 		{name: "after a deployment", restarts: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -263,7 +264,12 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 				check(cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "t", After: time.Second}))
 				d.want(t, 2*time.Second, "charge")
 				check(cajun.QueueOf(pid.Fulfil).Pause(t.Context()))
-				if crash(c); test.restarts {
+				if test.isHeld {
+					whileHeld(t, c, kind, "a", func() {})
+				} else {
+					crash(c)
+				}
+				if test.restarts {
 					d.want(t, 20*time.Second, "charge")
 					check(c.Node(0).Drain(t.Context()))
 					c.Node(0).Close()
@@ -272,6 +278,33 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 				check(cajun.Unschedule(t.Context(), pid, "t"))
 				check(cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
 				d.want(t, 10*time.Minute, "charge, deliver")
+			})
+		})
+	}
+}
+
+// A commit before the first attempt would delay it, so that an outside service could see it in one period with the next ones.
+func TestFirstStepWithRateStoresNoBegin(t *testing.T) {
+	for name, panics := range map[string]bool{"in the first run": false, "in a run that replaces it": true} {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				d, store, kind := new(diary), &sources{Store: memstate.New()}, &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 10, Per: time.Second}})
+				c := cajuntest.Start(t, 1, cajun.WithState(store), cajun.WithProcessReplay(false),
+					cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+						defer func() { _, _ = recover(), d.charge(p) }()
+						if panics {
+							panic("before the step")
+						}
+						return nil
+					})))
+				pid := queuedOrder{cajun.NewPid(c.Client(), kind, "a"), method.Send}
+				if err := cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "t", After: time.Second}); err != nil {
+					t.Fatal(err)
+				}
+				if d.want(t, 2*time.Second, "charge"); store.latest.Load() != 0 {
+					t.Error("the step is stored before its first attempt has ended")
+				}
 			})
 		})
 	}
