@@ -57,7 +57,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 	}
 	if o.Transaction != nil {
 		if c.extras().transaction = o.Transaction; !c.isWatchWithoutLocks() {
-			s.node.transactions.AddCalled(o.Transaction.ID, s.node.id)
+			s.node.transactions.AddCalled(o.Transaction.ID, s.node.Session.ID())
 		}
 	}
 	if o.IsOneWay() {

@@ -8,6 +8,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/sessionid"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -45,7 +46,7 @@ func (c *call) peerSession() string {
 	if c.peer != nil {
 		return c.peer.Session()
 	}
-	return c.activation.shard.node.id
+	return c.activation.shard.node.Session.ID()
 }
 
 // sender returns whose order a call keeps: that of an actor, of a shard for a stored message, or else of a node. It is empty for the
@@ -57,7 +58,12 @@ func (c *call) sender() string {
 	case len(c.Chain) > 0:
 		return rpc.ActorSender(c.peerSession(), c.Chain[len(c.Chain)-1])
 	}
-	return cmp.Or(c.CallID.Session, c.peerSession())
+
+	caller := cmp.Or(c.CallID.Session, c.peerSession())
+	if guarantee.IsShardCaller(caller) {
+		return caller
+	}
+	return sessionid.First(caller) // a client that has joined again is the same sender
 }
 
 // isOneWay reports whether a call from the mailbox is one-way and not stored.

@@ -172,7 +172,7 @@ func anotherRequest(id guarantee.CallID) *rpc.Failure {
 func (d *durable) admitCaller(c *call) *rpc.Failure {
 	a := d.activation
 	n, session := a.shard.node, c.CallID.Session
-	if c.CallID.Key != "" || session == n.id {
+	if c.CallID.Key != "" || session == n.Session.ID() {
 		return nil
 	}
 	d.participant.Lock()

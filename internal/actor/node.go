@@ -45,7 +45,7 @@ type Config struct {
 	Opened <-chan struct{}
 	// Node is the name of the node.
 	Node    string
-	Session *member.Session
+	Session *member.Current
 	View    *member.View
 	Endings *member.Endings
 	Table   *placement.Table
@@ -120,7 +120,6 @@ type Attempts interface {
 // node is what all actors of a node share.
 type node struct {
 	Config
-	id      string           // of the session
 	journal *journal.Journal // nil without a state store, and if the node hosts no actors
 	inbound rpc.Invoker      // nil without interceptors
 	paused  atomic.Bool      // see System.Pause

@@ -37,7 +37,7 @@ type System struct {
 // New returns the actors of a node. Start starts them.
 func New(c Config) *System {
 	c.Context = clustertime.With(c.Context, c.Time) // the contexts of streams and processes derive from it
-	n := &node{Config: c, id: c.Session.ID(), outboxes: outbox.NewWorkers(c.Tasks.Go), loads: make(slots.Slots, maxLoads),
+	n := &node{Config: c, outboxes: outbox.NewWorkers(c.Tasks.Go), loads: make(slots.Slots, maxLoads),
 		members: membersRefresher{slot: make(slots.Slots, 1)},
 		places:  process.NewPlaces(), marks: maphash.MakeSeed(),
 		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}

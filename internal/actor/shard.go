@@ -71,7 +71,7 @@ type Shard struct {
 }
 
 // fence returns the fence that the state store checks for each commit of this ownership.
-func (s *Shard) fence() state.Fence { return state.Fence{Epoch: s.epoch, Session: s.node.id} }
+func (s *Shard) fence() state.Fence { return state.Fence{Epoch: s.epoch, Session: s.node.Session.ID()} }
 
 // admits reports whether the shard takes new work. While it drains, it takes only work that a running turn waits for.
 func (s *Shard) admits(awaited bool) bool {
@@ -152,7 +152,7 @@ func (s *Shard) notOwner() *rpc.Failure { return s.node.notOwner(s.id.Kind, s.id
 // node's session is suspended, checkOwner waits. If the caller has run the turn of c itself, the
 // wait ends with the caller's context.
 func (s *Shard) checkOwner(c *call, now time.Time) *rpc.Failure {
-	session := s.node.Session
+	session := s.node.Session.Get()
 	for ; ; now = time.Now() {
 		err := session.CheckAt(now)
 		// A node that closes ends the contexts first. From then on, its actors cannot find out whether a transaction is stored.

@@ -26,7 +26,7 @@ func TestNoResultWhileNodeCloses(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer session.Close(t.Context())
-	s := &Shard{node: &node{Config: Config{Session: session}}}
+	s := &Shard{node: &node{Config: Config{Session: member.NewCurrent(session)}}}
 	s.ctx, s.cancel = context.WithCancelCause(t.Context())
 	if fail := s.checkOwner(nil, time.Now()); fail != nil {
 		t.Fatal(fail.Message)

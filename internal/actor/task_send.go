@@ -247,7 +247,7 @@ func (w *attempts) Begin(ctx context.Context, session string) *rpc.Failure {
 			w.stopped = attempt.Crash(d.Retry)
 		}
 	}
-	if w.stopped == nil && d.NeedsMark && session == w.node.id {
+	if w.stopped == nil && d.NeedsMark && session == w.node.Session.ID() {
 		w.stopped = &attempt.Failure{Unmarked: true, Outcome: guarantee.NotExecuted}
 	}
 	if w.stopped != nil {
@@ -267,7 +267,7 @@ func (w *attempts) Failed(f *rpc.Failure) {
 	}
 	d := w.delivery
 	switch {
-	case w.at == "" || w.at == w.node.id:
+	case w.at == "" || w.at == w.node.Session.ID():
 	case f.Rerun() == rpc.FirstInLine:
 		*d.Whereabouts = outbox.Whereabouts{FrontOn: w.at}
 		w.stopped = &attempt.Failure{AtFront: true}

@@ -70,7 +70,7 @@ func (sys *System) transact(ctx context.Context, preview transaction.Preview, na
 	age := transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
 	name = cmp.Or(name, fmt.Sprintf("atomically/%d/%x", age.Began, age.Random))
 	for attempt, refusesStorer := 0, false; ; attempt++ {
-		id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
+		id := transaction.ID{Session: sys.Session.ID(), Number: sys.transactions.NextNumber()}
 		locksReads := attempt > 0 || preview != transaction.NoPreview
 		f := &function{name: name, entry: entry}
 		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Preview: preview}, sys.node, f, nil)

@@ -104,7 +104,7 @@ func (sys *System) BeginWaitForNumber(t *Turn, o *rpc.Call, refused chan<- *rpc.
 // Wait.End.
 func (t *Turn) beginWaitForMessages(o *rpc.Call, f *follower) *Wait {
 	n := t.call.activation.shard.node
-	return n.beginWait(&Wait{turn: t, to: o.StateActor(), session: n.id, follower: f, breaker: deadlock.Breaker{Follower: f}})
+	return n.beginWait(&Wait{turn: t, to: o.StateActor(), session: n.Session.ID(), follower: f, breaker: deadlock.Breaker{Follower: f}})
 }
 
 // beginBroadcast registers a request that waits for its receivers, until the caller calls end.
@@ -241,7 +241,7 @@ func (w *Wait) ask(ctx context.Context, session string, q *linkv1.WaitQuestion) 
 		return new(linkv1.WaitAnswer)
 	}
 	n := w.node
-	if session == n.id {
+	if session == n.Session.ID() {
 		return n.AnswerAboutWait(q)
 	}
 	ctx, cancel := context.WithTimeout(ctx, questionTimeout)

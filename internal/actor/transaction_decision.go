@@ -22,7 +22,7 @@ func (n *node) Decide(id transaction.ID, d transaction.Decision) {
 		l.decide(d)
 	}
 	for _, session := range called {
-		if session != n.id {
+		if session != n.Session.ID() {
 			n.Network.Decide(session, id, d)
 		}
 	}
@@ -46,7 +46,7 @@ func (n *node) Decision(id transaction.ID, contended bool) transaction.Decision 
 
 // inquire asks the node of a transaction's root for the decision.
 func (n *node) inquire(ctx context.Context, id transaction.ID, contended bool) (transaction.Decision, error) {
-	if id.Session == n.id {
+	if id.Session == n.Session.ID() {
 		return n.Decision(id, contended), nil
 	}
 	return n.Network.Inquire(ctx, id, contended)

@@ -160,7 +160,7 @@ func (s *Scope) leave(d *durable) {
 func (c *call) newTransaction() transaction.Info {
 	a := c.activation
 	n := a.shard.node
-	info := transaction.Info{ID: transaction.ID{Session: n.id, Number: n.transactions.NextNumber()}, Age: c.age,
+	info := transaction.Info{ID: transaction.ID{Session: n.Session.ID(), Number: n.transactions.NextNumber()}, Age: c.age,
 		Root:      a.path(),
 		LockReads: c.attempt > 0}
 	if info.Age == (transaction.Age{}) {

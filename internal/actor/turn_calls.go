@@ -65,7 +65,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	o.Hops, o.Nested = t.call.Hops, true
 	caller, called := a.path(), o.Path()
 	if o.Method.OneWay {
-		o.CallID.Session = rpc.ActorSender(a.shard.node.id, caller) // it has no chain
+		o.CallID.Session = rpc.ActorSender(a.shard.node.Session.ID(), caller) // it has no chain
 	}
 	isDeadlock := called == caller || slices.Contains(t.call.Chain, called)
 	switch {

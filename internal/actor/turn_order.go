@@ -253,11 +253,11 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 			switch a := n.find(to); {
 			case a == nil:
 			case !a.waitsFor().Since.IsZero():
-				if waits = append(waits, describeDelivery(to, n.id, b.CallSession, b.CallSequence)); len(waits) == maxToldWaits {
+				if waits = append(waits, describeDelivery(to, n.Session.ID(), b.CallSession, b.CallSequence)); len(waits) == maxToldWaits {
 					return waits
 				}
 			case holdsCommits && len(others) < maxToldWaits:
-				others = append(others, describeDelivery(to, n.id, b.CallSession, b.CallSequence))
+				others = append(others, describeDelivery(to, n.Session.ID(), b.CallSession, b.CallSequence))
 			}
 		}
 	}

@@ -38,7 +38,7 @@ type WatchResult struct {
 
 // Evaluate makes an evaluation.
 func (sys *System) Evaluate(ctx context.Context, eval Evaluation) (r WatchResult) {
-	id := transaction.ID{Session: sys.id, Number: sys.transactions.NextNumber()}
+	id := transaction.ID{Session: sys.Session.ID(), Number: sys.transactions.NextNumber()}
 	f := &function{name: fmt.Sprintf("watch/%d/%x", eval.Age.Began, eval.Age.Random)}
 	s := newScope(transaction.Info{ID: id, Age: eval.Age, LockReads: eval.Locks, Watch: &eval.Watch}, sys.node, f, nil)
 	f.scope, s.place = s, transaction.RootPlace(1)

@@ -47,7 +47,7 @@ func (a *activation) takeStamp() transaction.Stamp {
 	holds := s != nil && all.held[s.number] == s
 	all.mu.Unlock()
 	if holds {
-		return transaction.Stamp{Session: n.id, Number: s.number}
+		return transaction.Stamp{Session: n.Session.ID(), Number: s.number}
 	}
 	a.endStamp() // it may be suspended
 	all.mu.Lock()
@@ -61,7 +61,7 @@ func (a *activation) takeStamp() transaction.Stamp {
 	if own.Store(s); a.shard.phase.Load() == shardGone { // Shard.drop may have missed it
 		a.endStamp()
 	}
-	return transaction.Stamp{Session: n.id, Number: s.number}
+	return transaction.Stamp{Session: n.Session.ID(), Number: s.number}
 }
 
 // endStamp tells the watches that the actor may change. It costs one load if no watch has ever read the actor.

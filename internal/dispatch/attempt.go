@@ -17,15 +17,24 @@ import (
 // sender sends calls to the owners of their actors.
 type sender struct {
 	router
+	// isClient is true if the node hosts no actors. Its session can change.
+	isClient bool
 	// waitingCalls counts the calls that wait for an owner. See maxWaitingCalls.
 	waitingCalls atomic.Int64
 }
 
 // attempt makes one attempt of a call.
 func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
+	if s.isClient {
+		fail := s.adoptSession(o)
+		if fail != nil {
+			return rpc.Failed(fail)
+		}
+	}
+
 	r, fail := s.route(o)
 	if o.watch != nil && r.local != nil {
-		fail = o.watch.Begin(ctx, s.session)
+		fail = o.watch.Begin(ctx, s.Session.ID())
 	} else if o.watch != nil && r.peer != nil {
 		fail = o.watch.Begin(ctx, r.to.Session)
 	}
@@ -34,10 +43,10 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 	case fail != nil:
 		return rpc.Failed(fail)
 	case r.local != nil && o.visit != nil:
-		return rpc.Failed(o.visit(ctx, s.View.Find(s.session)))
+		return rpc.Failed(o.visit(ctx, s.View.Find(s.Session.ID())))
 	case r.local != nil:
 		o.prepareAttempt()
-		s.noteWait(o, s.session)
+		s.noteWait(o, s.Session.ID())
 		if result = r.local.Call(ctx, &o.Call, o.events); result.Fail != nil && result.Fail.MethodMissing {
 			result.Fail = s.methodMissing(o, s.Node)
 		}
@@ -46,7 +55,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 		return rpc.Failed(s.waitForMove(ctx, o))
 	case !r.hasMethod && !o.canRunOn(r.to):
 		return rpc.Failed(s.methodMissing(o, r.to.Name))
-	case r.claim && r.to.Session == s.session:
+	case r.claim && r.to.Session == s.Session.ID():
 		return rpc.Failed(s.claimHere(ctx, o))
 	case r.claim:
 		result.Fail = s.claimThere(ctx, o, r.to)
@@ -156,6 +165,7 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 	for attempt, earlier := 1, ""; ; attempt++ {
 		r := s.attempt(ctx, o)
 		if r.Fail == nil {
+			o.outcome = guarantee.MaybeExecuted // if an interceptor repeats the call, and that fails
 			return r
 		}
 		fail := new(*r.Fail) // other calls may share the failure

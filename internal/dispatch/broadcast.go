@@ -177,7 +177,7 @@ func (d *Dispatcher) knownOwner(kind string, shard uint32) *member.Member {
 	if !found || rec.Phase == placement.Released {
 		return nil
 	}
-	if k := d.Actors.Hosted(kind); rec.Owner == d.session && (k == nil || k.Shard(shard) == nil) {
+	if k := d.Actors.Hosted(kind); rec.Owner == d.Session.ID() && (k == nil || k.Shard(shard) == nil) {
 		return nil // it has to be claimed again
 	}
 	return d.View.Find(rec.Owner)
@@ -215,7 +215,7 @@ func (d *Dispatcher) broadcastPart(ctx context.Context, session string, all *lin
 
 // askToBroadcast sends a request to the node with this session, which may be this one.
 func (d *Dispatcher) askToBroadcast(ctx context.Context, session string, r *linkv1.BroadcastRequest) (*linkv1.BroadcastResponse, *rpc.Failure) {
-	if session == d.session {
+	if session == d.Session.ID() {
 		run, fail := d.Actors.Receive(session, r)
 		if fail != nil {
 			return nil, fail

@@ -21,7 +21,7 @@ func (rt *router) claimHere(ctx context.Context, o *outgoing) *rpc.Failure {
 		o.failedClaims++
 		return notClaimed("this node", err)
 	}
-	if rec.Owner != rt.session {
+	if rec.Owner != rt.Session.ID() {
 		o.redirect = &link.Redirect{Owner: rec.Owner, Epoch: rec.Epoch}
 	} else if rt.localShard(o) != nil {
 		o.claimed = true

@@ -32,7 +32,7 @@ type Config struct {
 	Tasks   *goroutines.Group
 	// Cluster and Node are the names of the cluster and of the node.
 	Cluster, Node string
-	Session       *member.Session
+	Session       *member.Current
 	View          *member.View
 	Table         *placement.Table
 	Manager       *placement.Manager

@@ -36,7 +36,7 @@ type Dispatcher struct {
 
 // New returns the dispatcher of a node.
 func New(c Config) *Dispatcher {
-	d := &Dispatcher{sender: sender{router: router{Config: c, session: c.Session.ID()}}}
+	d := &Dispatcher{sender: sender{router: router{Config: c}, isClient: c.Session.Member().ClientOnly}}
 	d.outbound = rpc.Chain(c.Outbound, d.invokeRemote)
 	d.watches.init()
 	d.observeWatches()
@@ -124,7 +124,7 @@ func (d *Dispatcher) StoreTransaction(ctx context.Context, s *actor.Scope, to st
 	if fail := d.prepare(ctx, o); fail != nil {
 		return fail
 	}
-	o.Level, o.CallID.Session = level, d.session
+	o.Level, o.CallID.Session = level, d.Session.ID()
 	if o.outstanding = level == guarantee.ExactlyOnce; o.outstanding {
 		o.CallID.Sequence = d.sequencer.Reserve(o.ActorID).Sequence
 	} else {

@@ -17,7 +17,7 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (proto.Message,
 	ctx = o.withDeadline(ctx)
 	o.OwnDeadline = false
 	reply, err := d.outbound(ctx, rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
-		Peer: d.session, Values: o.Headers, Origin: o}, o.Request)
+		Peer: d.Session.ID(), Values: o.Headers, Origin: o}, o.Request)
 	switch {
 	case err != nil && (o.returnedErr == nil || !errors.Is(err, o.returnedErr)):
 		// The error comes from an interceptor, perhaps from another call of it. Such an error does not

@@ -172,11 +172,11 @@ func (d *Dispatcher) warnIfUndeclared(o *outgoing) {
 // number gives a call its ID. An EXACTLY_ONCE call waits while too many calls to its actor are outstanding.
 func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 	if o.Level < guarantee.ExactlyOnce {
-		o.CallID = guarantee.CallID{Session: cmp.Or(o.CallID.Session, d.session), Sequence: d.sequencer.Next()}
+		o.CallID = guarantee.CallID{Session: cmp.Or(o.CallID.Session, d.Session.ID()), Sequence: d.sequencer.Next()}
 		return nil
 	}
 	if o.CallID.Key == "" && o.Method.IsSlow() { // with a number, it would hold back the calls that its process waits for
-		o.CallID = guarantee.CallID{Key: "cajun call " + guarantee.CallID{Session: d.session, Sequence: d.sequencer.Next()}.String()}
+		o.CallID = guarantee.CallID{Key: "cajun call " + guarantee.CallID{Session: d.Session.ID(), Sequence: d.sequencer.Next()}.String()}
 	}
 	if o.CallID.Key != "" || o.joined != nil || o.isStored() {
 		return nil // the key, or the commit of the caller, makes it take effect once
@@ -191,7 +191,7 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 		}
 		sequence, room := begin(o.ActorID)
 		if room == nil {
-			o.CallID, o.outstanding = guarantee.CallID{Session: d.session, Sequence: sequence}, true
+			o.CallID, o.outstanding = guarantee.CallID{Session: d.Session.ID(), Sequence: sequence}, true
 			return nil
 		}
 		if fail := d.awaitNumber(o.withDeadline(ctx), o, room); fail != nil {
@@ -292,7 +292,7 @@ func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.H
 		var known bool
 		if r, known = o.joined.EarlierResult(o.withDeadline(ctx), &o.Call); !known {
 			if o.CallID.Key == "" {
-				o.CallID = guarantee.CallID{Session: d.session, Sequence: d.sequencer.Next()}
+				o.CallID = guarantee.CallID{Session: d.Session.ID(), Sequence: d.sequencer.Next()}
 			}
 			r = d.callWithRetries(ctx, o)
 		}

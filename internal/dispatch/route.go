@@ -20,8 +20,7 @@ import (
 // router finds the owners of actors.
 type router struct {
 	Config
-	session string // of this node
-	routes  routeCache
+	routes routeCache
 }
 
 // route is the destination of an attempt: a shard of this node, or another member. With claim, the
@@ -68,7 +67,7 @@ func (rt *router) route(o *outgoing) (route, *rpc.Failure) {
 		}
 	} else if found {
 		if to := rt.View.Find(rec.Owner); to != nil {
-			if wait == rec.Epoch || rec.Owner == rt.session {
+			if wait == rec.Epoch || rec.Owner == rt.Session.ID() {
 				return route{to: to, epoch: rec.Epoch, claim: true}, nil
 			}
 			r := rt.routeTo(to, rec.Epoch)

@@ -42,7 +42,7 @@ func TestCachedRoutesExpire(t *testing.T) {
 	}
 	defer table.Close()
 	d := &router{Config: Config{View: view, Table: table, Actors: actor.New(actor.Config{Context: t.Context(),
-		Session: new(member.Session), Tasks: new(goroutines.Group)})}}
+		Session: member.NewCurrent(new(member.Session)), Tasks: new(goroutines.Group)})}}
 	method := &rpc.Method{Kind: &rpc.Kind{Name: "test.Echo"}, Name: "Echo"}
 	to := d.target(method)
 	const shard = 1

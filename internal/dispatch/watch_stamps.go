@@ -140,7 +140,7 @@ func (d *Dispatcher) askAboutStamps(ctx context.Context, session string, numbers
 	ended []uint64, fail *rpc.Failure,
 ) {
 	switch {
-	case session == d.session:
+	case session == d.Session.ID():
 		return d.Actors.AwaitStamps(ctx, numbers, wait), nil
 	case d.View.Find(session) == nil:
 		return nil, rpc.Unavailable("the node of an actor is not a member of the cluster")

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/sessionid"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -26,7 +27,10 @@ type endpoint struct {
 
 func (e *endpoint) Address() string { return e.address }
 
-func (e *endpoint) names() []string { return []string{e.cfg.Session, e.listen, e.address} }
+func (e *endpoint) names() []string {
+	first := sessionid.First(e.cfg.Session) // a fault lasts when a client joins again
+	return []string{e.cfg.Session, first, e.listen, e.address}
+}
 
 func (e *endpoint) Send(ctx context.Context, to link.Peer, f link.Frame) error {
 	encoded, err := e.encoder.Encode(make([]byte, 0, link.UsualSize), &f)

@@ -33,10 +33,7 @@ func (n *Parts) drain(ctx context.Context) error {
 	}
 	n.draining.Store(true)
 	n.logger.Info("node drains: it hands its shards over and stops", "shards", len(n.manager.Owned()))
-	err := n.session.Update(ctx, func(m *member.Member) { m.Draining = true })
-	if err == nil {
-		err = n.manager.Drain(ctx)
-	}
+	err := n.handOver(ctx)
 	if err == nil {
 		n.linger(ctx)
 		n.stop(nil)
@@ -48,6 +45,18 @@ func (n *Parts) drain(ctx context.Context) error {
 	}
 	n.undoDrain()
 	return fmt.Errorf("cajun: node %s could not hand over its shards: %w", n.Name(), err)
+}
+
+// handOver tells the other nodes that this one drains, and moves its shards to them.
+func (n *Parts) handOver(ctx context.Context) error {
+	err := n.session.Update(ctx, func(m *member.Member) { m.Draining = true })
+	switch {
+	case n.config.ClientOnly && errors.Is(err, member.ErrLost):
+		return nil // it is no member, and has no shards
+	case n.config.ClientOnly, err != nil:
+		return err
+	}
+	return n.manager.Drain(ctx)
 }
 
 // tryDrainTurn takes drainTurn if it is free.

@@ -67,15 +67,14 @@ func (n *Parts) observeMetrics() {
 		value(yield, &isLeader, oneIfTrue(leader == n.ID()))
 		value(yield, &isReady, oneIfTrue(n.Ready() == nil))
 		value(yield, &leaseLeft, n.session.LeaseLeft().Seconds())
-		session, _ := n.session.State()
-		value(yield, &suspensions, float64(session.Suspensions))
+		value(yield, &suspensions, float64(n.session.Suspensions()))
 		moved, failedOver := n.manager.Takeovers()
 		value(yield, &shardsMoved, float64(moved))
 		value(yield, &shardsSaved, float64(failedOver))
 		value(yield, &callsWithoutOwner, float64(n.dispatcher.Waiting()))
 		reading, _ := n.peers.Streams()
 		value(yield, &streamsRead, float64(reading))
-		value(yield, &unreachable, float64(n.endpoint.Unreachable()))
+		value(yield, &unreachable, float64(n.peers.Endpoint().Unreachable()))
 		for kind, count := range n.countUnserved() {
 			value(yield, &unserved, float64(count), telemetry.KindKey.String(cmp.Or(n.view.Snapshot().Service(kind).GetName(), kind)))
 		}
@@ -84,7 +83,7 @@ func (n *Parts) observeMetrics() {
 			age = store.OpenFor()
 		}
 		value(yield, &oldestTransaction, float64(age))
-		if t, ok := n.endpoint.Traffic(); ok {
+		if t, ok := n.peers.Endpoint().Traffic(); ok {
 			value(yield, &linkBytes, float64(t.Sent), semconv.NetworkIODirectionTransmit)
 			value(yield, &linkBytes, float64(t.Received), semconv.NetworkIODirectionReceive)
 			value(yield, &linksOpened, float64(t.Opened))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -54,28 +55,35 @@ type Parts struct {
 	metrics  *telemetry.Recorder // nil without metrics
 	tracer   *telemetry.Tracer   // nil without traces
 	// The parts below are nil until the node has joined the cluster.
-	endpoint   *peer.Endpoint
-	peers      *peer.Peers
-	actors     *actor.System
-	dispatcher *dispatch.Dispatcher
-	kinds      *schema.Registry
-	inspector  *inspect.Local
-	events     *inspect.Events
-	refresher  *refresh.Refresher
-	effects    *effect.Runner
-	unserved   *storedwork.Unserved
+	firstEndpoint *peer.Endpoint // peers has the present one
+	peers         *peer.Peers
+	actors        *actor.System
+	dispatcher    *dispatch.Dispatcher
+	kinds         *schema.Registry
+	inspector     *inspect.Local
+	events        *inspect.Events
+	refresher     *refresh.Refresher
+	effects       *effect.Runner
+	unserved      *storedwork.Unserved
 }
 
 // coordination is the node's part in the decisions of its cluster.
 type coordination struct {
 	space    metadata.Space
-	session  *member.Session
+	session  *member.Current
 	view     *member.View
 	table    *placement.Table
 	manager  *placement.Manager
 	leader   *leader.Leader
-	detector *detector.Detector
-	clock    *clustertime.Clock // nil if the node hosts no actors
+	detector atomic.Pointer[detector.Detector] // each session has its own
+	clock    *clustertime.Clock                // nil if the node hosts no actors
+
+	// sessionWatch runs watchSession, which owns the fields below.
+	sessionWatch sync.WaitGroup
+	// sessions counts the sessions that the node has tried to begin.
+	sessions int
+	// clusterAtStart is the ID that the cluster had when this client started, or empty.
+	clusterAtStart string
 }
 
 // lifecycle is the state of a node between its start and its end, and what ends with it.
@@ -171,7 +179,7 @@ func (n *Parts) Indexes() *refresh.Refresher { return n.refresher }
 // KindNames returns the sorted names of the kinds that live nodes host, without aliases.
 func (n *Parts) KindNames() []string { return n.kinds.Names() }
 
-// ID returns the ID of the node's session. Each start of a node begins a new session.
+// ID returns the ID of the node's session. Each start of a node begins a new session, and so does a client that joins again.
 func (n *Parts) ID() string { return n.session.ID() }
 
 // Name returns the node's name, which logs and error messages contain.
@@ -193,7 +201,12 @@ func (n *Parts) Ready() error {
 	case !n.ready.Load():
 		return ErrStarting
 	}
-	if err := n.session.Check(); err != nil {
+
+	err := n.session.Check()
+	if n.config.ClientOnly && errors.Is(err, member.ErrLost) {
+		return errRejoining
+	}
+	if err != nil {
 		return err
 	}
 	return n.peers.Reachable()
@@ -249,20 +262,6 @@ func (n *Parts) Run(ctx context.Context, grace time.Duration) error {
 	return errors.Join(err, n.Close())
 }
 
-// watchSession stops the node when its session is lost. Other nodes then take over its shards, so
-// the actors in memory are outdated.
-func (n *Parts) watchSession() {
-	select {
-	case <-n.session.Done():
-	case <-n.ctx.Done():
-		return
-	}
-	if err := n.session.Err(); err != nil {
-		// stop waits for all tasks, and this function runs in one.
-		go n.stop(err)
-	}
-}
-
 // stop stops the node. Err returns the err of the first call. Later calls wait until the node has
 // stopped.
 func (n *Parts) stop(err error) {
@@ -276,6 +275,7 @@ func (n *Parts) stop(err error) {
 		n.warnIf(s.Close(), "a service did not close cleanly")
 	}
 	n.cancel(rpc.ErrClosed)
+	n.sessionWatch.Wait()
 	waitForTurns := func() {}
 	if n.actors != nil {
 		waitForTurns = n.actors.Close()
@@ -286,14 +286,23 @@ func (n *Parts) stop(err error) {
 	}
 	waitForTurns()
 	n.tasks.Wait()
-	if n.endpoint != nil {
-		n.warnIf(n.endpoint.Close(), "the link did not close cleanly")
-	}
+	n.warnIf(n.closeLink(), "the link did not close cleanly")
 	for _, closeStores := range n.closeStores {
 		n.warnIf(closeStores(), "the stores did not close cleanly")
 	}
 	n.warnIf(n.metrics.Close(), "the provider of OpenTelemetry has refused a metric")
 	n.logStop()
+}
+
+// closeLink closes the node's end of the link, if the start has opened it.
+func (n *Parts) closeLink() error {
+	switch {
+	case n.peers != nil:
+		return n.peers.Endpoint().Close()
+	case n.firstEndpoint != nil:
+		return n.firstEndpoint.Close()
+	}
+	return nil
 }
 
 // warnIf logs the error of a part that stops, unless it is nil.
@@ -326,8 +335,8 @@ func (n *Parts) stopCluster() {
 	if n.table != nil {
 		n.table.Close()
 	}
-	if n.detector != nil {
-		n.detector.Close()
+	if d := n.detector.Load(); d != nil {
+		d.Close()
 	}
 	if n.leader != nil {
 		n.warnIf(n.leader.Close(ctx), "the node could not give up the leadership; it ends with the lease")
@@ -343,7 +352,7 @@ func (n *Parts) stopCluster() {
 			"the node could not store that it stops on purpose; other nodes take this for a crash")
 	}
 	if n.session != nil {
-		n.warnIf(n.session.Close(ctx),
+		n.warnIf(n.session.Get().Close(ctx),
 			"the node's lease could not be revoked; other nodes take over its shards when the lease expires")
 	}
 }

@@ -80,7 +80,7 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 		Kind: c.Kind, Key: c.Key, Method: c.MethodName(), Shard: c.Shard, Epoch: c.Epoch, Envelope: c.Envelope,
 		OneWay: c.IsOneWay(), Repeat: c.Repeat, Stream: c.Method.Streams, Watermark: c.Watermark, Timeout: c.Deadline.Sub(now),
 	}
-	if c.CallID.Session == r.peer.self {
+	if c.CallID.Session == r.peer.Endpoint.session {
 		frame.CallID.Session = "" // the receiver knows the sender's session
 	}
 	for _, open := range c.Open {

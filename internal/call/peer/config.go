@@ -22,12 +22,11 @@ type Handler interface {
 // Config describes what the exchange with other nodes needs.
 type Config struct {
 	// Context ends when the node stops. Tasks runs the goroutines that the node waits for.
-	Context  context.Context
-	Tasks    *goroutines.Group
-	Session  *member.Session
-	View     *member.View
-	Endpoint *Endpoint
-	Handler  Handler
+	Context context.Context
+	Tasks   *goroutines.Group
+	Session *member.Current
+	View    *member.View
+	Handler Handler
 	// MaxMessage is the maximum size of a request in bytes.
 	MaxMessage int
 	Logger     *slog.Logger
@@ -36,6 +35,5 @@ type Config struct {
 // shared is what all peers of a node share.
 type shared struct {
 	Config
-	self                string // the session of this node
 	requests, responses sync.Pool
 }

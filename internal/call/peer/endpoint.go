@@ -46,6 +46,8 @@ type Endpoint struct {
 	view    *member.View
 	log     *slog.Logger
 
+	isClosed atomic.Bool
+
 	// count is the length of failing. While it is 0, successful calls need no lock.
 	count   atomic.Int32
 	mu      sync.Mutex
@@ -63,6 +65,15 @@ type dialFailure struct {
 // NewEndpoint returns the Endpoint of the node with this session.
 func NewEndpoint(e link.Endpoint, session string, view *member.View, log *slog.Logger) *Endpoint {
 	return &Endpoint{Endpoint: e, session: session, view: view, log: log, failing: make(map[string]*dialFailure)}
+}
+
+// Close implements link.Endpoint. Repeated calls have no effect.
+func (d *Endpoint) Close() error {
+	wasClosed := d.isClosed.Swap(true)
+	if wasClosed {
+		return nil
+	}
+	return d.Endpoint.Close()
 }
 
 // Traffic returns the traffic of the link. It returns false if the link does not count its traffic.

@@ -14,8 +14,10 @@ import (
 // Peer holds the requests, responses and streams between this node and the session of another node.
 type Peer struct {
 	*shared
-	session string
-	streams *stream.Set
+	// Endpoint is the end of the link that this node had when the peer was created.
+	Endpoint *Endpoint
+	session  string
+	streams  *stream.Set
 	// isConnected reports whether a stream of the link to the session is open.
 	isConnected func() bool
 	// memo stores data of the link.
@@ -38,11 +40,11 @@ type Peer struct {
 // canceler is a request that runs on this node.
 type canceler = interface{ Cancel() }
 
-func newPeer(s *shared, session string) *Peer {
-	p := &Peer{shared: s, session: session, pending: pending{requests: make(map[uint64]*request)},
+func newPeer(s *shared, e *Endpoint, session string) *Peer {
+	p := &Peer{shared: s, Endpoint: e, session: session, pending: pending{requests: make(map[uint64]*request)},
 		running: make(map[uint64]canceler)}
 	p.streams = stream.NewSet(streamPeer{p})
-	p.isConnected = func() bool { return s.Endpoint.Connected(session) }
+	p.isConnected = func() bool { return e.Connected(session) }
 	return p
 }
 

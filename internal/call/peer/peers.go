@@ -13,6 +13,8 @@ import (
 // Peers holds the other nodes that this node has exchanged frames with.
 type Peers struct {
 	*shared
+	// endpoint is replaced under mu, together with the peers.
+	endpoint  atomic.Pointer[Endpoint]
 	mu        sync.RWMutex
 	bySession map[string]*Peer
 }
@@ -20,12 +22,39 @@ type Peers struct {
 var _ link.Receiver = (*Peers)(nil)
 
 // New returns the exchange with the other nodes.
-func New(c Config) *Peers {
-	ps := &Peers{shared: &shared{Config: c, self: c.Session.ID()}, bySession: make(map[string]*Peer)}
+func New(c Config, e *Endpoint) *Peers {
+	ps := &Peers{shared: &shared{Config: c}, bySession: make(map[string]*Peer)}
+	ps.endpoint.Store(e)
 	ps.requests.New = func() any { return &request{Waiter: rpc.NewWaiter()} }
 	ps.responses.New = func() any { return new(response) }
 	c.Tasks.Go(ps.followMembers)
 	return ps
+}
+
+// Endpoint returns the node's end of the link.
+func (ps *Peers) Endpoint() *Endpoint { return ps.endpoint.Load() }
+
+// Disconnect closes the endpoint of a session that has ended, and ends its requests and streams. Sends fail until Connect.
+func (ps *Peers) Disconnect() error {
+	closed := ps.Endpoint()
+	err := closed.Close()
+	ps.Connect(closed)
+	return err
+}
+
+// Connect replaces a closed endpoint, and all peers. The numbers of requests begin anew, because they belong to a pair of sessions.
+func (ps *Peers) Connect(e *Endpoint) {
+	ps.mu.Lock()
+	gone := ps.bySession
+	ps.bySession = make(map[string]*Peer)
+	ps.endpoint.Store(e)
+	ps.mu.Unlock()
+
+	for _, p := range gone {
+		p.gone.Store(true) // before fail, so that no request is left over
+		p.fail("this node lost its session before the answer arrived")
+		p.streams.End("this node has lost its session: open the stream again")
+	}
 }
 
 // Peer returns the peer with a session, which it creates if necessary.
@@ -37,7 +66,7 @@ func (ps *Peers) Peer(session string) *Peer {
 	defer ps.mu.Unlock()
 	p := ps.bySession[session]
 	if p == nil {
-		p = newPeer(ps.shared, session)
+		p = newPeer(ps.shared, ps.Endpoint(), session)
 		ps.bySession[session] = p
 	}
 	return p
@@ -136,7 +165,7 @@ func (ps *Peers) followMembers() {
 // node noticed that. The result is true if some of these sessions may still deliver responses.
 func (ps *Peers) dropDeparted(left map[string]time.Time) (waiting bool) {
 	snapshot := ps.View.Snapshot()
-	ps.Endpoint.forgetDeparted(snapshot)
+	ps.Endpoint().forgetDeparted(snapshot)
 	now := time.Now()
 	var gone []*Peer
 	ps.mu.Lock()
@@ -149,7 +178,7 @@ func (ps *Peers) dropDeparted(left map[string]time.Time) (waiting bool) {
 		if !seen {
 			since, left[session] = now, now
 		}
-		connected, parting := ps.Endpoint.Connected(session), now.Sub(since) < departureGrace
+		connected, parting := ps.Endpoint().Connected(session), now.Sub(since) < departureGrace
 		waiting = waiting || parting
 		if connected && parting {
 			continue

@@ -24,7 +24,7 @@ func TestWaitsEndAtDeadline(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer view.Close()
-		there := newPeer(&shared{Config: Config{View: view}}, "there")
+		there := newPeer(&shared{Config: Config{View: view}}, nil, "there")
 		p := &there.pending
 		type end struct{ want, got time.Duration }
 		ends := make(chan end, 100)

@@ -20,11 +20,11 @@ func (ps *Peers) isolated() error {
 		if m.Session == ps.Session.ID() || m.ClientOnly || m.Unreachable != "" {
 			continue
 		}
-		since, err := ps.Endpoint.Failure(m.Session)
-		if err == nil || ps.Endpoint.Connected(m.Session) || time.Since(since) < isolatedAfter {
+		since, err := ps.Endpoint().Failure(m.Session)
+		if err == nil || ps.Endpoint().Connected(m.Session) || time.Since(since) < isolatedAfter {
 			return nil
 		}
-		reason = fmt.Errorf("connecting to node %s: %w: %s", m.Name, err, ps.Endpoint.advice(m.Session))
+		reason = fmt.Errorf("connecting to node %s: %w: %s", m.Name, err, ps.Endpoint().advice(m.Session))
 	}
 	return reason
 }
@@ -92,7 +92,7 @@ func (ps *Peers) AwaitWatchers(ctx context.Context) {
 			m, _ := ps.View.Get(session)
 			switch {
 			case m.ClientOnly, m.Joining, dead[session]:
-			case !dialed[session] && ps.Endpoint.Connected(session):
+			case !dialed[session] && ps.Endpoint().Connected(session):
 				reached++
 			case time.Since(began) > processCheckDelay && m.HasEnded():
 			case dialed[session]:
@@ -101,7 +101,7 @@ func (ps *Peers) AwaitWatchers(ctx context.Context) {
 				waiting++
 				// The watcher may have been killed while its lease is still valid.
 				if time.Since(began) > joinProbeDelay {
-					err := ps.Endpoint.Probe(ctx, link.Peer{Session: session, Address: m.Address})
+					err := ps.Endpoint().Probe(ctx, link.Peer{Session: session, Address: m.Address})
 					dead[session] = errors.Is(err, link.ErrRefused) || errors.Is(err, link.ErrWrongPeer)
 					dialed[session] = err == nil
 				}

@@ -29,7 +29,7 @@ type response struct {
 // is lost, and the caller's node notices that.
 func (p *Peer) Respond(id uint64, r rpc.Result) {
 	p.takeRunning(id)
-	if session := p.shared.Session; !session.WasActive() && !session.UntilActive(p.Context) { // the turn has checked the time
+	if session := p.shared.Session.Get(); !session.WasActive() && !session.UntilActive(p.Context) { // the turn has checked the time
 		return
 	}
 	s := p.responses.Get().(*response)

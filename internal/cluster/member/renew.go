@@ -96,6 +96,6 @@ func (s *Session) revokeLost(ctx context.Context) {
 // observeOwnKey ends the session if its member key was deleted or replaced.
 func (s *Session) observeOwnKey(e metadata.Entry, _ int64) {
 	if e.Created != s.created {
-		s.lose(keyDeleted, nil)
+		s.lose(s.whyKeyDeleted(), nil)
 	}
 }

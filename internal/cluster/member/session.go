@@ -264,7 +264,7 @@ func (s *Session) readOwnKey(ctx context.Context) (metadata.Entry, error) {
 		return entry, fmt.Errorf("member: cannot read the member key: %w", err)
 	}
 	if !found || entry.Created != s.created {
-		s.lose(keyDeleted, nil)
+		s.lose(s.whyKeyDeleted(), nil)
 		return entry, s.status.Load().err
 	}
 	return entry, nil

@@ -15,6 +15,14 @@ const keyDeleted = "its member key was deleted: the lease ran out, or other node
 	"advertises refuses connections or belongs to another session (look at the advertised address, which is a loopback address " +
 	"without cajun.WithListen, and at firewalls); start the node again"
 
+// whyKeyDeleted returns the reason for the loss of the member key. Nobody dials a client, so only its lease can remove it.
+func (s *Session) whyKeyDeleted() string {
+	if s.Member().ClientOnly {
+		return "its member key was deleted, because the lease ran out"
+	}
+	return keyDeleted
+}
+
 // Phase is the phase of a session.
 type Phase uint8
 
@@ -200,7 +208,12 @@ func (s *Session) lose(why string, cause error) {
 	} else if failure := s.unrenewed.Load(); failure != nil {
 		err = fmt.Errorf("%w; before that, the lease could not be renewed: %v", err, *failure)
 	}
-	if s.end(Lost, err) {
+	hasEnded := s.end(Lost, err)
+	switch {
+	case !hasEnded:
+	case s.Member().ClientOnly:
+		s.log.Warn("session lost; the client node joins the cluster again", "error", err)
+	default:
 		s.log.Error("session lost", "error", err)
 	}
 }

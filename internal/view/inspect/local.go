@@ -50,7 +50,7 @@ type Config struct {
 	Tasks   *goroutines.Group
 	// Cluster and Node are the names of the cluster and of the node.
 	Cluster, Node string
-	Session       *member.Session
+	Session       *member.Current
 	View          *member.View
 	Table         *placement.Table
 	Peers         *peer.Peers
@@ -237,7 +237,7 @@ func (l *Local) cluster() *adminv1.GetClusterResponse {
 		}
 	}
 	for m := range l.View.Snapshot().All() {
-		if since, err := l.Peers.Endpoint.Failure(m.Session); err != nil {
+		if since, err := l.Peers.Endpoint().Failure(m.Session); err != nil {
 			out.Unreachable = append(out.Unreachable, &adminv1.UnreachablePeer{Session: m.Session, Name: m.Name,
 				Since: timestamppb.New(since), Error: err.Error()})
 		}

@@ -45,7 +45,7 @@ type Config struct {
 	Cluster, Node string
 	Store         metadata.Store
 	Space         metadata.Space
-	Session       *member.Session
+	Session       *member.Current
 	View          *member.View
 	Table         *placement.Table
 	Peers         *peer.Peers
