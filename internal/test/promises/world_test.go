@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/base/sessionid"
 	"github.com/cajun-go/cajun/internal/test/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/seed"
@@ -45,6 +46,8 @@ type world struct {
 	cluster *cajuntest.Cluster
 	stores  *faults.Stores
 	store   *store
+	// metadata has no faults.
+	metadata *memmeta.Store
 	// ledger is nil without the feature Sagas. turns has the request for each turn of its programs, by the name of the step.
 	ledger *trees.Ledger
 	turns  sync.Map
@@ -109,7 +112,11 @@ type client struct {
 
 func (w *world) newClient(number int) *client {
 	r := rand.New(rand.NewPCG(w.seed, uint64(100+number)))
-	return &client{draft{Rand: r, w: w, depth: w.depth}, number, r.IntN(w.nodes+1) - 1}
+	machine := r.IntN(w.nodes+1) - 1
+	if w.has["sessions"] && number%2 == 0 {
+		machine = -1
+	}
+	return &client{draft{Rand: r, w: w, depth: w.depth}, number, machine}
 }
 
 func (c *client) node() *cajun.Node {
@@ -121,7 +128,7 @@ func (c *client) node() *cajun.Node {
 
 func (c *client) sign(q *request) (*world, cajun.Caller) {
 	node := c.node()
-	q.client, q.session = c, node.ID()
+	q.client, q.session = c, sessionid.First(node.ID()) // a client that joins again is the same sender
 	return c.w, node
 }
 
@@ -165,6 +172,7 @@ func (w *world) play(t *testing.T) {
 
 func (w *world) startNodes(t *testing.T) {
 	metadata, connection := memmeta.New(), w.stores.Connect()
+	w.metadata = metadata
 	t.Cleanup(func() { // This runs after the nodes have stopped. They do not wait for handlers that ignore their context.
 		time.Sleep(time.Minute)
 		w.stores.Wait()
