@@ -266,9 +266,6 @@ func (q *Queue) AtOnce() int {
 	return max(int(q.GetRules().GetAtOnce()), 1)
 }
 
-// HasRate reports whether the queue limits how many attempts begin in a time. q may be nil.
-func (q *Queue) HasRate() bool { return q != nil && q.GetRules().GetRateCount() > 0 }
-
 // HasOwnLimits reports whether a handler has set a limit in the row of a queue.
 func HasOwnLimits(row *statev1.Queue) bool {
 	return row.GetOwnLimits().GetAtOnce() > 0 || row.GetOwnLimits().GetRateCount() > 0

@@ -100,7 +100,7 @@ func (s *step) adopt(inner *Branch) {
 	if inner.hasReturned && inner.result == nil {
 		s.missedInside = append(s.missedInside, inner.missedSteps()...)
 	}
-	s.adoptOldSides(inner)
+	s.adoptAnswers(inner)
 	s.isUnordered = s.isUnordered || len(inner.compensations) > 0 && (inner.isUnordered || s.role.isOfProgram())
 	s.compensations, inner.compensations = append(s.compensations, inner.compensations...), nil
 }

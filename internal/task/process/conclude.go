@@ -68,7 +68,7 @@ func (p *process) replace(r *Run, l lessons) bool {
 	next.isGuarded.Store(r.isGuarded.Load())
 	next.isFailureStored.Store(r.isFailureStored.Load())
 	next.isUndoStored.Store(r.isUndoStored.Load())
-	next.hasRested, next.hasPassedQueue, next.hasRate = r.hasRested || r.over == errWaits, r.hasPassedQueue, r.hasRate
+	next.hasRested, next.hasPassedQueue = r.hasRested || r.over == errWaits, r.hasPassedQueue
 	next.retries = retries{plans: maps.Clone(r.plans), retried: r.retried, admitted: r.admitted, counted: r.counted}
 	r.mu.Unlock()
 	p.mu.Lock()
@@ -90,7 +90,7 @@ func (r *Run) conclude(end error) error {
 		return end
 	}
 	if strings.HasPrefix(end.Error(), stopped) && !HasStopped(r.row) {
-		r.process.Logger.Warn(`a process has stopped before an unknown step or its compensations; "cajun waiting" has the reason`, "kind",
+		r.process.Logger.Warn(`a process has stopped before an unknown step, Continue or its compensations; "cajun waiting" has the reason`, "kind",
 			r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 	}
 	if end == errDone && r.mayYetCompensate() {

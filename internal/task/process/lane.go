@@ -111,8 +111,8 @@ type lanes struct {
 	counts   map[string]int
 	// ofBranches has the steps of all trails of each branch and shield. Its keys have no strand.
 	ofBranches map[laneID][]namedStep
-	// oldSides has the names of their answers false of IsNew. ignoredOldSide removes those that the run has asked for.
-	oldSides map[laneID][]string
+	// answers has the names of their answers of IsNew. ignoredAnswer removes those that the run has asked for.
+	answers map[laneID][]string
 	// deferred has the steps with Step.is_deferred of each shield, by their begins. missedDeferred removes those that the run no longer owes.
 	deferred map[string][]namedStep
 }
@@ -135,8 +135,8 @@ func (l *lanes) add(name string, s *statev1.Step) {
 		i, _ := slices.BinarySearchFunc(steps, s.GetBeganNanos(), func(other namedStep, began int64) int { return cmp.Compare(other.GetBeganNanos(), began) })
 		l.deferred[id.shield] = slices.Insert(steps, i, namedStep{s, name})
 	}
-	if isOldSide(s) {
-		l.oldSides[id] = append(l.oldSides[id], name)
+	if kind == statev1.Step_KIND_MARK {
+		l.answers[id] = append(l.answers[id], name)
 	}
 	if kind == statev1.Step_KIND_MARK && !isNewSide(s) || s.GetStrand() == 0 || s.GetStrand() == stepStrand && id.shield == "" {
 		return

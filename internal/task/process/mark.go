@@ -24,11 +24,19 @@ func isOldSide(s *statev1.Step) bool {
 	return s.GetKind() == statev1.Step_KIND_MARK && string(s.GetValue()) != "true"
 }
 
-// ignoredOldSide returns the name of a stored answer false that the run has not asked for, in the branch or one around it, or "". r.mu is held.
-func (b *Branch) ignoredOldSide() string {
-	for r := b.run; b != nil && len(r.lanes.oldSides) > 0; b = b.outer {
-		for id := b.ownLane().anyStrand(); len(r.lanes.oldSides[id]) > 0; r.lanes.oldSides[id] = r.lanes.oldSides[id][1:] {
-			if name := r.lanes.oldSides[id][0]; !r.hasUsed(name) {
+// sideOf returns the word for the side that an answer of IsNew has chosen.
+func sideOf(answer *statev1.Step) string {
+	if isOldSide(answer) {
+		return "old"
+	}
+	return "new"
+}
+
+// ignoredAnswer returns the name of a stored answer that the run has not asked for, in the branch or one around it, or "". r.mu is held.
+func (b *Branch) ignoredAnswer() string {
+	for r := b.run; b != nil && len(r.lanes.answers) > 0; b = b.outer {
+		for id := b.ownLane().anyStrand(); len(r.lanes.answers[id]) > 0; r.lanes.answers[id] = r.lanes.answers[id][1:] {
+			if name := r.lanes.answers[id][0]; !r.hasUsed(name) {
 				return name
 			}
 		}
@@ -45,9 +53,9 @@ func (s *step) isOvertakenOldSide() bool {
 	return s.run.hasOldSide.Load() && isRepairable(s.row) && placeOf(s.row) < before
 }
 
-// adoptOldSides takes over the answers false of an inner branch, because its compensations and variables may depend on them. r.mu is held.
-func (b *Branch) adoptOldSides(inner *Branch) {
-	all := b.run.lanes.oldSides
+// adoptAnswers takes over the answers of an inner branch, because its compensations and variables may depend on them. r.mu is held.
+func (b *Branch) adoptAnswers(inner *Branch) {
+	all := b.run.lanes.answers
 	if names := all[inner.ownLane().anyStrand()]; len(names) > 0 {
 		id := b.ownLane().anyStrand()
 		all[id] = append(all[id], names...)
@@ -189,6 +197,7 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 		s.save(answer)
 		return mayHavePassed || r.search != nil || s.succeeded(r.commit(r.awakeChanges)) // so the answer stays after such a crash
 	})
+	b.run.hasAnswer.Store(true)
 	if !isNew {
 		b.run.hasOldSide.Store(true)
 	}

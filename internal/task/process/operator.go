@@ -72,6 +72,15 @@ func (s *Processes) KnowsAllRuns(number uint64, row *statev1.StoredTask) bool {
 	return number > max(s.FirstNumber, s.heldBelow.Load()) && number < s.NextNumber() && row.GetAwaiter() != nil && !s.isDraining()
 }
 
+// IsRemovableUntilBegun reports whether Unschedule or Cancel may remove a process without a run, as long as it has no stored step.
+// The row may be nil.
+func IsRemovableUntilBegun(row *statev1.StoredTask) bool {
+	if row.GetMayHaveBegun() || row.GetMessage().GetContinuations() > 0 {
+		return false
+	}
+	return row.GetMessage().GetTimer() != "" || row.GetAwaiter() != nil
+}
+
 // Drop returns the changes that cancel a process whose code has not begun, and tell its awaiter so.
 func (s *Processes) Drop(key string, number uint64, row *statev1.StoredTask, n *Notices) []journal.Change {
 	return s.ended(key, number, row, nil, cancelled(neverBegun), n)
@@ -134,7 +143,7 @@ func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journ
 func restartedRow(row *statev1.StoredTask, allowed, restarted int64) *statev1.StoredTask {
 	return &statev1.StoredTask{Message: row.GetMessage(), CallId: row.GetCallId(), StartedNanos: row.GetStartedNanos(),
 		AddedNanos: row.GetAddedNanos(), AllowedNanos: allowed, RestartedNanos: restarted, Awaiter: row.GetAwaiter(),
-		AfterErrors: row.GetAfterErrors(), WaivedNanos: row.GetWaivedNanos()}
+		AfterErrors: row.GetAfterErrors(), WaivedNanos: row.GetWaivedNanos(), MayHaveBegun: row.GetMayHaveBegun()}
 }
 
 // latestPlace returns the place of the latest stored step of a process.

@@ -239,7 +239,6 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 	}
 	p.run = p.newRun(row, steps)
 	p.run.hasPassedQueue = j.PassesQueue(row)
-	p.run.hasRate = j.Queue(row.GetMessage().GetMethod()).HasRate()
 	p.metrics.Add(1, -1)
 	s.running++
 	return func(err error) {

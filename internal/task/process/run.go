@@ -57,8 +57,9 @@ type Run struct {
 	isFailureStored atomic.Bool
 	// undoesMethod is true if the next step of an undo has to store Message.has_begun_undo. isUndoStored is true if that is stored.
 	undoesMethod, isUndoStored atomic.Bool
-	// hasOldSide is true after IsNew has answered false.
-	hasOldSide atomic.Bool
+	// hasAnswer is true if the process has an answer of IsNew, also one that this code does not ask for. hasOldSide is true after
+	// IsNew has answered false.
+	hasAnswer, hasOldSide atomic.Bool
 	// followers has the branchSite of each loser that the run has waited for in vain, before it ran the chosen branch.
 	followers sync.Map
 	admission admission
@@ -125,8 +126,6 @@ type Run struct {
 	hasRested bool
 	// hasPassedQueue is true if the run has begun without its queue, so that it must make no attempt.
 	hasPassedQueue bool
-	// hasRate is true if the run counts for the rate of a queue.
-	hasRate bool
 	// moment counts the calls of noteCode. wantsNewRun is true if a First waits for the end of the run.
 	moment      uint64
 	wantsNewRun bool
@@ -180,6 +179,9 @@ func (p *process) newRun(row *statev1.StoredTask, steps map[string]*statev1.Step
 	for name, s := range steps {
 		r.lanes.add(name, s)
 		r.noteStored(s)
+		if s.GetKind() == statev1.Step_KIND_MARK {
+			r.hasAnswer.Store(true)
+		}
 		r.latest = max(r.latest, placeOf(s), returnOf(s), s.GetRetry().GetFailedNanos())
 	}
 	if row.GetRetry().GetCrashes() > 0 {
@@ -216,11 +218,14 @@ func (r *Run) execute() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	hasEnded = hasEnded && !r.isLate
+	dropped := r.droppedByContinue()
 	switch unknown, isUnknown := r.over.(*unknownStep); {
 	case r.ctx.Err() != nil:
 		return errStopped
 	case r.over == errDone && r.hasSkipped() && r.doubts < maxDoubts:
 		return r.endAfterMiss()
+	case dropped != "":
+		return stoppedBeforeContinue(dropped)
 	case isUnknown:
 		return r.endAtUnknown(unknown)
 	case !hasEnded && r.over == errWaits && !r.isPatient: // the next run ends its goroutines in another way

@@ -299,12 +299,26 @@ func (s *step) needsStoredBegin() bool {
 	if isAttempted(s.kind) && r.waits > 0 && !s.isLane { // a select may have chosen it while its other waits go on
 		return true
 	}
-	// Unschedule removes a process that has left no trace. But a rate has counted the run already, and a commit would delay its attempt.
-	if m := r.row.GetMessage(); s.kind == statev1.Step_KIND_STEP && len(r.steps) == 0 && m.GetTimer() != "" && m.GetContinuations() == 0 && !r.hasRate {
+	if s.kind != statev1.Step_KIND_STEP {
+		return false
+	}
+	if r.hasAnswer.Load() { // other code may take the other side of IsNew, and repeat the effect
+		return true
+	}
+	if r.needsTrace() {
 		return true
 	}
 	// In a cancelled run, the steps of other goroutines then wait until the code has added its compensation again.
-	return s.kind == statev1.Step_KIND_STEP && r.root.mayCompensate && (s.isInGoroutineOfCode() || r.hasForeign && len(r.active) > 1)
+	return r.root.mayCompensate && (s.isInGoroutineOfCode() || r.hasForeign && len(r.active) > 1)
+}
+
+// needsTrace reports whether the process could be removed as not begun after a crash, and lose work. Unschedule would drop its
+// remaining steps, and Cancel its compensations. r.mu is held.
+func (r *Run) needsTrace() bool {
+	if len(r.steps) > 0 || !IsRemovableUntilBegun(r.row) {
+		return false
+	}
+	return r.row.GetMessage().GetTimer() != "" || r.root.mayCompensate
 }
 
 // isInGoroutineOfCode reports whether the program has started the goroutine of the step outside of other steps. r.mu is held.

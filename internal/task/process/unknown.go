@@ -64,10 +64,12 @@ type unknownStep struct {
 	// mark is the name of a blocker that is an answer of IsNew, or empty. hasAsked is true if the rest of the code has reached it.
 	mark     string
 	hasAsked bool
-	// oldSide is the name of the answer false because of which latest must not be replaced, or empty. hasAskedOldSide is true if the rest of
+	// ignored is the name of the answer of IsNew because of which latest must not be replaced, or empty. hasAskedIgnored is true if the rest of
 	// the code has reached it.
-	oldSide         string
-	hasAskedOldSide bool
+	ignored         string
+	hasAskedIgnored bool
+	// ignoredSide is "old" or "new".
+	ignoredSide string
 	// isAlone is true if the method's goroutine has reached the step while no other step was active.
 	isAlone bool
 	// beyond has the goroutines that have gone on behind an unknown step.
@@ -84,10 +86,10 @@ func (u *unknownStep) Error() string {
 			`code again. If the step belongs to the new side, let it run with "cajun processes allow"`, stopped, u.name,
 			strings.TrimPrefix(u.mark, markPrefix))
 	}
-	if u.oldSide != "" {
-		return fmt.Sprintf(`%s the unknown step %q, because it has attempted %q, perhaps on the old side of IsNew(%q), and this code has not asked for `+
+	if u.ignored != "" {
+		return fmt.Sprintf(`%s the unknown step %q, because it has attempted %q, perhaps on the %s side of IsNew(%q), and this code has not asked for `+
 			`that yet. Deploy code that asks before this step. Only if the step repeats no effect, let it run with "cajun processes allow"`, stopped, u.name,
-			u.latest, strings.TrimPrefix(u.oldSide, markPrefix))
+			u.latest, u.ignoredSide, strings.TrimPrefix(u.ignored, markPrefix))
 	}
 	return stoppedBefore(u.name, u.latest).Error()
 }
@@ -103,9 +105,9 @@ func stoppedBefore(unknown, stored string) error {
 func isRepairable(s *statev1.Step) bool { return isAttempted(s.GetKind()) && s.GetEndedNanos() == 0 }
 
 // mayReplace reports whether an unknown step may take the place of a stored one. It must not if the code has dropped an IsNew that may have
-// kept the process at that step, because the new side would repeat the effect of an attempt. r.mu is held.
+// kept the process at that step, because the other side would repeat the effect of an attempt. r.mu is held.
 func (s *step) mayReplace(stored *statev1.Step) bool {
-	return isRepairable(stored) && s.ignoredOldSide() == ""
+	return isRepairable(stored) && s.ignoredAnswer() == ""
 }
 
 // heeds reports whether an unknown step must not come before a stored one. r.mu is held.
@@ -224,7 +226,8 @@ func (r *Run) stopAt(s *step, blockers []string, lane laneID) {
 		isAlone: isOfRun && s.role == inCode && len(r.active) == 1, isUnclear: !isOfRun || s.isBehindChoice() || s.kind == statev1.Step_KIND_MARK}
 	missed := slices.Concat(u.skipped, blockers)
 	if u.latest = missed[len(missed)-1]; isRepairable(r.steps[u.latest]) {
-		u.oldSide = s.ignoredOldSide()
+		u.ignored = s.ignoredAnswer()
+		u.ignoredSide = sideOf(r.steps[u.ignored])
 	}
 	for _, name := range blockers {
 		if u.blockers[name] = false; isNewSide(r.steps[name]) {
@@ -255,7 +258,7 @@ func (u *unknownStep) observe(s *step) (pretends bool) {
 	if s.row != nil {
 		s.run.noteKnown(s.name, s.site)
 		u.hasAsked = u.hasAsked || s.name == u.mark
-		u.hasAskedOldSide = u.hasAskedOldSide || s.name == u.oldSide
+		u.hasAskedIgnored = u.hasAskedIgnored || s.name == u.ignored
 		return false
 	}
 	u.beyond[s.id], u.effects[s.kind] = true, hasEffects(s.kind)
@@ -269,10 +272,10 @@ func (u *unknownStep) hasWaited() bool { return !u.isAlone && u.lane == laneID{}
 // isDecided reports whether the rest of the code can show nothing more. r.mu is held.
 func (u *unknownStep) isDecided() bool { return u.isUnclear || u.wasHeld() }
 
-// wasHeld reports whether the rest of the code has shown that the blockers were only held up. An old side without its IsNew does not show that:
+// wasHeld reports whether the rest of the code has shown that the blockers were only held up. A side without its IsNew does not show that:
 // it may be the fallback of a goroutine that has got ErrRunEnded through a channel. r.mu is held.
 func (u *unknownStep) wasHeld() bool {
-	return !u.isUnclear && u.reached == len(u.blockers) && (u.oldSide == "" || u.isAlone || u.hasAskedOldSide)
+	return !u.isUnclear && u.reached == len(u.blockers) && (u.ignored == "" || u.isAlone || u.hasAskedIgnored)
 }
 
 // endAtUnknown returns how a run ends that has stopped before an unknown step. r.mu is held.

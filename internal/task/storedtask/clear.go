@@ -192,6 +192,6 @@ func (r Rules) hasBegun(number uint64, row *statev1.StoredTask) bool {
 	for range r.Journal.Steps(number) {
 		return true
 	}
-	return row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || row.GetMessage().GetContinuations() > 0 || journal.MustCompensate(row) ||
-		r.Processes.Runs(r.Key, number)
+	hasTrace := row.GetMayHaveBegun() || row.GetRetry().GetReason() != "" || row.GetWaitsNanos() != 0 || row.GetMessage().GetContinuations() > 0
+	return hasTrace || journal.MustCompensate(row) || r.Processes.Runs(r.Key, number)
 }

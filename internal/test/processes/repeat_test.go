@@ -1,0 +1,245 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/guarantee"
+)
+
+// This file has deployments and crashes after which a process could repeat an effect, or lose the steps behind it.
+
+// queuesOfMethods returns the options of a method without a queue, with one, and with a rate.
+func queuesOfMethods() map[string]cajun.MethodOptions {
+	return map[string]cajun.MethodOptions{
+		"plain": {},
+		"queue": {Queue: new(cajun.QueueOptions)},
+		"rate":  {Queue: &cajun.QueueOptions{Rate: 10, Per: time.Second}},
+	}
+}
+
+// lengthy runs a step that has its effect at once, and returns a minute later.
+func (s *services) lengthy(p *process, name string) error {
+	return p.Step(name, func(ctx context.Context, key string) error {
+		s.call(name, key)
+		select {
+		case <-time.After(time.Minute):
+		case <-ctx.Done():
+		}
+		return ctx.Err()
+	})
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// wantReason fails unless the latest run of order 17 has failed with this text.
+func wantReason(t *testing.T, c *cajuntest.Cluster, text string) {
+	t.Helper()
+	if reason := failureIn(t, c, orders, "17"); !strings.Contains(reason, text) {
+		t.Fatalf("the reason is %q, want %q in it", reason, text)
+	}
+}
+
+// TestContinueBeforeStoredSteps lowers the number of payments before Continue from 6 to 2, while a process waits behind them.
+func TestContinueBeforeStoredSteps(t *testing.T) {
+	loops := map[string]func(*process, []func(*process) error) error{
+		"loop": func(p *process, payments []func(*process) error) error {
+			for _, pay := range payments {
+				if err := pay(p); err != nil {
+					return err
+				}
+			}
+			return nil
+		},
+		"All": func(p *process, payments []func(*process) error) error { return cajun.All(p, "all", 1, payments...) },
+	}
+	for name, loop := range loops {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s := newServices()
+				var rounds atomic.Int64
+				rounds.Store(6)
+				c := cajuntest.Start(t, 1, mode, host(func(p *process, first *wrappedInt) error {
+					if first.GetValue() > 0 {
+						return s.note(p, "next round")
+					}
+					var payments []func(*process) error
+					for i := range rounds.Load() {
+						payments = append(payments, func(p *process) error { return s.note(p, fmt.Sprint("pay ", i)) })
+					}
+					if err := loop(p, payments); err != nil {
+						return err
+					}
+					if len(payments) == 6 {
+						p.Sleep("pause", time.Minute)
+					}
+					return p.Continue(number(int64(len(payments))))
+				}))
+				begin(t, cajun.NewPid(c.Client(), orders, "17"), 0)
+				time.Sleep(time.Second)
+
+				rounds.Store(2)
+				crash(c)
+				s.want(t, 2*time.Minute, map[string]int{"next round": 0})
+				wantReason(t, c, `before Continue, because it has not come to the stored step "pay 2"`)
+
+				must(t, change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS))
+				s.want(t, 10*time.Second, map[string]int{"next round": 1, "pay 2": 1})
+			})
+		})
+	}
+}
+
+// TestRollbackDuringNewSide goes back to code without IsNew, while the new side is retried behind another stored step.
+func TestRollbackDuringNewSide(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		s := newServices()
+		var isBack atomic.Bool
+		c, _ := startOne(t, func(p *process) error {
+			isNew := !isBack.Load() && p.IsNew("bank")
+			if err := s.note(p, "reserve"); err != nil {
+				return err
+			}
+			if isNew {
+				return s.failing(p, "pay", 1, 10*time.Second)
+			}
+			return s.note(p, "charge")
+		}, mode)
+		time.Sleep(time.Second)
+
+		isBack.Store(true)
+		crash(c)
+		s.want(t, 20*time.Second, map[string]int{"pay": 1, "charge": 0})
+		wantReason(t, c, `"pay", perhaps on the new side of IsNew("bank")`)
+
+		isBack.Store(false)
+		s.want(t, guarantee.DefaultOneWayMaxBackoff, map[string]int{"pay": 2, "charge": 0})
+	})
+}
+
+// TestCrashOnOldSide removes an IsNew after a crash in the first attempt of the old side.
+func TestCrashOnOldSide(t *testing.T) {
+	for name, options := range queuesOfMethods() {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s := &switchover{services: newServices()}
+				c := startWith(t, options, func(p *process) error {
+					isNew := s.asks(p)
+					p.Sleep("trial", 30*time.Second)
+					if isNew {
+						return s.note(p, "pay")
+					}
+					return s.lengthy(p, "charge")
+				}, mode)
+				time.Sleep(time.Second)
+				s.version.Store(withIsNew)
+				crash(c)
+				until(t, "the charge", func() bool { return s.count("charge") == 1 })
+
+				c.Kill(0)
+				s.version.Store(afterIsNew)
+				c.Restart(0)
+				s.want(t, time.Minute, map[string]int{"pay": 0})
+				wantReason(t, c, `"charge", perhaps on the old side`)
+			})
+		})
+	}
+}
+
+// sender and requester have methods like those of generated Pids.
+type (
+	sender struct {
+		cajun.Pid
+		method *cajun.OneWay[*wrappedInt]
+	}
+	requester struct {
+		cajun.Pid
+		method *cajun.Method[*wrappedInt, *wrappedInt]
+	}
+)
+
+func (p sender) Fulfil(ctx context.Context, n *wrappedInt) error { return p.method.Send(ctx, p.Pid, n) }
+
+func (p requester) Book(ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
+	return p.method.Call(ctx, p.Pid, n)
+}
+
+// TestUnscheduleAfterCrashAndMove crashes in the first attempt. The queue is paused, and the move forgets the crash.
+func TestUnscheduleAfterCrashAndMove(t *testing.T) {
+	for _, name := range []string{"queue", "rate"} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s, kind := newServices(), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
+				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", queuesOfMethods()[name])
+				c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+					return errors.Join(s.lengthy(p, "charge"), s.note(p, "deliver"))
+				})))
+				pid := sender{cajun.NewPid(c.Client(), kind, "17"), method}
+				must(t, cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "renewal", After: time.Second}))
+				s.want(t, 5*time.Second, map[string]int{"charge": 1})
+
+				must(t, cajun.QueueOf(pid.Fulfil).Pause(t.Context()))
+				crash(c)
+				time.Sleep(20 * time.Second)
+				must(t, c.Node(0).Drain(t.Context()))
+				must(t, c.Node(0).Close())
+				c.Restart(0)
+
+				must(t, cajun.Unschedule(t.Context(), pid, "renewal"))
+				must(t, cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
+				s.want(t, 2*time.Minute, map[string]int{"deliver": 1})
+			})
+		})
+	}
+}
+
+// TestCancelBehindResentProcess crashes in the first attempt. A resent dead letter then takes the first place in the paused queue.
+func TestCancelBehindResentProcess(t *testing.T) {
+	for _, name := range []string{"queue", "rate"} {
+		t.Run(name, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s, kind := newServices(), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
+				options := cajun.MethodOptions{Process: true, Queue: queuesOfMethods()[name].Queue, Retry: guarantee.RetryPolicy{MaxAttempts: 2}}
+				method := cajun.NewMethod[*wrappedInt, *wrappedInt](kind, "Book", options)
+				book := replying(func(p *process, n int64) (int64, error) {
+					switch {
+					case n == 1 && s.count("charge") == 0:
+						panic("a bug")
+					case n == 1:
+						p.Sleep("wait", time.Hour)
+						return 0, nil
+					}
+					p.Compensate(func(p *process) error { return s.note(p, "refund") })
+					return 0, s.lengthy(p, "charge")
+				})
+				c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcessWithReply(method, book.run)))
+				pid := requester{cajun.NewPid(c.Client(), kind, "17"), method}
+				later(t.Context(), pid.Book, 1)()
+				later(t.Context(), pid.Book, 2)
+				s.want(t, 5*time.Second, map[string]int{"charge": 1})
+
+				must(t, cajun.QueueOfCall(pid.Book).Pause(t.Context()))
+				crash(c)
+				must(t, c.Client().Resend(t.Context(), letter(t, c)))
+				time.Sleep(5 * time.Second)
+
+				must(t, cajun.Cancel(t.Context(), pid.Book))
+				must(t, cajun.QueueOfCall(pid.Book).Resume(t.Context()))
+				s.want(t, time.Minute, map[string]int{"charge": 1, "refund": 1})
+			})
+		})
+	}
+}
