@@ -38,7 +38,7 @@ type clock struct {
 	latestNews time.Time
 	// jumps counts these, and sleeps the calls of Sleep.
 	jumps, sleeps int
-	// bubble has the words with which stacks name the bubble.
+	// bubble is the number with which stacks name the bubble.
 	bubble string
 	// working counts the running code of the program and the requests for it, and faulting the faults that have not ended.
 	working, faulting int

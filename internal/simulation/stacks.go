@@ -22,12 +22,19 @@ func ownHeader() string {
 	return header
 }
 
-// bubbleOf returns the words with which a header names its bubble.
+// stateOf returns the part of a header between its brackets, such as "select (durable), synctest bubble 1". It leaves out the profiler
+// labels, which can have any text. Go 1.26 prints them before the closing bracket, and Go 1.27 after it.
+func stateOf(header string) string {
+	_, state, _ := strings.Cut(header, "[")
+	state, _, _ = strings.Cut(state, "]")
+	state, _, _ = strings.Cut(state, " labels:{")
+	return state
+}
+
+// bubbleOf returns the number of the bubble in a header, or "".
 func bubbleOf(header string) string {
-	if i := strings.Index(header, "synctest bubble"); i >= 0 {
-		return header[i:]
-	}
-	return ""
+	_, bubble, _ := strings.Cut(stateOf(header), ", synctest bubble ")
+	return bubble
 }
 
 // goroutines describes those of the run that are in the code of the program. With onlyAwake, it leaves out those that let the time
@@ -36,11 +43,10 @@ func (r *Run) goroutines(stacks string, onlyAwake bool) string {
 	var found []string
 	for stack := range strings.SplitSeq(stacks, "\n\n") {
 		header, frames, _ := strings.Cut(stack, "\n")
-		if bubbleOf(header) != r.bubble || onlyAwake && strings.Contains(header, "(durable)") {
+		status, _, _ := strings.Cut(stateOf(header), ",")
+		if bubbleOf(header) != r.bubble || onlyAwake && strings.Contains(status, "(durable)") {
 			continue
 		}
-		_, status, _ := strings.Cut(header, "[")
-		status, _, _ = strings.Cut(status, ",")
 		if places := programFrames(frames); places != "" {
 			if text := fmt.Sprintf("a goroutine in %s:\n%s", strings.TrimSuffix(status, " (durable)"), places); !slices.Contains(found, text) {
 				found = append(found, text)

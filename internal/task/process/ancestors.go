@@ -24,15 +24,26 @@ const (
 // ownAndParent returns the number of the goroutine that calls it, and that of the one that has started it.
 func ownAndParent() (own, parent uint64) {
 	trace := debug.Stack()
-	_, number, _ := bytes.Cut(trace, []byte(parentMark))
+	_, number, _ := bytes.Cut(framesInTrace(trace), []byte(parentMark))
 	number, _, _ = bytes.Cut(number, []byte("\n"))
 	return goroutineid.In(trace), goroutineid.In(number)
 }
 
+// framesInTrace returns the trace of a goroutine without its first line, whose profiler labels can have any text.
+func framesInTrace(trace []byte) []byte {
+	_, frames, _ := bytes.Cut(trace, []byte("\n"))
+	return frames
+}
+
+// framesInProfile returns a record of the profile without its counters and labels.
+func framesInProfile(record string) string {
+	_, frames, _ := strings.Cut(record, "\n#\t")
+	return frames
+}
+
 // placeInProfile returns the file and the line at which the goroutines of a record are.
 func placeInProfile(record string) string {
-	_, frame, _ := strings.Cut(record, "\n#\t")
-	frame, _, _ = strings.Cut(frame, "\n")
+	frame, _, _ := strings.Cut(framesInProfile(record), "\n")
 	return frame[strings.LastIndexByte(frame, '\t')+1:]
 }
 
@@ -69,12 +80,12 @@ func ancestorsAt(places map[string]bool) (ancestors map[uint64]bool, hasRun bool
 	parents, isInRun := make(map[uint64]uint64), make(map[uint64]bool)
 	var found []uint64
 	for trace := range bytes.SplitSeq(traces[:runtime.Stack(traces, true)], []byte("\n\n")) {
-		id := goroutineid.In(trace)
-		if before, parent, ok := bytes.Cut(trace, []byte(parentMark)); ok && !bytes.HasSuffix(before, []byte(stepMark)) {
+		id, frames := goroutineid.In(trace), framesInTrace(trace)
+		if before, parent, ok := bytes.Cut(frames, []byte(parentMark)); ok && !bytes.HasSuffix(before, []byte(stepMark)) {
 			parent, _, _ = bytes.Cut(parent, []byte("\n"))
-			parents[id], isInRun[id] = goroutineid.In(parent), bytes.Contains(trace, []byte(runMark))
+			parents[id], isInRun[id] = goroutineid.In(parent), bytes.Contains(frames, []byte(runMark))
 		}
-		_, place, _ := bytes.Cut(trace, []byte("\n\t"))
+		_, place, _ := bytes.Cut(frames, []byte("\n\t"))
 		place, _, _ = bytes.Cut(place, []byte("\n"))
 		if place, _, _ = bytes.Cut(place, []byte(" +0x")); places[string(place)] {
 			found = append(found, id)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/cajun-go/cajun/internal/base/goroutineid"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
@@ -33,6 +34,28 @@ func TestUnrelatedLabelsAreTracedOnce(t *testing.T) {
 			if traces() {
 				t.Error("the same goroutines are traced again")
 			}
+		}
+	})
+}
+
+// TestLabelsAreNoFrames has a label with the texts that are searched in traces, which show it by default since Go 1.27.
+func TestLabelsAreNoFrames(t *testing.T) {
+	t.Setenv("GODEBUG", "tracebacklabels=1")
+	bubble.Test(t, func(t *testing.T) {
+		end, test := make(chan struct{}), goroutineid.Own()
+		defer close(end)
+		go pprof.Do(context.Background(), pprof.Labels("text", runMark+parentMark+"1 "), func(context.Context) {
+			if _, parent := ownAndParent(); parent != test {
+				t.Errorf("the parent is %d, want %d", parent, test)
+			}
+			<-end
+		})
+		synctest.Wait()
+
+		var traced ancestry
+		seen := look(func(record string) bool { return strings.Contains(record, `"text":`) }, &traced)
+		if !seen.ancestors[test] || len(traced.unrelated) == 0 {
+			t.Errorf("the ancestors are %v, and %d records are unrelated", seen.ancestors, len(traced.unrelated))
 		}
 	})
 }

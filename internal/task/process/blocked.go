@@ -83,7 +83,9 @@ func (r *Run) lingers(site uint32) bool {
 	if !r.mayHaveSpawned || isKnown && !had {
 		return false
 	}
-	isOther := func(record string) bool { return !strings.Contains(record, "/internal/task/process.(*Branch).runCode") }
+	isOther := func(record string) bool {
+		return !strings.Contains(framesInProfile(record), "/internal/task/process.(*Branch).runCode")
+	}
 	found := look(isOther, new(ancestry)).has(r)
 	r.process.lingering[site] = had || found
 	return found
@@ -120,7 +122,7 @@ func isAtChannel(record string) bool {
 	case "runtime.chansend":
 		return true
 	case "runtime.chanrecv":
-		return !strings.Contains(record, "/internal/task/process.")
+		return !strings.Contains(framesInProfile(record), "/internal/task/process.")
 	}
 	return false
 }

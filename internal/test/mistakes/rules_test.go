@@ -79,7 +79,7 @@ func TestFailures(t *testing.T) {
 		}, []string{"nothing has happened", "the scenario has not returned"}},
 		{"ProcessHangs", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return <-make(chan error) })))
-		}, []string{"work of Order/17 has been due"}},
+		}, []string{"work of Order/17 has been due", "a goroutine in chan receive"}},
 		{"ProcessHangsBesidePoller", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return <-make(chan error) })))
 			s.Worker("relay", func(ctx context.Context) {
