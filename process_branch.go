@@ -2,6 +2,7 @@ package cajun
 
 import (
 	"context"
+	"reflect"
 
 	"google.golang.org/protobuf/proto"
 
@@ -92,12 +93,13 @@ func Await[A any, Req, Res proto.Message](p *Process[A], name string, method fun
 
 //go:noinline // see "Compile time" in docs/architecture.md
 func await(b branch, name string, method any, reply proto.Message, call func(context.Context) error) error {
-	err := b.(*process.Branch).Await(name, dispatch.StartChild(method, call), func(encoded []byte) error {
+	read := func(encoded []byte) error {
 		if err := rpc.DecodeStored(encoded, reply); err != nil {
 			return process.Mistake("the stored reply of the step %q cannot be read: %v: restore a type that fits, and resend the process", name, err)
 		}
 		return nil
-	})
+	}
+	err := b.(*process.Branch).Await(name, dispatch.StartChild(method, call), process.Result{Type: reflect.TypeOf(reply), Read: read})
 	if err != nil { // see process.Read
 		proto.Reset(reply)
 	}

@@ -26,6 +26,11 @@ type result[T any] struct {
 	value T
 }
 
+// describe returns how the step passes its result to r.
+func (r *result[T]) describe() process.Result {
+	return process.Result{Type: reflect.TypeFor[T](), Read: r.read}
+}
+
 // read decodes the result, also in the run that has stored it, so that all runs get the same. If the bytes show that the program
 // has changed the type, the process ends.
 func (r *result[T]) read(b []byte) (err error) {

@@ -11,7 +11,7 @@ import (
 // All runs the branches in their order, at most limit at the same time, or all if that is 0. It returns the first error, after it has
 // cancelled the other branches.
 func (b *Branch) All(name string, limit int, branches []func(*Branch) error) (failure error) {
-	s, hasRun := b.newStep(name, statev1.Step_KIND_ALL, nil), false
+	s, hasRun := b.newStep(name, statev1.Step_KIND_ALL, Result{}), false
 	run := func(s *step) (ok bool) {
 		hasRun = true
 		failure, ok = s.runAll(limit, branches)

@@ -85,8 +85,8 @@ func (s *step) withAttempt(ctx context.Context) context.Context {
 }
 
 // Step runs f beside the actor, and stores its result. The key is the same in all runs.
-func (b *Branch) Step(name string, o StepOptions, f func(ctx context.Context, key string) ([]byte, error), read Read) error {
-	s := b.newStep(name, statev1.Step_KIND_STEP, read)
+func (b *Branch) Step(name string, o StepOptions, f func(ctx context.Context, key string) ([]byte, error), result Result) error {
+	s := b.newStep(name, statev1.Step_KIND_STEP, result)
 	s.options = o
 	row, err := s.do(func(s *step) bool {
 		return s.succeeded(o.check(name)) && s.attempts(func() bool { return s.conclude(s.call(f)) })
@@ -269,12 +269,12 @@ var ErrTurnIsFull = errors.New("the turn has sent too many messages")
 var ErrNeedsKey = errors.New("the step calls a process without a key")
 
 // Turn runs f in a turn of the actor. The changes and the result are stored together.
-func (b *Branch) Turn(name string, o StepOptions, f func(ctx context.Context, actor any) ([]byte, error), read Read) error {
-	return b.turnOfActor(name, o, func(ctx context.Context, a Actor) ([]byte, error) { return f(ctx, a.Instance()) }, read)
+func (b *Branch) Turn(name string, o StepOptions, f func(ctx context.Context, actor any) ([]byte, error), result Result) error {
+	return b.turnOfActor(name, o, func(ctx context.Context, a Actor) ([]byte, error) { return f(ctx, a.Instance()) }, result)
 }
 
-func (b *Branch) turnOfActor(name string, o StepOptions, f func(context.Context, Actor) ([]byte, error), read Read) error {
-	s := b.newStep(name, statev1.Step_KIND_TURN, read)
+func (b *Branch) turnOfActor(name string, o StepOptions, f func(context.Context, Actor) ([]byte, error), result Result) error {
+	s := b.newStep(name, statev1.Step_KIND_TURN, result)
 	s.options = o
 	row, err := s.do(func(s *step) bool {
 		return s.succeeded(o.check(name)) && s.attempts(func() bool { return s.turn(s.inSeam(f)) })

@@ -58,9 +58,9 @@ func requestAbout(parent *statev1.Awaiter, step string, child *statev1.Child, ca
 // Start sends the message that starts a child, in the turn of ctx. The message has AwaiterHeader with this value.
 type Start func(ctx context.Context, awaiter string) (*statev1.Child, error)
 
-// Await starts a child, and passes its reply to read.
-func (b *Branch) Await(name string, start Start, read Read) error {
-	row, err := b.newStep(name, statev1.Step_KIND_CALL, read).do(func(s *step) bool { return s.await(start) })
+// Await starts a child, and passes its reply to result.
+func (b *Branch) Await(name string, start Start, result Result) error {
+	row, err := b.newStep(name, statev1.Step_KIND_CALL, result).do(func(s *step) bool { return s.await(start) })
 	return cmp.Or(err, b.run.errorOf(name, row))
 }
 
@@ -131,6 +131,7 @@ func (s *step) startChild(start Start) bool {
 		}
 		next, child.StartedNanos = proto.CloneOf(s.row), now
 		next.Child, next.Retry, next.DueNanos = child, nil, nextQuestion(now, now)
+		next.ResultMessages = s.resultMessages() // the answer is stored without a run
 		return r.progressChanges(a, row, s.name, next)
 	})
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 type storedCauses struct {
 	run  *Run
 	step string
+	row  *statev1.Step
 	all  []*statev1.Cause
 }
 
@@ -33,8 +34,23 @@ func (s *storedCauses) is(target error) bool {
 	}
 	if !isSure {
 		s.refuse(Mistake("errors.Is needs the method Is of the %T in the error of the step %q, %s", target, s.step, notStored))
+		return false
 	}
+	s.refuseMoved(reflect.TypeOf(target), func(c *statev1.Cause) bool { return matchesAfterMove(c, target) })
 	return false
+}
+
+// refuseMoved ends the run if t may be the moved type of a cause for which looksAlike is true.
+func (s *storedCauses) refuseMoved(t reflect.Type, looksAlike func(*statev1.Cause) bool) {
+	for _, c := range s.all {
+		if !looksAlike(c) {
+			continue
+		}
+		if mistake := s.checkMoved(c, t); mistake != nil {
+			s.refuse(mistake)
+			return
+		}
+	}
 }
 
 // notStored is the end of the reason why a value is missing.
@@ -44,10 +60,15 @@ const notStored = "which could not be stored, because it is too large or has mor
 // isCause reports whether a cause has the type, the text and the value of target. A method Is of that type is asked, too. isKnown is
 // false if that is not possible.
 func isCause(c *statev1.Cause, target error) (matches, isKnown bool) {
-	t := reflect.TypeOf(target)
-	if name, _ := parseType(c.GetType()); name != typeName(t) {
+	if name, _ := parseType(c.GetType()); name != typeName(reflect.TypeOf(target)) {
 		return false, true
 	}
+	return matchesValue(c, target)
+}
+
+// matchesValue is isCause without a look at the name of the type.
+func matchesValue(c *statev1.Cause, target error) (matches, isKnown bool) {
+	t := reflect.TypeOf(target)
 	isEqual := t.Comparable() && c.GetText() == causeText(target)
 	_, hasIs := target.(interface{ Is(error) bool })
 	value, err := stepresult.DecodeValue(c.GetValue(), t)
@@ -81,6 +102,7 @@ func (s *storedCauses) as(target reflect.Value) bool {
 			return true
 		}
 	}
+	s.refuseMoved(t, func(c *statev1.Cause) bool { return isLookalike(c, t) })
 	return false
 }
 

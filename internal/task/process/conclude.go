@@ -93,6 +93,10 @@ func (r *Run) conclude(end error) error {
 		r.process.Logger.Warn(`a process has stopped before an unknown step, Continue or its compensations; "cajun waiting" has the reason`, "kind",
 			r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 	}
+	if errors.Is(end, errOtherMessage) && !strings.HasPrefix(r.row.GetRetry().GetReason(), errOtherMessage.Error()) {
+		r.process.Logger.Warn(`a process has stopped, because a stored result has another message type; "cajun waiting" has the reason`,
+			"kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
+	}
 	if end == errDone && r.mayYetCompensate() {
 		if unsaved, _ := r.takeUnsaved(); len(unsaved) > 0 {
 			if err := r.insist("the last steps of a round", r.awakeChanges); err != nil {

@@ -56,6 +56,9 @@ func (c *condition) look(a Actor, now int64) (s *statev1.Step, err error) {
 func (c *condition) ended(now int64, value []byte, elapsed bool) *statev1.Step {
 	s := proto.CloneOf(c.row)
 	s.EndedNanos, s.Value, s.Elapsed = max(now, placeOf(s)), value, elapsed
+	if !elapsed {
+		s.ResultMessages = c.step.resultMessages()
+	}
 	return s
 }
 

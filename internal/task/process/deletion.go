@@ -58,5 +58,5 @@ func (b *Branch) deleteIfOwed() {
 }
 
 func deleteActor(b *Branch) error {
-	return b.turnOfActor(DeletionStep, StepOptions{}, func(ctx context.Context, a Actor) ([]byte, error) { return nil, a.Delete(ctx) }, nil)
+	return b.turnOfActor(DeletionStep, StepOptions{}, func(ctx context.Context, a Actor) ([]byte, error) { return nil, a.Delete(ctx) }, Result{})
 }

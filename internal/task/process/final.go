@@ -138,5 +138,5 @@ func (r *Run) errorOf(name string, s *statev1.Step) error {
 	if f.GetInternalText() {
 		err = err.WithCause(errInternalText)
 	}
-	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, all: r.causesIn(s)}}
+	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, row: s, all: r.causesIn(s)}}
 }

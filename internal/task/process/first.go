@@ -16,13 +16,13 @@ import (
 func (b *Branch) First(name string, branches []func(*Branch) error) (int, error) {
 	var chosen *Branch
 	index := -1
-	s := b.newStep(name, statev1.Step_KIND_FIRST, func(result []byte) (err error) {
+	s := b.newStep(name, statev1.Step_KIND_FIRST, Result{Read: func(result []byte) (err error) {
 		if index, err = strconv.Atoi(string(result)); err != nil || index >= len(branches) {
 			index = -1
 			return fmt.Errorf("the process has stopped, because it has taken the branch %s of %q, which is not there any more", result, name)
 		}
 		return nil
-	})
+	}})
 	_, err := s.do(func(s *step) bool {
 		chosen = s.choose(branches)
 		return chosen != nil

@@ -74,7 +74,7 @@ func (r *Run) begunChanges(j *journal.Actor) []journal.Change {
 	addHeld := func(name string, s *statev1.Step) {
 		if s.GetKind() == statev1.Step_KIND_STEP && j.Step(number, name) == nil {
 			steps[name] = proto.CloneOf(s)
-			steps[name].Value, steps[name].EndedNanos = nil, 0
+			steps[name].Value, steps[name].ResultMessages, steps[name].EndedNanos = nil, nil, 0
 		}
 	}
 	if h := r.held; h != nil {

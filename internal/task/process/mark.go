@@ -175,10 +175,11 @@ func (b *Branch) IsNew(name string) (isNew bool) {
 	if b.hasLostSilently() {
 		return false
 	}
-	_, _ = b.newStep(markPrefix+name+b.laneSuffix(), statev1.Step_KIND_MARK, func(result []byte) error {
+	read := func(result []byte) error {
 		isNew = string(result) == "true"
 		return nil
-	}).do(func(s *step) bool {
+	}
+	_, _ = b.newStep(markPrefix+name+b.laneSuffix(), statev1.Step_KIND_MARK, Result{Read: read}).do(func(s *step) bool {
 		r := s.run
 		r.mu.Lock()
 		isOld := s.isBeforeFailure() || s.isBehindChoice() || s.isBeforeAttempt() || (s.isPassed() || len(s.skipped()) > 0) && !s.isNewRound()

@@ -21,6 +21,7 @@ func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int6
 	}) {
 		s := proto.CloneOf(steps[name])
 		s.Name, s.Value, s.Retry = name, nil, nil
+		s.ResultMessages, s.DistinctErrors = nil, nil
 		if s.Failure != nil {
 			s.Failure = &statev1.Failure{Code: s.GetFailure().GetCode()}
 		}

@@ -103,7 +103,8 @@ type process struct {
 	arrivals    map[string]*arrival
 	isCancelled bool
 	// lingering says for places in the code whether other goroutines have existed there. The lock of the run guards it.
-	lingering map[uint32]bool
+	lingering  map[uint32]bool
+	lookalikes lookalikes
 }
 
 // LookAgain is how often a node looks whether it has the method of a process or a queue. The first owner with that method may come
@@ -253,6 +254,7 @@ func (s *Processes) prepare(key string, number uint64, row *statev1.StoredTask, 
 // add puts a process that does not run into memory. s.mu is held.
 func (s *Processes) add(key string, number uint64, row *statev1.StoredTask, steps map[string]*statev1.Step) *process {
 	p := &process{Processes: s, key: key, number: number, conditions: openConditions(row, steps)}
+	p.lookalikes.load(steps)
 	if s.Replay {
 		p.lingering = make(map[uint32]bool)
 	}

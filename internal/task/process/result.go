@@ -1,11 +1,14 @@
 package process
 
 import (
+	"errors"
 	"fmt"
+	"reflect"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/task/stepresult"
 )
 
 // This file brings a result from the row of its step to the code. What takes time happens before the step waits for its order, or a
@@ -58,5 +61,43 @@ func (s *step) deliver() error {
 	if s.isDecoded || !s.hasValue() {
 		return nil
 	}
+	if err := s.checkMessages(); err != nil {
+		return err
+	}
 	return s.read(s.value)
+}
+
+// errOtherMessage begins the reason of a process whose stored result has another message type than the code expects.
+var errOtherMessage = errors.New("the process has stopped, because a stored result has another message type")
+
+// checkMessages returns an error if the code would read a stored message as another one. The run is retried, so a rollback lets the
+// process go on.
+func (s *step) checkMessages() error {
+	stored := s.row.GetResultMessages()
+	if len(stored) == 0 || s.resultType == nil {
+		return nil
+	}
+	was, now := s.run.method.messagesIn(s.resultType).FindOther(stored)
+	if was == "" {
+		return nil
+	}
+	return fmt.Errorf("%w: the step %q has stored %s, and the code reads it as %s. Deploy code in which this step returns the stored type. "+
+		"For the new type, add a step with another name behind Process.IsNew", errOtherMessage, s.name, was, now)
+}
+
+// resultMessages returns the message types that the step stores with its result.
+func (s *step) resultMessages() []*statev1.ResultMessage {
+	if s.resultType == nil {
+		return nil
+	}
+	return s.run.method.messagesIn(s.resultType).Stored()
+}
+
+// messagesIn returns the message types in a type of results.
+func (m *Method) messagesIn(t reflect.Type) *stepresult.Messages {
+	found, ok := m.messages.Load(t)
+	if !ok {
+		found, _ = m.messages.LoadOrStore(t, stepresult.MessagesIn(t))
+	}
+	return found.(*stepresult.Messages)
 }

@@ -34,7 +34,9 @@ type Method struct {
 	hasInnerSteps atomic.Bool
 	// warned has the types about which errors.As has left a warning.
 	warned sync.Map
-	stacks knownStacks
+	// messages has the *stepresult.Messages of each type of results.
+	messages sync.Map
+	stacks   knownStacks
 }
 
 // Run is one run of a process. The next run begins at the top, and skips the steps that have a result.

@@ -3,6 +3,7 @@ package process
 import (
 	"cmp"
 	"errors"
+	"reflect"
 	"time"
 	"unicode/utf8"
 
@@ -25,6 +26,13 @@ const (
 // and also for a step that then returns an error: the code must not get the result in that case.
 type Read func(result []byte) error
 
+// Result describes how the code gets the result of a step. It is the zero value for a step without a result.
+type Result struct {
+	// Type is the Go type that Read decodes.
+	Type reflect.Type
+	Read Read
+}
+
 // step is one call of Step, Turn, Wait, Await, First, All or IsNew.
 type step struct {
 	*Branch
@@ -32,6 +40,8 @@ type step struct {
 	name string
 	kind statev1.Step_Kind
 	read Read
+	// resultType is nil unless the result has a type of the program.
+	resultType reflect.Type
 	// options are those of a Step or Turn.
 	options StepOptions
 	// row is the step as it is stored, or as it has begun. It is nil before an unknown step begins, and it is never changed.
@@ -64,8 +74,8 @@ type step struct {
 }
 
 // newStep returns a step that the calling goroutine begins.
-func (b *Branch) newStep(name string, kind statev1.Step_Kind, read Read) *step {
-	s := &step{Branch: b, caller: b.run.method.stacks.identify(), name: name, kind: kind, read: read}
+func (b *Branch) newStep(name string, kind statev1.Step_Kind, result Result) *step {
+	s := &step{Branch: b, caller: b.run.method.stacks.identify(), name: name, kind: kind, read: result.Read, resultType: result.Type}
 	s.rest.isOwn = s.role.isOwn()
 	return s
 }
@@ -267,6 +277,7 @@ func (s *step) start() bool {
 	if s.began = r.nextTime(); isNew {
 		s.row = &statev1.Step{Kind: s.kind, BeganNanos: s.began, Site: s.source, First: s.first, Branch: s.index, IsCompensation: s.isCompensation}
 		s.row.Compensations = uint32(len(s.compensations))
+		s.row.DistinctErrors = r.process.lookalikes.known()
 		s.markDeferred()
 		if s.row.KnowsCauses = r.hasCauses; !r.inner[s.id] {
 			s.row.Shield = s.shieldName()
@@ -380,6 +391,9 @@ func (s *step) ended(value []byte, failure *statev1.Failure) *statev1.Step {
 	defer r.mu.Unlock()
 	row := proto.CloneOf(s.row)
 	row.Value, row.Failure, row.EndedNanos, row.Retry = value, failure, r.nextTime(), nil
+	if failure == nil {
+		row.ResultMessages = s.resultMessages()
+	}
 	r.noteEnded(row)
 	s.noteStoring(row.GetEndedNanos())
 	return row

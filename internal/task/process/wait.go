@@ -28,12 +28,12 @@ func Until(t time.Time) Limit { return func(now int64) int64 { return max(now, n
 
 // Wait returns true when check does, and false at the limit. check runs in a turn of the actor, at first and after each change of
 // the state, and must not change the actor. Without check, Wait only sleeps.
-func (b *Branch) Wait(name string, limit Limit, check Check, read Read) (bool, error) {
+func (b *Branch) Wait(name string, limit Limit, check Check, result Result) (bool, error) {
 	kind := statev1.Step_KIND_WAIT
 	if check == nil {
 		kind = statev1.Step_KIND_SLEEP
 	}
-	row, err := b.newStep(name, kind, read).do(func(s *step) bool { return s.wait(limit, check) })
+	row, err := b.newStep(name, kind, result).do(func(s *step) bool { return s.wait(limit, check) })
 	return err == nil && !row.GetElapsed(), err
 }
 

@@ -1,0 +1,167 @@
+package processes
+
+import (
+	"context"
+	"crypto/aes"
+	"crypto/des"
+	"errors"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/durationpb"
+	"google.golang.org/protobuf/types/known/timestamppb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/guarantee"
+)
+
+// This file changes the types of stored results and errors.
+
+var (
+	clocks  = &cajun.Kind{Name: "shop.v1.Clock", Delivery: guarantee.ExactlyOnce, Shards: 1}
+	getSpan = cajun.NewMethod[*wrappedInt, *durationpb.Duration](clocks, "Span", cajun.MethodOptions{Process: true})
+	getDate = cajun.NewMethod[*wrappedInt, *timestamppb.Timestamp](clocks, "Date", cajun.MethodOptions{Process: true})
+)
+
+type clockPid[T proto.Message] struct {
+	cajun.Pid
+	method *cajun.Method[*wrappedInt, T]
+}
+
+func (p clockPid[T]) Get(ctx context.Context, n *wrappedInt) (T, error) {
+	return p.method.Call(ctx, p.Pid, n)
+}
+
+// stepsWith returns each way in which the step "x" can store a message.
+func stepsWith[T proto.Message](value T, child *cajun.Method[*wrappedInt, T]) map[string]func(*process) {
+	steps := map[string]func(*process){
+		"nested": func(p *process) { returning(map[string][]T{"a": {value}})["step"](p) },
+		"later wait": func(p *process) {
+			cajun.Wait(p, "x", day, func(o *order) (T, bool) { return value, o.number("signals") > 0 })
+		},
+		"await": func(p *process) {
+			_, _ = cajun.Await(p, "x", clockPid[T]{cajun.NewPid(p, clocks, "a"), child}.Get, number(1))
+		},
+	}
+	for sort, step := range returning(value) {
+		steps[sort] = func(p *process) { step(p) }
+	}
+	return steps
+}
+
+// TestOtherMessageStops reads a Duration as a Timestamp, which has the same fields. A rollback lets the process go on.
+func TestOtherMessageStops(t *testing.T) {
+	span := durationpb.New(time.Minute)
+	before, after := stepsWith(span, getSpan), stepsWith(new(timestamppb.Timestamp), getDate)
+	hostClocks := cajun.HostWithState(clocks, newOrder,
+		cajun.HandleProcessWithReply(getSpan, func(*process, *wrappedInt) (*durationpb.Duration, error) { return span, nil }))
+	for sort := range before {
+		t.Run(sort, func(t *testing.T) {
+			inBothModes(t, func(t *testing.T, mode cajun.Option) {
+				s := newServices()
+				var isNew atomic.Bool
+				c, pid := startOne(t, func(p *process) error {
+					if isNew.Load() {
+						after[sort](p)
+					} else {
+						before[sort](p)
+					}
+					p.Sleep("pause", 30*time.Second)
+					return s.note(p, "use")
+				}, mode, hostClocks)
+				time.Sleep(10 * time.Second)
+				_, err := signal.Call(t.Context(), pid, new(wrappedBool))
+				must(t, err)
+				time.Sleep(time.Second)
+
+				isNew.Store(true)
+				crash(c)
+				s.want(t, time.Minute, map[string]int{"use": 0})
+				wantReason(t, c, `the step "x" has stored google.protobuf.Duration, and the code reads it as google.protobuf.Timestamp`)
+
+				isNew.Store(false)
+				s.want(t, guarantee.DefaultOneWayMaxBackoff, map[string]int{"use": 1})
+			})
+		})
+	}
+}
+
+// KeySizeError is aes.KeySizeError after a move into this package.
+type KeySizeError int
+
+func (e KeySizeError) Error() string { return aes.KeySizeError(e).Error() }
+
+// questionsFor returns the two ways to ask for an error.
+func questionsFor[T error](target T) map[string]func(error) bool {
+	return map[string]func(error) bool{
+		"As": func(err error) bool { _, ok := errors.AsType[T](err); return ok },
+		"Is": func(err error) bool { return errors.Is(err, target) },
+	}
+}
+
+// startAsking starts a process that asks about an aes.KeySizeError before or after a sleep, and ends with the answer.
+func startAsking(t *testing.T, isLate bool, ask func(error) bool, mode cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
+	c, pid := startOne(t, func(p *process) error {
+		err := failWith(p, "encrypt", aes.KeySizeError(3))
+		answer := !isLate && ask(err)
+		p.Sleep("pause", 30*time.Second)
+		return setEnd(p, answer || isLate && ask(err))
+	}, mode)
+	time.Sleep(10 * time.Second)
+	return c, pid
+}
+
+func TestMovedErrorType(t *testing.T) {
+	before, after := questionsFor(aes.KeySizeError(3)), questionsFor(KeySizeError(3))
+	for name := range before {
+		for when, isLate := range map[string]bool{"at once": false, "late": true} {
+			t.Run(name+" "+when, func(t *testing.T) {
+				inBothModes(t, func(t *testing.T, mode cajun.Option) {
+					var asksOld atomic.Bool
+					asksOld.Store(true)
+					c, pid := startAsking(t, isLate, func(err error) bool { return asksOld.Load() && before[name](err) || after[name](err) }, mode)
+
+					asksOld.Store(false)
+					crash(c)
+					l := letter(t, c)
+					if !strings.Contains(l.Reason, "has a stored crypto/aes.KeySizeError") {
+						t.Error(l.Reason)
+					}
+
+					asksOld.Store(true)
+					must(t, c.Client().Resend(t.Context(), l))
+					if !await(t, pid, "end").GetBoolValue() {
+						t.Error("the answer has changed")
+					}
+				})
+			})
+		}
+	}
+}
+
+// TestOtherErrorTypeWithSameName has unchanged code, whose answer stays false after a crash.
+func TestOtherErrorTypeWithSameName(t *testing.T) {
+	for name, tt := range map[string]struct {
+		questions map[string]func(error) bool
+		isLate    bool
+	}{
+		"same text":  {questionsFor(KeySizeError(3)), false},
+		"other text": {questionsFor(des.KeySizeError(3)), true},
+	} {
+		for question, ask := range tt.questions {
+			t.Run(name+" "+question, func(t *testing.T) {
+				inBothModes(t, func(t *testing.T, mode cajun.Option) {
+					c, pid := startAsking(t, tt.isLate, ask, mode)
+					crash(c)
+					if await(t, pid, "end").GetBoolValue() {
+						t.Error("the other type is found")
+					}
+				})
+			})
+		}
+	}
+}
