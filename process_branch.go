@@ -78,6 +78,8 @@ func engineBranches(branches []func(branch) error) []func(*process.Branch) error
 //
 // Each other end of the child is an error as from [Final]: the one that its code has returned, the code canceled after a cancellation, not_found
 // after the deletion of its actor, and internal if it has become a [DeadLetter]. A cancellation of the step cancels the child, and waits for its end.
+//
+// If processes wait for each other in a cycle, one Await returns the code failed_precondition with that cycle. Its child has not run, and never will.
 func Await[A any, Req, Res proto.Message](p *Process[A], name string, method func(context.Context, Req) (Res, error), req Req) (Res, error) {
 	reply := rpc.TypeOf[Res]()().New().Interface()
 	err := await(p.branch, name, method, reply, func(ctx context.Context) error {

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/feature/queue"
 	"github.com/cajun-go/cajun/internal/feature/rows"
 	"github.com/cajun-go/cajun/internal/feature/timers"
+	"github.com/cajun-go/cajun/internal/feature/waitgraph"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 )
@@ -41,7 +42,7 @@ func (k *Hosted) addFeatures(state protoreflect.MessageType) {
 		notices.Send(func(a feature.Actor) notices.Replied { return a.(*locked).activation.replied }), queue.Refill(queuesOf), k.queues.Upkeep()}
 	k.requests = make(feature.Requests)
 	for _, some := range []feature.Requests{timers.Requests(), archive.Requests(k.recorder.IsOn()), queue.Requests(queuesOf),
-		notices.Requests(archive.FetchForAnswer, putForFeature), k.recorder.Requests()} {
+		notices.Requests(archive.FetchForAnswer, putForFeature), k.recorder.Requests(), waitgraph.Requests()} {
 		maps.Copy(k.requests, some)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/memory"
@@ -105,6 +106,8 @@ type Network interface {
 	Inquire(ctx context.Context, id transaction.ID, contended bool) (transaction.Decision, error)
 	// AskAboutWait sends a question of a search for a deadlock to another node. It returns nil if there is no answer.
 	AskAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
+	// AskActor brings an encoded request of the engine to an actor, and returns the reply.
+	AskActor(ctx context.Context, to rpc.ActorID, task link.TaskKind, request []byte) (*statev1.DeadList, *rpc.Failure)
 }
 
 // Attempts watches the attempts to deliver a message.

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/waitgraph"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -94,6 +95,7 @@ func (c *call) startProcess(e *effects, req proto.Message) *rpc.Failure {
 	if isCancelled {
 		row = process.Cancelled(row, a.shard.node.Clock.Now())
 	}
+	a.shard.processes.NoteStart(a.self.key, m.GetMethod(), e.durable.journal)
 	e.changes = append(e.changes, journal.PutProcess(a.shard.outbox.Sequencer.Next(), row))
 	if c.noteTask(e, m, link.Task{}); c.awaitsProcess() {
 		c.beginAwait()
@@ -231,10 +233,12 @@ type processShard struct{ *Shard }
 
 func newProcesses(s *Shard) *process.Processes {
 	n := s.node
+	detector := waitgraph.NewDetector(waitgraph.Config{Kind: s.id.Kind, Context: s.ctx, Go: n.Tasks.Go, Ask: n.Network.AskActor,
+		Logger: n.Logger, LogsKeys: n.LogsKeys})
 	return process.New(process.Config{Shard: processShard{s}, Kind: s.id.Kind, FirstNumber: s.outbox.Sequencer.Last(),
 		HasCollections: n.State != nil && state.HasCollections(n.State), MaxMessage: n.MaxMessage,
 		Method: s.kind.process, Context: s.ctx, Clock: n.Clock, Go: n.Tasks.Go, Places: n.places,
-		Options: s.kind.processes, Logger: n.Logger, LogsKeys: n.LogsKeys, Trace: n.Tracer,
+		Options: s.kind.processes, Logger: n.Logger, LogsKeys: n.LogsKeys, Trace: n.Tracer, SearchDeadlock: detector.Plan,
 		DeadLetter: func(row *statev1.StoredTask) { s.outbox.LogDeadLetter(row, 1) }})
 }
 

@@ -137,7 +137,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	case scope != nil:
 		o.scope = scope
 		o.joined, fail = scope.Join(&o.Call)
-	case o.Task.Kind == link.TaskListDead, o.Task.Kind == link.TaskReadQueue:
+	case o.Task.Kind == link.TaskListDead, o.Task.Kind == link.TaskReadQueue, o.Task.Kind == link.TaskReadWaits:
 		o.Level = guarantee.AtLeastOnce
 	case o.Task.Kind != link.TaskCall:
 		o.Level = guarantee.ExactlyOnce // the caller waits until the task is stored, whatever the level of the method is
@@ -232,6 +232,8 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 		r = d.sendOrReuse(ctx, o)
 	case o.joined != nil:
 		r = d.sendInTransaction(ctx, o)
+	case o.Method.IsSlow():
+		r = d.callProcess(ctx, o)
 	default:
 		if r = d.callWithRetries(ctx, o); r.Fail != nil && o.joinLate(ctx, r.Fail) {
 			r = d.sendInTransaction(ctx, o)

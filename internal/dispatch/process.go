@@ -51,6 +51,32 @@ func finalIfLasting(err error) error {
 	return err
 }
 
+// callProcess calls a process, and waits for its reply. If a step makes the call, the search for deadlocks sees that wait.
+func (d *Dispatcher) callProcess(ctx context.Context, o *outgoing) rpc.Result {
+	end := process.BeginCall(ctx, o.ActorID, o.MethodName(), o.CallID.Key)
+	defer end()
+
+	return d.callWithRetries(ctx, o)
+}
+
+// AskActor brings an encoded request of the engine to an actor, and returns the reply. No outbound interceptor sees it.
+func (d *Dispatcher) AskActor(ctx context.Context, to rpc.ActorID, task link.TaskKind, request []byte) (*statev1.DeadList, *rpc.Failure) {
+	o := new(outgoing)
+	defer d.recycle(o)
+	o.Method, o.Key, o.Task = rpc.TaskMethod(&rpc.Kind{Name: to.Kind}), to.Key, link.Task{Kind: task}
+	o.Request = &statev1.Message{Payload: request}
+	if fail := d.prepare(ctx, o); fail != nil {
+		return nil, fail
+	}
+	if fail := d.number(ctx, o); fail != nil {
+		return nil, fail
+	}
+
+	r := d.callWithRetries(ctx, o)
+	reply, _ := r.Message.(*statev1.DeadList)
+	return reply, r.Fail
+}
+
 // Cancel cancels the processes of a method of a Pid. If ctx has an idempotency key, it only cancels the one of that call.
 func Cancel(ctx context.Context, method any) error {
 	options := callOptionsFrom(ctx)

@@ -52,7 +52,8 @@ type attemptKey struct{}
 // attemptValue is the value of attemptKey.
 type attemptValue struct {
 	Attempt
-	id uint64
+	id   uint64
+	step *step
 }
 
 // AttemptID returns a number for the attempt that a context belongs to, or 0. Each later attempt in the shard has a higher one.
@@ -70,7 +71,7 @@ func AttemptFrom(ctx context.Context) Attempt {
 // withAttempt returns the context for the function of a step.
 func (s *step) withAttempt(ctx context.Context) context.Context {
 	r, clock := s.run, s.run.process.Clock
-	a := attemptValue{Attempt{Number: int(s.row.GetFailures()) + 1}, r.process.FirstNumber + r.process.attempts.Add(1)}
+	a := attemptValue{Attempt{Number: int(s.row.GetFailures()) + 1}, r.process.FirstNumber + r.process.attempts.Add(1), s}
 	if a.Number > 1 {
 		a.Elapsed = time.Duration(max(0, clock.Now()-s.row.GetBeganNanos()))
 	}
@@ -125,6 +126,7 @@ func (s *step) call(f func(context.Context, string) ([]byte, error)) (value []by
 	m, headers := r.method.Spec, r.row.GetMessage().GetHeaders()
 	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(s.ctx, headers)), timeout)
 	defer cancel()
+	s.noteAttempt(ctx)
 	began, key := time.Now(), r.keyOf(s.name)
 	ctx, span := p.Trace.StartTurn(ctx, telemetry.Subject{Kind: m.Kind.Name, Method: m.Name, Key: p.key, ID: key, Step: s.name,
 		OneWay: true}, headers, true, true)
@@ -239,7 +241,7 @@ func (s *step) conclude(value []byte, err error) bool {
 		return s.succeeded(errStopped)
 	case errors.As(err, &final) && final.mistake:
 		return s.succeeded(fmt.Errorf("%s: %w", s.name, err))
-	case final.err != nil, s.isAbandoned(err):
+	case final.err != nil, s.isAbandoned(err), s.isDeadlockVictim(err):
 		failure = storedFailure(err)
 	case errors.Is(err, ErrTurnIsFull) && s.kind == statev1.Step_KIND_TURN, errors.Is(err, ErrNeedsKey):
 		return s.succeeded(Mistake("%s: %w", s.name, err))

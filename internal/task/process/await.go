@@ -114,6 +114,9 @@ func (s *step) startChild(start Start) bool {
 		if next = a.Step(p.number, s.name); next.GetChild().GetStartedNanos() > max(s.began, s.row.GetChild().GetStartedNanos()) {
 			return nil, nil // an earlier attempt was stored, although its commit has reported nothing
 		}
+		if next.GetEndedNanos() != 0 {
+			return nil, nil // the postponed child was the victim of a deadlock
+		}
 		if s.isCancelledIn(a, row) {
 			return nil, errCut
 		}

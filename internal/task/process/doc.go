@@ -20,6 +20,8 @@
 //  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go). A move or an import ends it early (interrupt.go).
 //  5. Run.conclude stores how it has ended (conclude.go), and who has to be told (end.go).
 //
+// Package waitgraph finds processes that wait for each other. It only needs to know what each one waits for (deadlock.go).
+//
 // A wait must not miss a change of the state. So the actor checks its waits in the turn that changes the state, and their
 // results are in the same commit (condition.go). After a wait has ended in this way, or its time is over, the process runs again.
 package process

@@ -40,7 +40,9 @@ type Config struct {
 	Options
 	// DeadLetter is called when a process becomes a dead letter.
 	DeadLetter func(row *statev1.StoredTask)
-	Logger     *slog.Logger
+	// SearchDeadlock is called when a process may have become part of a deadlock. It does not block.
+	SearchDeadlock func(key string, number uint64)
+	Logger         *slog.Logger
 	// LogsKeys is true if log lines may contain the keys of actors.
 	LogsKeys bool
 	// Trace is nil without traces.

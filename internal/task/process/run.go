@@ -107,6 +107,8 @@ type Run struct {
 	// the actor or for a time, and atGates those whose attempts are held back.
 	active                  map[*step]bool
 	working, waits, atGates int
+	// blockedCalls counts the functions of steps that are between BeginCall and its end.
+	blockedCalls int
 	// reading counts the steps that read or decode their results.
 	reading int
 	// added is the number of the used names that were not stored before the run, and stored the number of those that were.

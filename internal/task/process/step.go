@@ -65,6 +65,8 @@ type step struct {
 	// asks is true while a retry waits for its queue. isAdmitted is true for the attempt that follows.
 	asks, isAdmitted bool
 	rest             resting
+	// calling is the wait of the step's function for another process.
+	calling calling
 	// expectsEnd is true for a wait from expectEnd until it looks again. mayEnd is true during that look, and during the first one.
 	expectsEnd, mayEnd bool
 	// isLate is true if the code does not get the result, because its branch loses.
@@ -377,6 +379,7 @@ func (s *step) setWorking(works bool) {
 		r.working++
 	case !works && s.isWorking:
 		delete(r.storing, s)
+		r.noteStepRests()
 		if r.working--; r.mayHaveSpawned || r.over != nil {
 			r.nudge()
 		}

@@ -226,6 +226,7 @@ func (r *Run) sleepChanges(a Actor, row *statev1.StoredTask, isIdle bool) ([]jou
 	}
 	if r.isSurelyIdle() { // no goroutine can fail any more
 		next.Retry = nil
+		r.noteIdle()
 	}
 	if len(r.unsaved) == 0 && proto.Equal(next, row) {
 		return nil, nil

@@ -53,7 +53,7 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 		case row.GetStartedNanos() == 0:
 			n.DropStart(row)
 			w.Change(journal.RemoveInbox(number))
-		case row.GetAwaiter() == nil || mayHaveBegun[number] || r.hasBegun(number, row):
+		case row.GetAwaiter() == nil || mayHaveBegun[number] || r.HasBegun(number, row):
 			w.Change(r.Processes.Compensate(number, row, r.Journal)...)
 			marked = append(marked, number)
 		default:
@@ -243,12 +243,41 @@ func (r Rules) NeedsApart(a *statev1.Answer) bool {
 
 // TakeAnswer adds the answer of a child to a write, if its parent still waits for it.
 func (r Rules) TakeAnswer(w *journal.Write, a *statev1.Answer) {
-	to, now := a.GetAwaiter(), r.now()
-	step := r.Journal.Step(to.GetProcess(), to.GetStep())
-	if child := step.GetChild(); child == nil || child.GetStartedNanos() != to.GetStartedNanos() || child.GetIsPostponed() || step.GetEndedNanos() != 0 {
+	step := r.openAwait(a.GetAwaiter())
+	if step != nil && !step.GetChild().GetIsPostponed() {
+		r.storeAnswer(w, a, proto.CloneOf(step))
+	}
+}
+
+// FailPostponed ends an Await whose child is still postponed, so that the start is not sent again.
+func (r Rules) FailPostponed(w *journal.Write, to *statev1.Awaiter, failure *statev1.Failure) {
+	step := r.openAwait(to)
+	if !step.GetChild().GetIsPostponed() {
 		return
 	}
+
 	step = proto.CloneOf(step)
+	step.Child.IsPostponed = false
+	r.storeAnswer(w, &statev1.Answer{Awaiter: to, Failure: failure}, step)
+}
+
+// FailQueued ends a process whose code has not begun, and sends the failure to its awaiter.
+func (r Rules) FailQueued(w *journal.Write, number uint64, failure *statev1.Failure) {
+	w.Change(r.Processes.Refuse(r.Key, number, r.Journal.Process(number), failure)...)
+}
+
+// openAwait returns the step that an awaiter names, or nil if that has ended or has sent another start.
+func (r Rules) openAwait(to *statev1.Awaiter) *statev1.Step {
+	step := r.Journal.Step(to.GetProcess(), to.GetStep())
+	if child := step.GetChild(); child == nil || child.GetStartedNanos() != to.GetStartedNanos() || step.GetEndedNanos() != 0 {
+		return nil
+	}
+	return step
+}
+
+// storeAnswer lets a write store an answer in the step of its awaiter. It modifies step.
+func (r Rules) storeAnswer(w *journal.Write, a *statev1.Answer, step *statev1.Step) {
+	to, now := a.GetAwaiter(), r.now()
 	if a.GetIsPostponed() {
 		pause := int64(min(max(time.Duration(now-step.GetBeganNanos())/4, time.Second), time.Minute).Round(time.Second))
 		step.Child.IsPostponed, step.IsCancelled, step.DueNanos = true, false, now-now%pause+2*pause // so that many steps share a run

@@ -165,7 +165,7 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 	}
 	for number, row := range r.Journal.Processes {
 		isDropped := slices.ContainsFunc(changes, func(c journal.Change) bool { return c.EndsProcess() && c.IsAboutSame(journal.RemoveProcess(number)) })
-		waits := !r.hasBegun(number, row) && !isOfTimer(row, allTimers) && !isDropped && row.GetMessage().GetMethod() != process.NoticeMethod
+		waits := !r.HasBegun(number, row) && !isOfTimer(row, allTimers) && !isDropped && row.GetMessage().GetMethod() != process.NoticeMethod
 		if waits && !isNext[number] && keep == KeepAccepted {
 			kept, bytes = append(kept, journal.PutProcess(number, row)), bytes+proto.Size(row)
 			continue
@@ -187,8 +187,8 @@ func (r Rules) divide(changes []journal.Change, keep Keep) (kept []journal.Chang
 	return slices.Concat(kept, posted, r.Processes.Post(notices)), cleared, nil
 }
 
-// hasBegun reports whether the code of a process runs, or has left a trace. A cancellation or failure counts as one, because compensations must follow.
-func (r Rules) hasBegun(number uint64, row *statev1.StoredTask) bool {
+// HasBegun reports whether the code of a process runs, or has left a trace. A cancellation or failure counts as one, because compensations must follow.
+func (r Rules) HasBegun(number uint64, row *statev1.StoredTask) bool {
 	for range r.Journal.Steps(number) {
 		return true
 	}

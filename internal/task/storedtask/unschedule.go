@@ -41,7 +41,7 @@ func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending,
 		return before, fail
 	}
 	for number, row := range r.Journal.Processes {
-		if name != "" && row.GetMessage().GetTimer() == name && !r.hasBegun(number, row) && !r.isSuspect(number) && !r.willCancel(before, number, row) {
+		if name != "" && row.GetMessage().GetTimer() == name && !r.HasBegun(number, row) && !r.isSuspect(number) && !r.willCancel(before, number, row) {
 			changes = append(changes, journal.RemoveProcess(number))
 		}
 	}
