@@ -51,6 +51,8 @@ type rareFields struct {
 	stamp atomic.Pointer[stamp]
 	// allocated is memory.Actor.Allocated, counted from meteredSince. The activation's mutex guards both.
 	allocated, meteredSince int64
+	// passivated is the guard of the code that ran when an operator passivated the actor, or nil.
+	passivated atomic.Pointer[guard]
 	// birth names the instance of an actor without a state, once the watch of a log has read it.
 	birth atomic.Uint32
 	// provenFlood is the part of flood in which calls are refused on arrival. See floodProof.
@@ -213,9 +215,11 @@ func (a *activation) warnOfLoss(text string, others ...any) {
 // first actor is locked instead (transaction_storer.go).
 //
 // runTurns returns when the actor is idle. If stage 4 was its last work, it leaves that to its caller, whose goroutine is free then.
-func (a *activation) runTurns() (store func()) {
+// It keeps the call of the present turn in running, and returns at once if that is taken over.
+func (a *activation) runTurns(running **call) (store func()) {
 	for {
 		c, next := a.nextWork()
+		*running = c
 		if store != nil && next != nextNothing {
 			go store()
 			store = nil
@@ -228,16 +232,18 @@ func (a *activation) runTurns() (store func()) {
 			} else if a.needsRoom(!c.skipsHandler) {
 				a.enterFor(c)
 			} else {
-				finish := a.roomToGrow(c)
-				a.loadFor(c)
-				a.runInOrder(c)
-				finish()
+				a.growFor(c)
+			}
+			if c.isTakenOver() {
+				return nil
 			}
 		case nextBackground:
 			_ = a.awaitStatements() // the work finds the error
 			finish := a.roomToGrow(nil)
 			a.runBackground()
-			finish()
+			if finish != nil {
+				finish()
+			}
 		case nextClose:
 			if !a.durable.gatherCalls() {
 				store = a.durable.closeGroup()
@@ -260,15 +266,18 @@ func (a *activation) runTurns() (store func()) {
 
 // Run runs turns until the activation has no more work.
 func (a *activation) Run() {
+	var running *call
 	returned := false
 	defer func() {
-		if !returned { // a handler has called runtime.Goexit, and calls may wait in the mailbox
+		switch {
+		case running.isTakenOver():
+		case !returned: // a handler has called runtime.Goexit, and calls may wait in the mailbox
 			a.shard.node.workers.Run(a)
-			return
+		default:
+			a.shard.leave()
 		}
-		a.shard.leave()
 	}()
-	store := a.runTurns()
+	store := a.runTurns(&running)
 	if returned = true; store != nil {
 		store()
 	}

@@ -3,7 +3,6 @@ package actor
 import (
 	"bytes"
 	"context"
-	"runtime/debug"
 	"slices"
 	"time"
 
@@ -83,7 +82,7 @@ func (c *call) takesHook(mode hookEffects) bool {
 func (a *activation) runActivator(hook activator, mode hookEffects, needs *call) error {
 	before := a.durable.presentState()
 	return a.runHook(func(ctx context.Context) error {
-		err := hook.OnActivate(ctx)
+		err := a.callHook(ctx, "OnActivate", hook.OnActivate)
 		if e, _ := TurnFrom(ctx).end(); err == nil && e != nil && len(e.changes) > 0 {
 			e.stateOfHook = a.durable.stateOfHook(before)
 		}
@@ -151,17 +150,21 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 		return
 	}
 	defer func() {
-		if p := recover(); p != nil {
-			a.shard.node.Logger.Error("OnPassivate panicked", a.logFields("panic", p, "stack", string(debug.Stack()))...)
+		if recovered := recover(); recovered != nil {
+			p, stack := describePanic(recovered)
+			a.shard.node.Logger.Error("OnPassivate panicked", a.logFields("panic", p, "stack", stack)...)
 		}
 	}()
 	d := a.durable
 	if d != nil && d.fit != fits {
 		a.tryOnUndo() // the hook must not report derived values that were undone
 	}
+	if a.actor == nil { // OnUndo was abandoned
+		return
+	}
 	before, hasChanges := d.presentState(), false
 	err := a.runHook(func(ctx context.Context) error {
-		err := hook.OnPassivate(ctx)
+		err := a.callHook(ctx, "OnPassivate", hook.OnPassivate)
 		e, _ := TurnFrom(ctx).end()
 		hasChanges = e != nil && len(e.changes) > 0
 		return err

@@ -3,7 +3,6 @@ package actor
 import (
 	"errors"
 	"fmt"
-	"runtime/debug"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -46,7 +45,7 @@ func (a *activation) activate(c *call) (fail *rpc.Failure) {
 
 // construct runs the constructor and OnActivate. After a failure, the actor has left memory.
 func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *rpc.Failure {
-	actor, err := a.shard.kind.spawn(&a.self, state)
+	actor, err := a.callConstructor(state)
 	if err == nil && isNil(actor) {
 		err = errors.New("the function that creates it returned nil")
 	}
@@ -64,6 +63,10 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 			return notActivated(a.self.Kind(), err)
 		}
 	}
+	if a.actor == nil {
+		a.dropMemory()
+		return notActivated(a.self.Kind(), errors.New("a condition of a process was abandoned"))
+	}
 	return nil
 }
 
@@ -75,10 +78,11 @@ func (a *activation) setInstance(actor any) {
 	a.actor, a.hasInstance = actor, actor != nil
 }
 
-// activationPanicked drops an actor whose constructor or hook has panicked with p, and returns the failure for its call.
-func (a *activation) activationPanicked(p any) *rpc.Failure {
+// activationPanicked drops an actor whose constructor or hook has panicked, and returns the failure for its call.
+func (a *activation) activationPanicked(recovered any) *rpc.Failure {
+	p, stack := describePanic(recovered)
 	a.shard.notify(NoticePanic, a.self.key, "the actor panicked while it was activated", fmt.Sprint(p))
-	a.shard.node.Logger.Error("an actor panicked while it was activated", a.logFields("panic", p, "stack", string(debug.Stack()))...)
+	a.shard.node.Logger.Error("an actor panicked while it was activated", a.logFields("panic", p, "stack", stack)...)
 	a.dropMemory()
 	return rpc.Refuse(connect.CodeInternal, "%s panicked while it was activated; its stack is in the log of node %s",
 		a.self.Kind(), a.shard.node.Node)

@@ -73,11 +73,11 @@ func (s *Shard) enterRoom(r memory.Request, deadline time.Time) error {
 }
 
 // roomToGrow waits for room for the next turn of an actor in memory, if states grow fast. c is nil for background work. Call finish
-// after the turn. A locked actor does not wait, because it cannot leave before.
+// after the turn, unless it is nil. A locked actor does not wait, because it cannot leave before.
 func (a *activation) roomToGrow(c *call) (finish func()) {
 	n := a.shard.node
 	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler || c.isWithdrawn()) {
-		return func() {}
+		return nil
 	}
 	r := memory.Request{Rank: memory.Resident, Stalled: func(memory.GiveWayError) {}}
 	var deadline time.Time
@@ -93,10 +93,50 @@ func (a *activation) roomToGrow(c *call) (finish func()) {
 			_ = d.participant.Settle() // its earlier turns may have the room. The next turn finds the error.
 		}
 		if a.shard.enterRoom(r, deadline) != nil {
-			return func() {} // the turn finds that its time is over, or that the shard is gone
+			return nil // the turn finds that its time is over, or that the shard is gone
 		}
 	}
 	return a.entered()
+}
+
+// growFor runs the turn of a call, with room for the growth of the state.
+func (a *activation) growFor(c *call) {
+	finish := a.roomToGrow(c)
+	if finish != nil {
+		a.holdRoom(finish)
+		defer c.leaveRoom()
+	}
+
+	a.loadFor(c)
+	a.runInOrder(c)
+}
+
+// holdRoom keeps the function that returns the room of the current call's turn, where a takeover finds it.
+func (a *activation) holdRoom(finish func()) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.background.work().leaveRoom = finish
+}
+
+// leaveRoom returns the room that the turn of the call holds, unless a takeover does that.
+func (c *call) leaveRoom() {
+	if !c.isTakenOver() {
+		c.activation.leaveRoom()
+	}
+}
+
+// leaveRoom calls the function of holdRoom, if there is one.
+func (a *activation) leaveRoom() {
+	var finish func()
+	a.mu.Lock()
+	if w := a.background.pending; w != nil {
+		finish, w.leaveRoom = w.leaveRoom, nil
+	}
+	a.mu.Unlock()
+
+	if finish != nil {
+		finish()
+	}
 }
 
 // runMetered is runStages. If the memory is scarce, it notes how much the turn may have added to an actor without a state.
@@ -107,7 +147,9 @@ func (c *call) runMetered() rpc.Result {
 	}
 	before := room.Allocated() - int64(proto.Size(c.req)) // the actor may keep its request
 	r := c.runStages()
-	a.addAllocated(room.Allocated()-before, room.MeteredSince())
+	if !c.isTakenOver() {
+		a.addAllocated(room.Allocated()-before, room.MeteredSince())
+	}
 	return r
 }
 
@@ -234,8 +276,8 @@ func (a *activation) enterFor(c *call) {
 	case c.admit(time.Now()) == nil:
 		c.loadFailure = a.load()
 	}
-	finish := a.entered()
-	defer finish()
+	a.holdRoom(a.entered())
+	defer c.leaveRoom()
 	if isWithdrawn {
 		c.runCall()
 	} else {

@@ -26,6 +26,14 @@ func TestDurableSize(t *testing.T) {
 	}
 }
 
+// TestCallSize does the same for a call, which each request allocates.
+func TestCallSize(t *testing.T) {
+	const class = 416
+	if size := unsafe.Sizeof(call{}); size > class {
+		t.Errorf("a call has %d bytes, more than %d: group small fields, or move a field into callExtras", size, class)
+	}
+}
+
 // TestRestKeepsPendingWork checks that an idle activation frees empty lists, but keeps work that waits until the
 // actor is loaded.
 func TestRestKeepsPendingWork(t *testing.T) {

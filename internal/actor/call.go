@@ -65,6 +65,8 @@ type call struct {
 	loadFailure *rpc.Failure
 	// load is the load of the actor that must learn if the caller withdraws the call, or nil.
 	load atomic.Pointer[loadWatch]
+	// guard belongs to the handler and its interceptors.
+	guard guard
 	*callExtras
 
 	replyTo

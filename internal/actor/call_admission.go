@@ -169,9 +169,16 @@ func (a *activation) takeRunningWork() *call {
 
 // handleAdmitted is handle, which the lane of the call measures if it has one.
 func (c *call) handleAdmitted() rpc.Result {
-	if c.entry != nil {
-		defer c.entry.EndHandler(c.entry.BeginHandler())
+	if c.entry == nil {
+		return c.handle()
 	}
+
+	began := c.entry.BeginHandler()
+	defer func() {
+		if !c.isTakenOver() {
+			c.entry.EndHandler(began)
+		}
+	}()
 	return c.handle()
 }
 

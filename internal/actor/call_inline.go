@@ -119,6 +119,9 @@ func (p *inlinePolicy) suspend(began, ended time.Time) {
 // that arrive meanwhile are left to a worker.
 func (a *activation) runInline(c *call) (answered bool) {
 	defer func() {
+		if c.isTakenOver() {
+			return
+		}
 		c.method.inline.end()
 		a.mu.Lock()
 		more := a.head != nil || a.departure == departWhenEmpty || a.background.want != notWanted || !answered

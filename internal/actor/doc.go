@@ -16,6 +16,8 @@
 // A new call waits in the mailbox until package admission has room for it (call_admission.go). So do stored tasks (task_admission.go).
 // Near the memory limit, an actor that is not in memory waits for room before stage 3 (activation_memory.go).
 //
+// System.watchCode reports code that holds an actor after its deadline (node_watchdog.go), and later abandons it (code.go).
+//
 // # A transaction
 //
 //  1. Turn.Join begins it with the first call of a handler (turn_calls.go). The actor of this handler is the root.

@@ -137,6 +137,7 @@ type node struct {
 	refusals           refusalFailures
 
 	workers      workers.Pool
+	watchdog     watchdog
 	outboxes     *outbox.Workers
 	suspects     attempt.Line
 	transactions registry.Registry[Scope, actorLock]

@@ -239,12 +239,13 @@ func (in Inspector) SlowSteps(d time.Duration) func(yield func(kind string, step
 	}
 }
 
-// Passivate removes an actor from memory after the calls that wait for it. It returns false if the actor is not in
-// memory.
+// Passivate removes an actor from memory after the calls that wait for it. It abandons code that holds the actor after its deadline.
+// It returns false if the actor is not in memory.
 func (in Inspector) Passivate(id state.Actor) bool {
 	a := in.find(id)
 	if a != nil {
 		a.requestPassivation()
+		a.abandonForOperator()
 	}
 	return a != nil
 }

@@ -41,6 +41,7 @@ func New(c Config) *System {
 		members: membersRefresher{slot: make(slots.Slots, 1)},
 		places:  process.NewPlaces(), marks: maphash.MakeSeed(),
 		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}
+	n.watchdog.started, n.watchdog.warned = time.Now(), make(map[codeName]time.Time)
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }
 	if c.Metrics != nil {
@@ -66,13 +67,16 @@ func New(c Config) *System {
 	return sys
 }
 
-// Start starts the goroutines that passivate idle actors, remove unused ones from the store, and end streams.
+// Start starts the goroutines that passivate idle actors, remove unused ones from the store, end streams, and find stuck code.
 func (sys *System) Start() {
 	sys.node.observeGauges()
 	sys.observeAdmission()
 	sys.Tasks.Go(func() { sys.gate.Run(sys.Context) })
 	sys.Tasks.Go(sys.sweep)
 	sys.Tasks.Go(sys.watchSuspension)
+	if len(sys.Kinds) > 0 {
+		sys.Tasks.Go(sys.watchCode)
+	}
 	sys.startPeriods()
 	if sys.journal != nil {
 		sys.Tasks.Go(sys.keepPruning)

@@ -61,6 +61,7 @@ type Shard struct {
 	queues    queue.Board
 	processes *process.Processes
 	awaited   awaitedReplies
+	aside     asideRuns
 	// keyPruning belongs to the holder of System.pruning.
 	keyPruning journal.KeyPruning
 

@@ -65,6 +65,8 @@ type pendingWork struct {
 	slots []func()
 	// due tells the agenda that the work is stored for which it has woken the actor. See agenda.MaxWorking.
 	due []func()
+	// leaveRoom is nil, or returns the room in memory that the turn of the current call has.
+	leaveRoom func()
 }
 
 // chore is something that an actor does once between its turns, such as to be stored as the present program stores it. fail is

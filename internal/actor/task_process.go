@@ -130,14 +130,32 @@ type processActor struct {
 	turn *Turn // nil for the turn of another call
 	// before is the encoded state.
 	before []byte
+	// instance is that of turn.
+	instance any
 }
 
 // Instance implements process.Actor.
-func (a *processActor) Instance() any { return a.activation.actor }
+func (a *processActor) Instance() any { return a.instance }
+
+// RunCode implements process.Actor.
+func (a *processActor) RunCode(f func()) error {
+	return a.activation.runAside(&asideRun{name: "a Turn of the process " + a.turn.call.method.spec.Name, turn: a.turn}, f).Err()
+}
 
 // Read implements process.Actor.
 func (a *processActor) Read(f func(any)) error {
-	f(a.activation.actor)
+	instance := a.activation.actor
+	if instance == nil {
+		return errors.New("another condition was abandoned")
+	}
+
+	// Only a turn of the process itself fails with an abandoned condition. The turn of another call keeps its change of the state.
+	run := &asideRun{name: "a condition of a process", turn: a.turn, deadline: time.Now().Add(a.activation.shard.node.CallTimeout)}
+	abandoned := a.activation.runAside(run, func() { f(instance) })
+	if abandoned != nil {
+		return errors.Join(abandoned.Err(), a.restore(a.before, true))
+	}
+
 	if a.state == nil {
 		a.activation.warnOfLoss("a process waits on an actor without a state, so no change ends its wait: keep the awaited value in a state")
 		return nil
@@ -271,7 +289,7 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 		c.Headers = of.GetHeaders() // for the span and the principal
 	}
 	c.Level = guarantee.AtLeastOnce
-	c.method = newHostedMethod(Handler{spec: spec, run: func(ctx context.Context, _ any, _ proto.Message) (proto.Message, error) {
+	c.method = newHostedMethod(Handler{spec: spec, run: func(ctx context.Context, instance any, _ proto.Message) (proto.Message, error) {
 		turn := TurnFrom(ctx)
 		if turn.call.renewDeadline(time.Now()); t.Timeout != 0 {
 			var cancel context.CancelFunc
@@ -282,7 +300,7 @@ func (s processShard) Turn(ctx context.Context, key string, of *statev1.Message,
 		if fail := turn.change("a step", func(e *effects) *rpc.Failure { d = e.durable; return nil }); fail != nil {
 			return nil, fail.Err()
 		}
-		return nil, t.Run(ctx, &processActor{durable: d, turn: turn, before: d.base})
+		return nil, t.Run(ctx, &processActor{durable: d, turn: turn, before: d.base, instance: instance})
 	}})
 	c.turn.caller, c.turn.deadline = ctx, c.began.Add(s.node.CallTimeout)
 	o := &rpc.Call{Method: spec, ActorID: rpc.ActorID{Kind: s.id.Kind, Key: key}, Shard: s.id.Number,

@@ -181,7 +181,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if needsMemory {
 		failed.WaitForMemory()
 	}
-	failed.IsFinal = c.origin == originElement && process.IsFinal(fail.Cause)
+	failed.IsFinal = fail.IsAbandonedForGood() || c.origin == originElement && process.IsFinal(fail.Cause)
 	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, failed)...)
 	return true
 }

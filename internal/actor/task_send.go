@@ -217,7 +217,9 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 	if latest.IsTransient() {
 		timeout = 0
 	}
-	return attempt.FailureOf(fail, timeout)
+	failed := attempt.FailureOf(fail, timeout)
+	failed.IsFinal = latest.IsAbandonedForGood()
+	return failed
 }
 
 // Timeout implements outbox.Shard.

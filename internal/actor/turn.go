@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"runtime/debug"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -29,10 +28,18 @@ func (c *call) runStages() rpc.Result {
 	if c.isRequest() {
 		return c.activation.durable.answerRequest(c)
 	}
+	if fail := c.untoldFailure(); fail != nil {
+		return rpc.Failed(fail)
+	}
 	if fail := c.prepareHandler(); fail != nil {
 		return rpc.Failed(fail)
 	}
-	return c.end(c.handleAdmitted())
+
+	r := c.handleAdmitted()
+	if c.isTakenOver() {
+		return r
+	}
+	return c.end(r)
 }
 
 // turnSort tells whose transaction a turn belongs to. That decides how it begins, which calls it may make, and where its changes go.
@@ -92,7 +99,12 @@ func (c *call) prepareHandler() *rpc.Failure {
 	if fail := a.ready(c); fail != nil {
 		return fail
 	}
-	if fail := cmp.Or(c.settleWaits(), c.storeForOtherNode()); fail != nil {
+
+	fail := cmp.Or(c.settleWaits(), c.storeForOtherNode())
+	if fail == nil && a.actor == nil {
+		fail = rpc.Unavailable("the handler has not run, because a condition of a process was abandoned: call again")
+	}
+	if fail != nil {
 		if e, _ := c.turn.end(); e != nil { // those of hooks
 			a.undoTurn(e)
 		}
@@ -122,13 +134,16 @@ func (c *call) runCall() (waits bool) {
 	}
 	returned := false
 	defer func() {
-		if !returned { // the handler has called runtime.Goexit
+		if !returned && !c.isTakenOver() { // the handler has called runtime.Goexit
 			c.method.inline.exclude() // the next attempt must not end the goroutine of a caller
 			c.finish(rpc.Failed(c.abandonTurn()))
 		}
 	}()
 	r := c.execute()
 	returned = true
+	if c.isTakenOver() {
+		return true
+	}
 	return c.sendResult(r)
 }
 
@@ -147,8 +162,20 @@ func (c *call) execute() rpc.Result {
 	}
 	size := a.stateSize()
 	r := c.runMetered()
+	if c.isTakenOver() {
+		return r
+	}
 	if wasActive { // a new actor has reserved its room
 		a.shard.node.room.Resized(a.stateSize() - size)
+	}
+	return c.conclude(r, began, wasActive)
+}
+
+// conclude is the part of execute after the turn. wasActive is true if the actor had an instance before the turn.
+func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Result {
+	a := c.activation
+	if r.Fail != nil && c.guard.isAbandoned() && c.durableOneWay() {
+		r.Fail = c.countAbandoned(r.Fail)
 	}
 	if c.isStorer {
 		r = c.storeRead(r)
@@ -242,7 +269,7 @@ func (c *call) needsStore() bool {
 func (c *call) handle() (r rpc.Result) {
 	a := c.activation
 	defer func() {
-		if p := recover(); p != nil {
+		if p := recover(); p != nil && !c.isTakenOver() {
 			r.Fail = c.panicked(p)
 		}
 	}()
@@ -268,12 +295,17 @@ func (c *call) handle() (r rpc.Result) {
 	}
 	var reply proto.Message
 	var err error
-	if intercepted := a.shard.node.inbound; intercepted != nil && c.origin != originProcess {
-		reply, err = intercepted(ctx, c.info(), c.req)
-	} else {
-		reply, err = c.runHandler(ctx, c.req)
+	switch {
+	case c.origin == originProcess: // see processActor.RunCode
+		reply, err = c.runHandler(ctx, a.actor, c.req)
+	case c.isStoredTask():
+		reply, r.Fail, err = c.invokeAside(ctx)
+	default:
+		reply, err = c.invokeHere(ctx)
 	}
 	switch {
+	case c.guard.isAbandoned():
+		return r
 	case err != nil:
 		return rpc.Failed(c.handlerFailure(err))
 	case events != nil && !events.IsFilled():
@@ -283,10 +315,19 @@ func (c *call) handle() (r rpc.Result) {
 	return c.takeReply(reply)
 }
 
+// invoke runs the inbound interceptors and the handler.
+func (c *call) invoke(ctx context.Context, instance any) (proto.Message, error) {
+	if intercepted := c.activation.shard.node.inbound; intercepted != nil {
+		return intercepted(ctx, c.info(), c.req)
+	}
+	return c.runHandler(ctx, instance, c.req)
+}
+
 // panicked drops the instance after a panic of the handler, and returns the failure of the turn. It does not report the panic of an
 // attempt that is repeated, because another transaction may be its cause.
-func (c *call) panicked(p any) *rpc.Failure {
+func (c *call) panicked(recovered any) *rpc.Failure {
 	a := c.activation
+	p, stack := describePanic(recovered)
 	_, retry := c.turn.end() // before the memory is dropped, because goroutines of the handler may still load it
 	retry = cmp.Or(retry, c.checkReads())
 	if c.transaction != nil && a.durable != nil {
@@ -301,7 +342,7 @@ func (c *call) panicked(p any) *rpc.Failure {
 	a.shard.kind.metrics.Count(telemetry.Panic)
 	a.shard.notify(NoticePanic, a.self.key, "the handler of "+c.method.spec.Name+" panicked", fmt.Sprint(p))
 	a.shard.node.Logger.Error("a handler panicked; the actor's memory is dropped",
-		c.logFields("panic", p, "stack", string(debug.Stack()))...)
+		c.logFields("panic", p, "stack", stack)...)
 	return cmp.Or(retry, &rpc.Failure{
 		Code: connect.CodeInternal,
 		Message: fmt.Sprintf("the handler of %s.%s panicked; its stack is in the log of node %s", a.self.Kind(),
@@ -372,6 +413,22 @@ func (c *call) takeReply(reply proto.Message) rpc.Result {
 // invokeHandler is the innermost inbound invoker. It runs the handler.
 func invokeHandler(ctx context.Context, i rpc.Info, req proto.Message) (proto.Message, error) {
 	c := i.Origin.(*call)
+	instance := c.ownInstance()
+	if instance == nil { // an interceptor was blocked
+		return nil, turnHasEnded().Err()
+	}
+
 	c.reached = true
-	return c.runHandler(ctx, req)
+	return c.runHandler(ctx, instance, req)
+}
+
+// ownInstance returns the instance for the handler of the call, or nil if the call is abandoned.
+func (c *call) ownInstance() any {
+	a := c.activation
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if c.guard.isAbandoned() {
+		return nil
+	}
+	return a.actor
 }

@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"sync"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -65,7 +66,7 @@ func (c *call) makeFinal(r *Rehearsal) {
 }
 
 // runHandler runs the handler of a call.
-func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message, error) {
+func (c *call) runHandler(ctx context.Context, instance any, req proto.Message) (proto.Message, error) {
 	a := c.activation
 	switch r := a.shard.kind.rehearsal; {
 	case r == nil:
@@ -76,34 +77,40 @@ func (c *call) runHandler(ctx context.Context, req proto.Message) (proto.Message
 	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isPreview() &&
 		!c.isWatched() && c.beginRehearsal(r):
 		defer r.end(a.path())
-		if reply, counts, err := c.rehearse(ctx, r, req); counts {
+		if reply, counts, err := c.rehearse(ctx, r, &instance, req); counts {
 			return reply, err
 		}
 	}
-	return c.runAttempt(ctx, req)
+	return c.runAttempt(ctx, instance, req)
 }
 
 // runAttempt runs the function of the handler once. Package process leads the turns of processes through the seam.
-func (c *call) runAttempt(ctx context.Context, req proto.Message) (proto.Message, error) {
+func (c *call) runAttempt(ctx context.Context, instance any, req proto.Message) (proto.Message, error) {
 	if s := c.activation.shard.node.Seam; s != nil && c.origin != originProcess {
-		return c.runInSeam(ctx, s, req)
+		return c.runInSeam(ctx, s, instance, req)
 	}
-	return c.method.run(ctx, c.activation.actor, req)
+	return c.method.run(ctx, instance, req)
 }
 
-func (c *call) runInSeam(ctx context.Context, s seam.Seam, req proto.Message) (proto.Message, error) {
+func (c *call) runInSeam(ctx context.Context, s seam.Seam, instance any, req proto.Message) (proto.Message, error) {
 	a := c.activation
 	code := seam.Code{Sort: seam.Handler, Kind: a.self.Kind(), Key: a.self.key, Name: c.method.spec.Name, Request: req}
-	return seam.Result(ctx, s, code, func(ctx context.Context) (proto.Message, error) { return c.method.run(ctx, a.actor, req) })
+	return seam.Result(ctx, s, code, func(ctx context.Context) (proto.Message, error) { return c.method.run(ctx, instance, req) })
 }
 
 // rehearse runs a handler and undoes it. The attempt counts instead if it fails, which undoes it anyway, or if it cannot be undone.
-func (c *call) rehearse(ctx context.Context, r *Rehearsal, req proto.Message) (reply proto.Message, counts bool, err error) {
+// The undo may replace the instance.
+func (c *call) rehearse(ctx context.Context, r *Rehearsal, instance *any, req proto.Message) (reply proto.Message, counts bool, err error) {
 	a, t := c.activation, &c.turn
-	reply, err = c.runAttempt(ctx, proto.Clone(req)) // the handler may change its request, or keep it
+	reply, err = c.runAttempt(ctx, *instance, proto.Clone(req)) // the handler may change its request, or keep it
 	if !r.canUndo(a.path()) || err != nil || t.interruption() != nil {
 		return reply, true, err
 	}
+	if !c.guard.leave() {
+		return reply, true, err
+	}
+	defer func() { c.guard.enter(a.shard.node.watchdog.stamp(time.Now())) }()
+
 	e, _ := t.end()
 	first := t.scope()
 	if first != nil {
@@ -123,5 +130,6 @@ func (c *call) rehearse(ctx context.Context, r *Rehearsal, req proto.Message) (r
 	if fail := a.ready(c); fail != nil {
 		return nil, true, fail.Err()
 	}
+	*instance = a.actor
 	return nil, false, nil
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime/debug"
 
 	"google.golang.org/protobuf/proto"
 
@@ -177,9 +176,13 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 			c.turn.effects().cancel(a.shard.outbox) // those of the hooks
 		}
 	}()
-	if d.fit != stale && a.tryOnUndo() {
+	isRenewed := d.fit != stale && a.tryOnUndo()
+	switch {
+	case isRenewed:
 		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
-	} else {
+	case a.actor == nil: // OnUndo was abandoned
+		fail = a.activate(c)
+	default:
 		fail = a.replace(c)
 	}
 	returned = true
@@ -189,9 +192,10 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 // tryOnUndo runs OnUndo, if the actor has it. It returns false if the hook has failed, so that the fields are not reliable.
 func (a *activation) tryOnUndo() (ok bool) {
 	defer func() {
-		if p := recover(); p != nil {
+		if recovered := recover(); recovered != nil {
+			p, stack := describePanic(recovered)
 			a.shard.notify(NoticePanic, a.self.key, "OnUndo panicked", fmt.Sprint(p))
-			a.shard.node.Logger.Error("OnUndo panicked; the actor is created again", a.logFields("panic", p, "stack", string(debug.Stack()))...)
+			a.shard.node.Logger.Error("OnUndo panicked; the actor is created again", a.logFields("panic", p, "stack", stack)...)
 		}
 	}()
 	err := a.runOnUndo()
@@ -207,7 +211,7 @@ func (a *activation) runOnUndo() error {
 	if !ok {
 		return nil
 	}
-	err := a.runHook(hook.OnUndo, dropEffects, nil)
+	err := a.runHook(func(ctx context.Context) error { return a.callHook(ctx, "OnUndo", hook.OnUndo) }, dropEffects, nil)
 	if err == nil && a.durable.isChanged() {
 		return errors.New("it has changed the state: change only other fields")
 	}
@@ -226,7 +230,8 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	}
 	kind.aliases().Retire(a.self.key, old, d.state)
 	a.runPassivator(mode, joined)
-	d.state = kind.newState() // goroutines of the old instance may still use the old message
+	isAbandoned := a.actor == nil // the hook still uses the old instance, and the streams have ended
+	d.state = kind.newState()     // goroutines of the old instance may still use the old message
 	if err := proto.Unmarshal(d.base, d.state); err != nil {
 		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
@@ -245,7 +250,9 @@ func (a *activation) replace(c *call) *rpc.Failure {
 		return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))
 	}
 	kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
-	a.carryStreams(old)
+	if !isAbandoned {
+		a.carryStreams(old)
+	}
 	return nil
 }
 

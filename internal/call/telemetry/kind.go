@@ -30,6 +30,9 @@ const (
 	Loss
 	// NoRoom is a call that is refused because the memory is full.
 	NoRoom
+	// Stuck is code that holds its actor after its deadline. Abandonment is such code without which the actor has continued.
+	Stuck
+	Abandonment
 	events
 )
 
@@ -46,6 +49,9 @@ var eventMetrics = [events]Metric{
 	Eviction:   {"cajun.memory.evictions", "{actor}", Counter, "Actors that have left memory because of its limit, and lost nothing."},
 	Loss:       {"cajun.memory.losses", "{actor}", Counter, "Actors without a state that have left memory because of its limit."},
 	NoRoom:     {"cajun.memory.refusals", "{call}", Counter, "Calls that were refused because their actors had no room in memory."},
+	Stuck:      {"cajun.handlers.stuck", "{turn}", Counter, "Handlers and hooks that still ran 5 s after their deadline."},
+	Abandonment: {"cajun.handlers.abandoned", "{turn}", Counter,
+		"Stuck handlers and hooks that the node has abandoned."},
 }
 
 var timerDelays = Metric{"cajun.timer.delay", "s", Histogram, "Time between the due time of a timer and its handler."}

@@ -308,7 +308,9 @@ func (s *step) turn(f func(context.Context, Actor) ([]byte, error)) bool {
 			return nil, errCut
 		}
 		var err error
-		if runInTurn(func() { value, err = f(s.withAttempt(ctx), a) }); err != nil {
+		attemptCtx := s.withAttempt(ctx)
+		value, err = resultInTurn(a, func() ([]byte, error) { return f(attemptCtx, a) })
+		if err != nil {
 			return nil, err
 		}
 		if err := r.process.checkResult(s.name, value); err != nil {

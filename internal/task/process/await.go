@@ -124,9 +124,9 @@ func (s *step) startChild(start Start) bool {
 		now := r.nextTime()
 		r.mu.Unlock()
 		about := requestAbout(p.awaiter(p.key, p.number), s.name, &statev1.Child{StartedNanos: now}, false)
-		var child *statev1.Child
-		var err error
-		if runInTurn(func() { child, err = start(ctx, EncodeAwaiter(about.GetAwaiter())) }); err != nil {
+		awaiter := EncodeAwaiter(about.GetAwaiter())
+		child, err := resultInTurn(a, func() (*statev1.Child, error) { return start(ctx, awaiter) })
+		if err != nil {
 			return nil, err
 		}
 		if child.GetKind() == p.Kind && child.GetKey() == p.key && child.GetMethod() == r.method.Spec.Name {

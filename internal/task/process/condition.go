@@ -31,25 +31,27 @@ type condition struct {
 }
 
 // look returns the ended step if the actor now has what the wait is for, or if its time is over. Otherwise it returns nil.
-func (c *condition) look(a Actor, now int64) (s *statev1.Step, err error) {
+func (c *condition) look(a Actor, now int64) (*statev1.Step, error) {
+	var value []byte
+	var ended bool
 	var unstorable error
-	err = a.Read(func(instance any) {
-		var value []byte
-		var ended bool
-		if runInTurn(func() { value, ended, unstorable = c.check(instance) }); ended && unstorable == nil {
-			unstorable = c.step.run.process.checkResult(c.name, value)
-		}
-		if ended || now >= c.row.GetDueNanos() {
-			s = c.ended(now, value, !ended)
-		}
+	err := a.Read(func(instance any) {
+		runInTurn(func() { value, ended, unstorable = c.check(instance) })
 	})
 	if err != nil {
 		return nil, Mistake("the wait %q: %w", c.name, err)
 	}
+
+	if ended && unstorable == nil {
+		unstorable = c.step.run.process.checkResult(c.name, value)
+	}
 	if unstorable != nil {
 		return nil, fmt.Errorf("%s: %w", c.name, unstorable)
 	}
-	return s, nil
+	if !ended && now < c.row.GetDueNanos() {
+		return nil, nil
+	}
+	return c.ended(now, value, !ended), nil
 }
 
 // ended returns the step of the wait with its result.

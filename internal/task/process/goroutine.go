@@ -157,6 +157,19 @@ func roleOf(function string) role {
 //go:noinline
 func runInTurn(f func()) { f() }
 
+// resultInTurn returns the result of code of the program that runs in a turn of a, or the reason why it is abandoned.
+func resultInTurn[T any](a Actor, f func() (T, error)) (none T, _ error) {
+	var result T
+	var err error
+	abandoned := a.RunCode(func() {
+		runInTurn(func() { result, err = f() })
+	})
+	if abandoned != nil {
+		return none, abandoned
+	}
+	return result, err
+}
+
 // goroutines is what a run knows about its goroutines.
 type goroutines struct {
 	// own counts those that the run has started for its code, and that have not ended.

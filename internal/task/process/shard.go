@@ -41,7 +41,11 @@ type TurnWork struct {
 type Actor interface {
 	// Instance returns the value that the program has made for the actor.
 	Instance() any
-	// Read calls f with this value. It returns an error if f changes the state, and undoes that.
+	// RunCode calls f, which runs code of the program. It returns an error if f is abandoned because it ignores its deadline. The turn
+	// has failed then, and f may still set its variables.
+	RunCode(f func()) error
+	// Read calls f with the instance. It returns an error if f changes the state, and undoes that. It also returns one if f is
+	// abandoned, as in RunCode.
 	Read(f func(instance any)) error
 	// Process returns the row of a process, or nil after its end.
 	Process(number uint64) *statev1.StoredTask

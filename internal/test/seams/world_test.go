@@ -37,6 +37,8 @@ type world struct {
 	store *store
 	// onActivate, onPassivate and onUndo have the hooks by the keys of their actors. Set them before the first call.
 	onActivate, onPassivate, onUndo map[string]handler
+	// onConstruct runs in the constructor of each cell, unless it is nil.
+	onConstruct func(*cell)
 	// process replaces the code of Flow, unless it is nil.
 	process func(*cajun.Process[*cell]) error
 
@@ -57,7 +59,11 @@ func run(t *testing.T, name string, nodes int, f func(*world), opts ...cajun.Opt
 		w := &world{t: t, ctx: t.Context(), store: &store{Store: memstate.New()}, scripts: []handler{nil},
 			onActivate: map[string]handler{}, onPassivate: map[string]handler{}, onUndo: map[string]handler{}}
 		newCell := func(self *cajun.Self, s *seamsv1.State) (*cell, error) {
-			return &cell{Self: self, state: s, w: w, items: seamsv1cajun.NewCellCollections(self)}, nil
+			c := &cell{Self: self, state: s, w: w, items: seamsv1cajun.NewCellCollections(self)}
+			if w.onConstruct != nil {
+				w.onConstruct(c)
+			}
+			return c, nil
 		}
 		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{w}),
 			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }, processes{w}),

@@ -1,0 +1,193 @@
+package actor
+
+import (
+	"cmp"
+	"runtime"
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
+)
+
+// This file abandons code of the program that holds an actor long after its deadline. The watchdog decides when (node_watchdog.go).
+//
+// Go cannot stop a goroutine, so the actor continues without it. The code keeps the old instance and the old state message, and its
+// turn accepts no more effects. There are two ways to continue:
+//
+//   - The handler of a call from the mailbox runs on the goroutine of the activation, because that is fastest. Another goroutine takes
+//     the activation over (code_takeover.go).
+//   - All other code runs on a second goroutine, and the activation stops waiting for it (code_aside.go).
+
+// guard decides whether code returns in time or is abandoned. Exactly one of the two happens.
+type guard struct {
+	// state is guardIdle, guardAbandoned, or the result of watchdog.stamp for the start of the running code.
+	state atomic.Int64
+}
+
+const (
+	guardIdle      = 0
+	guardAbandoned = -1
+)
+
+// enter allows the watchdog to abandon the code. The goroutine must not use the activation until leave has returned true.
+func (g *guard) enter(began int64) { g.state.Store(began) }
+
+// leave ends that permission. It returns false if the code is abandoned.
+func (g *guard) leave() bool {
+	began := g.state.Load()
+	return began != guardAbandoned && g.state.CompareAndSwap(began, guardIdle)
+}
+
+func (g *guard) isAbandoned() bool { return g.state.Load() == guardAbandoned }
+
+// run calls f. Stack traces show the address of g in this frame, which identifies the goroutine. See stackOf.
+//
+//go:noinline
+func (g *guard) run(f func()) {
+	f()
+	runtime.KeepAlive(g) // a trace shows only the arguments that are live
+}
+
+// runningCode is code of the program that holds an actor now.
+type runningCode struct {
+	activation *activation
+	guard      *guard
+	began      int64
+	// name describes the code in texts.
+	name string
+	// call is the call that the code runs for, or nil. aside is nil if the code runs on the goroutine of the activation.
+	call  *call
+	aside *asideRun
+	// deadline is the time from which the code is late. limit is the time at which it is abandoned.
+	deadline, limit time.Time
+}
+
+// runningCode returns the code of the program that holds the actor, if there is any.
+func (a *activation) runningCode() (code runningCode, isRunning bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.phase != phaseRunning {
+		return code, false
+	}
+
+	code = runningCode{activation: a, call: a.current, aside: a.shard.aside.of(a)}
+	switch {
+	case code.aside != nil:
+		code.guard, code.name = code.aside.guard, code.aside.name
+	case code.call != nil && !code.call.isStoredTask():
+		code.guard = &code.call.guard
+	default:
+		return code, false
+	}
+
+	code.began = code.guard.state.Load()
+	if code.began == guardIdle || code.began == guardAbandoned {
+		return code, false
+	}
+
+	if code.name == "" {
+		code.name = code.call.handlerName()
+	}
+	code.setTimes()
+	return code, true
+}
+
+// setTimes sets deadline and limit. The limit also respects the timeout of the method, because the caller may have chosen a shorter
+// one. The caller holds the mutex of the activation.
+func (code *runningCode) setTimes() {
+	n := code.activation.shard.node
+	began, timeout := n.watchdog.timeOf(code.began), n.CallTimeout
+
+	var ofCall time.Time
+	if c := code.call; c != nil {
+		ofCall = c.turn.deadline
+		timeout = max(timeout, c.method.spec.Options.Timeout)
+	}
+
+	code.deadline = ofCall
+	if code.aside != nil && !code.aside.deadline.IsZero() {
+		code.deadline = code.aside.deadline
+	}
+	if !code.deadline.After(began) { // for example, a one-way call has waited in the mailbox
+		code.deadline = began.Add(timeout)
+	}
+
+	code.limit = later(later(code.deadline, ofCall), began.Add(timeout)).Add(abandonAfter)
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+// isUnwanted reports whether nobody waits for the code any more: its deadline has passed, or the caller of its handler has left.
+func (code *runningCode) isUnwanted(now time.Time) bool {
+	if !now.Before(code.deadline) {
+		return true
+	}
+
+	isHandler := code.aside == nil
+	if !isHandler {
+		return false
+	}
+	turn := &code.call.turn
+	return turn.leftBecause() != nil || turn.caller != nil && turn.caller.Err() != nil
+}
+
+// abandon lets the actor continue without the code. It does nothing if the code has returned meanwhile.
+func (code *runningCode) abandon() {
+	a := code.activation
+	if !code.guard.state.CompareAndSwap(code.began, guardAbandoned) {
+		return
+	}
+
+	n := a.shard.node
+	n.watchdog.abandoned.Add(1)
+	a.shard.kind.metrics.Count(telemetry.Abandonment)
+	a.warnOfLoss("code that ignores its context is abandoned; nothing that it does is stored, and the actor continues with its stored "+
+		"state: "+stuckAdvice, "code", code.name)
+
+	if code.aside != nil {
+		code.aside.ended <- struct{}{}
+		return
+	}
+	n.workers.Run(&takeover{call: code.call, began: n.watchdog.timeOf(code.began)})
+}
+
+// stuckAdvice is the remedy for code that has not returned after its deadline.
+const stuckAdvice = "pass the context to everything that waits. If the code needs more time, raise the option timeout of its method, " +
+	"or WithCallTimeout for a constructor or a hook"
+
+// dropAbandoned separates the actor from abandoned code, and returns the failure of that code. t is its context, or nil.
+func (a *activation) dropAbandoned(name string, t *Turn) *rpc.Failure {
+	fail := rpc.Abandoned("%s of %s has not returned after its deadline, so node %s has abandoned it, and has stored none of its changes: %s",
+		name, a.self.Kind(), a.shard.node.Node, stuckAdvice)
+	if t != nil {
+		t.endAbandoned(fail) // first, because goroutines of the code may still load the actor
+	}
+
+	if a.actor != nil {
+		a.shard.kind.metrics.Count(telemetry.Passivation)
+	}
+	a.dropInstance()
+	return fail
+}
+
+// endAbandoned ends a turn whose code is abandoned. The failure replaces a reason to run again, because the attempt has to count.
+func (t *Turn) endAbandoned(fail *rpc.Failure) {
+	t.cancel(cmp.Or(t.interruption(), rpc.ErrTurnEnded))
+	t.end()
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.retryBecause = fail
+	if t.call.sort() == hookTurn { // its failure is the error of the hook
+		t.retryBecause = nil
+	}
+}
+
+// handlerName describes the handler of the call in texts.
+func (c *call) handlerName() string { return "the handler " + c.method.spec.Name }

@@ -1,0 +1,183 @@
+package actor
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"runtime"
+	"sync/atomic"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file finds code of the program that holds an actor after its deadline. It reports that code, and later abandons it (code.go).
+
+const (
+	// abandonAfter is how long code may run after its deadline.
+	abandonAfter = 5 * time.Minute
+	// maxAbandoned bounds the abandoned goroutines of a node that have not ended. Only operators can abandon more.
+	maxAbandoned = 10_000
+
+	// scanPause is the time between two scans. With many actors, it is scanShare times the duration of a scan, up to maxScanPause.
+	scanPause, maxScanPause = 5 * time.Second, 30 * time.Second
+	scanShare               = 200
+
+	// warningPause is the time between two warnings about the same code of a kind. maxWarnings bounds the warnings of one scan.
+	warningPause = time.Minute
+	maxWarnings  = 10
+
+	// A stack dump stops all goroutines, for a time that grows with their number. So does the pause after it.
+	minDumpPause, dumpPausePerGoroutine = 10 * time.Second, 5 * time.Millisecond
+	// maxDumped is the number of goroutines above which the node makes no dump. dumpBytes is the room for each one.
+	maxDumped, dumpBytes = 20_000, 4 << 10
+)
+
+// watchdog is what a node knows about code that is late.
+type watchdog struct {
+	started time.Time
+	// abandoned counts the abandoned goroutines that have not ended.
+	abandoned atomic.Int64
+	messages  abandonedMessages
+
+	// Only System.watchCode uses the other fields. late has the code that was late at the latest scan, with true after its warning.
+	late map[*guard]bool
+	// warned has the times of recent warnings.
+	warned   map[codeName]time.Time
+	nextDump time.Time
+}
+
+// codeName identifies code of the program in a node.
+type codeName struct{ kind, name string }
+
+// stamp returns a positive number for a time. timeOf is its inverse. Changes of the wall clock affect neither.
+func (w *watchdog) stamp(t time.Time) int64 { return max(1, int64(t.Sub(w.started))) }
+
+func (w *watchdog) timeOf(stamp int64) time.Time { return w.started.Add(time.Duration(stamp)) }
+
+// watchCode scans the running actors until the node stops, so that no turn needs a timer.
+func (sys *System) watchCode() {
+	for pause := scanPause; sleep.For(sys.Context, pause); {
+		now := time.Now()
+		overdue := sys.overdueCode(now)
+		pause = min(max(scanPause, scanShare*time.Since(now)), maxScanPause)
+
+		sys.watchdog.report(overdue, now)
+		for _, code := range overdue {
+			sys.watchdog.abandonIfDue(code, now)
+		}
+	}
+}
+
+// overdueCode returns the code that runs after its deadline.
+func (sys *System) overdueCode(now time.Time) (overdue []runningCode) {
+	for s := range sys.shards {
+		if s.busy.Load() == 0 {
+			continue
+		}
+		for _, a := range s.all() {
+			code, isRunning := a.runningCode()
+			if isRunning && !now.Before(code.deadline) {
+				overdue = append(overdue, code)
+			}
+		}
+	}
+	return overdue
+}
+
+// abandonIfDue abandons overdue code at its limit, or if an operator has asked for that.
+func (w *watchdog) abandonIfDue(code runningCode, now time.Time) {
+	a := code.activation
+	rare := a.rare.Load()
+	switch {
+	case rare != nil && rare.passivated.Load() == code.guard:
+		code.abandon()
+	case now.Before(code.limit):
+	case w.abandoned.Load() < maxAbandoned:
+		code.abandon()
+	default:
+		a.warnOfLoss("code that ignores its context keeps blocking its actor, because the node has too many abandoned goroutines: "+
+			"restart the node, and "+stuckAdvice, "code", code.name, "abandoned", w.abandoned.Load())
+	}
+}
+
+// abandonForOperator abandons the code that holds the actor, as soon as nobody waits for it. A handler within its deadline may finish.
+func (a *activation) abandonForOperator() {
+	code, isRunning := a.runningCode()
+	switch {
+	case !isRunning:
+	case code.isUnwanted(time.Now()):
+		code.abandon()
+	default:
+		a.rareFields().passivated.Store(code.guard)
+	}
+}
+
+// report counts the code that has become late since the previous scan, and warns of it as far as the limits allow. The other
+// warnings follow in later scans.
+func (w *watchdog) report(overdue []runningCode, now time.Time) {
+	maps.DeleteFunc(w.warned, func(_ codeName, at time.Time) bool { return now.Sub(at) >= warningPause })
+
+	late, unreported := make(map[*guard]bool), make(map[codeName][]runningCode)
+	for _, code := range overdue {
+		if now.Sub(code.deadline) < lateTime {
+			continue
+		}
+		isReported, isCounted := w.late[code.guard]
+		if !isCounted {
+			code.activation.shard.kind.metrics.Count(telemetry.Stuck)
+		}
+		late[code.guard] = isReported
+
+		name := codeName{code.activation.self.Kind(), code.name}
+		_, isRecent := w.warned[name]
+		hasRoom := len(unreported) < maxWarnings || unreported[name] != nil
+		if !isReported && !isRecent && hasRoom {
+			unreported[name] = append(unreported[name], code)
+		}
+	}
+	w.late = late
+
+	if len(unreported) > 0 && !now.Before(w.nextDump) {
+		w.warn(unreported, now)
+	}
+}
+
+// warn logs one warning for each name, with the stack of one of its runs.
+func (w *watchdog) warn(unreported map[codeName][]runningCode, now time.Time) {
+	goroutines := runtime.NumGoroutine()
+	var dump []byte
+	if goroutines <= maxDumped {
+		dump = make([]byte, (goroutines+256)*dumpBytes)
+		dump = dump[:runtime.Stack(dump, true)]
+		w.nextDump = now.Add(max(minDumpPause, time.Duration(goroutines)*dumpPausePerGoroutine))
+	}
+
+	for name, runs := range unreported {
+		w.warned[name] = now
+		for _, code := range runs {
+			w.late[code.guard] = true
+		}
+
+		code := runs[0]
+		fields := code.activation.logFields
+		if code.call != nil {
+			fields = code.call.logFields
+		}
+		code.activation.logger().Warn("code still runs after its deadline, and blocks its actor until it returns or is abandoned: "+stuckAdvice,
+			fields("code", code.name, "late", now.Sub(code.deadline).Round(time.Second), "abandoned_in",
+				max(0, code.limit.Sub(now)).Round(time.Second), "actors", len(runs), "stack", stackOf(code.guard, dump))...)
+	}
+}
+
+// stackOf returns the stack of the goroutine in a dump that is inside of g.run.
+func stackOf(g *guard, dump []byte) string {
+	frame := fmt.Appendf(nil, "/actor.(*guard).run(%p,", g)
+	for stack := range bytes.SplitSeq(dump, []byte("\n\n")) {
+		if bytes.Contains(stack, frame) {
+			return string(stack)
+		}
+	}
+	return "not available, because the code has just returned, or the program has too many goroutines: take a goroutine profile"
+}
