@@ -40,7 +40,11 @@ func TestStuckHandlerOfStream(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		pid, held := w.counterOn(0, owner, "a"), w.hold("stuck")
 		firstError := func(script string) (struct{}, error) {
-			for _, err := range pid.Watch(t.Context(), &probev1.GetRequest{Script: script}) {
+			events, err := pid.Watch(t.Context(), &probev1.GetRequest{Script: script})
+			if err != nil {
+				return struct{}{}, err
+			}
+			for _, err := range events {
 				if err != nil {
 					return struct{}{}, err
 				}

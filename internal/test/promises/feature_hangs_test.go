@@ -10,6 +10,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/faults"
@@ -48,15 +49,15 @@ func (catalog) Hangs() feature {
 				h := &hang{run: r}
 				w.locked(func() { hangs = append(hangs, h); blocked.Add(1) })
 				defer blocked.Done()
-				h.block(ctx, hasOperator)
+				h.block(ctx, hasOperator || w.has["imports"]) // an import does not wait for minutes
 				return nil
 			}}
 		})
 		w.endings = append(w.endings, func(context.Context) { blocked.Wait() })
 
 		w.reasons = append(w.reasons, func(q *request) bool {
-			isLate := connect.CodeOf(q.err) == connect.CodeDeadlineExceeded || says(q.err, "abandoned")
-			return isLate && slices.ContainsFunc(hangs, func(h *hang) bool { return h.run.id < q.ended && q.began < h.ended })
+			isLate := connect.CodeOf(q.err) == connect.CodeDeadlineExceeded || w.timeOf(q.ended)-w.timeOf(q.began) >= cajun.DefaultCallTimeout
+			return isLate && slices.ContainsFunc(hangs, func(h *hang) bool { return h.overlaps(q) })
 		})
 		w.checks = append(w.checks, func() {
 			for _, h := range hangs {
@@ -66,11 +67,15 @@ func (catalog) Hangs() feature {
 	}}
 }
 
+func (h *hang) overlaps(q *request) bool {
+	return h.run.id < q.ended && (h.ended == 0 || q.began < h.ended)
+}
+
 // block returns when the node has abandoned the run, and its actor has answered another call.
 func (h *hang) block(ctx context.Context, hasOperator bool) {
 	r, w := h.run, h.run.w
 	deadline, _ := ctx.Deadline()
-	time.Sleep(max(time.Until(deadline), 30*time.Second) + time.Second)
+	time.Sleep(max(time.Until(deadline), cajun.DefaultCallTimeout) + time.Second)
 
 	if hasOperator {
 		h.passivate()
