@@ -71,6 +71,13 @@ groups:
         annotations:
           summary: "Handlers of {{ $labels.cajun_kind }} panic on {{ $labels.instance }}."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunhandlerpanics
+      - alert: CajunHandlersAbandoned
+        expr: increase(cajun_handlers_abandoned_total[15m]) > 0
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "Handlers of {{ $labels.cajun_kind }} ignore their context on {{ $labels.instance }}, and were abandoned."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunhandlersabandoned
       - alert: CajunDeadLetters
         expr: increase(cajun_dead_letters_total[15m]) > 0
         for: 0m

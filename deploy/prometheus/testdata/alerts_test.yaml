@@ -14,6 +14,7 @@ tests:
       - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="loads"}', values: '0x40'}
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '60x40'}
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
+      - {series: 'cajun_handlers_abandoned_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '1x27 0x13'}
       - {series: 'cajun_queue_blocked{job="c",instance="b",rpc_method="k/M"}', values: '0x27 1x13'} # the actor moves
@@ -50,6 +51,7 @@ tests:
           - {labels: '{alertname="CajunOverloaded"}', value: 1}
           - {labels: '{alertname="CajunActorBlocked"}', value: 1}
           - {labels: '{alertname="CajunHandlerPanics"}', value: 1}
+          - {labels: '{alertname="CajunHandlersAbandoned"}', value: 1}
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
           - {labels: '{alertname="CajunQueueBlocked"}', value: 1}
           - {labels: '{alertname="CajunUnserved"}', value: 1}
@@ -70,6 +72,7 @@ tests:
       - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="commits"}', values: '0x25 5000x14'} # one short burst
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
+      - {series: 'cajun_handlers_abandoned_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '0x40'}
       - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '0x40'}

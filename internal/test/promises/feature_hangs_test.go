@@ -56,7 +56,8 @@ func (catalog) Hangs() feature {
 		w.endings = append(w.endings, func(context.Context) { blocked.Wait() })
 
 		w.reasons = append(w.reasons, func(q *request) bool {
-			isLate := connect.CodeOf(q.err) == connect.CodeDeadlineExceeded || w.timeOf(q.ended)-w.timeOf(q.began) >= cajun.DefaultCallTimeout
+			hasNoTimeLeft := w.timeOf(q.ended)-w.timeOf(q.began) > cajun.DefaultCallTimeout-time.Second
+			isLate := hasNoTimeLeft || connect.CodeOf(q.err) == connect.CodeDeadlineExceeded
 			return isLate && slices.ContainsFunc(hangs, func(h *hang) bool { return h.overlaps(q) })
 		})
 		w.checks = append(w.checks, func() {

@@ -13,7 +13,11 @@ func newPassivate(g *globals) *cobra.Command {
 		Use:   "passivate KIND/KEY",
 		Short: "Remove an actor from memory",
 		Long: `Remove an actor from memory, after the calls that wait for it. Its state stays stored, and
-the next call loads it again.`,
+the next call loads it again.
+
+This also frees an actor that is stuck. A handler or a hook that runs after its deadline is
+abandoned at once, and none of its changes is stored. One that is within its deadline may
+finish until then.`,
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
