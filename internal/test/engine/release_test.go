@@ -98,10 +98,10 @@ func (r *release) addMethod(d protoreflect.MethodDescriptor, isProcess bool, han
 	r.methods[m.Name] = &m
 	if isProcess {
 		return actor.NewProcess(&m, func(b *process.Branch, request proto.Message) (proto.Message, error) {
-			_, _ = b.Wait("sleep", process.After(processSleep), nil, nil)
+			_, _ = b.Wait("sleep", process.After(processSleep), nil, process.Result{})
 			return nil, b.Turn("work", process.StepOptions{}, func(ctx context.Context, a any) ([]byte, error) {
 				return nil, handle(ctx, a.(*instance), m.Name, request.ProtoReflect(), nil)
-			}, nil)
+			}, process.Result{})
 		})
 	}
 	return actor.NewHandler(&m, func(ctx context.Context, a any, request proto.Message) (proto.Message, error) {
