@@ -34,8 +34,9 @@ type Operator struct {
 type Authorizer func(r *http.Request) (Operator, error)
 
 // Password returns an Authorizer for operators with the rights Data and Changes. Browsers send the password with HTTP Basic
-// authentication, and the name that the user enters is the name of the operator. Programs such as Prometheus can also
-// send it as a bearer token. An empty password refuses all requests.
+// authentication, and the name that the user enters is the name of the operator. Programs can also
+// send it as a bearer token. An empty password refuses all requests. Do not give it to Prometheus: an Operator without rights
+// can read /metrics.
 func Password(password string) Authorizer {
 	return func(r *http.Request) (Operator, error) {
 		name, got, ok := r.BasicAuth()

@@ -58,7 +58,7 @@ func run(ctx context.Context, args []string) error {
 		cajun.WithTLS(secrets.link()),
 		gateway.With(s.gateway, gateway.WithAdvertise(s.reachedAt(s.gateway)), gateway.WithTLS(secrets.server())),
 		console.With(s.console, console.WithTLS(secrets.server()),
-			console.WithAuthorize(console.Password(os.Getenv("CONSOLE_PASSWORD")))),
+			console.WithAuthorize(authorizer(os.Getenv("CONSOLE_PASSWORD"), os.Getenv("METRICS_TOKEN")))),
 		hostGreeter(s.name),
 	)
 	if err != nil {

@@ -69,7 +69,7 @@ func (c *cluster) start(controller, name, ip string) *pod {
 		case v.ValueFrom == nil:
 			p.cmd.Env = append(p.cmd.Env, v.Name+"="+v.Value)
 		case v.ValueFrom.SecretKeyRef != nil:
-			p.cmd.Env = append(p.cmd.Env, v.Name+"="+secretValue)
+			p.cmd.Env = append(p.cmd.Env, v.Name+"="+secretValue+v.ValueFrom.SecretKeyRef.Key)
 		}
 	}
 	p.cmd.Stderr = c.log(name)

@@ -93,10 +93,11 @@ func (c *cluster) awaitCertificate(p *pod, serial *big.Int) {
 	}
 }
 
-// checkConsole checks that the console needs the password of its Secret.
+// checkConsole checks that the console needs the password or the token of its Secrets.
 func (c *cluster) checkConsole(p *pod) {
 	c.t.Helper()
-	for password, want := range map[string]int{secretValue: http.StatusOK, "wrong": http.StatusUnauthorized} {
+	statuses := map[string]int{secretValue + "password": http.StatusOK, secretValue + "token": http.StatusOK, "wrong": http.StatusUnauthorized}
+	for password, want := range statuses {
 		url := "https://" + net.JoinHostPort(p.ip, p.ports["console"]) + "/metrics"
 		request, err := http.NewRequestWithContext(c.t.Context(), http.MethodGet, url, http.NoBody)
 		if err != nil {

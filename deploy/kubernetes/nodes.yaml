@@ -62,6 +62,9 @@ spec:
             - name: CONSOLE_PASSWORD
               valueFrom:
                 secretKeyRef: {name: greeter-console, key: password}
+            - name: METRICS_TOKEN # for Prometheus, without rights to data
+              valueFrom:
+                secretKeyRef: {name: greeter-metrics, key: token, optional: true}
             - {name: GOMEMLIMIT, value: 460MiB} # 90 % of the memory limit
           ports:
             - {name: link, containerPort: 7000}

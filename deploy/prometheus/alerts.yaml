@@ -1,10 +1,28 @@
 # Alerts for a Cajun cluster. Each one has a section with the same name in the page of its runbook_url.
+# An expression stays true for as long as its window after the fault has ended. So keep each window at half of "for" or less.
 groups:
   - name: cajun
     rules:
+      - alert: CajunClusterDown
+        # A job is a cluster if it had nodes in the last day, or if it has the name from prometheus.yaml.
+        expr: |-
+          (max by (job) (present_over_time(cajun_ready[1d])) or max by (job) (up{job="cajun"}))
+          unless max by (job) (cajun_ready)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of {{ $labels.job }} reports metrics."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunclusterdown
+      - alert: CajunNodeDown
+        expr: up == 0 and on (job) cajun_ready
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.instance }} reports no metrics."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunnodedown
       - alert: CajunNodeNotReady
         expr: cajun_ready == 0
-        for: 1m
+        for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Node {{ $labels.instance }} can neither host nor call actors."
@@ -40,10 +58,10 @@ groups:
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunleaselate
       - alert: CajunCallsFail
         expr: |-
-          sum by (job, rpc_method) (rate(cajun_call_failures_total{cajun_outcome!="answered", rpc_response_status_code=~"unavailable|deadline_exceeded|resource_exhausted|internal|data_loss"}[5m]))
+          sum by (job, rpc_method) (rate(cajun_call_failures_total{cajun_outcome!="answered", rpc_response_status_code=~"unavailable|deadline_exceeded|resource_exhausted|internal|data_loss"}[2m]))
           / (
-            sum by (job, rpc_method) (rate(cajun_call_failures_total[5m]))
-            + (sum by (job, rpc_method) (rate(cajun_calls_total[5m])) or 0 * sum by (job, rpc_method) (rate(cajun_call_failures_total[5m])))
+            sum by (job, rpc_method) (rate(cajun_call_failures_total[2m]))
+            + (sum by (job, rpc_method) (rate(cajun_calls_total[2m])) or 0 * sum by (job, rpc_method) (rate(cajun_call_failures_total[2m])))
           ) > 0.01
         for: 5m
         labels: {severity: critical}
@@ -113,7 +131,7 @@ groups:
           summary: "The memory of {{ $labels.instance }} is full, so actors of {{ $labels.cajun_kind }} are refused or lose their data."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunmemoryfull
       - alert: CajunCommitsFail
-        expr: rate(cajun_commit_failures_total[5m]) > 0
+        expr: rate(cajun_commit_failures_total[2m]) > 0
         for: 5m
         labels: {severity: critical}
         annotations:

@@ -31,20 +31,40 @@ func program(t *testing.T, name string) string {
 	return path
 }
 
-// TestAlerts checks the syntax of the alerts, and that each one fires when it should.
+// TestAlerts checks the syntax of the settings and the alerts, and that each alert fires when it should.
 func TestAlerts(t *testing.T) {
 	promtool := program(t, "promtool")
-	for _, args := range [][]string{{"check", "rules", "alerts.yaml"}, {"test", "rules", "testdata/alerts_test.yaml"}} {
+	for _, args := range [][]string{
+		{"check", "config", "--syntax-only", settingsWithoutDiscovery(t)},
+		{"check", "rules", "alerts.yaml"},
+		append([]string{"test", "rules"}, caseFiles(t)...),
+	} {
 		if out, err := exec.CommandContext(t.Context(), promtool, args...).CombinedOutput(); err != nil {
 			t.Errorf("promtool %s: %v\n%s", strings.Join(args, " "), err, out)
 		}
 	}
 }
 
+// settingsWithoutDiscovery returns the path of a copy of prometheus.yaml without the discovery of pods, which Debian's build lacks.
+func settingsWithoutDiscovery(t *testing.T) string {
+	t.Helper()
+	text, err := os.ReadFile("prometheus.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text = regexp.MustCompile(`(?m)^ +kubernetes_sd_configs:\n.*\n`).ReplaceAll(text, nil)
+
+	path := filepath.Join(t.TempDir(), "prometheus.yaml")
+	if err := os.WriteFile(path, text, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
 // alert is a rule of alerts.yaml.
 type alert struct {
-	Alert, Expr string
-	Annotations map[string]string
+	Alert, Expr, For string
+	Annotations      map[string]string
 }
 
 func alerts(t *testing.T) (all []alert) {

@@ -1,4 +1,4 @@
-# promtool evaluates the alerts with these values: all of them fire in the first test, and none in the second.
+# promtool evaluates the alerts with these values: they fire in the first test, and none does in the second.
 rule_files: [../alerts.yaml]
 evaluation_interval: 1m
 tests:
