@@ -302,11 +302,25 @@ func (it *items) LacksRoomForProcess() bool {
 	return len(it.bySequence)+it.stopped >= MaxQueuedProcesses
 }
 
+// LeftoverProcess returns the number of the first process in a strict queue of messages, or 0. A program in which the method was a process
+// has started it. This program cannot run it, and no element may pass it.
+func (it *items) LeftoverProcess(q *Queue) uint64 {
+	if q.GetRules().GetIsProcess() || !q.GetRules().GetStrictOrder() {
+		return 0
+	}
+
+	line := it.Line(q.Method)
+	if len(line) == 0 {
+		return 0
+	}
+	return line[0]
+}
+
 // NextInQueue returns the element of a queue that is handled next: the first one that is due, and has no failing one of the same
 // sender before it. With strict order, all elements have the same sender in this sense. So have the starts of processes, because a
 // crash can delay one that has not failed. If there is none, wait is the time at which that changes in Unix nanoseconds, or 0 for never.
 func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {
-	if q.HasRemovedTicks() {
+	if q.HasRemovedTicks() || it.LeftoverProcess(q) != 0 {
 		return 0, nil, 0
 	}
 	opens := q.Opens()

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -123,6 +124,8 @@ func (r tasks) change(w *journal.Write, rules *statev1.QueueRules, task link.Tas
 		w.Change(resent.Changes...)
 		w.Then(resent.After)
 		return nil
+	case number == r.Journal.LeftoverProcess(q):
+		return rpc.FailedPrecondition("nothing was retried, because %s", leftoverReason)
 	}
 	now := r.Outbox.Clock.Now()
 	if r.Journal.Front(number) == nil {
@@ -145,6 +148,10 @@ func (r tasks) queueOrNew(method string, rules *statev1.QueueRules) *journal.Que
 
 // skip makes a failing element a dead letter that is given up, and blocks nothing. It modifies the row.
 func (r tasks) skip(w *journal.Write, number uint64, row *statev1.StoredTask) {
+	if row.GetRetry().GetReason() == "" && r.Journal.Process(number) != nil { // a leftover process need not have failed
+		row.Retry = cmp.Or(row.GetRetry(), new(statev1.RetryState))
+		row.Retry.Reason = errSkipped.Error()
+	}
 	row.Retry.Blocks, row.Retry.RetryNanos, row.Retry.RunningEpoch = false, 0, 0
 	switch {
 	case r.Journal.Dead(number) != nil:
@@ -158,10 +165,13 @@ func (r tasks) skip(w *journal.Write, number uint64, row *statev1.StoredTask) {
 	}
 }
 
-// firstFailing returns the dead letter that blocks a queue, or else its first element that has failed.
+// firstFailing returns the dead letter or the process that blocks a queue, or else its first element that has failed.
 func firstFailing(j *journal.Actor, q *journal.Queue) (number uint64, row *statev1.StoredTask) {
 	if number = q.Blocker(); number != 0 {
 		return number, j.Dead(number)
+	}
+	if number = j.LeftoverProcess(q); number != 0 {
+		return number, j.Process(number)
 	}
 	for _, number := range j.Line(q.Method) {
 		if row := j.Process(number); row.GetRetry().GetAttempts() > 0 || row.GetRetry().GetReason() != "" {

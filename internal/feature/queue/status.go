@@ -14,6 +14,10 @@ import (
 
 // This file describes queues to operators.
 
+// leftoverReason tells why journal.Actor.LeftoverProcess blocks a queue.
+const leftoverReason = "the element has started as a process, and the method is no process on this node: " +
+	"deploy the earlier program until the process has ended, or skip the element"
+
 // statusOf describes a queue of an actor, without its attempts per second.
 func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
 	line := j.Line(q.Method)
@@ -33,6 +37,9 @@ func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.
 	if !s.Blocked && q.GetRules().GetIsProcess() && len(line) == 0 && q.Waiting() > 0 && j.LacksRoomForProcess() {
 		s.Blocked, s.Reason = true, fmt.Sprintf("the actor has %d processes, and %d more as dead letters: resend or discard these",
 			j.Counts().Processes, j.StoppedProcesses())
+	}
+	if !s.Blocked && j.LeftoverProcess(q) != 0 {
+		s.Blocked, s.Reason = true, leftoverReason
 	}
 	next := q.Opens()
 	if _, row, wait := j.NextInQueue(q, now); row == nil && len(line) == 0 {

@@ -41,7 +41,7 @@ func newSite(t *testing.T, opts ...cajun.Option) *site {
 
 // deploy replaces the node by one whose methods have these rules.
 func (s *site) deploy(all ...rules) {
-	s.program = newProgram(func(ctx context.Context, job *queuesv1.Job) error {
+	s.use(newProgram(func(ctx context.Context, job *queuesv1.Job) error {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.began = append(s.began, cajun.Now(ctx))
@@ -51,7 +51,12 @@ func (s *site) deploy(all ...rules) {
 		handler := s.handler
 		s.mu.Unlock()
 		return handler(ctx, c)
-	}, all...)
+	}, all...))
+}
+
+// use replaces the node by one with this program.
+func (s *site) use(p *program) {
+	s.program = p
 	if s.adjust != nil {
 		s.adjust(s.program)
 	}
