@@ -227,6 +227,8 @@ func (c *call) answer(r rpc.Result) {
 			r.Changes = new(transaction.Changes) // the other node expects them
 		}
 		c.peer.Respond(c.requestID, r)
+	case r.Fail != nil && r.Fail.Redirect != nil && c.isOneWay() && c.activation != nil:
+		c.activation.shard.node.handovers.noteDropped(1) // the shard has left just before its handler
 	}
 	if c.entry != nil && c.origin == originCaller { // a task leaves after its commit
 		c.entry.Leave()
@@ -245,6 +247,9 @@ func (c *call) info() rpc.Info {
 		Peer:   c.peerSession(),
 		Values: c.Headers,
 		Origin: c,
+	}
+	if c.isOneWay() {
+		i.Peer = rpc.NodeOfSender(c.CallID) // it may have been forwarded
 	}
 	if c.storedTask.Ticks > 0 {
 		i.Due, i.Ticks = time.Unix(0, c.storedTask.Due).UTC(), int(c.storedTask.Ticks)

@@ -61,7 +61,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		}
 	}
 	if o.IsOneWay() {
-		return rpc.Failed(s.deliver(o.Key, c))
+		return rpc.Failed(s.deliverOneWay(o.Key, c))
 	}
 	if events == nil && !c.isMessage { // see callerLeft
 		c.turn.caller = ctx // the reader of a stream watches ctx itself
@@ -151,7 +151,11 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 		return rpc.FailedPrecondition("the caller's node does not know that %s has homes now: restart that node", r.Kind)
 	}
 	s := to.host.Shard(r.Shard)
-	if s == nil || s.epoch != r.Epoch {
+	isServed := s != nil && s.epoch == r.Epoch
+	if !isServed && r.OneWay && r.Task == nil {
+		return sys.acceptUnserved(to, from.Session(), r, now)
+	}
+	if !isServed {
 		return sys.notOwner(r.Kind, r.Shard)
 	}
 	c, fail := to.call(from.Session(), r, now)
@@ -167,13 +171,14 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 			return fail
 		}
 	}
-	if !r.OneWay {
-		if fail := s.refuseOnArrival(r.Key, c); fail != nil {
-			return fail
-		}
-		c.peer, c.requestID = from, r.ID
-		from.Register(r.ID, c)
+	if r.OneWay {
+		return s.deliverOneWay(r.Key, c)
 	}
+	if fail := s.refuseOnArrival(r.Key, c); fail != nil {
+		return fail
+	}
+	c.peer, c.requestID = from, r.ID
+	from.Register(r.ID, c)
 	return s.deliver(r.Key, c)
 }
 

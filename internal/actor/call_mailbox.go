@@ -86,7 +86,8 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		c.extras().requestCopy = proto.Clone(c.req)
 	}
 	for {
-		a, fail := s.activation(key, c.mayPassDrain())
+		mayJoinOriginal := c.repeat && s.find(key) != nil
+		a, fail := s.activation(key, c.entersDrainingShard() || mayJoinOriginal)
 		if fail != nil {
 			return fail
 		}
@@ -115,18 +116,22 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	if a.phase == phaseRemoved {
 		return true, nil
 	}
-	// The phase is checked again while a.mu is held, as in rejectQueued. So no call arrives after a
-	// draining shard has emptied the mailbox.
-	if !a.shard.admits(c.mayPassDrain()) {
-		return false, a.shard.notOwner()
-	}
-	if c.repeat && !c.awaitsProcess() { // each attempt waits for the process itself
+	// A repeat also joins in a drain, because its caller may have no other way to get the reply.
+	if c.repeat && !c.awaitsProcess() && a.shard.admits(true) { // each attempt waits for the process itself
 		if original := a.findOriginal(c); original != nil {
 			c.original.Store(original)
 			c.next, original.joined = original.joined, c
 			a.shard.kind.metrics.Count(telemetry.Repeat)
 			return false, nil
 		}
+	}
+	// The phase is checked again while a.mu is held, as in rejectQueued. So no call arrives after a
+	// draining shard has emptied the mailbox.
+	if !a.shard.admits(c.entersDrainingShard()) {
+		return false, a.shard.notOwner()
+	}
+	if a.shard.phase.Load() == shardDraining {
+		a.takeBackBefore(c)
 	}
 	limit := a.shard.kind.capacity
 	if c.nested || c.transaction != nil || c.isMessage || c.attempt > 0 {
@@ -291,12 +296,17 @@ func (a *activation) nextWorkWhileLocked() (c *call, next int) {
 }
 
 // rejectQueued fails the queued calls with why. While the shard drains, it keeps the calls that
-// running turns wait for.
+// running turns wait for. One-way calls are held for the next owner.
 func (a *activation) rejectQueued(why *rpc.Failure) {
 	a.mu.Lock()
 	gone := a.shard.phase.Load() == shardGone
-	away := a.removeQueued(math.MaxInt, func(c *call) bool { return gone || !c.mayPassDrain() })
+	away := a.removeQueued(math.MaxInt, func(c *call) bool { return !c.isOneWay() && (gone || !c.mayPassDrain()) })
+	held := a.holdQueued()
 	a.mu.Unlock()
+
+	for _, c := range held {
+		c.entry.Leave()
+	}
 	rejectAll(away, why)
 }
 

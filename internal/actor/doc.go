@@ -13,6 +13,8 @@
 //
 // A read of a large state skips the encoding in stage 4 (turn_read.go).
 //
+// One-way calls follow a shard that moves (call_oneway.go, node_handover.go).
+//
 // A new call waits in the mailbox until package admission has room for it (call_admission.go). So do stored tasks (task_admission.go).
 // Near the memory limit, an actor that is not in memory waits for room before stage 3 (activation_memory.go).
 //

@@ -108,6 +108,8 @@ type Network interface {
 	AskAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
 	// AskActor brings an encoded request of the engine to an actor, and returns the reply.
 	AskActor(ctx context.Context, to rpc.ActorID, task link.TaskKind, request []byte) (*statev1.DeadList, *rpc.Failure)
+
+	Forwarder
 }
 
 // Attempts watches the attempts to deliver a message.
@@ -145,6 +147,7 @@ type node struct {
 	marks        maphash.Seed // see durable.mark
 	stamps       stamps
 	parcels      parcels
+	handovers    handovers
 	members      membersRefresher
 	// loads has a token for each actor that is being loaded without a call.
 	loads    slots.Slots

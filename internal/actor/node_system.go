@@ -42,6 +42,7 @@ func New(c Config) *System {
 		places:  process.NewPlaces(), marks: maphash.MakeSeed(),
 		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}
 	n.watchdog.started, n.watchdog.warned = time.Now(), make(map[codeName]time.Time)
+	n.handovers.init(n)
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }
 	if c.Metrics != nil {
@@ -222,7 +223,7 @@ func (sys *System) Serve(id state.Shard, epoch uint64, afterCrash bool) {
 		return
 	}
 	s := newShard(sys.node, h, id, epoch, afterCrash)
-	h.shards[id.Number].Store(s)
+	s.open()
 	if sys.journal != nil {
 		sys.Tasks.Go(func() {
 			select {
@@ -244,7 +245,7 @@ func (sys *System) AwaitGap(ctx context.Context, id state.Shard, epoch uint64) b
 func (sys *System) Drain(ctx context.Context, id state.Shard, epoch uint64) {
 	if s := sys.served(id); s != nil && s.epoch == epoch {
 		s.drain(ctx)
-		s.kind.shards[id.Number].CompareAndSwap(s, nil) // unless a newer ownership has replaced it
+		s.withdraw()
 	}
 }
 
@@ -252,7 +253,7 @@ func (sys *System) Drain(ctx context.Context, id state.Shard, epoch uint64) {
 func (sys *System) Drop(id state.Shard, epoch uint64) {
 	if s := sys.served(id); s != nil && s.epoch == epoch {
 		s.drop(rpc.ErrMoved)
-		s.kind.shards[id.Number].CompareAndSwap(s, nil) // unless a newer ownership has replaced it
+		s.withdraw()
 	}
 }
 

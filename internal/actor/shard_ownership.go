@@ -87,7 +87,7 @@ func (s *Shard) resumeAgenda() {
 	loading.Wait()
 }
 
-// drain prepares the shard for its next owner. It refuses new calls, waits for running turns and
+// drain prepares the shard for its next owner. It refuses new calls, holds one-way calls, waits for running turns and
 // passivates every actor. If ctx ends first, drain cancels the contexts of running handlers.
 // Handlers that ignore their contexts are left behind, and the fence rejects their commits.
 func (s *Shard) drain(ctx context.Context) {
@@ -102,7 +102,7 @@ func (s *Shard) drain(ctx context.Context) {
 		a.endStreams(rpc.ErrMoved)
 	}
 	time.AfterFunc(admitTime, s.stopTransactions)
-	if s.waitForTurns(ctx) {
+	if s.finishTurns(ctx) {
 		for _, a := range s.all() {
 			a.requestPassivation()
 		}

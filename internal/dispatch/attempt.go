@@ -9,6 +9,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
@@ -33,6 +34,12 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 	}
 
 	r, fail := s.route(o)
+	if fail == nil {
+		fail = s.followOneWayCalls(ctx, o, &r)
+	}
+	if fail != nil {
+		return rpc.Failed(fail)
+	}
 	if o.watch != nil && r.local != nil {
 		fail = o.watch.Begin(ctx, s.Session.ID())
 	} else if o.watch != nil && r.peer != nil {
@@ -50,6 +57,9 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 		if result = r.local.Call(ctx, &o.Call, o.events); result.Fail != nil && result.Fail.MethodMissing {
 			result.Fail = s.methodMissing(o, s.Node)
 		}
+		if result.Fail == nil && o.IsOneWay() {
+			s.noteOneWayCall(o, actor.Owner{Session: s.Session.ID(), Epoch: r.local.Epoch()})
+		}
 		return result
 	case r.isMoving:
 		return rpc.Failed(s.waitForMove(ctx, o))
@@ -64,6 +74,9 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 	default:
 		s.noteWait(o, r.to.Session)
 		result = o.callUnlessThrottled(ctx, r)
+		if result.Fail == nil && o.IsOneWay() {
+			s.noteOneWayCall(o, actor.Owner{Session: r.to.Session, Epoch: r.epoch})
+		}
 	}
 	if result.Fail != nil && result.Fail.Redirect != nil {
 		s.followRedirect(o, r, result.Fail.Redirect)
@@ -113,7 +126,34 @@ func (o *outgoing) callRemote(ctx context.Context, r route) rpc.Result {
 			return rpc.Failed(fail)
 		}
 	}
-	return peer.Call(ctx, r.peer, &o.Call, o.events)
+	if !o.takesLateReply() {
+		return peer.Call(ctx, r.peer, &o.Call, o.events)
+	}
+	return peer.Attempt(ctx, r.peer, &o.Call, o.events, &o.late)
+}
+
+// takesLateReply reports whether the reply to an earlier attempt can end the call. In a transaction, only the latest attempt counts. A
+// stored message needs no such reply, because it is sent again until a node answers.
+func (o *outgoing) takesLateReply() bool { return o.Transaction == nil && o.watch == nil }
+
+// nextResult returns the reply to an earlier attempt if one has arrived, and otherwise makes an attempt. It never leaves an attempt
+// that is under way, because at AT_LEAST_ONCE that could run behind the next call of the caller.
+func (s *sender) nextResult(ctx context.Context, o *outgoing) rpc.Result {
+	late, hasArrived := o.late.Take()
+	if hasArrived {
+		return late
+	}
+
+	r := s.attempt(ctx, o)
+	if r.Fail == nil || r.Fail.IsAnswer() {
+		return r
+	}
+
+	late, hasArrived = o.late.Take()
+	if hasArrived {
+		return late
+	}
+	return r
 }
 
 // followRedirect prepares the next attempt after the destination of r has named the owner of the shard.
@@ -158,12 +198,14 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 			o.wait.End()
 			o.wait = nil
 		}
+		o.late.Close()
+		o.late = nil
 	}()
 	// The first attempt does not watch the shard records, because a second one is rare. A change
 	// that is missed costs only a short pause.
 	var changed <-chan struct{}
 	for attempt, earlier := 1, ""; ; attempt++ {
-		r := s.attempt(ctx, o)
+		r := s.nextResult(ctx, o)
 		if r.Fail == nil {
 			o.outcome = guarantee.MaybeExecuted // if an interceptor repeats the call, and that fails
 			return r
@@ -238,6 +280,7 @@ func (s *sender) waitForRetry(ctx context.Context, o *outgoing, changed <-chan s
 			return context.DeadlineExceeded // no time is left for another attempt
 		}
 	case <-changed:
+	case <-o.late.Arrived():
 	case <-ctx.Done():
 		return rpc.CauseOf(ctx)
 	case <-s.Context.Done():

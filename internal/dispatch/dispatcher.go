@@ -27,7 +27,7 @@ type Dispatcher struct {
 	outbound  rpc.Invoker // nil without interceptors
 	sequencer outbox.Sequencer
 	calls     sync.Pool // of *outgoing
-	// claims counts the claims for other nodes that are running. See maxClaims.
+	// claims counts the claims and the waits for handovers that run for other nodes. See maxClaims.
 	claims atomic.Int64
 	// watches has the feeds of the node's readers, and reused the replies that its watched handlers have got.
 	watches watches

@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/deadline"
+	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -70,6 +71,8 @@ type attempts struct {
 	maybeSent bool
 	// watch is nil, unless the call delivers a stored message.
 	watch actor.Attempts
+	// late is nil until an attempt has ended without an answer, to be sent again.
+	late *peer.LateReply
 }
 
 // ownerSearch is what earlier attempts have found out about the owner of the actor's shard.

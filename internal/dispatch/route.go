@@ -21,6 +21,7 @@ import (
 type router struct {
 	Config
 	routes routeCache
+	trails trails
 }
 
 // route is the destination of an attempt: a shard of this node, or another member. With claim, the
@@ -185,6 +186,8 @@ type target struct {
 	needsWarning atomic.Bool
 	// routes holds the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
+	// trails is shared by all methods of the kind.
+	trails []atomic.Pointer[trail]
 }
 
 // cachedRoute is a route to a shard of another node that has the method. It is immutable.
@@ -239,7 +242,7 @@ func (rt *router) target(spec *rpc.Method) *target {
 	}
 	t := &target{kind: kind, local: rt.Actors.Hosted(kind.Identity),
 		level: spec.Declared(rt.Delivery), metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
-		routes: make([]atomic.Pointer[cachedRoute], kind.Shards)}
+		routes: make([]atomic.Pointer[cachedRoute], kind.Shards), trails: rt.trails.of(&kind)}
 	t.generation.Store(generation)
 	t.needsWarning.Store(spec.IsUndeclared(rt.Delivery))
 	cache.mu.Lock()

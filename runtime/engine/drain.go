@@ -35,7 +35,7 @@ func (n *Parts) drain(ctx context.Context) error {
 	n.logger.Info("node drains: it hands its shards over and stops", "shards", len(n.manager.Owned()))
 	err := n.handOver(ctx)
 	if err == nil {
-		n.linger(ctx)
+		n.finishExchange(ctx)
 		n.stop(nil)
 		return n.err
 	}
@@ -112,6 +112,35 @@ func (n *Parts) undoDrain() {
 	})
 }
 
+// maxExchange bounds finishExchange for a drain without a deadline.
+const maxExchange = 30 * time.Second
+
+// finishExchange lets a node without shards deliver what it still has, and get the replies that it still expects.
+func (n *Parts) finishExchange(ctx context.Context) {
+	end, isBounded := ctx.Deadline()
+	if !isBounded {
+		end = time.Now().Add(maxExchange)
+	}
+	ctx, cancel := context.WithDeadline(ctx, end)
+	defer cancel()
+	defer context.AfterFunc(n.ctx, cancel)()
+
+	handedOver := time.Now()
+	n.linger(ctx)
+
+	// Later calls do not count, because a program may go on making them.
+	for n.peers.AwaitsReply(handedOver) || n.actors.HoldsOneWayCalls() {
+		if !sleep.For(ctx, lingerStep) {
+			return
+		}
+	}
+
+	n.peers.Flush(ctx)
+}
+
+// lingerStep is the time between two looks at the work that a node without shards waits for.
+const lingerStep = drainLinger / 10
+
 // drainLinger is how long a node without shards still tells callers with outdated records where
 // their actors are. Otherwise their calls would be lost with the connection, and AT_MOST_ONCE calls
 // are not retried.
@@ -125,9 +154,8 @@ const maxLinger = 5 * time.Second
 func (n *Parts) linger(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, maxLinger)
 	defer cancel()
-	defer context.AfterFunc(n.ctx, cancel)()
 	pause := drainLinger
 	for sleep.For(ctx, pause) && n.dispatcher.Waiting() > 0 {
-		pause = drainLinger / 10
+		pause = lingerStep
 	}
 }

@@ -286,6 +286,9 @@ func (n *Parts) stop(err error) {
 	}
 	waitForTurns()
 	n.tasks.Wait()
+	if n.actors != nil {
+		n.actors.ReportDroppedCalls()
+	}
 	n.warnIf(n.closeLink(), "the link did not close cleanly")
 	for _, closeStores := range n.closeStores {
 		n.warnIf(closeStores(), "the stores did not close cleanly")

@@ -32,7 +32,7 @@ const (
 	// V5 is the protocol of release v0.5.0. Its nodes rely on each member to know all of V4.
 	V5
 	// V6 is the protocol of release v0.6.0. Its nodes rely on each member to know all of V5. It adds the loopback interface to the
-	// member record.
+	// member record, and the wait for forwarded one-way calls.
 	V6
 
 	// Own is the protocol of this version.

@@ -38,14 +38,22 @@ type request struct {
 	// request is sent again then.
 	deadline time.Time
 	resends  bool
+	// late gets the response if it comes after that. It may be nil.
+	late **LateReply
 }
 
 // Call makes an attempt of a call at the peer, and waits for its result unless the call is one-way. The parameter events reads the
 // stream that the call opens, or is nil.
 func Call(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader) rpc.Result {
+	return Attempt(ctx, p, c, events, nil)
+}
+
+// Attempt is Call for a caller that has a use for a late response. If the attempt ends because it is time to resend the call, *late gets
+// its response. Attempt creates *late only then, because nearly all calls are answered in time. late may be nil.
+func Attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, late **LateReply) rpc.Result {
 	r := p.requests.Get().(*request)
 	defer p.requests.Put(r)
-	r.peer, r.call, r.events = p, c, events
+	r.peer, r.call, r.events, r.late = p, c, events, late
 	now := c.Now()
 	if fail := r.encode(now); fail != nil {
 		return rpc.Failed(fail)
@@ -190,10 +198,7 @@ func isGivenUp(c *rpc.Call, cause error) bool {
 
 // resultOf decodes the response to the request.
 func (r *request) resultOf(response *link.Response) rpc.Result {
-	result := rpc.Result{Payload: response.Payload, Replayed: response.Replayed}
-	if response.Code != 0 {
-		result.Fail = rpc.FailureOf(response)
-	}
+	result := encodedResult(response)
 	if r.call.Transaction != nil {
 		changes, payload, err := transaction.DecodeReply(response.Payload)
 		if err != nil {
@@ -206,6 +211,15 @@ func (r *request) resultOf(response *link.Response) rpc.Result {
 	}
 	result.Decode(r.call.Method)
 	result.Payload = nil // the link reuses it
+	return result
+}
+
+// encodedResult returns the result in a response. It shares the payload, which the link reuses.
+func encodedResult(response *link.Response) rpc.Result {
+	result := rpc.Result{Payload: response.Payload, Replayed: response.Replayed}
+	if response.Code != 0 {
+		result.Fail = rpc.FailureOf(response)
+	}
 	return result
 }
 

@@ -28,6 +28,8 @@ type pending struct {
 	mu       sync.Mutex
 	lastID   uint64 // the ID of the latest request
 	requests map[uint64]*request
+	// resent has the requests that were given up to be sent again, while their calls go on.
+	resent   map[uint64]*LateReply
 	timerSet bool // true while timer is running
 	timer    *time.Timer
 }
@@ -76,6 +78,7 @@ func (p *pending) fail(why string) {
 	p.mu.Lock()
 	all := p.requests
 	p.requests = make(map[uint64]*request)
+	p.resent = nil
 	p.mu.Unlock()
 	for _, r := range all {
 		r.Deliver(rpc.Failed(rpc.Lost("%s", why)))
@@ -106,6 +109,7 @@ func (p *pending) failOverdue() {
 			next = min(next, left)
 		default:
 			delete(p.requests, id)
+			p.awaitLate(id, r)
 			over = append(over, r)
 		}
 	}

@@ -42,9 +42,12 @@ func (p *Peer) receiveResponse(r *link.Response) {
 		p.receivePart(r)
 		return
 	}
-	if waiting := p.pending.take(r.ID); waiting != nil { // otherwise the caller has left, or the response has arrived twice
-		waiting.Deliver(waiting.resultOf(r))
+	waiting := p.pending.take(r.ID)
+	if waiting == nil {
+		p.pending.deliverLate(r)
+		return
 	}
+	waiting.Deliver(waiting.resultOf(r))
 }
 
 // receivePart passes a part of a stream to its reader. The first part is the response to the request that has opened

@@ -5,6 +5,7 @@ import (
 	"hash/fnv"
 	"maps"
 	"strconv"
+	"strings"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -85,6 +86,12 @@ func ActorSender(session, path string) string {
 	hash := fnv.New64a()
 	hash.Write([]byte(path))
 	return session + "." + strconv.FormatUint(hash.Sum64(), 36)
+}
+
+// NodeOfSender returns the session of the node that has made a one-way call with this ID.
+func NodeOfSender(id guarantee.CallID) string {
+	session, _, _ := strings.Cut(id.Session, ".") // see ActorSender
+	return session
 }
 
 // IsMessage reports whether a task is, or is about, a stored message of another actor. Such a message belongs to the

@@ -1,0 +1,202 @@
+package actor
+
+import (
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file decides where a one-way call at AT_MOST_ONCE runs while its shard moves. Its sender does not repeat it, so the node holds it
+// for the next owner (node_handover.go). A call is in one place at a time, so it never runs twice.
+//
+// The draining shard runs the call itself if a later call of its sender passes the drain, or if the call is stranded.
+
+// deliverOneWay is deliver for a one-way call. The node holds the call if the shard does not admit it.
+func (s *Shard) deliverOneWay(key string, c *call) *rpc.Failure {
+	fail := s.deliver(key, c)
+	isRefusedByMove := fail != nil && fail.Redirect != nil
+	if !isRefusedByMove {
+		return fail
+	}
+
+	c.acceptedBefore = s.outbox.Sequencer.Last()
+	s.node.handovers.hold(s.id, newHeldCall(key, s.epoch, c))
+	return nil
+}
+
+// acceptUnserved is Accept for a one-way call whose sender has named an epoch that this node does not serve yet, or any more.
+func (sys *System) acceptUnserved(to *callee, session string, r *link.Request, now time.Time) *rpc.Failure {
+	c, fail := to.call(session, r, now)
+	if fail != nil {
+		return fail
+	}
+
+	served := sys.handovers.hold(state.Shard{Kind: r.Kind, Number: r.Shard}, newHeldCall(r.Key, r.Epoch, c))
+	if served != nil {
+		return served.deliverOneWay(r.Key, c)
+	}
+	return nil
+}
+
+// open makes a new shard reachable. The one-way calls that have waited for it come first.
+func (s *Shard) open() {
+	for {
+		early := s.node.handovers.takeOrOpen(s)
+		if len(early) == 0 {
+			return
+		}
+		s.deliverHeld(early)
+	}
+}
+
+// withdraw makes a dropped shard unreachable, and lets the node forward its one-way calls.
+func (s *Shard) withdraw() {
+	s.kind.shards[s.id.Number].CompareAndSwap(s, nil) // unless a newer ownership has replaced it
+	s.node.handovers.wake(s.id)
+}
+
+// deliverHeld puts calls that were held for this ownership into their mailboxes.
+func (s *Shard) deliverHeld(calls []heldCall) {
+	for _, held := range calls {
+		fail := s.deliverOneWay(held.key, held.call)
+		if fail != nil {
+			s.node.handovers.noteDropped(1)
+		}
+	}
+}
+
+// Epoch returns the epoch of the ownership.
+func (s *Shard) Epoch() uint64 { return s.epoch }
+
+// entersDrainingShard reports whether a draining shard puts the call into a mailbox. Of the one-way calls, only those that were undone do.
+func (c *call) entersDrainingShard() bool {
+	if c.isOneWay() {
+		return c.attempt > 0
+	}
+	return c.mayPassDrain()
+}
+
+// holdQueued takes the one-way calls out of the mailbox of a shard that drains or is gone, and returns them. Of the other
+// calls, the mailbox has only those that pass the drain. The caller holds a.mu.
+func (a *activation) holdQueued() []*call {
+	s := a.shard
+	isGone := s.phase.Load() == shardGone
+
+	var passing []*call
+	for c := a.head; c != nil; c = c.next {
+		if !c.isOneWay() {
+			passing = append(passing, c)
+		}
+	}
+	mustRunHere := func(c *call) bool {
+		return c.attempt > 0 || slices.ContainsFunc(passing, func(later *call) bool { return later.follows(c) })
+	}
+	leaving := a.removeQueued(math.MaxInt, func(c *call) bool { return c.isOneWay() && (isGone || !mustRunHere(c)) })
+
+	var held []heldCall
+	for _, c := range leaving {
+		if c.attempt > 0 { // its handler has begun once
+			s.node.handovers.noteDropped(1)
+			continue
+		}
+		held = append(held, newHeldCall(a.self.key, s.epoch, c))
+	}
+	s.node.handovers.holdFirst(s.id, held)
+	return leaving
+}
+
+// takeBackBefore puts the held calls that c follows into the mailbox, because c passes the drain. The caller holds a.mu.
+func (a *activation) takeBackBefore(c *call) {
+	if c.isOneWay() {
+		return
+	}
+
+	a.takeBack(func(held *call) bool {
+		held.activation = a
+		return c.follows(held)
+	})
+}
+
+// takeBack appends the actor's held calls that match to the mailbox. They need no admission, because the drain waits for them. The
+// caller holds a.mu.
+func (a *activation) takeBack(matches func(*call) bool) {
+	for _, held := range a.shard.node.handovers.take(a.shard, a.self.key, matches) {
+		c := held.call
+		c.activation = a
+		c.turn.call = c
+
+		if a.tail == nil {
+			a.head = c
+		} else {
+			a.tail.next = c
+		}
+		a.tail = c
+		a.queued++
+	}
+
+	if a.head != nil && a.lock == nil {
+		a.wake(false)
+	}
+}
+
+// finishTurns is waitForTurns for a draining shard, which also runs its stranded calls. Their senders may go on, so it takes those that
+// arrive meanwhile only for lateTime.
+func (s *Shard) finishTurns(ctx context.Context) bool {
+	s.takeBackStranded()
+	isIdle := s.waitForTurns(ctx)
+
+	end := time.Now().Add(lateTime)
+	for isIdle && time.Now().Before(end) {
+		hasWork := s.takeBackStranded()
+		if !hasWork {
+			break
+		}
+		isIdle = s.waitForTurns(ctx)
+	}
+	return isIdle
+}
+
+// takeBackStranded puts the held calls that cannot be forwarded into their mailboxes, and reports whether there are any.
+func (s *Shard) takeBackStranded() bool {
+	if !s.node.handovers.isActive(s.id) {
+		return false
+	}
+
+	hasNextOwner := s.hasNextOwner()
+	isStranded := func(c *call) bool { return !hasNextOwner || !s.node.keepsOrderIfForwarded(c) }
+
+	keys := s.node.handovers.keys(s, isStranded)
+	for _, key := range keys {
+		a, fail := s.activation(key, true)
+		if fail != nil {
+			return false
+		}
+
+		a.mu.Lock()
+		if a.phase != phaseRemoved { // otherwise the next round creates another one
+			a.takeBack(isStranded)
+		}
+		a.mu.Unlock()
+	}
+	return len(keys) > 0
+}
+
+// hasNextOwner reports whether another member takes shards of the kind.
+func (s *Shard) hasNextOwner() bool {
+	candidates := placement.Candidates(s.id.Kind, s.node.View.Snapshot().All())
+	return slices.ContainsFunc(candidates, func(c placement.Candidate) bool { return c.Session != s.node.Session.ID() && !c.Draining })
+}
+
+// keepsOrderIfForwarded reports whether no later call of its sender can pass a forwarded call. Nodes before protocol 6 do not wait for
+// the handover.
+func (n *node) keepsOrderIfForwarded(c *call) bool {
+	sender := n.View.Find(rpc.NodeOfSender(c.CallID))
+	return sender == nil || sender.Protocol >= protocol.V6
+}

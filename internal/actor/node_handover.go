@@ -1,0 +1,314 @@
+package actor
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file holds the one-way calls for shards that this node does not serve: a shard that drains or has left, and one that the node has
+// claimed but not sealed yet. node_forward.go sends them on.
+//
+// A sender keeps its order, because it calls System.AwaitHandover at the earlier owner before its first call to the next one.
+
+const (
+	// maxHeldCalls and maxHeldBytes bound what a node holds. Calls from a mailbox are always held, because they are in memory already.
+	maxHeldCalls = 64 << 10
+	maxHeldBytes = 64 << 20
+	// reportPause is the time for which dropped calls are counted before the warning.
+	reportPause = time.Second
+)
+
+// Owner is a node that owns a shard, or has owned it, under an epoch.
+type Owner struct {
+	Session string
+	Epoch   uint64
+}
+
+// heldCall is a one-way call that is in no mailbox. epoch is the one for which it has arrived.
+type heldCall struct {
+	call  *call
+	key   string
+	epoch uint64
+	size  int
+}
+
+// newHeldCall returns a copy of a call that has not started, without its place in a mailbox and a lane.
+func newHeldCall(key string, epoch uint64, c *call) heldCall {
+	copied := &call{method: c.method, req: c.req, Envelope: c.Envelope, nested: c.nested, storesNothing: c.storesNothing,
+		began: c.began, callExtras: c.callExtras}
+	copied.acceptedBefore = c.acceptedBefore
+	copied.turn.deadline = c.turn.deadline
+
+	size := len(key) + proto.Size(c.req)
+	for name, value := range c.Headers {
+		size += len(name) + len(value)
+	}
+	return heldCall{call: copied, key: key, epoch: epoch, size: size}
+}
+
+// handovers has the held calls of a node. Its mutex comes after that of an activation.
+type handovers struct {
+	node *node
+
+	mu sync.Mutex
+	// byShard has an entry for each shard of the hosted kinds that was served, or had held calls.
+	byShard      map[state.Shard]*handover
+	calls, bytes int
+	// active counts the shards with a goroutine.
+	active int
+	// dropped counts the calls that no warning has reported yet.
+	dropped int
+}
+
+// handover has the held calls of one shard. handovers.mu guards it.
+type handover struct {
+	id    state.Shard
+	byKey map[string][]heldCall
+	// done is nil unless a goroutine forwards the calls, and is closed when that ends. changed wakes it.
+	done    chan struct{}
+	changed sleep.Bell
+	// oldest and newest are the epochs of the calls that the goroutine has got. served is the latest one of this node.
+	oldest, newest, served uint64
+	// next is the owner to which calls were last forwarded.
+	next Owner
+}
+
+func (hs *handovers) init(n *node) {
+	hs.node = n
+	hs.byShard = make(map[state.Shard]*handover)
+}
+
+// ofLocked returns the handover of a shard, which it creates if necessary.
+func (hs *handovers) ofLocked(id state.Shard) *handover {
+	h := hs.byShard[id]
+	if h == nil {
+		h = &handover{id: id, changed: sleep.NewBell()}
+		hs.byShard[id] = h
+	}
+	return h
+}
+
+// hold keeps a call that has just arrived. If the node has begun to serve its epoch meanwhile, hold returns that shard instead.
+func (hs *handovers) hold(id state.Shard, c heldCall) (served *Shard) {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+
+	s := hs.node.served(id)
+	if s != nil && s.epoch == c.epoch && s.phase.Load() == shardServing {
+		return s
+	}
+
+	h := hs.ofLocked(id)
+	isMailboxFull := len(h.byKey[c.key]) >= hs.node.Kinds[id.Kind].capacity
+	isNodeFull := hs.calls >= maxHeldCalls || hs.bytes >= maxHeldBytes
+	if isMailboxFull || isNodeFull {
+		hs.noteDroppedLocked(1)
+		return nil
+	}
+
+	hs.addLocked(h, c)
+	h.byKey[c.key] = append(h.byKey[c.key], c)
+	return nil
+}
+
+// holdFirst keeps the calls from the mailbox of one actor. They come before those that are held already.
+func (hs *handovers) holdFirst(id state.Shard, calls []heldCall) {
+	if len(calls) == 0 {
+		return
+	}
+
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+
+	h := hs.ofLocked(id)
+	for _, c := range calls {
+		hs.addLocked(h, c)
+	}
+	key := calls[0].key
+	h.byKey[key] = append(calls, h.byKey[key]...)
+}
+
+// addLocked counts a call, and makes sure that a goroutine takes care of it.
+func (hs *handovers) addLocked(h *handover, c heldCall) {
+	hs.calls++
+	hs.bytes += c.size
+	if h.byKey == nil {
+		h.byKey = make(map[string][]heldCall)
+	}
+
+	if h.done != nil {
+		h.oldest = min(h.oldest, c.epoch)
+		h.newest = max(h.newest, c.epoch)
+		return
+	}
+
+	h.done = make(chan struct{})
+	h.oldest, h.newest = c.epoch, c.epoch
+	hs.active++
+	hs.node.Tasks.Go(func() { hs.forward(h) })
+}
+
+// removeLocked removes and returns the calls of an actor that match.
+func (hs *handovers) removeLocked(h *handover, key string, matches func(heldCall) bool) (removed []heldCall) {
+	var kept []heldCall
+	for _, c := range h.byKey[key] {
+		if !matches(c) {
+			kept = append(kept, c)
+			continue
+		}
+		removed = append(removed, c)
+		hs.calls--
+		hs.bytes -= c.size
+	}
+
+	if len(kept) == 0 {
+		delete(h.byKey, key)
+	} else {
+		h.byKey[key] = kept
+	}
+	return removed
+}
+
+// removeAllLocked is removeLocked for all actors of the shard.
+func (hs *handovers) removeAllLocked(h *handover, matches func(heldCall) bool) (removed []heldCall) {
+	for _, key := range slices.Sorted(maps.Keys(h.byKey)) {
+		removed = append(removed, hs.removeLocked(h, key, matches)...)
+	}
+	return removed
+}
+
+// take removes and returns the calls that match, of those which an ownership has held for an actor.
+func (hs *handovers) take(s *Shard, key string, matches func(*call) bool) []heldCall {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	return hs.removeLocked(hs.ofLocked(s.id), key, func(c heldCall) bool { return c.epoch == s.epoch && matches(c.call) })
+}
+
+// keys returns the actors for which take would return calls.
+func (hs *handovers) keys(s *Shard, matches func(*call) bool) (keys []string) {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+
+	for key, calls := range hs.ofLocked(s.id).byKey {
+		if slices.ContainsFunc(calls, func(c heldCall) bool { return c.epoch == s.epoch && matches(c.call) }) {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// takeOrOpen removes and returns the calls that wait for a new ownership. If there are none, it makes the shard reachable.
+func (hs *handovers) takeOrOpen(s *Shard) []heldCall {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+
+	h := hs.ofLocked(s.id)
+	early := hs.removeAllLocked(h, func(c heldCall) bool { return c.epoch == s.epoch })
+	if len(early) > 0 {
+		return early
+	}
+
+	s.kind.shards[s.id.Number].Store(s)
+	h.served = s.epoch
+	h.changed.Ring()
+	return nil
+}
+
+// wake tells the goroutine of a shard that the shard has left.
+func (hs *handovers) wake(id state.Shard) {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	hs.ofLocked(id).changed.Ring()
+}
+
+// isActive reports whether the node may hold calls of a shard.
+func (hs *handovers) isActive(id state.Shard) bool {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	return hs.ofLocked(id).done != nil
+}
+
+// HoldsOneWayCalls reports whether the node has yet to forward one-way calls.
+func (sys *System) HoldsOneWayCalls() bool {
+	hs := &sys.handovers
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	return hs.active > 0
+}
+
+// AwaitHandover waits until the node holds no more one-way calls that have arrived for an epoch of a shard. It returns the owner to which
+// it has last forwarded calls, which may be zero. isDone is false if ctx ends first.
+func (sys *System) AwaitHandover(ctx context.Context, id state.Shard, epoch uint64) (next Owner, isDone bool) {
+	hs := &sys.handovers
+	hs.mu.Lock()
+	h := cmp.Or(hs.byShard[id], new(handover))
+	done := h.done
+	mustWait := done != nil && h.oldest <= epoch
+	hs.mu.Unlock()
+
+	if mustWait {
+		select {
+		case <-done:
+		case <-ctx.Done():
+			return Owner{}, false
+		}
+	}
+
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	return h.next, true
+}
+
+// noteDropped counts one-way calls that no node will run.
+func (hs *handovers) noteDropped(calls int) {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	hs.noteDroppedLocked(calls)
+}
+
+func (hs *handovers) noteDroppedLocked(calls int) {
+	isFirst := hs.dropped == 0 && calls > 0
+	hs.dropped += calls
+	if !isFirst {
+		return
+	}
+
+	hs.node.Tasks.Go(func() {
+		if sleep.For(hs.node.Context, reportPause) { // otherwise ReportDroppedCalls follows
+			hs.report()
+		}
+	})
+}
+
+// report warns of the calls that were dropped since the last warning.
+func (hs *handovers) report() {
+	hs.mu.Lock()
+	dropped := hs.dropped
+	hs.dropped = 0
+	hs.mu.Unlock()
+
+	if dropped > 0 {
+		hs.node.Logger.Warn("one-way calls were dropped without being executed, because their actors have left this node, and no other "+
+			"node could take the calls: give a node that stops more time, or use a delivery guarantee above AT_MOST_ONCE", "calls", dropped)
+	}
+}
+
+// ReportDroppedCalls warns of the one-way calls that a closed node has neither run nor forwarded. Call it after the end of its tasks.
+func (sys *System) ReportDroppedCalls() {
+	hs := &sys.handovers
+	hs.mu.Lock()
+	hs.dropped += hs.calls
+	hs.mu.Unlock()
+
+	hs.report()
+}

@@ -1,0 +1,172 @@
+package dispatch
+
+import (
+	"context"
+	"maps"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/call/peer"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file keeps calls from passing the one-way calls that an earlier owner forwards. The node remembers for each shard where its latest
+// one-way call at AT_MOST_ONCE went. Before a call goes to a later owner, it waits until that one has forwarded what it holds.
+
+const (
+	// handoverSilence is how long calls wait for an earlier owner that does not answer.
+	handoverSilence = 3 * handoverAnswerTime
+	// maxHandoverWait bounds the wait for one that does.
+	maxHandoverWait = 30 * time.Second
+)
+
+// trail is an owner that may have one-way calls of this node which have not run.
+type trail struct {
+	actor.Owner
+	// isAsked is set before the owner is asked about its handover. done is closed when the shard has another trail after that, or none.
+	isAsked atomic.Bool
+	done    chan struct{}
+}
+
+func newTrail(o actor.Owner) *trail { return &trail{Owner: o, done: make(chan struct{})} }
+
+// trails has the trail of each shard, by the identity of the kind.
+type trails struct {
+	mu sync.Mutex
+	// byKind is replaced by a changed copy, so that calls read it without a lock.
+	byKind atomic.Pointer[map[string][]atomic.Pointer[trail]]
+}
+
+// of returns the trails of a kind, which it creates if necessary.
+func (ts *trails) of(kind *placement.KindInfo) []atomic.Pointer[trail] {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+
+	known := ts.find(kind.Identity)
+	if len(known) == kind.Shards {
+		return known
+	}
+
+	changed := make(map[string][]atomic.Pointer[trail])
+	if old := ts.byKind.Load(); old != nil {
+		maps.Copy(changed, *old)
+	}
+	changed[kind.Identity] = make([]atomic.Pointer[trail], kind.Shards)
+	ts.byKind.Store(&changed)
+	return changed[kind.Identity]
+}
+
+// find returns the trails of a kind, or nil.
+func (ts *trails) find(identity string) []atomic.Pointer[trail] {
+	byKind := ts.byKind.Load()
+	if byKind == nil {
+		return nil
+	}
+	return (*byKind)[identity]
+}
+
+// noteOneWayCall remembers where a one-way call has gone. It must follow the sending, because a question that was asked before does not
+// cover the call.
+func (s *sender) noteOneWayCall(o *outgoing, to actor.Owner) {
+	slot := &o.target.trails[o.Shard]
+	t := slot.Load()
+	if t == nil || t.Owner != to || t.isAsked.Load() {
+		slot.Store(newTrail(to))
+	}
+}
+
+// followOneWayCalls waits until the earlier one-way calls of this node to the shard have reached the destination of r.
+func (s *sender) followOneWayCalls(ctx context.Context, o *outgoing, r *route) *rpc.Failure {
+	var ofKind []atomic.Pointer[trail]
+	if o.target != nil {
+		ofKind = o.target.trails
+	} else if o.visit == nil {
+		ofKind = s.trails.find(o.Kind)
+	}
+	if int(o.Shard) >= len(ofKind) || r.claim {
+		return nil
+	}
+
+	epoch := r.epoch
+	if r.local != nil {
+		epoch = r.local.Epoch()
+	}
+
+	slot := &ofKind[o.Shard]
+	for t := slot.Load(); t != nil && t.Epoch < epoch; t = slot.Load() {
+		cause := s.awaitTrail(o.withDeadline(ctx), o.StateActor().Shard, slot, t)
+		o.HasWaited = true
+		if cause != nil {
+			return rpc.Interrupted(cause, guarantee.NotExecuted, "while earlier one-way calls were forwarded to the actor's next node")
+		}
+	}
+	return nil
+}
+
+// awaitTrail waits until t is not the trail in the slot any more. All calls share one question. It returns the reason if the caller stops
+// waiting.
+func (s *sender) awaitTrail(ctx context.Context, shard state.Shard, slot *atomic.Pointer[trail], t *trail) error {
+	wasAsked := t.isAsked.Swap(true)
+	if !wasAsked {
+		s.Tasks.Go(func() {
+			defer close(t.done)
+
+			var next *trail
+			if to := s.awaitHandover(shard, t.Owner); to.Epoch > t.Epoch {
+				next = newTrail(to)
+			}
+			slot.CompareAndSwap(t, next)
+		})
+	}
+
+	select {
+	case <-t.done:
+		return nil
+	case <-ctx.Done():
+		return rpc.CauseOf(ctx)
+	case <-s.Context.Done():
+		return rpc.CauseOf(s.Context)
+	}
+}
+
+// awaitHandover waits until an earlier owner has forwarded its calls, or does not answer. It returns where they went, or zero.
+func (s *sender) awaitHandover(shard state.Shard, earlier actor.Owner) actor.Owner {
+	ctx, cancel := context.WithTimeout(s.Context, maxHandoverWait)
+	defer cancel()
+
+	if earlier.Session == s.Session.ID() {
+		next, _ := s.Actors.AwaitHandover(ctx, shard, earlier.Epoch)
+		return next
+	}
+
+	for {
+		answer := s.askAboutHandover(ctx, shard, earlier)
+		if answer == nil || answer.GetIsDone() {
+			return actor.Owner{Session: answer.GetSession(), Epoch: answer.GetEpoch()}
+		}
+	}
+}
+
+// askAboutHandover returns the answer of an earlier owner. It returns nil without one, and if that node forwards nothing.
+func (s *sender) askAboutHandover(ctx context.Context, shard state.Shard, earlier actor.Owner) *linkv1.HandoverAnswer {
+	m := s.View.Find(earlier.Session)
+	if m == nil || m.Protocol < protocol.V6 {
+		return nil
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, handoverSilence)
+	defer cancel()
+
+	question := rpc.NodeCall(ctx, link.TaskAwaitHandover, nil, rpc.TypeOf[*linkv1.HandoverAnswer]())
+	question.Kind, question.Shard, question.Epoch = shard.Kind, shard.Number, earlier.Epoch
+	answer, _ := peer.Call(ctx, s.Peers.Peer(earlier.Session), question, nil).Message.(*linkv1.HandoverAnswer)
+	return answer
+}
