@@ -22,7 +22,8 @@ type Options struct {
 
 	// Replace overwrites what exists. With an export, it also deletes the actors of its home or kind that the file lacks.
 	Replace bool
-	// Update only changes what exists, and still has the values that the preview has read.
+	// Update only changes what exists, and still has the values that the preview has read. Columns such as "old:cents" name the values
+	// from which the file was computed. A line is left out unless these are stored, and Apply then returns ErrIncomplete.
 	Update bool
 	// As gives the home or the actor of an export another name.
 	As Selection
@@ -36,16 +37,19 @@ type Options struct {
 	Folder string
 	// Progress is called often, from several goroutines but one call at a time. It may be nil.
 	Progress func(Progress)
+	// Changes gets each change that Check finds, with whole values. An error ends the check. It is not called if an interrupted import
+	// goes on. It may be nil.
+	Changes func(Change) error
 }
 
 type (
 	// Table has the flags that docs/import-files.md describes: Key, Columns, Ignore, SkipLines, Format, Delimiter, Encoding, Dates, Zone,
 	// Decimal, Null, Exact and Unescape.
 	Table = tablefile.Options
-	// Preview tells what an import would do. It has the counts Actors, Rows, Created, Changed, Unchanged, Deleted, Calls, Held and Refused,
-	// the first Examples and Refusals, and Notes for people. Continues is true if an import of the file was interrupted.
+	// Preview tells what an import would do. It has the counts Actors, Rows, Created, Changed, Unchanged, Deleted, Calls, Held, Outdated and
+	// Refused, the first Examples, OutdatedLines and Refusals, and Notes for people. Continues is true if an import of the file was interrupted.
 	Preview = importer.Preview
-	// Change is an example in a [Preview], with its Line, Kind, Key, Action and Fields.
+	// Change is what happens to an actor or a row, with its Line, Kind, Key, Action and Fields.
 	Change = importer.Change
 	// FieldChange has the Name of a field, and its Old and New value for people. Hidden values are never shown.
 	FieldChange = importer.FieldChange
@@ -73,7 +77,7 @@ type Import struct{ checked *importer.Import }
 // not grow with the file. Refused lines are no error: they are in the preview. Close the result.
 func Check(ctx context.Context, node *cajun.Node, file io.Reader, o Options) (*Import, error) {
 	options := importer.Options{Kind: o.Kind, Actor: o.Actor, Rows: o.Rows, Call: o.Call, Table: o.Table, Replace: o.Replace, Update: o.Update,
-		Hidden: o.Hidden, Again: o.Again, Folder: o.Folder, Report: o.Progress}
+		Hidden: o.Hidden, Again: o.Again, Folder: o.Folder, Report: o.Progress, Changes: o.Changes}
 	if o.As != (Selection{}) {
 		var err error
 		if options.As, err = o.As.message(); err != nil {

@@ -42,6 +42,7 @@ func (m *Import) Apply(ctx context.Context) (Result, error) {
 	o, err := m.writeAll(ctx)
 	result := o.Result
 	result.add(o.retried)
+	result.add(Result{Failed: m.head.Preview.Outdated, Problems: m.head.Preview.OutdatedLines})
 	if result.Notes = m.log.notes; o.opened > 0 {
 		result.add(Result{Failed: o.opened, Problems: []Problem{{0, o.firstOpened.kind, o.firstOpened.key,
 			"it is no longer closed for this import, which therefore needs --again"}}})

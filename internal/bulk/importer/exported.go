@@ -267,8 +267,10 @@ func (e *exported) judge(p *planner, a *wholeActor, checked *adminv1.CheckedActo
 	case exists:
 		action, count = "replace", &preview.Changed
 	}
-	if *count++; *count <= maxExamples {
-		preview.Examples = append(preview.Examples, Change{a.line, a.kind, a.key, action, nil})
+	*count++
+	err := p.show(*count, Change{a.line, a.kind, a.key, action, nil})
+	if err != nil {
+		return err
 	}
 	if e.dropped += workOf(stored); stored.GetHeldNanos() != 0 {
 		e.heldBefore++

@@ -52,6 +52,8 @@ type Options struct {
 	Folder string `json:"-"`
 	// Report gets the progress, one call at a time. It may be nil.
 	Report func(Progress) `json:"-"`
+	// Changes gets each change during Check, unless an interrupted import goes on. Its error ends the check. It may be nil.
+	Changes func(Change) error `json:"-"`
 	// Explain rewrites the error of a request for people. It may be nil.
 	Explain func(error) error `json:"-"`
 }
@@ -118,6 +120,8 @@ type head struct {
 	Repeats time.Time `json:",omitzero"`
 	// Again is Options.keepsAgain.
 	Again bool `json:",omitempty"`
+	// HasOld is true if lines name old values.
+	HasOld bool `json:",omitempty"`
 	// Selection is what an export covers, as commands take it.
 	Selection string
 	// Restores is what the import replaces as a whole, or nil.
@@ -213,7 +217,7 @@ func (m *Import) makePlan(ctx context.Context, from source, lines *spool.Sorter,
 		err = p.finish(ctx)
 	}
 	p.close()
-	m.head.Preview.sortRefusals()
+	m.head.Preview.sort()
 	return err
 }
 

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -90,16 +91,18 @@ func (k *kind) namesAll(names []string, fields string) bool {
 	return true
 }
 
-// maxShown is the most characters of a value in a preview.
+// maxShown is the most characters of a value in an example or a problem.
 const maxShown = 60
 
 // describe returns the named fields whose values differ between two encoded messages.
-func (k *kind) describe(of protoreflect.MessageDescriptor, paths []*statev1.FieldPath, before, after []byte, isHidden bool) (all []FieldChange) {
+func (k *kind) describe(of protoreflect.MessageDescriptor, paths []*statev1.FieldPath, before, after []byte, isHidden bool) (all []FieldChange, _ error) {
 	from, to := dynamicpb.NewMessage(of), dynamicpb.NewMessage(of)
 	options := proto.UnmarshalOptions{AllowPartial: true}
-	if options.Unmarshal(before, from) != nil || options.Unmarshal(after, to) != nil {
-		return nil
+	err := errors.Join(options.Unmarshal(before, from), options.Unmarshal(after, to))
+	if err != nil {
+		return nil, fmt.Errorf("a value is no %s: %w", of.FullName(), err)
 	}
+
 	for _, path := range paths {
 		var a, b protoreflect.Message = from, to
 		var names []string
@@ -111,14 +114,31 @@ func (k *kind) describe(of protoreflect.MessageDescriptor, paths []*statev1.Fiel
 			}
 			f = a.Descriptor().Fields().ByNumber(protoreflect.FieldNumber(number))
 			names, hides = append(names, string(f.Name())), hides || !column.IsShown(f)
+			if switchesMember(a, b, f) {
+				break
+			}
 		}
 		switch name := strings.Join(names, "."); {
 		case a.Has(f) == b.Has(f) && a.Get(f).Equal(b.Get(f)):
 		case hides:
 			all = append(all, FieldChange{name, "(hidden)", "(hidden)"})
 		default:
-			all = append(all, FieldChange{name, shorten(column.JSON(a, f, k.Types)), shorten(column.JSON(b, f, k.Types))})
+			all = append(all, FieldChange{name, column.JSON(a, f, k.Types), column.JSON(b, f, k.Types)})
 		}
+	}
+	return all, nil
+}
+
+// switchesMember reports whether two messages have different members of a oneof, one of which is f. Then they differ, whatever is in f.
+func switchesMember(a, b protoreflect.Message, f protoreflect.FieldDescriptor) bool {
+	o := f.ContainingOneof()
+	return o != nil && a.WhichOneof(o) != nil && b.WhichOneof(o) != nil && a.Has(f) != b.Has(f)
+}
+
+// shortened returns a copy of changes with short values.
+func shortened(changes []FieldChange) (all []FieldChange) {
+	for _, c := range changes {
+		all = append(all, FieldChange{c.Name, shorten(c.Old), shorten(c.New)})
 	}
 	return all
 }

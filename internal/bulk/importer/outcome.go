@@ -57,6 +57,8 @@ func (m *Import) count(o *outcome, a *planned, got answer, mayRetry bool) {
 		return
 	case reason != "":
 		o.fail(m.lineOf(a, got.GetRow()), a.actor, reason)
+	case got.GetOutcome() == statev1.ImportResult_OUTCOME_UNCHANGED && m.head.HasOld:
+		o.fail(a.line, a.actor, "something else has given it the new values after the preview, so it was not written")
 	case got.GetOutcome() == statev1.ImportResult_OUTCOME_UNCHANGED:
 		o.Unchanged++
 	case now != nil && !now.GetHasState() && !now.GetHasRows() && bringsData(a.step):
@@ -154,6 +156,9 @@ func (m *Import) unrestored(ctx context.Context, o outcome, r Result) error {
 // incomplete returns an error if an import has ended, and the cluster may lack a part of its file.
 func (m *Import) incomplete(o outcome, r Result) error {
 	switch p := m.head.Preview; {
+	case r.Failed > 0 && m.head.HasOld:
+		return fmt.Errorf("%w: %d failed, such as %s. Make a new file for them from the present values, such as with your query",
+			ErrIncomplete, r.Failed, r.Problems[0])
 	case r.Failed > 0 && m.options.Update: // first, because the others recommend the same file
 		return fmt.Errorf("%w: %d failed, such as %s. Make a new file from the present values, such as with your query. The same file would "+
 			"overwrite the changes since its preview", ErrIncomplete, r.Failed, r.Problems[0])

@@ -154,6 +154,22 @@ func (p *planner) addActor(last *planned) error {
 	return last.writeTo(p.actors)
 }
 
+// shows reports whether anybody sees the change that is the n-th of its sort.
+func (p *planner) shows(n int64) bool { return n <= maxExamples || p.options.Changes != nil }
+
+// show passes on the change that is the n-th of its sort.
+func (p *planner) show(n int64, c Change) error {
+	if n <= maxExamples {
+		example := c
+		example.Fields = shortened(c.Fields)
+		p.preview.Examples = append(p.preview.Examples, example)
+	}
+	if p.options.Changes == nil {
+		return nil
+	}
+	return p.options.Changes(c)
+}
+
 // judgeRefusal notes the refusal of a step. The import may take a unique value from its holder first, if it overwrites.
 func (p *planner) judgeRefusal(a actor, line int64, checked *adminv1.CheckedActor) {
 	switch holder := checked.GetTakenBy(); {

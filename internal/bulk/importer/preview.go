@@ -34,6 +34,9 @@ type Preview struct {
 	// Refused counts the reasons that stop the import. Refusals has at most 100 of them.
 	Refused  int64     `json:"refused"`
 	Refusals []Problem `json:"refusals"`
+	// Outdated counts the lines that are left out, because their old values are not the stored ones. OutdatedLines has at most 10,000 of them.
+	Outdated      int64     `json:"outdated"`
+	OutdatedLines []Problem `json:"outdatedLines"`
 	// Notes has sentences for people, such as what is left out.
 	Notes []string `json:"notes"`
 	// Continues is true if an earlier import of the file was interrupted. The other fields are then its preview.
@@ -51,7 +54,7 @@ type Change struct {
 	Fields []FieldChange `json:"fields"`
 }
 
-// FieldChange has the values of a field as JSON, which may be shortened. A missing value is empty, and a hidden one is "(hidden)".
+// FieldChange has the values of a field as JSON, which an example may shorten. A missing value is empty, and a hidden one is "(hidden)".
 type FieldChange struct {
 	Name string `json:"name"`
 	Old  string `json:"old"`
@@ -96,7 +99,7 @@ type Result struct {
 	// Held counts the actors whose work waits for its release. HeldActors has the first 10 as KIND/KEY.
 	Held       int64    `json:"held"`
 	HeldActors []string `json:"heldActors"`
-	// Failed counts the actors that were not written, or the calls that have failed. Problems has at most 10,000 of them.
+	// Failed counts the actors that were not written, the outdated lines, or the calls that have failed. Problems has at most 10,000 of them.
 	Failed   int64     `json:"failed"`
 	Problems []Problem `json:"problems"`
 	// Notes has sentences for people.
@@ -121,7 +124,10 @@ func (p *Preview) refuse(line int64, of actor, format string, args ...any) {
 	}
 }
 
-func (p *Preview) sortRefusals() { sortProblems(p.Refusals) }
+func (p *Preview) sort() {
+	sortProblems(p.Refusals)
+	sortProblems(p.OutdatedLines)
+}
 
 func sortProblems(all []Problem) {
 	slices.SortStableFunc(all, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })

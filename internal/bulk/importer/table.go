@@ -42,11 +42,14 @@ type table struct {
 	target tablefile.Target
 	// sets has the different sets of fields that the lines name, and setOf their positions.
 	sets  []*tablefile.Fields
-	setOf map[string]int
+	setOf map[fieldSetName]int
 	lines int64
 	// unknown has the actors that their rows create, and stopped those that get many rows beside their own.
 	unknown, stopped tally
 }
+
+// fieldSetName has the encoded fields of a line.
+type fieldSetName struct{ written, old string }
 
 // identify also finds the kind, and the present name of the method. The result has the method's identity, which outlasts its aliases.
 func (t *table) identify(ctx context.Context) (_ string, err error) {
@@ -110,7 +113,7 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 	if err != nil {
 		return t.refuseFaults(err)
 	}
-	t.setOf = make(map[string]int)
+	t.setOf = make(map[fieldSetName]int)
 	var key, value []byte
 	requests := sha256.New()
 	for t.head.Preview.Refused < maxRefusals {
@@ -134,7 +137,7 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 			return err
 		}
 		key = append(appendName(key[:0], t.kind.Identity, record.Key), record.RowKey...)
-		value = append(binary.AppendUvarint(binary.AppendUvarint(value[:0], uint64(record.Line)), uint64(set)), record.Value...)
+		value = appendLine(value[:0], record, set)
 		if err := errors.Join(to.Add(key, value), ctx.Err()); err != nil {
 			return err
 		}
@@ -147,6 +150,23 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 	}
 	t.head.Preview.note("The check has stopped after %d refusals.", maxRefusals)
 	return nil
+}
+
+// appendLine appends a record for the sorter. set is the position of its fields.
+func appendLine(out []byte, r *tablefile.Record, set int) []byte {
+	for _, number := range []int{r.Line, set, len(r.Old)} {
+		out = binary.AppendUvarint(out, uint64(number))
+	}
+	return append(append(out, r.Old...), r.Value...)
+}
+
+// lineIn is the reverse of appendLine. The row has no key, and has the old values as Expected.
+func (t *table) lineIn(encoded []byte) (line int64, fields *tablefile.Fields, row *statev1.ImportedRow) {
+	in := numbers{rest: bytes.Clone(encoded)}
+	line = in.next()
+	fields = t.sets[in.next()]
+	oldSize := in.next()
+	return line, fields, &statev1.ImportedRow{Expected: in.rest[:oldSize], Value: in.rest[oldSize:]}
 }
 
 // refuseFaults adds the faults of the file in an error to the preview. It returns any other error.
@@ -173,14 +193,22 @@ func (t *table) fieldSet(r *tablefile.Record) (int, error) {
 	if r.Hidden != "" && !t.options.Hidden {
 		return 0, fmt.Errorf("line %d names the field %s, which has debug_redact: add --hidden, or leave it out with --ignore", r.Line, r.Hidden)
 	}
-	set, isKnown := t.setOf[string(r.Fields.Encoded)]
+	name := fieldSetName{written: string(r.Fields.Encoded)}
+	if old := r.Fields.Old; old != nil {
+		if !t.options.Update {
+			return 0, fmt.Errorf("line %d has the old value of %s, which only --update compares: add that flag", r.Line, old.Names[0])
+		}
+		name.old, t.head.HasOld = string(old.Encoded), true
+	}
+
+	set, isKnown := t.setOf[name]
 	switch {
 	case isKnown:
 		return set, nil
 	case len(t.sets) == maxFieldSets:
 		return 0, fmt.Errorf("the lines up to %d name more than %d different sets of fields: name the same fields in each", r.Line, maxFieldSets)
 	}
-	t.setOf[string(r.Fields.Encoded)], t.sets = len(t.sets), append(t.sets, r.Fields)
+	t.setOf[name], t.sets = len(t.sets), append(t.sets, r.Fields)
 	return len(t.sets) - 1, nil
 }
 
@@ -234,9 +262,8 @@ func (t *table) plan(ctx context.Context, lines *spool.Sorter, p *planner) error
 	var previousLine, done int64
 	err := eachSorted(lines, func(key, value []byte) error {
 		name, rowKey := splitName(key)
-		in := numbers{rest: value}
-		line, fields := in.next(), t.sets[in.next()]
-		row := &statev1.ImportedRow{Key: bytes.Clone(rowKey), Value: bytes.Clone(in.rest)}
+		line, fields, row := t.lineIn(value)
+		row.Key = bytes.Clone(rowKey)
 		isNext := !bytes.HasPrefix(previous, name)
 		if done++; done%reportLines == 0 {
 			t.report("checking", done, t.lines)
@@ -348,7 +375,14 @@ func (t *table) judge(p *planner, a *tableActor, row *statev1.ImportedRow, line 
 	if t.target.Rows != nil {
 		preview.Rows, what = preview.Rows+1, "the row"
 	}
+	outdated, err := t.whyOutdated(a.fields, row.GetExpected(), checked)
+	if err != nil {
+		return err
+	}
+
 	switch outcome := checked.GetOutcome(); {
+	case outdated != "":
+		preview.addOutdated(line, of, outdated)
 	case checked.GetRefusal() != "":
 		preview.refuse(line, of, "%s", checked.GetRefusal())
 	case outcome == statev1.ImportResult_OUTCOME_UNCHANGED:
@@ -370,13 +404,12 @@ func (t *table) planChange(p *planner, a *tableActor, row *statev1.ImportedRow, 
 	if checked.GetExists() {
 		action, count = "change", &p.preview.Changed
 	}
-	if *count++; *count <= maxExamples {
-		fields := t.kind.describe(t.target.Message, a.fields.Paths, checked.GetValues(), row.GetValue(), t.isHidden())
-		for i := 0; i < len(fields) && !checked.GetExists(); i++ {
-			fields[i].Old = ""
-		}
-		p.preview.Examples = append(p.preview.Examples, Change{line, of.kind, of.key, action, fields})
+	*count++
+	err := t.show(p, *count, Change{line, of.kind, of.key, action, nil}, a.fields, checked.GetValues(), row.GetValue())
+	if err != nil {
+		return err
 	}
+
 	if a.written += int(checked.GetSize()); t.options.Update {
 		row.Expected = checked.GetValues()
 	}
@@ -391,13 +424,30 @@ func (t *table) planChange(p *planner, a *tableActor, row *statev1.ImportedRow, 
 	return p.addRow(a.last, row, line)
 }
 
+// show is planner.show for a change that gets its fields from two encoded messages.
+func (t *table) show(p *planner, n int64, c Change, fields *tablefile.Fields, before, after []byte) (err error) {
+	if !p.shows(n) {
+		return nil
+	}
+	c.Fields, err = t.kind.describe(t.target.Message, fields.Paths, before, after, t.isHidden())
+	if err != nil {
+		return err
+	}
+	if c.Action != "change" {
+		for i := range c.Fields {
+			c.Fields[i].Old = ""
+		}
+	}
+	return p.show(n, c)
+}
+
 // planCalls plans each line as a row whose value is the request. The sorter has kept their order.
 func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) error {
 	var last *planned
 	calls := 0 // of that actor
 	err := eachSorted(lines, func(name, value []byte) error {
-		in := numbers{rest: value}
-		line, fields, of := in.next(), t.sets[in.next()], actorOf(name)
+		line, fields, row := t.lineIn(value)
+		of := actorOf(name)
 		if last == nil || last.actor != of {
 			if last != nil {
 				if err := errors.Join(p.addActor(last), ctx.Err()); err != nil {
@@ -410,14 +460,12 @@ func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) 
 			p.preview.refuse(line, of, "in a store without collections, an actor takes only %d calls with idempotency keys in a day: "+
 				"divide the file, and import one part each day", t.actorKeys)
 		}
-		if p.preview.Calls++; p.preview.Calls <= maxExamples {
-			shown := t.kind.describe(t.target.Message, fields.Paths, nil, in.rest, false)
-			for i := range shown {
-				shown[i].Old = ""
-			}
-			p.preview.Examples = append(p.preview.Examples, Change{line, of.kind, of.key, "call", shown})
+		p.preview.Calls++
+		err := t.show(p, p.preview.Calls, Change{line, of.kind, of.key, "call", nil}, fields, nil, row.GetValue())
+		if err != nil {
+			return err
 		}
-		return p.addRow(last, &statev1.ImportedRow{Value: bytes.Clone(in.rest)}, line)
+		return p.addRow(last, row, line)
 	})
 	p.preview.note("Each line is one call of %s, with all its effects. Only this machine remembers the file, so that no line is called twice. "+
 		"An edited file is a new import, which calls all its lines.", t.options.Call)

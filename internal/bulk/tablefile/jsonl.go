@@ -81,8 +81,10 @@ func (r *Reader) flatten(prefix, object string) *Error {
 		b, err := r.bindMember(name)
 		isObject := value[0] == '{'
 		isMessage := isObject && b.path != nil && hasParts(b.path[len(b.path)-1])
+		isEmpty := isMessage && strings.TrimSpace(value[1:]) == "}"
 		switch {
-		case isMessage && strings.TrimSpace(value[1:]) == "}":
+		case isEmpty && b.isOld: // it is a value, because it would otherwise be no condition
+		case isEmpty:
 			b = &binding{name: b.name, path: b.path, hidden: b.hidden, isEmptyObject: true}
 			j.signature = append(j.signature, 1)
 		case isMessage && !r.names.isMapped(b), isObject && !b.isUsed() && r.names.leadsThrough(name):

@@ -90,6 +90,8 @@ type binding struct {
 	// keyPart counts from 1.
 	keyPart           int
 	isHome, isIgnored bool
+	// isOld is true if the column has the value that its field must have before the import.
+	isOld bool
 	// isQuotable is true if errors may have the values of the column, because none can be hidden.
 	isQuotable bool
 	// isEmptyObject is true for {} in JSON Lines, which names no field.
@@ -165,9 +167,11 @@ func (n *names) bind(name string, number int) (*binding, error) {
 	b := &binding{name: strings.Clone(strings.TrimSpace(name)), number: number}
 	means := func(name string) bool { return n.is(b, name) }
 	b.keyPart = slices.IndexFunc(n.key, means) + 1
-	paths := findPaths(n.target.Message, b.name)
+	field, isOld := strings.CutPrefix(b.name, oldPrefix)
+	b.isOld = isOld
+	paths := findPaths(n.target.Message, field)
 	if i := slices.IndexFunc(n.mapped, func(m mapping) bool { return means(m.column) }); i >= 0 {
-		if paths = []path{n.mapped[i].path}; b.keyPart == 0 && n.hasOwnKey {
+		if paths = []path{n.mapped[i].path}; b.keyPart == 0 && n.hasOwnKey && !b.isOld {
 			b.keyPart = slices.Index(n.key, paths[0].String()) + 1
 		}
 	}
@@ -215,6 +219,7 @@ type layout struct {
 	key, rowKey []int
 	home        int
 	nodes       []*node
+	oldNodes    []*node
 	fields      *Fields
 	hidden      protoreflect.FullName
 }
@@ -243,7 +248,7 @@ func (r *Reader) newLayout(columns []*binding) (l *layout, faults []*Error) {
 		if b.isHome {
 			l.home = at
 		}
-		if b.path != nil {
+		if b.path != nil && !b.isOld {
 			if other := r.addNode(&l.nodes, b.path, b, at); other != nil {
 				twice(b, other)
 			}
@@ -266,12 +271,13 @@ func (r *Reader) newLayout(columns []*binding) (l *layout, faults []*Error) {
 	}
 	if r.target.Rows != nil {
 		for _, f := range r.target.Rows.Key {
-			at := slices.IndexFunc(columns, func(b *binding) bool { return len(b.path) == 1 && b.path[0].Number() == f.Number() })
+			at := slices.IndexFunc(columns, func(b *binding) bool { return len(b.path) == 1 && !b.isOld && b.path[0].Number() == f.Number() })
 			if l.rowKey = append(l.rowKey, at); at < 0 {
 				faults = append(faults, fault(0, "there is no column for %s, which is in the key of a row: add it, or name it with --column COLUMN=%[1]s", f.Name()))
 			}
 		}
 	}
+	faults = append(faults, r.addOld(l)...)
 	l.describe(l.nodes)
 	l.fields.Encoded, _ = proto.Marshal(&statev1.Patch{Fields: l.fields.Paths}) // numbers always have an encoding
 	return l, faults

@@ -164,6 +164,9 @@ func (r *Reader) build(l *layout, cells []cell) *Error {
 	if problem == nil && r.target.Rows != nil {
 		problem = r.buildRowKey(l, cells)
 	}
+	if problem == nil {
+		problem = r.buildOld(l, cells)
+	}
 	if problem == nil && r.target.MaxSize > 0 && len(record.Value) > r.target.MaxSize {
 		problem = fault(0, "the values have %d bytes together, and the limit is %d: shorten them", len(record.Value), r.target.MaxSize)
 	}

@@ -103,6 +103,8 @@ type Record struct {
 	RowKey []byte
 	// Value is the encoded message.
 	Value []byte
+	// Old is the encoded message with the values of the columns whose names begin with "old:".
+	Old []byte
 	// Fields are the same for all records of CSV.
 	Fields *Fields
 	// Hidden is the full name of a field with debug_redact that the record names, also within a list. It is "" if there is none.
@@ -116,6 +118,8 @@ type Fields struct {
 	Names []string
 	// Encoded is an encoded statev1.Patch that only has the paths.
 	Encoded []byte
+	// Old has the fields of Record.Old, or is nil. Each of them is in Paths, too, or is a part of a field there.
+	Old *Fields
 }
 
 // Error is a fault at a place of a file.

@@ -3,7 +3,6 @@ package operate
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -55,12 +54,12 @@ the right Bulk.`,
 	})
 	flags := cmd.Flags()
 	flags.BoolVar(&f.Replace, "replace", false, "overwrite what exists; an export also deletes the actors of its home or kind that it lacks")
-	flags.BoolVar(&f.Update, "update", false, "change only what exists, and only if it still has the values of the preview")
+	flags.BoolVar(&f.Update, "update", false, "change only what exists, and only if it still has the values of the preview and of columns such as old:cents")
 	flags.StringVar(&f.as, "as", "", "import a home or an actor under this `name`, such as tenant/acme-test")
 	flags.StringVar(&f.Rows, "rows", "", "the `collection` that gets the lines, in place of the state")
 	flags.StringVar(&f.Call, "call", "", "give each line to this `method`, exactly once")
 	flags.BoolVar(&f.Hidden, "hidden", false, "allow fields with debug_redact, which needs the right for them")
-	flags.BoolVar(&f.isPreview, "preview", false, "only check the file, and show what it would change")
+	flags.BoolVar(&f.isPreview, "preview", false, "only check the file, and list each change")
 	flags.BoolVar(&f.Again, "again", false, "begin anew, although an import of this file was interrupted or has made its calls; if that "+
 		"one had --again for CSV or JSON Lines, go on with it")
 	f.Table.Bind(flags)
@@ -135,6 +134,10 @@ func (f *importFlags) run(s *session, args []string) (err error) {
 		defer file.Close()
 		in = file
 	}
+	output := &importOutput{out: s.out, isJSON: s.output == asJSON}
+	if f.isPreview {
+		o.Changes = output.printChange
+	}
 	checked, err := importer.Check(s.ctx, s.Client, in, o)
 	if err != nil {
 		return err
@@ -144,17 +147,17 @@ func (f *importFlags) run(s *session, args []string) (err error) {
 	people := s.out
 	if s.output == asJSON {
 		people = s.cmd.ErrOrStderr()
-		defer func() { err = errors.Join(err, report.print(s.out)) }()
+		defer func() { err = errors.Join(err, output.printReport(report)) }()
 	}
-	printImportPreview(people, report.Preview, o)
+	printImportPreview(people, report.Preview, o, output.changes > 0)
 	switch p := report.Preview; {
 	case p.Refused > 0:
 		return importer.ErrRefused
 	case f.isPreview:
-		return nil
+		return p.OutdatedError()
 	case p.Created+p.Changed+p.Deleted+p.Calls == 0:
 		_, err := fmt.Fprintln(people, "There is nothing to write.")
-		return err
+		return cmp.Or(p.OutdatedError(), err)
 	}
 	if err := consent.AskUntilCancelled(s.cmd, consent.Text("Import this?")); err != nil {
 		return err
@@ -165,21 +168,11 @@ func (f *importFlags) run(s *session, args []string) (err error) {
 	return err
 }
 
-// importReport is the output as JSON. It has no result if nothing was begun.
-type importReport struct {
-	Preview importer.Preview `json:"preview"`
-	Result  *importer.Result `json:"result"`
-}
-
-func (r *importReport) print(out io.Writer) error {
-	text, err := json.Marshal(r)
-	if err != nil {
-		return err
+// printImportPreview prints a preview for people. isListed is true if all its changes are printed already.
+func printImportPreview(out io.Writer, p importer.Preview, o importer.Options, isListed bool) {
+	if isListed {
+		fmt.Fprintln(out)
 	}
-	return indent(out, text)
-}
-
-func printImportPreview(out io.Writer, p importer.Preview, o importer.Options) {
 	if p.Continues {
 		fmt.Fprint(out, "This continues an interrupted import of the file. Its preview was:\n\n")
 	}
@@ -198,7 +191,7 @@ func printImportPreview(out io.Writer, p importer.Preview, o importer.Options) {
 	for _, c := range []struct {
 		what  string
 		count int64
-	}{{"create", p.Created}, {changed, p.Changed}, {"delete", p.Deleted}, {"unchanged", p.Unchanged}} {
+	}{{"create", p.Created}, {changed, p.Changed}, {"delete", p.Deleted}, {"unchanged", p.Unchanged}, {"outdated", p.Outdated}} {
 		if c.count > 0 {
 			fmt.Fprintf(out, "  %-10s %s\n", c.what, plural(c.count, one, many))
 		}
@@ -209,13 +202,17 @@ func printImportPreview(out io.Writer, p importer.Preview, o importer.Options) {
 	if p.Held > 0 {
 		fmt.Fprintf(out, "  %-10s the timers, messages, queues and processes of %s\n", "hold", plural(p.Held, "actor", "actors"))
 	}
-	if len(p.Examples) > 0 && p.Refused == 0 {
+	if len(p.Examples) > 0 && p.Refused == 0 && !isListed {
 		fmt.Fprintln(out, "\nFor example:")
 		for _, c := range p.Examples {
 			fmt.Fprintf(out, "  %s\n", human.Clean(describeImportChange(c)))
 		}
+		if more := p.Created + p.Changed + p.Deleted + p.Calls - int64(len(p.Examples)); more > 0 && !p.Continues {
+			fmt.Fprintf(out, "  and %d more: --preview lists all\n", more)
+		}
 	}
 	printImportNotes(out, p.Notes)
+	printImportProblems(out, "Outdated", p.OutdatedLines, p.Outdated)
 	printImportProblems(out, "Refused", p.Refusals, p.Refused)
 }
 

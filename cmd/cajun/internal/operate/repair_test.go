@@ -1,0 +1,34 @@
+package operate_test
+
+import (
+	"fmt"
+	"os"
+	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+)
+
+func TestRepairListsItsChangesAndOutdatedLines(t *testing.T) {
+	c, invoices, file := startImports(t)
+	add := func(number int, cents int64) {
+		invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, fmt.Sprint("acme/", number)), tenants.Add(cents))
+	}
+	fixes := "key,old:cents,cents\n"
+	for number := 10; number < 23; number++ {
+		add(number, -5)
+		fixes += fmt.Sprintf("acme/%d,-5,5\n", number)
+	}
+	if err := os.WriteFile(file, []byte(fixes), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	repair := "import Invoice " + file + " --update"
+	c.want(0, repair+" --preview", `(change .*: cents "-5" -> "5"\n){13}`, "!For example")
+	c.want(0, repair+" --preview -o json", `\{\n "changes": \[(\n \{.*\},){12}\n \{.*\}\n \],\n "preview": \{`)
+
+	add(15, 9900)
+	c.want(1, repair+" --preview", `line 7, .*"9895"`)
+	c.want(1, repair+" --yes", "and 2 more: --preview lists all", "Imported 12 actors", `Failed:\n line 7, .*"9895"`)
+	c.want(1, repair+" --yes", "nothing to write", "13 lines are outdated")
+}

@@ -1,0 +1,98 @@
+package imports
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/internal/test/tenants"
+)
+
+// This file repairs data that has changed since the query.
+
+// wantFailures applies an import, and wants exactly these lines to be left out.
+func (w *world) wantFailures(m *bulk.Import, want ...int64) bulk.Result {
+	w.Helper()
+	r, err := m.Apply(w.Context())
+	var got []int64
+	for _, p := range r.Problems {
+		got = append(got, p.Line)
+	}
+	if !errors.Is(err, bulk.ErrIncomplete) || r.Failed != int64(len(want)) || fmt.Sprint(got) != fmt.Sprint(want) {
+		w.Errorf("the repair gives %+v and %v, want failures in the lines %v", r, err, want)
+	}
+	return r
+}
+
+func TestRepairKeepsChangesSinceTheQuery(t *testing.T) {
+	for name, file := range map[string]string{
+		"CSV":        lines("key,old:cents,cents", "acme/%d,-5,5", 6),
+		"JSON Lines": lines("", `{"key":"acme/%d","cents":5,"old:cents":-5}`, 6),
+	} {
+		t.Run(name, func(t *testing.T) {
+			test(t, func(w *world) {
+				w.apply(lines("key,cents", "acme/%d,-5", 5), bulk.Options{Kind: kind})
+				w.refused(file, bulk.Options{Kind: kind, Replace: true}, "only --update compares")
+
+				w.do("acme/2", tenants.Add(9900))
+				w.do("acme/3", tenants.Add(10)) // which gives the new value by chance
+				m := w.check(file, bulk.Options{Kind: kind, Update: true})
+				if p := m.Preview(); p.Changed != 3 || p.Outdated != 3 {
+					w.Errorf("the preview is %+v", p)
+				}
+
+				w.do("acme/4", tenants.Add(100))
+				w.do("acme/5", tenants.Add(10))
+				r := w.wantFailures(m, 3, 4, 5, 6, 7)
+				w.wantTexts(fmt.Sprint(r.Problems), `cents was "-5", and is "9895" now`, "does not exist")
+				w.wantCents("acme/1", 5)
+				w.wantCents("acme/2", 9895)
+				w.wantCents("acme/4", 95)
+			})
+		})
+	}
+}
+
+func TestRepairComparesFieldsThatItKeeps(t *testing.T) {
+	test(t, func(w *world) {
+		w.apply(lines("key,cents,scan", "acme/%d,7,old", 3), bulk.Options{Kind: kind})
+		w.do("acme/2", tenants.Add(1))
+		m := w.check(lines("key,scan,old:cents", "acme/%d,new,7", 3), bulk.Options{Kind: kind, Update: true})
+		w.do("acme/3", tenants.Add(1))
+		w.wantFailures(m, 3, 4)
+
+		w.wantTexts(w.export(true), `"acme/1","value":{"cents":"7","scan":"new"}`, `"acme/2","value":{"cents":"8","scan":"old"}`,
+			`"acme/3","value":{"cents":"8","scan":"old"}`)
+		w.refused("key,cents,old:iban\nacme/1,1,x\n", bulk.Options{Kind: kind, Update: true}, "--hidden")
+		w.refused("key,cents,old:cnets\nacme/1,1,7\n", bulk.Options{Kind: kind, Update: true}, "no such field")
+	})
+}
+
+func TestRepairComparesRows(t *testing.T) {
+	test(t, func(w *world) {
+		w.apply("key,number,text\nacme/1,1,tea\nacme/1,2,milk\n", bulk.Options{Kind: kind, Rows: "lines"})
+		o := bulk.Options{Kind: kind, Rows: "lines", Update: true}
+		w.wantFailures(w.check("key,number,old:text,text\nacme/1,1,tea,coffee\nacme/1,2,tea,coffee\n", o), 3)
+		w.wantTexts(w.export(true), `{"number":"1","text":"coffee"}`, `{"number":"2","text":"milk"}`)
+	})
+}
+
+func TestCheckPassesOnEachChange(t *testing.T) {
+	test(t, func(w *world) {
+		long := strings.Repeat("x", 100)
+		var all []bulk.Change
+		collect := func(c bulk.Change) error {
+			all = append(all, c)
+			return nil
+		}
+		p := w.check(lines("key,scan", "acme/%d,"+long, 30), bulk.Options{Kind: kind, Changes: collect}).Preview()
+		if len(all) != 30 || !strings.Contains(all[29].Fields[0].New, long) {
+			w.Errorf("the changes are %v", all)
+		}
+		if len(p.Examples) != 10 || strings.Contains(p.Examples[0].Fields[0].New, long) {
+			w.Errorf("the examples are %v", p.Examples)
+		}
+	})
+}
