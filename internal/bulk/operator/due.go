@@ -78,7 +78,7 @@ func (d *Due) Warning() []string {
 		what, advice := "messages", "No command removes one message. If it is in the file, remove its line, and import that."
 		switch m.sort {
 		case adminv1.DueWork_SORT_TIMER:
-			what, advice = "due timers", "While its actor is held, leave out the call of a timer with: cajun timers skip KIND/KEY TIMER"
+			what, advice = "due timers", "Before the release, leave out their calls with: cajun timers skip OPTION/NAME|KIND[/KEY] [TIMER]"
 		case adminv1.DueWork_SORT_QUEUED:
 			what, advice = "elements of queues", "Stop their senders before the import, because this removes all elements, also new ones: "+
 				"cajun queues clear KIND/KEY METHOD"

@@ -43,6 +43,18 @@ func Ask(cmd *cobra.Command, question Question) error {
 	})
 }
 
+// AskWithoutException is Ask for a new form of a command that scripts may run without --yes. This form needs the flag.
+func AskWithoutException(cmd *cobra.Command, question Question) error {
+	if !IsGiven(cmd) && !human.IsTerminal(cmd.InOrStdin()) {
+		return errNoTerminal()
+	}
+	return Ask(cmd, question)
+}
+
+func errNoTerminal() error {
+	return errors.New("nothing was changed, because no terminal can confirm it: add --yes")
+}
+
 // AskUntilCancelled is Ask for a command that has to clean up after Ctrl-C, at the question or later. A read that is cancelled ends only
 // with the process.
 func AskUntilCancelled(cmd *cobra.Command, question Question) error {
@@ -67,7 +79,7 @@ func ask(cmd *cobra.Command, question Question, await func(read func() string) (
 		if ranUnasked(cmd) {
 			return nil
 		}
-		return errors.New("nothing was changed, because no terminal can confirm it: add --yes")
+		return errNoTerminal()
 	}
 	text, err := question()
 	if err != nil {

@@ -119,3 +119,34 @@ func TestMistakesAroundImportsAreNamed(t *testing.T) {
 	start(t, adminfake.New()) // a node of v0.4.0
 	c.want(1, "import Account "+file, "update all nodes first", "!nothing was.*nothing was")
 }
+
+func TestDueTimersOfAHomeAreSkipped(t *testing.T) {
+	c, invoices, _ := startImports(t)
+	pid := func(key string) tenants.Pid { return tenantsv1cajun.NewInvoicePid(c.client, key) }
+	keys := []string{"acme/1", "acme/2", "beta/1"}
+	for _, key := range keys {
+		for name, timer := range map[string]struct {
+			cents int64
+			after time.Duration
+		}{"fee": {1, time.Hour}, "interest": {10, time.Hour}, "late": {100, 5 * time.Hour}} {
+			err := actors.Schedule(t.Context(), pid(key).Tell, invoices.Request(tenants.Add(timer.cents)), actors.Timer{Name: name, After: timer.after})
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		c.step(tenantsv1cajun.InvoiceKind, key, statev1.ImportStep_ACTION_HOLD)
+	}
+	c.Advance(2 * time.Hour)
+
+	c.want(1, "timers skip tenant/acme", "add --yes")
+	c.want(0, "timers skip tenant/acme fee --yes", "Skipped 2 due timers")
+	c.want(0, "timers skip tenant/acme --yes -o json", `"skipped": 2`)
+	c.want(1, "timers skip tenant/acme --yes", "nothing was changed")
+	c.want(0, "release Invoice --yes")
+	c.Advance(4 * time.Hour)
+	for i, want := range []int64{100, 100, 111} {
+		if got := invoices.Run(t, pid(keys[i]), nil).GetCents(); got != want {
+			t.Errorf("%s has %d cents, want %d", keys[i], got, want)
+		}
+	}
+}

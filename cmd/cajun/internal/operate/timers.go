@@ -49,7 +49,10 @@ To leave that call out, skip it before.`,
 		{
 			use: "skip", short: "Leave out the next call of a timer", change: adminv1.TimerChange_TIMER_CHANGE_SKIP,
 			long: `Leave out the next call of a timer, or the call that is overdue. The later calls are made. A timer
-that calls once is removed.`,
+that calls once is removed.
+
+With a home or kinds in place of KIND/KEY, or without TIMER, it skips the due timers of all these
+actors that an import holds. You can repeat that. It needs the right Bulk.`,
 			question: "Leave out the next call of %s?", done: "has left out its next call",
 		},
 		{
@@ -59,7 +62,11 @@ timer that calls once is removed.`,
 			question: "Make the call of %s now?", done: "calls now",
 		},
 	} {
-		cmd.AddCommand(verb.command(g))
+		sub := verb.command(g)
+		if verb.change == adminv1.TimerChange_TIMER_CHANGE_SKIP {
+			addSelections(g, sub)
+		}
+		cmd.AddCommand(sub)
 	}
 	return cmd
 }
