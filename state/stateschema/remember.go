@@ -235,7 +235,7 @@ func (h History) add(kind string, s *statev1.StateSchema, replace bool) (commit 
 	} else {
 		commit = h.change(kind)
 		for i, old := range h.Schemas {
-			if covers(s, old) {
+			if Covers(s, old) {
 				commit.Delete = append(commit.Delete, h.names[i])
 			}
 		}

@@ -4,6 +4,7 @@
 package exportfile
 
 import (
+	"errors"
 	"time"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -11,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
@@ -73,11 +75,19 @@ type Target struct {
 	Service protoreflect.ServiceDescriptor
 	// Types has the messages of the service's files, as dynamicpb.NewTypes returns them.
 	Types column.Types
+	// MethodIdentities has, for each present or former name of a renamed method, the name under which the cluster stores its work.
+	MethodIdentities map[string]string
+	// Schemas has those of the programs whose data the cluster can have. It may be empty.
+	Schemas declared.Lineage
 }
+
+// ErrNoKind means that a cluster has dropped a kind, or has never had it.
+var ErrNoKind = errors.New("the cluster lacks the kind")
 
 // Options configures a Reader.
 type Options struct {
-	// Target returns the kind with a full name or an alias. The Reader asks once for each name.
+	// Target returns the kind with a full name or an alias. The Reader asks once for each name. After an error that wraps ErrNoKind, the
+	// actors of the kind are left out.
 	Target func(kind string) (Target, error)
 	// As is nil, or gives the home or the actor of the file another name.
 	As *adminv1.Selection
@@ -101,8 +111,10 @@ type Summary struct {
 	Lacks []Note
 	// LeftOut has the other lines that give no item.
 	LeftOut []Note
-	// Undeclared has the rows of collections that the target does not declare. Its program could not read them.
+	// Undeclared has what gives no item because the program of the target could not read it, such as the rows of a removed collection.
 	Undeclared []Note
+	// Unserved has the work whose method or kind the target lacks. It gives items, because a later program may run it.
+	Unserved []Note
 	// Unchanged has what Options.As cannot change.
 	Unchanged []Note
 }

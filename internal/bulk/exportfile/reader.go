@@ -49,6 +49,8 @@ type Reader struct {
 	actor   actor
 	ready   []Item
 	summary Summary
+	// noKind is the error of the latest kind that is left out, or nil.
+	noKind error
 }
 
 // actor is the place of a Reader in the present actor.
@@ -68,7 +70,7 @@ type actor struct {
 	skipsSteps bool
 	// gaps counts the elements of each backlog that are left out.
 	gaps map[uint32]uint64
-	// isLeftOut is true if an old file lacks the state.
+	// isLeftOut is true if an old file lacks the state, or if the target lacks the kind.
 	isLeftOut bool
 }
 
@@ -115,6 +117,9 @@ func (r *Reader) readHeader(text []byte) error {
 			return err
 		}
 	}
+	if len(r.selection.GetKinds()) == 0 {
+		return r.noKind
+	}
 	return nil
 }
 
@@ -132,6 +137,10 @@ func (r *Reader) readSelectedKind(kind string) error {
 		return err
 	}
 	p := r.kinds.pair(kind)
+	if errors.Is(p.err, ErrNoKind) {
+		r.noKind = p.err
+		return nil
+	}
 	r.selection.Kinds = append(r.selection.Kinds, p.Identity)
 	return p.err
 }
@@ -233,6 +242,8 @@ func (r *Reader) read() error {
 		return r.readActor(l)
 	case r.actor.pair == nil || l.Kind != r.actor.kind || l.Key != r.actor.key:
 		return errors.New("it does not follow the line of its actor: keep the lines of each actor together")
+	case r.actor.isLeftOut:
+		return nil
 	case l.Type == collectionLine:
 		return r.readCollection(l)
 	case slices.Contains([]string{rowLine, historyLine, pieceLine, backlogLine}, l.Type):
@@ -253,6 +264,9 @@ func (r *Reader) readEnd(l *line) error {
 	if _, err := r.nextLine(); err != io.EOF {
 		return cmp.Or(err, errors.New("it follows the end mark: import each export by itself"))
 	}
+	if r.actors > 0 && len(r.passed) == 0 { // no actor has a place, so this is probably the wrong cluster
+		return r.noKind
+	}
 	return io.EOF
 }
 
@@ -261,6 +275,13 @@ func (r *Reader) readActor(l *line) error {
 	if p.from == nil || p.from.Identity != l.Kind {
 		return fmt.Errorf("no earlier line describes the kind %s", l.Kind)
 	}
+	if errors.Is(p.err, ErrNoKind) {
+		r.actor, r.noKind = actor{pair: p, kind: l.Kind, key: l.Key, isLeftOut: true}, p.err
+		r.actors++
+		r.note(&r.summary.Undeclared, fmt.Sprintf("actors of %s, because the cluster has no such kind", p.from.Name()), "")
+		return nil
+	}
+
 	if err := r.beginActor(p, l.Kind, l.Key); err != nil {
 		return err
 	}
@@ -274,7 +295,8 @@ func (r *Reader) readActor(l *line) error {
 		return err
 	}
 	if p.State == nil && len(encoded) > 0 {
-		return fmt.Errorf("the actor has a state, and %s has none in the cluster", p.Identity)
+		r.note(&r.summary.Undeclared, fmt.Sprintf("states of %s, because it has none in the cluster", p.name(l.Kind)), "")
+		encoded = nil
 	}
 	r.findOldKeys(m)
 	r.give(Item{Sort: Actor, State: encoded})

@@ -121,7 +121,7 @@ func (r *Reader) readRow(l *line) error {
 
 // giveDeclared gives a row of a declared collection, or an entry of the history.
 func (r *Reader) giveDeclared(spec *rowspec.Spec, key string, encoded []byte, m protoreflect.Message) error {
-	r.findInMessage(m, spec.Field != nil && column.IsHidden(spec.Field))
+	r.findInMessage(m, place{isHidden: spec.Field != nil && column.IsHidden(spec.Field)})
 	if spec.Field == nil {
 		return r.giveRow(History, key, encoded)
 	}
@@ -169,20 +169,29 @@ func (r *Reader) readElement(l *line) error {
 		return errors.New("the element has no position, or belongs to another queue")
 	}
 	if len(l.Lacks) > 0 {
-		if a.gaps == nil {
-			a.gaps = make(map[uint32]uint64)
-		}
-		if a.gaps[a.collection]++; len(a.gaps) > maxBacklogs {
-			return fmt.Errorf("the actor has more than %d queues", maxBacklogs)
-		}
 		r.leaveOut("elements of queues" + thatLack)
-		return nil
+		return a.addGap()
 	}
 	encoded, err := r.complete(l, t, true)
-	if err != nil {
+	if errors.Is(err, errMisread) {
+		r.leaveOutMisread("elements of queues", t.GetMessage().GetMethod(), err)
+		return a.addGap()
+	} else if err != nil {
 		return err
 	}
 	return r.giveAt(Item{Sort: Queued, Task: t, Stored: journal.Queued}, collection.BacklogKey(l.Number-a.gaps[a.collection]), encoded)
+}
+
+// addGap counts an element of the present backlog that is left out.
+func (a *actor) addGap() error {
+	if a.gaps == nil {
+		a.gaps = make(map[uint32]uint64)
+	}
+	a.gaps[a.collection]++
+	if len(a.gaps) > maxBacklogs {
+		return fmt.Errorf("the actor has more than %d queues", maxBacklogs)
+	}
+	return nil
 }
 
 // lacksKey reports whether an old line names a field of the key as hidden.

@@ -104,7 +104,11 @@ func (r *Reader) readTask(l *line) error {
 	}
 	isGivenUp := of.stored == journal.DeadLetter && t.GetRetry().GetRetryNanos() == 0
 	encoded, err := r.complete(l, t, !isGivenUp && t.GetPast() == nil)
-	if err != nil {
+	if errors.Is(err, errMisread) {
+		r.actor.skipsSteps = true
+		r.leaveOutMisread(of.plural, t.GetMessage().GetMethod(), err)
+		return nil
+	} else if err != nil {
 		return err
 	}
 	if of.stored == journal.Process && t.GetMessage().GetMethod() == noticeMethod {
@@ -112,6 +116,12 @@ func (r *Reader) readTask(l *line) error {
 	}
 	r.noteIDs(of.sort)
 	return r.giveBeside(Item{Sort: of.sort, Task: t, Stored: of.stored}, journal.RowOfTask(of.stored, l.Number, l.Name, t.GetMessage()), encoded)
+}
+
+// leaveOutMisread notes a line whose request or reply does not fit its method any more. A deployment can make such a change while nothing
+// is stored for the method.
+func (r *Reader) leaveOutMisread(plural, method string, why error) {
+	r.note(&r.summary.Undeclared, fmt.Sprintf("%s for %s, because %v", plural, method, why), "")
 }
 
 // closeGaps lets the row of a queue follow the elements that have moved up. q may be nil.
@@ -156,15 +166,15 @@ func (r *Reader) readStep(l *line) error {
 	return err
 }
 
-// complete gives a task its request and the names of the target, and encodes it. runs is false if the task waits for nothing, so that the
-// target may lack its method.
+// complete gives a task its request and the names of the target, and encodes it. runs is false if the task waits for nothing. The
+// error wraps errMisread if the request does not fit the method.
 func (r *Reader) complete(l *line, t *statev1.StoredTask, runs bool) ([]byte, error) {
 	if m := t.GetMessage(); m != nil {
 		receiver := r.actor.pair
 		if m.GetKind() != "" {
 			receiver = r.kinds.pair(m.GetKind())
 		}
-		if receiver.err != nil && runs {
+		if receiver.err != nil && runs && !errors.Is(receiver.err, ErrNoKind) {
 			return nil, fmt.Errorf("its receiver: %w", receiver.err)
 		}
 		if err := r.setRequest(l, m, receiver, runs); err != nil {
@@ -189,7 +199,7 @@ func (r *Reader) complete(l *line, t *statev1.StoredTask, runs bool) ([]byte, er
 	if err != nil {
 		return nil, err
 	}
-	r.findOldKeysInTask(t)
+	r.findOldKeysInTask(l.Name, t)
 	return encode(t)
 }
 
@@ -199,10 +209,16 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 	if receiver.err == nil && receiver.method(m.GetMethod()) != nil {
 		to = receiver.method(m.GetMethod()).Input()
 	}
+	isEngines := m.GetMethod() == "" || strings.HasPrefix(m.GetMethod(), "(")
+	name := receiver.name(m.GetKind()) + "." + cut(m.GetMethod())
+	if to == nil && runs && !isEngines {
+		r.note(&r.summary.Unserved, "work for "+name+", until a program has this method or alias", "")
+	}
+
 	request, isGuarded := bytes.CutPrefix(m.GetPayload(), []byte{0})
-	switch isEngines := m.GetMethod() == "" || strings.HasPrefix(m.GetMethod(), "("); {
-	case to == nil && runs && !isEngines:
-		return fmt.Errorf("%s has no method %s in the cluster: deploy a program that has it", receiver.Identity, cut(m.GetMethod()))
+	switch {
+	case to == nil && l.Request != nil && receiver.message(part) == nil:
+		return fmt.Errorf("the file and the cluster have no method %s", name)
 	case l.Request != nil && len(m.GetPayload()) > 0:
 		return errors.New("it has both a request and a payload")
 	case l.Request == nil && len(request) == 0:
@@ -219,6 +235,9 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 		request, isGuarded = nil, l.IsGuarded
 	}
 	request, decoded, err := convert(l.Request, request, receiver.message(part), to)
+	if r.as != nil && decoded == nil && !isEngines && r.as.isIn(request) {
+		r.note(&r.summary.Unchanged, "old keys in requests for "+name, "")
+	}
 	if err != nil && l.Request == nil { // it was stored like this
 		return nil
 	}
@@ -251,7 +270,8 @@ func (r *Reader) readKey(l *line) error {
 	if method := r.actor.method(l.Method); method != nil && (l.Reply != nil || len(reply.GetPayload()) > 0) {
 		to = method.Output()
 		if err := r.actor.compare(part, to); err != nil {
-			return err
+			r.leaveOutMisread("idempotency keys", l.Method, err)
+			return nil
 		}
 	}
 	if l.Reply != nil {

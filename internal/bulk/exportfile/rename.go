@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -26,6 +28,8 @@ import (
 // renaming replaces a home, or the key of one actor.
 type renaming struct {
 	from, to string
+	// old has the names that the copy should not use any more: from, and the home of an actor that moves to another one.
+	old []string
 	// keyFields has the field with the actor's key, or nil, for each request.
 	keyFields map[protoreflect.MessageDescriptor]protoreflect.FieldDescriptor
 }
@@ -49,7 +53,10 @@ func (r *Reader) rename(as *adminv1.Selection) error {
 		of.Key = to
 	}
 	if from != to {
-		r.as = &renaming{from, to, make(map[protoreflect.MessageDescriptor]protoreflect.FieldDescriptor)}
+		r.as = &renaming{from, to, []string{from}, make(map[protoreflect.MessageDescriptor]protoreflect.FieldDescriptor)}
+		if home := state.HomeOf(from); home != "" && home != from && home != state.HomeOf(to) {
+			r.as.old = append(r.as.old, home)
+		}
 	}
 	return nil
 }
@@ -154,24 +161,35 @@ func (r *Reader) noteIDs(sort Sort) {
 	}
 }
 
-// hasOldKey reports whether a text is an old key, or has one as a part of a path or a URL, such as Customer/acme/17 or ?tenant=acme.
+// hasOldKey reports whether a text has an old name as a part of its own.
 func (as *renaming) hasOldKey(text string) bool {
+	return slices.ContainsFunc(as.old, func(name string) bool { return hasPart(text, name) })
+}
+
+// hasPart reports whether a text is a name, or has it between punctuation, as Customer/acme/17, ?tenant=acme and invoice-acme-7 have acme.
+func hasPart(text, name string) bool {
+	isWord := func(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) || unicode.IsSpace(c) }
 	for start := 0; ; start++ {
-		at := strings.Index(text[start:], as.from)
+		at := strings.Index(text[start:], name)
 		if at < 0 {
 			return false
 		}
 		start += at
-		end := start + len(as.from)
-		if (start == 0 || strings.Contains("/:=", text[start-1:start])) && (end == len(text) || strings.Contains("/:?&#", text[end:end+1])) {
+		before, _ := utf8.DecodeLastRuneInString(text[:start])
+		behind, _ := utf8.DecodeRuneInString(text[start+len(name):])
+		if !isWord(before) && !isWord(behind) {
 			return true
 		}
 	}
 }
 
-// isIn reports whether JSON or an encoded message seems to have an old key.
+// isIn reports whether JSON or an encoded message seems to have an old name.
 func (as *renaming) isIn(encoded []byte) bool {
-	for rest, from := encoded, []byte(as.from); ; rest = rest[1:] {
+	return slices.ContainsFunc(as.old, func(name string) bool { return hasEncoded(encoded, []byte(name)) })
+}
+
+func hasEncoded(encoded, from []byte) bool {
+	for rest := encoded; ; rest = rest[1:] {
 		at := bytes.Index(rest, from)
 		if at < 0 {
 			return false
@@ -185,10 +203,26 @@ func (as *renaming) isIn(encoded []byte) bool {
 }
 
 // findOldKeys notes the fields of a message that have old keys. m may be nil.
-func (r *Reader) findOldKeys(m protoreflect.Message) { r.findInMessage(m, false) }
+func (r *Reader) findOldKeys(m protoreflect.Message) { r.findInMessage(m, place{}) }
 
-// findInMessage is findOldKeys. The notes have no examples from a hidden message.
-func (r *Reader) findInMessage(m protoreflect.Message, isHidden bool) {
+// place is where a value is.
+type place struct {
+	// field is the innermost one that does not belong to a type of protobuf itself, such as Struct.
+	field string
+	// isHidden is true if notes must have no example of the value.
+	isHidden bool
+}
+
+func (at place) within(f protoreflect.FieldDescriptor) place {
+	if at.field == "" || f.ParentFile().Package() != "google.protobuf" {
+		at.field = string(f.FullName())
+	}
+	at.isHidden = at.isHidden || column.IsHidden(f)
+	return at
+}
+
+// findInMessage is findOldKeys for a message at a place.
+func (r *Reader) findInMessage(m protoreflect.Message, at place) {
 	if r.as == nil || m == nil {
 		return
 	}
@@ -200,50 +234,56 @@ func (r *Reader) findInMessage(m protoreflect.Message, isHidden bool) {
 		case !m.Has(f):
 		case f.IsMap():
 			m.Get(f).Map().Range(func(key protoreflect.MapKey, v protoreflect.Value) bool {
-				r.findInValue(f, key.Value(), isHidden)
-				r.findInValue(f, v, isHidden)
+				r.findInValue(f, key.Value(), at.within(f))
+				r.findInValue(f, v, at.within(f))
 				return true
 			})
 		case f.IsList():
 			for n, list := 0, m.Get(f).List(); n < list.Len(); n++ {
-				r.findInValue(f, list.Get(n), isHidden)
+				r.findInValue(f, list.Get(n), at.within(f))
 			}
 		default:
-			r.findInValue(f, m.Get(f), isHidden)
+			r.findInValue(f, m.Get(f), at.within(f))
 		}
 	}
 }
 
-func (r *Reader) findInValue(f protoreflect.FieldDescriptor, v protoreflect.Value, isHidden bool) {
+func (r *Reader) findInValue(f protoreflect.FieldDescriptor, v protoreflect.Value, at place) {
 	switch value := v.Interface().(type) {
 	case protoreflect.Message:
-		r.findInMessage(value, isHidden || column.IsHidden(f))
+		r.findInMessage(value, at)
 	case int32, int64, uint32, uint64: // the field with the key of an actor can be an integer
-		if v.String() == r.as.from && !strings.HasPrefix(string(f.FullName()), "cajun.") && !strings.HasPrefix(string(f.FullName()), "google.protobuf.") {
-			r.note(&r.summary.Unchanged, "numbers that equal the old key in "+string(f.FullName()), "")
+		in := f.ContainingMessage().FullName()
+		isTime := in == column.Timestamp || in == column.Duration
+		if slices.Contains(r.as.old, v.String()) && !strings.HasPrefix(at.field, "cajun.") && !isTime {
+			r.note(&r.summary.Unchanged, "numbers that equal the old key in "+at.field, "")
 		}
 	case []byte:
 		if r.as.isIn(value) {
-			r.note(&r.summary.Unchanged, "old keys in "+string(f.FullName()), "")
+			r.note(&r.summary.Unchanged, "old keys in "+at.field, "")
 		}
 	case string:
 		if f.FullName() == "cajun.history.v1.Entry.call_id" { // it names a call of the past, and nothing reads it
 			return
 		} else if f.ContainingMessage().FullName() == "cajun.history.v1.Change" && r.as.isIn([]byte(value)) {
 			r.note(&r.summary.Unchanged, "old keys in the history", "")
-		} else if r.as.hasOldKey(value) && (isHidden || column.IsHidden(f)) {
-			r.note(&r.summary.Unchanged, "old keys in "+string(f.FullName()), "")
+		} else if r.as.hasOldKey(value) && at.isHidden {
+			r.note(&r.summary.Unchanged, "old keys in "+at.field, "")
 		} else if r.as.hasOldKey(value) {
-			r.note(&r.summary.Unchanged, "old keys in "+string(f.FullName()), value)
+			r.note(&r.summary.Unchanged, "old keys in "+at.field, value)
 		}
 	}
 }
 
-// findOldKeysInTask notes the parts of a task whose types are unknown.
-func (r *Reader) findOldKeysInTask(t *statev1.StoredTask) {
+// findOldKeysInTask notes the parts of a task whose types are unknown. name is that of a timer or a step.
+func (r *Reader) findOldKeysInTask(name string, t *statev1.StoredTask) {
 	if r.as == nil {
 		return
 	}
+	if r.as.hasOldKey(name) {
+		r.note(&r.summary.Unchanged, "old keys in the names of timers or steps", "")
+	}
+
 	results := [][]byte{t.GetStep().GetValue()}
 	for _, answer := range t.GetAnswers() {
 		results = append(results, answer.GetPayload())

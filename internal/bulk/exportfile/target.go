@@ -2,12 +2,14 @@ package exportfile
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
@@ -24,11 +26,17 @@ type target struct {
 	err error
 }
 
-// method returns the method with a name or an alias, or nil.
+// errMisread means that the declarations of a file and of its target do not fit.
+var errMisread = errors.New("the cluster would read the file wrongly")
+
+// method returns the method with a name, an alias, or a former name that the cluster remembers. It returns nil if there is none.
 func (t *target) method(name string) protoreflect.MethodDescriptor {
 	i := slices.IndexFunc(t.Methods, func(m declared.Method) bool { return m.Name == name })
 	if i < 0 {
 		i = slices.IndexFunc(t.Methods, func(m declared.Method) bool { return slices.Contains(m.Aliases, name) })
+	}
+	if identity := t.MethodIdentities[name]; i < 0 && identity != "" {
+		i = slices.IndexFunc(t.Methods, func(m declared.Method) bool { return t.MethodIdentities[m.Name] == identity })
 	}
 	if i < 0 {
 		return nil
@@ -96,11 +104,19 @@ func (k *kinds) pair(name string) *pair {
 	if p.from != nil {
 		names = []string{p.from.Name(), p.from.Identity}
 	}
-	if p.target = k.target(names[0]); p.err != nil && k.target(names[len(names)-1]).err == nil {
+	if p.target = k.target(names[0]); errors.Is(p.err, ErrNoKind) {
 		p.target = k.target(names[len(names)-1])
 	}
 	k.pairs[name] = p
 	return p
+}
+
+// name returns that of the kind for notes.
+func (p *pair) name(inFile string) string {
+	if p.err == nil {
+		return string(p.Service.FullName())
+	}
+	return inFile
 }
 
 // message returns the type that a part has in the file, or nil.
@@ -111,19 +127,42 @@ func (p *pair) message(part declared.Part) protoreflect.MessageDescriptor {
 	return p.from.messages[part]
 }
 
-// compare refuses a part that the target would read wrongly. The rules are those for the start of a node.
+// compare returns an error that wraps errMisread if the target would read a part wrongly.
 func (p *pair) compare(part declared.Part, now protoreflect.MessageDescriptor) error {
 	if p.message(part) == nil {
 		return nil
 	}
 	err, isKnown := p.compared[part]
 	if !isKnown {
-		if problems := stateschema.Compare(stateschema.Describe(now), p.from.Schemas[part]...); len(problems) > 0 {
-			err = fmt.Errorf("the cluster would read the file wrongly: %s", problems[0])
-		}
+		err = compare(p.from.Schemas[part], p.Target.Schemas[part], stateschema.Describe(now))
 		p.compared[part] = err
 	}
 	return err
+}
+
+// compare applies the rules for the start of a node to the schemas of a part in a file. stored has those of the cluster, and may be empty.
+func compare(written, stored []*statev1.StateSchema, now *statev1.StateSchema) error {
+	if len(stored) > 0 {
+		for _, name := range stored[len(stored)-1].GetGivenAway() {
+			if !slices.Contains(written[len(written)-1].GetGivenAway(), name) {
+				return fmt.Errorf("%w: the name has belonged to one method together with %s, and these are two now", errMisread, name)
+			}
+		}
+	}
+
+	// Deployments can make a change in several steps that is refused as one, such as giving the name of a field to a new one. The cluster
+	// has compared all its schemas with each other, so it reads the file like its stored data.
+	isNew := func(s *statev1.StateSchema) bool {
+		return !slices.ContainsFunc(stored, func(known *statev1.StateSchema) bool { return stateschema.Covers(known, s) })
+	}
+	if !isNew(now) && !slices.ContainsFunc(written, isNew) {
+		return nil
+	}
+
+	if problems := stateschema.Compare(now, written...); len(problems) > 0 {
+		return fmt.Errorf("%w: %s", errMisread, problems[0])
+	}
+	return nil
 }
 
 // convert returns the value of a line for the target. from is its type in the file, and may be nil. So may to, and then m is nil.

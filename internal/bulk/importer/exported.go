@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -51,7 +52,12 @@ func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader
 	e.kinds = make(map[string]*kind)
 	o := exportfile.Options{As: e.options.As, Target: func(name string) (exportfile.Target, error) {
 		k, err := e.kind(ctx, name)
-		if err != nil {
+		switch {
+		case connect.CodeOf(err) == connect.CodeNotFound:
+			return exportfile.Target{}, fmt.Errorf("%w: %w", exportfile.ErrNoKind, err)
+		case connect.CodeOf(err) == connect.CodeUnavailable: // only the operator knows whether its hosts are down, or gone for good
+			return exportfile.Target{}, fmt.Errorf("%w. If a deployment has removed %s, run cajun drop for it, and the import leaves it out", err, name)
+		case err != nil:
 			return exportfile.Target{}, err
 		}
 		e.kinds[k.Identity] = k
@@ -127,13 +133,13 @@ func (e *exported) summarize(h exportfile.Header, s exportfile.Summary) {
 		p.note("The file is an export of %s. Its actors are not of one moment, so a transaction or a message of that time may be in it "+
 			"only in part.", h.Time.UTC().Format(time.RFC3339))
 	}
-	for i, notes := range [][]exportfile.Note{s.Lacks, s.LeftOut, s.Undeclared, s.Unchanged} {
+	for i, notes := range [][]exportfile.Note{s.Lacks, s.LeftOut, s.Undeclared, s.Unserved, s.Unchanged} {
 		for _, n := range notes {
 			place := fmt.Sprintf("%d, first in line %d", n.Count, n.Line)
 			if n.Example != "" {
 				place += ": " + shorten(n.Example)
 			}
-			p.note("%s: %s (%s).", [...]string{"The file lacks", "Left out", "Left out", "--as cannot change"}[i], n.Text, place)
+			p.note("%s: %s (%s).", [...]string{"The file lacks", "Left out", "Left out", "Imported, but cannot run", "--as cannot change"}[i], n.Text, place)
 		}
 	}
 }

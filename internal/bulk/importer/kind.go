@@ -20,14 +20,13 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // kind is a kind as its hosts declare it.
 type kind struct {
 	exportfile.Target
 	declared *declared.Kind
-	// methodIdentities has the names under which the cluster stores the work of renamed methods.
-	methodIdentities map[string]string
 	// uniques returns the unique values of a state. It is nil if the kind has none.
 	uniques func(key string, encoded []byte) []state.IndexEntry
 }
@@ -61,7 +60,16 @@ func readKind(described *adminv1.ImportKind) (*kind, error) {
 		return nil, errBadAnswer
 	}
 	k := &kind{Target: exportfile.Target{Identity: described.GetIdentity(), Home: described.GetHome(), Service: service, Types: dynamicpb.NewTypes(files)}}
-	k.methodIdentities = described.GetMethodIdentities()
+	k.MethodIdentities, k.Schemas = described.GetMethodIdentities(), make(declared.Lineage)
+	for _, stored := range described.GetSchemas() {
+		schema, err := stateschema.Decode(stored.GetSchema())
+		if err != nil || schema.GetService() != nil {
+			return nil, errBadAnswer
+		}
+		part := declared.Part(stored.GetPart())
+		k.Schemas[part] = append(k.Schemas[part], schema)
+	}
+
 	if k.declared, err = declared.Of(service, k.Types); err != nil {
 		return nil, err
 	} else if k.declared == nil {

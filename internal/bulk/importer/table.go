@@ -62,7 +62,7 @@ func (t *table) identify(ctx context.Context) (_ string, err error) {
 			method, t.options.Call = m.Aliases[0], m.Name
 		}
 	}
-	method = cmp.Or(t.kind.methodIdentities[t.options.Call], method) // the youngest host may still lack the new name
+	method = cmp.Or(t.kind.MethodIdentities[t.options.Call], method) // the youngest host may still lack the new name
 	return fmt.Sprintf("%q %q %q table", t.kind.Identity, t.options.Actor, method), nil
 }
 

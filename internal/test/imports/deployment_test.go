@@ -2,22 +2,31 @@ package imports
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protodesc"
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	promisesv1 "github.com/cajun-go/cajun/internal/test/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/promises/v1/promisesv1cajun"
+	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/tenants"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // This file imports after a deployment that has changed the proto file.
@@ -125,6 +134,55 @@ func TestRestoreLeavesOutARemovedCollection(t *testing.T) {
 		w.do("acme/1", tenants.Add(1))
 		removal := withMessage("InvoiceRows", func(m *descriptorpb.DescriptorProto) { m.Field = m.Field[1:] })
 		w.wantTexts(w.notesAfter(removal, file, importer.Options{Replace: true, Hidden: true}), "Left out: rows of lines")
+		w.wantCents("acme/1", 1)
+	})
+}
+
+// The cluster stores the timer under the first name of its method.
+func TestRestoreAfterAnAliasIsRemoved(t *testing.T) {
+	test(t, func(w *world) {
+		w.hostSleepers()
+		try := promisesv1cajun.NewCellPid(w.node, "a").Try
+		var file strings.Builder
+		err := errors.Join(cajun.Schedule(w.Context(), try, new(promisesv1.Request), cajun.Timer{Name: "t", After: time.Hour}),
+			bulk.Export(w.Context(), w.node, bulk.Kind(promisesv1cajun.CellKind), &file, bulk.ExportOptions{Hidden: true}))
+		if err != nil {
+			w.Fatal(err)
+		}
+		w.wantTexts(file.String(), `"method":"Attempt"`)
+
+		notes := w.notesAfter(deployed{change: removeAliases}, file.String(), importer.Options{Replace: true, Hidden: true})
+		if strings.Contains(notes, "cannot run") {
+			w.Errorf("the notes are %s", notes)
+		}
+	})
+}
+
+// One deployment removes the field scan, and the next one gives its name to a new field.
+func TestRestoreAfterTwoDeployments(t *testing.T) {
+	test(t, func(w *world) {
+		w.do("acme/1", tenants.Add(1))
+		file := w.export(true)
+		w.do("acme/1", tenants.Add(1))
+
+		removal := withMessage("InvoiceState", func(m *descriptorpb.DescriptorProto) { m.Field = m.Field[:4] })
+		reuse := withMessage("InvoiceState", func(m *descriptorpb.DescriptorProto) { m.Field[4].Number = new(int32(9)) })
+		node := engine.InspectorOf(w.node.Runtime())
+		info, _ := node.Table.Kind(kind)
+		for _, d := range []deployed{removal, reuse} {
+			changed := protodesc.ToFileDescriptorProto(tenantsv1.File_tenants_v1_tenants_proto)
+			d.change(changed)
+			described, err := protodesc.NewFile(changed, protoregistry.GlobalFiles)
+			if err == nil {
+				states := map[string]protoreflect.MessageDescriptor{info.Identity: described.Messages().ByName("InvoiceState")}
+				err = stateschema.Remember(w.Context(), node.State, states, "")
+			}
+			if err != nil {
+				w.Fatal(err)
+			}
+		}
+
+		w.notesAfter(reuse, file, importer.Options{Replace: true, Hidden: true})
 		w.wantCents("acme/1", 1)
 	})
 }

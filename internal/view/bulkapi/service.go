@@ -198,10 +198,34 @@ func (s *Service) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 		if err != nil {
 			return nil, rpc.Refuse(connect.CodeInternal, "the kind %s cannot be described: %v", name, err).Err()
 		}
-		reply.Kinds = append(reply.Kinds, &adminv1.ImportKind{Identity: k.Identity, Home: k.Home, Files: files,
+		schemas, err := s.schemasOf(ctx, k)
+		if err != nil {
+			return nil, unread(err)
+		}
+		reply.Kinds = append(reply.Kinds, &adminv1.ImportKind{Identity: k.Identity, Home: k.Home, Files: files, Schemas: schemas,
 			Service: string(k.schema.Descriptor().FullName()), MethodIdentities: methodIdentities(s.node.View.Snapshot().Service(k.Identity))})
 	}
 	return reply, nil
+}
+
+// schemasOf returns the stored schemas of the data of a kind.
+func (s *Service) schemasOf(ctx context.Context, k *kind) (all []*adminv1.PartSchema, _ error) {
+	lineage, err := declared.Load(ctx, s.node.State, k.Identity)
+	if err != nil {
+		return nil, err
+	}
+	delete(lineage, declared.Service)
+
+	for part, schemas := range lineage {
+		for _, schema := range schemas {
+			encoded, err := proto.Marshal(schema)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, &adminv1.PartSchema{Part: string(part), Schema: encoded})
+		}
+	}
+	return all, nil
 }
 
 // methodIdentities returns the identities of the renamed methods of a service, by each of their names.

@@ -76,7 +76,7 @@ func (x DueWork_Sort) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use DueWork_Sort.Descriptor instead.
 func (DueWork_Sort) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{12, 0}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{13, 0}
 }
 
 // Selection is some kinds, an actor of one kind, or a home.
@@ -392,8 +392,10 @@ type ImportKind struct {
 	Service string `protobuf:"bytes,4,opt,name=service,proto3" json:"service,omitempty"`
 	// For each name of a renamed method, the name under which the cluster stores its work. It stays when an alias is removed.
 	MethodIdentities map[string]string `protobuf:"bytes,5,rep,name=method_identities,json=methodIdentities,proto3" json:"method_identities,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// The schemas of all programs whose data the cluster can have, the latest one of each part last. Nodes of v0.5.0 send none.
+	Schemas       []*PartSchema `protobuf:"bytes,6,rep,name=schemas,proto3" json:"schemas,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ImportKind) Reset() {
@@ -461,6 +463,68 @@ func (x *ImportKind) GetMethodIdentities() map[string]string {
 	return nil
 }
 
+func (x *ImportKind) GetSchemas() []*PartSchema {
+	if x != nil {
+		return x.Schemas
+	}
+	return nil
+}
+
+// PartSchema is how a program has declared a part of a kind.
+type PartSchema struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Such as "state" or "Remind/request".
+	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
+	// An encoded cajun.state.v1.StateSchema.
+	Schema        []byte `protobuf:"bytes,2,opt,name=schema,proto3" json:"schema,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PartSchema) Reset() {
+	*x = PartSchema{}
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PartSchema) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PartSchema) ProtoMessage() {}
+
+func (x *PartSchema) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PartSchema.ProtoReflect.Descriptor instead.
+func (*PartSchema) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *PartSchema) GetPart() string {
+	if x != nil {
+		return x.Part
+	}
+	return ""
+}
+
+func (x *PartSchema) GetSchema() []byte {
+	if x != nil {
+		return x.Schema
+	}
+	return nil
+}
+
 // ActorSteps has steps of one actor in their order.
 type ActorSteps struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -475,7 +539,7 @@ type ActorSteps struct {
 
 func (x *ActorSteps) Reset() {
 	*x = ActorSteps{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -487,7 +551,7 @@ func (x *ActorSteps) String() string {
 func (*ActorSteps) ProtoMessage() {}
 
 func (x *ActorSteps) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -500,7 +564,7 @@ func (x *ActorSteps) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorSteps.ProtoReflect.Descriptor instead.
 func (*ActorSteps) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{6}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ActorSteps) GetKind() string {
@@ -541,7 +605,7 @@ type CheckImportRequest struct {
 
 func (x *CheckImportRequest) Reset() {
 	*x = CheckImportRequest{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -553,7 +617,7 @@ func (x *CheckImportRequest) String() string {
 func (*CheckImportRequest) ProtoMessage() {}
 
 func (x *CheckImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -566,7 +630,7 @@ func (x *CheckImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckImportRequest.ProtoReflect.Descriptor instead.
 func (*CheckImportRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{7}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *CheckImportRequest) GetActors() []*ActorSteps {
@@ -586,7 +650,7 @@ type CheckImportResponse struct {
 
 func (x *CheckImportResponse) Reset() {
 	*x = CheckImportResponse{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -598,7 +662,7 @@ func (x *CheckImportResponse) String() string {
 func (*CheckImportResponse) ProtoMessage() {}
 
 func (x *CheckImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -611,7 +675,7 @@ func (x *CheckImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckImportResponse.ProtoReflect.Descriptor instead.
 func (*CheckImportResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{8}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *CheckImportResponse) GetActors() []*CheckedActor {
@@ -640,7 +704,7 @@ type CheckedActor struct {
 
 func (x *CheckedActor) Reset() {
 	*x = CheckedActor{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -652,7 +716,7 @@ func (x *CheckedActor) String() string {
 func (*CheckedActor) ProtoMessage() {}
 
 func (x *CheckedActor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -665,7 +729,7 @@ func (x *CheckedActor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckedActor.ProtoReflect.Descriptor instead.
 func (*CheckedActor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{9}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *CheckedActor) GetRows() []*CheckedRow {
@@ -720,7 +784,7 @@ type CheckedRow struct {
 
 func (x *CheckedRow) Reset() {
 	*x = CheckedRow{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -732,7 +796,7 @@ func (x *CheckedRow) String() string {
 func (*CheckedRow) ProtoMessage() {}
 
 func (x *CheckedRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -745,7 +809,7 @@ func (x *CheckedRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckedRow.ProtoReflect.Descriptor instead.
 func (*CheckedRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{10}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *CheckedRow) GetOutcome() v1.ImportResult_Outcome {
@@ -811,7 +875,7 @@ type StoredActor struct {
 
 func (x *StoredActor) Reset() {
 	*x = StoredActor{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -823,7 +887,7 @@ func (x *StoredActor) String() string {
 func (*StoredActor) ProtoMessage() {}
 
 func (x *StoredActor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -836,7 +900,7 @@ func (x *StoredActor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredActor.ProtoReflect.Descriptor instead.
 func (*StoredActor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{11}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *StoredActor) GetKind() string {
@@ -958,7 +1022,7 @@ type DueWork struct {
 
 func (x *DueWork) Reset() {
 	*x = DueWork{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -970,7 +1034,7 @@ func (x *DueWork) String() string {
 func (*DueWork) ProtoMessage() {}
 
 func (x *DueWork) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -983,7 +1047,7 @@ func (x *DueWork) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DueWork.ProtoReflect.Descriptor instead.
 func (*DueWork) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{12}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *DueWork) GetSort() DueWork_Sort {
@@ -1024,7 +1088,7 @@ type ListStoredRequest struct {
 
 func (x *ListStoredRequest) Reset() {
 	*x = ListStoredRequest{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1036,7 +1100,7 @@ func (x *ListStoredRequest) String() string {
 func (*ListStoredRequest) ProtoMessage() {}
 
 func (x *ListStoredRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1049,7 +1113,7 @@ func (x *ListStoredRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListStoredRequest.ProtoReflect.Descriptor instead.
 func (*ListStoredRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{13}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ListStoredRequest) GetSelection() *Selection {
@@ -1077,7 +1141,7 @@ type ListStoredResponse struct {
 
 func (x *ListStoredResponse) Reset() {
 	*x = ListStoredResponse{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1089,7 +1153,7 @@ func (x *ListStoredResponse) String() string {
 func (*ListStoredResponse) ProtoMessage() {}
 
 func (x *ListStoredResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1102,7 +1166,7 @@ func (x *ListStoredResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListStoredResponse.ProtoReflect.Descriptor instead.
 func (*ListStoredResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{14}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ListStoredResponse) GetActors() []*StoredActor {
@@ -1130,7 +1194,7 @@ type ListHeldRequest struct {
 
 func (x *ListHeldRequest) Reset() {
 	*x = ListHeldRequest{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1142,7 +1206,7 @@ func (x *ListHeldRequest) String() string {
 func (*ListHeldRequest) ProtoMessage() {}
 
 func (x *ListHeldRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1155,7 +1219,7 @@ func (x *ListHeldRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListHeldRequest.ProtoReflect.Descriptor instead.
 func (*ListHeldRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{15}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ListHeldRequest) GetSelection() *Selection {
@@ -1183,7 +1247,7 @@ type ListHeldResponse struct {
 
 func (x *ListHeldResponse) Reset() {
 	*x = ListHeldResponse{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1195,7 +1259,7 @@ func (x *ListHeldResponse) String() string {
 func (*ListHeldResponse) ProtoMessage() {}
 
 func (x *ListHeldResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1208,7 +1272,7 @@ func (x *ListHeldResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListHeldResponse.ProtoReflect.Descriptor instead.
 func (*ListHeldResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{16}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListHeldResponse) GetActors() []*StoredActor {
@@ -1235,7 +1299,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1247,7 +1311,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1260,7 +1324,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{17}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ImportRequest) GetActors() []*ActorSteps {
@@ -1280,7 +1344,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1292,7 +1356,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1305,7 +1369,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{18}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ImportResponse) GetActors() []*ImportedActor {
@@ -1332,7 +1396,7 @@ type ImportedActor struct {
 
 func (x *ImportedActor) Reset() {
 	*x = ImportedActor{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1344,7 +1408,7 @@ func (x *ImportedActor) String() string {
 func (*ImportedActor) ProtoMessage() {}
 
 func (x *ImportedActor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1357,7 +1421,7 @@ func (x *ImportedActor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportedActor.ProtoReflect.Descriptor instead.
 func (*ImportedActor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{19}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ImportedActor) GetAnswered() uint32 {
@@ -1402,7 +1466,7 @@ type BulkFailure struct {
 
 func (x *BulkFailure) Reset() {
 	*x = BulkFailure{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1414,7 +1478,7 @@ func (x *BulkFailure) String() string {
 func (*BulkFailure) ProtoMessage() {}
 
 func (x *BulkFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1427,7 +1491,7 @@ func (x *BulkFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BulkFailure.ProtoReflect.Descriptor instead.
 func (*BulkFailure) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{20}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *BulkFailure) GetCode() uint32 {
@@ -1464,7 +1528,7 @@ type CallEachRequest struct {
 
 func (x *CallEachRequest) Reset() {
 	*x = CallEachRequest{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1476,7 +1540,7 @@ func (x *CallEachRequest) String() string {
 func (*CallEachRequest) ProtoMessage() {}
 
 func (x *CallEachRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1489,7 +1553,7 @@ func (x *CallEachRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallEachRequest.ProtoReflect.Descriptor instead.
 func (*CallEachRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{21}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *CallEachRequest) GetKind() string {
@@ -1532,7 +1596,7 @@ type KeyedCall struct {
 
 func (x *KeyedCall) Reset() {
 	*x = KeyedCall{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1544,7 +1608,7 @@ func (x *KeyedCall) String() string {
 func (*KeyedCall) ProtoMessage() {}
 
 func (x *KeyedCall) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1557,7 +1621,7 @@ func (x *KeyedCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyedCall.ProtoReflect.Descriptor instead.
 func (*KeyedCall) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{22}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *KeyedCall) GetKey() string {
@@ -1592,7 +1656,7 @@ type CallEachResponse struct {
 
 func (x *CallEachResponse) Reset() {
 	*x = CallEachResponse{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1604,7 +1668,7 @@ func (x *CallEachResponse) String() string {
 func (*CallEachResponse) ProtoMessage() {}
 
 func (x *CallEachResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1617,7 +1681,7 @@ func (x *CallEachResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallEachResponse.ProtoReflect.Descriptor instead.
 func (*CallEachResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{23}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *CallEachResponse) GetResults() []*KeyedCallResult {
@@ -1642,7 +1706,7 @@ type KeyedCallResult struct {
 
 func (x *KeyedCallResult) Reset() {
 	*x = KeyedCallResult{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1654,7 +1718,7 @@ func (x *KeyedCallResult) String() string {
 func (*KeyedCallResult) ProtoMessage() {}
 
 func (x *KeyedCallResult) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1667,7 +1731,7 @@ func (x *KeyedCallResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyedCallResult.ProtoReflect.Descriptor instead.
 func (*KeyedCallResult) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{24}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *KeyedCallResult) GetFailure() *BulkFailure {
@@ -1712,7 +1776,7 @@ type EraseHistoryRequest struct {
 
 func (x *EraseHistoryRequest) Reset() {
 	*x = EraseHistoryRequest{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1724,7 +1788,7 @@ func (x *EraseHistoryRequest) String() string {
 func (*EraseHistoryRequest) ProtoMessage() {}
 
 func (x *EraseHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1737,7 +1801,7 @@ func (x *EraseHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseHistoryRequest.ProtoReflect.Descriptor instead.
 func (*EraseHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{25}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *EraseHistoryRequest) GetKind() string {
@@ -1782,7 +1846,7 @@ type EraseHistoryResponse struct {
 
 func (x *EraseHistoryResponse) Reset() {
 	*x = EraseHistoryResponse{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1794,7 +1858,7 @@ func (x *EraseHistoryResponse) String() string {
 func (*EraseHistoryResponse) ProtoMessage() {}
 
 func (x *EraseHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1807,7 +1871,7 @@ func (x *EraseHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseHistoryResponse.ProtoReflect.Descriptor instead.
 func (*EraseHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{26}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *EraseHistoryResponse) GetErased() uint64 {
@@ -1844,7 +1908,7 @@ type HistoryErasure struct {
 
 func (x *HistoryErasure) Reset() {
 	*x = HistoryErasure{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1856,7 +1920,7 @@ func (x *HistoryErasure) String() string {
 func (*HistoryErasure) ProtoMessage() {}
 
 func (x *HistoryErasure) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1869,7 +1933,7 @@ func (x *HistoryErasure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryErasure.ProtoReflect.Descriptor instead.
 func (*HistoryErasure) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{27}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *HistoryErasure) GetFields() []string {
@@ -1906,7 +1970,7 @@ type ErasedPath struct {
 
 func (x *ErasedPath) Reset() {
 	*x = ErasedPath{}
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1918,7 +1982,7 @@ func (x *ErasedPath) String() string {
 func (*ErasedPath) ProtoMessage() {}
 
 func (x *ErasedPath) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_bulk_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1931,7 +1995,7 @@ func (x *ErasedPath) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErasedPath.ProtoReflect.Descriptor instead.
 func (*ErasedPath) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{28}
+	return file_cajun_admin_v1_bulk_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ErasedPath) GetNames() []string {
@@ -1975,17 +2039,22 @@ const file_cajun_admin_v1_bulk_proto_rawDesc = "" +
 	"step_bytes\x18\x04 \x01(\rR\tstepBytes\x12\x1b\n" +
 	"\tnow_nanos\x18\x05 \x01(\x03R\bnowNanos\x12\x1d\n" +
 	"\n" +
-	"actor_keys\x18\x06 \x01(\rR\tactorKeys\"\x90\x02\n" +
+	"actor_keys\x18\x06 \x01(\rR\tactorKeys\"\xc6\x02\n" +
 	"\n" +
 	"ImportKind\x12\x1a\n" +
 	"\bidentity\x18\x01 \x01(\tR\bidentity\x12\x12\n" +
 	"\x04home\x18\x02 \x01(\tR\x04home\x12\x14\n" +
 	"\x05files\x18\x03 \x01(\fR\x05files\x12\x18\n" +
 	"\aservice\x18\x04 \x01(\tR\aservice\x12]\n" +
-	"\x11method_identities\x18\x05 \x03(\v20.cajun.admin.v1.ImportKind.MethodIdentitiesEntryR\x10methodIdentities\x1aC\n" +
+	"\x11method_identities\x18\x05 \x03(\v20.cajun.admin.v1.ImportKind.MethodIdentitiesEntryR\x10methodIdentities\x124\n" +
+	"\aschemas\x18\x06 \x03(\v2\x1a.cajun.admin.v1.PartSchemaR\aschemas\x1aC\n" +
 	"\x15MethodIdentitiesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x89\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"8\n" +
+	"\n" +
+	"PartSchema\x12\x12\n" +
+	"\x04part\x18\x01 \x01(\tR\x04part\x12\x16\n" +
+	"\x06schema\x18\x02 \x01(\fR\x06schema\"\x89\x01\n" +
 	"\n" +
 	"ActorSteps\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
@@ -2125,7 +2194,7 @@ func file_cajun_admin_v1_bulk_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_bulk_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_cajun_admin_v1_bulk_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
+var file_cajun_admin_v1_bulk_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
 var file_cajun_admin_v1_bulk_proto_goTypes = []any{
 	(DueWork_Sort)(0),             // 0: cajun.admin.v1.DueWork.Sort
 	(*Selection)(nil),             // 1: cajun.admin.v1.Selection
@@ -2134,80 +2203,82 @@ var file_cajun_admin_v1_bulk_proto_goTypes = []any{
 	(*PrepareImportRequest)(nil),  // 4: cajun.admin.v1.PrepareImportRequest
 	(*PrepareImportResponse)(nil), // 5: cajun.admin.v1.PrepareImportResponse
 	(*ImportKind)(nil),            // 6: cajun.admin.v1.ImportKind
-	(*ActorSteps)(nil),            // 7: cajun.admin.v1.ActorSteps
-	(*CheckImportRequest)(nil),    // 8: cajun.admin.v1.CheckImportRequest
-	(*CheckImportResponse)(nil),   // 9: cajun.admin.v1.CheckImportResponse
-	(*CheckedActor)(nil),          // 10: cajun.admin.v1.CheckedActor
-	(*CheckedRow)(nil),            // 11: cajun.admin.v1.CheckedRow
-	(*StoredActor)(nil),           // 12: cajun.admin.v1.StoredActor
-	(*DueWork)(nil),               // 13: cajun.admin.v1.DueWork
-	(*ListStoredRequest)(nil),     // 14: cajun.admin.v1.ListStoredRequest
-	(*ListStoredResponse)(nil),    // 15: cajun.admin.v1.ListStoredResponse
-	(*ListHeldRequest)(nil),       // 16: cajun.admin.v1.ListHeldRequest
-	(*ListHeldResponse)(nil),      // 17: cajun.admin.v1.ListHeldResponse
-	(*ImportRequest)(nil),         // 18: cajun.admin.v1.ImportRequest
-	(*ImportResponse)(nil),        // 19: cajun.admin.v1.ImportResponse
-	(*ImportedActor)(nil),         // 20: cajun.admin.v1.ImportedActor
-	(*BulkFailure)(nil),           // 21: cajun.admin.v1.BulkFailure
-	(*CallEachRequest)(nil),       // 22: cajun.admin.v1.CallEachRequest
-	(*KeyedCall)(nil),             // 23: cajun.admin.v1.KeyedCall
-	(*CallEachResponse)(nil),      // 24: cajun.admin.v1.CallEachResponse
-	(*KeyedCallResult)(nil),       // 25: cajun.admin.v1.KeyedCallResult
-	(*EraseHistoryRequest)(nil),   // 26: cajun.admin.v1.EraseHistoryRequest
-	(*EraseHistoryResponse)(nil),  // 27: cajun.admin.v1.EraseHistoryResponse
-	(*HistoryErasure)(nil),        // 28: cajun.admin.v1.HistoryErasure
-	(*ErasedPath)(nil),            // 29: cajun.admin.v1.ErasedPath
-	nil,                           // 30: cajun.admin.v1.ImportKind.MethodIdentitiesEntry
-	(*v1.ImportStep)(nil),         // 31: cajun.state.v1.ImportStep
-	(v1.ImportResult_Outcome)(0),  // 32: cajun.state.v1.ImportResult.Outcome
-	(*v1.ImportResult)(nil),       // 33: cajun.state.v1.ImportResult
+	(*PartSchema)(nil),            // 7: cajun.admin.v1.PartSchema
+	(*ActorSteps)(nil),            // 8: cajun.admin.v1.ActorSteps
+	(*CheckImportRequest)(nil),    // 9: cajun.admin.v1.CheckImportRequest
+	(*CheckImportResponse)(nil),   // 10: cajun.admin.v1.CheckImportResponse
+	(*CheckedActor)(nil),          // 11: cajun.admin.v1.CheckedActor
+	(*CheckedRow)(nil),            // 12: cajun.admin.v1.CheckedRow
+	(*StoredActor)(nil),           // 13: cajun.admin.v1.StoredActor
+	(*DueWork)(nil),               // 14: cajun.admin.v1.DueWork
+	(*ListStoredRequest)(nil),     // 15: cajun.admin.v1.ListStoredRequest
+	(*ListStoredResponse)(nil),    // 16: cajun.admin.v1.ListStoredResponse
+	(*ListHeldRequest)(nil),       // 17: cajun.admin.v1.ListHeldRequest
+	(*ListHeldResponse)(nil),      // 18: cajun.admin.v1.ListHeldResponse
+	(*ImportRequest)(nil),         // 19: cajun.admin.v1.ImportRequest
+	(*ImportResponse)(nil),        // 20: cajun.admin.v1.ImportResponse
+	(*ImportedActor)(nil),         // 21: cajun.admin.v1.ImportedActor
+	(*BulkFailure)(nil),           // 22: cajun.admin.v1.BulkFailure
+	(*CallEachRequest)(nil),       // 23: cajun.admin.v1.CallEachRequest
+	(*KeyedCall)(nil),             // 24: cajun.admin.v1.KeyedCall
+	(*CallEachResponse)(nil),      // 25: cajun.admin.v1.CallEachResponse
+	(*KeyedCallResult)(nil),       // 26: cajun.admin.v1.KeyedCallResult
+	(*EraseHistoryRequest)(nil),   // 27: cajun.admin.v1.EraseHistoryRequest
+	(*EraseHistoryResponse)(nil),  // 28: cajun.admin.v1.EraseHistoryResponse
+	(*HistoryErasure)(nil),        // 29: cajun.admin.v1.HistoryErasure
+	(*ErasedPath)(nil),            // 30: cajun.admin.v1.ErasedPath
+	nil,                           // 31: cajun.admin.v1.ImportKind.MethodIdentitiesEntry
+	(*v1.ImportStep)(nil),         // 32: cajun.state.v1.ImportStep
+	(v1.ImportResult_Outcome)(0),  // 33: cajun.state.v1.ImportResult.Outcome
+	(*v1.ImportResult)(nil),       // 34: cajun.state.v1.ImportResult
 }
 var file_cajun_admin_v1_bulk_proto_depIdxs = []int32{
 	1,  // 0: cajun.admin.v1.ExportRequest.selection:type_name -> cajun.admin.v1.Selection
 	6,  // 1: cajun.admin.v1.PrepareImportResponse.kinds:type_name -> cajun.admin.v1.ImportKind
-	30, // 2: cajun.admin.v1.ImportKind.method_identities:type_name -> cajun.admin.v1.ImportKind.MethodIdentitiesEntry
-	31, // 3: cajun.admin.v1.ActorSteps.steps:type_name -> cajun.state.v1.ImportStep
-	7,  // 4: cajun.admin.v1.CheckImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
-	10, // 5: cajun.admin.v1.CheckImportResponse.actors:type_name -> cajun.admin.v1.CheckedActor
-	11, // 6: cajun.admin.v1.CheckedActor.rows:type_name -> cajun.admin.v1.CheckedRow
-	12, // 7: cajun.admin.v1.CheckedActor.stored:type_name -> cajun.admin.v1.StoredActor
-	32, // 8: cajun.admin.v1.CheckedRow.outcome:type_name -> cajun.state.v1.ImportResult.Outcome
-	13, // 9: cajun.admin.v1.StoredActor.due:type_name -> cajun.admin.v1.DueWork
-	0,  // 10: cajun.admin.v1.DueWork.sort:type_name -> cajun.admin.v1.DueWork.Sort
-	1,  // 11: cajun.admin.v1.ListStoredRequest.selection:type_name -> cajun.admin.v1.Selection
-	12, // 12: cajun.admin.v1.ListStoredResponse.actors:type_name -> cajun.admin.v1.StoredActor
-	1,  // 13: cajun.admin.v1.ListHeldRequest.selection:type_name -> cajun.admin.v1.Selection
-	12, // 14: cajun.admin.v1.ListHeldResponse.actors:type_name -> cajun.admin.v1.StoredActor
-	7,  // 15: cajun.admin.v1.ImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
-	20, // 16: cajun.admin.v1.ImportResponse.actors:type_name -> cajun.admin.v1.ImportedActor
-	33, // 17: cajun.admin.v1.ImportedActor.result:type_name -> cajun.state.v1.ImportResult
-	21, // 18: cajun.admin.v1.ImportedActor.failure:type_name -> cajun.admin.v1.BulkFailure
-	12, // 19: cajun.admin.v1.ImportedActor.after_repeat:type_name -> cajun.admin.v1.StoredActor
-	23, // 20: cajun.admin.v1.CallEachRequest.calls:type_name -> cajun.admin.v1.KeyedCall
-	25, // 21: cajun.admin.v1.CallEachResponse.results:type_name -> cajun.admin.v1.KeyedCallResult
-	21, // 22: cajun.admin.v1.KeyedCallResult.failure:type_name -> cajun.admin.v1.BulkFailure
-	29, // 23: cajun.admin.v1.HistoryErasure.paths:type_name -> cajun.admin.v1.ErasedPath
-	2,  // 24: cajun.admin.v1.BulkService.Export:input_type -> cajun.admin.v1.ExportRequest
-	4,  // 25: cajun.admin.v1.BulkService.PrepareImport:input_type -> cajun.admin.v1.PrepareImportRequest
-	8,  // 26: cajun.admin.v1.BulkService.CheckImport:input_type -> cajun.admin.v1.CheckImportRequest
-	14, // 27: cajun.admin.v1.BulkService.ListStored:input_type -> cajun.admin.v1.ListStoredRequest
-	16, // 28: cajun.admin.v1.BulkService.ListHeld:input_type -> cajun.admin.v1.ListHeldRequest
-	18, // 29: cajun.admin.v1.BulkService.Import:input_type -> cajun.admin.v1.ImportRequest
-	22, // 30: cajun.admin.v1.BulkService.CallEach:input_type -> cajun.admin.v1.CallEachRequest
-	26, // 31: cajun.admin.v1.BulkService.EraseHistory:input_type -> cajun.admin.v1.EraseHistoryRequest
-	3,  // 32: cajun.admin.v1.BulkService.Export:output_type -> cajun.admin.v1.ExportResponse
-	5,  // 33: cajun.admin.v1.BulkService.PrepareImport:output_type -> cajun.admin.v1.PrepareImportResponse
-	9,  // 34: cajun.admin.v1.BulkService.CheckImport:output_type -> cajun.admin.v1.CheckImportResponse
-	15, // 35: cajun.admin.v1.BulkService.ListStored:output_type -> cajun.admin.v1.ListStoredResponse
-	17, // 36: cajun.admin.v1.BulkService.ListHeld:output_type -> cajun.admin.v1.ListHeldResponse
-	19, // 37: cajun.admin.v1.BulkService.Import:output_type -> cajun.admin.v1.ImportResponse
-	24, // 38: cajun.admin.v1.BulkService.CallEach:output_type -> cajun.admin.v1.CallEachResponse
-	27, // 39: cajun.admin.v1.BulkService.EraseHistory:output_type -> cajun.admin.v1.EraseHistoryResponse
-	32, // [32:40] is the sub-list for method output_type
-	24, // [24:32] is the sub-list for method input_type
-	24, // [24:24] is the sub-list for extension type_name
-	24, // [24:24] is the sub-list for extension extendee
-	0,  // [0:24] is the sub-list for field type_name
+	31, // 2: cajun.admin.v1.ImportKind.method_identities:type_name -> cajun.admin.v1.ImportKind.MethodIdentitiesEntry
+	7,  // 3: cajun.admin.v1.ImportKind.schemas:type_name -> cajun.admin.v1.PartSchema
+	32, // 4: cajun.admin.v1.ActorSteps.steps:type_name -> cajun.state.v1.ImportStep
+	8,  // 5: cajun.admin.v1.CheckImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
+	11, // 6: cajun.admin.v1.CheckImportResponse.actors:type_name -> cajun.admin.v1.CheckedActor
+	12, // 7: cajun.admin.v1.CheckedActor.rows:type_name -> cajun.admin.v1.CheckedRow
+	13, // 8: cajun.admin.v1.CheckedActor.stored:type_name -> cajun.admin.v1.StoredActor
+	33, // 9: cajun.admin.v1.CheckedRow.outcome:type_name -> cajun.state.v1.ImportResult.Outcome
+	14, // 10: cajun.admin.v1.StoredActor.due:type_name -> cajun.admin.v1.DueWork
+	0,  // 11: cajun.admin.v1.DueWork.sort:type_name -> cajun.admin.v1.DueWork.Sort
+	1,  // 12: cajun.admin.v1.ListStoredRequest.selection:type_name -> cajun.admin.v1.Selection
+	13, // 13: cajun.admin.v1.ListStoredResponse.actors:type_name -> cajun.admin.v1.StoredActor
+	1,  // 14: cajun.admin.v1.ListHeldRequest.selection:type_name -> cajun.admin.v1.Selection
+	13, // 15: cajun.admin.v1.ListHeldResponse.actors:type_name -> cajun.admin.v1.StoredActor
+	8,  // 16: cajun.admin.v1.ImportRequest.actors:type_name -> cajun.admin.v1.ActorSteps
+	21, // 17: cajun.admin.v1.ImportResponse.actors:type_name -> cajun.admin.v1.ImportedActor
+	34, // 18: cajun.admin.v1.ImportedActor.result:type_name -> cajun.state.v1.ImportResult
+	22, // 19: cajun.admin.v1.ImportedActor.failure:type_name -> cajun.admin.v1.BulkFailure
+	13, // 20: cajun.admin.v1.ImportedActor.after_repeat:type_name -> cajun.admin.v1.StoredActor
+	24, // 21: cajun.admin.v1.CallEachRequest.calls:type_name -> cajun.admin.v1.KeyedCall
+	26, // 22: cajun.admin.v1.CallEachResponse.results:type_name -> cajun.admin.v1.KeyedCallResult
+	22, // 23: cajun.admin.v1.KeyedCallResult.failure:type_name -> cajun.admin.v1.BulkFailure
+	30, // 24: cajun.admin.v1.HistoryErasure.paths:type_name -> cajun.admin.v1.ErasedPath
+	2,  // 25: cajun.admin.v1.BulkService.Export:input_type -> cajun.admin.v1.ExportRequest
+	4,  // 26: cajun.admin.v1.BulkService.PrepareImport:input_type -> cajun.admin.v1.PrepareImportRequest
+	9,  // 27: cajun.admin.v1.BulkService.CheckImport:input_type -> cajun.admin.v1.CheckImportRequest
+	15, // 28: cajun.admin.v1.BulkService.ListStored:input_type -> cajun.admin.v1.ListStoredRequest
+	17, // 29: cajun.admin.v1.BulkService.ListHeld:input_type -> cajun.admin.v1.ListHeldRequest
+	19, // 30: cajun.admin.v1.BulkService.Import:input_type -> cajun.admin.v1.ImportRequest
+	23, // 31: cajun.admin.v1.BulkService.CallEach:input_type -> cajun.admin.v1.CallEachRequest
+	27, // 32: cajun.admin.v1.BulkService.EraseHistory:input_type -> cajun.admin.v1.EraseHistoryRequest
+	3,  // 33: cajun.admin.v1.BulkService.Export:output_type -> cajun.admin.v1.ExportResponse
+	5,  // 34: cajun.admin.v1.BulkService.PrepareImport:output_type -> cajun.admin.v1.PrepareImportResponse
+	10, // 35: cajun.admin.v1.BulkService.CheckImport:output_type -> cajun.admin.v1.CheckImportResponse
+	16, // 36: cajun.admin.v1.BulkService.ListStored:output_type -> cajun.admin.v1.ListStoredResponse
+	18, // 37: cajun.admin.v1.BulkService.ListHeld:output_type -> cajun.admin.v1.ListHeldResponse
+	20, // 38: cajun.admin.v1.BulkService.Import:output_type -> cajun.admin.v1.ImportResponse
+	25, // 39: cajun.admin.v1.BulkService.CallEach:output_type -> cajun.admin.v1.CallEachResponse
+	28, // 40: cajun.admin.v1.BulkService.EraseHistory:output_type -> cajun.admin.v1.EraseHistoryResponse
+	33, // [33:41] is the sub-list for method output_type
+	25, // [25:33] is the sub-list for method input_type
+	25, // [25:25] is the sub-list for extension type_name
+	25, // [25:25] is the sub-list for extension extendee
+	0,  // [0:25] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_bulk_proto_init() }
@@ -2221,7 +2292,7 @@ func file_cajun_admin_v1_bulk_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_bulk_proto_rawDesc), len(file_cajun_admin_v1_bulk_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   30,
+			NumMessages:   31,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
