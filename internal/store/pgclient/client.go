@@ -56,7 +56,7 @@ func Open(ctx context.Context, cfg *pgxpool.Config, closed error) (*Connections,
 		return nil, err
 	}
 	cfg = withDefaults(cfg)
-	pooled, err := fitServer(ctx, cfg)
+	pooled, err := chooseServer(ctx, cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,6 @@ func withDefaults(cfg *pgxpool.Config) *pgxpool.Config {
 		}
 		conn.ConnectTimeout = min(connectTimeout, OpenTimeout/time.Duration(len(hosts)+1))
 	}
-	conn.ValidateConnect = writable(conn.ValidateConnect)
 	if conn.RuntimeParams == nil {
 		conn.RuntimeParams = make(map[string]string)
 	}

@@ -94,16 +94,9 @@ func InSchema(schema, sql string) string {
 	return strings.ReplaceAll(sql, "{schema}", pgx.Identifier{schema}.Sanitize())
 }
 
-type unchanged struct{}
-
-// WithoutMigrations returns a context with which Prepare changes nothing. It leaves out the additions, and fails if a step is missing.
-func WithoutMigrations(ctx context.Context) context.Context {
-	return context.WithValue(ctx, unchanged{}, true)
-}
-
-// Prepare checks the server's settings and brings the tables up to date.
+// Prepare checks the server's settings and brings the tables up to date. For a reader, it only checks that no step is missing.
 func (t Tables) Prepare(ctx context.Context, cs *Connections) error {
-	mayMigrate := ctx.Value(unchanged{}) == nil
+	mayMigrate := !IsReader(ctx)
 	return cs.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return t.prepare(ctx, c, mayMigrate) })
 }
 
@@ -112,7 +105,7 @@ func (t Tables) prepare(ctx context.Context, c *pgxpool.Conn, mayMigrate bool) e
 	if err := c.QueryRow(ctx, "select "+readDurability).Scan(&now.commit, &now.messages, &now.standbys); err != nil {
 		return fmt.Errorf("cannot read the settings of PostgreSQL: %w", err)
 	}
-	if err := now.check(); err != nil {
+	if err := now.check(); err != nil && mayMigrate { // a reader commits nothing
 		return err
 	}
 	version, err := t.version(ctx, c)

@@ -92,8 +92,9 @@ An address is a folder of package cajunlocal, or a URL:
   postgres://user@host/database?sslmode=verify-full
   etcd://user:password@host1:2379,host2:2379?cacert=ca.pem&cert=client.pem&key=client-key.pem
 
-The environment variable PGPASSWORD can contain the password for PostgreSQL. The parameter
-schema sets the schema in PostgreSQL, if the program uses cajunpg.WithSchema.
+For PostgreSQL, each connection string of a node works, also through a pooler. The environment
+variable PGPASSWORD can contain the password. The parameter schema sets the schema, if the
+program uses cajunpg.WithSchema.
 
 Stop all nodes first, and start them with the new store only after the command has succeeded.
 After an error, empty the target and start again. A folder gets the file "copied" in the end,

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
@@ -27,7 +27,7 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
-// openTimeout limits how long Open waits for a server.
+// openTimeout limits how long Open waits for etcd. The stores for PostgreSQL have their own limit.
 const openTimeout = 10 * time.Second
 
 // Stores are the stores of one cluster in one system.
@@ -52,6 +52,7 @@ func (s *Stores) Close() error {
 //	postgres://user@host/database?sslmode=verify-full&schema=cajun
 //	etcd://user:password@host1:2379,host2:2379?cacert=ca.pem&cert=client.pem&key=client-key.pem
 //
+// PostgreSQL takes each connection string that a node takes, also a list of name=value.
 // The parameter schema is the PostgreSQL schema, if cajunpg.WithSchema sets another one than the default. An etcd with
 // cacert, or with tls=true, is called with TLS.
 //
@@ -61,14 +62,12 @@ func Open(ctx context.Context, address, cluster string, existing bool) (*Stores,
 }
 
 // OpenState is Open for a reader of an existing state store, which nodes of an older release may use. It creates and migrates nothing in
-// PostgreSQL, and Metadata is nil there.
+// PostgreSQL, needs no right to write, and accepts a standby. Metadata is nil there.
 func OpenState(ctx context.Context, address, cluster string) (*Stores, error) {
-	return open(pgclient.WithoutMigrations(ctx), address, cluster, true, false)
+	return open(pgclient.AsReader(ctx), address, cluster, true, false)
 }
 
 func open(ctx context.Context, address, cluster string, existing, withMetadata bool) (*Stores, error) {
-	ctx, cancel := context.WithTimeout(ctx, openTimeout)
-	defer cancel()
 	scheme, _, _ := strings.Cut(address, "://")
 	// The errors contain no part of the address, because any part may belong to the password.
 	switch scheme {
@@ -80,9 +79,12 @@ func open(ctx context.Context, address, cluster string, existing, withMetadata b
 	// A new folder needs the form of a path. Otherwise a mistyped URL would become a folder, with the password in its name.
 	isPath := filepath.IsAbs(address) || strings.HasPrefix(filepath.ToSlash(address), "./") ||
 		strings.HasPrefix(filepath.ToSlash(address), "../")
+	isSettings := !isPath && strings.Contains(scheme, "=") // such as host=db dbname=app
 	switch {
 	case etcdfolder.HasData(address), isPath && !existing:
 		return openFolder(ctx, address, cluster)
+	case isSettings:
+		return openPostgres(ctx, address, cluster, existing, withMetadata)
 	case address == "":
 		return nil, errors.New("the address of the store is empty: check that its environment variable is set")
 	case existing:
@@ -92,6 +94,8 @@ func open(ctx context.Context, address, cluster string, existing, withMetadata b
 }
 
 func openFolder(ctx context.Context, dir, cluster string) (*Stores, error) {
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	defer cancel()
 	folder, err := etcdfolder.Open(ctx, dir, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return nil, err
@@ -104,21 +108,24 @@ func openFolder(ctx context.Context, dir, cluster string) (*Stores, error) {
 }
 
 func openPostgres(ctx context.Context, address, cluster string, existing, withMetadata bool) (*Stores, error) {
-	u, err := url.Parse(address)
+	cfg, err := pgclient.Parse(address, pgstate.DefaultMaxConns)
 	if err != nil {
-		return nil, errors.New("the address of PostgreSQL is not a URL") // the error would contain the password
+		return nil, err
 	}
-	query := u.Query()
-	schema := cmp.Or(query.Get("schema"), pgmeta.SchemaOf(cluster))
-	query.Del("schema")
-	u.RawQuery = query.Encode()
+	cfg.MaxConns = max(cfg.MaxConns, 2) // a store with one connection cannot read all actors at one moment
+
+	// pgx takes each parameter that it does not know for a setting of the server.
+	settings := cfg.ConnConfig.RuntimeParams
+	schema := cmp.Or(settings["schema"], pgmeta.SchemaOf(cluster))
+	delete(settings, "schema")
 	if existing {
-		if err := findSchema(ctx, u.String(), schema); err != nil {
+		if err := findSchema(ctx, cfg, schema); err != nil {
 			return nil, err
 		}
 	}
+
 	s := new(Stores)
-	records, err := pgstate.Open(ctx, u.String(), pgstate.WithSchema(schema))
+	records, err := pgstate.OpenConfig(ctx, cfg, pgstate.WithSchema(schema))
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +133,7 @@ func openPostgres(ctx context.Context, address, cluster string, existing, withMe
 	if !withMetadata {
 		return s, nil
 	}
-	meta, err := pgmeta.Open(ctx, u.String(), pgmeta.WithSchema(schema))
+	meta, err := pgmeta.OpenConfig(ctx, cfg, pgmeta.WithSchema(schema))
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
@@ -135,18 +142,15 @@ func openPostgres(ctx context.Context, address, cluster string, existing, withMe
 }
 
 // findSchema returns an error if the database has no such schema.
-func findSchema(ctx context.Context, address, schema string) error {
-	cfg, err := pgclient.Parse(address, 1)
+func findSchema(ctx context.Context, cfg *pgxpool.Config, schema string) error {
+	connections, err := pgclient.Open(ctx, cfg, state.ErrClosed)
 	if err != nil {
 		return err
 	}
-	db, err := pgx.ConnectConfig(ctx, cfg.ConnConfig)
-	if err != nil {
-		return fmt.Errorf("cannot connect to PostgreSQL: %w", err)
-	}
-	defer db.Close(ctx)
-	var found bool
-	err = db.QueryRow(ctx, "select exists (select from pg_catalog.pg_namespace where nspname = $1)", schema).Scan(&found)
+	defer connections.Close()
+
+	const exists = "select exists (select from pg_catalog.pg_namespace where nspname = $1::text)"
+	found, err := pgclient.Query(ctx, connections, pgclient.One[bool], exists, schema)
 	if err == nil && !found {
 		err = fmt.Errorf("the database has no schema %q: check the address and --cluster", schema)
 	}
@@ -154,6 +158,8 @@ func findSchema(ctx context.Context, address, schema string) error {
 }
 
 func openEtcd(ctx context.Context, address, cluster string) (*Stores, error) {
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	defer cancel()
 	cfg, err := etcdConfig(address)
 	if err != nil {
 		return nil, err
