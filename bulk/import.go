@@ -44,7 +44,7 @@ type Options struct {
 
 type (
 	// Table has the flags that docs/import-files.md describes: Key, Columns, Ignore, SkipLines, Format, Delimiter, Encoding, Dates, Zone,
-	// Decimal, Null, Exact and Unescape.
+	// Decimal, Unix, Null, Whole, Exact and Unescape. Nulls has further texts like Null.
 	Table = tablefile.Options
 	// Preview tells what an import would do. It has the counts Actors, Rows, Created, Changed, Unchanged, Deleted, Calls, Held, Outdated and
 	// Refused, the first Examples, OutdatedLines and Refusals, and Notes for people. Continues is true if an import of the file was interrupted.

@@ -129,7 +129,7 @@ where attrelid = '{v}.all'::regclass and attnum > 0`) // the text format has no 
 		if _, err := s.db.PgConn().CopyTo(deadline(t), &file, "copy (table "+s.views+".all order by key) to stdout (format "+format+")"); err != nil {
 			t.Fatal(err)
 		}
-		r, err := tablefile.Open(bytes.NewReader(file.Bytes()), tablefile.Target{Message: table.State}, tablefile.Options{})
+		r, err := tablefile.Open(bytes.NewReader(file.Bytes()), tablefile.Target{Message: table.State}, tablefile.Options{Exact: true}) // for mood 7
 		if err != nil {
 			t.Fatalf("%v\n%s", err, &file)
 		}

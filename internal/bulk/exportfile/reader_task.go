@@ -150,7 +150,7 @@ func (r *Reader) readStep(l *line) error {
 	case l.Number == 0 || l.Number != a.process:
 		return errors.New("the step does not follow the line of its process")
 	case l.Name == "" || len(name) > state.MaxNameBytes:
-		return errors.New("the name of the step is empty or too long")
+		return fmt.Errorf("the name of the step is empty, or has more than %d bytes", state.MaxNameBytes-(len(name)-len(l.Name)))
 	case name <= a.step:
 		return errOrder
 	case len(l.Lacks) > 0 && !a.skipsSteps:

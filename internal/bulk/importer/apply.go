@@ -63,7 +63,7 @@ func (m *Import) Apply(ctx context.Context) (Result, error) {
 func (m *Import) begin() error {
 	if m.log != nil {
 		if !m.log.isRecent() { // the question can wait for long
-			return errors.New("the interruption is too long ago now to go on: run the import again to see what is left to do")
+			return fmt.Errorf("the import began too long ago to go on, as the limit is %.0f hours: run it again to see what is left to do", maxPause.Hours())
 		}
 		if err := m.log.openAt(m.folder.path(logFile)); err != nil {
 			return err
@@ -71,7 +71,7 @@ func (m *Import) begin() error {
 		return m.log.add(entry{Address: m.options.Address, Continues: true, Flags: m.options.hash(), GivenUp: m.givenUp})
 	}
 	if !m.head.Repeats.IsZero() && time.Since(m.head.Repeats) > maxPause {
-		return errors.New("the earlier import is too long ago now for the actors to recognize its calls")
+		return fmt.Errorf("the earlier import is too long ago now for the actors to recognize its calls: the limit is %.0f hours", maxPause.Hours())
 	}
 	if err := m.folder.takeNextPlan(); err != nil {
 		return err

@@ -105,7 +105,7 @@ func askLonger[Q, R any](ctx context.Context, c *client, extra time.Duration, me
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		} else if first, ok := ctx.Value(firstAttempt{}).(time.Time); ok && time.Since(first) > maxRepeat {
-			return nil, errors.New("the first attempt was too long ago for the actors to recognize a repeat")
+			return nil, fmt.Errorf("the first attempt was too long ago for the actors to recognize a repeat: the limit is %.0f hours", maxRepeat.Hours())
 		}
 		reply, err := once(ctx, requestTimeout+extra, method, request)
 		switch {

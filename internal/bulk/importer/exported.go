@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/internal/bulk/spool"
+	"github.com/cajun-go/cajun/internal/bulk/tablefile"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
@@ -46,6 +47,8 @@ func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader
 	first, err := in.Peek(exportfile.DetectBytes)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
+	} else if tablefile.IsPacked(first) {
+		return nil, errors.New("the file is compressed, or another binary file: unpack it first")
 	} else if !exportfile.Detect(first) {
 		return nil, errors.New("the file is not from cajun export: for CSV and JSON Lines of other systems, name the kind before the file")
 	}

@@ -81,6 +81,9 @@ func (o Options) hash() string {
 	if o.Again = o.keepsAgain(); o.Call != "" {
 		o.Table.SkipLines = nil // see head.Skipped
 	}
+	if o.Table.Null == "" && len(o.Table.Nulls) == 1 { // v0.5.0 has put the only --null there
+		o.Table.Null, o.Table.Nulls = o.Table.Nulls[0], nil
+	}
 	flags, _ := json.Marshal(o) // it has only texts and numbers
 	return fmt.Sprintf("%x", sha256.Sum256(flags))
 }

@@ -43,6 +43,15 @@ func (r *Reader) nextRow() (isRecord bool, _ *Error) {
 		at := max(0, slices.IndexFunc(c.cells, func(c cell) bool { return r.checkText(c.text) != "" }))
 		return false, r.cellFault(at, c.cells[at].text, errors.New(r.checkText(text)))
 	}
+	for at, v := range c.cells {
+		isUnused := at >= len(c.layout.columns) || !c.layout.columns[at].isUsed()
+		if isUnused {
+			continue
+		}
+		if problem := r.checkMixed(v.text, line); problem != nil {
+			return false, problem
+		}
+	}
 	if problem := r.checkWidth(line); problem != nil {
 		return false, problem
 	}
@@ -106,8 +115,11 @@ func (r *Reader) checkEnd(text string) *Error {
 	if end := text[len(text)-1]; end == '\n' || end == '\r' || c.cells[at].form == quoted || at >= len(c.layout.columns) || !c.layout.columns[at].isUsed() {
 		return nil
 	}
+	if r.options.Whole {
+		return nil
+	}
 	if !c.hasQuotes || r.target.Overwrites || r.options.Exact {
-		return r.cellFault(at, c.cells[at].text, errors.New("the last line has no line break, so this value may be cut off: if the file is whole, add the line break"))
+		return r.cellFault(at, c.cells[at].text, errors.New("the last line has no line break, so this value may be cut off: if the file is whole, add --whole"))
 	}
 	r.notes = append(r.notes, fmt.Sprintf("The last line, %d, has no line break. Check that the file is not cut off.", r.record.Line))
 	return nil
@@ -125,7 +137,7 @@ func (r *Reader) settle(at int, v *cell) error {
 	switch b := c.layout.columns[at]; {
 	case !b.isUsed() && !isBlank(v.text):
 		return fmt.Errorf("the column has no name: give it one, or add --ignore '#%d'", at+1)
-	case v.form == bare && v.text == r.options.Null && v.text != "", c.quotesAll && (v.text == "" || v.text == r.options.Null):
+	case v.form == bare && r.options.isNull(v.text), c.quotesAll && (v.text == "" || r.options.isNull(v.text)):
 		v.form = null
 	case !c.hasQuotes && v.text == `\N`:
 		v.form = null

@@ -260,7 +260,8 @@ func (e *encoder) appendMessage(out []byte, f *field, text string) (_ []byte, er
 func (e *encoder) appendWellKnown(out []byte, d protoreflect.MessageDescriptor, text string) ([]byte, error) {
 	m := dynamicpb.NewMessage(d)
 	if (protojson.UnmarshalOptions{Resolver: e.types, AllowPartial: true, RecursionLimit: 3 * MaxDepth}).Unmarshal([]byte(text), m) != nil {
-		return nil, fmt.Errorf(`the value is not the JSON of a %s: see the JSON format of protobuf, in which an Any needs a known "@type"`, d.FullName())
+		return nil, fmt.Errorf(`the value is not the JSON of a %s: see the JSON format of protobuf, in which an Any needs a known "@type". `+
+			"It can have %d messages in each other", d.FullName(), 3*MaxDepth)
 	}
 	shown := proto.Clone(m)
 	if hidden, _ := column.HideAndTell(shown.ProtoReflect(), e.types); len(hidden) > 0 && proto.Size(shown) != proto.Size(m) {

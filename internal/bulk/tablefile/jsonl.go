@@ -40,6 +40,13 @@ func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 	if reason := r.checkText(text); reason != "" {
 		return false, fault(line, "%s", reason)
 	}
+	if r.toBytes != nil {
+		for value := range strings.SplitSeq(text, `"`) {
+			if problem := r.checkMixed(value, line); problem != nil {
+				return false, problem
+			}
+		}
+	}
 	if j.copied = append(j.copied[:0], text...); text[0] != '{' || !json.Valid(j.copied) {
 		return false, fault(line, "the line is not one whole JSON object%s: if the file is not cut off, write an object in each line, for example with jq -c",
 			whereInvalid(j.copied))

@@ -193,6 +193,8 @@ func (n *names) bind(name string, number int) (*binding, error) {
 	case b.keyPart > 0, b.name == "" && number > 0:
 	case means(column.Home(n.target.Message)):
 		b.isHome = true
+	case len(b.name) > maxName:
+		return b, fmt.Errorf("the name has more than %d bytes, with those of the objects around it: shorten it, or name its field with --column", maxName)
 	default:
 		return b, fmt.Errorf("%s has no such field: add --ignore %.60q, or --column %.60q with one of %s", n.target.Message.Name(), b.name, b.name+"=FIELD",
 			fieldList(n.target.Message))

@@ -27,6 +27,9 @@ const (
 	noNumber = "the value is no number: write it like 1234 or -12.5, without a unit"
 )
 
+// errNaN refuses what programs for data analysis write for a missing number.
+var errNaN = errors.New("if this stands for no value, add --null 'NaN', or else --exact")
+
 // parseNumber returns the bits of a number. isLiteral is true for a number of JSON, whose mark is certain.
 func (e *encoder) parseNumber(kind protoreflect.Kind, text string, isLiteral bool) (uint64, error) {
 	if kind == protoreflect.DoubleKind || kind == protoreflect.FloatKind {
@@ -66,7 +69,7 @@ func (n number) integer(isExact bool) (string, error) {
 	if n.exponent != "" {
 		shift, err := strconv.ParseInt(n.exponent, 10, 8)
 		if point += int(shift); err != nil {
-			return "", errors.New("the exponent is too large for a whole number: correct it")
+			return "", errors.New("the exponent of a whole number must be from -128 to 127: correct it")
 		}
 		if point > len(digits) && !isExact {
 			return "", errors.New(lostDigits + ", or add --exact if the missing digits are zeros")
@@ -85,6 +88,8 @@ func (e *encoder) parseFloat(kind protoreflect.Kind, text string, isLiteral bool
 	case isLiteral && text[0] <= '9', isDigits(whole) && !hasPoint:
 	case isDigits(whole) && isDigits(fraction) && len(fraction) != 3 && e.decimal != ',':
 		e.column.marks.hasPoint = true
+	case text == "NaN" && !e.options.Exact:
+		return 0, errNaN
 	case text == "NaN", strings.EqualFold(strings.TrimLeft(text, "+-"), "inf"), strings.EqualFold(strings.TrimLeft(text, "+-"), "infinity"):
 	default:
 		n, err := e.splitNumber(text, isLiteral, true)

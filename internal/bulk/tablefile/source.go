@@ -32,6 +32,8 @@ type source struct {
 	isEnd bool
 	// isDecoded is true if the file has another encoding. hasMark is true if it begins with a byte order mark.
 	isDecoded, hasMark bool
+	// toBytes returns a text as the file has it. It is nil unless the encoding has one byte for a character.
+	toBytes *encoding.Encoder
 }
 
 func newSource(file io.Reader, name string) (*source, error) {
@@ -48,6 +50,9 @@ func newSource(file io.Reader, name string) (*source, error) {
 	if other != nil {
 		s.in = other.NewDecoder().Reader(in)
 	}
+	if other != nil && !strings.HasPrefix(fold(name), "utf") && name != "" {
+		s.toBytes = other.NewEncoder()
+	}
 	for len(s.text) < sampleSize && !s.isEnd {
 		if err := s.fill(); err != nil {
 			return nil, err
@@ -59,11 +64,15 @@ func newSource(file io.Reader, name string) (*source, error) {
 	return s, nil
 }
 
+// IsPacked reports whether the first bytes of a file are those of a compressed file, a workbook or another known binary format.
+func IsPacked(start []byte) bool {
+	marks := []string{"PK\x03\x04", "\xd0\xcf\x11\xe0", "\x1f\x8b", "\x28\xb5\x2f\xfd", "\xfd7zXZ", "7z\xbc\xaf", "BZh91AY", "PAR1\x15", "PGCOPY\n\xff"}
+	return slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(start, []byte(mark)) })
+}
+
 // encodingOf returns nil for UTF-8. Nothing in a file proves an encoding with one byte for a character, so the user has to name it.
 func encodingOf(start []byte, name string) (encoding.Encoding, error) {
-	has := func(marks ...string) bool {
-		return slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(start, []byte(mark)) })
-	}
+	has := func(mark string) bool { return bytes.HasPrefix(start, []byte(mark)) }
 	var zeros [2]int
 	for i, c := range start[:min(len(start), 256)] {
 		if c == 0 {
@@ -72,7 +81,7 @@ func encodingOf(start []byte, name string) (encoding.Encoding, error) {
 	}
 	var found encoding.Encoding
 	switch many := min(len(start), 256) / 8; {
-	case has("PK\x03\x04", "\xd0\xcf\x11\xe0", "\x1f\x8b", "\x28\xb5\x2f\xfd", "PAR1\x15", "PGCOPY\n\xff"):
+	case IsPacked(start):
 		return nil, fault(1, "the file is a workbook, an archive or another binary file: unpack it, or save it as CSV")
 	case has("\xff\xfe\x00\x00") || zeros[0] > many && zeros[1] > many:
 		return nil, fault(1, "the file is UTF-32 or no text: save it as UTF-8")
@@ -155,12 +164,14 @@ func behindBreak(text string, at int, isEnd bool) int {
 }
 
 // checkText returns why a text does not fit the encoding, or "".
-func (s *source) checkText(text string) string {
+func (r *Reader) checkText(text string) string {
 	switch {
-	case s.isDecoded && strings.Contains(text, "\uFFFD"):
+	case r.isDecoded && strings.Contains(text, "\uFFFD"):
 		return "the text has bytes that its encoding does not have: if the file is not cut off, save it as UTF-8"
 	case !utf8.ValidString(text):
 		return "the text is not UTF-8: if the file is not cut off, save it as UTF-8, or name its encoding, as in --encoding windows-1252"
+	case 3*strings.Count(text, "\x00") > len(text) && !r.options.Exact:
+		return "the text has as many zero bytes as UTF-16, so the file mixes encodings: save all lines as UTF-8, or add --exact if the bytes are meant"
 	}
 	return ""
 }

@@ -1,6 +1,9 @@
 package tablefile
 
-import "strings"
+import (
+	"fmt"
+	"strings"
+)
 
 // form says how a file has written a value.
 type form uint8
@@ -38,7 +41,7 @@ func (s *splitter) split(text string, isEnd bool) int {
 			at++
 		}
 		if len(s.cells) == MaxColumns {
-			return s.refuse(text, at, isEnd, "the line has too many columns: check the delimiter")
+			return s.refuse(text, at, isEnd, fmt.Sprintf("the line has more than %d columns: check the delimiter", MaxColumns))
 		}
 		if s.hasQuotes && at < len(text) && text[at] == '"' {
 			value, behind := unquote(text, at)

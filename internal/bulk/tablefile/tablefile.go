@@ -5,6 +5,7 @@ package tablefile
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -38,7 +39,7 @@ type Target struct {
 	// MaxSize is the most bytes of an encoded message. With 0, only the line has a limit.
 	MaxSize int
 	// Overwrites is true if the records can change existing data. A last line without a line break is then refused if a cut could have
-	// shortened its last value.
+	// shortened its last value, unless Options.Whole is set.
 	Overwrites bool
 	// Types finds what an Any contains. nil stands for the types of the program.
 	Types column.Types
@@ -59,6 +60,16 @@ type Options struct {
 	Null      string
 	Exact     bool
 	Unescape  bool
+	// Nulls has further texts like Null. This field and the next ones are left out of JSON if they are empty, because an import
+	// that an older release has begun has a hash of that JSON.
+	Nulls []string `json:",omitempty"`
+	Unix  string   `json:",omitempty"`
+	Whole bool     `json:",omitempty"`
+}
+
+// isNull reports whether the user has named a text as one for no value.
+func (o *Options) isNull(text string) bool {
+	return text != "" && (text == o.Null || slices.Contains(o.Nulls, text))
 }
 
 // Flags is the part of a pflag.FlagSet that Bind needs.
@@ -82,15 +93,17 @@ func (o *Options) Bind(flags Flags) {
 	flags.StringVar(&o.Dates, "dates", "", "the `order` of day, month and year in 03/04/2026: dmy or mdy")
 	flags.StringVar(&o.Zone, "zone", "", "the `zone` of times that have none, such as UTC or Europe/Berlin")
 	flags.StringVar(&o.Decimal, "decimal", "", "the decimal `mark` of numbers: point or comma")
-	flags.StringVar(&o.Null, "null", "", "a `text` that stands for no value, such as NULL")
-	flags.BoolVar(&o.Exact, "exact", false, "a program has written the file: take values such as '=1, NULL and 1.2E+15 as they are")
+	flags.StringVar(&o.Unix, "unix", "", "the `unit` of times that are numbers since 1970: s, ms, us or ns")
+	flags.StringArrayVar(&o.Nulls, "null", nil, "a `text` that stands for no value, such as NULL; repeat it for several")
+	flags.BoolVar(&o.Whole, "whole", false, "the file is not cut off, although its last line has no line break")
+	flags.BoolVar(&o.Exact, "exact", false, "a program has written the file: take values such as '=1, NULL, NaN and 1.2E+15 as they are")
 	flags.BoolVar(&o.Unescape, "unescape", false, "--exact for the CSV of cajun: remove what makes it safe for spreadsheets")
 }
 
 // IsZero reports whether no option is set. A command refuses the others for a file that is no table.
 func (o *Options) IsZero() bool {
-	return len(o.Key)+len(o.Columns)+len(o.Ignore)+len(o.SkipLines) == 0 && !o.Exact && !o.Unescape &&
-		o.Format+o.Delimiter+o.Encoding+o.Dates+o.Zone+o.Decimal+o.Null == ""
+	return len(o.Key)+len(o.Columns)+len(o.Ignore)+len(o.SkipLines)+len(o.Nulls) == 0 && !o.Exact && !o.Unescape && !o.Whole &&
+		o.Format+o.Delimiter+o.Encoding+o.Dates+o.Zone+o.Decimal+o.Null+o.Unix == ""
 }
 
 // Record is a line of a file. Its bytes are valid until the next call of Next.

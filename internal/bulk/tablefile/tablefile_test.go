@@ -146,7 +146,7 @@ func TestFurtherForms(t *testing.T) {
 		{`{"key":"a","marks":{"1":"x","01":"y"}}`, "", "line 1` … `twice"},
 		{`{"key":"a","tags":["x",null]}`, "", "line 1` … `without a value"},
 		{`{"c":{"id":1},"rate":1.234,"cents":9007199254740993}`, "--key c.id", `1 {"cents":"9007199254740993","rate":1.234}`},
-		{`{"key":"a",` + strings.Repeat(`"parent":{`, 200) + strings.Repeat("}", 201), "", "line 1` … `no such field"},
+		{`{"key":"a",` + strings.Repeat(`"parent":{`, 200) + strings.Repeat("}", 201), "", "line 1` … `256 bytes"},
 		{"key,parent\na,\"" + strings.Repeat(`{""parent"":`, 200) + "{}" + strings.Repeat("}", 200) + "\"\n", "", "line 2` … `in each other"},
 	} {
 		documentedForm{fmt.Sprintf("%.60q", c[0]), c[0], c[1], c[2]}.check(t, target)
@@ -197,6 +197,7 @@ func TestRowsAndCuts(t *testing.T) {
 	documentedForm{"no column", "since,name,plan\n", "", "line 1` … `cents"}.check(t, target)
 	target.Overwrites = true
 	documentedForm{"cut", file, "", "line 2, column 4` … `cut off"}.check(t, target)
+	documentedForm{"flag", file, "--whole", `a {"name":"x","cents":"-1","plan":"PLAN_FREE","since":"1960-01-01T00:00:00.500Z"}`}.check(t, target)
 	target.MaxSize = 5
 	documentedForm{"large", file + "\n", "", "line 2` … `limit is 5"}.check(t, target)
 }

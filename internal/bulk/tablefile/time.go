@@ -2,6 +2,7 @@ package tablefile
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -142,7 +143,48 @@ func parseOffset(text string) (seconds int, ok bool) {
 	return seconds, !s.isBroken && s.rest == ""
 }
 
+// unixUnits returns the values of the option Unix. Each is a thousandth of the one before.
+func unixUnits() []string { return []string{"s", "ms", "us", "ns"} }
+
+// parseUnix reads a number of the units of the option Unix since 1970.
+func (e *encoder) parseUnix(isNegative bool, whole, fraction string) (scalar, error) {
+	if e.options.Unix == "" {
+		return scalar{}, errors.New("the time is a number: if it counts from 1970, add its unit with --unix s, ms, us or ns, " +
+			"or else write it like 2026-12-24T18:00:00+01:00")
+	}
+
+	const zeros = "000000000"
+	places := len(zeros) - 3*slices.Index(unixUnits(), e.options.Unix)
+	digits := "0" + zeros + whole + (fraction + zeros)[:places] // in nanoseconds
+	point := len(digits) - len(zeros)
+	seconds, err := strconv.ParseInt(digits[:point], 10, 64)
+	nanos, _ := strconv.ParseInt(digits[point:], 10, 64) // nine digits always fit
+	if isNegative {
+		seconds, nanos = -seconds, -nanos
+	}
+	if nanos < 0 {
+		seconds, nanos = seconds-1, nanos+1e9
+	}
+
+	// A time in a larger unit ends up in 1970, and so do 20261224 and the day number of a spreadsheet.
+	const year = 365 * 24 * 3600
+	isNearZero := max(seconds, -seconds) < year && (seconds != 0 || nanos != 0)
+	switch {
+	case err != nil || seconds < firstTime || seconds > lastTime:
+		return scalar{}, errors.New("the time is not in the years 1 to 9999: check the unit of --unix")
+	case isNearZero && !e.options.Exact:
+		return scalar{}, errors.New("the time is within a year of 1970-01-01: check the unit of --unix, or add --exact if that is meant")
+	}
+	return scalar{bits: uint64(seconds), nanos: int32(nanos)}, nil
+}
+
 func (e *encoder) parseTime(text string) (scalar, error) {
+	number, isNegative := strings.CutPrefix(text, "-")
+	whole, fraction, hasPoint := strings.Cut(number, ".")
+	if isDigits(whole) && (!hasPoint || isDigits(fraction)) {
+		return e.parseUnix(isNegative, whole, fraction)
+	}
+
 	s := scanner{rest: text}
 	year, month, day, err := s.date(e.options.Dates)
 	hasClock := s.rest != ""
@@ -202,7 +244,10 @@ func parseDuration(text string, isSeconds bool) (scalar, error) {
 	case seconds < 0 && nanos > 0:
 		seconds, nanos = seconds+1, nanos-1e9
 	}
-	if !ok || max(seconds, -seconds) > longestDuration {
+	if ok && max(seconds, -seconds) > longestDuration {
+		return scalar{}, errors.New("the duration is longer than 10000 years: correct it")
+	}
+	if !ok {
 		if _, err := strconv.ParseFloat(text, 64); err == nil {
 			return scalar{}, errors.New("the duration has no unit: write it like 90s or 1h30m")
 		}

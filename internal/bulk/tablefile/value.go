@@ -105,6 +105,9 @@ func newEncoder(o Options, types column.Types) (e encoder, err error) {
 	if o.Dates != "" && o.Dates != "dmy" && o.Dates != "mdy" {
 		return e, fmt.Errorf("--dates %.40q is unknown: use dmy or mdy", o.Dates)
 	}
+	if o.Unix != "" && !slices.Contains(unixUnits(), o.Unix) {
+		return e, fmt.Errorf("--unix %.40q is unknown: use s, ms, us or ns", o.Unix)
+	}
 	if o.Zone != "" {
 		e.zone, err = parseZone(o.Zone)
 	}
@@ -237,6 +240,7 @@ func (e *encoder) parse(f *field, c cell) (v scalar, err error) {
 		v.text, v.isSet, err = e.textOf(c)
 		return v, err
 	}
+	c = unwrapMongo(c, false)
 	text, isLiteral := c.text, c.form == asJSON && c.text[0] != '"'
 	if c.form == asJSON && !isLiteral {
 		if text, err = jsonString(text); err != nil {
@@ -250,7 +254,7 @@ func (e *encoder) parse(f *field, c cell) (v scalar, err error) {
 	}
 	switch {
 	case f.enum != nil && isLiteral && text == "null" && f.Enum().FullName() == "google.protobuf.NullValue":
-	case c.form == null, isLiteral && text == "null", c.form == asJSON && text != "" && text == e.options.Null:
+	case c.form == null, isLiteral && text == "null", c.form == asJSON && e.options.isNull(text):
 		return v, nil
 	case text == "":
 		return scalar{isSet: f.kind == protoreflect.BytesKind && c.form != bare}, nil
@@ -259,7 +263,7 @@ func (e *encoder) parse(f *field, c cell) (v scalar, err error) {
 	case f.kind == protoreflect.BoolKind:
 		v.bits, err = parseBool(text)
 	case f.enum != nil:
-		v.bits, err = parseEnum(f, text)
+		v.bits, err = e.parseEnum(f, text)
 	case f.isTime:
 		v, err = e.parseTime(text)
 	case f.kind == protoreflect.MessageKind:
@@ -267,18 +271,26 @@ func (e *encoder) parse(f *field, c cell) (v scalar, err error) {
 	default:
 		v.bits, err = e.parseNumber(f.kind, text, isLiteral)
 	}
-	if v.isSet = err == nil; err != nil && looksNull(text) {
+
+	switch {
+	case err == nil:
+		v.isSet = true
+	case e.options.isNull(text): // quotes or spaces cannot make a value of it
+		return scalar{}, nil
+	case looksNull(text) && !errors.Is(err, errNaN):
 		err = fmt.Errorf("if this stands for no value, add --null '%s'", text)
 	}
 	return v, err
 }
 
 func looksNull(text string) bool {
-	return slices.Contains([]string{"NULL", "null", `\N`, "NA", "N/A", "n/a", "#N/A", "None", "NaN", "nan", "NaT", "-"}, text)
+	return slices.Contains([]string{"NULL", "null", `\N`, "NA", "N/A", "n/a", "#N/A", "None", "NaN", "nan", "NaT", "-",
+		"0000-00-00", "0000-00-00 00:00:00"}, text)
 }
 
 // textOf returns the text of a cell. It refuses texts that a spreadsheet or a database has probably changed.
 func (e *encoder) textOf(c cell) (text string, isSet bool, err error) {
+	c = unwrapMongo(c, true)
 	switch text = c.text; {
 	case c.form == null, c.form == bare && text == "", c.form == asJSON && text == "null":
 		return "", false, nil
@@ -286,7 +298,7 @@ func (e *encoder) textOf(c cell) (text string, isSet bool, err error) {
 		text, err = e.unguard(text)
 	case text[0] == '"':
 		if text, err = jsonString(text); e.isJSONLines || err != nil {
-			return text, text != e.options.Null || text == "", err
+			return text, !e.options.isNull(text), err
 		}
 	case strings.Trim(text, "-0123456789") != "":
 		return "", false, errors.New("the value is neither a text nor a whole number: write it in quotes")
@@ -298,7 +310,7 @@ func (e *encoder) textOf(c cell) (text string, isSet bool, err error) {
 	case e.options.Exact:
 	case hasZero:
 		err = errors.New(`cajun and its views write a zero byte as \000: add --unescape if the file is from them, or else --exact`)
-	case c.form == bare && (text == "NULL" || text == "null" || text == `\N` || text == "#N/A"):
+	case c.form == bare && (text == "NULL" || text == "null" || text == `\N` || text == "#N/A" || text == "NaN"):
 		err = fmt.Errorf("if this stands for no value, add --null '%s', or else --exact", text)
 	case c.form != asJSON && len(text) > 3 && text[:2] == `="` && text[len(text)-1] == '"':
 		err = errors.New("the value is a formula of a spreadsheet: write only its text, or add --exact if it is one")
@@ -310,11 +322,18 @@ func (e *encoder) textOf(c cell) (text string, isSet bool, err error) {
 
 const lostDigits = "a spreadsheet writes a long number like this, and loses digits: load the original file into it again with this column as text"
 
-// unguard removes the apostrophes that keep a spreadsheet from running a text. Nothing in a file tells them from those of the text itself.
+// unguard removes the apostrophes that keep a spreadsheet from running or changing a text. Nothing in a file tells them from those of the text itself.
 func (e *encoder) unguard(text string) (string, error) {
-	switch {
-	case strings.IndexByte(text, '\'') < 0, e.isJSONLines, e.options.Exact && !e.options.Unescape, !e.guarded.MatchString(text):
+	if strings.IndexByte(text, '\'') < 0 || e.isJSONLines || e.options.Exact && !e.options.Unescape {
 		return text, nil
+	}
+
+	guardsDigits := text[0] == '\'' && column.LosesDigits(text)
+	switch {
+	case !guardsDigits && !e.guarded.MatchString(text):
+		return text, nil
+	case e.options.Unescape && guardsDigits:
+		return text[1:], nil
 	case e.options.Unescape:
 		return e.guarded.ReplaceAllString(text, "$1$2"), nil
 	}
@@ -326,7 +345,7 @@ func (e *encoder) keyText(c cell) (string, error) {
 	text, _, err := e.textOf(c)
 	switch {
 	case err != nil:
-	case text == "" || text == e.options.Null && c.form == asJSON:
+	case text == "" || e.options.isNull(text) && c.form == asJSON:
 		err = errors.New("the key is empty: fill it, or add --skip-line with this line if it is a total or a note")
 	case c.form == bare && !e.options.Exact && strings.TrimSpace(text) != text:
 		err = errors.New("the key has spaces around it: remove them, or add --exact if they are a part of it")
@@ -411,7 +430,7 @@ func enumNames(d protoreflect.EnumDescriptor) map[string][]protoreflect.EnumNumb
 	return all
 }
 
-func parseEnum(f *field, text string) (uint64, error) {
+func (e *encoder) parseEnum(f *field, text string) (uint64, error) {
 	values := f.Enum().Values()
 	if v := values.ByName(protoreflect.Name(text)); v != nil {
 		return uint64(v.Number()), nil
@@ -426,12 +445,17 @@ func parseEnum(f *field, text string) (uint64, error) {
 		(!f.Enum().IsClosed() || values.ByNumber(protoreflect.EnumNumber(n)) != nil) {
 		numbers = append(slices.Clip(numbers), protoreflect.EnumNumber(n))
 	}
-	if len(numbers) == 1 {
+	isUndeclared := len(numbers) == 1 && values.ByNumber(numbers[0]) == nil
+	if len(numbers) == 1 && (!isUndeclared || e.options.Exact) {
 		return uint64(numbers[0]), nil
 	}
+
 	var names []string
 	for i := range min(values.Len(), 20) {
 		names = append(names, string(values.Get(i).Name()))
+	}
+	if isUndeclared {
+		return 0, fmt.Errorf("%s does not declare this number: use %s, or add --exact to store it", f.Enum().Name(), strings.Join(names, ", "))
 	}
 	return 0, fmt.Errorf("the value does not name one value of %s: use %s", f.Enum().Name(), strings.Join(names, ", "))
 }

@@ -50,3 +50,9 @@ func TestCancelledRestoreLeavesEarlierHoldsAsTheyWere(t *testing.T) {
 		}
 	})
 }
+
+func TestCompressedExportIsNamed(t *testing.T) {
+	test(t, func(w *world) {
+		w.refused("\x1f\x8b\x08\x00", restoring(), "unpack")
+	})
+}

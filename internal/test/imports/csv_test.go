@@ -38,7 +38,7 @@ type sampler struct {
 }
 
 func (s sampler) text() (text string) {
-	parts := []string{"a", "é", " ", "\"", ",", ";", "\t", "\n", "\r", "=", "-1", "+", "@", "\x00", `\N`, `\.`, "NULL", "1.2E+15", "Total", "{", "\u00a0", "'", `\000`}
+	parts := []string{"a", "é", " ", "\"", ",", ";", "\t", "\n", "\r", "=", "-1", "+", "@", "\x00", `\N`, `\.`, "NULL", "1.2E+15", "0", "07", ".", "Total", "{", "\u00a0", "'", `\000`}
 	if !s.isExact {
 		parts = parts[:len(parts)-2]
 	}

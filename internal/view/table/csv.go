@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/view/query"
 )
 
@@ -41,8 +42,12 @@ func csvLines(columns []field, rows []row, isExact bool) string {
 	}
 	for _, row := range rows {
 		for i, cell := range row.GetCells() {
-			if !isExact && !isNumber[i] {
+			switch {
+			case isExact:
+			case !isNumber[i]:
 				cell = safe(cell)
+			case isLongInteger(cell):
+				cell = "'" + cell
 			}
 			if line[i] = quote(cell); row.isNull[i] && len(line) > 1 {
 				line[i] = ""
@@ -53,6 +58,12 @@ func csvLines(columns []field, rows []row, isExact bool) string {
 	return b.String()
 }
 
+// isLongInteger reports whether a number is whole, and has more than the 15 digits that a spreadsheet keeps.
+func isLongInteger(number string) bool {
+	digits := strings.TrimPrefix(number, "-")
+	return len(digits) > 15 && strings.Trim(digits, "0123456789") == ""
+}
+
 // quote puts a text into quotes if a reader could change it otherwise. A line with \. ends the data of COPY.
 func quote(text string) string {
 	if text == "" || text == `\.` || strings.ContainsAny(text, "\",\r\n") || strings.TrimSpace(text) != text {
@@ -61,15 +72,18 @@ func quote(text string) string {
 	return text
 }
 
-// forSpreadsheets returns a function that changes a text so that no spreadsheet runs it.
+// forSpreadsheets returns a function that changes a text so that no spreadsheet runs it or changes its digits.
 //
 // A spreadsheet runs a cell that begins with = + - or @, so an apostrophe precedes such a text, unless it is only a number. That
 // also holds behind a semicolon, a tab and a line break, because spreadsheets in many countries begin a cell there. A zero byte
 // becomes \000 as in the SQL views, because many readers refuse a file that contains one.
 func forSpreadsheets() func(string) string {
 	formula := regexp.MustCompile(`(^|[;\t\r\n])([\pZ\pC"]*[=+\-@＝＋－＠])`)
-	number := regexp.MustCompile(`^[+-][0-9]+(\.[0-9]+)?$`)
+	number := regexp.MustCompile(`^-[0-9]+$`)
 	return func(text string) string {
+		if column.LosesDigits(text) {
+			return "'" + text
+		}
 		if text = strings.ReplaceAll(text, "\x00", `\000`); !strings.ContainsAny(text, "=+-@＝＋－＠") || number.MatchString(text) {
 			return text
 		}

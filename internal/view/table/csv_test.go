@@ -17,7 +17,7 @@ import (
 
 const source = `syntax = "proto2"; import "google/protobuf/any.proto"; import "google/protobuf/duration.proto";
 message State { optional string s = 1; optional int32 tries = 2 [default = 3]; optional google.protobuf.Any detail = 3;
-  optional google.protobuf.Duration long = 4; optional string pin = 5 [debug_redact = true]; }`
+  optional google.protobuf.Duration long = 4; optional string pin = 5 [debug_redact = true]; optional int64 n = 6; }`
 
 // export returns some columns of states as CSV, or the error.
 func export(t *testing.T, columns string, isExact bool, states ...string) string {
@@ -55,7 +55,18 @@ func TestCSVCells(t *testing.T) {
 		{"s tries detail", ``, ",3,"},
 		{"s key", `s: ""`, `"",k`},
 		{"s", `s: "\\."`, `"\."`},
-		{"s", `s: "-1.5"`, `-1.5`},
+		{"s", `s: "-15"`, `-15`},
+		{"s", `s: "12345678901"`, `12345678901`},
+		{"s", `s: "123456789012"`, `'123456789012`},
+		{"s", `s: "01067"`, `'01067`},
+		{"s", `s: "'01067"`, `''01067`},
+		{"s", `s: "+4930"`, `'+4930`},
+		{"s", `s: "1.50"`, `'1.50`},
+		{"s", `s: "12e3"`, `'12e3`},
+		{"s", `s: "3/4"`, `'3/4`},
+		{"s", `s: "e12"`, `e12`},
+		{"n", `n: -999999999999999`, `-999999999999999`},
+		{"n", `n: 9007199254740993`, `'9007199254740993`},
 		{"s", `s: "-1+2\000"`, `'-1+2\000`},
 		{"long", `long { seconds: 315576000000 }`, "315576000000s"},
 		{"detail", `detail { [t/State] { s: "a" pin: "secret" } }`, `"{""@type"":""t/State"",""s"":""a""}"`},

@@ -80,7 +80,7 @@ KIND may be the end of a kind's name, such as Account for bank.v1.Account.
 
 With --where, --columns, --sort or -o csv, list the stored states of a kind as a table.
 A condition has =, !=, <, <=, >, >=, like, in, is null, and, or, not and parentheses.
-CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would run, unless with --exact.`,
+CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would run or change, unless with --exact.`,
 		Example: `  cajun actors Account --prefix acc-1
   cajun actors Account --where 'cents > 100' --columns key,cents --sort -cents -o csv`,
 		Args:              cobra.MaximumNArgs(1),

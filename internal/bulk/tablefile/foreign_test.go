@@ -1,0 +1,91 @@
+package tablefile
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func checkForms(t *testing.T, forms [][3]string) {
+	t.Helper()
+	target := customers(t)
+	for _, c := range forms {
+		documentedForm{fmt.Sprintf("%.80q %s", c[0], c[1]), c[0], c[1], c[2]}.check(t, target)
+	}
+}
+
+func TestMixedEncodings(t *testing.T) {
+	const western = "--encoding windows-1252"
+	checkForms(t, [][3]string{
+		{"key,name\nJ\xf6rg,Müller\n", western, "line 2` … `mixes"},
+		{"key,name\na,J\xf6rg\nb,Dvořak\n", western, "line 3` … `mixes"},
+		{"key,name\na,J\xf6rg\nb,王\n", western, "line 3` … `mixes"},
+		{"key,name\na,\xc8\xe2\xe0\xed\nb,Пётр\n", "--encoding windows-1251", "line 3` … `mixes"},
+		{"key,name\n" + strings.Repeat("a,x\n", chunkSize/4) + "b,Müller\n", western, "line 16386` … `mixes"},
+		{"{\"key\":\"J\xf6rg\",\"name\":\"Müller\"}\n", western, "line 1` … `mixes"},
+		{"key,name\n" + strings.Repeat("a,x\n", 100) + "\x00b\x00,\x00B\x00o\x00\n", "", "line 102` … `mixes"},
+		{"key,name\n\xe9,\x84Gru\xdf\x93\nb,Fu\xdf\x85\n", western, `é {"name":"„Gruß“"} b {"name":"Fuß…"}`},
+		{"key,name\n\xe9,ü\n", western + " --exact", `é {"name":"Ã¼"}`},
+		{"key,name\n\xe9,ü\n", western + " --ignore name", `é {}`},
+	})
+
+	r, err := Open(strings.NewReader("key\n\xe9\n5 μm\n6 μm\n"), customers(t), Options{Encoding: "windows-1252"})
+	for err == nil {
+		_, err = r.Next()
+	}
+	if notes := r.Notes(); len(notes) != 1 || !strings.HasPrefix(notes[0], "Line 3 has a value that could also be UTF-8") {
+		t.Errorf("the notes are %q", notes)
+	}
+}
+
+func TestMissingAndUndeclaredValues(t *testing.T) {
+	checkForms(t, [][3]string{
+		{"key,rate,name\na,\"NaN\",NaN\n", "--null NaN", "a {}"},
+		{"key,rate\na,NaN\n", "--exact", `a {"rate":"NaN"}`},
+		{"key,name\na,NaN\n", "", "line 2, column 2` … `--null"},
+		{`{"key":"a","rate":"NaN"}`, "", "line 1` … `--null"},
+		{`{"key":"a","name":"-","cents":"n/a"}`, "--null - --null n/a", "a {}"},
+		{"key,plan\na,1\n", "", `a {"plan":"PLAN_FREE"}`},
+		{"key,plan\na,7\n", "--exact", `a {"plan":7}`},
+		{`{"key":"a","parent":{"plan":-1}}`, "", "line 1` … `does not declare"},
+	})
+}
+
+func TestUnixTimes(t *testing.T) {
+	checkForms(t, [][3]string{
+		{"key,since\na,1775210400.25\nb,0\n", "--unix s", `a {"since":"2026-04-03T10:00:00.250Z"} b {"since":"1970-01-01T00:00:00Z"}`},
+		{"key,since\na,-100000000500\n", "--unix ms", `a {"since":"1966-10-31T14:13:19.500Z"}`},
+		{`{"key":"a","since":1775210400000001}`, "--unix us", `a {"since":"2026-04-03T10:00:00.000001Z"}`},
+		{"key,since\na,1775210400000000001\n", "--unix ns", `a {"since":"2026-04-03T10:00:00.000000001Z"}`},
+		{"key,since\na,5\n", "--unix ns --exact", `a {"since":"1970-01-01T00:00:00.000000005Z"}`},
+		{"key,since\na,1775210400000\n", "--unix s", "line 2` … `check the unit"},
+		{"key,since\na,20260403\n", "--unix s", "line 2` … `check the unit"},
+		{"key,since\na,5\n", "--unix h", "--unix` … `unknown"},
+	})
+}
+
+func TestMongoWrappers(t *testing.T) {
+	const uuid = `{"$binary":{"base64":"AAECAwQFBgcICQoLDA0ODw==","subType":"04"}}`
+	checkForms(t, [][3]string{
+		{`{"key":"a","since":{"$date":{"$numberLong":"-86400001"}}}`, "--unix s", `a {"since":"1969-12-30T23:59:59.999Z"}`},
+		{`{"key":"a","since":{ "$date" : 1000 }}`, "", `a {"since":"1970-01-01T00:00:01Z"}`},
+		{`{"key":{"$numberInt":"7"},"rate":{"$numberDouble":"1.234"}}`, "--decimal comma", `7 {"rate":1.234}`},
+		{`{"key":"a","name":{"$numberDecimal":"1.50"},"tags":[{"$oid":"65f0"}]}`, "", `a {"name":"1.50","tags":["65f0"]}`},
+		{`{"key":"a","others":[{"floor":{"$numberInt":"2"}}]}`, "", `a {"others":[{"floor":2}]}`},
+		{`{"key":` + uuid + `,"photo":` + uuid + `}`, "", `00010203-0405-0607-0809-0a0b0c0d0e0f {"photo":"AAECAwQFBgcICQoLDA0ODw=="}`},
+		{`{"_id":{"$oid":"65f0"}}`, "--key _id.$oid", "65f0 {}"},
+		{`{"key":"a","rate":{"$numberDouble":"NaN"}}`, "", "line 1` … `--null"},
+		{`{"key":"a","name":{"$oid":"65f0","more":1}}`, "", "line 1` … `neither a text"},
+		{`{"key":"a","cents":{"$date":{"$numberLong":"5"}}}`, "", "line 1` … `no number"},
+	})
+}
+
+func TestRefusalsNameTheirLimits(t *testing.T) {
+	checkForms(t, [][3]string{
+		{strings.Repeat("remark\n", MaxTitleLines) + "key,name\na,\n", "", "a {}"},
+		{strings.Repeat("remark\n", MaxTitleLines+1) + "key,name\na,\n", "", "line 1` … `100 lines"},
+		{"key" + strings.Repeat(",", MaxColumns) + "\n", "", "line 1` … `16384 columns"},
+		{"key,name\na" + strings.Repeat(",", MaxColumns) + "\n", "", "line 2` … `16384 columns"},
+		{"key,grace\na,999999999999s\n", "", "line 2` … `10000 years"},
+	})
+}
