@@ -12,10 +12,11 @@ import (
 const ageInterval = 10 * time.Second
 
 // readAge asks for the age of everything that keeps the server from removing old versions of rows. Every role may read
-// these columns. An autovacuum has no user, and is no obstacle. A standby has no database.
+// these columns. An autovacuum has no user, and is no obstacle. A standby has no database. An idle transaction
+// that has written has only a backend_xid at the level read committed.
 const readAge = `
 select coalesce(max(age(x)), 0)::bigint from (
-  select backend_xmin from pg_catalog.pg_stat_activity
+  select unnest(array[backend_xmin, backend_xid]) from pg_catalog.pg_stat_activity
     where pid <> pg_backend_pid() and usesysid is not null and coalesce(datname = current_database(), true)
   union all select xmin from pg_catalog.pg_replication_slots
   union all select transaction from pg_catalog.pg_prepared_xacts where database = current_database()

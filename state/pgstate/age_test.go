@@ -53,3 +53,19 @@ func TestOpenFor(t *testing.T) {
 		t.Errorf("after the transaction, the age is %d, %v", n, err)
 	}
 }
+
+// TestOpenForIdleWriter has a forgotten transaction that has written, and holds no snapshot.
+func TestOpenForIdleWriter(t *testing.T) {
+	s, person := newSite(t), admin(t)
+	person.exec("begin; select pg_current_xact_id()")
+	defer person.exec("rollback")
+	const writes = 100
+	for range writes {
+		s.db.exec("select pg_current_xact_id()")
+	}
+
+	age, err := pgclient.Query(deadline(t), s.store.connections, pgclient.One[int64], readAge)
+	if err != nil || age < writes {
+		t.Errorf("after %d transactions, the age is %d, %v", writes, age, err)
+	}
+}
