@@ -22,6 +22,11 @@ const (
 	maxRecorded = 4
 	// maxRecordedBytes is the size of the replies to one such node.
 	maxRecordedBytes = 512
+	// maxRecordWithReplies is the size in bytes up to which a record takes a reply. From about 2,000 bytes, PostgreSQL moves a record to
+	// its TOAST table, where each commit deletes and inserts chunks.
+	maxRecordWithReplies = 1800
+	// recordOverhead is about what a record takes besides its state, its index entries and its callers.
+	recordOverhead = 48
 )
 
 // recordsNodes reports whether the replies to nodes can be in the records of a store. An owner of release v0.4.0 leaves them there, however
@@ -53,8 +58,28 @@ func (a *Actor) mayRecord(session string) bool {
 
 // outgrowsRecord reports whether the replies to a node are too large for the record after a write.
 func (a *Actor) outgrowsRecord(w *Write) bool {
-	return w.Reply != nil && w.Call.Key == "" && a.shard.Journal.recordsNodes && !guarantee.IsShardCaller(w.Call.Session) &&
-		a.replyBytes(w.Call.Session, nil)+proto.Size(w.Reply) > maxRecordedBytes
+	answersNode := w.Reply != nil && w.Call.Key == "" && !guarantee.IsShardCaller(w.Call.Session)
+	if !answersNode || !a.shard.Journal.recordsNodes {
+		return false
+	}
+
+	reply := proto.Size(w.Reply)
+	if a.replyBytes(w.Call.Session, nil)+reply > maxRecordedBytes {
+		return true
+	}
+	return a.recordBytes(w.state)+reply > maxRecordWithReplies
+}
+
+// recordBytes estimates the size of the record with this state, and with the present callers and index entries.
+func (a *Actor) recordBytes(encoded []byte) int {
+	bytes := recordOverhead + a.recordedBytes()
+	if !a.isApart(encoded) {
+		bytes += len(encoded)
+	}
+	for _, entry := range a.index.stored {
+		bytes += len(entry.Index) + len(entry.Value)
+	}
+	return bytes
 }
 
 // moveToRows notes that a commit has stored these callers in rows.
