@@ -31,6 +31,9 @@ type storedCopy struct {
 	Table, Schema string
 	// IsIntact is false if somebody has changed the table, its triggers or its functions.
 	IsIntact bool
+	// IsCurrent is false if a node of release v0.5.0 has written the functions, or if one of the view.CopyOf.StatementTriggers is missing.
+	// Such a copy is still exact.
+	IsCurrent bool
 	// Wishes grows while a node with the option runs.
 	Wishes int64
 }
@@ -48,8 +51,15 @@ const fingerprint = `(select md5(concat((pg_identify_object('pg_class'::regclass
     and proname between ('_copy_' || l.id)::name and ('_copy_' || l.id || 'z')::name order by 1)))
 from {schema}._copy_table(l.id) own (oid))`
 
+// isCurrent is storedCopy.IsCurrent for the copy l. Nodes of release v0.5.0 accept the present functions. They only write theirs when they
+// change a copy for another reason, so the releases do not undo each other's work again and again.
+const isCurrent = `to_regproc('{schema}._copy_' || l.id || '_decode') is not null
+  and exists (select from pg_proc where oid = to_regproc('{schema}._copy_on_actor_rows') and strpos(prosrc, 'has_statement_triggers') > 0)
+  and (l.number <> 0 or 3 = (select count(*) from pg_trigger where tgrelid = to_regclass('{schema}.actor_rows')
+    and tgname in ('_copies_insert', '_copies_update', '_copies_delete') and tgenabled = 'O'))`
+
 const findCopies = `select kind, number, definition, shown, columns,
-  coalesce(o.identity, ''), coalesce(o.schema, ''), fingerprint = ` + fingerprint + `, wishes
+  coalesce(o.identity, ''), coalesce(o.schema, ''), fingerprint = ` + fingerprint + `, ` + isCurrent + `, wishes
 from {schema}._copy_list l, pg_identify_object('pg_class'::regclass, {schema}._copy_table(id), 0) o order by id`
 
 // readCopies sets copies and hasCopyList.
@@ -92,6 +102,8 @@ func (c *catalog) planCopy(t state.Table) func(context.Context, pgx.Tx) error {
 	case d.HidesKey(t), !t.HasCopy && stored.Table == "":
 		return func(ctx context.Context, tx pgx.Tx) error { return c.dropCopy(ctx, tx, stored) }
 	case !stored.IsIntact || stored.Definition != d.ID && (isNewest || hides):
+		return func(ctx context.Context, tx pgx.Tx) error { return c.installCopy(ctx, tx, t, d) }
+	case stored.Definition == d.ID && !stored.IsCurrent:
 		return func(ctx context.Context, tx pgx.Tx) error { return c.installCopy(ctx, tx, t, d) }
 	case stored.Definition == d.ID && len(c.detached(t)) > 0:
 		return func(ctx context.Context, tx pgx.Tx) error { return c.attach(ctx, tx, t, d) }

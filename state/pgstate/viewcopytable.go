@@ -163,8 +163,9 @@ where not exists (select from pg_index where indrelid = $1::text::regclass and i
 			s.do(s.in("select {schema}._copy_rewind(id, 0) from {schema}._copy_list where (number = 0) = $1::boolean"), stored.Number == 0)
 		}
 	}
-	watch := stored.Watch(c.Store, table)
-	s.doEach(needsTrigger, watch.Table, watch.Name, watch.Create, watch.Mode)
+	for _, trigger := range append(stored.StatementTriggers(c.Store), stored.Watch(c.Store, table)) {
+		s.doEach(needsTrigger, trigger.Table, trigger.Name, trigger.Create, trigger.Mode)
+	}
 	columns, _ := json.Marshal(slices.Concat(wanted.Columns, retired)) // it has only texts and numbers
 	s.do(s.in(listCopy), stored.ID(), stored.Kind, int64(stored.Number), d.ID, d.Shown, string(columns), token)
 	s.do(s.in(noteIntact), stored.ID())

@@ -19,7 +19,8 @@ declare
   t text;
 begin
   -- The nodes correct the tables of sql_copy after their start, and create these triggers again.
-  drop function if exists cajun._copy_on_actors, cajun._copy_on_actor_rows, cajun._copy_on_collections, cajun._copy_on_collection_rows cascade;
+  drop function if exists cajun._copy_on_actors, cajun._copy_on_actor_rows, cajun._copy_on_states, cajun._copy_on_collections,
+    cajun._copy_on_collection_rows cascade;
   if to_regclass('cajun.collection_rows') is not null then
     delete from cajun.collection_rows where owner in (select id from cajun.collections where shard % total <> place - 1);
   end if;

@@ -118,6 +118,21 @@ func (o CopyOf) Triggers(store string) (all []Trigger) {
 	return all
 }
 
+// StatementTriggers returns the triggers that write many large states in one subtransaction. The copies are also exact without them. Their
+// names lack CopyPrefix, because nodes of release v0.5.0 would take them for damage.
+func (o CopyOf) StatementTriggers(store string) (all []Trigger) {
+	if o.Number != 0 {
+		return nil
+	}
+	for _, on := range []struct{ event, rows string }{{"insert", "new"}, {"update", "new"}, {"delete", "old"}} {
+		t := Trigger{Table: Quote(store) + ".actor_rows", Name: "_copies_" + on.event}
+		t.Create = fmt.Sprintf("create trigger %s after %s on %s referencing %s table as changed execute function %s.%son_states()",
+			t.Name, on.event, t.Table, on.rows, Quote(store), CopyPrefix)
+		all = append(all, t)
+	}
+	return all
+}
+
 // Watch returns the trigger that notices if others change the rows in the table of a copy.
 func (o CopyOf) Watch(store, table string) Trigger {
 	return Trigger{table, CopyPrefix + o.ID(), fmt.Sprintf("create trigger %s%s after insert or update or delete or truncate on %s "+
@@ -142,7 +157,7 @@ func (p Place) DefineCopy(t state.Table, d Definition) Copy {
 	decoded, values := g.columns(t.State, fields)
 	c := Copy{CopyOf: CopyFor(t), Columns: columnsOf(t, fields, values), view: d}
 	c.own = d.store + "." + CopyPrefix + c.ID() + "_"
-	// The triggers have fixed the search path.
+	// The function decode has fixed the search path.
 	placed := strings.NewReplacer(function(""), c.own, tied("a.value"), "a.value", "set search_path = pg_catalog, pg_temp", "").Replace
 	c.decoders = placed(neededHelpers(g.out.String()+strings.Join(values, " ")) + g.out.String())
 	for _, call := range append(decoded.json, decoded.plain) {
@@ -187,6 +202,9 @@ func CopyNames(t state.Table) (names []string) {
 // write leaves equal rows alone, except in the pass for a new definition: subscribers need the values of a renamed column. With a higher
 // isolation level, a deletion would miss a row that a pass has just added.
 //
+// write changes the table with the owner's search path, for the triggers and constraints of administrators. Others may be allowed to create
+// objects on that path. So these statements name the schema of each function and operator, and decode has a path of its own.
+//
 // Nobody can replace a view that a transaction has read. So Chosen has both branches, and the planner removes one:
 //
 //   - reads claims to be immutable, so the planner calls it. choose replaces it, which waits for no reader, and discards cached plans.
@@ -197,27 +215,38 @@ func CopyNames(t state.Table) (names []string) {
 //
 // If it need not wait, choose also takes an inexact table out of Chosen. Then no lock on the table stops a reader.
 const copyFunctions = `
-create function {own}write(batch {c}row[], tries int) returns boolean language plpgsql as $write$
+create function {own}decode(batch {c}row[], tries int) returns table (_cajun_part bigint, _cajun_name bytea, {results})
+language plpgsql set search_path = pg_catalog, pg_temp as $write$
 #variable_conflict use_column
-<<own>> declare one {c}row; is_large boolean := {has json} and pg_column_size(batch) > 8192;
-  writes_all boolean := false;
+declare is_large boolean := {has json} and pg_column_size(batch) > 8192;
+begin
+  return query select t.part, t.name, {values} from (select a.part, a.name, {key} as key_text, {calls} from unnest($1) a
+    where a.value is not null and (not is_large or {c}in_time(tries)) offset 0) t;
+end $write$;
+create function {own}write(batch {c}row[], tries int) returns boolean language plpgsql set search_path = pg_catalog, pg_temp as $write$
+#variable_conflict use_column
+<<own>> declare one {c}row; writes_all boolean := false; has_missed boolean := false;
 begin
   lock table {table} in row exclusive mode;
   perform {c}check({table name}::regclass);
   if tries > 0 then
     writes_all := (select is_altered from {c}list where id = '{copy}');
   end if;
-  insert into {table} as c (_cajun_part, _cajun_name, {names}) select t.part, t.name, {values}
-    from (select a.part, a.name, {key} as key_text, {calls} from unnest($1) a
-      where a.value is not null and (not is_large or {c}in_time(tries)) offset 0) t
-    on conflict (_cajun_part, _cajun_name) do update set ({names}) = row({new}) where own.writes_all or record_image_ne(row({old}), row({new}));
+  perform set_config('search_path', {c}owners_path(), true);
+  insert into {table} as c (_cajun_part, _cajun_name, {names}) select t.*{nulls} from {own}decode($1, $2) t
+    on conflict (_cajun_part, _cajun_name) do update set ({names}) = row({new})
+    where own.writes_all or pg_catalog.record_image_ne(row({old}), row({new}));
   foreach one in array batch loop
     continue when one.value is not null;
-    delete from {table} c where c._cajun_part = one.part and c._cajun_name = one.name;
-    if not found and current_setting('transaction_isolation') <> 'read committed' and not {c}is_exact('{copy}', null) then
+    delete from {table} c where c._cajun_part operator(pg_catalog.=) one.part and c._cajun_name operator(pg_catalog.=) one.name;
+    has_missed := has_missed or not found;
+  end loop;
+  if has_missed then
+    set local search_path = pg_catalog, pg_temp;
+    if current_setting('transaction_isolation') <> 'read committed' and not {c}is_exact('{copy}', null) then
       raise 'the deletion may not see the row';
     end if;
-  end loop;
+  end if;
   return true;
 end $write$;
 create function {reads} as 'begin return false; end';
@@ -254,15 +283,17 @@ end $choose$;`
 // Functions returns the statements that create the functions of a copy. They set the retired columns to null. token must be new, so
 // that no older snapshot takes the table for exact.
 func (c Copy) Functions(table, token string, retired []Column) string {
-	var names, values, shown, inView []string
+	var names, values, results, shown, inView []string
 	for i, one := range c.Columns {
 		inView = append(inView, Quote(c.view.columns[i].Name))
 		shown = append(shown, Quote(one.Name)+" as "+inView[i])
-		names, values = append(names, Quote(one.Name)), append(values, one.value)
+		names = append(names, Quote(one.Name))
+		values = append(values, "("+one.value+")::"+one.Type)
+		results = append(results, fmt.Sprintf("%s%d %s", Prefix, i, one.Type))
 	}
 	key := "a.key"
 	for _, one := range retired {
-		names, values = append(names, Quote(one.Name)), append(values, "null")
+		names = append(names, Quote(one.Name))
 	}
 	if c.Number == 0 {
 		key = TextOfKey(c.view.store, "a.name")
@@ -270,6 +301,7 @@ func (c Copy) Functions(table, token string, retired []Column) string {
 	return c.decoders + strings.NewReplacer("{own}", c.own, "{c}", c.view.store+"."+CopyPrefix, "{copy}", c.ID(), "{token}", token,
 		"$write$", "$w"+token+"$", "$choose$", "$c"+token+"$", // no name can end the body
 		"{table}", table, "{table name}", Literal(table), "{has json}", fmt.Sprint(len(c.calls) > 1),
+		"{results}", strings.Join(results, ", "), "{nulls}", strings.Repeat(", null", len(retired)),
 		"{names}", strings.Join(names, ", "), "{values}", strings.Join(values, ", "), "{key}", key, "{calls}", strings.Join(c.calls, ", "),
 		"{old}", "c."+strings.Join(names, ", c."), "{new}", "excluded."+strings.Join(names, ", excluded."), "{shown}", strings.Join(shown, ", "),
 		"{reads}", c.own+"reads() returns boolean language plpgsql immutable parallel safe "+entry, "{view names}", strings.Join(inView, ", "),

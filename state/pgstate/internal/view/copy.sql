@@ -102,11 +102,28 @@ begin
   if found then raise 'the table has %', reason; end if;
 end $f$;
 
+-- owners_path returns the search path that a new session of the owner gets from its role or its database, or else PostgreSQL's default.
+-- The code that administrators add to a copy runs with it. Nothing in it comes from the caller, whose temporary tables are last.
+create or replace function {c}owners_path() returns text language plpgsql stable as $f$
+begin
+  return concat_ws(', ', nullif(coalesce((select substr(setting, length('search_path=') + 1) from pg_db_role_setting, unnest(setconfig) setting
+    where setdatabase in (0, (select oid from pg_database where datname = current_database()))
+      and setrole in (0, quote_ident(current_user)::regrole::oid) and starts_with(setting, 'search_path=')
+    order by setrole = 0, setdatabase = 0 limit 1), '"$user", public'), ''), 'pg_temp');
+end $f$;
+
+-- run executes a statement that can call the code of administrators. The statement must name the schema of each function and operator.
+create or replace function {c}run(command text) returns void language plpgsql set search_path = pg_catalog, pg_temp as $f$
+begin
+  perform set_config('search_path', {c}owners_path(), true);
+  execute command;
+end $f$;
+
 -- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors. It soon gives way to a lock on
 -- the whole table. An exact copy is worth a longer wait for other locks, such as the one with which another commit extends a file.
 create or replace function {c}write(id text, batch {c}row[], tries int) returns boolean language plpgsql
 set lock_timeout = '50ms' set row_security = off set application_name = {writer} as $f$
-declare culprit text;
+declare culprit text; detail text;
 begin
   perform set_config('application_name', {writer here}, true);
   for attempt in 1 .. 10 loop
@@ -114,11 +131,12 @@ begin
       {calls}
       return false;
     exception when others or assert_failure then
-      get stacked diagnostics culprit = constraint_name;
+      get stacked diagnostics culprit = constraint_name, detail = pg_exception_detail;
       if sqlstate = '55P03' and attempt < 10 and {c}is_exact(id, null) then
         continue when not exists (select from pg_locks where relation = (select {c}table(id)) and mode !~ '^(AccessShare|Row|ShareUpdate)');
       end if;
-      perform {c}postpone(id, batch, tries, sqlstate, sqlerrm, culprit);
+      if sqlstate in ('23502', '23514') then detail := ''; end if; -- it only quotes the row, whose key must not reach the log
+      perform {c}postpone(id, batch, tries, sqlstate, concat_ws(': ', sqlerrm, nullif(detail, '')), culprit);
       return false;
     end;
   end loop;
@@ -136,7 +154,8 @@ begin
   while first is not null and {c}in_time(0) loop
     execute format('select _cajun_name from %s where _cajun_part = $1 and _cajun_name >= $2 and _cajun_name < $3 order by 1 offset 20000 limit 1', copy)
       into next using part, first, behind;
-    execute format('delete from %s where _cajun_part = $1 and _cajun_name >= $2 and _cajun_name < $3', copy) using part, first, coalesce(next, behind);
+    perform {c}run(format('delete from %s where _cajun_part operator(pg_catalog.=) %L and _cajun_name operator(pg_catalog.>=) %L '
+      'and _cajun_name operator(pg_catalog.<) %L', copy, part, first, coalesce(next, behind)));
     first := next;
   end loop;
   perform {c}check(copy);
@@ -160,9 +179,32 @@ begin
   return null;
 end $f$;
 
+-- on_states writes the states that a statement has changed in their rows.
+create or replace function {c}on_states() returns trigger language plpgsql {entry} as $f$
+begin
+  if not exists (select from changed where name = {state row} and kind = any ({kinds})) then return null; end if;
+  perform {c}write({id of kind}, array_agg((shard, key, null, {c}state(kind, shard, key, record))::{c}row), 0)
+    from (select a.* from changed r, lateral (select * from {s}.actors where kind = r.kind and shard = r.shard and key = r.key offset 0) a
+      where r.name = {state row} and r.kind = any ({kinds}) and tg_table_schema = {schema name}) a group by kind;
+  return null;
+end $f$;
+
+-- has_statement_triggers reports whether on_states runs for each statement on actor_rows.
+create or replace function {c}has_statement_triggers() returns boolean language plpgsql stable as $f$
+begin
+  return 3 = (select count(*) from pg_trigger where tgrelid = '{s}.actor_rows'::regclass and tgenabled = 'O'
+    and tgname in ('_copies_insert', '_copies_update', '_copies_delete'));
+end $f$;
+
+-- on_actor_rows writes one state, unless on_states is sure to do that. So is_exact depends only on the nine triggers that release v0.5.0
+-- knows, too. An old snapshot may not show a disabled trigger. A statement that names a partition causes a pass, if that is watched.
 create or replace function {c}on_actor_rows() returns trigger language plpgsql {entry} as $f$
 declare r record := coalesce(new, old);
 begin
+  if current_setting('transaction_isolation') = 'read committed' and {c}has_statement_triggers() and (tg_relid = '{s}.actor_rows'::regclass
+      or exists (select from pg_trigger where tgrelid = tg_relid and tgname = '_copy_partition' and tgenabled = 'A')) then
+    return null;
+  end if;
   perform {c}write({id of kind}, array[(shard, key, null, {c}state(kind, shard, key, record))::{c}row], 0) from {s}.actors
     where kind = r.kind and shard = r.shard and key = r.key and r.kind = any ({kinds}) and tg_table_schema = {schema name};
   return null;
@@ -329,7 +371,7 @@ begin
   if l.after_part is not null then
     batch := {c}ahead(l, copy);
     last := batch[cardinality(batch)];
-    if last is null then execute format('analyze (skip_locked) %s', copy); else perform {c}renew(l, copy, batch); end if;
+    if last is null then perform {c}run(format('analyze (skip_locked) %s', copy)); else perform {c}renew(l, copy, batch); end if;
     update {c}list set after_part = last.part, after_name = coalesce(last.name, '') where id = of_id and round = l.round;
     return true;
   end if;
@@ -356,4 +398,4 @@ end $f$;
 
 -- These show no row, and only read or call admit. All others have the rights of their caller, or are for triggers.
 grant execute on function {c}guard, {c}table, {c}step, {c}settle to public;
-revoke execute on function {c}on_actors, {c}on_actor_rows, {c}on_collections, {c}on_collection_rows, {c}on_edit from public;
+revoke execute on function {c}on_actors, {c}on_actor_rows, {c}on_states, {c}on_collections, {c}on_collection_rows, {c}on_edit from public;

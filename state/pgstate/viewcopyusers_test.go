@@ -1,0 +1,149 @@
+//go:build slow
+
+package pgstate
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/pgstate/internal/view"
+)
+
+// TestViewCopyRunsCodeWithOwnersPath gives the table code that names other objects without their schema.
+func TestViewCopyRunsCodeWithOwnersPath(t *testing.T) {
+	s := siteIn(t, database(t, ""))
+	table, copied := s.accounts()
+	s.do(fmt.Sprintf(`create table audit (op text);
+create function note() returns trigger language plpgsql as $$ begin insert into audit values (tg_op); return null; end $$;
+create function twice(n bigint) returns bigint language sql immutable as 'select 2 * n';
+create function doubled(n bigint) returns bigint language plpgsql immutable as 'begin return twice(n); end';
+create trigger each_row after insert or update or delete on %s for each row execute function note();
+create trigger first before delete on %[1]s execute function note();
+create index on %[1]s (doubled(cents)); alter table %[1]s add check (doubled(cents) > 0)`, copied))
+	const notes = "select coalesce(string_agg(op, ' '), '') from "
+
+	s.putText(table, "a", "cents: 3")
+	s.do("delete from {store}.actors where key = 'b'")
+	s.want(s.db, balances+s.wantExact(table), "a=3")
+	s.want(s.db, notes+"public.audit", "UPDATE DELETE DELETE")
+
+	// A pass ends with an analysis of the index.
+	s.do("update {store}._copy_list set after_part = -1")
+	s.fill(table)
+
+	// The setting of the role counts. That of the session does not, and neither do its temporary tables.
+	s.do(fmt.Sprintf(`create schema owners; create table owners.audit (op text); create schema callers; create table callers.audit (op text);
+alter role current_user in database %s set search_path = owners, public; create temporary table audit (op text); set search_path = callers`,
+		s.db.Config().Database))
+	s.putText(table, "c", "cents: 4")
+	s.want(s.db, notes+"owners.audit", "INSERT")
+	s.want(s.db, notes+"callers.audit", "")
+	s.want(s.db, notes+"pg_temp.audit", "")
+	s.want(s.db, "show search_path", "callers")
+}
+
+// TestViewCopyUsesNothingOnOwnersPath has functions and operators on the owner's path with the names of those that Cajun uses.
+func TestViewCopyUsesNothingOnOwnersPath(t *testing.T) {
+	s := siteIn(t, database(t, ""))
+	table, _ := s.accounts()
+	const fails = " language plpgsql as $$ begin raise 'the wrong function'; end $$;"
+	s.do("create function unnest({store}._copy_row[]) returns setof {store}._copy_row" + fails +
+		"create function get_byte(bytea, int) returns int" + fails +
+		"create function record_image_ne(record, record) returns boolean" + fails +
+		"create function same(bigint, bigint) returns boolean" + fails +
+		"create operator = (function = same, leftarg = bigint, rightarg = bigint);" +
+		"alter database " + s.db.Config().Database + " set search_path = public, pg_catalog")
+
+	s.putText(table, "a", "cents: 3")
+	s.do("delete from {store}.actors where key = 'b'")
+	s.want(s.db, "select reason from cajun._copy_backlog", "")
+	s.want(s.db, balances+"cajun.account_copy", "a=3")
+}
+
+func TestViewCopyReportsDetail(t *testing.T) {
+	s := newSite(t)
+	table, copied := s.accounts()
+	s.beforeInsert(copied, "raise 'refused' using detail = 'The audit is closed.'")
+	s.putText(table, "a", "cents: 3")
+	s.wantRefusal(table, "refused: The audit is closed.")
+
+	// This detail would only quote the row, with the key of its actor.
+	s.do("drop trigger mine on " + copied + "; alter table " + copied + " add constraint small check (cents < 3)")
+	s.wantRefusal(table, "small")
+	if log := s.log.String(); !strings.Contains(log, "The audit is closed.") || strings.Contains(log, "Failing row") {
+		t.Errorf("the log is: %s", log)
+	}
+}
+
+// putApart inserts or updates 100 actors whose states are in rows, with one statement for each table.
+func (s *site) putApart(cents int) {
+	s.Helper()
+	s.do(fmt.Sprintf(`insert into {store}.actors select 'a.Account', 1, i::text::bytea, 1, decode(repeat('00', 18), 'hex') from generate_series(1, 100) i
+  on conflict (kind, shard, key) do update set version = 2;
+insert into {store}.actor_rows (kind, shard, key, name, value) select kind, shard, key, 'v/', decode('08%02x', 'hex') from {store}.actors where shard = 1
+  on conflict (kind, shard, key, name) do update set value = excluded.value`, cents))
+}
+
+func TestViewCopyWritesLargeStatesTogether(t *testing.T) {
+	for _, layout := range []string{"", "actor_rows key"} {
+		s := newSite(t)
+		if layout != "" {
+			s.db.partition(s.store.schema, layout)
+		}
+		table, copied := s.accounts()
+		s.do("create table {store}.writes ()")
+		s.beforeInsert(copied, "insert into "+s.store.schema+".writes default values")
+		wantWrites := func(rows string) {
+			t.Helper()
+			s.want(s.db, "select concat(count(*), ' ', sum(cents)) from "+s.wantExact(table)+" where _cajun_part = 1", rows)
+			if n := s.db.number("select count(*) from " + s.store.schema + ".writes"); n > 2 {
+				t.Errorf("with the layout %q, the commit has %d subtransactions", layout, n)
+			}
+			s.do("delete from {store}.writes")
+		}
+
+		s.putApart(1)
+		wantWrites("100 100")
+		s.putApart(2)
+		wantWrites("100 200")
+		s.do("delete from {store}.actor_rows")
+		wantWrites("0 ")
+	}
+}
+
+// TestViewCopyStaysExactWithoutStatementTriggers covers a database as release v0.5.0 leaves it, and one that an administrator has changed.
+func TestViewCopyStaysExactWithoutStatementTriggers(t *testing.T) {
+	for _, change := range []string{
+		"drop function {store}._copy_on_states cascade",
+		"alter table {store}.actor_rows disable trigger _copies_insert",
+		`create or replace function {store}._copy_on_actor_rows() returns trigger language plpgsql as $$ begin return null; end $$`,
+	} {
+		s := newSite(t)
+		table, _ := s.accounts()
+		s.do(change)
+		s.putApart(1)
+		s.want(s.db, "select count(*)::text from "+s.wantExact(table), "102")
+
+		c, err := s.keeper().read(deadline(t))
+		if err != nil || c.planCopy(table) == nil {
+			t.Fatalf("a node would not repair %q: %v", change, err)
+		}
+		s.fill(table)
+		s.wantNoDDL(table)
+	}
+}
+
+// wantNoDDL checks that a node that starts replaces no function of a copy.
+func (s *site) wantNoDDL(t state.Table) {
+	s.Helper()
+	versions := fmt.Sprintf("select string_agg(xmin::text, ' ' order by oid) from pg_proc where pronamespace = '%s'::regnamespace and starts_with(proname, '%s')",
+		s.store.schema, view.CopyPrefix)
+	before, err := s.query(s.db, versions)
+	if err != nil {
+		s.Fatal(err)
+	}
+	s.show(t)
+	s.want(s.db, versions, before)
+}
