@@ -14,7 +14,7 @@
 // Each node has its own connections and closes them when it stops. It opens them when it needs them, and at most
 // [DefaultMaxConns]. The setting pool_max_conns or the field MaxConns changes this maximum. If MaxConns has the value that
 // pgxpool.ParseConfig has set, it counts as not set. Metadata and state have separate connections, so that a node under
-// load can always renew its lease.
+// load can renew its lease. Behind a pooler, that only holds if its pool is large enough: see docs/stores.md.
 //
 // # Schema
 //

@@ -36,6 +36,8 @@ func TestDocs(t *testing.T) {
 	if len(blocks) < 5 {
 		t.Errorf("the page has only %d blocks", len(blocks))
 	}
+	forgotten := pgtest.Connect(t, as("manager")) // for the query about long transactions
+	forgotten.Do("begin; select pg_current_xact_id()")
 	at := slices.IndexFunc(blocks, func(sql string) bool { return strings.Contains(sql, "partition by") })
 	partitions := blocks[at] // it needs the tables
 	for i, sql := range slices.Delete(blocks, at, at+1) {
@@ -58,6 +60,7 @@ func TestDocs(t *testing.T) {
 		}
 		admin.Do("insert into cajun.index_entries values ('bank.v1.Account', '2:bytes,1:int', $1, 'a', 1)", []byte(values.Prefix("Ann", int64(5))))
 	}
+	forgotten.Do("rollback")
 	pgtest.Connect(t, as("cajun")).Do(partitions)
 	node := k.mustStart(t, With(as("cajun_node")))
 	k.want(t, node, 2)

@@ -23,7 +23,8 @@ var (
 	// ErrCompacted is returned if a watch needs changes that the store no longer has. List again, and watch from the
 	// revision of the list.
 	ErrCompacted = errors.New("metadata: the watch fell behind the changes that the store keeps: list again")
-	// ErrFull is returned by writes if the store has no space left. Reads and renewals of leases still work.
+	// ErrFull is returned by writes if the store has no space left. Reads and renewals of leases still work, unless the
+	// store has become read-only.
 	ErrFull = errors.New("metadata: the store is full")
 	// ErrClosed is returned after Close.
 	ErrClosed = errors.New("metadata: the store is closed")

@@ -395,6 +395,15 @@ func (c *call) actualOutcome(f *rpc.Failure) *rpc.Failure {
 	return &own
 }
 
+// withoutLease returns the failure of a call on a node whose session is not active. A full store is handled as in notStored.
+func (c *call) withoutLease(inactive error) *rpc.Failure {
+	full := c.activation.shard.node.Session.Get().FullStore()
+	if full == nil || c.nested || c.isMessage || c.durableOneWay() {
+		return rpc.Unavailable("the actor's node cannot handle calls now: %v", inactive)
+	}
+	return rpc.LeaseRefused(full)
+}
+
 // notStored adapts the failure of a turn that was not stored. If the store is full, new calls are
 // not retried.
 func (c *call) notStored(f *rpc.Failure) *rpc.Failure {

@@ -225,7 +225,7 @@ func (c *call) admit(now time.Time) *rpc.Failure {
 		return retryTransaction("%s moves to another node", a.self.Kind()) // it must not wait, because it may have locks
 	}
 	if err := n.Session.CheckAt(now); err != nil {
-		return rpc.Unavailable("the actor's node cannot handle calls now: %v", err)
+		return c.withoutLease(err)
 	}
 	if c.peer == nil && !c.isMessage {
 		return nil // a local caller withdraws its call itself

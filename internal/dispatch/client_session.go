@@ -28,6 +28,9 @@ func (s *sender) adoptSession(o *outgoing) *rpc.Failure {
 			"could not deduplicate the retry: check the actor's state before you repeat the call, or use cajun.WithIdempotencyKey", s.Node)
 	}
 	if inactive != nil {
+		if full := session.FullStore(); full != nil {
+			return rpc.LeaseRefused(full)
+		}
 		// The session may have ended. An attempt would then be refused, dropped if it is one-way, or cut off with an unknown outcome.
 		return rpc.Unavailable("the metadata store has not confirmed the session of node %s: check its connection to that store", s.Node)
 	}

@@ -98,7 +98,7 @@ func TestReadOnly(t *testing.T) {
 	put(t, s, "k", "v", 0)
 	readOnly.Store(true)
 	_, err := s.Commit(pgtest.Deadline(t), metadata.Txn{Then: []metadata.Op{metadata.Delete("k")}})
-	if err == nil || !strings.Contains(err.Error(), "was not applied") || !strings.Contains(err.Error(), "read-only") {
+	if !errors.Is(err, metadata.ErrFull) || !strings.Contains(err.Error(), "was not applied") || !strings.Contains(err.Error(), "read-only") {
 		t.Errorf("Commit: %v", err)
 	}
 	if _, found, err := s.Get(pgtest.Deadline(t), "k"); !found || err != nil {
@@ -107,7 +107,7 @@ func TestReadOnly(t *testing.T) {
 	cfg := pgtest.Config(t, schema)
 	cfg.ConnConfig.RuntimeParams["default_transaction_read_only"] = "on"
 	_, err = OpenConfig(pgtest.Deadline(t), cfg, WithSchema(schema))
-	if err == nil || !strings.Contains(err.Error(), "set default_transaction_read_only to off") {
+	if err == nil || !strings.Contains(err.Error(), "give it more disk space") {
 		t.Errorf("Open: %v", err)
 	}
 }

@@ -223,10 +223,7 @@ func commitArgs(t metadata.Txn) []any {
 	return []any{kinds, condKeys, revisions, keys, values, leases}
 }
 
-const (
-	serializationFailure = "40001"
-	diskFull             = "53100"
-)
+const serializationFailure = "40001"
 
 // write sends a request that writes. If the connections use a higher isolation level than read committed, the server
 // refuses concurrent transactions. Then write repeats the request until ctx ends.
@@ -235,7 +232,7 @@ func (s *Store) write(ctx context.Context, what string, do func(context.Context,
 	for pgclient.Code(err) == serializationFailure && ctx.Err() == nil {
 		err = s.connections.Send(ctx, do)
 	}
-	if pgclient.Code(err) == diskFull {
+	if pgclient.IsFull(err) {
 		err = fmt.Errorf("%w: %w", metadata.ErrFull, err)
 	}
 	if err != nil {

@@ -136,6 +136,14 @@ func Unavailable(format string, args ...any) *Failure {
 		Outcome: guarantee.NotExecuted, Retryable: true}
 }
 
+// LeaseRefused returns the failure of a call on a node whose lease a full store has not renewed. It is not retried, because an operator
+// has to act first.
+func LeaseRefused(full error) *Failure {
+	f := Unavailable("the call was not executed, because the node cannot renew its lease: %v", full)
+	f.Code, f.Retryable = connect.CodeResourceExhausted, false
+	return f
+}
+
 // Lost returns the failure of an attempt whose reply cannot arrive any more. The handler may have
 // run.
 func Lost(format string, args ...any) *Failure {

@@ -38,6 +38,15 @@ func (s *Session) keepAlive(ctx context.Context) {
 	}
 }
 
+// FullStore returns the error of the latest renewal of the lease if the store has refused that as full, and otherwise nil.
+func (s *Session) FullStore() error {
+	failure := s.unrenewed.Load()
+	if failure == nil || !errors.Is(*failure, metadata.ErrFull) {
+		return nil
+	}
+	return *failure
+}
+
 // renew tries once to renew the lease, for at most the time limit. If the session is suspended, it also tries to end
 // the suspension.
 func (s *Session) renew(ctx context.Context, limit time.Duration) error {

@@ -27,6 +27,16 @@ select set_config(name, case name when 'idle_in_transaction_session_timeout' the
 from pg_catalog.pg_settings
 where name in ('idle_in_transaction_session_timeout', 'lock_timeout', 'statement_timeout', 'transaction_timeout')`
 
+// asSchemaOwner gives a transaction the role that owns the schema $1, if the present role is a member of it. The new objects then belong
+// to that role, so its other members can use them. It keeps the role if the schema has an object of another one, which the owner could not
+// change.
+const asSchemaOwner = `
+select set_config('role', pg_get_userbyid(n.nspowner), true) from pg_catalog.pg_namespace n
+where n.nspname = $1::text and pg_get_userbyid(n.nspowner) not in (current_user, 'pg_database_owner') and pg_has_role(n.nspowner, 'usage')
+  and pg_has_role(session_user, n.nspowner, case when current_setting('server_version_num')::int >= 160000 then 'set' else 'member' end)
+  and not exists (select from pg_catalog.pg_class where relnamespace = n.oid and relowner <> n.nspowner)
+  and not exists (select from pg_catalog.pg_proc where pronamespace = n.oid and proowner <> n.nspowner)`
+
 // lockLimit limits how long an addition waits for a lock, because all other transactions wait behind it.
 const lockLimit = "1s"
 
@@ -150,6 +160,10 @@ func (t Tables) version(ctx context.Context, q querier) (int, error) {
 	if errors.Is(err, pgx.ErrNoRows) || errors.As(err, &refusal) && refusal.Code == undefinedTable {
 		return 0, fmt.Errorf("schema %q contains a table %s of another program: choose another schema", t.Schema, t.Meta)
 	}
+	if Code(err) == insufficientPrivilege {
+		return 0, fmt.Errorf("this role may not read schema %q: grant it the rights, or give the tables to a role that all logins "+
+			"are members of, with REASSIGN OWNED: %w", t.Schema, err)
+	}
 	if err != nil {
 		return 0, fmt.Errorf("cannot read the version of schema %q: %w", t.Schema, err)
 	}
@@ -186,6 +200,9 @@ func (t Tables) migrate(ctx context.Context, c *pgxpool.Conn) (err error) {
 	if err != nil || version == len(t.Steps) {
 		return err
 	}
+	if _, err := tx.Exec(ctx, asSchemaOwner, t.Schema); err != nil {
+		return fmt.Errorf("cannot migrate schema %q with the role of its owner: %w", t.Schema, err)
+	}
 	for _, step := range t.Steps[version:] {
 		version++
 		if err := t.runStep(ctx, tx, version, step); err != nil {
@@ -213,6 +230,9 @@ func (t Tables) add(ctx context.Context, c *pgxpool.Conn) error {
 		}
 		done, err := t.added(ctx, tx)
 		if err != nil || done >= len(t.Additions) {
+			return err
+		}
+		if _, err := tx.Exec(ctx, asSchemaOwner, t.Schema); err != nil {
 			return err
 		}
 		for _, sql := range t.Additions[done:] {

@@ -19,6 +19,7 @@ const (
 	serializationFailure  = "40001"
 	deadlockDetected      = "40P01"
 	readOnlyTransaction   = "25006"
+	diskFull              = "53100"
 	undefinedTable        = "42P01"
 	lockNotAvailable      = "55P03"
 	insufficientPrivilege = "42501"

@@ -12,7 +12,14 @@ import (
 // ErrStandby is the reason why a standby is not used.
 var ErrStandby = errors.New("this server is a standby, which accepts no writes")
 
-var errReadOnly = errors.New("the server accepts no writes: set default_transaction_read_only to off for this role or database")
+var errReadOnly = errors.New("the database is read-only, as managed services make it when its disk is nearly full: give it more disk space, " +
+	"or find out who has set default_transaction_read_only")
+
+// IsFull reports whether a write has failed without an effect because the disk is full, or because the primary is read-only. Managed
+// services switch to that before the disk is full.
+func IsFull(err error) bool {
+	return Code(err) == diskFull || Code(err) == readOnlyTransaction || errors.Is(err, errReadOnly)
+}
 
 // writable extends a check of new connections. It refuses servers that accept no writes, so that the next host of a list
 // is tried.

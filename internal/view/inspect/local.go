@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"context"
 	"crypto/cipher"
 	"errors"
@@ -223,7 +224,7 @@ func (l *Local) cluster() *adminv1.GetClusterResponse {
 	reply := &adminv1.GetClusterResponse{Members: []*adminv1.Member{{Session: l.Session.ID(), Name: l.Node, Load: out}}}
 	loads := l.Actors.Loads()
 	out.Lanes, out.BusiestHomes = l.lanes(loads), l.busiestHomes()
-	if err := l.Actors.FullStore(); err != nil {
+	if err := cmp.Or(l.Session.Get().FullStore(), l.Actors.FullStore()); err != nil {
 		out.FullStore = rpc.CleanText(err.Error())
 	}
 	for identity, load := range loads {

@@ -107,13 +107,8 @@ func inCluster(c *adminv1.GetClusterResponse, atLeast time.Duration) []finding {
 			all = append(all, finding{Type: "node", What: "node " + m.GetName(), Node: m.GetName(),
 				Why: "most other nodes cannot reach it, so it hosts no actors: " + m.GetReason()})
 		}
-		if suspended(m) {
-			all = append(all, finding{Type: "node", What: "node " + m.GetName(), Node: m.GetName(),
-				Why: "its lease has expired, so its actors wait: check its connection to the metadata store"})
-		}
-		if reason := m.GetLoad().GetFullStore(); reason != "" {
-			all = append(all, finding{Type: "node", What: "node " + m.GetName(), Node: m.GetName(),
-				Why: "a recent change was refused: " + reason})
+		if why := storeTrouble(m); why != "" {
+			all = append(all, finding{Type: "node", What: "node " + m.GetName(), Node: m.GetName(), Why: why})
 		}
 	}
 	for _, m := range c.GetMembers() {
@@ -133,6 +128,19 @@ func unserved(list []*adminv1.StoredWork) (all []finding) {
 		all = append(all, f)
 	}
 	return all
+}
+
+// storeTrouble returns what a store keeps a node from doing, or nothing.
+func storeTrouble(m *adminv1.Member) string {
+	switch refusal := m.GetLoad().GetFullStore(); {
+	case suspended(m) && refusal != "":
+		return "its lease has expired, so it handles no calls: " + refusal
+	case suspended(m):
+		return "its lease has expired, so its actors wait: check its connection to the metadata store"
+	case refusal != "":
+		return "a recent change was refused: " + refusal
+	}
+	return ""
 }
 
 // suspended reports whether a node could not renew its lease in time.

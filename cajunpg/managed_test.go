@@ -1,0 +1,74 @@
+//go:build slow
+
+package cajunpg
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+)
+
+// TestRotatingLogins starts nodes with different members of the role that owns the schema, as a secret manager creates them.
+func TestRotatingLogins(t *testing.T) {
+	t.Parallel()
+	server := pgtest.New(t, "fsync = off\n")
+	admin := pgtest.Connect(t, server.Conn)
+	admin.Do("create role cajun; create role first login in role cajun; create role second login in role cajun; create schema cajun authorization cajun")
+	k := newCounting()
+
+	for i, login := range []string{"first", "second"} {
+		node := k.mustStart(t, With(strings.Replace(server.Conn, "user=postgres", "user="+login, 1)))
+		k.want(t, node, uint64(i+1))
+		if err := errors.Join(node.Drain(t.Context()), node.Close()); err != nil {
+			t.Fatal(err)
+		}
+		admin.Do("drop role " + login) // fails if it owns something
+	}
+}
+
+// TestReadOnlyDatabase makes the server read-only, as managed services do when the disk is nearly full.
+func TestReadOnlyDatabase(t *testing.T) {
+	t.Parallel()
+	server := pgtest.New(t, "fsync = off\n")
+	admin := pgtest.Connect(t, server.Conn)
+	admin.Do("set default_transaction_read_only = off")
+	setReadOnly := func(value string) {
+		admin.Do("alter system set default_transaction_read_only = " + value)
+		admin.Do("select pg_reload_conf()")
+	}
+	k := newCounting()
+	node := k.mustStart(t, With(server.Conn), cajun.WithLeaseTTL(5*time.Second))
+	k.want(t, node, 1)
+	wantRefusal := func(outcome guarantee.Outcome) {
+		t.Helper()
+		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+		defer cancel()
+		_, err := k.add.Call(ctx, cajun.NewPid(node, k.kind, "a"), &greeterv1.GreetRequest{})
+		isRight := connect.CodeOf(err) == connect.CodeResourceExhausted && strings.Contains(err.Error(), "disk space")
+		if got := cajun.OutcomeOf(err); !isRight || got != outcome && got != guarantee.NotExecuted {
+			t.Fatalf("the call has the outcome %v: %v", got, err)
+		}
+	}
+
+	setReadOnly("on")
+	observer := pgtest.Connect(t, server.Conn)
+	pgtest.Until(t, "the server is read-only", func() bool {
+		return observer.Number("select current_setting('transaction_read_only')::boolean::int") == 1
+	})
+	wantRefusal(guarantee.NotCommitted)
+	pgtest.Until(t, "the lease has expired", func() bool { return node.Ready() != nil })
+	wantRefusal(guarantee.NotExecuted)
+
+	setReadOnly("off")
+	pgtest.Until(t, "the node is ready", func() bool { return node.Ready() == nil })
+	k.want(t, node, 2)
+}
