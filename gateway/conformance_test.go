@@ -193,7 +193,7 @@ func TestInvalidRequests(t *testing.T) {
 			if a.StatusCode != 200 || a.grpcStatus() != c.status {
 				t.Errorf("%s by gRPC: %s, %v, trailers %v; want the status %s", what, a.Status, a.Header, a.Trailer, c.status)
 			}
-			if a.Header.Get(gateway.OutcomeHeader) != "NOT_EXECUTED" || a.Trailer.Get("Grpc-Status-Details-Bin") == "" || len(a.Trailer.Values("Grpc-Status")) != 1 {
+			if a.Header.Get(gateway.OutcomeHeader) != "NOT_EXECUTED" || a.Header.Get("Grpc-Status-Details-Bin") == "" || len(a.Header.Values("Grpc-Status")) != 1 || len(a.Trailer) > 0 {
 				t.Errorf("%s by gRPC: the response has no outcome: %v, trailers %v", what, a.Header, a.Trailer)
 			}
 			if strings.Contains(what, "timeout") || strings.Contains(what, "time at all") || strings.Contains(what, "compression") {

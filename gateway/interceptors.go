@@ -43,7 +43,7 @@ func respond(logger *slog.Logger) connect.ServerInterceptor {
 				}
 				complete := failed.log(logger, spec.Procedure, in.complete(err))
 				visible, outcome := forClient(complete, in.noCallStatus)
-				in.response.setOutcome(ctx, outcome)
+				in.response.setOutcome(ctx, in.request, outcome)
 				setRetryAfter(in.response.Header(), in.request, complete)
 				err = visible
 			}()

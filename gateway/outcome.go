@@ -11,7 +11,7 @@ import (
 )
 
 // OutcomeHeader is the response header of a failed call with its outcome: NOT_EXECUTED, NOT_COMMITTED, ANSWERED or
-// MAYBE_EXECUTED. A stream that has already begun has it as a trailer.
+// MAYBE_EXECUTED. A stream that has already begun has it as a trailer. gRPC clients find it in the trailers of each failed call.
 const OutcomeHeader = "Cajun-Outcome"
 
 // refuse returns the error of a call that did not reach an actor.

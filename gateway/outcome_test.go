@@ -63,8 +63,8 @@ func TestRefusalsOfConnect(t *testing.T) {
 		// Over HTTP/1.1, the errors of Connect and of the gateway would be in different trailers.
 		req, err := http.NewRequestWithContext(testContext(t), http.MethodPost, base+path+"Try", strings.NewReader(frame("")))
 		must(t, err)
-		if a := o.do(req, "Content-Type", "application/grpc", "Grpc-Encoding", "br"); len(a.Trailer.Values("Grpc-Status")) != 1 {
-			t.Errorf("gRPC over HTTP/1.1: %v", a.Trailer)
+		if a := o.do(req, "Content-Type", "application/grpc", "Grpc-Encoding", "br"); len(a.Header.Values("Grpc-Status")) != 1 || len(a.Trailer) > 0 {
+			t.Errorf("gRPC over HTTP/1.1: %v, trailers %v", a.Header, a.Trailer)
 		}
 		// Clients of gRPC get the errors for a wrong method or codec in their protocol, too.
 		for contentType, method := range map[string]string{"application/grpc": "DELETE", "application/grpc+yaml": "POST", "application/grpc-web+yaml": "POST"} {

@@ -21,6 +21,8 @@ type response struct {
 	// refusal keeps what Connect writes before it calls the gateway. It is nil afterwards.
 	refusal *refusal
 	begun   bool // the headers were sent
+	// isTrailersOnly is true if the call has failed, and gRPC clients may retry it. Nothing is sent until Connect has returned.
+	isTrailersOnly bool
 }
 
 // refusal is what Connect has written to refuse a request.
@@ -33,9 +35,9 @@ type refusal struct {
 func (r *response) accepted() { r.refusal = nil }
 
 // setOutcome adds the outcome of a failed call.
-func (r *response) setOutcome(ctx context.Context, outcome string) {
+func (r *response) setOutcome(ctx context.Context, request *http.Request, outcome string) {
 	if !r.begun {
-		r.Header().Set(OutcomeHeader, outcome)
+		r.isTrailersOnly = announceOutcome(r.Header(), request, outcome)
 	} else if info, ok := connect.CallInfoForServerContext(ctx); ok {
 		info.ResponseTrailer().Set(OutcomeHeader, outcome)
 	}
@@ -62,7 +64,7 @@ func (r *response) Write(p []byte) (int, error) {
 
 // Flush implements http.Flusher.
 func (r *response) Flush() {
-	if r.refusal == nil {
+	if r.refusal == nil && !r.isTrailersOnly {
 		r.begun = true
 		r.transfer.Flush()
 	}

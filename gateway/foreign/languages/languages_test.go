@@ -62,7 +62,7 @@ func testClient(t *testing.T, c client) {
 		p.want("INVALID_ARGUMENT header=NOT_EXECUTED detail=OUTCOME_NOT_EXECUTED")
 	})
 	t.Run("retry policy", func(t *testing.T) {
-		c.run(t, n, "policy", "policy").want("refusal 1") // docs/gateway.md says that it does not repeat the call
+		c.run(t, n, "policy", "policy").want("refusal 1") // docs/gateway.md says that it does not retry an answered call
 	})
 	t.Run("deadline", func(t *testing.T) {
 		p := c.run(t, n, "deadline", "deadline")

@@ -1,6 +1,6 @@
 //go:build slow
 
-// Package grpclink tests package connectlink with the libraries for gRPC and HTTP/2. It contains only tests. They are
+// Package grpclink tests package connectlink and the gateway with the libraries for gRPC and HTTP/2. It contains only tests. They are
 // here, because `go mod tidy` in a user's module downloads what the tests of imported packages need.
 package grpclink
 

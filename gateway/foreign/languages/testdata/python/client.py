@@ -21,7 +21,7 @@ actor = [("cajun-key", quote(key, safe=""))]
 
 def report(error):
     """Prints the code of an error, and its outcome from the header and from the detail."""
-    header = dict(error.initial_metadata() or ()).get("cajun-outcome", "none")
+    header = dict(error.trailing_metadata() or ()).get("cajun-outcome", "none")
     detail, status = CallStatus(), rpc_status.from_call(error)
     for packed in status.details if status else ():
         packed.Unpack(detail)

@@ -91,7 +91,7 @@ public final class Client {
         detail = packed.unpack(CallStatus.class);
       }
     }
-    var header = value(headers.get(), "cajun-outcome", "none");
+    var header = value(error.getTrailers(), "cajun-outcome", "none");
     System.out.println(error.getStatus().getCode() + " header=" + header + " detail=" + detail.getOutcome());
   }
 
