@@ -17,11 +17,12 @@ type Operator struct {
 	Name string
 	// Data allows the operator to see keys, states and errors of actors, and to use keys in requests.
 	Data bool
-	// Changes allows the operator to resend and discard dead letters, to passivate actors and to stop nodes. With Data, the operator
-	// can also call actors, watch their methods, and approve calls.
+	// Changes allows the operator to resend dead letters, to refresh kinds, to resume the cluster and to stop nodes. With Data, the
+	// operator can also call, watch, passivate and delete actors, change their stored work, discard dead letters, decide about approvals,
+	// and reset the declarations of states.
 	Changes bool
 	// Bulk allows the operator to export, together with Data. With Changes, too, the operator can import, repair, release held work,
-	// and erase values from histories. Only your own Authorizer gives this right.
+	// erase values from histories, and drop kinds. Only your own Authorizer gives this right.
 	Bulk bool
 	// Hidden extends Bulk to the fields with debug_redact. Only your own Authorizer gives this right.
 	Hidden bool

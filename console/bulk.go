@@ -2,7 +2,6 @@ package console
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -18,39 +17,12 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// This file enforces the rights for BulkService. An import has thousands of large requests, so they are neither copied nor logged one by one.
+// This file serves BulkService. An import has thousands of large requests, so they are neither copied nor logged one by one.
 
-// grantAdvice tells how a program gives a right to its operators.
-const grantAdvice = `No console gives it by default. Pass this option to console.With, and start the node again:
-
-    console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
-        operator, err := console.Password(password)(r) // or your own Authorizer
-        operator.%s = true
-        return operator, err
-    })
-
-For everybody on a loopback address, return console.Operator{Name: "local", Data: true, Changes: true, Bulk: true, Hidden: true}.`
-
-// needsBulk reports whether a procedure needs the right Bulk. The list of held actors belongs to cajun waiting, so it does not.
-func needsBulk(procedure string) bool {
-	return strings.HasPrefix(procedure, "/"+adminv1connect.BulkServiceName+"/") && procedure != adminv1connect.BulkServiceListHeldProcedure
-}
-
-func denied(o Operator, format string, args ...any) error {
-	return connect.NewError(connect.CodePermissionDenied, "nothing was done, because the operator "+o.Name+" "+fmt.Sprintf(format, args...))
-}
-
-// checkBulk refuses an operator who lacks a right for BulkService.
-func checkBulk(o Operator, changes bool) error {
-	switch {
-	case !o.Data:
-		return denied(o, "may not see the data of actors: this needs the rights Data and Bulk")
-	case changes && !o.Changes:
-		return denied(o, "may not change the cluster: this needs the rights Changes and Bulk")
-	case !o.Bulk:
-		return denied(o, "lacks the right Bulk, which is for exports, imports, releases and erasures. "+grantAdvice, "Bulk")
-	}
-	return nil
+// isBulk reports whether serveBulk serves a procedure. It removes no data from replies, so it serves only those that need the right Data.
+func isBulk(procedure string) bool {
+	needed, _ := rightsOf(procedure)
+	return needed.data && strings.HasPrefix(procedure, "/"+adminv1connect.BulkServiceName+"/")
 }
 
 // checkHidden is bulkapi.Service.CheckHidden.
@@ -61,12 +33,9 @@ func checkHidden(ctx context.Context, reason string) error {
 	return nil
 }
 
-// serveBulk is serve for a procedure that needs the right Bulk.
+// serveBulk makes a call of BulkService, whose rights serve has checked.
 func (s *server) serveBulk(ctx context.Context, next connect.ServerFunc, spec connect.Spec, stream connect.ServerStream) error {
 	a := admissionFrom(ctx)
-	if err := checkBulk(a.operator, spec.IdempotencyLevel != connect.IdempotencyNoSideEffects); err != nil {
-		return err
-	}
 	b := &bulkStream{ServerStream: stream, server: s, admission: a, isLong: spec.StreamType != connect.StreamTypeUnary}
 	err := next(cajun.WithPrincipal(ctx, rpc.OperatorPrincipal(cut(a.operator.Name))), spec, b)
 	if err != nil && b.event != nil {

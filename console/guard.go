@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// This file enforces the rights of operators. The proto of the API declares which methods change nothing
+// This file enforces the rights of operators, which rightsOf declares. The proto of the API declares which methods change nothing
 // (idempotency_level), and which fields contain data of actors (debug_redact).
 
 // guard is the interceptor of the API. Each change leaves a line in the log, and an event.
@@ -31,13 +31,14 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 	if a.err != nil {
 		return a.err
 	}
-	if needsBulk(spec.Procedure) {
+	if err := checkRights(a.operator, spec.Procedure); err != nil {
+		return err
+	}
+	if isBulk(spec.Procedure) {
 		return s.serveBulk(ctx, next, spec, stream)
 	}
+
 	changes := spec.IdempotencyLevel != connect.IdempotencyNoSideEffects
-	if changes && !a.operator.Changes {
-		return connect.NewError(connect.CodePermissionDenied, "the operator "+a.operator.Name+" may not change the cluster")
-	}
 	g := &guarded{ServerStream: stream, operator: a.operator, renamed: s.node.Runtime().Renamed}
 	if !changes {
 		return next(ctx, spec, g)

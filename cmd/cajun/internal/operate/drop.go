@@ -24,6 +24,7 @@ func newDrop(g *globals) *cobra.Command {
 		Short: "Delete a kind that no node hosts, with its data and views",
 		Long: `Delete a kind that no node hosts: its actors with all their data and stored work, its SQL
 views, and its names. The command first shows what goes. This cannot be undone.
+It needs the rights Data, Changes and Bulk.
 
 Messages that other kinds have for it stay, and become dead letters. No node can host the
 kind meanwhile. If the command is interrupted, run it again.
