@@ -12,7 +12,7 @@
 //
 // Kafka writes all requests and replies to its disks. A topic begins a new segment after 10 minutes, and keeps an old one for 10
 // minutes. The brokers look for old segments every 5 minutes, so a call is deleted after about 25 minutes. Some managed services
-// refuse such short segments. Then their default applies, which is up to 7 days. With cajun.WithTLS, Kafka stores
+// refuse settings of segments. Then their default applies, which is up to 7 days. With cajun.WithTLS, Kafka stores
 // only encrypted data.
 //
 // # Failure of a broker
@@ -155,7 +155,9 @@ func (c *conn) create(ctx context.Context) error {
 	}
 	_, err := c.admin.CreateTopic(ctx, 1, -1, settings, c.topic)
 	if errors.Is(err, kerr.PolicyViolation) || errors.Is(err, kerr.InvalidConfig) {
+		// Some managed services, such as Amazon MSK Serverless, let a topic set only its retention.
 		delete(settings, "segment.ms")
+		delete(settings, "segment.bytes")
 		_, err = c.admin.CreateTopic(ctx, 1, -1, settings, c.topic)
 	}
 	return err

@@ -219,6 +219,9 @@ func testRefusedRetention(t *testing.T, s *server, b broker) {
 	if ms := settings["segment.ms"]; (ms != nil && *ms == "600000") || settings["retention.ms"] == nil {
 		t.Errorf("the topic has the settings %v", settings)
 	}
+	if size := settings["segment.bytes"]; size != nil && *size == "67108864" {
+		t.Error("the second attempt still sets segment.bytes")
+	}
 }
 
 func testDeletedTopic(t *testing.T, admin admin, b broker) {
