@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net"
 	"net/url"
+	"reflect"
 	"time"
 
 	"go.etcd.io/etcd/server/v3/embed"
@@ -58,7 +59,7 @@ func (c Config) forEtcd(data string, logger *zap.Logger) *embed.Config {
 	cfg.AdvertisePeerUrls = []url.URL{{Scheme: "http", Host: "127.0.0.1:0"}} // it must be the same on every start
 	cfg.InitialCluster = cfg.InitialClusterFromName(cfg.Name)
 	cfg.SnapshotCount, cfg.SnapshotCatchUpEntries = Unsaved, 1
-	cfg.MaxWalFiles, cfg.MaxSnapFiles = 0, 0 // the upkeep removes them
+	leaveOldFiles(cfg)
 	cfg.BackendBatchInterval = max(c.Tick, 100*time.Millisecond)
 	cfg.AutoCompactionMode = embed.CompactorModePeriodic
 	cfg.AutoCompactionRetention = cmp.Or(c.Retention, time.Minute).String()
@@ -67,4 +68,14 @@ func (c Config) forEtcd(data string, logger *zap.Logger) *embed.Config {
 	cfg.EnableGRPCGateway = false
 	cfg.ZapLoggerBuilder = embed.NewZapLoggerBuilder(logger)
 	return cfg
+}
+
+// leaveOldFiles keeps etcd from removing old files, which is the job of the upkeep. etcd would end the process after a failed removal.
+func leaveOldFiles(cfg *embed.Config) {
+	cfg.MaxWalFiles = 0
+
+	// etcd 3.8 is to remove this field. A program must still compile if another of its modules requires that version.
+	if field := reflect.ValueOf(cfg).Elem().FieldByName("MaxSnapFiles"); field.IsValid() {
+		field.SetZero()
+	}
 }
