@@ -206,6 +206,9 @@ func TestTools(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if list.CacheScope != "private" {
+		t.Errorf("the list has the cache scope %q, although an authorizer guards it", list.CacheScope)
+	}
 	tools := make(map[string]string)
 	for _, tool := range list.Tools {
 		text, _ := json.Marshal(tool)

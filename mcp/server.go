@@ -51,6 +51,8 @@ func newServer(shared *site) *server {
 		Instructions: "Each tool calls an actor. A person approves changes before they are stored. It is safe to repeat a call with the " +
 			"same arguments, because it has its effect once.",
 		GetSessionID: s.sessions.newID,
+		// The authorizer decides who may see the tools, so no shared cache may keep them.
+		SetCacheable: func(_ context.Context, _ sdk.Request, c *sdk.Cacheable) { c.CacheScope = "private" },
 	})
 	s.sessions.server = s.sdk
 	s.sdk.AddReceivingMiddleware(s.findExchange)
