@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 	"unicode"
+	"unicode/utf16"
 
 	"golang.org/x/term"
 )
@@ -65,6 +66,21 @@ func Printable(text string) string {
 			fmt.Fprintf(&b, `\U%08x`, r)
 		default:
 			fmt.Fprintf(&b, `\u%04x`, r)
+		}
+	}
+	return b.String()
+}
+
+// PrintableJSON returns JSON with the same value, whose strings have escapes for the characters that change the display of a terminal.
+func PrintableJSON(text string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if r < unicode.MaxASCII || !escaped(r) { // JSON has these control characters only as white space
+			b.WriteRune(r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			fmt.Fprintf(&b, `\u%04x`, unit)
 		}
 	}
 	return b.String()

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"syscall"
 	"time"
@@ -103,13 +104,11 @@ func (w *callWatch) follow(ctx context.Context) (lost, err error) {
 
 // printResult prints a result in one line.
 func (w *callWatch) printResult(r *adminv1.WatchCallResponse) (err error) {
-	lines := json.NewEncoder(w.out)
-	lines.SetEscapeHTML(false)
 	switch now := time.Now().Format(time.TimeOnly); {
 	case w.output == asJSON && r.GetCode() != "":
-		err = lines.Encode(map[string]any{"error": map[string]string{"code": r.GetCode(), "message": r.GetError()}})
+		err = printJSONLine(w.out, map[string]any{"error": map[string]string{"code": r.GetCode(), "message": r.GetError()}})
 	case w.output == asJSON:
-		err = lines.Encode(map[string]any{"reply": json.RawMessage(r.GetReplyJson())})
+		err = printJSONLine(w.out, map[string]any{"reply": json.RawMessage(r.GetReplyJson())})
 	case r.GetCode() != "":
 		_, err = fmt.Fprintf(w.out, "%s  %s\n", now, human.Clean("error "+r.GetCode()+": "+r.GetError()))
 	default:
@@ -130,4 +129,16 @@ func watchAdvice(list *adminv1.ListMethodsResponse) string {
 		return "no method of this kind has the option idempotency_level = NO_SIDE_EFFECTS"
 	}
 	return "watch one with NO_SIDE_EFFECTS (" + strings.Join(names, ", ") + ")"
+}
+
+// printJSONLine prints a value as JSON in one line.
+func printJSONLine(out io.Writer, value any) error {
+	var line strings.Builder
+	encoder := json.NewEncoder(&line)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(value); err != nil {
+		return err
+	}
+	_, err := io.WriteString(out, human.PrintableJSON(line.String()))
+	return err
 }

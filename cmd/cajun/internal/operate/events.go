@@ -75,7 +75,7 @@ func printEvent(s *session, e *adminv1.Event) error {
 		if err := json.Compact(&line, text); err != nil {
 			return err
 		}
-		_, err = fmt.Fprintln(s.out, &line)
+		_, err = fmt.Fprintln(s.out, human.PrintableJSON(line.String()))
 		return err
 	}
 	name := strings.ToLower(strings.TrimPrefix(e.GetType().String(), "EVENT_TYPE_"))

@@ -209,7 +209,7 @@ func indent(out io.Writer, text []byte) error {
 	if err := json.Indent(&b, text, "", "  "); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintln(out, &b)
+	_, err := fmt.Fprintln(out, human.PrintableJSON(b.String()))
 	return err
 }
 

@@ -61,8 +61,8 @@ func (f *tableFlags) print(s *session, actors *adminv1.ListActorsRequest, most l
 	switch {
 	case err != nil:
 		return err
-	case reply.GetTotal() > 0 && len(reply.GetRows()) == 0 && reply.GetCsv() == "":
-		return errors.New("you do not have the permission to see the data of actors")
+	case reply.GetTotal() > 0 && len(reply.GetRows()) == 0 && reply.GetCsv() == "": // nodes of v0.5.0 remove the rows
+		return fmt.Errorf("%w: a table needs the right Data", remote.ErrNotPermitted)
 	case f.isExact && !reply.GetIsExact():
 		return errors.New("the node is too old for --exact: update Cajun in its program, or use -o json")
 	case wantsAll && reply.GetTotal() > allRows: // a script would not notice that rows are missing
