@@ -1,10 +1,11 @@
 # Build it from the root of the repository:
-#   docker build -f deploy/Dockerfile -t registry.example.com/greeter:1 .
+#   docker build --pull -f deploy/Dockerfile -t registry.example.com/greeter:1 .
+# --pull fetches the newest patch release of Go, and current time zones for timers.
 FROM golang:1.26 AS build
 WORKDIR /src
 COPY . .
 RUN CGO_ENABLED=0 go -C deploy build -trimpath -o /greeter ./greeter
 
-FROM gcr.io/distroless/static-debian12:nonroot
+FROM gcr.io/distroless/static-debian13:nonroot
 COPY --from=build /greeter /greeter
 ENTRYPOINT ["/greeter"]

@@ -24,6 +24,7 @@ of generated code and runtime that do not match, an old options proto, Go code t
 is registered twice, and generated code that does not match its proto file.
 
 The command warns about methods that can change a state and have no delivery level.
+It gives advice if your release of Go has known vulnerabilities.
 
 In the code of processes, the command finds steps with the same name, and variables
 that a step sets for later code. It gives a hint if a step ignores its key.
@@ -60,6 +61,9 @@ The exit code is 1 if there are problems. Warnings and hints are no problems.`,
 				err = errors.Join(err, printDoctorJSON(cmd.OutOrStdout(), dir, report, compared, err))
 			} else {
 				printReport(cmd.OutOrStdout(), dir, report, compared, err)
+				for _, advice := range report.Advice {
+					fmt.Fprintln(cmd.OutOrStdout(), "advice:", advice)
+				}
 			}
 			if n := len(report.Findings); n > 0 {
 				return errors.Join(fmt.Errorf("problems found: %d", n), err)

@@ -54,6 +54,7 @@ type doctorJSON struct {
 	Error         string        `json:"error,omitempty"`
 	Problems      []findingJSON `json:"problems"`
 	Warnings      []findingJSON `json:"warnings"`
+	Advice        []string      `json:"advice,omitempty"`
 	Plan          []stepJSON    `json:"plan"`
 	ComparedKinds int           `json:"comparedKinds"`
 	CanGoBack     bool          `json:"canGoBack"`
@@ -85,6 +86,7 @@ func printDoctorJSON(w io.Writer, dir string, report doctor.Report, c doctor.Com
 	}
 	out := doctorJSON{OK: failure == nil && len(report.Findings) == 0, Problems: convert(report.Findings), Warnings: convert(report.Hints),
 		Plan: []stepJSON{}, ComparedKinds: c.Kinds, CanGoBack: failure == nil && canGoBack(c.Plan)}
+	out.Advice = report.Advice
 	if failure != nil {
 		out.Error = failure.Error()
 	}
@@ -96,7 +98,10 @@ func printDoctorJSON(w io.Writer, dir string, report doctor.Report, c doctor.Com
 		}
 		out.Plan = append(out.Plan, step)
 	}
-	encoder := json.NewEncoder(w)
-	encoder.SetIndent("", "  ")
-	return encoder.Encode(out)
+	text, err := json.MarshalIndent(out, "", "  ")
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(w, human.PrintableJSON(string(text)))
+	return err
 }

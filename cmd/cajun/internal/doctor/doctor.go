@@ -16,6 +16,8 @@ type Report struct {
 	Findings []Finding
 	// Hints are findings that are no mistakes in some projects.
 	Hints []Finding
+	// Advice is about the machine on which the check runs, and not about the project.
+	Advice []string
 	// Protos and Generated are the numbers of files that were checked.
 	Protos, Generated int
 	// Unread is the number of proto files that could not be compiled.
@@ -46,6 +48,7 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	report := Report{
 		Findings:  slices.Concat(ofSettings, ofProtos, ofCode, ofSignatures, ofProcesses),
 		Hints:     slices.Concat(checkDelivery(p, set), later, hints, ofRules),
+		Advice:    adviseToolchain(ctx, dir),
 		Protos:    len(p.Protos),
 		Generated: len(p.generated),
 	}

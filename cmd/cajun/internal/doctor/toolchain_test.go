@@ -1,0 +1,40 @@
+package doctor
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestAdviseRelease(t *testing.T) {
+	for used, want := range map[string]string{
+		"go1.26.0\n":            "toolchain@go1.26.10",
+		"go1.26.9":              "toolchain@go1.26.10",
+		"go1.26.8 X:nodwarf5":   "toolchain@go1.26.10",
+		"go1.26.8-X:nodwarf5":   "toolchain@go1.26.10",
+		"go1.27rc2":             "toolchain@go1.27.3",
+		"go1.27.2":              "toolchain@go1.27.3",
+		"go1.26.10":             "",
+		"go1.26.12":             "",
+		"go1.27.3":              "",
+		"go1.28.0":              "",
+		"devel go1.28-abcdef01": "",
+	} {
+		got := strings.Join(adviseRelease(used), "\n")
+		if !strings.HasSuffix(got, want) || (got == "") != (want == "") {
+			t.Errorf("%q: got %q, want %q", used, got, want)
+		}
+	}
+}
+
+func TestManualNamesPatchedGo(t *testing.T) {
+	page, err := os.ReadFile("../../../../docs/compatibility.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, patched := range patchedGo() {
+		if name := "Go " + strings.TrimPrefix(patched, "go"); !strings.Contains(string(page), name) {
+			t.Errorf("docs/compatibility.md does not name %s", name)
+		}
+	}
+}
