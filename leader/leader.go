@@ -18,6 +18,7 @@ import (
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/onekey"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -36,6 +37,8 @@ type Config struct {
 	// Traffic asks a member for the calls of its shards since the last question. It returns nil if there is no answer before ctx
 	// ends. If Traffic is nil, the leader balances only the numbers of shards.
 	Traffic func(ctx context.Context, m *member.Member) *adminv1.TakeTrafficReply
+	// Stalled gets the background work that fails. It may be nil.
+	Stalled *stall.Board
 	// If Logger is nil, nothing is logged.
 	Logger *slog.Logger
 }

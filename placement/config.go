@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
@@ -64,6 +65,8 @@ type Config struct {
 	Endings *member.Endings
 	// OnFull gets each refusal of a full store. It may be nil.
 	OnFull func(error)
+	// Stalled gets the background work that fails. It may be nil.
+	Stalled *stall.Board
 	// Logger is optional. If it is nil, nothing is logged.
 	Logger *slog.Logger
 }

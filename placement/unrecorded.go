@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
@@ -41,8 +42,11 @@ func (u *unrecorded) record(ctx context.Context) {
 		return
 	}
 	backoff := sleep.Backoff{First: 100 * time.Millisecond, Longest: 30 * time.Second, Jitter: sleep.AroundStep}
+	task := stall.Task{Work: stall.Timers, Subject: u.kind}
+	defer u.cfg.Stalled.Note(task, nil)
 	for attempt := 1; ; attempt++ {
 		written, err := u.recordMissing(ctx)
+		u.cfg.Stalled.Note(task, err)
 		if written > 0 {
 			u.cfg.Logger.Warn("shards with timers or stored messages had no record, as after a restore of the metadata store; "+
 				"nodes claim them now",

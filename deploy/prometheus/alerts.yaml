@@ -117,6 +117,13 @@ groups:
         annotations:
           summary: "No running node can serve stored work or data of {{ $labels.cajun_kind }}."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajununserved
+      - alert: CajunBackgroundWorkStalled
+        expr: max by (job, cajun_work) (cajun_background_behind_seconds) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The background work {{ $labels.cajun_work }} has been failing for {{ $value | humanizeDuration }}."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunbackgroundworkstalled
       - alert: CajunTimersLate
         expr: cajun_agenda_delay_seconds > 60
         for: 5m

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor/workers"
 	"github.com/cajun-go/cajun/internal/base/goroutines"
 	"github.com/cajun-go/cajun/internal/base/seam"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -61,6 +62,8 @@ type Config struct {
 	Fenced func(shard state.Shard, epoch uint64)
 	// Notify gets notices for operators. It must return quickly, and may be nil.
 	Notify func(Notice)
+	// Stalled gets the background work that fails. It may be nil.
+	Stalled *stall.Board
 	// Network calls other actors.
 	Network Network
 	Inbound []rpc.Interceptor

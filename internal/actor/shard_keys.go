@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -15,18 +16,25 @@ const pruneInterval, firstPruning = 15 * time.Minute, time.Minute
 
 // keepPruning calls PruneKeys until the node stops.
 func (sys *System) keepPruning() {
-	for pause := firstPruning; sleep.For(sys.Context, pause); pause = pruneInterval {
-		sys.PruneKeys(sys.Context)
+	for pause := firstPruning; sleep.For(sys.Context, pause); {
+		pause = pruneInterval
+		if sys.pruneAllKeys(sys.Context) != nil {
+			pause = upkeepRetry
+		}
 	}
 }
 
 // PruneKeys makes the passes that are due. They run one after the other, so they use one connection of the store.
 func (sys *System) PruneKeys(ctx context.Context) {
+	_ = sys.pruneAllKeys(ctx) // it reports its failure
+}
+
+// pruneAllKeys implements PruneKeys. It reports and returns the last failure.
+func (sys *System) pruneAllKeys(ctx context.Context) (failure error) {
 	if sys.journal == nil || !sys.pruning.Take(ctx) {
-		return
+		return nil
 	}
 	defer sys.pruning.Release()
-	var failure error
 	for _, h := range sys.Kinds {
 		for s := range h.served {
 			if err := s.pruneKeys(ctx); err != nil {
@@ -34,9 +42,15 @@ func (sys *System) PruneKeys(ctx context.Context) {
 			}
 		}
 	}
-	if failure != nil && ctx.Err() == nil {
+	if ctx.Err() != nil {
+		return nil
+	}
+
+	sys.Stalled.Note(stall.Task{Work: stall.KeyPruning}, failure)
+	if failure != nil {
 		sys.Logger.Warn("expired idempotency keys cannot be deleted from the state store; trying again later", "error", failure)
 	}
+	return failure
 }
 
 // pruneKeys makes the pass of a shard, if it is due. It rests between its steps for half of the time. The caller has System.pruning.

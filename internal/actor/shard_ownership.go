@@ -7,6 +7,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -64,7 +65,12 @@ func (s *Shard) takeOver() {
 func (s *Shard) resumeAgenda() {
 	var loading sync.WaitGroup
 	attempts := 0
+	task := stall.Task{Work: stall.Timers, Subject: s.kind.Spec().Name, Part: s}
+	defer s.node.Stalled.Note(task, nil)
 	for e, err := range s.storedAgenda {
+		if err != nil || attempts > 0 {
+			s.node.Stalled.Note(task, err)
+		}
 		switch {
 		case s.ctx.Err() != nil:
 			return // the ownership has ended, so an error is expected

@@ -1,10 +1,12 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -24,6 +26,8 @@ const (
 	minUpkeepInterval = 10 * time.Second
 	// upkeepsPerTTL is the number of searches per ttl.
 	upkeepsPerTTL = 16
+	// upkeepRetry is the longest pause after a failed search or pruning, so that a short outage does not count as a long one.
+	upkeepRetry = time.Minute
 )
 
 // keepUp searches the shards of a kind for actors whose lifetime has ended, until the node stops. These are actors that
@@ -34,8 +38,14 @@ func (sys *System) keepUp(h *Hosted) {
 	if h.ttl > 0 {
 		interval = min(max(h.ttl/upkeepsPerTTL, minUpkeepInterval), interval)
 	}
-	for sleep.For(sys.Context, interval) {
-		sys.search(h)
+	for pause := interval; sleep.For(sys.Context, pause); {
+		err := sys.search(h)
+		sys.Stalled.Note(stall.Task{Work: stall.Expiry, Subject: h.Spec().Name}, err)
+
+		pause = interval
+		if err != nil {
+			pause = min(interval, upkeepRetry)
+		}
 	}
 }
 
@@ -43,43 +53,49 @@ func (sys *System) keepUp(h *Hosted) {
 func (sys *System) KeepUp() {
 	sys.PruneKeys(sys.Context)
 	for _, h := range sys.Kinds {
-		sys.search(h)
+		_ = sys.search(h) // it logs its failure
 	}
 }
 
-// search starts the upkeep of the actors of a kind whose lifetime has ended.
-func (sys *System) search(h *Hosted) {
+// search starts the upkeep of the actors of a kind whose lifetime has ended. It returns the first error of the store.
+func (sys *System) search(h *Hosted) (failure error) {
 	for from, more := uint32(0), true; more; {
 		ctx, cancel := context.WithTimeout(sys.Context, loadTimeout)
 		shards, err := sys.State.AgendaShards(ctx, h.identity, from, agenda.Page)
 		cancel()
 		if err != nil {
 			sys.Logger.Debug("the agendas of a kind cannot be read; trying again later", "kind", h.identity, "error", err)
-			return
+			return err
 		}
 		for _, number := range shards {
 			from = number + 1
 			if s := h.Shard(number); s != nil {
-				s.keepUp(nil)
+				err := s.keepUp(nil)
+				failure = cmp.Or(failure, err)
 			}
 		}
 		more = len(shards) == agenda.Page
 	}
+	return failure
 }
 
 // keepUp starts the upkeep of the actors of a shard that are due for it. If wg is not nil, it waits until the results are stored.
-func (s *Shard) keepUp(wg *sync.WaitGroup) {
+// It fails if the store does not list the actors of a shard that the node still owns.
+func (s *Shard) keepUp(wg *sync.WaitGroup) error {
 	for e, err := range s.storedAgenda {
+		if s.ctx.Err() != nil {
+			return nil
+		}
 		if err != nil {
 			s.node.Logger.Debug("the agenda of a shard cannot be read; trying again later", "kind", s.id.Kind,
 				"shard", s.id.Number, "epoch", s.epoch, "error", err)
-			return
+			return err
 		}
 		if !journal.IsUpkeep(e.Agenda) || e.Agenda.Due > s.node.Clock.Now()/int64(time.Millisecond) {
 			continue
 		}
 		if s.phase.Load() != shardServing || !s.node.loads.Take(s.ctx) {
-			return
+			return nil
 		}
 		done := func() {}
 		if wg != nil {
@@ -99,6 +115,7 @@ func (s *Shard) keepUp(wg *sync.WaitGroup) {
 			})
 		})
 	}
+	return nil
 }
 
 // KeepUpShard starts the upkeep that is due in a shard, for tests. wg waits until its results are stored. KeepUpShard returns
@@ -112,7 +129,7 @@ func (sys *System) KeepUpShard(id state.Shard, wg *sync.WaitGroup) bool {
 	if s == nil || s.phase.Load() != shardServing {
 		return false
 	}
-	s.keepUp(wg)
+	_ = s.keepUp(wg) // it logs its failure
 	return s.phase.Load() == shardServing
 }
 

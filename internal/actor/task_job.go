@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
@@ -76,6 +77,9 @@ func (d *durable) runStep(i int, job *feature.Job) {
 		r.until.Store(l.Now() + int64(pause))
 	case err != nil:
 		a.warnOfRead(err, "background work cannot read the state store; trying again later", "job", job.Name)
+		if !isFenced(err) && a.shard.ctx.Err() == nil {
+			a.shard.node.Stalled.NoteFailure(stall.Task{Work: stall.ActorUpkeep, Subject: a.shard.kind.Spec().Name + ": " + job.Name}, err)
+		}
 		r.failures++
 		r.until.Store(l.Now() + int64(recoveryBackoff.Pause(r.failures)))
 	case job.Sort == feature.Urgent:

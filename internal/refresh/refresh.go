@@ -5,14 +5,18 @@ package refresh
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"iter"
 	"log/slog"
+	"maps"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -49,6 +53,8 @@ type Config struct {
 	// State is nil without a state store.
 	State  state.Store
 	Logger *slog.Logger
+	// Stalled gets the background work that fails. It may be nil.
+	Stalled *stall.Board
 }
 
 // Refresher works on the passes over the actors of one node.
@@ -61,6 +67,8 @@ type Refresher struct {
 	verified map[string]uint64
 	// retries has the times at which shards with failed actors are tried again.
 	retries map[state.Shard]time.Time
+	// failures has the reason why the latest pass over each of these shards has not succeeded.
+	failures map[state.Shard]error
 	// records has the coverage.Record that a query has read last, by the identity of its kind. Nothing changes these records.
 	records sync.Map
 }
@@ -68,7 +76,7 @@ type Refresher struct {
 // New returns a Refresher. Run starts it.
 func New(c Config) *Refresher {
 	return &Refresher{Config: c, wake: sleep.NewBell(), verified: make(map[string]uint64),
-		retries: make(map[state.Shard]time.Time)}
+		retries: make(map[state.Shard]time.Time), failures: make(map[state.Shard]error)}
 }
 
 // Run works on the passes until the node stops.
@@ -102,6 +110,7 @@ func (r *Refresher) round(ctx context.Context) (busy bool, err error) {
 	listing, cancel := context.WithTimeout(ctx, storeTimeout)
 	records, err := coverage.List(listing, r.State)
 	cancel()
+	r.Stalled.Note(stall.Task{Work: stall.Refresh}, err)
 	if err != nil {
 		return false, err
 	}
@@ -116,8 +125,31 @@ func (r *Refresher) round(ctx context.Context) (busy bool, err error) {
 		}
 		more, failure := r.advance(ctx, record)
 		busy, err = busy || more, cmp.Or(err, failure)
+		r.Stalled.Note(stall.Task{Work: stall.Refresh, Subject: identity}, cmp.Or(failure, r.obstacle(record)))
 	}
 	return busy, err
+}
+
+// obstacle returns what keeps this node from finishing the pass of a record, or nil. It forgets the failures of shards that are done.
+func (r *Refresher) obstacle(record coverage.Record) error {
+	maps.DeleteFunc(r.failures, func(s state.Shard, _ error) bool {
+		return s.Kind == record.Identity && (!record.IsRunning() || record.IsDone(s.Number))
+	})
+	if !record.IsRunning() {
+		return nil
+	}
+
+	if r.verified[record.Identity] != record.Pass.GetNumber() {
+		if nodes := r.lacking(record.Identity, record.Pass.GetFeatures()); len(nodes) > 0 {
+			return fmt.Errorf("the pass waits for nodes that run another program: update or stop %s", strings.Join(nodes, ", "))
+		}
+	}
+	for shard, err := range r.failures {
+		if shard.Kind == record.Identity {
+			return fmt.Errorf("shard %d cannot be refreshed: %w", shard.Number, err)
+		}
+	}
+	return nil
 }
 
 // advance begins the pass that a kind needs, or works on the running one.
@@ -206,6 +238,7 @@ func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.
 	report *coverage.Report) {
 	served := hosted.Shard(shard.Number)
 	if served == nil {
+		delete(r.failures, shard)
 		if r.isEmpty(ctx, shard) {
 			report.Done = append(report.Done, shard.Number)
 		}
@@ -218,13 +251,16 @@ func (r *Refresher) pass(ctx context.Context, hosted *actor.Hosted, shard state.
 	result, err := served.Refresh(record)
 	if err != nil {
 		r.Logger.Debug("a pass over the actors of a shard was interrupted", "shard", shard.String(), "error", err)
+		r.failures[shard] = err
 		return
 	}
 	if result.Failed > 0 {
+		r.failures[shard] = result.Err
 		r.retries[shard] = time.Now().Add(retryFailed)
 		report.Failed = append(report.Failed, coverage.Failure(shard.Number, result.Failed, result.Key, result.Err))
 		return
 	}
+	delete(r.failures, shard)
 	report.Done = append(report.Done, shard.Number)
 	report.Checked += uint64(result.Checked)
 	report.Stored += uint64(result.Stored)

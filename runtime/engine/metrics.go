@@ -3,11 +3,13 @@ package engine
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"go.opentelemetry.io/otel/attribute"
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
@@ -48,6 +50,8 @@ var (
 		Help: "Connections to other nodes that broke."}
 	unserved = telemetry.Metric{Name: "cajun.unserved", Unit: "{item}", Type: telemetry.Gauge,
 		Help: "Stored actors, messages, timers, elements, processes and dead letters that no running node can serve. Only the leader counts."}
+	backgroundBehind = telemetry.Metric{Name: "cajun.background.behind", Unit: "s", Type: telemetry.Gauge,
+		Help: "Time for which a sort of background work has been failing on this node, or 0."}
 )
 
 // observeMetrics registers the values that are read from the parts of a node.
@@ -57,7 +61,7 @@ func (n *Parts) observeMetrics() {
 	}
 	n.metrics.Observe([]*telemetry.Metric{&nodeInfo, &membersSeen, &isLeader, &isReady, &leaseLeft, &suspensions,
 		&shardsMoved, &shardsSaved, &callsWithoutOwner, &streamsRead, &unreachable, &linkBytes, &linksOpened,
-		&linksBroken, &oldestTransaction, &unserved}, func(yield func(telemetry.Sample)) {
+		&linksBroken, &oldestTransaction, &unserved, &backgroundBehind}, func(yield func(telemetry.Sample)) {
 		value(yield, &nodeInfo, 1, attribute.String("cajun.cluster", n.config.Cluster),
 			attribute.String("cajun.node", n.Name()), attribute.String("cajun.version", Version))
 		for name, count := range statesOf(n.view.Snapshot()) {
@@ -77,6 +81,9 @@ func (n *Parts) observeMetrics() {
 		value(yield, &unreachable, float64(n.peers.Endpoint().Unreachable()))
 		for kind, count := range n.countUnserved() {
 			value(yield, &unserved, float64(count), telemetry.KindKey.String(cmp.Or(n.view.Snapshot().Service(kind).GetName(), kind)))
+		}
+		for work, behind := range n.timesBehind() {
+			value(yield, &backgroundBehind, behind.Seconds(), attribute.String("cajun.work", string(work)))
 		}
 		age := int64(0)
 		if store, ok := n.config.State.(state.Aging); ok {
@@ -102,6 +109,18 @@ func (n *Parts) countUnserved() map[string]uint64 {
 		counts[w.GetKind()] += storedwork.Total(w)
 	}
 	return counts
+}
+
+// timesBehind returns for how long each sort of background work has been failing. It has all sorts, so that no time series ends.
+func (n *Parts) timesBehind() map[stall.Work]time.Duration {
+	times := make(map[stall.Work]time.Duration)
+	for _, work := range stall.Works() {
+		times[work] = 0
+	}
+	for _, s := range n.stalled.List() {
+		times[s.Work] = max(times[s.Work], time.Since(s.Since))
+	}
+	return times
 }
 
 // statesOf returns the number of members by state. It has all states, so that no time series ends.

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/goroutines"
 	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -54,6 +55,7 @@ type Parts struct {
 	schemas  schema.Publisher
 	metrics  *telemetry.Recorder // nil without metrics
 	tracer   *telemetry.Tracer   // nil without traces
+	stalled  stall.Board
 	// The parts below are nil until the node has joined the cluster.
 	firstEndpoint *peer.Endpoint // peers has the present one
 	peers         *peer.Peers

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/state"
@@ -119,12 +120,7 @@ func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Tabl
 	const text = "the table of sql_copy is not up to date; the actors work, and the node tries again"
 	v.copies = nil
 	for _, t := range tables {
-		if stored, exists := c.copyOf(t); exists && stored.Table == "" && t.HasCopy {
-			_ = v.warn(ctx, nameInLog(t)+" (table)", "the nodes create the table of sql_copy again; add your indexes, rights and publications to it",
-				errors.New("somebody has dropped the table"))
-		} else {
-			delete(v.warned, nameInLog(t)+" (table)")
-		}
+		v.warnIfDropped(c, t)
 		var err error
 		for n := 0; n < 2 && err == nil && c.planCopy(t) != nil; n++ { // first the table, and then the views
 			err = v.changeCopies(ctx, c, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
@@ -140,12 +136,29 @@ func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Tabl
 			if err = errors.Join(err, failure); !isDone && failure == nil {
 				failures = append(failures, errUnfinished)
 			}
+			if err == nil {
+				err = v.noteBacklog(ctx, nameInLog(t), stored)
+			}
 		} else if t.HasCopy && c.Define(t, nil).HidesKey(t) {
 			err = errors.New("a table would show the keys of the rows, which debug_redact hides: remove sql_copy from the collection")
 		}
-		failures = append(failures, v.warn(ctx, nameInLog(t)+" (sql_copy)", text, err))
+		failures = append(failures, v.warn(ctx, stall.SQLCopy, nameInLog(t), text, err))
 	}
-	return append(failures, v.warn(ctx, "all (sql_copy)", "an unused table of sql_copy is not dropped; the node tries again", v.dropUnwanted(ctx, c, tables)))
+	err := v.dropUnwanted(ctx, c, tables)
+	return append(failures, v.warn(ctx, stall.SQLCopy, "unused", "an unused table of sql_copy is not dropped; the node tries again", err))
+}
+
+// warnIfDropped logs once that somebody has dropped the table of a copy.
+func (v *views) warnIfDropped(c *catalog, t state.Table) {
+	const reason = "somebody has dropped the table"
+	key := "dropped " + nameInLog(t)
+	stored, exists := c.copyOf(t)
+	if !exists || stored.Table != "" || !t.HasCopy {
+		delete(v.warned, key)
+	} else if v.warned[key] == "" {
+		v.warned[key] = reason
+		v.log.Warn("the nodes create the table of sql_copy again; add your indexes, rights and publications to it", "kind", nameInLog(t), "error", reason)
+	}
 }
 
 // changeCopies calls inTurn, and then reads c again.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
@@ -146,4 +147,39 @@ func (s *site) wantNoDDL(t state.Table) {
 	}
 	s.show(t)
 	s.want(s.db, versions, before)
+}
+
+// TestViewsReportStalledWork checks that a node lists what fails, until it or another node has done the work.
+func TestViewsReportStalledWork(t *testing.T) {
+	s, reader := newSite(t), admin(t)
+	table, copied := s.accounts()
+	board, node := new(stall.Board), s.keeper()
+	wantStalled := func(table state.Table, want, reason string) {
+		t.Helper()
+		_ = node.check(stall.With(deadline(t), board), []state.Table{table})
+		var got []string
+		for _, one := range board.List() {
+			got = append(got, string(one.Work)+" "+one.Subject)
+			if !strings.Contains(one.Err.Error(), reason) {
+				t.Errorf("the error %v lacks %q", one.Err, reason)
+			}
+		}
+		if strings.Join(got, ", ") != want {
+			t.Errorf("%q are stalled, want %q", got, want)
+		}
+	}
+
+	s.do("alter table " + copied + " add constraint small check (cents < 3)")
+	s.putText(table, "a", "cents: 3")
+	wantStalled(table, "sql_copy a.Account", "small")
+	s.do("alter table " + copied + " drop constraint small")
+	s.fill(table)
+	wantStalled(table, "", "")
+
+	next := withCopy(declare(t, "a.Account", "int64 cents = 1; string name = 2;"))
+	reader.exec("begin; table " + s.views + ".account")
+	wantStalled(next, "sql_views a.Account", "lock")
+	reader.exec("rollback")
+	s.fill(next)
+	wantStalled(next, "", "")
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/state"
@@ -72,6 +73,7 @@ func (v *views) keepIndexes(ctx context.Context, tables []state.Table) {
 
 // checkIndexes builds the missing indexes. It logs and returns what fails.
 func (v *views) checkIndexes(ctx context.Context, tables []state.Table) (failure error) {
+	defer v.endRound(ctx)
 	inUse := make(map[string]bool) // two builds on one table would end in a deadlock
 	for _, x := range viewIndexes(v.store.schema, tables) {
 		if inUse[x.table] {
@@ -79,14 +81,14 @@ func (v *views) checkIndexes(ctx context.Context, tables []state.Table) (failure
 		}
 		err := v.buildIndex(ctx, x)
 		if inUse[x.table] = errors.Is(err, errBuilding); !inUse[x.table] {
-			err = v.warn(ctx, fmt.Sprintf("all with %ss (%s)", x.column, x.table),
+			err = v.warn(ctx, stall.SQLIndexes, fmt.Sprintf("all with %ss (%s)", x.column, x.table),
 				"SQL reads all "+x.column+"s to find one, because an index is missing; the node tries again", err)
 		}
 		failure = cmp.Or(failure, err)
 	}
 	for _, t := range tables {
 		if t.HasCopy {
-			failure = cmp.Or(failure, v.warn(ctx, nameInLog(t), "the table of sql_copy lacks an index; the node tries again", v.indexCopy(ctx, t)))
+			failure = cmp.Or(failure, v.warn(ctx, stall.SQLIndexes, nameInLog(t), "the table of sql_copy lacks an index; the node tries again", v.indexCopy(ctx, t)))
 		}
 	}
 	return failure

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
@@ -28,7 +29,7 @@ func (v *views) hideInRemoved(ctx context.Context, c *catalog, tables []state.Ta
 					"collection again to see its other fields", "kind", t.Name, "view", c.viewsOf(id)[0].Name)
 			}
 		}
-		v.found[id] = v.warn(ctx, id, text, err) == nil || v.found[id]
+		v.found[id] = v.warn(ctx, stall.SQLViews, nameInLog(t), text, err) == nil || v.found[id]
 	}
 	return results
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
@@ -32,6 +33,8 @@ type views struct {
 	found map[string]bool
 	// warned has the latest warning about each subject, which is not repeated.
 	warned map[string]string
+	// failed has the failures of the present round of checks, and failedBefore those of the previous one.
+	failed, failedBefore map[stall.Task]error
 	// hasNotedHidden is true after noteHidden.
 	hasNotedHidden bool
 	// wishes has the copies that this node does not want, by their IDs. It drops them after the time grace.
@@ -42,7 +45,8 @@ type views struct {
 }
 
 func newViews(store *Store, log *slog.Logger) *views {
-	return &views{store: store, log: log, pause: viewPause, grace: copyGrace, found: make(map[string]bool), warned: make(map[string]string)}
+	return &views{store: store, log: log, pause: viewPause, grace: copyGrace, found: make(map[string]bool), warned: make(map[string]string),
+		failed: make(map[stall.Task]error)}
 }
 
 // keep implements Store.View.
@@ -85,14 +89,15 @@ func isWatched(tables []state.Table) bool {
 func (v *views) check(ctx context.Context, tables []state.Table) error {
 	const outdated = "SQL does not see the present fields of a kind; its actors work, and the node tries again"
 	const unknown = "the SQL views of the kinds cannot be checked; the node tries again"
+	defer v.endRound(ctx)
 	if !v.hasNotedHidden {
-		if err := v.warn(ctx, "all", unknown, v.noteHidden(ctx, tables)); err != nil {
+		if err := v.warn(ctx, stall.SQLViews, "all", unknown, v.noteHidden(ctx, tables)); err != nil {
 			return err
 		}
 		v.hasNotedHidden = true
 	}
 	c, err := v.read(ctx)
-	if v.warn(ctx, "all", unknown, err) != nil {
+	if v.warn(ctx, stall.SQLViews, "all", unknown, err) != nil {
 		return err
 	}
 	var failures []error
@@ -102,10 +107,10 @@ func (v *views) check(ctx context.Context, tables []state.Table) error {
 			err = v.update(ctx, t, (*catalog).plan)
 			failures = append(failures, err)
 		}
-		v.found[id] = v.warn(ctx, nameInLog(t), outdated, err) == nil || v.found[id]
+		v.found[id] = v.warn(ctx, stall.SQLViews, nameInLog(t), outdated, err) == nil || v.found[id]
 	}
 	if failures = append(failures, v.hideInRemoved(ctx, c, tables)...); len(failures) > 0 || len(c.leftovers()) > 0 {
-		failures = append(failures, v.warn(ctx, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
+		failures = append(failures, v.warn(ctx, stall.SQLViews, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
 		if c, err = v.read(ctx); err != nil {
 			return errors.Join(append(failures, err)...)
 		}
@@ -119,17 +124,6 @@ func nameInLog(t state.Table) string {
 		return t.Name
 	}
 	return t.Name + "." + t.Collection.Name
-}
-
-// warn logs an error unless it is the same as the one before, and returns it.
-func (v *views) warn(ctx context.Context, kind, text string, err error) error {
-	if err == nil {
-		delete(v.warned, kind)
-	} else if ctx.Err() == nil && !errors.Is(err, state.ErrClosed) && v.warned[kind] != err.Error() {
-		v.warned[kind] = err.Error()
-		v.log.Warn(text, "kind", kind, "error", err)
-	}
-	return err
 }
 
 // viewSettings replaces the settings of the role and the database. The rest of the search path stays, for event triggers.

@@ -20,6 +20,9 @@ tests:
       - {series: 'cajun_queue_blocked{job="c",instance="b",rpc_method="k/M"}', values: '0x27 1x13'} # the actor moves
       - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '3x24 0x15'}
       - {series: 'cajun_unserved{job="c",instance="b",cajun_kind="k"}', values: '0x26 3x13'} # the next leader
+      - {series: 'cajun_background_behind_seconds{job="c",instance="a",cajun_work="sql_copy"}', values: '0+60x40'}
+      - {series: 'cajun_background_behind_seconds{job="c",instance="b",cajun_work="sql_copy"}', values: '0+60x40'}
+      - {series: 'cajun_background_behind_seconds{job="c",instance="a",cajun_work="expiry"}', values: '0x40'}
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '120x40'}
       - {series: 'cajun_memory_refusals_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_memory_losses_total{job="c",instance="a",cajun_kind="l"}', values: '0+1x40'}
@@ -55,6 +58,7 @@ tests:
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
           - {labels: '{alertname="CajunQueueBlocked"}', value: 1}
           - {labels: '{alertname="CajunUnserved"}', value: 1}
+          - {labels: '{alertname="CajunBackgroundWorkStalled"}', value: 1}
           - {labels: '{alertname="CajunTimersLate"}', value: 1}
           - {labels: '{alertname="CajunMemoryFull"}', value: 2}
           - {labels: '{alertname="CajunCommitsFail"}', value: 1}

@@ -10,6 +10,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/leader"
@@ -33,6 +34,8 @@ type Unserved struct {
 	Table   *placement.Table
 	State   state.Store
 	Logger  *slog.Logger
+	// Stalled gets the background work that fails. It may be nil.
+	Stalled *stall.Board
 
 	found atomic.Pointer[[]*adminv1.StoredWork]
 }
@@ -77,9 +80,12 @@ func (t *term) run(ctx context.Context) {
 	defer hosts.Close()
 	news, cancel := t.View.Subscribe(func(before, after *member.Member) bool { return isHost(before) != isHost(after) })
 	defer cancel()
+	task := stall.Task{Work: stall.Unserved}
+	defer t.Stalled.Note(task, nil)
 	for rest := time.Duration(0); await(ctx, t.ended, time.After(max(grace, rest))); {
 		began, recent := time.Now(), hosts.Take()
 		err := t.look(ctx, recent)
+		t.Stalled.Note(task, err)
 		if rest = restFactor * time.Since(began); err != nil && ctx.Err() == nil {
 			t.empty = nil // the next look does not know these hosts
 			t.Logger.Info("the search for work that no node can serve has failed, and is repeated", "error", err)

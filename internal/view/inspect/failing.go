@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/errorsort"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // slowStep is how long a step of a process runs before operators see it as slow.
@@ -31,8 +33,22 @@ func (l *Local) failing(ctx context.Context) *adminv1.ListFailingMessagesRespons
 		reply.SlowSteps = append(reply.SlowSteps, &adminv1.SlowStep{Kind: kind, Key: step.Key, Method: step.Method,
 			Step: step.Name, Since: timestampOfNanos(step.Since), Node: l.Node})
 	}
+	for _, s := range l.Stalled.List() {
+		reply.Stalled = append(reply.Stalled, &adminv1.StalledWork{Work: string(s.Work), Subject: s.Subject, Since: timestampOf(s.Since),
+			Error: rpc.CleanText(s.Err.Error()), Node: l.Node})
+	}
 	shortenFailing(reply)
 	return reply
+}
+
+// longestStalled keeps one element for each work and subject: that of the node on which it has failed for the longest time.
+func longestStalled(all []*adminv1.StalledWork) []*adminv1.StalledWork {
+	compare := func(x, y *adminv1.StalledWork) int {
+		return cmp.Or(cmp.Compare(x.GetWork(), y.GetWork()), cmp.Compare(x.GetSubject(), y.GetSubject()))
+	}
+	sortByTime(all)
+	slices.SortStableFunc(all, compare)
+	return slices.CompactFunc(all, func(x, y *adminv1.StalledWork) bool { return compare(x, y) == 0 })
 }
 
 // recallTime is how long a request waits for the search of recallFailing. It is shorter than nodeTimeout.

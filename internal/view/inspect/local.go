@@ -23,6 +23,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/goroutines"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -67,6 +68,8 @@ type Config struct {
 	Metrics *telemetry.Recorder
 	// Unserved returns what this node has found stored without a host.
 	Unserved func() []*adminv1.StoredWork
+	// Stalled has the background work that fails. It may be nil.
+	Stalled *stall.Board
 	// Drain hands over all actors of the node and stops it.
 	Drain func()
 }

@@ -192,12 +192,14 @@ func (c *Cluster) ListFailingMessages(ctx context.Context, r *adminv1.ListFailin
 	for _, a := range answers {
 		reply.Messages, reply.More = append(reply.Messages, a.GetMessages()...), reply.More || a.GetMore()
 		reply.SlowSteps = append(reply.SlowSteps, a.GetSlowSteps()...)
+		reply.Stalled = append(reply.Stalled, a.GetStalled()...)
 		if len(a.GetUnserved()) > len(reply.Unserved) { // a former leader may still have its result
 			reply.Unserved = a.GetUnserved()
 		}
 	}
 	reply.Messages = slices.DeleteFunc(reply.Messages, func(m *adminv1.FailingMessages) bool { return m.GetMethod() == processview.NoticeMethod })
 	reply.Unserved = slices.DeleteFunc(slices.Clone(reply.Unserved), func(w *adminv1.StoredWork) bool { return w.GetMethod() == processview.NoticeMethod })
+	reply.Stalled = longestStalled(reply.Stalled)
 	shortenFailing(reply)
 	return reply, nil
 }

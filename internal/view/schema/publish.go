@@ -15,6 +15,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/base/seam"
+	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
@@ -40,6 +41,8 @@ type Publisher struct {
 	Store  metadata.Store
 	Space  metadata.Space
 	Logger *slog.Logger
+	// Stalled gets the background work that fails. It may be nil.
+	Stalled *stall.Board
 	// Seam is nil outside of simulations.
 	Seam seam.Seam
 	// published has the names of the schemas that were published.
@@ -140,7 +143,9 @@ func (p *Publisher) Renew(ctx context.Context) {
 	pause := schemaTTL / 4
 	for sleep.For(ctx, pause+rand.N(pause)) {
 		pause = schemaTTL / 4
-		if err := p.renew(ctx); err != nil && ctx.Err() == nil {
+		err := p.renew(ctx)
+		p.Stalled.Note(stall.Task{Work: stall.Schemas}, err)
+		if err != nil && ctx.Err() == nil {
 			pause = schemaRetry
 			p.Logger.Warn("the schemas of this node's kinds were not renewed; trying again", "error", err)
 		}

@@ -15,7 +15,7 @@ import (
 
 // finding is one thing that stops or delays calls.
 type finding struct {
-	// Type is overload, pause, node, link, shards, unserved, held, closed, actor, slow_step, queue, queues, failing_messages,
+	// Type is overload, pause, node, link, shards, unserved, background, held, closed, actor, slow_step, queue, queues, failing_messages,
 	// dead_letters or paused_timers. The summary also has effects.
 	Type string `json:"type"`
 	What string `json:"what"` // the node, the actor, the shards, or the receiver of messages
@@ -126,6 +126,18 @@ func unserved(list []*adminv1.StoredWork) (all []finding) {
 		f := finding{Type: "unserved", What: strings.TrimSpace(w.GetKind() + " " + w.GetMethod() + w.GetData()),
 			Waiting: int(storedwork.Total(w) - w.GetActors()), Why: storedwork.Text(w) + ", which no node can serve: " + storedwork.Advice(w)}
 		all = append(all, f)
+	}
+	return all
+}
+
+// stalled returns the background work that has been failing for at least some time.
+func stalled(list []*adminv1.StalledWork, atLeast time.Duration) (all []finding) {
+	for _, w := range list {
+		if time.Since(w.GetSince().AsTime()) < atLeast {
+			continue
+		}
+		all = append(all, finding{Type: "background", What: strings.TrimSpace(w.GetWork() + " " + w.GetSubject()), Node: w.GetNode(),
+			Since: moment(w.GetSince()), Why: cmp.Or(w.GetError(), "this background work fails; the log of the node has the error")})
 	}
 	return all
 }

@@ -68,7 +68,8 @@ func printStatus(s *session) error {
 	}
 	failing, _, _ := listFailing(s, c) // the status is shown also without them, and cajun waiting has the error
 	held, _ := findHeld(s, c)
-	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), held, queueLines(readQueues(s).findings(c, queueBlocked, 0)))
+	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), stalled(failing.GetStalled(), longWait), held,
+		queueLines(readQueues(s).findings(c, queueBlocked, 0)))
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
 		return err

@@ -119,6 +119,22 @@ func TestWaitingReasons(t *testing.T) {
 	}
 }
 
+func TestStalledBackgroundWork(t *testing.T) {
+	start(t, &replies{cluster: new(adminv1.GetClusterResponse), actors: new(adminv1.ListActorsResponse),
+		failing: &adminv1.ListFailingMessagesResponse{Stalled: []*adminv1.StalledWork{
+			{Work: "sql_copy", Subject: "a.Cart", Since: ago(time.Hour), Error: "cart_copy refuses rows", Node: "n1"},
+			{Work: "key_pruning", Since: ago(time.Hour), Node: "n2"}, // the operator may not see errors
+		}}})
+	for _, command := range []string{"waiting", "status"} {
+		_, stdout, _ := cajun(t, command)
+		for _, want := range []string{"sql_copy a.Cart", "cart_copy refuses rows", "key_pruning", "the log of the node"} {
+			if !strings.Contains(stdout, want) {
+				t.Errorf("%s lacks %q:\n%s", command, want, stdout)
+			}
+		}
+	}
+}
+
 func TestNothingWaits(t *testing.T) {
 	start(t, &replies{cluster: new(adminv1.GetClusterResponse), actors: new(adminv1.ListActorsResponse)})
 	for line, want := range map[string]string{

@@ -30,7 +30,8 @@ func newWaiting(g *globals) *cobra.Command {
 
   1. overloaded nodes with their bottleneck, paused timers and stored messages, nodes that do
      not answer, nodes that cannot reach each other, shards that move, stored work or data that
-     no running node can serve, and actors that an import holds or has closed (see cajun release)
+     no running node can serve, background work that fails, such as a table of sql_copy, and
+     actors that an import holds or has closed (see cajun release)
   2. actors whose handler runs for long, or whose calls wait; the one that keeps the most
      others waiting is first, and one line below it stands for all of them
   3. steps of processes that have run for more than a minute
@@ -87,6 +88,7 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	slices.Sort(cluster.Missing)
 	cluster.Missing = slices.Compact(cluster.Missing)
 	slow, causes := stuck(busy.GetActors(), cluster, atLeast), append(inCluster(cluster, atLeast), unserved(failing.GetUnserved())...)
+	causes = append(causes, stalled(failing.GetStalled(), atLeast)...)
 	if unreadable != nil {
 		f := finding{Type: "dead_letters", What: "dead letters", Why: "they cannot be read: " + unreadable.Error()}
 		if len(cluster.GetMissing()) > 0 { // their owner may be the missing node

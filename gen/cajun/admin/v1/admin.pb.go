@@ -3918,7 +3918,10 @@ type ListFailingMessagesResponse struct {
 	// The steps of processes that have run for more than a minute. At most 1,000. The longest is the first.
 	SlowSteps []*SlowStep `protobuf:"bytes,4,rep,name=slow_steps,json=slowSteps,proto3" json:"slow_steps,omitempty"`
 	// What no running node can serve, ordered by kind and method. A leader before v0.5.0 does not look for it.
-	Unserved      []*StoredWork `protobuf:"bytes,5,rep,name=unserved,proto3" json:"unserved,omitempty"`
+	Unserved []*StoredWork `protobuf:"bytes,5,rep,name=unserved,proto3" json:"unserved,omitempty"`
+	// The background work that fails, ordered by sort and subject. Of several nodes, it has the one that has failed for the longest time.
+	// Nodes before v0.6.0 do not report it.
+	Stalled       []*StalledWork `protobuf:"bytes,6,rep,name=stalled,proto3" json:"stalled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3988,6 +3991,94 @@ func (x *ListFailingMessagesResponse) GetUnserved() []*StoredWork {
 	return nil
 }
 
+func (x *ListFailingMessagesResponse) GetStalled() []*StalledWork {
+	if x != nil {
+		return x.Stalled
+	}
+	return nil
+}
+
+// StalledWork is background work whose latest attempt has failed.
+type StalledWork struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The sort, such as sql_copy. It is the attribute cajun.work of the metric cajun.background.behind.
+	Work string `protobuf:"bytes,1,opt,name=work,proto3" json:"work,omitempty"`
+	// What the work is for, such as a kind. It may be empty.
+	Subject string `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`
+	// The time of the first failure in a row, and the latest error.
+	Since *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=since,proto3" json:"since,omitempty"`
+	Error string                 `protobuf:"bytes,4,opt,name=error,proto3" json:"error,omitempty"`
+	// The name of the node that tries it again.
+	Node          string `protobuf:"bytes,5,opt,name=node,proto3" json:"node,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StalledWork) Reset() {
+	*x = StalledWork{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StalledWork) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StalledWork) ProtoMessage() {}
+
+func (x *StalledWork) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StalledWork.ProtoReflect.Descriptor instead.
+func (*StalledWork) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+}
+
+func (x *StalledWork) GetWork() string {
+	if x != nil {
+		return x.Work
+	}
+	return ""
+}
+
+func (x *StalledWork) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *StalledWork) GetSince() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Since
+	}
+	return nil
+}
+
+func (x *StalledWork) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *StalledWork) GetNode() string {
+	if x != nil {
+		return x.Node
+	}
+	return ""
+}
+
 // StoredWork counts what is stored for one part of a kind, such as a method or a collection.
 type StoredWork struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
@@ -4013,7 +4104,7 @@ type StoredWork struct {
 
 func (x *StoredWork) Reset() {
 	*x = StoredWork{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4025,7 +4116,7 @@ func (x *StoredWork) String() string {
 func (*StoredWork) ProtoMessage() {}
 
 func (x *StoredWork) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4038,7 +4129,7 @@ func (x *StoredWork) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredWork.ProtoReflect.Descriptor instead.
 func (*StoredWork) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *StoredWork) GetKind() string {
@@ -4134,7 +4225,7 @@ type SlowStep struct {
 
 func (x *SlowStep) Reset() {
 	*x = SlowStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4146,7 +4237,7 @@ func (x *SlowStep) String() string {
 func (*SlowStep) ProtoMessage() {}
 
 func (x *SlowStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4159,7 +4250,7 @@ func (x *SlowStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SlowStep.ProtoReflect.Descriptor instead.
 func (*SlowStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *SlowStep) GetKind() string {
@@ -4228,7 +4319,7 @@ type FailingMessages struct {
 
 func (x *FailingMessages) Reset() {
 	*x = FailingMessages{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4240,7 +4331,7 @@ func (x *FailingMessages) String() string {
 func (*FailingMessages) ProtoMessage() {}
 
 func (x *FailingMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4253,7 +4344,7 @@ func (x *FailingMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingMessages.ProtoReflect.Descriptor instead.
 func (*FailingMessages) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *FailingMessages) GetKind() string {
@@ -4340,7 +4431,7 @@ type DeadLetterSelection struct {
 
 func (x *DeadLetterSelection) Reset() {
 	*x = DeadLetterSelection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4352,7 +4443,7 @@ func (x *DeadLetterSelection) String() string {
 func (*DeadLetterSelection) ProtoMessage() {}
 
 func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4365,7 +4456,7 @@ func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterSelection.ProtoReflect.Descriptor instead.
 func (*DeadLetterSelection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *DeadLetterSelection) GetKind() string {
@@ -4408,7 +4499,7 @@ type ResendDeadLettersRequest struct {
 
 func (x *ResendDeadLettersRequest) Reset() {
 	*x = ResendDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4420,7 +4511,7 @@ func (x *ResendDeadLettersRequest) String() string {
 func (*ResendDeadLettersRequest) ProtoMessage() {}
 
 func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4433,7 +4524,7 @@ func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ResendDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -4467,7 +4558,7 @@ type ResendDeadLettersResponse struct {
 
 func (x *ResendDeadLettersResponse) Reset() {
 	*x = ResendDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4479,7 +4570,7 @@ func (x *ResendDeadLettersResponse) String() string {
 func (*ResendDeadLettersResponse) ProtoMessage() {}
 
 func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4492,7 +4583,7 @@ func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ResendDeadLettersResponse) GetResent() uint32 {
@@ -4521,7 +4612,7 @@ type DiscardDeadLettersRequest struct {
 
 func (x *DiscardDeadLettersRequest) Reset() {
 	*x = DiscardDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4533,7 +4624,7 @@ func (x *DiscardDeadLettersRequest) String() string {
 func (*DiscardDeadLettersRequest) ProtoMessage() {}
 
 func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4546,7 +4637,7 @@ func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *DiscardDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -4580,7 +4671,7 @@ type DiscardDeadLettersResponse struct {
 
 func (x *DiscardDeadLettersResponse) Reset() {
 	*x = DiscardDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4592,7 +4683,7 @@ func (x *DiscardDeadLettersResponse) String() string {
 func (*DiscardDeadLettersResponse) ProtoMessage() {}
 
 func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4605,7 +4696,7 @@ func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *DiscardDeadLettersResponse) GetDiscarded() uint32 {
@@ -4632,7 +4723,7 @@ type PassivateActorRequest struct {
 
 func (x *PassivateActorRequest) Reset() {
 	*x = PassivateActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4644,7 +4735,7 @@ func (x *PassivateActorRequest) String() string {
 func (*PassivateActorRequest) ProtoMessage() {}
 
 func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4657,7 +4748,7 @@ func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorRequest.ProtoReflect.Descriptor instead.
 func (*PassivateActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *PassivateActorRequest) GetKind() string {
@@ -4684,7 +4775,7 @@ type PassivateActorResponse struct {
 
 func (x *PassivateActorResponse) Reset() {
 	*x = PassivateActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4696,7 +4787,7 @@ func (x *PassivateActorResponse) String() string {
 func (*PassivateActorResponse) ProtoMessage() {}
 
 func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4709,7 +4800,7 @@ func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorResponse.ProtoReflect.Descriptor instead.
 func (*PassivateActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *PassivateActorResponse) GetWasInMemory() bool {
@@ -4731,7 +4822,7 @@ type GetStateSchemasRequest struct {
 
 func (x *GetStateSchemasRequest) Reset() {
 	*x = GetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4743,7 +4834,7 @@ func (x *GetStateSchemasRequest) String() string {
 func (*GetStateSchemasRequest) ProtoMessage() {}
 
 func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4756,7 +4847,7 @@ func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *GetStateSchemasRequest) GetKind() string {
@@ -4793,7 +4884,7 @@ type GetStateSchemasResponse struct {
 
 func (x *GetStateSchemasResponse) Reset() {
 	*x = GetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4805,7 +4896,7 @@ func (x *GetStateSchemasResponse) String() string {
 func (*GetStateSchemasResponse) ProtoMessage() {}
 
 func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4818,7 +4909,7 @@ func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *GetStateSchemasResponse) GetSchemas() [][]byte {
@@ -4880,7 +4971,7 @@ type Schemas struct {
 
 func (x *Schemas) Reset() {
 	*x = Schemas{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4892,7 +4983,7 @@ func (x *Schemas) String() string {
 func (*Schemas) ProtoMessage() {}
 
 func (x *Schemas) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4905,7 +4996,7 @@ func (x *Schemas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Schemas.ProtoReflect.Descriptor instead.
 func (*Schemas) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Schemas) GetSchemas() [][]byte {
@@ -4924,7 +5015,7 @@ type ResetStateSchemasRequest struct {
 
 func (x *ResetStateSchemasRequest) Reset() {
 	*x = ResetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4936,7 +5027,7 @@ func (x *ResetStateSchemasRequest) String() string {
 func (*ResetStateSchemasRequest) ProtoMessage() {}
 
 func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4949,7 +5040,7 @@ func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *ResetStateSchemasRequest) GetKind() string {
@@ -4969,7 +5060,7 @@ type ResetStateSchemasResponse struct {
 
 func (x *ResetStateSchemasResponse) Reset() {
 	*x = ResetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4981,7 +5072,7 @@ func (x *ResetStateSchemasResponse) String() string {
 func (*ResetStateSchemasResponse) ProtoMessage() {}
 
 func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4994,7 +5085,7 @@ func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *ResetStateSchemasResponse) GetWasKnown() bool {
@@ -5014,7 +5105,7 @@ type DeleteActorRequest struct {
 
 func (x *DeleteActorRequest) Reset() {
 	*x = DeleteActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5026,7 +5117,7 @@ func (x *DeleteActorRequest) String() string {
 func (*DeleteActorRequest) ProtoMessage() {}
 
 func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5039,7 +5130,7 @@ func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorRequest.ProtoReflect.Descriptor instead.
 func (*DeleteActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *DeleteActorRequest) GetKind() string {
@@ -5067,7 +5158,7 @@ type DeleteActorResponse struct {
 
 func (x *DeleteActorResponse) Reset() {
 	*x = DeleteActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5079,7 +5170,7 @@ func (x *DeleteActorResponse) String() string {
 func (*DeleteActorResponse) ProtoMessage() {}
 
 func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5092,7 +5183,7 @@ func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorResponse.ProtoReflect.Descriptor instead.
 func (*DeleteActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *DeleteActorResponse) GetFound() bool {
@@ -5112,7 +5203,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5124,7 +5215,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5137,7 +5228,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -5159,7 +5250,7 @@ type DrainNodeResponse struct {
 
 func (x *DrainNodeResponse) Reset() {
 	*x = DrainNodeResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5171,7 +5262,7 @@ func (x *DrainNodeResponse) String() string {
 func (*DrainNodeResponse) ProtoMessage() {}
 
 func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5184,7 +5275,7 @@ func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeResponse.ProtoReflect.Descriptor instead.
 func (*DrainNodeResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *DrainNodeResponse) GetWasDraining() bool {
@@ -5209,7 +5300,7 @@ type GetStatisticsRequest struct {
 
 func (x *GetStatisticsRequest) Reset() {
 	*x = GetStatisticsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5221,7 +5312,7 @@ func (x *GetStatisticsRequest) String() string {
 func (*GetStatisticsRequest) ProtoMessage() {}
 
 func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5234,7 +5325,7 @@ func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsRequest.ProtoReflect.Descriptor instead.
 func (*GetStatisticsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 type GetStatisticsResponse struct {
@@ -5248,7 +5339,7 @@ type GetStatisticsResponse struct {
 
 func (x *GetStatisticsResponse) Reset() {
 	*x = GetStatisticsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5260,7 +5351,7 @@ func (x *GetStatisticsResponse) String() string {
 func (*GetStatisticsResponse) ProtoMessage() {}
 
 func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5273,7 +5364,7 @@ func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsResponse.ProtoReflect.Descriptor instead.
 func (*GetStatisticsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *GetStatisticsResponse) GetTime() *timestamppb.Timestamp {
@@ -5314,7 +5405,7 @@ type MethodStatistics struct {
 
 func (x *MethodStatistics) Reset() {
 	*x = MethodStatistics{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5326,7 +5417,7 @@ func (x *MethodStatistics) String() string {
 func (*MethodStatistics) ProtoMessage() {}
 
 func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5339,7 +5430,7 @@ func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodStatistics.ProtoReflect.Descriptor instead.
 func (*MethodStatistics) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *MethodStatistics) GetNode() string {
@@ -5397,7 +5488,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5409,7 +5500,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5422,7 +5513,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Histogram) GetLimits() []float64 {
@@ -5458,7 +5549,7 @@ type WatchEventsRequest struct {
 
 func (x *WatchEventsRequest) Reset() {
 	*x = WatchEventsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5470,7 +5561,7 @@ func (x *WatchEventsRequest) String() string {
 func (*WatchEventsRequest) ProtoMessage() {}
 
 func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5483,7 +5574,7 @@ func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsRequest.ProtoReflect.Descriptor instead.
 func (*WatchEventsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *WatchEventsRequest) GetHistory() uint32 {
@@ -5509,7 +5600,7 @@ type WatchEventsResponse struct {
 
 func (x *WatchEventsResponse) Reset() {
 	*x = WatchEventsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5521,7 +5612,7 @@ func (x *WatchEventsResponse) String() string {
 func (*WatchEventsResponse) ProtoMessage() {}
 
 func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5534,7 +5625,7 @@ func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsResponse.ProtoReflect.Descriptor instead.
 func (*WatchEventsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *WatchEventsResponse) GetEvent() *Event {
@@ -5565,7 +5656,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5577,7 +5668,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5590,7 +5681,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Event) GetTime() *timestamppb.Timestamp {
@@ -5664,7 +5755,7 @@ type ListIndexesRequest struct {
 
 func (x *ListIndexesRequest) Reset() {
 	*x = ListIndexesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5676,7 +5767,7 @@ func (x *ListIndexesRequest) String() string {
 func (*ListIndexesRequest) ProtoMessage() {}
 
 func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5689,7 +5780,7 @@ func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesRequest.ProtoReflect.Descriptor instead.
 func (*ListIndexesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 type ListIndexesResponse struct {
@@ -5702,7 +5793,7 @@ type ListIndexesResponse struct {
 
 func (x *ListIndexesResponse) Reset() {
 	*x = ListIndexesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5714,7 +5805,7 @@ func (x *ListIndexesResponse) String() string {
 func (*ListIndexesResponse) ProtoMessage() {}
 
 func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5727,7 +5818,7 @@ func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesResponse.ProtoReflect.Descriptor instead.
 func (*ListIndexesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ListIndexesResponse) GetKinds() []*KindIndexes {
@@ -5760,7 +5851,7 @@ type KindIndexes struct {
 
 func (x *KindIndexes) Reset() {
 	*x = KindIndexes{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5772,7 +5863,7 @@ func (x *KindIndexes) String() string {
 func (*KindIndexes) ProtoMessage() {}
 
 func (x *KindIndexes) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5785,7 +5876,7 @@ func (x *KindIndexes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindIndexes.ProtoReflect.Descriptor instead.
 func (*KindIndexes) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *KindIndexes) GetKind() string {
@@ -5859,7 +5950,7 @@ type ActorPass struct {
 
 func (x *ActorPass) Reset() {
 	*x = ActorPass{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5871,7 +5962,7 @@ func (x *ActorPass) String() string {
 func (*ActorPass) ProtoMessage() {}
 
 func (x *ActorPass) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5884,7 +5975,7 @@ func (x *ActorPass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorPass.ProtoReflect.Descriptor instead.
 func (*ActorPass) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *ActorPass) GetBegan() *timestamppb.Timestamp {
@@ -5956,7 +6047,7 @@ type FailedShard struct {
 
 func (x *FailedShard) Reset() {
 	*x = FailedShard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5968,7 +6059,7 @@ func (x *FailedShard) String() string {
 func (*FailedShard) ProtoMessage() {}
 
 func (x *FailedShard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5981,7 +6072,7 @@ func (x *FailedShard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedShard.ProtoReflect.Descriptor instead.
 func (*FailedShard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *FailedShard) GetNumber() uint32 {
@@ -6023,7 +6114,7 @@ type RefreshActorsRequest struct {
 
 func (x *RefreshActorsRequest) Reset() {
 	*x = RefreshActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6035,7 +6126,7 @@ func (x *RefreshActorsRequest) String() string {
 func (*RefreshActorsRequest) ProtoMessage() {}
 
 func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6048,7 +6139,7 @@ func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsRequest.ProtoReflect.Descriptor instead.
 func (*RefreshActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *RefreshActorsRequest) GetKind() string {
@@ -6075,7 +6166,7 @@ type RefreshActorsResponse struct {
 
 func (x *RefreshActorsResponse) Reset() {
 	*x = RefreshActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6087,7 +6178,7 @@ func (x *RefreshActorsResponse) String() string {
 func (*RefreshActorsResponse) ProtoMessage() {}
 
 func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6100,7 +6191,7 @@ func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsResponse.ProtoReflect.Descriptor instead.
 func (*RefreshActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *RefreshActorsResponse) GetStarted() bool {
@@ -6118,7 +6209,7 @@ type ResumeClusterRequest struct {
 
 func (x *ResumeClusterRequest) Reset() {
 	*x = ResumeClusterRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6130,7 +6221,7 @@ func (x *ResumeClusterRequest) String() string {
 func (*ResumeClusterRequest) ProtoMessage() {}
 
 func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6143,7 +6234,7 @@ func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterRequest.ProtoReflect.Descriptor instead.
 func (*ResumeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 type ResumeClusterResponse struct {
@@ -6156,7 +6247,7 @@ type ResumeClusterResponse struct {
 
 func (x *ResumeClusterResponse) Reset() {
 	*x = ResumeClusterResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6168,7 +6259,7 @@ func (x *ResumeClusterResponse) String() string {
 func (*ResumeClusterResponse) ProtoMessage() {}
 
 func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6181,7 +6272,7 @@ func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterResponse.ProtoReflect.Descriptor instead.
 func (*ResumeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ResumeClusterResponse) GetWasPaused() bool {
@@ -6203,7 +6294,7 @@ type ChangeTimerRequest struct {
 
 func (x *ChangeTimerRequest) Reset() {
 	*x = ChangeTimerRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6215,7 +6306,7 @@ func (x *ChangeTimerRequest) String() string {
 func (*ChangeTimerRequest) ProtoMessage() {}
 
 func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6228,7 +6319,7 @@ func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerRequest.ProtoReflect.Descriptor instead.
 func (*ChangeTimerRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ChangeTimerRequest) GetKind() string {
@@ -6269,7 +6360,7 @@ type ChangeTimerResponse struct {
 
 func (x *ChangeTimerResponse) Reset() {
 	*x = ChangeTimerResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6281,7 +6372,7 @@ func (x *ChangeTimerResponse) String() string {
 func (*ChangeTimerResponse) ProtoMessage() {}
 
 func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6294,7 +6385,7 @@ func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerResponse.ProtoReflect.Descriptor instead.
 func (*ChangeTimerResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ChangeTimerResponse) GetFound() bool {
@@ -6316,7 +6407,7 @@ type ChangeProcessRequest struct {
 
 func (x *ChangeProcessRequest) Reset() {
 	*x = ChangeProcessRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6328,7 +6419,7 @@ func (x *ChangeProcessRequest) String() string {
 func (*ChangeProcessRequest) ProtoMessage() {}
 
 func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6341,7 +6432,7 @@ func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessRequest.ProtoReflect.Descriptor instead.
 func (*ChangeProcessRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ChangeProcessRequest) GetKind() string {
@@ -6382,7 +6473,7 @@ type ChangeProcessResponse struct {
 
 func (x *ChangeProcessResponse) Reset() {
 	*x = ChangeProcessResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6394,7 +6485,7 @@ func (x *ChangeProcessResponse) String() string {
 func (*ChangeProcessResponse) ProtoMessage() {}
 
 func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6407,7 +6498,7 @@ func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessResponse.ProtoReflect.Descriptor instead.
 func (*ChangeProcessResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ChangeProcessResponse) GetFound() bool {
@@ -6441,7 +6532,7 @@ type ReadTableRequest struct {
 
 func (x *ReadTableRequest) Reset() {
 	*x = ReadTableRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6453,7 +6544,7 @@ func (x *ReadTableRequest) String() string {
 func (*ReadTableRequest) ProtoMessage() {}
 
 func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6466,7 +6557,7 @@ func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableRequest.ProtoReflect.Descriptor instead.
 func (*ReadTableRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ReadTableRequest) GetKind() string {
@@ -6555,7 +6646,7 @@ type ReadTableResponse struct {
 
 func (x *ReadTableResponse) Reset() {
 	*x = ReadTableResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6567,7 +6658,7 @@ func (x *ReadTableResponse) String() string {
 func (*ReadTableResponse) ProtoMessage() {}
 
 func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6580,7 +6671,7 @@ func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableResponse.ProtoReflect.Descriptor instead.
 func (*ReadTableResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ReadTableResponse) GetColumns() []*TableColumn {
@@ -6631,7 +6722,7 @@ type TableColumn struct {
 
 func (x *TableColumn) Reset() {
 	*x = TableColumn{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6643,7 +6734,7 @@ func (x *TableColumn) String() string {
 func (*TableColumn) ProtoMessage() {}
 
 func (x *TableColumn) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6656,7 +6747,7 @@ func (x *TableColumn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableColumn.ProtoReflect.Descriptor instead.
 func (*TableColumn) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *TableColumn) GetName() string {
@@ -6698,7 +6789,7 @@ type TableRow struct {
 
 func (x *TableRow) Reset() {
 	*x = TableRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6710,7 +6801,7 @@ func (x *TableRow) String() string {
 func (*TableRow) ProtoMessage() {}
 
 func (x *TableRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6723,7 +6814,7 @@ func (x *TableRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableRow.ProtoReflect.Descriptor instead.
 func (*TableRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *TableRow) GetKey() string {
@@ -6749,7 +6840,7 @@ type ListMethodsRequest struct {
 
 func (x *ListMethodsRequest) Reset() {
 	*x = ListMethodsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6761,7 +6852,7 @@ func (x *ListMethodsRequest) String() string {
 func (*ListMethodsRequest) ProtoMessage() {}
 
 func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6774,7 +6865,7 @@ func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsRequest.ProtoReflect.Descriptor instead.
 func (*ListMethodsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ListMethodsRequest) GetKind() string {
@@ -6793,7 +6884,7 @@ type ListMethodsResponse struct {
 
 func (x *ListMethodsResponse) Reset() {
 	*x = ListMethodsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6805,7 +6896,7 @@ func (x *ListMethodsResponse) String() string {
 func (*ListMethodsResponse) ProtoMessage() {}
 
 func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6818,7 +6909,7 @@ func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsResponse.ProtoReflect.Descriptor instead.
 func (*ListMethodsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *ListMethodsResponse) GetMethods() []*MethodDescription {
@@ -6844,7 +6935,7 @@ type MethodDescription struct {
 
 func (x *MethodDescription) Reset() {
 	*x = MethodDescription{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6856,7 +6947,7 @@ func (x *MethodDescription) String() string {
 func (*MethodDescription) ProtoMessage() {}
 
 func (x *MethodDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6869,7 +6960,7 @@ func (x *MethodDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodDescription.ProtoReflect.Descriptor instead.
 func (*MethodDescription) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *MethodDescription) GetName() string {
@@ -6923,7 +7014,7 @@ type CallActorRequest struct {
 
 func (x *CallActorRequest) Reset() {
 	*x = CallActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6935,7 +7026,7 @@ func (x *CallActorRequest) String() string {
 func (*CallActorRequest) ProtoMessage() {}
 
 func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6948,7 +7039,7 @@ func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorRequest.ProtoReflect.Descriptor instead.
 func (*CallActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *CallActorRequest) GetKind() string {
@@ -7006,7 +7097,7 @@ type CallActorResponse struct {
 
 func (x *CallActorResponse) Reset() {
 	*x = CallActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7018,7 +7109,7 @@ func (x *CallActorResponse) String() string {
 func (*CallActorResponse) ProtoMessage() {}
 
 func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7031,7 +7122,7 @@ func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorResponse.ProtoReflect.Descriptor instead.
 func (*CallActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *CallActorResponse) GetEffect() *v11.Effect {
@@ -7076,7 +7167,7 @@ type ListApprovalsRequest struct {
 
 func (x *ListApprovalsRequest) Reset() {
 	*x = ListApprovalsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7088,7 +7179,7 @@ func (x *ListApprovalsRequest) String() string {
 func (*ListApprovalsRequest) ProtoMessage() {}
 
 func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7101,7 +7192,7 @@ func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsRequest.ProtoReflect.Descriptor instead.
 func (*ListApprovalsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *ListApprovalsRequest) GetAll() bool {
@@ -7142,7 +7233,7 @@ type ListApprovalsResponse struct {
 
 func (x *ListApprovalsResponse) Reset() {
 	*x = ListApprovalsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7154,7 +7245,7 @@ func (x *ListApprovalsResponse) String() string {
 func (*ListApprovalsResponse) ProtoMessage() {}
 
 func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7167,7 +7258,7 @@ func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsResponse.ProtoReflect.Descriptor instead.
 func (*ListApprovalsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *ListApprovalsResponse) GetApprovals() []*Approval {
@@ -7209,7 +7300,7 @@ type Approval struct {
 
 func (x *Approval) Reset() {
 	*x = Approval{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7221,7 +7312,7 @@ func (x *Approval) String() string {
 func (*Approval) ProtoMessage() {}
 
 func (x *Approval) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7234,7 +7325,7 @@ func (x *Approval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Approval.ProtoReflect.Descriptor instead.
 func (*Approval) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Approval) GetId() string {
@@ -7342,7 +7433,7 @@ type DecideApprovalRequest struct {
 
 func (x *DecideApprovalRequest) Reset() {
 	*x = DecideApprovalRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7354,7 +7445,7 @@ func (x *DecideApprovalRequest) String() string {
 func (*DecideApprovalRequest) ProtoMessage() {}
 
 func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7367,7 +7458,7 @@ func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalRequest.ProtoReflect.Descriptor instead.
 func (*DecideApprovalRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DecideApprovalRequest) GetId() string {
@@ -7408,7 +7499,7 @@ type DecideApprovalResponse struct {
 
 func (x *DecideApprovalResponse) Reset() {
 	*x = DecideApprovalResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7420,7 +7511,7 @@ func (x *DecideApprovalResponse) String() string {
 func (*DecideApprovalResponse) ProtoMessage() {}
 
 func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7433,7 +7524,7 @@ func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalResponse.ProtoReflect.Descriptor instead.
 func (*DecideApprovalResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *DecideApprovalResponse) GetApproval() *Approval {
@@ -7803,14 +7894,21 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\x12\x19\n" +
 	"\x05total\x18\x03 \x01(\x04H\x00R\x05total\x88\x01\x01B\b\n" +
 	"\x06_total\"\x1c\n" +
-	"\x1aListFailingMessagesRequest\"\xf9\x01\n" +
+	"\x1aListFailingMessagesRequest\"\xb0\x02\n" +
 	"\x1bListFailingMessagesResponse\x12;\n" +
 	"\bmessages\x18\x01 \x03(\v2\x1f.cajun.admin.v1.FailingMessagesR\bmessages\x12\x12\n" +
 	"\x04more\x18\x02 \x01(\bR\x04more\x12\x18\n" +
 	"\amissing\x18\x03 \x03(\tR\amissing\x127\n" +
 	"\n" +
 	"slow_steps\x18\x04 \x03(\v2\x18.cajun.admin.v1.SlowStepR\tslowSteps\x126\n" +
-	"\bunserved\x18\x05 \x03(\v2\x1a.cajun.admin.v1.StoredWorkR\bunserved\"\x9f\x02\n" +
+	"\bunserved\x18\x05 \x03(\v2\x1a.cajun.admin.v1.StoredWorkR\bunserved\x125\n" +
+	"\astalled\x18\x06 \x03(\v2\x1b.cajun.admin.v1.StalledWorkR\astalled\"\x9c\x01\n" +
+	"\vStalledWork\x12\x12\n" +
+	"\x04work\x18\x01 \x01(\tR\x04work\x12\x18\n" +
+	"\asubject\x18\x02 \x01(\tR\asubject\x120\n" +
+	"\x05since\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x19\n" +
+	"\x05error\x18\x04 \x01(\tB\x03\x80\x01\x01R\x05error\x12\x12\n" +
+	"\x04node\x18\x05 \x01(\tR\x04node\"\x9f\x02\n" +
 	"\n" +
 	"StoredWork\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
@@ -8157,7 +8255,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 92)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 93)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -8203,68 +8301,69 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(*ListDeadLettersResponse)(nil),     // 41: cajun.admin.v1.ListDeadLettersResponse
 	(*ListFailingMessagesRequest)(nil),  // 42: cajun.admin.v1.ListFailingMessagesRequest
 	(*ListFailingMessagesResponse)(nil), // 43: cajun.admin.v1.ListFailingMessagesResponse
-	(*StoredWork)(nil),                  // 44: cajun.admin.v1.StoredWork
-	(*SlowStep)(nil),                    // 45: cajun.admin.v1.SlowStep
-	(*FailingMessages)(nil),             // 46: cajun.admin.v1.FailingMessages
-	(*DeadLetterSelection)(nil),         // 47: cajun.admin.v1.DeadLetterSelection
-	(*ResendDeadLettersRequest)(nil),    // 48: cajun.admin.v1.ResendDeadLettersRequest
-	(*ResendDeadLettersResponse)(nil),   // 49: cajun.admin.v1.ResendDeadLettersResponse
-	(*DiscardDeadLettersRequest)(nil),   // 50: cajun.admin.v1.DiscardDeadLettersRequest
-	(*DiscardDeadLettersResponse)(nil),  // 51: cajun.admin.v1.DiscardDeadLettersResponse
-	(*PassivateActorRequest)(nil),       // 52: cajun.admin.v1.PassivateActorRequest
-	(*PassivateActorResponse)(nil),      // 53: cajun.admin.v1.PassivateActorResponse
-	(*GetStateSchemasRequest)(nil),      // 54: cajun.admin.v1.GetStateSchemasRequest
-	(*GetStateSchemasResponse)(nil),     // 55: cajun.admin.v1.GetStateSchemasResponse
-	(*Schemas)(nil),                     // 56: cajun.admin.v1.Schemas
-	(*ResetStateSchemasRequest)(nil),    // 57: cajun.admin.v1.ResetStateSchemasRequest
-	(*ResetStateSchemasResponse)(nil),   // 58: cajun.admin.v1.ResetStateSchemasResponse
-	(*DeleteActorRequest)(nil),          // 59: cajun.admin.v1.DeleteActorRequest
-	(*DeleteActorResponse)(nil),         // 60: cajun.admin.v1.DeleteActorResponse
-	(*DrainNodeRequest)(nil),            // 61: cajun.admin.v1.DrainNodeRequest
-	(*DrainNodeResponse)(nil),           // 62: cajun.admin.v1.DrainNodeResponse
-	(*GetStatisticsRequest)(nil),        // 63: cajun.admin.v1.GetStatisticsRequest
-	(*GetStatisticsResponse)(nil),       // 64: cajun.admin.v1.GetStatisticsResponse
-	(*MethodStatistics)(nil),            // 65: cajun.admin.v1.MethodStatistics
-	(*Histogram)(nil),                   // 66: cajun.admin.v1.Histogram
-	(*WatchEventsRequest)(nil),          // 67: cajun.admin.v1.WatchEventsRequest
-	(*WatchEventsResponse)(nil),         // 68: cajun.admin.v1.WatchEventsResponse
-	(*Event)(nil),                       // 69: cajun.admin.v1.Event
-	(*ListIndexesRequest)(nil),          // 70: cajun.admin.v1.ListIndexesRequest
-	(*ListIndexesResponse)(nil),         // 71: cajun.admin.v1.ListIndexesResponse
-	(*KindIndexes)(nil),                 // 72: cajun.admin.v1.KindIndexes
-	(*ActorPass)(nil),                   // 73: cajun.admin.v1.ActorPass
-	(*FailedShard)(nil),                 // 74: cajun.admin.v1.FailedShard
-	(*RefreshActorsRequest)(nil),        // 75: cajun.admin.v1.RefreshActorsRequest
-	(*RefreshActorsResponse)(nil),       // 76: cajun.admin.v1.RefreshActorsResponse
-	(*ResumeClusterRequest)(nil),        // 77: cajun.admin.v1.ResumeClusterRequest
-	(*ResumeClusterResponse)(nil),       // 78: cajun.admin.v1.ResumeClusterResponse
-	(*ChangeTimerRequest)(nil),          // 79: cajun.admin.v1.ChangeTimerRequest
-	(*ChangeTimerResponse)(nil),         // 80: cajun.admin.v1.ChangeTimerResponse
-	(*ChangeProcessRequest)(nil),        // 81: cajun.admin.v1.ChangeProcessRequest
-	(*ChangeProcessResponse)(nil),       // 82: cajun.admin.v1.ChangeProcessResponse
-	(*ReadTableRequest)(nil),            // 83: cajun.admin.v1.ReadTableRequest
-	(*ReadTableResponse)(nil),           // 84: cajun.admin.v1.ReadTableResponse
-	(*TableColumn)(nil),                 // 85: cajun.admin.v1.TableColumn
-	(*TableRow)(nil),                    // 86: cajun.admin.v1.TableRow
-	(*ListMethodsRequest)(nil),          // 87: cajun.admin.v1.ListMethodsRequest
-	(*ListMethodsResponse)(nil),         // 88: cajun.admin.v1.ListMethodsResponse
-	(*MethodDescription)(nil),           // 89: cajun.admin.v1.MethodDescription
-	(*CallActorRequest)(nil),            // 90: cajun.admin.v1.CallActorRequest
-	(*CallActorResponse)(nil),           // 91: cajun.admin.v1.CallActorResponse
-	(*ListApprovalsRequest)(nil),        // 92: cajun.admin.v1.ListApprovalsRequest
-	(*ListApprovalsResponse)(nil),       // 93: cajun.admin.v1.ListApprovalsResponse
-	(*Approval)(nil),                    // 94: cajun.admin.v1.Approval
-	(*DecideApprovalRequest)(nil),       // 95: cajun.admin.v1.DecideApprovalRequest
-	(*DecideApprovalResponse)(nil),      // 96: cajun.admin.v1.DecideApprovalResponse
-	nil,                                 // 97: cajun.admin.v1.GetStateSchemasResponse.PartsEntry
-	nil,                                 // 98: cajun.admin.v1.MethodStatistics.CallsEntry
-	nil,                                 // 99: cajun.admin.v1.KindIndexes.FieldsEntry
-	(*timestamppb.Timestamp)(nil),       // 100: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 101: google.protobuf.Duration
-	(*Queue)(nil),                       // 102: cajun.admin.v1.Queue
-	(*v1.Entry)(nil),                    // 103: cajun.history.v1.Entry
-	(QueueStatus)(0),                    // 104: cajun.admin.v1.QueueStatus
-	(*v11.Effect)(nil),                  // 105: cajun.effect.v1.Effect
+	(*StalledWork)(nil),                 // 44: cajun.admin.v1.StalledWork
+	(*StoredWork)(nil),                  // 45: cajun.admin.v1.StoredWork
+	(*SlowStep)(nil),                    // 46: cajun.admin.v1.SlowStep
+	(*FailingMessages)(nil),             // 47: cajun.admin.v1.FailingMessages
+	(*DeadLetterSelection)(nil),         // 48: cajun.admin.v1.DeadLetterSelection
+	(*ResendDeadLettersRequest)(nil),    // 49: cajun.admin.v1.ResendDeadLettersRequest
+	(*ResendDeadLettersResponse)(nil),   // 50: cajun.admin.v1.ResendDeadLettersResponse
+	(*DiscardDeadLettersRequest)(nil),   // 51: cajun.admin.v1.DiscardDeadLettersRequest
+	(*DiscardDeadLettersResponse)(nil),  // 52: cajun.admin.v1.DiscardDeadLettersResponse
+	(*PassivateActorRequest)(nil),       // 53: cajun.admin.v1.PassivateActorRequest
+	(*PassivateActorResponse)(nil),      // 54: cajun.admin.v1.PassivateActorResponse
+	(*GetStateSchemasRequest)(nil),      // 55: cajun.admin.v1.GetStateSchemasRequest
+	(*GetStateSchemasResponse)(nil),     // 56: cajun.admin.v1.GetStateSchemasResponse
+	(*Schemas)(nil),                     // 57: cajun.admin.v1.Schemas
+	(*ResetStateSchemasRequest)(nil),    // 58: cajun.admin.v1.ResetStateSchemasRequest
+	(*ResetStateSchemasResponse)(nil),   // 59: cajun.admin.v1.ResetStateSchemasResponse
+	(*DeleteActorRequest)(nil),          // 60: cajun.admin.v1.DeleteActorRequest
+	(*DeleteActorResponse)(nil),         // 61: cajun.admin.v1.DeleteActorResponse
+	(*DrainNodeRequest)(nil),            // 62: cajun.admin.v1.DrainNodeRequest
+	(*DrainNodeResponse)(nil),           // 63: cajun.admin.v1.DrainNodeResponse
+	(*GetStatisticsRequest)(nil),        // 64: cajun.admin.v1.GetStatisticsRequest
+	(*GetStatisticsResponse)(nil),       // 65: cajun.admin.v1.GetStatisticsResponse
+	(*MethodStatistics)(nil),            // 66: cajun.admin.v1.MethodStatistics
+	(*Histogram)(nil),                   // 67: cajun.admin.v1.Histogram
+	(*WatchEventsRequest)(nil),          // 68: cajun.admin.v1.WatchEventsRequest
+	(*WatchEventsResponse)(nil),         // 69: cajun.admin.v1.WatchEventsResponse
+	(*Event)(nil),                       // 70: cajun.admin.v1.Event
+	(*ListIndexesRequest)(nil),          // 71: cajun.admin.v1.ListIndexesRequest
+	(*ListIndexesResponse)(nil),         // 72: cajun.admin.v1.ListIndexesResponse
+	(*KindIndexes)(nil),                 // 73: cajun.admin.v1.KindIndexes
+	(*ActorPass)(nil),                   // 74: cajun.admin.v1.ActorPass
+	(*FailedShard)(nil),                 // 75: cajun.admin.v1.FailedShard
+	(*RefreshActorsRequest)(nil),        // 76: cajun.admin.v1.RefreshActorsRequest
+	(*RefreshActorsResponse)(nil),       // 77: cajun.admin.v1.RefreshActorsResponse
+	(*ResumeClusterRequest)(nil),        // 78: cajun.admin.v1.ResumeClusterRequest
+	(*ResumeClusterResponse)(nil),       // 79: cajun.admin.v1.ResumeClusterResponse
+	(*ChangeTimerRequest)(nil),          // 80: cajun.admin.v1.ChangeTimerRequest
+	(*ChangeTimerResponse)(nil),         // 81: cajun.admin.v1.ChangeTimerResponse
+	(*ChangeProcessRequest)(nil),        // 82: cajun.admin.v1.ChangeProcessRequest
+	(*ChangeProcessResponse)(nil),       // 83: cajun.admin.v1.ChangeProcessResponse
+	(*ReadTableRequest)(nil),            // 84: cajun.admin.v1.ReadTableRequest
+	(*ReadTableResponse)(nil),           // 85: cajun.admin.v1.ReadTableResponse
+	(*TableColumn)(nil),                 // 86: cajun.admin.v1.TableColumn
+	(*TableRow)(nil),                    // 87: cajun.admin.v1.TableRow
+	(*ListMethodsRequest)(nil),          // 88: cajun.admin.v1.ListMethodsRequest
+	(*ListMethodsResponse)(nil),         // 89: cajun.admin.v1.ListMethodsResponse
+	(*MethodDescription)(nil),           // 90: cajun.admin.v1.MethodDescription
+	(*CallActorRequest)(nil),            // 91: cajun.admin.v1.CallActorRequest
+	(*CallActorResponse)(nil),           // 92: cajun.admin.v1.CallActorResponse
+	(*ListApprovalsRequest)(nil),        // 93: cajun.admin.v1.ListApprovalsRequest
+	(*ListApprovalsResponse)(nil),       // 94: cajun.admin.v1.ListApprovalsResponse
+	(*Approval)(nil),                    // 95: cajun.admin.v1.Approval
+	(*DecideApprovalRequest)(nil),       // 96: cajun.admin.v1.DecideApprovalRequest
+	(*DecideApprovalResponse)(nil),      // 97: cajun.admin.v1.DecideApprovalResponse
+	nil,                                 // 98: cajun.admin.v1.GetStateSchemasResponse.PartsEntry
+	nil,                                 // 99: cajun.admin.v1.MethodStatistics.CallsEntry
+	nil,                                 // 100: cajun.admin.v1.KindIndexes.FieldsEntry
+	(*timestamppb.Timestamp)(nil),       // 101: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 102: google.protobuf.Duration
+	(*Queue)(nil),                       // 103: cajun.admin.v1.Queue
+	(*v1.Entry)(nil),                    // 104: cajun.history.v1.Entry
+	(QueueStatus)(0),                    // 105: cajun.admin.v1.QueueStatus
+	(*v11.Effect)(nil),                  // 106: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	10,  // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
@@ -8272,23 +8371,23 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	16,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
 	0,   // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
 	11,  // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	100, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	101, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	101, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	102, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
 	14,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
 	13,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
 	12,  // 9: cajun.admin.v1.NodeLoad.busiest_homes:type_name -> cajun.admin.v1.BusyHome
-	101, // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
-	100, // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	102, // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
+	101, // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
 	19,  // 12: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
 	20,  // 13: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
-	100, // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	100, // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	101, // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	101, // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
 	21,  // 16: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
 	20,  // 17: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
 	20,  // 18: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
-	100, // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	100, // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	100, // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	101, // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
+	101, // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	101, // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
 	19,  // 22: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
 	36,  // 23: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
 	34,  // 24: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
@@ -8297,133 +8396,135 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	35,  // 27: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
 	30,  // 28: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
 	26,  // 29: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	102, // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
-	103, // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	103, // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
+	104, // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
 	4,   // 32: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
-	85,  // 33: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	86,  // 33: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
 	29,  // 34: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	100, // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	101, // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
 	5,   // 36: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	100, // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	100, // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	101, // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	101, // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
 	33,  // 39: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	104, // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
-	100, // 41: cajun.admin.v1.Process.cancelled:type_name -> google.protobuf.Timestamp
+	105, // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
+	101, // 41: cajun.admin.v1.Process.cancelled:type_name -> google.protobuf.Timestamp
 	31,  // 42: cajun.admin.v1.Process.parent:type_name -> cajun.admin.v1.RelatedProcess
-	100, // 43: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	100, // 44: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	100, // 45: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	101, // 43: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	101, // 44: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	101, // 45: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
 	6,   // 46: cajun.admin.v1.ProcessStep.status:type_name -> cajun.admin.v1.ProcessStep.Status
 	7,   // 47: cajun.admin.v1.ProcessStep.type:type_name -> cajun.admin.v1.ProcessStep.Type
-	100, // 48: cajun.admin.v1.ProcessStep.next_attempt:type_name -> google.protobuf.Timestamp
+	101, // 48: cajun.admin.v1.ProcessStep.next_attempt:type_name -> google.protobuf.Timestamp
 	31,  // 49: cajun.admin.v1.ProcessStep.child:type_name -> cajun.admin.v1.RelatedProcess
 	32,  // 50: cajun.admin.v1.ProcessStep.result:type_name -> cajun.admin.v1.ProcessValue
-	100, // 51: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	100, // 52: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
-	100, // 53: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	101, // 54: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	101, // 55: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	100, // 56: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	101, // 57: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	101, // 51: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	101, // 52: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
+	101, // 53: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	102, // 54: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	102, // 55: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	101, // 56: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	102, // 57: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
 	36,  // 58: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	100, // 59: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	100, // 60: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	101, // 59: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	101, // 60: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
 	39,  // 61: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	46,  // 62: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	45,  // 63: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	44,  // 64: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
-	100, // 65: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	100, // 66: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	100, // 67: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	47,  // 68: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	47,  // 69: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	97,  // 70: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
-	44,  // 71: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
-	100, // 72: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	65,  // 73: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	98,  // 74: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	66,  // 75: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	66,  // 76: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	69,  // 77: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	100, // 78: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 79: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	72,  // 80: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	73,  // 81: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	99,  // 82: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
-	100, // 83: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	100, // 84: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	74,  // 85: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 86: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 87: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	85,  // 88: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	86,  // 89: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	89,  // 90: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	105, // 91: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	94,  // 92: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	100, // 93: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	105, // 94: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	100, // 95: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	94,  // 96: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	56,  // 97: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
-	8,   // 98: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	17,  // 99: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	83,  // 100: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	22,  // 101: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	37,  // 102: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	40,  // 103: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	42,  // 104: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	48,  // 105: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	50,  // 106: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	52,  // 107: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	54,  // 108: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	57,  // 109: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	59,  // 110: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	61,  // 111: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	70,  // 112: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	75,  // 113: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	77,  // 114: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	63,  // 115: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	67,  // 116: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	79,  // 117: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	81,  // 118: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	87,  // 119: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	90,  // 120: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	92,  // 121: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	95,  // 122: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	27,  // 123: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	24,  // 124: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	9,   // 125: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	18,  // 126: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	84,  // 127: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	23,  // 128: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	38,  // 129: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	41,  // 130: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	43,  // 131: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	49,  // 132: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	51,  // 133: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	53,  // 134: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	55,  // 135: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	58,  // 136: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	60,  // 137: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	62,  // 138: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	71,  // 139: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	76,  // 140: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	78,  // 141: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	64,  // 142: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	68,  // 143: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	80,  // 144: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	82,  // 145: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	88,  // 146: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	91,  // 147: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	93,  // 148: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	96,  // 149: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	28,  // 150: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	25,  // 151: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	125, // [125:152] is the sub-list for method output_type
-	98,  // [98:125] is the sub-list for method input_type
-	98,  // [98:98] is the sub-list for extension type_name
-	98,  // [98:98] is the sub-list for extension extendee
-	0,   // [0:98] is the sub-list for field type_name
+	47,  // 62: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	46,  // 63: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	45,  // 64: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
+	44,  // 65: cajun.admin.v1.ListFailingMessagesResponse.stalled:type_name -> cajun.admin.v1.StalledWork
+	101, // 66: cajun.admin.v1.StalledWork.since:type_name -> google.protobuf.Timestamp
+	101, // 67: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	101, // 68: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	101, // 69: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	48,  // 70: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	48,  // 71: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	98,  // 72: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
+	45,  // 73: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
+	101, // 74: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	66,  // 75: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	99,  // 76: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	67,  // 77: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	67,  // 78: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	70,  // 79: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	101, // 80: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 81: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	73,  // 82: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	74,  // 83: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	100, // 84: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
+	101, // 85: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	101, // 86: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	75,  // 87: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 88: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 89: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	86,  // 90: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	87,  // 91: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	90,  // 92: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	106, // 93: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	95,  // 94: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	101, // 95: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	106, // 96: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	101, // 97: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	95,  // 98: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	57,  // 99: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
+	8,   // 100: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	17,  // 101: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	84,  // 102: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	22,  // 103: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	37,  // 104: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	40,  // 105: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	42,  // 106: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	49,  // 107: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	51,  // 108: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	53,  // 109: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	55,  // 110: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	58,  // 111: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	60,  // 112: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	62,  // 113: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	71,  // 114: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	76,  // 115: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	78,  // 116: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	64,  // 117: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	68,  // 118: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	80,  // 119: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	82,  // 120: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	88,  // 121: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	91,  // 122: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	93,  // 123: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	96,  // 124: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	27,  // 125: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	24,  // 126: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	9,   // 127: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	18,  // 128: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	85,  // 129: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	23,  // 130: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	38,  // 131: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	41,  // 132: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	43,  // 133: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	50,  // 134: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	52,  // 135: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	54,  // 136: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	56,  // 137: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	59,  // 138: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	61,  // 139: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	63,  // 140: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	72,  // 141: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	77,  // 142: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	79,  // 143: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	65,  // 144: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	69,  // 145: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	81,  // 146: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	83,  // 147: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	89,  // 148: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	92,  // 149: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	94,  // 150: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	97,  // 151: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	28,  // 152: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	25,  // 153: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	127, // [127:154] is the sub-list for method output_type
+	100, // [100:127] is the sub-list for method input_type
+	100, // [100:100] is the sub-list for extension type_name
+	100, // [100:100] is the sub-list for extension extendee
+	0,   // [0:100] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -8434,15 +8535,15 @@ func file_cajun_admin_v1_admin_proto_init() {
 	file_cajun_admin_v1_queue_proto_init()
 	file_cajun_admin_v1_admin_proto_msgTypes[25].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[33].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[52].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[54].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[53].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[55].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   92,
+			NumMessages:   93,
 			NumExtensions: 0,
 			NumServices:   2,
 		},
