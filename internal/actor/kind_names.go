@@ -13,6 +13,7 @@ import (
 // Declare returns what a host declares about its stored data. Host.Check must have accepted it.
 func Declare(h Host) *declared.Kind {
 	k := &declared.Kind{Names: append([]string{h.Kind.Name}, h.Kind.Aliases...)}
+	k.Source, _ = h.Kind.Service()
 	if h.State != nil {
 		k.State, k.TTL, k.HasSQLCopy, k.Indexes = h.State().Descriptor(), h.Kind.TTL, h.Kind.HasSQLCopy(), make(map[string]string)
 		k.Collections, _ = h.Kind.Collections()

@@ -117,7 +117,8 @@ func (k Kind) line() (*line, error) {
 	l := &line{Type: kindLine, Kind: k.Identity, Names: k.Names, Home: k.Home, Shards: k.Shards, Schemas: make(map[string][]json.RawMessage)}
 	for part, schemas := range k.Schemas {
 		for _, schema := range schemas {
-			text, err := protojson.MarshalOptions{UseProtoNames: true}.Marshal(schema)
+			// An import needs no options, and v0.5.0 would refuse their fields.
+			text, err := protojson.MarshalOptions{UseProtoNames: true}.Marshal(declared.WithoutOptions(schema))
 			if err != nil {
 				return nil, err
 			}

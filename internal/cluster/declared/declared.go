@@ -34,6 +34,8 @@ type Kind struct {
 	TTL        time.Duration
 	HasSQLCopy bool
 	Methods    []Method
+	// Source is the service in the proto file. It is nil if the program has no descriptor of it.
+	Source protoreflect.ServiceDescriptor
 }
 
 // Method is a method in one program.
@@ -181,6 +183,7 @@ func (k *Kind) service(earlier Lineage) *statev1.ServiceSchema {
 	slices.Sort(s.HiddenRequests)
 	slices.SortFunc(s.Methods, func(a, b *statev1.SchemaMethod) int { return cmp.Compare(a.Name, b.Name) })
 	inheritNames(s.Methods, earlier.Services())
+	k.recordOptions(s)
 	return s
 }
 

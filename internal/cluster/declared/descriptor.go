@@ -45,7 +45,7 @@ func Of(service protoreflect.ServiceDescriptor, types Types) (k *Kind, err error
 		return nil, nil
 	}
 	k = &Kind{Names: append([]string{string(service.FullName())}, options.GetAliases()...), TTL: options.GetTtl().AsDuration(),
-		HasSQLCopy: options.GetSqlCopy()}
+		HasSQLCopy: options.GetSqlCopy(), Source: service}
 	for i := range service.Methods().Len() {
 		k.Methods = append(k.Methods, methodOf(service.Methods().Get(i)))
 	}

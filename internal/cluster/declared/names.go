@@ -108,6 +108,7 @@ func givenAway(s *statev1.ServiceSchema, m *statev1.SchemaMethod, own string, ea
 func Published(s *statev1.ServiceSchema) *statev1.ServiceSchema {
 	s = proto.CloneOf(s)
 	s.HiddenFields, s.HiddenRequests = nil, nil
+	clearOptions(s)
 	s.Methods = slices.DeleteFunc(s.Methods, func(m *statev1.SchemaMethod) bool { return !m.OneWay && m.Names == nil })
 	for _, m := range s.Methods {
 		m.Queue = ""
