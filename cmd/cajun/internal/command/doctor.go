@@ -13,7 +13,7 @@ import (
 )
 
 func newDoctor(connect operate.Connector) *cobra.Command {
-	var cluster bool
+	var cluster, strict bool
 	var revision string
 	cmd := &cobra.Command{
 		Use:   "doctor [folder]",
@@ -36,6 +36,8 @@ command compiles it to find out whether it needs the generator's signatures=v0.2
 
 With --cluster or --against, the command prints the plan of a deployment: what is new,
 renamed or removed, what the nodes will build, and what a rollback does not undo.
+An edit that loses or reinterprets stored values, exposes something that was hidden,
+or adds or removes a rule such as unique is a warning, apart from the harmless edits.
 --cluster counts the stored data and work that each change concerns. It is a problem
 if nodes would not start, if stored work would wait for ever, or if a kind of the
 project cannot be read. The schemas come from the generated code, and otherwise from
@@ -43,10 +45,14 @@ the proto files, so buf is not needed. A comparison downloads the Go modules tha
 needs and that are not in the cache. With -o json, the output is one object for scripts.
 
 The command changes nothing in the project. Each problem is printed with a solution.
-The exit code is 1 if there are problems. Warnings and hints are no problems.`,
-		Example: "  cajun doctor\n  cajun doctor ./shop --against v1.2.0",
+The exit code is 1 if there are problems. Warnings and hints are no problems, but with
+--strict, a warning in the plan also makes the exit code 1.`,
+		Example: "  cajun doctor\n  cajun doctor ./shop --against v1.2.0\n  cajun doctor --against origin/main --strict",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if strict && !cluster && revision == "" {
+				return errors.New("--strict checks the plan of a deployment: add --against or --cluster")
+			}
 			dir := "."
 			if len(args) > 0 {
 				dir = args[0]
@@ -57,33 +63,58 @@ The exit code is 1 if there are problems. Warnings and hints are no problems.`,
 			}
 			compared, err := checkStates(cmd, connect, dir, cluster, revision)
 			report.Findings, report.Hints = append(report.Findings, compared.Findings...), append(report.Hints, compared.Hints...)
+			outcome := errors.Join(reasonToFail(report, compared, strict), err)
+
 			if output := cmd.Flag("output"); output != nil && output.Value.String() == "json" {
-				err = errors.Join(err, printDoctorJSON(cmd.OutOrStdout(), dir, report, compared, err))
-			} else {
-				printReport(cmd.OutOrStdout(), dir, report, compared, err)
-				for _, advice := range report.Advice {
-					fmt.Fprintln(cmd.OutOrStdout(), "advice:", advice)
-				}
+				return errors.Join(outcome, printDoctorJSON(cmd.OutOrStdout(), dir, report, compared, err, outcome == nil))
 			}
-			if n := len(report.Findings); n > 0 {
-				return errors.Join(fmt.Errorf("problems found: %d", n), err)
+			printReport(cmd.OutOrStdout(), dir, report, compared, err)
+			for _, advice := range report.Advice {
+				fmt.Fprintln(cmd.OutOrStdout(), "advice:", advice)
 			}
-			return err
+			return outcome
 		},
 	}
 	cmd.Flags().BoolVar(&cluster, "cluster", false,
 		"compare the proto files with the data that a running cluster has stored")
 	cmd.Flags().StringVar(&revision, "against", "",
 		"compare the proto files with those of a git `revision`, such as the tag of the last release")
+	cmd.Flags().BoolVar(&strict, "strict", false,
+		"exit with 1 if the plan has a warning, such as an edit that loses or exposes data")
 	return cmd
+}
+
+// reasonToFail returns the error for the findings of a report, or nil if the exit code is 0.
+func reasonToFail(report doctor.Report, compared doctor.Comparison, strict bool) error {
+	if n := len(report.Findings); n > 0 {
+		return fmt.Errorf("problems found: %d", n)
+	}
+	if n := compared.Count(doctor.Warning); strict && n > 0 {
+		return fmt.Errorf("warnings in the plan: %d", n)
+	}
+	return nil
 }
 
 // printReport prints a report with its comparison for people. failure has ended that early, or is nil.
 func printReport(w io.Writer, dir string, report doctor.Report, compared doctor.Comparison, failure error) {
-	printPlan(w, compared.Plan)
-	if printFindings(w, dir, slices.Concat(report.Findings, report.Hints)); len(report.Findings) > 0 || failure != nil {
+	printPlan(w, dir, compared.Plan)
+	printFindings(w, dir, outsideOf(compared.Plan, slices.Concat(report.Findings, report.Hints)))
+	if len(report.Findings) > 0 || failure != nil {
 		return
 	}
+
+	if n := compared.Count(doctor.Warning); n > 0 {
+		fmt.Fprintf(w, "warnings in the plan: %d; review them before you deploy (with --strict, they make the exit code 1)\n", n)
+	} else {
+		printAllClear(w, report, compared)
+	}
+	if report.Unread > 0 {
+		fmt.Fprintf(w, "%d of the proto files could not be compiled, and were not compared with the generated code: run buf generate\n", report.Unread)
+	}
+}
+
+// printAllClear prints the summary of a report that has no problem, and no warning in its plan.
+func printAllClear(w io.Writer, report doctor.Report, compared doctor.Comparison) {
 	if len(compared.Plan) > 0 && canGoBack(compared.Plan) {
 		fmt.Fprintln(w, "a rollback undoes all of this plan")
 	}
@@ -93,9 +124,6 @@ func printReport(w io.Writer, dir string, report doctor.Report, compared doctor.
 	}
 	if compared.Kinds > 0 {
 		fmt.Fprintf(w, "the program can read the stored states of all %d compared kinds\n", compared.Kinds)
-	}
-	if report.Unread > 0 {
-		fmt.Fprintf(w, "%d of the proto files could not be compiled, and were not compared with the generated code: run buf generate\n", report.Unread)
 	}
 }
 

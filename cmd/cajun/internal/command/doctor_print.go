@@ -27,20 +27,61 @@ func printFindings(w io.Writer, dir string, found []doctor.Finding) {
 	}
 }
 
-// printPlan prints what a deployment changes.
-func printPlan(w io.Writer, plan []doctor.Step) {
-	for i, s := range plan {
-		if i == 0 || s.Against != plan[i-1].Against {
-			fmt.Fprintf(w, "Plan against %s:\n", human.Clean(s.Against))
+// printPlan prints what a deployment changes, for each earlier program.
+func printPlan(w io.Writer, dir string, plan []doctor.Step) {
+	for len(plan) > 0 {
+		n := 1
+		for n < len(plan) && plan[n].Against == plan[0].Against {
+			n++
 		}
-		fmt.Fprintf(w, "  %s\n", human.Clean(s.Kind+" "+s.Change))
-		if s.Stored != nil {
-			fmt.Fprintf(w, "    concerns: %s\n", cmp.Or(storedwork.Text(s.Stored), "nothing that is stored"))
+		fmt.Fprintf(w, "Plan against %s:\n", human.Clean(plan[0].Against))
+		printSteps(w, dir, plan[:n], doctor.Harmless, "Harmless edits, which keep the stored data and need no action:")
+		printSteps(w, dir, plan[:n], doctor.Warning, "Edits to review, which can lose, reinterpret or expose data, or change a rule:")
+		printSteps(w, dir, plan[:n], doctor.Problem, "Edits to fix before the deployment:")
+		fmt.Fprintln(w)
+		plan = plan[n:]
+	}
+}
+
+// printSteps prints the steps with one severity under a heading.
+func printSteps(w io.Writer, dir string, plan []doctor.Step, severity doctor.Severity, heading string) {
+	steps := slices.DeleteFunc(slices.Clone(plan), func(s doctor.Step) bool { return s.Severity != severity })
+	if len(steps) > 0 {
+		fmt.Fprintf(w, "\n%s\n", heading)
+	}
+
+	for _, s := range steps {
+		indent := "  "
+		if severity == doctor.Harmless {
+			indent = "    "
+			printHarmless(w, s)
+		} else {
+			fmt.Fprintf(w, "%s: %s\n  %s\n", inFolder(dir, s.Finding.Where), human.Clean(s.Finding.Wrong), human.Clean(s.Finding.Do))
+		}
+
+		// A finding has the count in its text, unless that is 0.
+		if s.Stored != nil && (severity == doctor.Harmless || storedwork.Total(s.Stored) == 0) {
+			fmt.Fprintf(w, "%sconcerns: %s\n", indent, cmp.Or(storedwork.Text(s.Stored), "nothing that is stored"))
 		}
 		if s.Back != "" {
-			fmt.Fprintf(w, "    after a rollback: %s\n", s.Back)
+			fmt.Fprintf(w, "%safter a rollback: %s\n", indent, s.Back)
 		}
 	}
+}
+
+func printHarmless(w io.Writer, s doctor.Step) {
+	line := s.Kind + " " + s.Change
+	if s.Effect != "" {
+		line += "; " + s.Effect
+	}
+	fmt.Fprintf(w, "  %s\n", human.Clean(line))
+}
+
+// outsideOf returns the findings that the plan does not show.
+func outsideOf(plan []doctor.Step, found []doctor.Finding) []doctor.Finding {
+	return slices.DeleteFunc(slices.Clone(found), func(f doctor.Finding) bool {
+		return slices.ContainsFunc(plan, func(s doctor.Step) bool { return s.Finding == f })
+	})
 }
 
 func canGoBack(plan []doctor.Step) bool {
@@ -73,10 +114,13 @@ type stepJSON struct {
 	Change        string            `json:"change"`
 	Stored        map[string]uint64 `json:"stored,omitempty"`
 	AfterRollback string            `json:"afterRollback,omitempty"`
+	Severity      doctor.Severity   `json:"severity"`
+	Effect        string            `json:"effect,omitempty"`
+	Do            string            `json:"do,omitempty"`
 }
 
-// printDoctorJSON prints a report with its comparison. failure has ended that early, or is nil.
-func printDoctorJSON(w io.Writer, dir string, report doctor.Report, c doctor.Comparison, failure error) error {
+// printDoctorJSON prints a report with its comparison. failure has ended that early, or is nil. isOK is true if the exit code is 0.
+func printDoctorJSON(w io.Writer, dir string, report doctor.Report, c doctor.Comparison, failure error, isOK bool) error {
 	convert := func(found []doctor.Finding) []findingJSON {
 		all := []findingJSON{}
 		for _, f := range found {
@@ -84,14 +128,15 @@ func printDoctorJSON(w io.Writer, dir string, report doctor.Report, c doctor.Com
 		}
 		return all
 	}
-	out := doctorJSON{OK: failure == nil && len(report.Findings) == 0, Problems: convert(report.Findings), Warnings: convert(report.Hints),
+	out := doctorJSON{OK: isOK, Problems: convert(report.Findings), Warnings: convert(report.Hints),
 		Plan: []stepJSON{}, ComparedKinds: c.Kinds, CanGoBack: failure == nil && canGoBack(c.Plan)}
 	out.Advice = report.Advice
 	if failure != nil {
 		out.Error = failure.Error()
 	}
 	for _, s := range c.Plan {
-		step := stepJSON{Against: s.Against, Kind: s.Kind, Where: inFolder(dir, s.Where), Change: s.Change, AfterRollback: s.Back}
+		step := stepJSON{Against: s.Against, Kind: s.Kind, Where: inFolder(dir, s.Where), Change: s.Change, AfterRollback: s.Back,
+			Severity: s.Severity, Effect: s.Effect, Do: s.Finding.Do}
 		if n := s.Stored; n != nil {
 			step.Stored = map[string]uint64{"actors": n.GetActors(), "messages": n.GetMessages(), "timers": n.GetTimers(), "queued": n.GetQueued(),
 				"processes": n.GetProcesses(), "deadLetters": n.GetDeadLetters(), "replies": n.GetReplies()}

@@ -18,7 +18,10 @@ func (c *Comparison) compareErrors(dir string, e Earlier) error {
 		return fmt.Errorf("cannot look through the project: %w", err)
 	}
 	for _, hint := range checkSentinels(p, e) {
-		addOnce(&c.Hints, hint)
+		step := Step{Against: e.Name, Where: hint.Where, Change: strings.TrimPrefix(hint.Wrong, "warning: "), Severity: Warning, Finding: hint}
+		if !slices.Contains(c.Plan, step) { // several processes can look for one error
+			c.addStep(step)
+		}
 	}
 	return nil
 }

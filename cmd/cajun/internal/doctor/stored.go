@@ -110,7 +110,7 @@ func unitChange(before, now string) string {
 		}
 		a, old := unitOf(before)
 		if b, unit := unitOf(now); a >= 0 && b >= 0 && a != b {
-			return fmt.Sprintf("so stored %s would be read as %s", old, unit)
+			return fmt.Sprintf("stored %s would be read as %s", old, unit)
 		}
 	}
 	return ""

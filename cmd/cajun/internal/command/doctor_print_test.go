@@ -1,0 +1,79 @@
+package command
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/doctor"
+)
+
+// planWithWarning returns the result of a comparison that has found a warning and a harmless edit.
+func planWithWarning() (doctor.Report, doctor.Comparison) {
+	warning := doctor.Finding{Where: "shop.proto:3:1", Wrong: "warning: shop.Bill removes State.credit; values are lost", Do: "keep it"}
+	compared := doctor.Comparison{Kinds: 1, Hints: []doctor.Finding{warning}, Plan: []doctor.Step{
+		{Against: "HEAD", Kind: "shop.Bill", Change: "removes State.credit", Effect: "values are lost", Severity: doctor.Warning, Finding: warning},
+		{Against: "HEAD", Kind: "shop.Bill", Change: "adds State.fee", Severity: doctor.Harmless},
+	}}
+	hint := doctor.Finding{Where: "main.go:1:1", Wrong: "hint: something else", Do: "read it"}
+	return doctor.Report{Hints: []doctor.Finding{hint, warning}}, compared
+}
+
+func TestPlanShowsWarningsApartAndOnce(t *testing.T) {
+	report, compared := planWithWarning()
+	var out strings.Builder
+	printReport(&out, ".", report, compared, nil)
+
+	const want = `Plan against HEAD:
+
+Harmless edits, which keep the stored data and need no action:
+  shop.Bill adds State.fee
+
+Edits to review, which can lose, reinterpret or expose data, or change a rule:
+shop.proto:3:1: warning: shop.Bill removes State.credit; values are lost
+  keep it
+
+main.go:1:1: hint: something else
+  read it
+warnings in the plan: 1; review them before you deploy (with --strict, they make the exit code 1)
+`
+	if out.String() != want {
+		t.Errorf("got\n%s\nwant\n%s", &out, want)
+	}
+}
+
+func TestStrictFailsOnlyForWarningsInPlan(t *testing.T) {
+	report, compared := planWithWarning()
+	if err := reasonToFail(report, compared, false); err != nil {
+		t.Errorf("without --strict: %v", err)
+	}
+	if reasonToFail(report, compared, true) == nil {
+		t.Error("--strict accepts a warning in the plan")
+	}
+
+	compared.Plan = compared.Plan[1:]
+	if err := reasonToFail(report, compared, true); err != nil {
+		t.Errorf("with a harmless edit and hints: %v", err)
+	}
+}
+
+func TestPlanAsJSON(t *testing.T) {
+	report, compared := planWithWarning()
+	var out strings.Builder
+	if err := printDoctorJSON(&out, ".", report, compared, nil, false); err != nil {
+		t.Fatal(err)
+	}
+
+	type step struct{ Severity, Effect, Do string }
+	var got struct {
+		OK       bool
+		Warnings []any
+		Plan     [2]step
+	}
+	if err := json.Unmarshal([]byte(out.String()), &got); err != nil {
+		t.Fatal(err)
+	}
+	if got.OK || len(got.Warnings) != 2 || got.Plan != [2]step{{"warning", "values are lost", "keep it"}, {"harmless", "", ""}} {
+		t.Errorf("got %s", &out)
+	}
+}
