@@ -53,6 +53,8 @@ type rareFields struct {
 	allocated, meteredSince int64
 	// passivated is the guard of the code that ran when an operator passivated the actor, or nil.
 	passivated atomic.Pointer[guard]
+	// self is the Self of the instances since the latest abandonment, or nil if there was none.
+	self atomic.Pointer[Self]
 	// birth names the instance of an actor without a state, once the watch of a log has read it.
 	birth atomic.Uint32
 	// provenFlood is the part of flood in which calls are refused on arrival. See floodProof.

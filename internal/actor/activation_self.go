@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 
@@ -59,11 +60,47 @@ func (s *Self) Logger() *slog.Logger {
 }
 
 // Passivate makes the actor leave memory after the present turn and the queued calls.
-func (s *Self) Passivate() { s.owner.passivate() }
+// It does nothing for an abandoned instance.
+func (s *Self) Passivate() {
+	if s.Refusal() == nil {
+		s.owner.passivate()
+	}
+}
 
 // Delete makes the commit of the turn delete the actor. ctx must be the context of the turn's handler.
 func (s *Self) Delete(ctx context.Context) error {
+	if fail := s.Refusal(); fail != nil {
+		return fail.Err()
+	}
 	return s.owner.delete(ctx).Err()
+}
+
+// Refusal returns the failure of all that an abandoned instance tries through its Self. It returns nil for other instances, and if s is nil.
+func (s *Self) Refusal() *rpc.Failure {
+	if s == nil {
+		return nil
+	}
+	a, isActivation := s.owner.(*activation)
+	if !isActivation || a.currentSelf() == s {
+		return nil
+	}
+
+	return rpc.FailedPrecondition("nothing was done, because this Self or Pid belongs to an instance of %s that node %s has abandoned, "+
+		"and a new instance has replaced it: return from the code that has exceeded its deadline", s.Kind(), a.shard.node.Node)
+}
+
+// currentSelf returns the Self that is valid. Only an abandonment replaces it, so other actors need no memory for a second one.
+func (a *activation) currentSelf() *Self {
+	if rare := a.rare.Load(); rare != nil {
+		return cmp.Or(rare.self.Load(), &a.self)
+	}
+	return &a.self
+}
+
+// revokeSelf makes the Self of the present instance refuse everything. The next instance gets another one.
+func (a *activation) revokeSelf() {
+	next := a.self
+	a.rareFields().self.Store(&next)
 }
 
 // debugOnly is a log value that is visible only at debug level.

@@ -121,7 +121,7 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 			timeout = o.Remaining()
 		}
 		if cause := w.Wait(ctx, timeout); cause != nil {
-			return rpc.Failed(c.abandon(cause)) // the turn may still deliver its result to w
+			return rpc.Failed(c.stopWaiting(cause)) // the turn may still deliver its result to w
 		}
 	}
 	r := w.Take()
@@ -130,8 +130,8 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 	return r
 }
 
-// abandon withdraws a call whose caller has stopped waiting, or cancels its turn.
-func (c *call) abandon(cause error) *rpc.Failure {
+// stopWaiting withdraws a call whose caller has stopped waiting, or cancels its turn.
+func (c *call) stopWaiting(cause error) *rpc.Failure {
 	if c.original.Load() == nil && c.withdraw() {
 		return rpc.Interrupted(cause, guarantee.NotExecuted, "before the handler ran")
 	}

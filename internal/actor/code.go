@@ -12,8 +12,8 @@ import (
 
 // This file abandons code of the program that holds an actor long after its deadline. The watchdog decides when (node_watchdog.go).
 //
-// Go cannot stop a goroutine, so the actor continues without it. The code keeps the old instance and the old state message, and its
-// turn accepts no more effects. There are two ways to continue:
+// Go cannot stop a goroutine, so the actor continues without it. The code keeps the old instance and the old state message, and neither
+// its turn nor its Self accepts further effects. There are two ways to continue:
 //
 //   - The handler of a call from the mailbox runs on the goroutine of the activation, because that is fastest. Another goroutine takes
 //     the activation over (code_takeover.go).
@@ -21,13 +21,14 @@ import (
 
 // guard decides whether code returns in time or is abandoned. Exactly one of the two happens.
 type guard struct {
-	// state is guardIdle, guardAbandoned, or the result of watchdog.stamp for the start of the running code.
+	// state is one of the constants below, or the result of watchdog.stamp for the start of the running code.
 	state atomic.Int64
 }
 
 const (
-	guardIdle      = 0
-	guardAbandoned = -1
+	guardIdle                = 0
+	guardAbandoned           = -1
+	guardAbandonedByOperator = -2
 )
 
 // enter allows the watchdog to abandon the code. The goroutine must not use the activation until leave has returned true.
@@ -36,10 +37,12 @@ func (g *guard) enter(began int64) { g.state.Store(began) }
 // leave ends that permission. It returns false if the code is abandoned.
 func (g *guard) leave() bool {
 	began := g.state.Load()
-	return began != guardAbandoned && g.state.CompareAndSwap(began, guardIdle)
+	return began >= guardIdle && g.state.CompareAndSwap(began, guardIdle)
 }
 
-func (g *guard) isAbandoned() bool { return g.state.Load() == guardAbandoned }
+func (g *guard) isAbandoned() bool { return g.state.Load() < guardIdle }
+
+func (g *guard) isAbandonedByOperator() bool { return g.state.Load() == guardAbandonedByOperator }
 
 // run calls f. Stack traces show the address of g in this frame, which identifies the goroutine. See stackOf.
 //
@@ -82,7 +85,7 @@ func (a *activation) runningCode() (code runningCode, isRunning bool) {
 	}
 
 	code.began = code.guard.state.Load()
-	if code.began == guardIdle || code.began == guardAbandoned {
+	if code.began <= guardIdle {
 		return code, false
 	}
 
@@ -137,11 +140,12 @@ func (code *runningCode) isUnwanted(now time.Time) bool {
 	return turn.leftBecause() != nil || turn.caller != nil && turn.caller.Err() != nil
 }
 
-// abandon lets the actor continue without the code. It does nothing if the code has returned meanwhile.
-func (code *runningCode) abandon() {
+// abandon lets the actor continue without the code. state is guardAbandoned or guardAbandonedByOperator. It returns false, and
+// does nothing, if the code has returned meanwhile.
+func (code *runningCode) abandon(state int64) bool {
 	a := code.activation
-	if !code.guard.state.CompareAndSwap(code.began, guardAbandoned) {
-		return
+	if !code.guard.state.CompareAndSwap(code.began, state) {
+		return false
 	}
 
 	n := a.shard.node
@@ -149,12 +153,14 @@ func (code *runningCode) abandon() {
 	a.shard.kind.metrics.Count(telemetry.Abandonment)
 	a.warnOfLoss("code that ignores its context is abandoned; nothing that it does is stored, and the actor continues with its stored "+
 		"state: "+stuckAdvice, "code", code.name)
+	a.shard.notify(NoticeAbandoned, a.self.key, code.name+" has not returned, and is abandoned", "")
 
 	if code.aside != nil {
 		code.aside.ended <- struct{}{}
-		return
+	} else {
+		n.workers.Run(&takeover{call: code.call, began: n.watchdog.timeOf(code.began)})
 	}
-	n.workers.Run(&takeover{call: code.call, began: n.watchdog.timeOf(code.began)})
+	return true
 }
 
 // stuckAdvice is the remedy for code that has not returned after its deadline.
@@ -165,6 +171,7 @@ const stuckAdvice = "pass the context to everything that waits. If the code need
 func (a *activation) dropAbandoned(name string, t *Turn) *rpc.Failure {
 	fail := rpc.Abandoned("%s of %s has not returned after its deadline, so node %s has abandoned it, and has stored none of its changes: %s",
 		name, a.self.Kind(), a.shard.node.Node, stuckAdvice)
+	a.revokeSelf()
 	if t != nil {
 		t.endAbandoned(fail) // first, because goroutines of the code may still load the actor
 	}

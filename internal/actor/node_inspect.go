@@ -39,6 +39,7 @@ func (in Inspector) Actors(identity string) func(yield func(Status) bool) {
 				status := a.status()
 				if status.Running != "" || status.Queued > 0 {
 					status.WaitsFor = a.waitsFor()
+					status.Overdue = a.overdueName()
 				}
 				if !yield(status) {
 					return
@@ -239,15 +240,16 @@ func (in Inspector) SlowSteps(d time.Duration) func(yield func(kind string, step
 	}
 }
 
-// Passivate removes an actor from memory after the calls that wait for it. It abandons code that holds the actor after its deadline.
-// It returns false if the actor is not in memory.
-func (in Inspector) Passivate(id state.Actor) bool {
+// Passivate removes an actor from memory after the calls that wait for it. It abandons running code that nobody waits for, and returns
+// the name of that code.
+func (in Inspector) Passivate(id state.Actor) (wasInMemory bool, abandoned string) {
 	a := in.find(id)
-	if a != nil {
-		a.requestPassivation()
-		a.abandonForOperator()
+	if a == nil {
+		return false, ""
 	}
-	return a != nil
+
+	a.requestPassivation()
+	return true, a.abandonForOperator()
 }
 
 // Inspection is everything about one actor.
@@ -378,6 +380,8 @@ const (
 	NoticeDeadLetter
 	// NoticeSuspended means that the node's lease was not confirmed in time, so all its actors wait.
 	NoticeSuspended
+	// NoticeAbandoned means that the actor continues without code that has not returned.
+	NoticeAbandoned
 )
 
 // NoteFullStore takes a refusal for FullStore that no commit has met.

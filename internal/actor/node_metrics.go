@@ -23,6 +23,8 @@ type Status struct {
 	// Running is the name of the method that runs, or empty. RunningSince is its start.
 	Running      string
 	RunningSince time.Time
+	// Overdue names the code that holds the actor after its deadline, or is empty. Only Inspector.Actors sets it, and only for busy actors.
+	Overdue string
 	// Locked is true while a transaction of another actor locks the actor.
 	Locked bool
 	// AwaitsRoom is true if the actor does nothing, because the node has no room for its next call yet.

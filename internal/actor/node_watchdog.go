@@ -15,6 +15,8 @@ import (
 // This file finds code of the program that holds an actor after its deadline. It reports that code, and later abandons it (code.go).
 
 const (
+	// warnAfter is how long code may run after its deadline before it is counted and reported.
+	warnAfter = 5 * time.Second
 	// abandonAfter is how long code may run after its deadline.
 	abandonAfter = 5 * time.Minute
 	// maxAbandoned bounds the abandoned goroutines of a node that have not ended. Only operators can abandon more.
@@ -39,7 +41,7 @@ type watchdog struct {
 	started time.Time
 	// abandoned counts the abandoned goroutines that have not ended.
 	abandoned atomic.Int64
-	messages  abandonedMessages
+	attempts  abandonedAttempts
 
 	// Only System.watchCode uses the other fields. late has the code that was late at the latest scan, with true after its warning.
 	late map[*guard]bool
@@ -92,26 +94,42 @@ func (w *watchdog) abandonIfDue(code runningCode, now time.Time) {
 	rare := a.rare.Load()
 	switch {
 	case rare != nil && rare.passivated.Load() == code.guard:
-		code.abandon()
+		code.abandon(guardAbandonedByOperator)
 	case now.Before(code.limit):
 	case w.abandoned.Load() < maxAbandoned:
-		code.abandon()
+		code.abandon(guardAbandoned)
 	default:
 		a.warnOfLoss("code that ignores its context keeps blocking its actor, because the node has too many abandoned goroutines: "+
 			"restart the node, and "+stuckAdvice, "code", code.name, "abandoned", w.abandoned.Load())
 	}
 }
 
-// abandonForOperator abandons the code that holds the actor, as soon as nobody waits for it. A handler within its deadline may finish.
-func (a *activation) abandonForOperator() {
+// abandonForOperator abandons the code that holds the actor, if nobody waits for it, and returns its name. Other code may finish until
+// its deadline.
+func (a *activation) abandonForOperator() (abandoned string) {
 	code, isRunning := a.runningCode()
-	switch {
-	case !isRunning:
-	case code.isUnwanted(time.Now()):
-		code.abandon()
-	default:
-		a.rareFields().passivated.Store(code.guard)
+	if !isRunning {
+		return ""
 	}
+	if !code.isUnwanted(time.Now()) {
+		a.rareFields().passivated.Store(code.guard)
+		return ""
+	}
+
+	hasAbandoned := code.abandon(guardAbandonedByOperator)
+	if !hasAbandoned {
+		return ""
+	}
+	return code.name
+}
+
+// overdueName returns the name of the code that holds the actor after its deadline, or "".
+func (a *activation) overdueName() string {
+	code, isRunning := a.runningCode()
+	if !isRunning || time.Now().Before(code.deadline) {
+		return ""
+	}
+	return code.name
 }
 
 // report counts the code that has become late since the previous scan, and warns of it as far as the limits allow. The other
@@ -121,7 +139,7 @@ func (w *watchdog) report(overdue []runningCode, now time.Time) {
 
 	late, unreported := make(map[*guard]bool), make(map[codeName][]runningCode)
 	for _, code := range overdue {
-		if now.Sub(code.deadline) < lateTime {
+		if now.Sub(code.deadline) < warnAfter {
 			continue
 		}
 		isReported, isCounted := w.late[code.guard]

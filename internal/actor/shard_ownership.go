@@ -148,7 +148,7 @@ func (s *Shard) drop(cause error) {
 	for _, a := range all {
 		a.endStamp()
 		a.cancelTurn(cause)
-		a.abandonLock()
+		a.endLostLock()
 	}
 	for _, a := range all {
 		a.rejectQueued(s.notOwner())

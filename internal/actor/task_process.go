@@ -138,12 +138,19 @@ type processActor struct {
 func (a *processActor) Instance() any { return a.instance }
 
 // RunCode implements process.Actor.
-func (a *processActor) RunCode(f func()) error {
-	return a.activation.runAside(&asideRun{name: "a Turn of the process " + a.turn.call.method.spec.Name, turn: a.turn}, f).Err()
+func (a *processActor) RunCode(id process.CodeID, f func()) error {
+	if err := a.earlierAbandonment(id); err != nil {
+		return err
+	}
+	return a.runCounted(id, &asideRun{name: "a Turn of the process " + a.turn.call.method.spec.Name, turn: a.turn}, f).Err()
 }
 
 // Read implements process.Actor.
-func (a *processActor) Read(f func(any)) error {
+func (a *processActor) Read(id process.CodeID, f func(any)) error {
+	if err := a.earlierAbandonment(id); err != nil {
+		return err
+	}
+
 	instance := a.activation.actor
 	if instance == nil {
 		return errors.New("another condition was abandoned")
@@ -151,7 +158,7 @@ func (a *processActor) Read(f func(any)) error {
 
 	// Only a turn of the process itself fails with an abandoned condition. The turn of another call keeps its change of the state.
 	run := &asideRun{name: "a condition of a process", turn: a.turn, deadline: time.Now().Add(a.activation.shard.node.CallTimeout)}
-	abandoned := a.activation.runAside(run, func() { f(instance) })
+	abandoned := a.runCounted(id, run, func() { f(instance) })
 	if abandoned != nil {
 		return errors.Join(abandoned.Err(), a.restore(a.before, true))
 	}
@@ -165,9 +172,9 @@ func (a *processActor) Read(f func(any)) error {
 		return nil
 	}
 	if err := a.restore(a.before, true); err != nil {
-		return err
+		return process.Mistake("%w", err)
 	}
-	return errors.New("its condition has changed the state of the actor: change it in a turn")
+	return process.Mistake("its condition has changed the state of the actor: change it in a turn")
 }
 
 // Process implements process.Actor.

@@ -142,7 +142,7 @@ func (a *activation) runTask(c *call) (done bool) {
 		if returned {
 			return
 		}
-		fail := c.abandonTurn() // the handler has called runtime.Goexit
+		fail := c.undoExitedTurn() // the handler has called runtime.Goexit
 		if a.taskFailed(c, fail) {
 			_ = a.durable.flush()
 		}
@@ -182,6 +182,11 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 		failed.WaitForMemory()
 	}
 	failed.IsFinal = fail.IsAbandonedForGood() || c.origin == originElement && process.IsFinal(fail.Cause)
+	failed.PausesTimer = fail.IsAbandonedForGood() && c.origin == originTimer && c.storedTask.Next != 0
+	if failed.PausesTimer {
+		a.logger().Warn(`a periodic timer is paused, because its handler was abandoned: "cajun waiting" shows the timer, and `+
+			`"cajun timers resume KIND/KEY NAME" resumes it`, c.logFields()...)
+	}
 	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, failed)...)
 	return true
 }

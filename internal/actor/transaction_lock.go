@@ -295,9 +295,9 @@ func (a *activation) isNeededByOlder(age transaction.Age) bool {
 	})
 }
 
-// abandonLock ends the lock of an actor whose shard this node has lost. The next owner does not
+// endLostLock ends the lock of an actor whose shard this node has lost. The next owner does not
 // need the decision, because it reads the state store.
-func (a *activation) abandonLock() {
+func (a *activation) endLostLock() {
 	a.mu.Lock()
 	l := a.lock
 	a.mu.Unlock()

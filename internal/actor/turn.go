@@ -136,7 +136,7 @@ func (c *call) runCall() (waits bool) {
 	defer func() {
 		if !returned && !c.isTakenOver() { // the handler has called runtime.Goexit
 			c.method.inline.exclude() // the next attempt must not end the goroutine of a caller
-			c.finish(rpc.Failed(c.abandonTurn()))
+			c.finish(rpc.Failed(c.undoExitedTurn()))
 		}
 	}()
 	r := c.execute()
@@ -174,8 +174,8 @@ func (c *call) execute() rpc.Result {
 // conclude is the part of execute after the turn. wasActive is true if the actor had an instance before the turn.
 func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Result {
 	a := c.activation
-	if r.Fail != nil && c.guard.isAbandoned() && c.durableOneWay() {
-		r.Fail = c.countAbandoned(r.Fail)
+	if c.durableOneWay() {
+		r.Fail = c.countAttempt(r.Fail)
 	}
 	if c.isStorer {
 		r = c.storeRead(r)

@@ -41,8 +41,8 @@ func (a *activation) undoTurn(e *effects) {
 	}
 }
 
-// abandonTurn undoes a turn whose handler has ended its goroutine, and returns its failure.
-func (c *call) abandonTurn() *rpc.Failure {
+// undoExitedTurn undoes a turn whose handler has ended its goroutine, and returns its failure.
+func (c *call) undoExitedTurn() *rpc.Failure {
 	a := c.activation
 	e, _ := c.turn.end()
 	e.cancel(a.shard.outbox)

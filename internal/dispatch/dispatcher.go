@@ -139,6 +139,10 @@ func Atomically(ctx context.Context, from Caller, fn func(ctx context.Context) e
 	if d == nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "Atomically has no node to call through: pass a running Node").Err()
 	}
+	if err := from.Dispatcher().refusal(); err != nil {
+		return err
+	}
+
 	ctx, span := d.Tracer.StartTransaction(ctx)
 	err := d.Actors.Atomically(ctx, fn)
 	span.EndWith(err)

@@ -41,13 +41,15 @@ func (p Pid) invokeTask(ctx context.Context, spec *rpc.Method, req proto.Message
 
 // newCall returns a call of an actor with the options of ctx, and its dispatcher. Pass the call to recycle after its end.
 func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task link.TaskKind) (*Dispatcher, *outgoing, error) {
-	d, options := deref(p.from), callOptionsFrom(ctx)
-	switch {
-	case options.isCaptured:
+	options := callOptionsFrom(ctx)
+	if options.isCaptured {
 		return nil, nil, take(ctx, p, spec, req, task)
-	case d == nil || p.kind == nil:
-		return nil, nil, p.unusable()
 	}
+	d, err := dispatcherOf(p)
+	if err != nil {
+		return nil, nil, err
+	}
+
 	o := d.calls.Get().(*outgoing)
 	o.Method, o.Key, o.Request, o.options = spec, p.key, req, options
 	return d, o, nil

@@ -44,7 +44,26 @@ type Caller interface {
 
 // Ref refers to a Dispatcher, or to none. It hides that type from the compiler of each package that has a Pid or a Caller. For
 // the same reason, no method of Ref, Pid, Queue or Read names a Dispatcher. See "Compile time" in docs/architecture.md.
+//
+// All working Refs of a node are equal, because programs compare Pids. So a Pid does not know which Self has made it.
 type Ref struct{ dispatcher any }
+
+// refusing is the content of a Ref that makes no calls.
+type refusing struct {
+	dispatcher *Dispatcher
+	why        *rpc.Failure
+}
+
+// Refusing returns a Ref to the same dispatcher whose calls all fail.
+func (r Ref) Refusing(why *rpc.Failure) Ref { return Ref{&refusing{deref(r), why}} }
+
+// refusal returns the error of a Ref that Refusing has made, and otherwise nil.
+func (r Ref) refusal() error {
+	if refused, ok := r.dispatcher.(*refusing); ok {
+		return refused.why.Err()
+	}
+	return nil
+}
 
 // RefTo returns the Ref to d, which may be nil.
 func RefTo(d *Dispatcher) Ref {
@@ -64,21 +83,38 @@ func Of(from Caller) *Dispatcher {
 
 // deref undoes RefTo.
 func deref(r Ref) *Dispatcher {
-	d, _ := r.dispatcher.(*Dispatcher)
-	return d
+	switch to := r.dispatcher.(type) {
+	case *Dispatcher:
+		return to
+	case *refusing:
+		return to.dispatcher
+	}
+	return nil
 }
 
 // ResolveKind returns the dispatcher of a caller, and the identity under which its cluster stores the actors of a kind.
 func ResolveKind(from Caller, kind *rpc.Kind) (d *Dispatcher, identity string, err error) {
 	p := NewPid(from, kind, "")
-	if d = deref(p.from); d == nil || kind == nil {
-		return nil, "", p.unusable()
+	if d, err = dispatcherOf(p); err != nil {
+		return nil, "", err
 	}
 	info, ok := d.kindInfo(kind)
 	if !ok {
 		return nil, "", rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind.Name).Err()
 	}
 	return d, info.Identity, nil
+}
+
+// dispatcherOf returns the dispatcher for a new call of a Pid, or the reason why the Pid cannot be used.
+func dispatcherOf(p Pid) (*Dispatcher, error) {
+	d := deref(p.from)
+	if d == nil || p.kind == nil {
+		return nil, p.unusable()
+	}
+	if err := p.from.refusal(); err != nil {
+		return nil, err
+	}
+	return d, nil
 }
 
 // unusable returns the error of a Pid without a node.

@@ -72,9 +72,9 @@ func (q Queue) SetLimits(ctx context.Context, limits queuespec.Limits) error {
 	if q.pid.kind == nil {
 		return noQueue()
 	}
-	d := deref(q.pid.from)
-	if d == nil {
-		return q.pid.unusable()
+	d, err := dispatcherOf(q.pid)
+	if err != nil {
+		return err
 	}
 	kind, _ := d.kindInfo(q.pid.kind)
 	return actor.SetQueueLimits(ctx, rpc.ActorID{Kind: kind.Identity, Key: q.pid.key}, q.method, limits).Err()

@@ -106,12 +106,13 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 // check returns an error if a watch of the call can never work.
 func (read Read) check(ctx context.Context) error {
 	m, p := read.Method, read.Pid
+	_, unusable := dispatcherOf(p)
 	switch {
 	case !m.Replies() || !m.Options.NoSideEffects:
 		return rpc.Refuse(connect.CodeInvalidArgument, "%s cannot be watched: a method needs one reply, and the option "+
 			"idempotency_level = NO_SIDE_EFFECTS", m.Path()).Err()
-	case deref(p.from) == nil || p.kind == nil:
-		return p.unusable()
+	case unusable != nil:
+		return unusable
 	case read.Request == nil || !read.Request.ProtoReflect().IsValid():
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s is nil: pass an empty message instead", m.Path()).Err()
 	case actor.IsInside(ctx):

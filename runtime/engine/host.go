@@ -39,8 +39,13 @@ func NewSelf(from dispatch.Caller, kind, key string) Self {
 	return Self{actor.NewSelf(logger, kind, key), dispatch.RefTo(d)}
 }
 
-// Dispatcher implements dispatch.Caller.
-func (s Self) Dispatcher() dispatch.Ref { return s.dispatcher }
+// Dispatcher implements dispatch.Caller. The result refuses all calls if the instance is abandoned.
+func (s Self) Dispatcher() dispatch.Ref {
+	if fail := s.Refusal(); fail != nil {
+		return s.dispatcher.Refusing(fail)
+	}
+	return s.dispatcher
+}
 
 // host returns the host for actors on this node.
 func (n *Parts) host(h Host) actor.Host {

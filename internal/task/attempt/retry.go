@@ -61,8 +61,8 @@ type Failure struct {
 	PausesQueue bool
 	// Waits is true if the message has not failed, but has to wait: its queue or a memory is full, or the queue pauses. It is tried again after Pause.
 	Waits bool
-	// IsFinal gives the message up.
-	IsFinal bool
+	// IsFinal gives the message up. PausesTimer also pauses the periodic timer that has made it, until an operator resumes that.
+	IsFinal, PausesTimer bool
 	// The following fields are only for the elements of queues. Blocks is true for strict order, which has no RetryPeriod. Resumed is
 	// the time of Clock.Elapsed before which that period does not begin.
 	Blocks  bool

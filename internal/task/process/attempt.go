@@ -309,7 +309,7 @@ func (s *step) turn(f func(context.Context, Actor) ([]byte, error)) bool {
 		}
 		var err error
 		attemptCtx := s.withAttempt(ctx)
-		value, err = resultInTurn(a, func() ([]byte, error) { return f(attemptCtx, a) })
+		value, err = resultInTurn(a, s, func() ([]byte, error) { return f(attemptCtx, a) })
 		if err != nil {
 			return nil, err
 		}

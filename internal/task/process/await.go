@@ -125,7 +125,7 @@ func (s *step) startChild(start Start) bool {
 		r.mu.Unlock()
 		about := requestAbout(p.awaiter(p.key, p.number), s.name, &statev1.Child{StartedNanos: now}, false)
 		awaiter := EncodeAwaiter(about.GetAwaiter())
-		child, err := resultInTurn(a, func() (*statev1.Child, error) { return start(ctx, awaiter) })
+		child, err := resultInTurn(a, s, func() (*statev1.Child, error) { return start(ctx, awaiter) })
 		if err != nil {
 			return nil, err
 		}

@@ -35,11 +35,11 @@ func (c *condition) look(a Actor, now int64) (*statev1.Step, error) {
 	var value []byte
 	var ended bool
 	var unstorable error
-	err := a.Read(func(instance any) {
+	err := a.Read(c.step.codeID(), func(instance any) {
 		runInTurn(func() { value, ended, unstorable = c.check(instance) })
 	})
 	if err != nil {
-		return nil, Mistake("the wait %q: %w", c.name, err)
+		return nil, fmt.Errorf("the wait %q: %w", c.name, err)
 	}
 
 	if ended && unstorable == nil {

@@ -158,10 +158,10 @@ func roleOf(function string) role {
 func runInTurn(f func()) { f() }
 
 // resultInTurn returns the result of code of the program that runs in a turn of a, or the reason why it is abandoned.
-func resultInTurn[T any](a Actor, f func() (T, error)) (none T, _ error) {
+func resultInTurn[T any](a Actor, s *step, f func() (T, error)) (none T, _ error) {
 	var result T
 	var err error
-	abandoned := a.RunCode(func() {
+	abandoned := a.RunCode(s.codeID(), func() {
 		runInTurn(func() { result, err = f() })
 	})
 	if abandoned != nil {
@@ -169,6 +169,8 @@ func resultInTurn[T any](a Actor, f func() (T, error)) (none T, _ error) {
 	}
 	return result, err
 }
+
+func (s *step) codeID() CodeID { return CodeID{Process: s.run.process.number, Step: s.name} }
 
 // goroutines is what a run knows about its goroutines.
 type goroutines struct {

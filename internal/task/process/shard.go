@@ -37,16 +37,23 @@ type TurnWork struct {
 	Run     func(context.Context, Actor) error
 }
 
+// CodeID identifies the function of a step in its actor.
+type CodeID struct {
+	Process uint64
+	Step    string
+}
+
 // Actor is an actor during one of its turns.
 type Actor interface {
 	// Instance returns the value that the program has made for the actor.
 	Instance() any
 	// RunCode calls f, which runs code of the program. It returns an error if f is abandoned because it ignores its deadline. The turn
-	// has failed then, and f may still set its variables.
-	RunCode(f func()) error
-	// Read calls f with the instance. It returns an error if f changes the state, and undoes that. It also returns one if f is
-	// abandoned, as in RunCode.
-	Read(f func(instance any)) error
+	// has to run again then, and f may still set its variables. In that next turn, RunCode does not call f, and returns the failure of
+	// the abandoned attempt. That is a Mistake if the process is given up.
+	RunCode(id CodeID, f func()) error
+	// Read calls f with the instance. It returns a Mistake if f changes the state, and undoes that. It also returns the errors of
+	// RunCode.
+	Read(id CodeID, f func(instance any)) error
 	// Process returns the row of a process, or nil after its end.
 	Process(number uint64) *statev1.StoredTask
 	// Step returns a stored step of a process, or nil.

@@ -108,6 +108,12 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		return []journal.Change{journal.PutInbox(task.Inbox, next)}
 	}
 	hasRoom = j.HasArchive() || hasRoom && r.RoomFor(proto.Size(tick)) == nil
+	putTimer := func(row *statev1.StoredTask) journal.Change {
+		if fail.PausesTimer {
+			timer.Pause(row)
+		}
+		return journal.PutTimer(task.Timer, row)
+	}
 	if fate == attempt.GiveUp && (task.Next == timer.Unknown || !hasRoom) {
 		fate = attempt.Retry
 		t.RetryNanos = r.now() + int64(attempt.RetryPolicy(m).MaxBackoff) // until there is room for a dead letter
@@ -116,10 +122,10 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		}
 	}
 	if fate != attempt.GiveUp {
-		return []journal.Change{journal.PutTimer(task.Timer, next)}
+		return []journal.Change{putTimer(next)}
 	}
 	letter := &statev1.StoredTask{Message: m, Retry: t, Sender: task.CallID, CallId: task.CallID, DueNanos: task.Due, Ticks: task.Ticks}
-	return append(r.AfterTick(task), r.NewDeadLetter(r.NextNumber(), letter))
+	return []journal.Change{putTimer(timer.After(tick, task.Next, r.NextNumber())), r.NewDeadLetter(r.NextNumber(), letter)}
 }
 
 // NewDeadLetter logs a task as a dead letter of this actor, and returns the change that stores it.

@@ -54,7 +54,7 @@ func New(m *statev1.Message, old *statev1.StoredTask, now int64, sequence uint64
 		}
 	}
 	if journal.IsPaused(old) {
-		pause(row)
+		Pause(row)
 	}
 	return row, nil
 }
@@ -106,8 +106,8 @@ func After(row *statev1.StoredTask, next int64, sequence uint64) *statev1.Stored
 	return row
 }
 
-// pause keeps a timer from calling. A call that has failed keeps its number of attempts.
-func pause(row *statev1.StoredTask) {
+// Pause modifies the row of a timer, so that it makes no calls. A call that has failed keeps its number of attempts.
+func Pause(row *statev1.StoredTask) {
 	retry := new(statev1.RetryState)
 	if row.GetRetry() != nil {
 		retry = proto.CloneOf(row.GetRetry())
@@ -123,7 +123,7 @@ func Change(row *statev1.StoredTask, change link.TaskKind, now int64, sequence u
 	row = proto.CloneOf(row)
 	switch {
 	case change == link.TaskPauseTimer:
-		pause(row)
+		Pause(row)
 	case change == link.TaskResumeTimer && paused:
 		row.Retry.RetryNanos = 0
 	case change == link.TaskSkipTimer:
@@ -132,7 +132,7 @@ func Change(row *statev1.StoredTask, change link.TaskKind, now int64, sequence u
 			return nil, err
 		}
 		if row = After(row, next, sequence); row != nil && paused {
-			pause(row)
+			Pause(row)
 		}
 	}
 	return row, nil

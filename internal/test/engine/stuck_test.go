@@ -3,10 +3,12 @@ package engine_test
 import (
 	"context"
 	"log/slog"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
@@ -102,4 +104,73 @@ func TestStuckHandlerOnCallersGoroutine(t *testing.T) {
 			t.Errorf("after the end of the handler, a call fails: %v", err)
 		}
 	})
+}
+
+// slowActor ignores its context in its hook and in its handlers.
+type slowActor struct {
+	state              *probev1.EchoReply
+	inHook, inHandlers time.Duration
+}
+
+func (a *slowActor) OnActivate(context.Context) error {
+	time.Sleep(a.inHook)
+	a.state.Text += "hook "
+	return nil
+}
+
+func (a *slowActor) call(ctx context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
+	return a.state, a.note(ctx, r)
+}
+
+func (a *slowActor) note(_ context.Context, r *probev1.EchoRequest) error {
+	if r.GetText() != "" {
+		time.Sleep(a.inHandlers)
+		a.state.Text += r.GetText()
+	}
+	return nil
+}
+
+// TestRaisedTimeoutPreventsAbandonment follows the advice of the warning about stuck code. A short deadline of the caller does not matter.
+func TestRaisedTimeoutPreventsAbandonment(t *testing.T) {
+	const slow = 3 * untilAbandoned
+	cases := map[string]struct {
+		actor                    slowActor
+		methodTimeout, ofTheNode time.Duration
+	}{
+		"timeout":         {slowActor{inHandlers: slow}, time.Hour, 30 * time.Second},
+		"WithCallTimeout": {slowActor{inHook: slow}, 0, time.Hour},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			bubble.Test(t, func(t *testing.T) {
+				kind := &cajun.Kind{Name: "probe.v1.Slow", Shards: 1}
+				options := cajun.MethodOptions{Timeout: c.methodTimeout}
+				call := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Call", options)
+				note := cajun.NewOneWay[*probev1.EchoRequest](kind, "Note", options)
+				host := cajun.HostWithState(kind, func(_ *cajun.Self, state *probev1.EchoReply) (*slowActor, error) {
+					return &slowActor{state, c.actor.inHook, c.actor.inHandlers}, nil
+				}, cajun.Handle(call, (*slowActor).call), cajun.HandleOneWay(note, (*slowActor).note))
+				cluster := cajuntest.Start(t, 1, host, cajun.WithCallTimeout(c.ofTheNode), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+				pid := cajun.NewPid(cluster.Node(0), kind, "a")
+
+				hurried, cancel := context.WithTimeout(t.Context(), time.Second)
+				defer cancel()
+				if c.methodTimeout == 0 {
+					hurried = t.Context()
+				}
+				_, _ = call.Call(hurried, pid, &probev1.EchoRequest{Text: "call "})
+				time.Sleep(slow)
+				if err := note.Send(t.Context(), pid, &probev1.EchoRequest{Text: "message "}); err != nil {
+					t.Fatal(err)
+				}
+				time.Sleep(slow + time.Second)
+
+				reply, err := call.Call(t.Context(), pid, new(probev1.EchoRequest))
+				if text := reply.GetText(); !strings.HasPrefix(text, "hook call ") || !strings.Contains(text, "message ") {
+					t.Errorf("the state is %q, %v", text, err)
+				}
+			})
+		})
+	}
 }

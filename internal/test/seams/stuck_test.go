@@ -401,8 +401,7 @@ func TestMessageThatAlwaysHangs(t *testing.T) {
 				time.Sleep(4 * abandonTime)
 
 				letter := w.wantDeadLetter("given up after 3 abandoned attempts: the handler")
-				isCounted := letter.Attempts == 3 || name == "SendAll" // its receiver stores it anew after the first timeout
-				if runs := trap.runs.Load(); runs != 3 || !isCounted || !letter.NextAttempt.IsZero() {
+				if runs := trap.runs.Load(); runs != 3 || letter.Attempts != 3 || !letter.NextAttempt.IsZero() {
 					w.t.Errorf("after %d runs, the dead letter is %+v", runs, letter)
 				}
 				trap.wantAbandoned(key, 0, "")

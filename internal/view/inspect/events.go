@@ -39,6 +39,7 @@ func (es *Events) AddNotice(n actor.Notice) {
 		actor.NoticePanic:      adminv1.EventType_EVENT_TYPE_PANIC,
 		actor.NoticeDeadLetter: adminv1.EventType_EVENT_TYPE_DEAD_LETTER,
 		actor.NoticeSuspended:  adminv1.EventType_EVENT_TYPE_SUSPENDED,
+		actor.NoticeAbandoned:  adminv1.EventType_EVENT_TYPE_ABANDONED,
 	}[n.Type]
 	es.add(&adminv1.Event{Time: timestamppb.New(n.Time), Type: t, Text: n.Text, Detail: n.Detail, Kind: n.Kind, Key: n.Key,
 		Shard: n.Shard})

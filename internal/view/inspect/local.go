@@ -162,7 +162,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		if fail != nil {
 			return nil, fail
 		}
-		return &adminv1.PassivateActorResponse{WasInMemory: l.Actors.Passivate(id)}, nil
+		wasInMemory, abandoned := l.Actors.Passivate(id)
+		return &adminv1.PassivateActorResponse{WasInMemory: wasInMemory, Abandoned: abandoned}, nil
 	case *adminv1.DrainNodeRequest:
 		go l.Drain() // not in Tasks, because Drain waits for them
 		return new(adminv1.DrainNodeResponse), nil
@@ -314,8 +315,8 @@ func (l *Local) describe(s actor.Status, failures map[state.Actor]actor.PastCall
 	a := &adminv1.Actor{
 		Kind: s.Kind, Key: s.Key, Node: l.Node, Session: l.Session.ID(), Shard: s.Shard, InMemory: true,
 		Queued: uint32(s.Queued), WaitingSince: timestampOf(s.WaitingSince), Running: s.Running,
-		RunningSince: timestampOf(s.RunningSince),
-		Locked:       s.Locked, Streams: uint32(s.Streams),
+		RunningSince: timestampOf(s.RunningSince), Overdue: s.Overdue,
+		Locked: s.Locked, Streams: uint32(s.Streams),
 	}
 	if c, ok := failures[state.Actor{Shard: state.Shard{Kind: s.Kind, Number: s.Shard}, Key: s.Key}]; ok {
 		a.LastError = &adminv1.ActorError{Method: c.Method, Text: c.Error, Time: timestamppb.New(c.Began.Add(c.Took))}

@@ -15,9 +15,10 @@ func newPassivate(g *globals) *cobra.Command {
 		Long: `Remove an actor from memory, after the calls that wait for it. Its state stays stored, and
 the next call loads it again.
 
-This also frees an actor that is stuck. A handler or a hook that runs after its deadline is
-abandoned at once, and none of its changes is stored. One that is within its deadline may
-finish until then.`,
+This also frees an actor that is stuck. A handler or a hook that nobody waits for is abandoned
+at once: its deadline has passed, or its caller has cancelled the call. Other running code may
+finish until its deadline. No change of abandoned code is stored. Its message, timer, queue
+element or process becomes a dead letter (see cajun dead), and a periodic timer is also paused.`,
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
@@ -25,6 +26,10 @@ finish until then.`,
 			reply, err := change(s, question, s.PassivateActor, &adminv1.PassivateActorRequest{Kind: kind, Key: key})
 			if err != nil {
 				return err
+			}
+			if code := reply.GetAbandoned(); code != "" {
+				return s.print(reply, "Abandoned %s of %s. None of its changes is stored. If it ran for a message, a timer or a process, "+
+					"see cajun dead.\n", human.Clean(code), actorName(kind, key))
 			}
 			if reply.GetWasInMemory() {
 				return s.print(reply, "%s leaves memory after the calls that wait for it.\n", actorName(kind, key))

@@ -79,6 +79,9 @@ func reason(a *adminv1.Actor, c *adminv1.GetClusterResponse) string {
 			return "the lease of its node has expired"
 		}
 	}
+	if code := a.GetOverdue(); code != "" {
+		return code + " is past its deadline: cajun passivate abandons it"
+	}
 	if a.GetRunning() != "" {
 		return fmt.Sprintf("%s has run for %s", a.GetRunning(), age(a.GetRunningSince()))
 	}

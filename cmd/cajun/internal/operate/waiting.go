@@ -38,7 +38,7 @@ func newWaiting(g *globals) *cobra.Command {
   4. queues that are blocked, paused or failing, or whose elements wait (see cajun queues)
   5. stored messages and processes that have failed, and which are tried again
   6. dead letters: those that fail again and again (see cajun dead)
-  7. timers that an operator has paused (see cajun timers)
+  7. paused timers (see cajun timers)
 
 Many findings with one reason share a line. With -o json, summary has these lines, and findings
 has each actor.`,

@@ -100,6 +100,8 @@ const (
 	EventType_EVENT_TYPE_SUSPENDED EventType = 7
 	// An operator asks for a change. A second event follows if the request fails.
 	EventType_EVENT_TYPE_OPERATOR EventType = 8
+	// An actor continues without a handler or a hook that has not returned.
+	EventType_EVENT_TYPE_ABANDONED EventType = 9
 )
 
 // Enum value maps for EventType.
@@ -114,6 +116,7 @@ var (
 		6: "EVENT_TYPE_DEAD_LETTER",
 		7: "EVENT_TYPE_SUSPENDED",
 		8: "EVENT_TYPE_OPERATOR",
+		9: "EVENT_TYPE_ABANDONED",
 	}
 	EventType_value = map[string]int32{
 		"EVENT_TYPE_UNSPECIFIED":    0,
@@ -125,6 +128,7 @@ var (
 		"EVENT_TYPE_DEAD_LETTER":    6,
 		"EVENT_TYPE_SUSPENDED":      7,
 		"EVENT_TYPE_OPERATOR":       8,
+		"EVENT_TYPE_ABANDONED":      9,
 	}
 )
 
@@ -1593,8 +1597,10 @@ type Actor struct {
 	// The last busy actor that such waits lead to. Missing if there is none, for example because its node does not answer.
 	Cause *ActorWait `protobuf:"bytes,15,opt,name=cause,proto3" json:"cause,omitempty"`
 	// The number of actors whose cause this one is, also of those that are not in the list, and the begin of their longest wait.
-	Blocks        uint32                 `protobuf:"varint,16,opt,name=blocks,proto3" json:"blocks,omitempty"`
-	BlocksSince   *timestamppb.Timestamp `protobuf:"bytes,17,opt,name=blocks_since,json=blocksSince,proto3" json:"blocks_since,omitempty"`
+	Blocks      uint32                 `protobuf:"varint,16,opt,name=blocks,proto3" json:"blocks,omitempty"`
+	BlocksSince *timestamppb.Timestamp `protobuf:"bytes,17,opt,name=blocks_since,json=blocksSince,proto3" json:"blocks_since,omitempty"`
+	// The code that holds the actor after its deadline, for example "the handler Transfer". Empty if there is none.
+	Overdue       string `protobuf:"bytes,18,opt,name=overdue,proto3" json:"overdue,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1746,6 +1752,13 @@ func (x *Actor) GetBlocksSince() *timestamppb.Timestamp {
 		return x.BlocksSince
 	}
 	return nil
+}
+
+func (x *Actor) GetOverdue() string {
+	if x != nil {
+		return x.Overdue
+	}
+	return ""
 }
 
 // ActorWait names an actor that others wait for.
@@ -4768,7 +4781,9 @@ func (x *PassivateActorRequest) GetKey() string {
 type PassivateActorResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// False if the actor was not in memory.
-	WasInMemory   bool `protobuf:"varint,1,opt,name=was_in_memory,json=wasInMemory,proto3" json:"was_in_memory,omitempty"`
+	WasInMemory bool `protobuf:"varint,1,opt,name=was_in_memory,json=wasInMemory,proto3" json:"was_in_memory,omitempty"`
+	// The code that the request has abandoned, for example "the handler Transfer". Empty if there is none.
+	Abandoned     string `protobuf:"bytes,2,opt,name=abandoned,proto3" json:"abandoned,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4808,6 +4823,13 @@ func (x *PassivateActorResponse) GetWasInMemory() bool {
 		return x.WasInMemory
 	}
 	return false
+}
+
+func (x *PassivateActorResponse) GetAbandoned() string {
+	if x != nil {
+		return x.Abandoned
+	}
+	return ""
 }
 
 type GetStateSchemasRequest struct {
@@ -7636,7 +7658,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\amissing\x18\x03 \x03(\tR\amissing\x12\x1d\n" +
 	"\n" +
 	"not_stored\x18\x04 \x01(\tR\tnotStored\x124\n" +
-	"\bleft_out\x18\x05 \x03(\v2\x19.cajun.admin.v1.ActorWaitR\aleftOut\"\xf4\x04\n" +
+	"\bleft_out\x18\x05 \x03(\v2\x19.cajun.admin.v1.ActorWaitR\aleftOut\"\x8e\x05\n" +
 	"\x05Actor\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x12\n" +
@@ -7656,7 +7678,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\twaits_for\x18\x0e \x01(\v2\x19.cajun.admin.v1.ActorWaitR\bwaitsFor\x12/\n" +
 	"\x05cause\x18\x0f \x01(\v2\x19.cajun.admin.v1.ActorWaitR\x05cause\x12\x16\n" +
 	"\x06blocks\x18\x10 \x01(\rR\x06blocks\x12=\n" +
-	"\fblocks_since\x18\x11 \x01(\v2\x1a.google.protobuf.TimestampR\vblocksSince\"\x99\x01\n" +
+	"\fblocks_since\x18\x11 \x01(\v2\x1a.google.protobuf.TimestampR\vblocksSince\x12\x18\n" +
+	"\aoverdue\x18\x12 \x01(\tR\aoverdue\"\x99\x01\n" +
 	"\tActorWait\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x120\n" +
@@ -7965,9 +7988,10 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"B\n" +
 	"\x15PassivateActorRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
-	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\"<\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\"Z\n" +
 	"\x16PassivateActorResponse\x12\"\n" +
-	"\rwas_in_memory\x18\x01 \x01(\bR\vwasInMemory\"B\n" +
+	"\rwas_in_memory\x18\x01 \x01(\bR\vwasInMemory\x12\x1c\n" +
+	"\tabandoned\x18\x02 \x01(\tR\tabandoned\"B\n" +
 	"\x16GetStateSchemasRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
 	"\x05count\x18\x02 \x03(\tR\x05count\"\xf0\x02\n" +
@@ -8185,7 +8209,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x14MEMBER_STATE_JOINING\x10\x01\x12\x17\n" +
 	"\x13MEMBER_STATE_ACTIVE\x10\x02\x12\x19\n" +
 	"\x15MEMBER_STATE_DRAINING\x10\x03\x12\x1c\n" +
-	"\x18MEMBER_STATE_UNREACHABLE\x10\x04*\x81\x02\n" +
+	"\x18MEMBER_STATE_UNREACHABLE\x10\x04*\x9b\x02\n" +
 	"\tEventType\x12\x1a\n" +
 	"\x16EVENT_TYPE_UNSPECIFIED\x10\x00\x12\x1c\n" +
 	"\x18EVENT_TYPE_MEMBER_JOINED\x10\x01\x12\x1a\n" +
@@ -8195,7 +8219,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x10EVENT_TYPE_PANIC\x10\x05\x12\x1a\n" +
 	"\x16EVENT_TYPE_DEAD_LETTER\x10\x06\x12\x18\n" +
 	"\x14EVENT_TYPE_SUSPENDED\x10\a\x12\x17\n" +
-	"\x13EVENT_TYPE_OPERATOR\x10\b*\x89\x01\n" +
+	"\x13EVENT_TYPE_OPERATOR\x10\b\x12\x18\n" +
+	"\x14EVENT_TYPE_ABANDONED\x10\t*\x89\x01\n" +
 	"\vTimerChange\x12\x1c\n" +
 	"\x18TIMER_CHANGE_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12TIMER_CHANGE_PAUSE\x10\x01\x12\x17\n" +
