@@ -64,15 +64,31 @@ func (a *Actor) outgrowsRecord(w *Write) bool {
 	}
 
 	reply := proto.Size(w.Reply)
-	if a.replyBytes(w.Call.Session, nil)+reply > maxRecordedBytes {
+	replies := a.replyBytes(w.Call.Session, nil) + reply
+	room := maxRecordWithReplies - a.bytesWithoutCallers(w.state)
+	if replies > maxRecordedBytes || a.recordedBytes()+reply > room {
 		return true
 	}
-	return a.recordBytes(w.state)+reply > maxRecordWithReplies
+
+	// Each node gets the same share of the room. Otherwise the first nodes would fill the record, and each commit for the others would
+	// write these replies again, beside its own row.
+	own := len(w.Call.Session) + replies + 2*replyOverhead
+	return own*a.callingNodes() > room
 }
 
-// recordBytes estimates the size of the record with this state, and with the present callers and index entries.
-func (a *Actor) recordBytes(encoded []byte) int {
-	bytes := recordOverhead + a.recordedBytes()
+// callingNodes returns the number of nodes whose calls the actor remembers, up to maxRecorded.
+func (c *callers) callingNodes() (n int) {
+	for i := 0; i < len(c.sessions) && n < maxRecorded; i++ {
+		if !guarantee.IsShardCaller(c.sessions[i].session) {
+			n++
+		}
+	}
+	return n
+}
+
+// bytesWithoutCallers estimates the size of the record with this state and the present index entries.
+func (a *Actor) bytesWithoutCallers(encoded []byte) int {
+	bytes := recordOverhead
 	if !a.isApart(encoded) {
 		bytes += len(encoded)
 	}

@@ -55,13 +55,13 @@ func TestSmallRepliesNeedNoRow(t *testing.T) {
 	commit(of(sender, 1, 1), slices.Sorted(slices.Values([]string{"c/a", "c/e", "c/" + sender}))...)
 }
 
-// TestRepliesKeepRecordSmall lets four nodes call in turns. PostgreSQL would move a record of 2,000 bytes to its TOAST table.
+// TestRepliesKeepRecordSmall lets nodes call in turns. PostgreSQL would move a record of 2,000 bytes to its TOAST table.
 func TestRepliesKeepRecordSmall(t *testing.T) {
 	t.Parallel()
-	for _, size := range []struct{ state, reply int }{{400, 400}, {10, 500}, {1500, 100}} {
+	for _, size := range []struct{ state, reply, nodes, rows int }{{200, 200, 4, 0}, {400, 400, 1, 0}, {400, 400, 4, 4}, {10, 500, 4, 4}, {1500, 100, 4, 4}} {
 		b := newRoomyFixture(t)
 		for n := range uint64(12) {
-			turn := of(fmt.Sprint(n%4), n+1, n+1)
+			turn := of(fmt.Sprint(int(n)%size.nodes), n+1, n+1)
 			turn.State, turn.Reply.Payload = make([]byte, size.state), make([]byte, size.reply)
 			a := b.load("a", mine)
 			a.Look(turn.Call, "M", turn.Watermark) // acknowledges the earlier reply
@@ -69,8 +69,8 @@ func TestRepliesKeepRecordSmall(t *testing.T) {
 		}
 
 		stored, err := b.real.Load(t.Context(), state.Actor{Shard: shard, Key: "a"}, mine)
-		if err != nil || len(stored.Record) > 1850 || len(stored.Rows) == 4 {
-			t.Errorf("with the sizes %v, the record has %d bytes, and %d of 4 callers have rows: %v", size, len(stored.Record), len(stored.Rows), err)
+		if err != nil || len(stored.Record) > 1850 || len(stored.Rows) != size.rows {
+			t.Errorf("with the sizes %v, the record has %d bytes, and %d callers have rows: %v", size, len(stored.Record), len(stored.Rows), err)
 		}
 	}
 }
