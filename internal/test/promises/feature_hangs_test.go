@@ -29,27 +29,32 @@ type hang struct {
 	ended moment
 }
 
-// Hangs lets a few handlers block. In most histories, an operator passivates their actors. In the others, the nodes abandon them.
+// Hangs lets a few handlers block. In half of the histories, an operator passivates their actors. In the others, the nodes abandon them,
+// and stored work hangs, too.
 func (catalog) Hangs() feature {
 	return feature{20, []promise{abandonedIsLost, hangEnds}, func(w *world, r *rand.Rand) {
 		var hangs []*hang
 		var blocked sync.WaitGroup
 		var budget atomic.Int64
 		budget.Store(faults.Pick[int64](r, 1, 2))
-		hasOperator := r.IntN(4) > 0
+		hasOperator := r.IntN(2) > 0
 
 		w.addStep(1, func(d draft) *step {
 			if d.actor == "" || d.isSure {
 				return nil
 			}
 			return &step{text: "hang", do: func(ctx context.Context, r *run) error {
+				passivates := hasOperator || w.has["imports"] // an import does not wait for minutes
+				if passivates && r.request != nil && r.request.isWork {
+					return nil // it would become a dead letter, which later work overtakes
+				}
 				if !w.isLoaded.Load() || budget.Add(-1) < 0 {
 					return nil
 				}
 				h := &hang{run: r}
 				w.locked(func() { hangs = append(hangs, h); blocked.Add(1) })
 				defer blocked.Done()
-				h.block(ctx, hasOperator || w.has["imports"]) // an import does not wait for minutes
+				h.block(ctx, passivates)
 				return nil
 			}}
 		})
