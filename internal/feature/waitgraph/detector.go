@@ -125,20 +125,20 @@ func (d *Detector) searchFrom(s suspect) error {
 		return err
 	}
 
-	victim := chooseVictim(root)
-	wait := victim.GetWait()
-	if wait == nil {
-		d.warn(`processes are in a deadlock, and all of them have begun; end one with "cajun processes cancel"`, victim)
+	victim, cycle := chooseVictim(root)
+	if victim == nil {
+		d.warn(`processes are in a deadlock, and all of them have begun; end one with "cajun processes cancel"`, cycle)
 		return nil
 	}
 
+	wait := victim.GetWait()
 	to := rpc.ActorID{Kind: wait.GetKind(), Key: wait.GetKey()}
 	if wait.GetIsPostponed() {
 		to = rpc.ActorID{Kind: wait.GetAwaiter().GetKind(), Key: wait.GetAwaiter().GetKey()}
 	}
 	reply, err := d.ask(ctx, to, link.TaskBreakDeadlock, victim)
 	if reply.GetFound() {
-		d.warn("processes were in a deadlock; one that had not begun has failed", victim)
+		d.warn("processes were in a deadlock; the first one of the cycle had not begun, and was removed", cycle)
 	}
 	return err
 }
@@ -177,10 +177,10 @@ func (d *Detector) report(err error) {
 }
 
 // warn logs a deadlock.
-func (d *Detector) warn(text string, victim *linkv1.DeadlockVictim) {
-	attrs := []any{"kind", d.config.Kind}
+func (d *Detector) warn(text string, cycle []*node) {
+	nameOf := (*node).nameWithoutKey
 	if d.config.LogsKeys {
-		attrs = append(attrs, "cycle", victim.GetCycle())
+		nameOf = (*node).name
 	}
-	d.config.Logger.Warn(text, attrs...)
+	d.config.Logger.Warn(text, "kind", d.config.Kind, "cycle", describeCycle(cycle, nameOf))
 }

@@ -56,7 +56,7 @@ func breakDeadlock(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failu
 	}
 
 	w.Cause, w.UseReserve = journal.ByRequest, true
-	r, wait, failure := a.Tasks(), victim.GetWait(), process.DeadlockFailure(victim.GetCycle())
+	r, wait, failure := a.Tasks(), victim.GetWait(), process.DeadlockFailure(victim)
 	if wait.GetIsPostponed() {
 		r.FailPostponed(w, wait.GetAwaiter(), failure)
 		return nil

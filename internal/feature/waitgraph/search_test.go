@@ -31,7 +31,8 @@ func TestEachSearchChoosesTheSameVictim(t *testing.T) {
 		if root == nil {
 			t.Fatalf("the search from %d has found nothing: %v", start, err)
 		}
-		if got := chooseVictim(root).GetSeen().GetProcess(); got != 4 {
+		victim, _ := chooseVictim(root)
+		if got := victim.GetSeen().GetProcess(); got != 4 {
 			t.Errorf("the search from %d has chosen %d", start, got)
 		}
 	}

@@ -23,9 +23,9 @@ type edge struct {
 // mayFail reports whether a process can be the victim. None of its code has run, so nothing has to be compensated.
 func mayFail(p *linkv1.BlockedProcess) bool { return p.GetIsQueued() && !p.GetHasBegun() }
 
-// chooseVictim returns the request that breaks a deadlock which the process of root waits for. The victim is the process whose awaiter has
-// begun to wait last. If all processes of the deadlock have begun, the request has only a cycle.
-func chooseVictim(root *node) *linkv1.DeadlockVictim {
+// chooseVictim returns the request that breaks a deadlock which the process of root waits for, and its cycle. The victim is the process
+// whose awaiter has begun to wait last. The request is nil if all processes of the deadlock have begun.
+func chooseVictim(root *node) (victim *linkv1.DeadlockVictim, cycle []*node) {
 	knot := knotOf(root)
 	var candidates []edge
 	for _, n := range knot {
@@ -36,11 +36,19 @@ func chooseVictim(root *node) *linkv1.DeadlockVictim {
 		}
 	}
 	if len(candidates) == 0 {
-		return &linkv1.DeadlockVictim{Cycle: describeCycle(shortestPath(knot[0].next[0], knot[0]))}
+		return nil, shortestPath(knot[0].next[0], knot[0])
 	}
 
 	last := slices.MaxFunc(candidates, compareEdges)
-	return &linkv1.DeadlockVictim{Wait: last.wait, Seen: last.to.seen, Cycle: describeCycle(shortestPath(last.to, last.from))}
+	cycle = shortestPath(last.to, last.from)
+	victim = &linkv1.DeadlockVictim{
+		Wait:   last.wait,
+		Seen:   last.to.seen,
+		Cycle:  describeCycle(cycle, (*node).name),
+		Name:   last.to.name(),
+		Parent: last.from.name(),
+	}
+	return victim, cycle
 }
 
 // compareEdges orders waits by their begin. The order does not depend on where the search has started.
@@ -106,22 +114,23 @@ func shortestPath(from, to *node) []*node {
 }
 
 // describeCycle names the processes of a cycle. Each one waits for the next, and the last one for the first.
-func describeCycle(cycle []*node) string {
+func describeCycle(cycle []*node, nameOf func(*node) string) string {
 	var names []string
 	for _, n := range cycle[:min(len(cycle), maxNamed)] {
-		names = append(names, n.name())
+		name := nameOf(n)
+		if n.seen.GetIsQueued() {
+			name += " (queued)"
+		}
+		names = append(names, name)
 	}
 	if len(cycle) > maxNamed {
 		names = append(names, fmt.Sprintf("%d more", len(cycle)-maxNamed))
 	}
-	return strings.Join(append(names, cycle[0].name()), " → ")
+	return strings.Join(append(names, names[0]), " → ")
 }
 
 // name returns the actor and the method of a process.
-func (n *node) name() string {
-	name := fmt.Sprintf("%s/%s %s", n.id.kind, n.id.key, n.id.method)
-	if n.seen.GetIsQueued() {
-		return name + " (queued)"
-	}
-	return name
-}
+func (n *node) name() string { return fmt.Sprintf("%s/%s %s", n.id.kind, n.id.key, n.id.method) }
+
+// nameWithoutKey returns the kind and the method of a process.
+func (n *node) nameWithoutKey() string { return n.id.kind + " " + n.id.method }

@@ -3,6 +3,7 @@ package process
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -21,12 +22,14 @@ import (
 // package waitgraph. In doubt, a process counts as one that can go on.
 
 // deadlockText begins the error of the victim of a deadlock.
-const deadlockText = "the process was not executed, because it is in a deadlock: "
+const deadlockText = "a child process was not executed, because it is in a deadlock: "
 
-// DeadlockFailure returns the error of the process that is failed to break this cycle.
-func DeadlockFailure(cycle string) *statev1.Failure {
-	text := deadlockText + cycle + ". It will not run later. Let one of these processes use another actor or method, " +
-		"or give the method a queue with a higher at_once"
+// DeadlockFailure returns the error of the process that is failed to break a cycle. Processes that have run pass it on to their callers,
+// so it names the victim.
+func DeadlockFailure(victim *linkv1.DeadlockVictim) *statev1.Failure {
+	text := fmt.Sprintf("%s%s. The removed child is %s, which %s has started. That child will not run later. "+
+		"Let one of these processes use another actor or method, or give the method a queue with a higher at_once",
+		deadlockText, victim.GetCycle(), victim.GetName(), victim.GetParent())
 	return &statev1.Failure{Code: uint32(connect.CodeFailedPrecondition), Message: rpc.CleanText(text)}
 }
 
@@ -137,12 +140,16 @@ func (r *Run) activeWaits(j *journal.Actor) []*linkv1.ProcessWait {
 		}
 	}
 
-	// While a step runs, nothing looks whether the goroutines of the program are blocked.
-	areAllInSteps := !r.hasForeign && len(r.ofSteps) == 0 && !r.isBetweenSteps()
-	if hasCall && areAllInSteps || !hasCall && r.isSurelyIdle() {
-		return byStepName(waits)
+	var onlyWaits bool
+	if hasCall { // while a step runs, nothing looks whether the goroutines of the program are blocked
+		onlyWaits = !r.hasForeign && len(r.ofSteps) == 0 && !r.isBetweenSteps()
+	} else {
+		onlyWaits = r.isSurelyIdle()
 	}
-	return nil
+	if !onlyWaits {
+		return nil
+	}
+	return byStepName(waits)
 }
 
 // waitForChild describes the wait of an Await that has not ended.
@@ -185,7 +192,8 @@ func (s *step) noteAttempt(ctx context.Context) {
 
 // BeginCall is called before a call waits for the reply of a process, and its result after that.
 //
-// The call blocks a process only if the function of a Step makes it in its own goroutine, and without a deadline or a cancellation of its own.
+// The call blocks a process only if the function of a retried Step makes it in its own goroutine, and without a deadline or a
+// cancellation of its own.
 func BeginCall(ctx context.Context, to rpc.ActorID, method, callKey string) (end func()) {
 	attempt, _ := ctx.Value(attemptKey{}).(attemptValue)
 	s := attempt.step
@@ -221,13 +229,13 @@ func BeginCall(ctx context.Context, to rpc.ActorID, method, callKey string) (end
 	}
 }
 
-// hasTimeLimit reports whether the program has limited how long the step waits for a process. The timeout of an attempt is no such limit
-// once the step has been retried, because each attempt waits for the same process. r.mu is held.
+// hasTimeLimit reports whether the step may stop waiting for a process by itself. Each attempt has a timeout, at which the function may give
+// up. That is no limit once the step has been retried, because each attempt waits for the same process. r.mu is held.
 func (s *step) hasTimeLimit() bool {
 	m := s.run.row.GetMessage()
 	hasLastAttempt := s.options.Retry.MaxAttempts > 0 || m.GetMaxAttempts() > 0
-	hasTimeout := s.options.Timeout > 0 || m.GetTimeoutNanos() > 0
-	return hasLastAttempt || hasTimeout && s.row.GetFailures() == 0
+	isFirstAttempt := s.row.GetFailures() == 0
+	return hasLastAttempt || isFirstAttempt
 }
 
 // isDeadlockVictim reports whether the function of a step has returned the error of a process that was failed to break a deadlock. That

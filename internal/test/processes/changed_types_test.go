@@ -128,8 +128,10 @@ func TestMovedErrorType(t *testing.T) {
 					asksOld.Store(false)
 					crash(c)
 					l := letter(t, c)
-					if !strings.Contains(l.Reason, "has a stored crypto/aes.KeySizeError") {
-						t.Error(l.Reason)
+					for _, want := range []string{"has a stored crypto/aes.KeySizeError", "an alias there", "cajun dead resend"} {
+						if !strings.Contains(l.Reason, want) {
+							t.Error(l.Reason)
+						}
 					}
 
 					asksOld.Store(true)

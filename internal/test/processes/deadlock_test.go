@@ -3,6 +3,7 @@ package processes
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -24,6 +25,9 @@ var (
 
 // soon is the time in which a deadlock is broken. A run can take 2 s to notice that it only waits, if other tests start goroutines.
 const soon = 15 * time.Second
+
+// stepTimeout is the default timeout of a step.
+const stepTimeout = 5 * time.Minute
 
 type traders struct {
 	kind    *cajun.Kind
@@ -132,6 +136,12 @@ func (m *market) calls(key, method string, child script) script {
 	}
 }
 
+// callsBriefly is calls with a step that is retried after 3 s.
+func (m *market) callsBriefly(key, method string, child script) script {
+	call := m.calls(key, method, child)
+	return func(p *process) error { return call(p.With(cajun.StepOptions{Timeout: 3 * time.Second})) }
+}
+
 func returns(*process) error { return nil }
 
 func after(d time.Duration, code script) script {
@@ -162,7 +172,7 @@ func (m *market) want(d time.Duration, succeeded, deadlocked int) (text string) 
 		switch {
 		case result == "<nil>":
 			succeeded--
-		case strings.HasPrefix(result, "failed_precondition: the process was not executed, because it is in a deadlock: "):
+		case strings.HasPrefix(result, "failed_precondition: a child process was not executed, because it is in a deadlock: "):
 			deadlocked--
 			text = result
 		default:
@@ -198,11 +208,49 @@ func TestDeadlockNamesCycle(t *testing.T) {
 		m.start("ann", "Ask", m.awaits("sam", "Other", returns))
 		m.start("sam", "Other", after(2*time.Second, m.awaits("ann", "Ask", returns)))
 		const want = "shop.v1.Buyer/ann Ask (queued) → shop.v1.Buyer/ann Ask → shop.v1.Seller/sam Other (queued) → " +
-			"shop.v1.Seller/sam Other → shop.v1.Buyer/ann Ask (queued). It will not run later."
+			"shop.v1.Seller/sam Other → shop.v1.Buyer/ann Ask (queued). The removed child is shop.v1.Buyer/ann Ask, " +
+			"which shop.v1.Seller/sam Other has started."
 		if got := m.want(soon, 1, 1); !strings.Contains(got, want) {
 			t.Errorf("the error is %s", got)
 		}
 	})
+}
+
+func TestDeadlockWarningNamesCycle(t *testing.T) {
+	for name, c := range map[string]struct {
+		option cajun.Option
+		want   string
+	}{
+		"default":   {cajun.Options(), `cycle="shop.v1.Buyer Ask (queued) → shop.v1.Buyer Ask → shop.v1.Seller Other → shop.v1.Buyer Ask (queued)"`},
+		"with keys": {cajun.WithLoggedKeys(), `cycle="shop.v1.Buyer/ann Ask (queued) → shop.v1.Buyer/ann Ask → shop.v1.Seller/sam Other → `},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				log := new(lockedLog)
+				m := newMarket(t, c.option, cajun.WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+				m.start("ann", "Ask", m.awaits("sam", "Other", m.awaits("ann", "Ask", returns)))
+				m.want(soon, 0, 1)
+
+				log.mu.Lock()
+				defer log.mu.Unlock()
+				if !strings.Contains(log.text.String(), c.want) {
+					t.Errorf("the log lacks %s:\n%s", c.want, log.text.String())
+				}
+			})
+		})
+	}
+}
+
+// lockedLog is a log that several nodes write.
+type lockedLog struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+func (l *lockedLog) Write(line []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(line)
 }
 
 // TestDeadlockFailsOneProcess also checks that the victim never runs.
@@ -212,21 +260,18 @@ func TestDeadlockFailsOneProcess(t *testing.T) {
 		within            time.Duration
 		succeeded, failed int
 	}{
-		"two actors":      {func(m *market) { m.ring("Ask", m.awaits, "a", "b") }, soon, 1, 1},
-		"seven actors":    {func(m *market) { m.ring("Ask", m.awaits, "a", "s1", "b", "c", "s2", "s3", "d") }, soon, 6, 1},
-		"strict order":    {func(m *market) { m.ring("Strict", m.awaits, "a", "b", "s") }, soon, 2, 1},
-		"full queues":     {func(m *market) { m.ring("Tight", m.awaits, "a", "b") }, time.Minute, 1, 1},
-		"calls of steps":  {func(m *market) { m.ring("Ask", m.calls, "a", "b", "s") }, soon, 2, 1},
-		"call of its own": {func(m *market) { m.ring("Ask", m.calls, "a") }, soon, 0, 1},
-		"step that is retried after its timeout": {func(m *market) {
-			call := m.calls("a", "Ask", returns)
-			m.start("a", "Ask", func(p *process) error { return call(p.With(cajun.StepOptions{Timeout: 3 * time.Second})) })
-		}, soon, 0, 1},
+		"two actors":                             {func(m *market) { m.ring("Ask", m.awaits, "a", "b") }, soon, 1, 1},
+		"seven actors":                           {func(m *market) { m.ring("Ask", m.awaits, "a", "s1", "b", "c", "s2", "s3", "d") }, soon, 6, 1},
+		"strict order":                           {func(m *market) { m.ring("Strict", m.awaits, "a", "b", "s") }, soon, 2, 1},
+		"full queues":                            {func(m *market) { m.ring("Tight", m.awaits, "a", "b") }, time.Minute, 1, 1},
+		"calls of steps":                         {func(m *market) { m.ring("Ask", m.callsBriefly, "a", "b", "s") }, soon, 2, 1},
+		"call of its own":                        {func(m *market) { m.ring("Ask", m.calls, "a") }, stepTimeout + soon, 0, 1},
+		"step that is retried after its timeout": {func(m *market) { m.ring("Ask", m.callsBriefly, "a") }, soon, 0, 1},
 		"grandchild": {func(m *market) {
 			m.start("a", "Ask", m.awaits("b", "Ask", m.awaits("a", "Ask", returns)))
 		}, soon, 0, 1},
 		"two methods of one actor": {func(m *market) {
-			m.start("a", "Ask", m.awaits("a", "Other", m.calls("a", "Ask", returns)))
+			m.start("a", "Ask", m.awaits("a", "Other", m.callsBriefly("a", "Ask", returns)))
 		}, soon, 0, 1},
 		"all places of two queues": {func(m *market) {
 			m.ring("Pair", m.awaits, "a", "b")
@@ -239,7 +284,7 @@ func TestDeadlockFailsOneProcess(t *testing.T) {
 		}, soon, 3, 1},
 		"an Await beside a call": {func(m *market) {
 			m.start("a", "Ask", m.awaits("b", "Ask", returns))
-			m.start("b", "Ask", both(m.awaits("c", "Ask", after(3*time.Second, returns)), m.calls("a", "Ask", returns)))
+			m.start("b", "Ask", both(m.awaits("c", "Ask", after(3*time.Second, returns)), m.callsBriefly("a", "Ask", returns)))
 		}, soon, 1, 1},
 		"goroutine": {func(m *market) {
 			m.ring("Ask", func(key, method string, child script) script {
@@ -352,6 +397,25 @@ func TestWaitsWithoutDeadlock(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestStepGivesUpAtDefaultTimeout has a cycle that the first attempt of a step ends by itself.
+func TestStepGivesUpAtDefaultTimeout(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		m := newMarket(t, mode)
+		request := m.add(returns)
+		m.start("a", "Ask", func(p *process) error {
+			return p.Step("call", func(ctx context.Context, key string) error {
+				_, err := trader(p, "a", "Ask").Call(cajun.WithIdempotencyKey(ctx, key), request)
+				if connect.CodeOf(err) == connect.CodeDeadlineExceeded {
+					return nil
+				}
+				return err
+			})
+		})
+		m.want(stepTimeout+soon, 1, 0)
+		m.wantSkipped(0)
+	})
 }
 
 // TestDeadlockAfterOtherBranch closes the cycle in an actor where no process waits for its turn, and without a new start.

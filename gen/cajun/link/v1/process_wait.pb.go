@@ -226,7 +226,10 @@ type DeadlockVictim struct {
 	// What the search has seen. The actor does nothing if that has changed.
 	Seen *BlockedProcess `protobuf:"bytes,2,opt,name=seen,proto3" json:"seen,omitempty"`
 	// The cycle, for the error.
-	Cycle         string `protobuf:"bytes,3,opt,name=cycle,proto3" json:"cycle,omitempty"`
+	Cycle string `protobuf:"bytes,3,opt,name=cycle,proto3" json:"cycle,omitempty"`
+	// The process and the one that waits for it, for the error.
+	Name          string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	Parent        string `protobuf:"bytes,5,opt,name=parent,proto3" json:"parent,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -282,6 +285,20 @@ func (x *DeadlockVictim) GetCycle() string {
 	return ""
 }
 
+func (x *DeadlockVictim) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *DeadlockVictim) GetParent() string {
+	if x != nil {
+		return x.Parent
+	}
+	return ""
+}
+
 var File_cajun_link_v1_process_wait_proto protoreflect.FileDescriptor
 
 const file_cajun_link_v1_process_wait_proto_rawDesc = "" +
@@ -303,11 +320,13 @@ const file_cajun_link_v1_process_wait_proto_rawDesc = "" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x120\n" +
 	"\x05waits\x18\x03 \x03(\v2\x1a.cajun.link.v1.ProcessWaitR\x05waits\x12\x1b\n" +
 	"\tis_queued\x18\x04 \x01(\bR\bisQueued\x12\x1b\n" +
-	"\thas_begun\x18\x05 \x01(\bR\bhasBegun\"\x89\x01\n" +
+	"\thas_begun\x18\x05 \x01(\bR\bhasBegun\"\xb5\x01\n" +
 	"\x0eDeadlockVictim\x12.\n" +
 	"\x04wait\x18\x01 \x01(\v2\x1a.cajun.link.v1.ProcessWaitR\x04wait\x121\n" +
 	"\x04seen\x18\x02 \x01(\v2\x1d.cajun.link.v1.BlockedProcessR\x04seen\x12\x14\n" +
-	"\x05cycle\x18\x03 \x01(\tR\x05cycleB4Z2github.com/cajun-go/cajun/gen/cajun/link/v1;linkv1b\x06proto3"
+	"\x05cycle\x18\x03 \x01(\tR\x05cycle\x12\x12\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\x12\x16\n" +
+	"\x06parent\x18\x05 \x01(\tR\x06parentB4Z2github.com/cajun-go/cajun/gen/cajun/link/v1;linkv1b\x06proto3"
 
 var (
 	file_cajun_link_v1_process_wait_proto_rawDescOnce sync.Once
