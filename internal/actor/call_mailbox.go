@@ -239,6 +239,7 @@ func (a *activation) nextWork() (c *call, next int) {
 			a.departure = departNever
 		}
 		if a.current = a.takeInOrder(); a.current != nil {
+			a.shard.noteTurn(a.current)
 			return a.current, nextTurn
 		}
 		if a.takeBackground() {

@@ -146,15 +146,26 @@ func (a *activation) takeBack(matches func(*call) bool) {
 	}
 }
 
+const (
+	// strandedTime is how long a draining shard runs stranded calls although it has a next owner. All other calls of the shard wait meanwhile.
+	strandedTime = 3 * time.Second
+	// nextOwnerPause is the time between two looks for a next owner after that.
+	nextOwnerPause = 250 * time.Millisecond
+)
+
 // finishTurns is waitForTurns for a draining shard, which also runs its stranded calls. Their senders may go on, so it takes those that
 // arrive meanwhile only for lateTime.
 func (s *Shard) finishTurns(ctx context.Context) bool {
-	s.takeBackStranded()
+	strandedEnd := time.Now().Add(strandedTime)
+	limit := time.AfterFunc(strandedTime, s.stopStranded)
+	defer limit.Stop()
+
+	s.takeBackStranded(strandedEnd)
 	isIdle := s.waitForTurns(ctx)
 
 	end := time.Now().Add(lateTime)
 	for isIdle && time.Now().Before(end) {
-		hasWork := s.takeBackStranded()
+		hasWork := s.takeBackStranded(strandedEnd)
 		if !hasWork {
 			break
 		}
@@ -163,13 +174,39 @@ func (s *Shard) finishTurns(ctx context.Context) bool {
 	return isIdle
 }
 
-// takeBackStranded puts the held calls that cannot be forwarded into their mailboxes, and reports whether there are any.
-func (s *Shard) takeBackStranded() bool {
+// stopStranded takes the stranded calls out of their mailboxes whenever there is a next owner, until the shard is gone. The node then
+// forwards or drops them.
+func (s *Shard) stopStranded() {
+	if s.ctx.Err() != nil {
+		return
+	}
+
+	if s.hasNextOwner() {
+		for _, a := range s.all() {
+			a.rejectQueued(s.notOwner())
+		}
+	}
+	time.AfterFunc(nextOwnerPause, s.stopStranded)
+}
+
+// noteTurn is called when a call leaves the mailbox for its turn. A drain goes on while one-way calls begin, whatever their deadlines.
+func (s *Shard) noteTurn(c *call) {
+	if s.phase.Load() == shardDraining && c.isOneWay() {
+		s.oneWayBegan.Store(new(time.Now()))
+	}
+}
+
+// takeBackStranded puts the held calls that cannot be forwarded into their mailboxes, and reports whether there are any. From end on, it
+// does so only if there is no next owner.
+func (s *Shard) takeBackStranded(end time.Time) bool {
 	if !s.node.handovers.isActive(s.id) {
 		return false
 	}
 
 	hasNextOwner := s.hasNextOwner()
+	if hasNextOwner && !time.Now().Before(end) {
+		return false
+	}
 	isStranded := func(c *call) bool { return !hasNextOwner || !s.node.keepsOrderIfForwarded(c) }
 
 	keys := s.node.handovers.keys(s, isStranded)

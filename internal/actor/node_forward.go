@@ -90,8 +90,11 @@ func (hs *handovers) send(h *handover, calls []heldCall) (unsent []heldCall) {
 	defer cancel()
 
 	for isFirst := true; len(calls) > 0; isFirst = false {
-		if !isFirst && !sleep.For(ctx, forwardPause) {
-			break
+		if !isFirst {
+			hasTimeLeft := sleep.For(ctx, forwardPause)
+			if !hasTimeLeft {
+				break
+			}
 		}
 
 		to, fail := hs.nextOwner(ctx, h, calls, isFirst)

@@ -284,7 +284,8 @@ func (hs *handovers) noteDroppedLocked(calls int) {
 	}
 
 	hs.node.Tasks.Go(func() {
-		if sleep.For(hs.node.Context, reportPause) { // otherwise ReportDroppedCalls follows
+		isRunning := sleep.For(hs.node.Context, reportPause)
+		if isRunning { // otherwise ReportDroppedCalls follows
 			hs.report()
 		}
 	})

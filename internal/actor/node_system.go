@@ -107,6 +107,7 @@ const closeTimeout = 5 * time.Second
 func (sys *System) Close() (wait func()) {
 	shards := slices.Collect(sys.shards)
 	for _, s := range shards {
+		s.warnOfRunningCode("the node stops at once: to let it finish, stop the node with Drain or Run, and give it enough time")
 		s.drop(rpc.ErrClosed)
 	}
 	return func() { sys.wait(shards) }

@@ -42,6 +42,8 @@ type Shard struct {
 	phase atomic.Int32
 	// refusesTransactions is true if a draining shard lets further transactions run again. See Shard.stopTransactions.
 	refusesTransactions atomic.Bool
+	// oneWayBegan is when the latest one-way call has begun in the drain, or nil.
+	oneWayBegan atomic.Pointer[time.Time]
 	// busy counts the activations that are running. idle rings when busy falls to zero, unless
 	// the shard is serving.
 	busy atomic.Int64

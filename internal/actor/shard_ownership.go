@@ -114,7 +114,23 @@ func (s *Shard) drain(ctx context.Context) {
 		}
 		s.waitForTurns(ctx)
 	}
+	s.warnOfRunningCode("it has not returned in the time that a drain or a move gives it: " +
+		"shorten it, or give a node that stops a longer grace period")
 	s.drop(rpc.ErrMoved)
+}
+
+// warnOfRunningCode logs the code of the program that drop is about to cancel.
+func (s *Shard) warnOfRunningCode(why string) {
+	if s.busy.Load() == 0 || s.phase.Load() == shardGone {
+		return
+	}
+
+	for _, a := range s.all() {
+		code, isRunning := a.runningCode()
+		if isRunning {
+			a.warnOfLoss("running code was cancelled, because "+why, "code", code.name)
+		}
+	}
 }
 
 // admitTime is how long a draining shard takes the calls of all transactions at least.
@@ -159,7 +175,7 @@ func (s *Shard) drop(cause error) {
 const lateTime = 5 * time.Second
 
 // waitForTurns returns true when no activation is running. It returns false if ctx ends first, or if a handler does not
-// return within lateTime after the deadline of its call.
+// return within lateTime after its deadline while no one-way call begins.
 func (s *Shard) waitForTurns(ctx context.Context) bool {
 	for end := time.Now(); ; {
 		limited, cancel := context.WithDeadline(ctx, end.Add(lateTime))
@@ -173,9 +189,18 @@ func (s *Shard) waitForTurns(ctx context.Context) bool {
 	}
 }
 
-// latestDeadline returns the latest deadline of the running turns, or zero.
+// latestDeadline returns the latest deadline of the running turns, or zero. It is not before the begin of the latest one-way call.
 func (s *Shard) latestDeadline() (latest time.Time) {
+	if began := s.oneWayBegan.Load(); began != nil {
+		latest = *began
+	}
+
 	for _, a := range s.all() {
+		code, isRunning := a.runningCode()
+		if isRunning && code.call != nil && code.call.isOneWay() {
+			latest = later(latest, code.deadline) // that of the call may have passed in the mailbox
+		}
+
 		a.mu.Lock()
 		if c := a.current; c != nil && c.turn.deadline.After(latest) {
 			latest = c.turn.deadline

@@ -204,6 +204,7 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 	// The first attempt does not watch the shard records, because a second one is rare. A change
 	// that is missed costs only a short pause.
 	var changed <-chan struct{}
+	isFirstRound := o.outcome == guarantee.NotExecuted // otherwise an interceptor repeats the call
 	for attempt, earlier := 1, ""; ; attempt++ {
 		r := s.nextResult(ctx, o)
 		if r.Fail == nil {
@@ -217,8 +218,8 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		}
 		if fail.Outcome != guarantee.NotExecuted {
 			o.tries++
-		} else if o.tries > 0 && fail.RefusedAttempts() == o.tries+1 && !o.maybeSent {
-			o.outcome = guarantee.NotExecuted // the attempts without an answer have all waited there
+		} else if isFirstRound && o.areAllRefused(fail) {
+			o.outcome = guarantee.NotExecuted
 		}
 		o.HasWaited = true
 		o.lastOutcome = fail.Outcome
@@ -254,6 +255,15 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		o.span.Event("cajun.retry", fail.Message)
 		changed = s.Table.Changed()
 	}
+}
+
+// areAllRefused reports whether the attempts that have ended without an answer have only waited in a mailbox. Either the refusal of the
+// latest attempt covers them, or each one has got its own refusal late.
+func (o *outgoing) areAllRefused(latest *rpc.Failure) bool {
+	if o.tries == 0 || o.maybeSent {
+		return false
+	}
+	return latest.RefusedAttempts() == o.tries+1 || o.late.Refusals() == o.tries
 }
 
 // waitForRetry waits before the next attempt: for the backoff with jitter, or until the shard

@@ -13,7 +13,7 @@ import (
 
 // Drain moves all shards to other nodes and then stops the node. Calls wait for the new owners, and
 // no call fails because of the drain. If ctx ends first, Drain returns an error, and the node
-// continues to run and takes shards again.
+// continues to run and takes shards again. cajun.Node.Drain describes the drain of the last host.
 func (n *Parts) Drain(ctx context.Context) error {
 	return rpc.CallerError(ctx, time.Time{}, n.drain(ctx))
 }
@@ -130,7 +130,8 @@ func (n *Parts) finishExchange(ctx context.Context) {
 
 	// Later calls do not count, because a program may go on making them.
 	for n.peers.AwaitsReply(handedOver) || n.actors.HoldsOneWayCalls() {
-		if !sleep.For(ctx, lingerStep) {
+		hasTimeLeft := sleep.For(ctx, lingerStep)
+		if !hasTimeLeft {
 			return
 		}
 	}

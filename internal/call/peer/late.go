@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
@@ -25,6 +26,8 @@ type LateReply struct {
 
 	mu     sync.Mutex
 	result *rpc.Result
+	// refusals counts the attempts whose response says that they were not executed.
+	refusals int
 }
 
 // resentAttempt is a key in the field resent of pending.
@@ -64,7 +67,8 @@ func (p *pending) deliverLate(response *link.Response) {
 	result := encodedResult(response)
 	isOfCall := result.Fail == nil || result.Fail.IsAnswer()
 	if !isOfCall {
-		return // it says nothing about the other attempts
+		late.noteFailure(result.Fail) // it says nothing about the other attempts
+		return
 	}
 	result.Payload = bytes.Clone(result.Payload)
 
@@ -72,6 +76,25 @@ func (p *pending) deliverLate(response *link.Response) {
 	late.result = &result
 	late.mu.Unlock()
 	late.arrived.Ring()
+}
+
+func (l *LateReply) noteFailure(fail *rpc.Failure) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if fail.Outcome == guarantee.NotExecuted {
+		l.refusals++
+	}
+}
+
+// Refusals returns the number of attempts that have ended without a response, and are now known not to have been executed.
+func (l *LateReply) Refusals() int {
+	if l == nil {
+		return 0
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.refusals
 }
 
 // Arrived returns a channel that gets a value when Take may have a result.

@@ -74,8 +74,11 @@ const (
 // peer is gone.
 func (p *Peer) Flush(ctx context.Context) bool {
 	for ctx.Err() == nil && p.isConnected() && p.Member() != nil {
-		if !p.queue.isSending() && p.ping(ctx) {
-			return true
+		if !p.queue.isSending() {
+			hasAnswered := p.ping(ctx)
+			if hasAnswered {
+				return true
+			}
 		}
 		sleep.For(ctx, flushPause)
 	}
