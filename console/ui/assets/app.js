@@ -258,7 +258,7 @@ onChange=${i=>Te(J(["approvals"],{all:i.target.checked?"1":""}))} />Also decided
 ${o.data&&!s.length&&c`<p class="empty">No call waits for an operator.</p>`}
 ${s.map(i=>c`<${Dd} key=${i.id} listed=${i} decided=${o.refresh} />`)}
 ${n(o.data?.nextPageToken)}
-<//>`}var us="EVENT_TYPE_",Rd=["MEMBER_JOINED","MEMBER_LEFT","LEADER_CHANGED","SHARD_MOVED","PANIC","DEAD_LETTER","SUSPENDED","OPERATOR"],Od={PANIC:"bad",DEAD_LETTER:"warn",SUSPENDED:"warn",MEMBER_LEFT:"warn"},Fd=({event:{type:e,kind:t,key:n}})=>t?e===`${us}SHARD_MOVED`?c`<${Bt} name=${t} />: `:c`<${ke} kind=${t} actorKey=${n} short />: `:null;function Bl({events:e,empty:t="No events yet."}){return e.length?c`<ol class="events">${e.map(n=>c`<li key=${n.id}>
+<//>`}var us="EVENT_TYPE_",Rd=["MEMBER_JOINED","MEMBER_LEFT","LEADER_CHANGED","SHARD_MOVED","PANIC","DEAD_LETTER","SUSPENDED","ABANDONED","OPERATOR"],Od={PANIC:"bad",DEAD_LETTER:"warn",SUSPENDED:"warn",ABANDONED:"bad",MEMBER_LEFT:"warn"},Fd=({event:{type:e,kind:t,key:n}})=>t?e===`${us}SHARD_MOVED`?c`<${Bt} name=${t} />: `:c`<${ke} kind=${t} actorKey=${n} short />: `:null;function Bl({events:e,empty:t="No events yet."}){return e.length?c`<ol class="events">${e.map(n=>c`<li key=${n.id}>
 <time datetime=${n.time}>${ln(n.time)}</time>
 <${z} tone=${Od[n.type?.replace(us,"")]}>${Jt(n.type,us)||"event"}<//>
 <span class="node">${n.node}</span>

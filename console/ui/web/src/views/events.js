@@ -4,8 +4,8 @@ import { go, link } from "../route.js"
 import { ActorName, Badge, Kind, Notice, Section, useCluster } from "../parts.js"
 
 const prefix = "EVENT_TYPE_"
-const types = ["MEMBER_JOINED", "MEMBER_LEFT", "LEADER_CHANGED", "SHARD_MOVED", "PANIC", "DEAD_LETTER", "SUSPENDED", "OPERATOR"]
-const tones = { PANIC: "bad", DEAD_LETTER: "warn", SUSPENDED: "warn", MEMBER_LEFT: "warn" }
+const types = ["MEMBER_JOINED", "MEMBER_LEFT", "LEADER_CHANGED", "SHARD_MOVED", "PANIC", "DEAD_LETTER", "SUSPENDED", "ABANDONED", "OPERATOR"]
+const tones = { PANIC: "bad", DEAD_LETTER: "warn", SUSPENDED: "warn", ABANDONED: "bad", MEMBER_LEFT: "warn" }
 
 const Subject = ({ event: { type, kind, key } }) => {
   if (!kind) return null
