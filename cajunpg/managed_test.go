@@ -39,36 +39,60 @@ func TestRotatingLogins(t *testing.T) {
 func TestReadOnlyDatabase(t *testing.T) {
 	t.Parallel()
 	server := pgtest.New(t, "fsync = off\n")
-	admin := pgtest.Connect(t, server.Conn)
-	admin.Do("set default_transaction_read_only = off")
-	setReadOnly := func(value string) {
-		admin.Do("alter system set default_transaction_read_only = " + value)
-		admin.Do("select pg_reload_conf()")
-	}
 	k := newCounting()
 	node := k.mustStart(t, With(server.Conn), cajun.WithLeaseTTL(5*time.Second))
 	k.want(t, node, 1)
-	wantRefusal := func(outcome guarantee.Outcome) {
-		t.Helper()
-		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
-		defer cancel()
-		_, err := k.add.Call(ctx, cajun.NewPid(node, k.kind, "a"), &greeterv1.GreetRequest{})
-		isRight := connect.CodeOf(err) == connect.CodeResourceExhausted && strings.Contains(err.Error(), "disk space")
-		if got := cajun.OutcomeOf(err); !isRight || got != outcome && got != guarantee.NotExecuted {
-			t.Fatalf("the call has the outcome %v: %v", got, err)
-		}
+
+	allowWrites := makeReadOnly(t, server.Conn)
+	pgtest.Until(t, "the lease has expired", func() bool { return node.Ready() != nil })
+	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+	defer cancel()
+	_, err := k.add.Call(ctx, cajun.NewPid(node, k.kind, "a"), &greeterv1.GreetRequest{})
+	isFull := connect.CodeOf(err) == connect.CodeResourceExhausted && strings.Contains(err.Error(), "disk space")
+	if got := cajun.OutcomeOf(err); !isFull || got != guarantee.NotExecuted {
+		t.Fatalf("the call has the outcome %v: %v", got, err)
 	}
 
-	setReadOnly("on")
-	observer := pgtest.Connect(t, server.Conn)
+	allowWrites()
+	pgtest.Until(t, "the node is ready", func() bool { return node.Ready() == nil })
+	k.want(t, node, 2)
+}
+
+// TestShortReadOnlyPhase makes the server read-only as a switchover does. A call is retried until its deadline.
+func TestShortReadOnlyPhase(t *testing.T) {
+	t.Parallel()
+	server := pgtest.New(t, "fsync = off\n")
+	k := newCounting()
+	node := k.mustStart(t, With(server.Conn))
+	k.want(t, node, 1)
+	pid := cajun.NewPid(node, k.kind, "a")
+
+	allowWrites := makeReadOnly(t, server.Conn)
+	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
+	defer cancel()
+	if _, err := k.add.Call(ctx, pid, &greeterv1.GreetRequest{}); connect.CodeOf(err) == connect.CodeResourceExhausted {
+		t.Errorf("the call was not retried: %v", err)
+	}
+
+	allowWrites()
+	if _, err := k.add.Call(pgtest.Deadline(t), pid, &greeterv1.GreetRequest{}); err != nil {
+		t.Error(err)
+	}
+}
+
+// makeReadOnly sets default_transaction_read_only for a whole server.
+func makeReadOnly(t *testing.T, conn string) (undo func()) {
+	t.Helper()
+	admin, observer := pgtest.Connect(t, conn), pgtest.Connect(t, conn)
+	admin.Do("set default_transaction_read_only = off")
+	set := func(value string) {
+		admin.Do("alter system set default_transaction_read_only = " + value)
+		admin.Do("select pg_reload_conf()")
+	}
+
+	set("on")
 	pgtest.Until(t, "the server is read-only", func() bool {
 		return observer.Number("select current_setting('transaction_read_only')::boolean::int") == 1
 	})
-	wantRefusal(guarantee.NotCommitted)
-	pgtest.Until(t, "the lease has expired", func() bool { return node.Ready() != nil })
-	wantRefusal(guarantee.NotExecuted)
-
-	setReadOnly("off")
-	pgtest.Until(t, "the node is ready", func() bool { return node.Ready() == nil })
-	k.want(t, node, 2)
+	return func() { set("off") }
 }

@@ -81,7 +81,7 @@ func TestPooler(t *testing.T) {
 }
 
 // TestReadOnly checks that Open refuses a server that does not accept writes, such as a standby. If a server changes to
-// that, reads still work, and a commit fails with the reason.
+// that, reads still work, and a commit fails with the reason. That error alone is no sign of a full store.
 func TestReadOnly(t *testing.T) {
 	t.Parallel()
 	schema := pgtest.Schema(t)
@@ -98,7 +98,7 @@ func TestReadOnly(t *testing.T) {
 	put(t, s, "k", "v", 0)
 	readOnly.Store(true)
 	_, err := s.Commit(pgtest.Deadline(t), metadata.Txn{Then: []metadata.Op{metadata.Delete("k")}})
-	if !errors.Is(err, metadata.ErrFull) || !strings.Contains(err.Error(), "was not applied") || !strings.Contains(err.Error(), "read-only") {
+	if err == nil || errors.Is(err, metadata.ErrFull) || !strings.Contains(err.Error(), "was not applied") || !strings.Contains(err.Error(), "read-only") {
 		t.Errorf("Commit: %v", err)
 	}
 	if _, found, err := s.Get(pgtest.Deadline(t), "k"); !found || err != nil {

@@ -32,6 +32,8 @@ type Connections struct {
 	// Group contains the calls and goroutines of the store.
 	*inflight.Group
 
+	readOnly readOnlyPhase
+
 	mu sync.Mutex
 	// alive ends when the currently open connections are found dead.
 	alive context.Context
@@ -63,6 +65,8 @@ func Open(ctx context.Context, cfg *pgxpool.Config, closed error) (*Connections,
 	cs := &Connections{
 		Pooled: pooled, Group: inflight.NewGroup(closed), checking: make(chan struct{}, 1), comparing: make(chan struct{}, 1),
 	}
+	cs.readOnly.now = time.Now
+	cfg.ConnConfig.ValidateConnect = cs.readOnly.endedBy(cfg.ConnConfig.ValidateConnect)
 	cs.alive, cs.end = context.WithCancel(context.Background())
 	if cs.Pool, err = pgxpool.NewWithConfig(ctx, cs.watched(cfg)); err != nil {
 		return nil, fmt.Errorf("cannot create a connection pool: %w", err)

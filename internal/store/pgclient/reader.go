@@ -43,7 +43,7 @@ func chooseServer(ctx context.Context, pool *pgxpool.Config) (pooled bool, err e
 
 // isPrimary returns ErrStandby for a standby. Unlike writable, it accepts a role whose transactions are read-only.
 func isPrimary(ctx context.Context, c *pgconn.PgConn) error {
-	err := writable(nil)(ctx, c)
+	err := acceptsWrites(ctx, c)
 	if errors.Is(err, errReadOnly) {
 		return nil
 	}

@@ -89,7 +89,7 @@ func One[T any](rows pgx.Rows) (T, error) { return pgx.CollectOneRow(rows, pgx.R
 func (cs *Connections) sendOnce(ctx context.Context, do func(context.Context, *pgxpool.Conn) error) error {
 	c, err := cs.Pool.Acquire(ctx)
 	if err != nil {
-		return fmt.Errorf("%w: %w", errUnsent, err)
+		return fmt.Errorf("%w: %w", errUnsent, cs.readOnly.note(err))
 	}
 	defer c.Release()
 	ctx, stop := cs.watch(ctx)

@@ -1,6 +1,7 @@
 package pgclient
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,36 +13,31 @@ import (
 // ErrStandby is the reason why a standby is not used.
 var ErrStandby = errors.New("this server is a standby, which accepts no writes")
 
-var errReadOnly = errors.New("the database is read-only, as managed services make it when its disk is nearly full: give it more disk space, " +
-	"or find out who has set default_transaction_read_only")
-
-// IsFull reports whether a write has failed without an effect because the disk is full, or because the primary is read-only. Managed
-// services switch to that before the disk is full.
-func IsFull(err error) bool {
-	return Code(err) == diskFull || Code(err) == readOnlyTransaction || errors.Is(err, errReadOnly)
-}
-
 // writable extends a check of new connections. It refuses servers that accept no writes, so that the next host of a list
 // is tried.
 func writable(check pgconn.ValidateConnectFunc) pgconn.ValidateConnectFunc {
 	return func(ctx context.Context, c *pgconn.PgConn) error {
-		if check != nil {
-			if err := check(ctx, c); err != nil {
-				return err
-			}
+		refusal := acceptsWrites(ctx, c)
+		if check == nil || errors.Is(refusal, errReadOnly) { // the error of target_session_attrs would hide this reason
+			return refusal
 		}
-		results, err := c.Exec(ctx, "select pg_is_in_recovery(), current_setting('transaction_read_only')").ReadAll()
-		if err != nil {
-			return err
-		}
-		switch row := results[0].Rows[0]; {
-		case string(row[0]) == "t":
-			return ErrStandby
-		case string(row[1]) == "on":
-			return errReadOnly
-		}
-		return nil
+		return cmp.Or(check(ctx, c), refusal)
 	}
+}
+
+// acceptsWrites returns ErrStandby for a standby, and errReadOnly for a primary whose transactions are read-only.
+func acceptsWrites(ctx context.Context, c *pgconn.PgConn) error {
+	results, err := c.Exec(ctx, "select pg_is_in_recovery(), current_setting('transaction_read_only')").ReadAll()
+	if err != nil {
+		return err
+	}
+	switch row := results[0].Rows[0]; {
+	case string(row[0]) == "t":
+		return ErrStandby
+	case string(row[1]) == "on":
+		return errReadOnly
+	}
+	return nil
 }
 
 // readUnfit returns the settings that differ from what the requests of the stores expect, with the right value. A role or
