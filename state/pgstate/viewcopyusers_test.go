@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/jackc/pgx/v5/pgconn"
+
 	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
@@ -16,7 +18,7 @@ import (
 func TestViewCopyRunsCodeWithOwnersPath(t *testing.T) {
 	s := siteIn(t, database(t, ""))
 	table, copied := s.accounts()
-	s.do(fmt.Sprintf(`create table audit (op text);
+	s.do(fmt.Sprintf(`revoke create on schema public from public; create table audit (op text);
 create function note() returns trigger language plpgsql as $$ begin insert into audit values (tg_op); return null; end $$;
 create function twice(n bigint) returns bigint language sql immutable as 'select 2 * n';
 create function doubled(n bigint) returns bigint language plpgsql immutable as 'begin return twice(n); end';
@@ -43,6 +45,22 @@ alter role current_user in database %s set search_path = owners, public; create 
 	s.want(s.db, notes+"callers.audit", "")
 	s.want(s.db, notes+"pg_temp.audit", "")
 	s.want(s.db, "show search_path", "callers")
+}
+
+// TestViewCopyAvoidsOpenSchemas lets each role create objects in public, as PostgreSQL 13 and 14 do by default.
+func TestViewCopyAvoidsOpenSchemas(t *testing.T) {
+	s := siteIn(t, database(t, ""))
+	table, copied := s.accounts()
+	s.do("grant create on schema public to public; create table public.audit ()")
+	s.beforeInsert(copied, "insert into audit default values")
+
+	s.putText(table, "a", "cents: 3")
+	s.wantRefusal(table, `"audit" does not exist`)
+
+	s.do("revoke create on schema public from public")
+	s.putText(table, "a", "cents: 4")
+	s.fill(table)
+	s.want(s.db, balances+s.wantExact(table), "a=4 b=2")
 }
 
 // TestViewCopyUsesNothingOnOwnersPath has functions and operators on the owner's path with the names of those that Cajun uses.
@@ -75,6 +93,39 @@ func TestViewCopyReportsDetail(t *testing.T) {
 	s.wantRefusal(table, "small")
 	if log := s.log.String(); !strings.Contains(log, "The audit is closed.") || strings.Contains(log, "Failing row") {
 		t.Errorf("the log is: %s", log)
+	}
+}
+
+func TestViewCopyLogsNoData(t *testing.T) {
+	const key = "alice@example.com"
+	for _, c := range []struct{ change, reason string }{
+		{"create table {store}.known (k text primary key); insert into {store}.known values ('a'), ('b'); " +
+			"alter table COPY add constraint is_known foreign key (key) references {store}.known", "is_known"},
+		{"create unique index is_single on COPY ((case key when 'b' then 'b' else '" + key + "' end))", "is_single"},
+		{"alter table COPY add check (cents < 3 or key::int > 0)", "22P02"},
+		{"alter table COPY add check (cents < 3 or key::jsonb is not null)", "22P02"},
+	} {
+		s := newSite(t)
+		table, copied := s.accounts()
+		s.do(strings.ReplaceAll(c.change, "COPY", copied))
+		s.putText(table, key, "cents: 3")
+		s.wantRefusal(table, c.reason)
+		if log := s.log.String(); strings.Contains(log, "alice") || !strings.Contains(log, c.reason) {
+			t.Errorf("the log is: %s", log)
+		}
+	}
+}
+
+func TestViewWarningsHaveNoData(t *testing.T) {
+	for _, refusal := range []*pgconn.PgError{
+		{Code: "22P02", Message: `invalid input syntax for type integer: "alice"`, Detail: "alice"},
+		{Code: "23505", Message: "could not create unique index", Detail: "Key (key)=(alice) is duplicated."},
+		{Code: "44000", Message: "new row violates check option", Detail: "Failing row contains (alice)."},
+	} {
+		text := withoutData(fmt.Errorf("a step: %w", refusal)).Error()
+		if strings.Contains(text, "alice") || !strings.Contains(text, refusal.Code) {
+			t.Errorf("the warning is: %s", text)
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -24,7 +25,7 @@ func (v *views) warn(ctx context.Context, work stall.Work, subject, text string,
 		return err
 	}
 
-	detailed := withDetail(err)
+	detailed := withoutData(err)
 	v.noteFailure(work, subject, fmt.Errorf("%s: %w", text, detailed))
 	if v.warned[key] != detailed.Error() {
 		v.warned[key] = detailed.Error()
@@ -33,10 +34,18 @@ func (v *views) warn(ctx context.Context, work stall.Work, subject, text string,
 	return err
 }
 
-// withDetail adds the DETAIL of an error of the server, which its text lacks.
-func withDetail(err error) error {
+// withoutData returns an error for the log, with the DETAIL of the server, but without the parts in which that quotes keys or values.
+// The function reason in copy.sql has the same rule.
+func withoutData(err error) error {
+	const dataException, violatedConstraint, violatedCheckOption = "22", "23", "44"
+
 	refusal, ok := errors.AsType[*pgconn.PgError](err)
-	if !ok || refusal.Detail == "" {
+	switch {
+	case !ok:
+		return err
+	case strings.HasPrefix(refusal.Code, dataException):
+		return errors.New(strings.ReplaceAll(err.Error(), refusal.Message, "an expression fails for a value"))
+	case strings.HasPrefix(refusal.Code, violatedConstraint), strings.HasPrefix(refusal.Code, violatedCheckOption), refusal.Detail == "":
 		return err
 	}
 	return fmt.Errorf("%w: %s", err, refusal.Detail)

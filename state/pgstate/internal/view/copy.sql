@@ -102,14 +102,17 @@ begin
   if found then raise 'the table has %', reason; end if;
 end $f$;
 
--- owners_path returns the search path that a new session of the owner gets from its role or its database, or else PostgreSQL's default.
--- The code that administrators add to a copy runs with it. Nothing in it comes from the caller, whose temporary tables are last.
+-- owners_path returns the search path that a new session of the owner gets from its role or its database, or else PostgreSQL's default
+-- without the schemas in which each role may create objects. The code that administrators add to a copy runs with it, and with the owner's
+-- rights. Nothing in it comes from the caller, whose temporary tables are last.
 create or replace function {c}owners_path() returns text language plpgsql stable as $f$
 begin
   return concat_ws(', ', nullif(coalesce((select substr(setting, length('search_path=') + 1) from pg_db_role_setting, unnest(setconfig) setting
     where setdatabase in (0, (select oid from pg_database where datname = current_database()))
       and setrole in (0, quote_ident(current_user)::regrole::oid) and starts_with(setting, 'search_path=')
-    order by setrole = 0, setdatabase = 0 limit 1), '"$user", public'), ''), 'pg_temp');
+    order by setrole = 0, setdatabase = 0 limit 1),
+    (select string_agg(quote_ident(nspname), ', ' order by nspname = 'public') from pg_namespace
+      where nspname in (current_user, 'public') and not has_schema_privilege('public', oid, 'create'))), ''), 'pg_temp');
 end $f$;
 
 -- run executes a statement that can call the code of administrators. The statement must name the schema of each function and operator.
@@ -118,6 +121,12 @@ begin
   perform set_config('search_path', {c}owners_path(), true);
   execute command;
 end $f$;
+
+-- reason describes an error for the log, which must have no keys or values. PostgreSQL quotes them in the detail of a violated constraint (23)
+-- or check option (44), and also in the message of a data exception (22). The function withoutData in Go has the same rule.
+create or replace function {c}reason(code text, message text, detail text) returns text language sql stable as $f$
+select case when left(code, 2) = '22' then 'an expression fails for a value (SQLSTATE ' || code || ')'
+  when left(code, 2) in ('23', '44') then message else concat_ws(': ', message, nullif(detail, '')) end $f$;
 
 -- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors. It soon gives way to a lock on
 -- the whole table. An exact copy is worth a longer wait for other locks, such as the one with which another commit extends a file.
@@ -135,8 +144,7 @@ begin
       if sqlstate = '55P03' and attempt < 10 and {c}is_exact(id, null) then
         continue when not exists (select from pg_locks where relation = (select {c}table(id)) and mode !~ '^(AccessShare|Row|ShareUpdate)');
       end if;
-      if sqlstate in ('23502', '23514') then detail := ''; end if; -- it only quotes the row, whose key must not reach the log
-      perform {c}postpone(id, batch, tries, sqlstate, concat_ws(': ', sqlerrm, nullif(detail, '')), culprit);
+      perform {c}postpone(id, batch, tries, sqlstate, {c}reason(sqlstate, sqlerrm, detail), culprit);
       return false;
     end;
   end loop;
