@@ -47,6 +47,9 @@ type Options struct {
 	WithHidden bool
 	// AtOneMoment reads all actors at one moment, if the store can do that. It is for a store without nodes.
 	AtOneMoment bool
+	// Time returns the time of the data, for a store that may be behind the present. Write calls it once, after its first read. The
+	// default is time.Now.
+	Time func() time.Time
 }
 
 // Write exports an actor, a home or some kinds. A kind of the selection is a full name or an alias. After an error, the lines have no end
@@ -66,6 +69,9 @@ func Write(ctx context.Context, store state.Store, of *adminv1.Selection, o Opti
 	kinds, err := placement.StoredKinds(ctx, e.from)
 	if err != nil {
 		return err
+	}
+	if o.Time != nil {
+		header.Time = o.Time()
 	}
 	selected, err := selectKinds(kinds, of)
 	if err != nil {

@@ -60,7 +60,7 @@ never replaces a FILE. It fails if nothing matches, or if stored data is damaged
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(e.from) > 0 {
-				return e.run(cmd, args[0], func(out io.Writer) error { return e.fromStore(cmd.Context(), args[0], out) })
+				return e.run(cmd, args[0], func(out io.Writer) error { return e.fromStore(cmd.Context(), args[0], out, cmd.ErrOrStderr()) })
 			}
 			if cmd.Flags().Changed("cluster") {
 				return errors.New("--cluster names the cluster in the store of --from: add that, or use --addr for a running cluster")
@@ -155,8 +155,9 @@ func (e *exporting) fromCluster(s *session, name string, out io.Writer) error {
 	}
 }
 
-func (e *exporting) fromStore(ctx context.Context, name string, out io.Writer) error {
+func (e *exporting) fromStore(ctx context.Context, name string, out, report io.Writer) error {
 	var all []state.Store
+	var sources []*storecopy.Stores
 	for _, address := range e.from {
 		stores, err := storecopy.OpenState(ctx, address, e.cluster)
 		if err != nil {
@@ -164,6 +165,7 @@ func (e *exporting) fromStore(ctx context.Context, name string, out io.Writer) e
 		}
 		defer stores.Close()
 		all = append(all, stores.State)
+		sources = append(sources, stores)
 	}
 	store := spread.New(all...)
 	if err := store.Check(ctx); err != nil { // otherwise the actors of a further database would be missing unnoticed
@@ -181,7 +183,25 @@ func (e *exporting) fromStore(ctx context.Context, name string, out io.Writer) e
 	if err != nil {
 		return err
 	}
-	return export.Write(ctx, store, of, export.Options{WithHidden: e.withHidden, AtOneMoment: true}, out)
+	options := export.Options{WithHidden: e.withHidden, AtOneMoment: true, Time: func() time.Time { return timeOfData(sources, report) }}
+	return export.Write(ctx, store, of, options, out)
+}
+
+// timeOfData returns the time up to which all databases have their commits, and warns of each standby.
+func timeOfData(sources []*storecopy.Stores, report io.Writer) time.Time {
+	oldest := time.Now()
+	for i, source := range sources {
+		replayed, isStandby := source.Replayed()
+		if !isStandby {
+			continue
+		}
+		fmt.Fprintf(report, "Warning: database %d of --from is a standby, so the export can lack commits after %s. "+
+			"To refuse a standby, add target_session_attrs=primary to the address.\n", i+1, replayed.UTC().Format(time.RFC3339))
+		if replayed.Before(oldest) {
+			oldest = replayed
+		}
+	}
+	return oldest
 }
 
 // exportTally passes an export on, and counts it.

@@ -36,6 +36,7 @@ type Stores struct {
 	State    state.Store
 	closers  []func() error
 	folder   string // empty for a server
+	replay   replay
 }
 
 // Close closes the stores.
@@ -125,6 +126,9 @@ func openPostgres(ctx context.Context, address, cluster string, existing, withMe
 	}
 
 	s := new(Stores)
+	if pgclient.IsReader(ctx) {
+		cfg.AfterConnect = s.replay.note
+	}
 	records, err := pgstate.OpenConfig(ctx, cfg, pgstate.WithSchema(schema))
 	if err != nil {
 		return nil, err

@@ -3,12 +3,15 @@
 package storecopytest
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
@@ -83,6 +86,53 @@ func TestExportOnlyReads(t *testing.T) {
 	both := standby + "," + strings.TrimPrefix(pgtest.Server(t), "host=")
 	exported(t, "50 actors", "Counter", "--from", both+" schema="+schema)
 	hasAllRows(both + " target_session_attrs=standby")
+}
+
+func TestExportFromStandbyHasItsTime(t *testing.T) {
+	pgtest.Private(t)
+	server := pgtest.New(t, "fsync = off\n")
+	newCounters(t, "").run(cajunpg.With(server.Conn), 1)
+	admin := pgtest.Connect(t, server.Conn)
+	admin.Do("create role reader login; grant usage on schema cajun to reader; grant select on all tables in schema cajun to reader")
+	reader := strings.Replace(server.Conn, "user=postgres", "user=reader", 1)
+	export := func() (at time.Time, hasWarned bool) {
+		t.Helper()
+		var out, report bytes.Buffer
+		if code := command.Run(t.Context(), []string{"export", "Counter", "--from", reader}, &out, &report); code != 0 {
+			t.Fatalf("exit code %d\n%s", code, &report)
+		}
+		var header struct{ Time time.Time }
+		if err := json.NewDecoder(&out).Decode(&header); err != nil {
+			t.Fatal(err)
+		}
+		return header.Time, strings.Contains(report.String(), "is a standby")
+	}
+	wantTime := func(query string) {
+		t.Helper()
+		var want time.Time
+		if err := pgtest.Connect(t, server.Conn).QueryRow(t.Context(), query).Scan(&want); err != nil {
+			t.Fatal(err)
+		}
+		if at, hasWarned := export(); !at.Equal(want) || !hasWarned {
+			t.Errorf("the export has the time %v, want %v; warning: %t", at, want, hasWarned)
+		}
+	}
+
+	began := time.Now()
+	if at, hasWarned := export(); at.Before(began) || hasWarned {
+		t.Errorf("the export from a primary has the time %v; warning: %t", at, hasWarned)
+	}
+
+	makeStandby(t, server)
+	wantTime("select pg_last_xact_replay_timestamp()")
+	fails(t, "standby", "export", "Counter", "--from", reader+" target_session_attrs=primary")
+
+	// After a checkpoint, a standby starts without the replay of a commit.
+	admin = pgtest.Connect(t, server.Conn)
+	admin.Do("select pg_promote()")
+	admin.Do("checkpoint")
+	makeStandby(t, server)
+	wantTime("select coalesce(pg_last_xact_replay_timestamp(), checkpoint_time) from pg_control_checkpoint()")
 }
 
 func makeStandby(t *testing.T, server *pgserver.Server) {
