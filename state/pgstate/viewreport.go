@@ -43,7 +43,7 @@ func withoutData(err error) error {
 	switch {
 	case !ok:
 		return err
-	case strings.HasPrefix(refusal.Code, dataException):
+	case strings.HasPrefix(refusal.Code, dataException) && refusal.Code != divisionByZero:
 		return errors.New(strings.ReplaceAll(err.Error(), refusal.Message, "an expression fails for a value"))
 	case strings.HasPrefix(refusal.Code, violatedConstraint), strings.HasPrefix(refusal.Code, violatedCheckOption), refusal.Detail == "":
 		return err

@@ -123,9 +123,10 @@ begin
 end $f$;
 
 -- reason describes an error for the log, which must have no keys or values. PostgreSQL quotes them in the detail of a violated constraint (23)
--- or check option (44), and also in the message of a data exception (22). The function withoutData in Go has the same rule.
+-- or check option (44), and also in the message of a data exception (22) other than a division by zero.
+-- The function withoutData in Go has the same rule.
 create or replace function {c}reason(code text, message text, detail text) returns text language sql stable as $f$
-select case when left(code, 2) = '22' then 'an expression fails for a value (SQLSTATE ' || code || ')'
+select case when left(code, 2) = '22' and code <> '22012' then 'an expression fails for a value (SQLSTATE ' || code || ')'
   when left(code, 2) in ('23', '44') then message else concat_ws(': ', message, nullif(detail, '')) end $f$;
 
 -- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors. It soon gives way to a lock on
