@@ -89,3 +89,11 @@ func TestRefusalsNameTheirLimits(t *testing.T) {
 		{"key,grace\na,999999999999s\n", "", "line 2` … `10000 years"},
 	})
 }
+
+// The CSV for spreadsheets does not guard these numbers.
+func TestDigitsThatASpreadsheetHasLost(t *testing.T) {
+	checkForms(t, [][3]string{
+		{"key,cents\na,9.0072E+15\n", "", "line 2, column 2` … `loses digits"},
+		{"key,name\na,1.23457E+11\n", "", "line 2, column 2` … `loses digits"},
+	})
+}

@@ -42,12 +42,8 @@ func csvLines(columns []field, rows []row, isExact bool) string {
 	}
 	for _, row := range rows {
 		for i, cell := range row.GetCells() {
-			switch {
-			case isExact:
-			case !isNumber[i]:
+			if !isExact && !isNumber[i] {
 				cell = safe(cell)
-			case isLongInteger(cell):
-				cell = "'" + cell
 			}
 			if line[i] = quote(cell); row.isNull[i] && len(line) > 1 {
 				line[i] = ""
@@ -56,12 +52,6 @@ func csvLines(columns []field, rows []row, isExact bool) string {
 		b.WriteString(strings.Join(line, ",") + "\n")
 	}
 	return b.String()
-}
-
-// isLongInteger reports whether a number is whole, and has more than the 15 digits that a spreadsheet keeps.
-func isLongInteger(number string) bool {
-	digits := strings.TrimPrefix(number, "-")
-	return len(digits) > 15 && strings.Trim(digits, "0123456789") == ""
 }
 
 // quote puts a text into quotes if a reader could change it otherwise. A line with \. ends the data of COPY.
@@ -79,7 +69,7 @@ func quote(text string) string {
 // becomes \000 as in the SQL views, because many readers refuse a file that contains one.
 func forSpreadsheets() func(string) string {
 	formula := regexp.MustCompile(`(^|[;\t\r\n])([\pZ\pC"]*[=+\-@＝＋－＠])`)
-	number := regexp.MustCompile(`^-[0-9]+$`)
+	number := regexp.MustCompile(`^[+-][0-9]+(\.[0-9]+)?$`)
 	return func(text string) string {
 		if column.LosesDigits(text) {
 			return "'" + text
