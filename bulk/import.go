@@ -48,6 +48,7 @@ type (
 	Table = tablefile.Options
 	// Preview tells what an import would do. It has the counts Actors, Rows, Created, Changed, Unchanged, Deleted, Calls, Held, Outdated and
 	// Refused, the first Examples, OutdatedLines and Refusals, and Notes for people. Continues is true if an import of the file was interrupted.
+	// LeftOut describes the parts of an export that are not imported. HaveNewValues counts the outdated lines that may have run before.
 	Preview = importer.Preview
 	// Change is what happens to an actor or a row, with its Line, Kind, Key, Action and Fields.
 	Change = importer.Change
@@ -57,6 +58,7 @@ type (
 	Problem = importer.Problem
 	// Result tells what an import has done. It has the counts Written, Deleted, Unchanged, Calls, Held and Failed, the first HeldActors and
 	// Problems, and Notes for people. Earlier counts what an interrupted import had done of that. With IsPartial, the counts may be too low.
+	// LeftOut is that of the Preview, and causes no error. Check that it is empty before you delete the original.
 	Result = importer.Result
 	// Progress has the Phase of an import, and how many lines or actors of a Total are Done. The Total is 0 if it is unknown.
 	Progress = importer.Progress

@@ -55,8 +55,13 @@ type Options struct {
 // Write exports an actor, a home or some kinds. A kind of the selection is a full name or an alias. After an error, the lines have no end
 // mark, so no import takes them.
 func Write(ctx context.Context, store state.Store, of *adminv1.Selection, o Options, out io.Writer) error {
+	cluster, err := store.Cluster(ctx)
+	if err != nil {
+		return err
+	}
+
 	e := &exporter{store: store, from: newReading(store, nil), isSingle: of.GetKey() != ""}
-	header := exportfile.Header{Time: time.Now(), HasHidden: o.WithHidden}
+	header := exportfile.Header{Time: time.Now(), Cluster: cluster, HasHidden: o.WithHidden}
 	if o.AtOneMoment {
 		switch m, err := state.OpenMoment(ctx, store); {
 		case err == nil:

@@ -21,6 +21,8 @@ type Header struct {
 	// Selection is what was exported. Its kinds are the identities in the cluster of the export.
 	Selection *adminv1.Selection
 	Time      time.Time
+	// Cluster is the ID of the cluster that has made the export. Files of v0.5.0 have none.
+	Cluster string
 	// HasHidden is true if the file has the fields with debug_redact. IsOneMoment is true if all its actors are as of one moment.
 	HasHidden, IsOneMoment bool
 	// IsOld is true for a file of "cajun home export". It has no time, and nothing tells whether it is cut off.
@@ -86,9 +88,10 @@ var ErrNoKind = errors.New("the cluster lacks the kind")
 
 // Options configures a Reader.
 type Options struct {
-	// Target returns the kind with a full name or an alias. The Reader asks once for each name. After an error that wraps ErrNoKind, the
-	// actors of the kind are left out.
+	// Target returns the kind with a full name or an alias. The Reader asks once for each name. The error wraps ErrNoKind if there is none.
 	Target func(kind string) (Target, error)
+	// Cluster is the ID of the cluster that gets the file. It may be empty.
+	Cluster string
 	// As is nil, or gives the home or the actor of the file another name.
 	As *adminv1.Selection
 }

@@ -45,6 +45,7 @@ type header struct {
 	Time        time.Time `json:"time"`
 	HasHidden   bool      `json:"has_hidden"`
 	IsOneMoment bool      `json:"is_one_moment"`
+	Cluster     string    `json:"cluster,omitempty"`
 }
 
 type selection struct {

@@ -40,6 +40,8 @@ type Reader struct {
 	err                   error
 
 	header Header
+	// cluster is Options.Cluster.
+	cluster string
 	// selection is that of the file in the target. as is nil unless its keys change.
 	selection *adminv1.Selection
 	as        *renaming
@@ -76,7 +78,7 @@ type actor struct {
 
 // NewReader reads the header of a file.
 func NewReader(in io.Reader, o Options) (*Reader, error) {
-	r := &Reader{in: bufio.NewScanner(in), passed: make(map[string]bool),
+	r := &Reader{in: bufio.NewScanner(in), cluster: o.Cluster, passed: make(map[string]bool),
 		kinds: kinds{o.Target, make(map[string]*source), make(map[string]*target), make(map[string]*pair)}}
 	r.in.Buffer(make([]byte, 64<<10), MaxLine+1)
 	text, err := r.nextLine()
@@ -110,7 +112,7 @@ func (r *Reader) readHeader(text []byte) error {
 	if err := CheckSelection(of); err != nil {
 		return fmt.Errorf("the selection is invalid: %w", err)
 	}
-	r.header = Header{Selection: of, Time: h.Time, HasHidden: h.HasHidden, IsOneMoment: h.IsOneMoment}
+	r.header = Header{Selection: of, Time: h.Time, Cluster: h.Cluster, HasHidden: h.HasHidden, IsOneMoment: h.IsOneMoment}
 	r.selection = &adminv1.Selection{Key: of.GetKey(), Option: of.GetOption(), Name: of.GetName()}
 	for _, kind := range of.GetKinds() {
 		if err := r.readSelectedKind(kind); err != nil {
@@ -137,7 +139,7 @@ func (r *Reader) readSelectedKind(kind string) error {
 		return err
 	}
 	p := r.kinds.pair(kind)
-	if errors.Is(p.err, ErrNoKind) {
+	if r.isDropped(p) {
 		r.noKind = p.err
 		return nil
 	}
@@ -264,7 +266,7 @@ func (r *Reader) readEnd(l *line) error {
 	if _, err := r.nextLine(); err != io.EOF {
 		return cmp.Or(err, errors.New("it follows the end mark: import each export by itself"))
 	}
-	if r.actors > 0 && len(r.passed) == 0 { // no actor has a place, so this is probably the wrong cluster
+	if r.actors > 0 && len(r.passed) == 0 { // the cluster has dropped the kinds of all actors
 		return r.noKind
 	}
 	return io.EOF
@@ -275,11 +277,10 @@ func (r *Reader) readActor(l *line) error {
 	if p.from == nil || p.from.Identity != l.Kind {
 		return fmt.Errorf("no earlier line describes the kind %s", l.Kind)
 	}
-	if errors.Is(p.err, ErrNoKind) {
+	if r.isDropped(p) {
 		r.actor, r.noKind = actor{pair: p, kind: l.Kind, key: l.Key, isLeftOut: true}, p.err
 		r.actors++
-		r.note(&r.summary.Undeclared, fmt.Sprintf("actors of %s, because the cluster has no such kind", p.from.Name()), "")
-		return nil
+		return r.omit(fmt.Sprintf("actors of %s, because the cluster has no such kind", p.from.Name()))
 	}
 
 	if err := r.beginActor(p, l.Kind, l.Key); err != nil {
@@ -295,7 +296,10 @@ func (r *Reader) readActor(l *line) error {
 		return err
 	}
 	if p.State == nil && len(encoded) > 0 {
-		r.note(&r.summary.Undeclared, fmt.Sprintf("states of %s, because it has none in the cluster", p.name(l.Kind)), "")
+		err := r.omit(fmt.Sprintf("states of %s, because it has none in the cluster", p.name(l.Kind)))
+		if err != nil {
+			return err
+		}
 		encoded = nil
 	}
 	r.findOldKeys(m)

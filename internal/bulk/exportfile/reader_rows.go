@@ -85,8 +85,7 @@ func (r *Reader) readRow(l *line) error {
 	case a.collection == 0 || a.beside != "" || l.Type != typeOfRows(a.collection) || written != nil && l.Name != written.Name:
 		return errors.New("it does not follow the line of its collection")
 	case a.skips && spec == nil && written != nil:
-		r.note(&r.summary.Undeclared, fmt.Sprintf("rows of %s, because %s has no such collection in the cluster", written.Name, a.Identity), "")
-		return nil
+		return r.omitRow(written.Name)
 	case a.skips && written != nil:
 		r.summary.MayLack = true
 		r.leaveOut(withoutKeys)
@@ -174,7 +173,10 @@ func (r *Reader) readElement(l *line) error {
 	}
 	encoded, err := r.complete(l, t, true)
 	if errors.Is(err, errMisread) {
-		r.leaveOutMisread("elements of queues", t.GetMessage().GetMethod(), err)
+		err = r.omitMisread("elements of queues", t.GetMessage().GetMethod(), err)
+		if err != nil {
+			return err
+		}
 		return a.addGap()
 	} else if err != nil {
 		return err

@@ -106,8 +106,7 @@ func (r *Reader) readTask(l *line) error {
 	encoded, err := r.complete(l, t, !isGivenUp && t.GetPast() == nil)
 	if errors.Is(err, errMisread) {
 		r.actor.skipsSteps = true
-		r.leaveOutMisread(of.plural, t.GetMessage().GetMethod(), err)
-		return nil
+		return r.omitMisread(of.plural, t.GetMessage().GetMethod(), err)
 	} else if err != nil {
 		return err
 	}
@@ -116,12 +115,6 @@ func (r *Reader) readTask(l *line) error {
 	}
 	r.noteIDs(of.sort)
 	return r.giveBeside(Item{Sort: of.sort, Task: t, Stored: of.stored}, journal.RowOfTask(of.stored, l.Number, l.Name, t.GetMessage()), encoded)
-}
-
-// leaveOutMisread notes a line whose request or reply does not fit its method any more. A deployment can make such a change while nothing
-// is stored for the method.
-func (r *Reader) leaveOutMisread(plural, method string, why error) {
-	r.note(&r.summary.Undeclared, fmt.Sprintf("%s for %s, because %v", plural, method, why), "")
 }
 
 // closeGaps lets the row of a queue follow the elements that have moved up. q may be nil.
@@ -174,7 +167,7 @@ func (r *Reader) complete(l *line, t *statev1.StoredTask, runs bool) ([]byte, er
 		if m.GetKind() != "" {
 			receiver = r.kinds.pair(m.GetKind())
 		}
-		if receiver.err != nil && runs && !errors.Is(receiver.err, ErrNoKind) {
+		if receiver.err != nil && runs && !r.isDropped(receiver) {
 			return nil, fmt.Errorf("its receiver: %w", receiver.err)
 		}
 		if err := r.setRequest(l, m, receiver, runs); err != nil {
@@ -212,6 +205,9 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 	isEngines := m.GetMethod() == "" || strings.HasPrefix(m.GetMethod(), "(")
 	name := receiver.name(m.GetKind()) + "." + cut(m.GetMethod())
 	if to == nil && runs && !isEngines {
+		if !r.isOwn() {
+			return fmt.Errorf("%s has no method %s in the cluster: deploy a program that has it", receiver.Identity, cut(m.GetMethod()))
+		}
 		r.note(&r.summary.Unserved, "work for "+name+", until a program has this method or alias", "")
 	}
 
@@ -270,8 +266,7 @@ func (r *Reader) readKey(l *line) error {
 	if method := r.actor.method(l.Method); method != nil && (l.Reply != nil || len(reply.GetPayload()) > 0) {
 		to = method.Output()
 		if err := r.actor.compare(part, to); err != nil {
-			r.leaveOutMisread("idempotency keys", l.Method, err)
-			return nil
+			return r.omitMisread("idempotency keys", l.Method, err)
 		}
 	}
 	if l.Reply != nil {

@@ -54,7 +54,7 @@ func NewWriter(out io.Writer, h Header, find func(name string) (Kind, bool, erro
 		hiders: make(map[*source]*difference.Hider)}
 	of := h.Selection
 	err := w.write(header{headerLine, formatName, formatVersion, selection{of.GetKinds(), of.GetKey(), of.GetOption(), of.GetName()},
-		h.Time.UTC(), h.HasHidden, h.IsOneMoment})
+		h.Time.UTC(), h.HasHidden, h.IsOneMoment, h.Cluster})
 	for _, kind := range of.GetKinds() { // also one without actors, because a restore deletes those that it has got since
 		if err == nil {
 			_, err = w.source(kind)

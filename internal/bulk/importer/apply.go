@@ -41,6 +41,7 @@ func (m *Import) Apply(ctx context.Context) (Result, error) {
 	}
 	o, err := m.writeAll(ctx)
 	result := o.Result
+	result.LeftOut = m.head.Preview.LeftOut
 	result.add(o.retried)
 	result.add(Result{Failed: m.head.Preview.Outdated, Problems: m.head.Preview.OutdatedLines})
 	if result.Notes = m.log.notes; o.opened > 0 {

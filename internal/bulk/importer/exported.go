@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -32,6 +33,8 @@ const listed exportfile.Sort = 0
 // exported is a file with whole actors.
 type exported struct {
 	*Import
+	// cluster is the ID of the cluster that gets the file.
+	cluster   string
 	kinds     map[string]*kind
 	selection *adminv1.Selection
 	// lacks says why the file must not replace anything, or is empty.
@@ -53,13 +56,14 @@ func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader
 		return nil, errors.New("the file is not from cajun export: for CSV and JSON Lines of other systems, name the kind before the file")
 	}
 	e.kinds = make(map[string]*kind)
-	o := exportfile.Options{As: e.options.As, Target: func(name string) (exportfile.Target, error) {
+	o := exportfile.Options{As: e.options.As, Cluster: e.cluster, Target: func(name string) (exportfile.Target, error) {
 		k, err := e.kind(ctx, name)
 		switch {
 		case connect.CodeOf(err) == connect.CodeNotFound:
 			return exportfile.Target{}, fmt.Errorf("%w: %w", exportfile.ErrNoKind, err)
 		case connect.CodeOf(err) == connect.CodeUnavailable: // only the operator knows whether its hosts are down, or gone for good
-			return exportfile.Target{}, fmt.Errorf("%w. If a deployment has removed %s, run cajun drop for it, and the import leaves it out", err, name)
+			return exportfile.Target{}, fmt.Errorf("%w. If this cluster has made the export, and a deployment has removed %s since, "+
+				"run cajun drop for it, and the import leaves it out", err, name)
 		case err != nil:
 			return exportfile.Target{}, err
 		}
@@ -136,15 +140,29 @@ func (e *exported) summarize(h exportfile.Header, s exportfile.Summary) {
 		p.note("The file is an export of %s. Its actors are not of one moment, so a transaction or a message of that time may be in it "+
 			"only in part.", h.Time.UTC().Format(time.RFC3339))
 	}
-	for i, notes := range [][]exportfile.Note{s.Lacks, s.LeftOut, s.Undeclared, s.Unserved, s.Unchanged} {
-		for _, n := range notes {
-			place := fmt.Sprintf("%d, first in line %d", n.Count, n.Line)
-			if n.Example != "" {
-				place += ": " + shorten(n.Example)
-			}
-			p.note("%s: %s (%s).", [...]string{"The file lacks", "Left out", "Left out", "Imported, but cannot run", "--as cannot change"}[i], n.Text, place)
+
+	p.LeftOut = describeNotes(slices.Concat(s.LeftOut, s.Undeclared))
+	noteEach := func(title string, texts []string) {
+		for _, text := range texts {
+			p.note("%s: %s.", title, text)
 		}
 	}
+	noteEach("The file lacks", describeNotes(s.Lacks))
+	noteEach("Left out", p.LeftOut)
+	noteEach("Imported, but cannot run", describeNotes(s.Unserved))
+	noteEach("--as cannot change", describeNotes(s.Unchanged))
+}
+
+// describeNotes returns the text of each note with its count and its first place.
+func describeNotes(notes []exportfile.Note) (texts []string) {
+	for _, n := range notes {
+		place := fmt.Sprintf("%d, first in line %d", n.Count, n.Line)
+		if n.Example != "" {
+			place += ": " + shorten(n.Example)
+		}
+		texts = append(texts, fmt.Sprintf("%s (%s)", n.Text, place))
+	}
+	return texts
 }
 
 func (e *exported) plan(ctx context.Context, lines *spool.Sorter, p *planner) error {

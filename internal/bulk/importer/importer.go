@@ -170,7 +170,7 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 	}
 	lines := spool.NewSorter(root)
 	defer lines.Close()
-	var from source = &exported{Import: m}
+	var from source = &exported{Import: m, cluster: cluster.GetClusterId()}
 	if o.Kind != "" {
 		from = &table{Import: m}
 	}

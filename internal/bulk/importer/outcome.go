@@ -27,6 +27,8 @@ type outcome struct {
 	released, lost int64
 	// unsure counts the calls that either this command or an earlier one has made.
 	unsure int64
+	// haveNewValues counts the actors that have got the new values of a repair between the preview and their turn.
+	haveNewValues int64
 	// isKnown is true if an actor has recognized a step that this command has sent only once. add leaves it alone.
 	isKnown bool
 }
@@ -39,6 +41,7 @@ func (o *outcome) add(more outcome) {
 	}
 	o.finished, o.opened, o.released = o.finished+more.finished, o.opened+more.opened, o.released+more.released
 	o.later, o.lost, o.unsure = append(o.later, more.later...), o.lost+more.lost, o.unsure+more.unsure
+	o.haveNewValues += more.haveNewValues
 }
 
 // count adds the answer to a last step. mayRetry is false if too many actors wait for another attempt.
@@ -58,6 +61,7 @@ func (m *Import) count(o *outcome, a *planned, got answer, mayRetry bool) {
 	case reason != "":
 		o.fail(m.lineOf(a, got.GetRow()), a.actor, reason)
 	case got.GetOutcome() == statev1.ImportResult_OUTCOME_UNCHANGED && m.head.HasOld:
+		o.haveNewValues++
 		o.fail(a.line, a.actor, "something else has given it the new values after the preview, so it was not written")
 	case got.GetOutcome() == statev1.ImportResult_OUTCOME_UNCHANGED:
 		o.Unchanged++
@@ -157,8 +161,7 @@ func (m *Import) unrestored(ctx context.Context, o outcome, r Result) error {
 func (m *Import) incomplete(o outcome, r Result) error {
 	switch p := m.head.Preview; {
 	case r.Failed > 0 && m.head.HasOld:
-		return fmt.Errorf("%w: %d failed, such as %s. Make a new file for them from the present values, such as with your query",
-			ErrIncomplete, r.Failed, r.Problems[0])
+		return fmt.Errorf("%w: %d failed, such as %s. %s", ErrIncomplete, r.Failed, r.Problems[0], repairAdvice(p.HaveNewValues+o.haveNewValues))
 	case r.Failed > 0 && m.options.Update: // first, because the others recommend the same file
 		return fmt.Errorf("%w: %d failed, such as %s. Make a new file from the present values, such as with your query. The same file would "+
 			"overwrite the changes since its preview", ErrIncomplete, r.Failed, r.Problems[0])

@@ -37,6 +37,10 @@ type Preview struct {
 	// Outdated counts the lines that are left out, because their old values are not the stored ones. OutdatedLines has at most 10,000 of them.
 	Outdated      int64     `json:"outdated"`
 	OutdatedLines []Problem `json:"outdatedLines"`
+	// HaveNewValues counts the outdated lines whose new values are stored already, as after an earlier run of the file.
+	HaveNewValues int64 `json:"haveNewValues"`
+	// LeftOut describes and counts each part of an export that is not imported. It is empty if the cluster gets the whole file.
+	LeftOut []string `json:"leftOut"`
 	// Notes has sentences for people, such as what is left out.
 	Notes []string `json:"notes"`
 	// Continues is true if an earlier import of the file was interrupted. The other fields are then its preview.
@@ -102,6 +106,8 @@ type Result struct {
 	// Failed counts the actors that were not written, the outdated lines, or the calls that have failed. Problems has at most 10,000 of them.
 	Failed   int64     `json:"failed"`
 	Problems []Problem `json:"problems"`
+	// LeftOut is that of the preview. It does not make the import fail.
+	LeftOut []string `json:"leftOut"`
 	// Notes has sentences for people.
 	Notes []string `json:"notes"`
 }

@@ -375,13 +375,13 @@ func (t *table) judge(p *planner, a *tableActor, row *statev1.ImportedRow, line 
 	if t.target.Rows != nil {
 		preview.Rows, what = preview.Rows+1, "the row"
 	}
-	outdated, err := t.whyOutdated(a.fields, row.GetExpected(), checked)
+	outdated, err := t.whyOutdated(a.fields, row, checked)
 	if err != nil {
 		return err
 	}
 
 	switch outcome := checked.GetOutcome(); {
-	case outdated != "":
+	case outdated.reason != "":
 		preview.addOutdated(line, of, outdated)
 	case checked.GetRefusal() != "":
 		preview.refuse(line, of, "%s", checked.GetRefusal())

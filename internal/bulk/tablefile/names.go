@@ -124,6 +124,8 @@ type names struct {
 type mapping struct {
 	column string
 	path   path
+	// isOld is true if the field is written as old:FIELD.
+	isOld bool
 }
 
 func newNames(target Target, options Options) (names, error) {
@@ -133,11 +135,12 @@ func newNames(target Target, options Options) (names, error) {
 	}
 	for _, pair := range options.Columns {
 		at := strings.LastIndexByte(pair, '=')
-		paths := findPaths(target.Message, pair[at+1:])
+		field, isOld := strings.CutPrefix(pair[at+1:], oldPrefix)
+		paths := findPaths(target.Message, field)
 		if at <= 0 || len(paths) != 1 {
 			return n, fmt.Errorf("--column %.60q is not COLUMN=FIELD with one of the fields %s", pair, fieldList(target.Message))
 		}
-		n.mapped = append(n.mapped, mapping{pair[:at], paths[0]})
+		n.mapped = append(n.mapped, mapping{pair[:at], paths[0], isOld})
 	}
 	return n, nil
 }
@@ -153,13 +156,23 @@ func fieldList(m protoreflect.MessageDescriptor) string {
 	return strings.Join(all, ", ")
 }
 
-// is reports whether the name in an option means the column. Two fields whose names only differ in their form stay apart.
+// is reports whether the name in an option means the column. Two fields whose names only differ in their form stay apart, and so do
+// old:cents and old_cents.
 func (n *names) is(b *binding, name string) bool {
-	fields := n.target.Message.Fields()
-	if strings.HasPrefix(name, "#") || fields.ByName(protoreflect.Name(b.name)) != nil && fields.ByName(protoreflect.Name(name)) != nil {
+	if strings.HasPrefix(name, "#") {
 		return name == b.name || name == fmt.Sprint("#", b.number)
 	}
-	return name == b.name || fold(name) != "" && fold(name) == fold(b.name)
+
+	asked, asksOld := strings.CutPrefix(name, oldPrefix)
+	own, hasPrefix := strings.CutPrefix(b.name, oldPrefix)
+	fields := n.target.Message.Fields()
+	switch {
+	case asksOld != hasPrefix:
+		return false
+	case fields.ByName(protoreflect.Name(own)) != nil && fields.ByName(protoreflect.Name(asked)) != nil:
+		return asked == own
+	}
+	return asked == own || fold(asked) != "" && fold(asked) == fold(own)
 }
 
 // bind returns the binding of a column, also together with an error.
@@ -171,7 +184,8 @@ func (n *names) bind(name string, number int) (*binding, error) {
 	b.isOld = isOld
 	paths := findPaths(n.target.Message, field)
 	if i := slices.IndexFunc(n.mapped, func(m mapping) bool { return means(m.column) }); i >= 0 {
-		if paths = []path{n.mapped[i].path}; b.keyPart == 0 && n.hasOwnKey && !b.isOld {
+		paths, b.isOld = []path{n.mapped[i].path}, n.mapped[i].isOld
+		if b.keyPart == 0 && n.hasOwnKey && !b.isOld {
 			b.keyPart = slices.Index(n.key, paths[0].String()) + 1
 		}
 	}
@@ -183,6 +197,8 @@ func (n *names) bind(name string, number int) (*binding, error) {
 		if !n.hasOwnKey || slices.Contains(n.ignored, fmt.Sprint("#", number)) && !slices.Contains(n.key, fmt.Sprint("#", number)) {
 			b.keyPart = 0
 		}
+	case len(paths) > 1 && b.isOld:
+		return b, fmt.Errorf("the name fits the fields %v and %v: write it as %s%[1]v or %[3]s%[2]v", paths[0], paths[1], oldPrefix)
 	case len(paths) > 1:
 		return b, fmt.Errorf("the name fits the fields %v and %v: choose one with --column %q", paths[0], paths[1], b.name+"="+paths[0].String())
 	case len(paths) == 1:
@@ -195,6 +211,9 @@ func (n *names) bind(name string, number int) (*binding, error) {
 		b.isHome = true
 	case len(b.name) > maxName:
 		return b, fmt.Errorf("the name has more than %d bytes, with those of the objects around it: shorten it, or name its field with --column", maxName)
+	case n.looksOld(b.name): // --ignore would drop a condition
+		return b, fmt.Errorf("%s has no such field: name a column with old values exactly %sFIELD, with one of %s", n.target.Message.Name(), oldPrefix,
+			fieldList(n.target.Message))
 	default:
 		return b, fmt.Errorf("%s has no such field: add --ignore %.60q, or --column %.60q with one of %s", n.target.Message.Name(), b.name, b.name+"=FIELD",
 			fieldList(n.target.Message))
@@ -243,6 +262,9 @@ func (r *Reader) newLayout(columns []*binding) (l *layout, faults []*Error) {
 		hint := fmt.Sprintf("--ignore %.60q", b.name)
 		if b.number > 0 {
 			hint = fmt.Sprintf("--ignore '#%d'", b.number)
+		}
+		if strings.HasPrefix(b.name, oldPrefix) || strings.HasPrefix(other.name, oldPrefix) {
+			hint = "--column COLUMN=old:FIELD for the one with the old values"
 		}
 		faults = append(faults, b.fault("", fmt.Errorf("the column %.60q has the same field or key: remove one of them, or add %s", other.name, hint)))
 	}

@@ -3,6 +3,7 @@ package tablefile
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 
@@ -13,6 +14,14 @@ import (
 
 // oldPrefix begins the name of such a column. No name of a field has a colon.
 const oldPrefix = "old:"
+
+// looksOld reports whether a name without a field is probably a mistyped one with oldPrefix, such as old:cnets, Old:cents or old_cents.
+// It only chooses the advice of an error.
+func (n *names) looksOld(name string) bool {
+	before, _, hasColon := strings.Cut(name, ":")
+	field, hasOld := strings.CutPrefix(fold(name), "old")
+	return hasColon && fold(before) == "old" || hasOld && len(findFolded(n.target.Message, field)) > 0
+}
 
 // addOld adds the columns with old values to a layout that has all other ones. It returns the faults of these columns.
 //

@@ -40,6 +40,33 @@ func (f protoFile) setAliases(method string, aliases ...string) {
 
 type deployment func(protoFile)
 
+// clusterOf returns the ID of the cluster that has made an export.
+func clusterOf(file string) string {
+	return must(exportfile.NewReader(strings.NewReader(file), exportfile.Options{Target: boxTarget})).Header().Cluster
+}
+
+// readOwn is read in the cluster that has made the export.
+func readOwn(file string, o exportfile.Options) ([]exportfile.Item, exportfile.Summary, error) {
+	o.Cluster = clusterOf(file)
+	return read(file, o)
+}
+
+// asOfV050 returns a file without the ID of its cluster.
+func asOfV050(file string) string {
+	return strings.Replace(file, `,"cluster":"`+clusterOf(file)+`"`, "", 1)
+}
+
+// wantRefusedElsewhere reads a file in another cluster, and where its cluster is unknown.
+func wantRefusedElsewhere(t *testing.T, file string, o exportfile.Options, text string) {
+	t.Helper()
+	for _, o.Cluster = range []string{"other", ""} {
+		for _, file := range []string{file, asOfV050(file)} {
+			_, _, err := read(file, o)
+			wantError(t, err, text)
+		}
+	}
+}
+
 // after returns the options for a cluster that has run the program of the boxes, and then made some deployments.
 func after(deployments ...deployment) exportfile.Options {
 	file := protoFile{protodesc.ToFileDescriptorProto(boxesv1.File_boxes_v1_boxes_proto)}
@@ -94,11 +121,14 @@ func TestDeploymentsKeepEachItem(t *testing.T) {
 			[]string{"Box.Tell", "Box.Work", "Box.Flow"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, summary, err := read(file, after(c.deployments...))
+			got, summary, err := readOwn(file, after(c.deployments...))
 			if err != nil || len(got) != len(want) || len(summary.Undeclared) > 0 || len(summary.Unserved) != len(c.unserved) {
 				t.Fatalf("the file gives %d of %d items, %+v and the error %v", len(got), len(want), summary, err)
 			}
 			wantNotes(t, summary.Unserved, c.unserved...)
+			if len(c.unserved) > 0 {
+				wantRefusedElsewhere(t, file, after(c.deployments...), "has no method")
+			}
 			for i, item := range got {
 				// The order of the fields may differ, because unknown ones come last.
 				if proto.Size(item.Row) != proto.Size(want[i].Row) || len(item.State) != len(want[i].State) {
@@ -140,20 +170,35 @@ func TestWhatHasNoPlaceIsNamed(t *testing.T) {
 			[]string{"states of boxes.v1.Box", "rows of log"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, summary, err := read(file, c.options)
+			got, summary, err := readOwn(file, c.options)
 			if err != nil || slices.ContainsFunc(got, c.isGone) || len(summary.LeftOut) > 0 {
 				t.Fatalf("the file gives an item without a place, or the notes %v, or the error %v", summary.LeftOut, err)
 			}
 			wantNotes(t, summary.Undeclared, c.notes...)
+			wantRefusedElsewhere(t, file, c.options, "the import would lose")
 		})
 	}
+}
+
+func TestRowsWithoutACollection(t *testing.T) {
+	file, _ := smallFiles(t)
+	o := after(func(f protoFile) { f.message("BoxRows").Field = f.message("BoxRows").Field[1:] })
+	o.Cluster = "other"
+	_, _, err := read(file, o)
+	wantError(t, err, "would lose rows of log")
+
+	_, summary, err := read(asOfV050(file), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantNotes(t, summary.Undeclared, "rows of log")
 }
 
 func TestDroppedKindIsLeftOut(t *testing.T) {
 	file, _ := smallFiles(t)
 	want, _, _ := read(file, exportfile.Options{})
 	noKind := func(string) (exportfile.Target, error) { return exportfile.Target{}, exportfile.ErrNoKind }
-	_, _, err := read(file, exportfile.Options{Target: noKind})
+	_, _, err := readOwn(file, exportfile.Options{Target: noKind})
 	wantError(t, err, "lacks the kind")
 
 	// The home gets the same actors once more, as those of another kind.
@@ -161,12 +206,15 @@ func TestDroppedKindIsLeftOut(t *testing.T) {
 	body := strings.Join(lines[1:len(lines)-1], "")
 	end := fmt.Sprintf(`{"type":"end","actors":4,"lines":%d}`, 2*len(lines)-3)
 	both := lines[0] + strings.ReplaceAll(body, `"boxes.v1.Box"`, `"boxes.v1.Bag"`) + body + end
-	got, summary, err := read(both, exportfile.Options{Target: func(kind string) (exportfile.Target, error) {
+	o := exportfile.Options{Target: func(kind string) (exportfile.Target, error) {
 		if kind == "boxes.v1.Bag" {
 			return noKind(kind)
 		}
 		return boxTarget(kind)
-	}})
+	}}
+	wantRefusedElsewhere(t, both, o, "lacks the kind")
+
+	got, summary, err := readOwn(both, o)
 	if err != nil || len(got) != len(want) {
 		t.Fatalf("the file gives %d of %d items, and the error %v", len(got), len(want), err)
 	}

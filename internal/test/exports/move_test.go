@@ -38,7 +38,7 @@ func TestMoveNamesEachFieldWithTheOldHome(t *testing.T) {
 		file := must(tryExport(t.Context(), w.store, actor("acme/7"), export.Options{WithHidden: true}))
 		move := func(to string, o exportfile.Options) []exportfile.Note {
 			o.As = actor(to)
-			_, summary, err := read(file, o)
+			_, summary, err := readOwn(file, o)
 			w.check(err)
 			return summary.Unchanged
 		}

@@ -90,7 +90,7 @@ func TestEditedFiles(t *testing.T) {
 		{`"key":"acme/1","name":"t"`, `"key":"acme/2","name":"t"`, "keep the lines of each actor together"},
 		{`"key":"acme/1","name":"t"`, `"key":"acme/1","name":""`, "its name has"},
 		{`"tea"`, `"` + strings.Repeat("a", 1<<20) + `"`, "line 5: the row has"},
-		{`"method":"Flow"`, `"method":"Gone"`, "have no method boxes.v1.Box.Gone"},
+		{`"method":"Flow"`, `"method":"Gone"`, "has no method Gone"},
 		{`"tea"`, "\"t\xe9a\"", "line 5: it is not UTF-8"},
 		{`"tea"`, `"` + strings.Repeat("a", exportfile.MaxLine) + `"`, "line 5: it has more than"},
 	} {
@@ -118,6 +118,7 @@ func TestOtherDeclarations(t *testing.T) {
 			f.Type = descriptorpb.FieldDescriptorProto_TYPE_SINT64.Enum()
 		}},
 		{"BoxRows", "under the old number", func(f *descriptorpb.FieldDescriptorProto) { f.Number = new(int32(9)) }},
+		{"Order", "under the old number", func(f *descriptorpb.FieldDescriptorProto) { f.Number = new(int32(9)) }},
 	} {
 		changed := protodesc.ToFileDescriptorProto(boxesv1.File_boxes_v1_boxes_proto)
 		i := slices.IndexFunc(changed.MessageType, func(m *descriptorpb.DescriptorProto) bool { return m.GetName() == c.message })

@@ -96,3 +96,63 @@ func TestCheckPassesOnEachChange(t *testing.T) {
 		}
 	})
 }
+
+func TestRepairThatHasRunAdvisesNoNewFile(t *testing.T) {
+	test(t, func(w *world) {
+		const advice = "Make a new file"
+		o := bulk.Options{Kind: kind, Update: true}
+		wantNoAdvice := func(err error) {
+			w.Helper()
+			w.wantTexts(fmt.Sprint(err), "1 of them have the new values already", "may have run before")
+			if strings.Contains(fmt.Sprint(err), advice) {
+				w.Errorf("the error is %v", err)
+			}
+		}
+		w.apply("key,cents,scan\nacme/1,5,a\n", bulk.Options{Kind: kind})
+		m := w.check("key,old:cents,cents\nacme/1,5,500\n", o)
+		w.do("acme/1", tenants.Add(495))
+		_, err := m.Apply(w.Context())
+		wantNoAdvice(err)
+
+		// A further condition has changed, too.
+		m = w.check("key,old:cents,old:scan,cents\nacme/1,5,b,500\n", o)
+		wantNoAdvice(m.Preview().OutdatedError())
+		_, err = m.Apply(w.Context())
+		wantNoAdvice(err)
+
+		m = w.check("key,old:cents,cents\nacme/1,5,7\n", o)
+		w.wantTexts(fmt.Sprint(m.Preview().OutdatedError()), advice)
+	})
+}
+
+func TestNoOptionDropsAConditionByChance(t *testing.T) {
+	test(t, func(w *world) {
+		w.apply("key,cents\nacme/1,9895\n", bulk.Options{Kind: kind})
+		o := bulk.Options{Kind: kind, Update: true, Table: bulk.Table{Ignore: []string{"old_cents"}}}
+		w.wantFailures(w.check("key,old_cents,old:cents,cents\nacme/1,x,-5,5\n", o), 2)
+		w.wantFailures(w.check(`{"key":"acme/1","old_cents":"x","old:cents":-5,"cents":5}`, o), 1)
+		w.wantCents("acme/1", 9895)
+
+		for _, name := range []string{"old:cnets", "Old:cents", "old :cents", "old_cents"} {
+			_, err := w.check("key,cents,"+name+"\nacme/1,5,-5\n", bulk.Options{Kind: kind, Update: true}).Apply(w.Context())
+			if text := fmt.Sprint(err); !strings.Contains(text, "exactly old:FIELD") || strings.Contains(text, "--ignore") {
+				w.Errorf("%s gives the error %v", name, err)
+			}
+		}
+	})
+}
+
+func TestMappingDecidesWhetherAColumnIsACondition(t *testing.T) {
+	test(t, func(w *world) {
+		w.apply("key,old:price\nacme/1,7\n", bulk.Options{Kind: kind, Table: bulk.Table{Columns: []string{"old:price=cents"}}})
+		w.wantCents("acme/1", 7)
+
+		o := bulk.Options{Kind: kind, Update: true, Table: bulk.Table{Columns: []string{"before=old:cents"}}}
+		w.wantFailures(w.check("key,before,cents\nacme/1,6,8\n", o), 2)
+		w.apply("key,before,cents\nacme/1,7,8\n", o)
+		w.wantCents("acme/1", 8)
+
+		o.Table.Columns = []string{"old:price=cents"}
+		w.refused("key,old:price,cents\nacme/1,8,9\n", o, "=old:FIELD")
+	})
+}

@@ -140,7 +140,7 @@ func (f *importFlags) run(s *session, args []string) (err error) {
 	}
 	checked, err := importer.Check(s.ctx, s.Client, in, o)
 	if err != nil {
-		return err
+		return errors.Join(err, output.printFailure(err))
 	}
 	defer func() { err = errors.Join(err, checked.Close()) }()
 	report := importReport{Preview: checked.Preview()}
@@ -159,7 +159,11 @@ func (f *importFlags) run(s *session, args []string) (err error) {
 		_, err := fmt.Fprintln(people, "There is nothing to write.")
 		return cmp.Or(p.OutdatedError(), err)
 	}
-	if err := consent.AskUntilCancelled(s.cmd, consent.Text("Import this?")); err != nil {
+	question := "Import this?"
+	if len(report.Preview.LeftOut) > 0 {
+		question = "A part of the file is left out, as listed above. Import the rest?"
+	}
+	if err := consent.AskUntilCancelled(s.cmd, consent.Text("%s", question)); err != nil {
 		return err
 	}
 	result, err := checked.Apply(s.ctx)
@@ -283,6 +287,12 @@ func printImportResult(out io.Writer, r importer.Result, selection string, isCom
 	} else if r.Held > 0 {
 		fmt.Fprintf(out, "The work of %s is held, such as that of %s. Look at it with cajun waiting and cajun show, and then run: cajun release %s\n",
 			plural(r.Held, "actor", "actors"), human.Clean(strings.Join(r.HeldActors, ", ")), human.Clean(selection))
+	}
+	if len(r.LeftOut) > 0 {
+		fmt.Fprintln(out, "\nThese parts of the file were left out:")
+	}
+	for _, part := range r.LeftOut {
+		fmt.Fprintf(out, "  %s\n", human.Clean(part))
 	}
 	printImportNotes(out, r.Notes)
 	printImportProblems(out, "Failed", r.Problems, r.Failed)

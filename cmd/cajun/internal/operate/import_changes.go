@@ -32,7 +32,7 @@ func (o *importOutput) printChange(c importer.Change) error {
 	if o.changes == 1 {
 		before = "{\n  \"changes\": ["
 	}
-	_, err = fmt.Fprintf(o.out, "%s\n    %s", before, text)
+	_, err = fmt.Fprintf(o.out, "%s\n    %s", before, human.PrintableJSON(string(text)))
 	return err
 }
 
@@ -43,14 +43,25 @@ type importReport struct {
 }
 
 // printReport ends the output as JSON.
-func (o *importOutput) printReport(r importReport) error {
-	text, err := json.MarshalIndent(r, "", "  ")
+func (o *importOutput) printReport(r importReport) error { return o.printEnd(r) }
+
+// printFailure ends the JSON that the changes of a failed check have begun. Its member "error" shows that they are incomplete.
+func (o *importOutput) printFailure(failure error) error {
+	if !o.isJSON || o.changes == 0 {
+		return nil
+	}
+	return o.printEnd(map[string]string{"error": failure.Error()})
+}
+
+// printEnd prints the members of an object behind the changes.
+func (o *importOutput) printEnd(object any) error {
+	text, err := json.MarshalIndent(object, "", "  ")
 	if err != nil {
 		return err
 	}
 	if o.changes > 0 { // they have opened the object
 		text = append([]byte("\n  ],"), text[1:]...)
 	}
-	_, err = fmt.Fprintf(o.out, "%s\n", text)
+	_, err = fmt.Fprintf(o.out, "%s\n", human.PrintableJSON(string(text)))
 	return err
 }
