@@ -29,6 +29,8 @@ type differ struct {
 	lineage     declared.Lineage
 	now, latest *statev1.ServiceSchema
 	edits       []difference
+	// earlierService is nil unless the earlier program is a revision.
+	earlierService protoreflect.ServiceDescriptor
 	// added has the names of the new methods.
 	added []string
 	// inMessages has the edits of messages until all their uses are known.
@@ -41,6 +43,7 @@ type differ struct {
 func editsOf(k projectKind, before *EarlierKind) []difference {
 	schemas := k.Schemas(before.Lineage)
 	d := &differ{projectKind: k, lineage: before.Lineage, now: schemas[declared.Service].GetService(), compared: make(map[string]bool)}
+	d.earlierService = before.service
 	if before.Names[0] != k.Names[0] {
 		d.add(difference{change: "is the new name of " + before.Names[0], part: declared.State})
 	}
@@ -149,6 +152,7 @@ func (d *differ) compareMethods() {
 		if old.Queue != m.Queue {
 			d.add(queueEdit(e, m, old))
 		}
+		d.compareCalls(m.Name, old.Name)
 		d.compareMethodOptions(m, old)
 		if e.back = waitsAfter; m.Process && !old.Process {
 			e.change = "makes " + m.Name + " a process"

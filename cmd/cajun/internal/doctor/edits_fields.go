@@ -86,6 +86,8 @@ type messageWalk struct {
 	// problems are the edits that a start refuses. They are in the plan already.
 	problems []stateschema.Problem
 	seen     map[[2]uint32]bool
+	// isOnlySent is true for a request or a reply that is not stored. compareHidden compares its debug_redact.
+	isOnlySent bool
 }
 
 // messagePair is a message in the project, and the one that the earlier program has at the same place.
@@ -117,6 +119,9 @@ func fieldIn(m *statev1.SchemaMessage, number uint32) *statev1.SchemaField {
 
 func (w *messageWalk) note(at protoreflect.Descriptor, e difference) {
 	e.where = w.at(at)
+	if w.isOnlySent {
+		e = forCalls(e)
+	}
 	w.addInMessage(w.use, e)
 }
 
@@ -207,7 +212,7 @@ func (w *messageWalk) field(p messagePair, f, old *statev1.SchemaField) {
 	} else if !isSameType {
 		w.note(source, retypedField(p.label(f), f, old))
 	}
-	if f.IsHidden != old.IsHidden {
+	if f.IsHidden != old.IsHidden && !w.isOnlySent {
 		w.note(source, redaction(p.label(f), f.IsHidden))
 	}
 	if f.Options != nil && old.Options != nil && f.Cardinality == old.Cardinality {
@@ -433,7 +438,7 @@ func withoutPrefix(value string, e *statev1.SchemaEnum) string {
 	return strings.TrimPrefix(plain(value), plain(shortName(e.Name)))
 }
 
-// compareHidden compares debug_redact in a request or a reply that has no earlier schema, because it is not stored.
+// compareHidden compares debug_redact in a request or a reply that is not stored.
 func (d *differ) compareHidden(what string, root protoreflect.MessageDescriptor, now, before []string) {
 	note := func(f protoreflect.FieldDescriptor, isHidden bool) {
 		e := redaction(string(f.ContainingMessage().Name()+"."+f.Name()), isHidden)

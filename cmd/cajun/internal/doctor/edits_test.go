@@ -90,7 +90,7 @@ func shopWith(t *testing.T, edits string) projectKind {
 
 func earlierShop(t *testing.T, edits string) *EarlierKind {
 	k := shopWith(t, edits)
-	before := &EarlierKind{Names: k.Names, Lineage: make(declared.Lineage), Shards: k.shards, Home: k.home}
+	before := &EarlierKind{Names: k.Names, Lineage: make(declared.Lineage), Shards: k.shards, Home: k.home, service: k.service}
 	before.Lineage.Add(k.Kind)
 	return before
 }
@@ -308,7 +308,7 @@ func TestEditsOfMessages(t *testing.T) {
 		"other enum value":        {"", "LOST|REFUNDED", "w", "w", "STATUS_LOST is read as STATUS_REFUNDED"},
 		"renamed enum":            {"", "Status|PayPhase|STATUS|PAY_PHASE", "hhh", "hhh", "uses the enum"},
 		"debug_redact":            {"", unredacted, "w", "h", "removes debug_redact from State.holder"},
-		"debug_redact in a call":  {"", "pan = 1 [debug_redact = true]|digits = 1", "w", "h", "request of Book: removes debug_redact from Card.digits"},
+		"debug_redact in a call":  {"", "pan = 1 [debug_redact = true]|digits = 1", "hw", "hh", "request of Book: removes debug_redact from Card.digits"},
 		"only reads":              {"", readOnly, "w", "w", "idempotency_level of Book"},
 		"idempotent":              {"", "/*native*/|option idempotency_level = IDEMPOTENT;", "h", "h", "IDEMPOTENT"},
 		"deprecated":              {"", "/*native*/|option deprecated = true;|credit = 2|credit = 2 [deprecated = true]", "hh", "hh", "deprecated"},
@@ -319,6 +319,35 @@ func TestEditsOfMessages(t *testing.T) {
 	} {
 		t.Run(name, c.check)
 	}
+}
+
+func TestEditsOfMessagesThatAreNotStored(t *testing.T) {
+	const (
+		numbers  = "string account = 1; Card card = 2;|int64 number = 1; int64 cents = 2;"
+		swapped  = "string account = 1; Card card = 2;|int64 number = 2; int64 cents = 1;"
+		replaced = "string account = 1; Card card = 2;|int64 number = 1; int64 amount = 9;"
+		query    = "/*native*/|option idempotency_level = NO_SIDE_EFFECTS;|returns (Amount)|returns (Other)|"
+	)
+	for name, c := range map[string]editCase{
+		"swapped":   {numbers, swapped, "ww", "ww", `request of Book.*"int64 cents = 1" was "int64 cents = 2" before; .*rolling upgrade`},
+		"replaced":  {numbers, replaced, "hw", "hw", "removes Booking.cents; .*rolling upgrade"},
+		"new field": {"", "Card card = 2;|Card card = 2; bool urgent = 3;", "h", "w", "adds Booking.urgent"},
+		"renamed":   {"", "account|owner", "h", "h", "renames Booking.account to owner"},
+		"nested":    {"", "string pan|int64 pan", "w", "w", "request of Book: shop.v1.Card"},
+		"reply":     {query + "Other { string|Other { string", query + "Other { string|Other { int64", "w", "w", "reply of Book"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.check(t)
+			for _, s := range planOf(t, Earlier{}, earlierShop(t, c.from), c.to) {
+				if text := s.Change + s.Effect + s.Back + s.Finding.Do; strings.Contains(text, "stored") {
+					t.Errorf("the step is about stored data: %s", text)
+				}
+			}
+		})
+	}
+
+	const shared = "Book(Booking)|Book(Note)"
+	t.Run("also stored", editCase{shared, shared + "|Note { string|Note { int64", "p", "p", "state and the request of Book"}.check)
 }
 
 // A start accepts a declaration that the cluster has had, so that a rollback works.

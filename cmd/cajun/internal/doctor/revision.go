@@ -69,7 +69,7 @@ func earlierOf(name string, set *schemas.Set) (Earlier, error) {
 	for _, k := range kinds {
 		lineage := make(declared.Lineage)
 		lineage.Add(k.Kind)
-		e.Kinds = append(e.Kinds, &EarlierKind{Names: k.Names, Lineage: lineage, Shards: k.shards, Home: k.home})
+		e.Kinds = append(e.Kinds, &EarlierKind{Names: k.Names, Lineage: lineage, Shards: k.shards, Home: k.home, service: k.service})
 	}
 	return e, nil
 }
