@@ -163,6 +163,7 @@ func (l layout) check(t *testing.T, m team) {
 
 // These scripts are parts of layouts.
 const (
+	hostBank    = "host example.com/app/gen/bank/v1/bankv1cajun; "
 	workspaceV1 = `cp buf*.yaml "$BASE"; rm buf.yaml; printf 'version: v1\ndirectories: [proto, third_party]\n' >buf.work.yaml
 echo 'version: v1' | tee proto/buf.yaml >third_party/buf.yaml; aside
 `
@@ -353,7 +354,7 @@ go mod edit -droprequire=example.com/money -dropreplace=example.com/money; commi
 		"actors that a helper stops hosting":  {apis + helper + "commit; rm node.go; actor cart; cajun generate", false, "shop.v1.Account is not in the project"},
 		"actors that the module does not use": {apis + breakShop, true, "of all 1 compared"},
 		"hosted actors with the proto path of own ones": {apis + helper + "actor shop; cajun generate; " + breakShop,
-			false, "only one of them could be compared"},
+			false, "the folders gen/shop/v1/shopv1cajun and apis/gen/shop/v1/shopv1cajun both have actors"},
 		"hosted actors outside of the repository": {apis + helper + "mv apis ..; go mod edit -replace=example.com/apis=../apis; commit",
 			false, "git has neither the proto file nor the generated code of shop.v1.Account"},
 		"hosted actors of a missing module": {"host example.com/apis/shop; cajun generate; commit", false, "example.com/apis/shop, which may have actors"},
@@ -383,6 +384,9 @@ rm buf.gen.yaml; project`, true, unchanged},
 			false, refusal},
 		"an unrelated submodule": {"cajun generate; mkdir theme; echo >theme/a; submodule theme; commit; git submodule deinit -q --all",
 			true, "theme: warning: is a submodule that is not checked out"},
+
+		"a nested work tree": {"echo w >.gitignore; cajun generate; " + hostBank + "commit; git worktree add -q w/old HEAD", true, unchanged},
+		"a nested clone":     {"cajun generate; " + hostBank + "commit; git clone -q . a; " + breakBank + "; cajun generate", false, refusal},
 
 		"a revision without the project": {"cajun generate; (cd ..; git init -q; git commit -q --allow-empty -m a)", false, "it has no folder app"},
 		"a revision without kinds":       {"rm -r proto/bank; commit; actor bank; cajun generate", false, "nothing was compared"},

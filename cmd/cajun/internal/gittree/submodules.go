@@ -41,6 +41,19 @@ func (r *Repository) gapsIn(ctx context.Context, prefix string) (gaps []Gap) {
 	return gaps
 }
 
+// SubmodulesBelow returns the folders of the submodules of the work tree in top, including nested ones.
+func (r *Repository) SubmodulesBelow(ctx context.Context, top string) (folders []string) {
+	for _, sub := range r.submodules(ctx, "--file="+filepath.Join(top, ".gitmodules")) {
+		folder, err := filepath.EvalSymlinks(filepath.Join(top, filepath.FromSlash(sub.path)))
+		if err != nil || folder == top || !Contains(top, folder) {
+			continue
+		}
+		folders = append(folders, folder)
+		folders = append(folders, r.SubmodulesBelow(ctx, folder)...)
+	}
+	return folders
+}
+
 // submodule is an entry of a file .gitmodules.
 type submodule struct{ name, path string }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -52,9 +53,9 @@ func (r *reader) indexLinked(ctx context.Context) (actors []*code) {
 
 	for _, c := range r.index.shadowed {
 		if slices.Contains(wanted, c.goPackage) {
-			r.fail(fmt.Errorf("the packages %s and %s both have actors of a file %s, so only one of them could be compared: "+
+			r.fail(fmt.Errorf("the folders %s and %s both have actors of a file %s, so only one of them could be compared: "+
 				"delete the one that is left over, or give their proto files different paths",
-				r.index.actors[c.Source].goPackage, c.goPackage, c.Source))
+				r.Tree.Relative(filepath.Dir(r.index.actors[c.Source].path)), r.Tree.Relative(filepath.Dir(c.path)), c.Source))
 		}
 	}
 

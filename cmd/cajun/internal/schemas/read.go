@@ -84,7 +84,7 @@ func (t *Tree) read(ctx context.Context, network gocmd.Network, present *Set, fi
 func (r *reader) indexOwnCode() []string {
 	own := r.index.addFolder(r.Tree.Module, sameModule)
 	for _, folder := range outputs(r.Tree.Settings) {
-		added := r.index.addFolder(folder, anyFolder)
+		added := r.index.addFolder(folder, r.Tree.foldersBelow(folder))
 		// A folder around the module also has the code of other projects.
 		if !gittree.Contains(folder, r.Tree.Module) {
 			own = append(own, added...)

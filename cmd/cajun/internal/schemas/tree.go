@@ -37,6 +37,8 @@ type Tree struct {
 	// repository is nil outside of git, and noRepository then says why.
 	repository   *gittree.Repository
 	noRepository error
+	// submodules has the folders of the submodules below top. A copy has none.
+	submodules []string
 	// isCopy is true for a revision. top is then a temporary copy of the repository.
 	isCopy bool
 	// protos has all proto files, after the first search for one.
@@ -54,6 +56,7 @@ func Open(ctx context.Context, dir string) (*Tree, error) {
 	t.repository, t.noRepository = gittree.Open(ctx, module)
 	if t.repository != nil {
 		t.top = t.repository.Outermost(ctx)
+		t.submodules = t.repository.SubmodulesBelow(ctx, t.top)
 	}
 
 	if err := t.readSettings(); err != nil {
@@ -158,6 +161,25 @@ func sameModule(dir string) bool {
 	return errors.Is(err, fs.ErrNotExist)
 }
 
+// foldersBelow decides which folders a search from root enters. A folder around the module can have other checkouts of the project.
+// In any other folder that the settings name, a checkout is there on purpose.
+func (t *Tree) foldersBelow(root string) func(dir string) bool {
+	if t.repository == nil || !gittree.Contains(root, t.Module) {
+		return anyFolder
+	}
+	return func(dir string) bool { return !t.isOtherCheckout(dir) }
+}
+
+// isOtherCheckout reports whether a folder is a clone or a linked work tree that is no submodule, and does not have the module.
+func (t *Tree) isOtherCheckout(dir string) bool {
+	_, err := os.Lstat(filepath.Join(dir, ".git"))
+	if err != nil {
+		return false
+	}
+	resolved, err := filepath.EvalSymlinks(dir)
+	return err == nil && !slices.Contains(t.submodules, resolved) && !gittree.Contains(resolved, t.Module)
+}
+
 // IsHidden reports whether a folder with this name holds none of a project's own code.
 func IsHidden(name string) bool {
 	return strings.ContainsAny(name[:1], "._") || name == "vendor" || name == "node_modules" || name == "testdata"
@@ -211,7 +233,7 @@ func (t *Tree) allProtos() []string {
 
 	t.protos = []string{}
 	for _, folder := range append(inputs(t.Settings), t.top) {
-		t.protos = append(t.protos, t.files(folder, anyFolder, ".proto")...)
+		t.protos = append(t.protos, t.files(folder, t.foldersBelow(folder), ".proto")...)
 	}
 	slices.Sort(t.protos)
 	t.protos = slices.Compact(t.protos)
