@@ -44,6 +44,12 @@ func TestMissingAndUndeclaredValues(t *testing.T) {
 		{"key,rate\na,NaN\n", "--exact", `a {"rate":"NaN"}`},
 		{"key,name\na,NaN\n", "", "line 2, column 2` … `--null"},
 		{`{"key":"a","rate":"NaN"}`, "", "line 1` … `--null"},
+		{`{"key":"a","rate":NaN}`, "", "line 1` … `JSON has no NaN or Infinity"},
+		{`{"key":"a","rate": Infinity}`, "", "line 1` … `JSON has no NaN or Infinity"},
+		{`{"key":"a","rate":-Infinity}`, "", "line 1` … `JSON has no NaN or Infinity"},
+		{`{"key":"a","rate":"-Infinity"}`, "", `a {"rate":"-Infinity"}`},
+		{"key,address\na,\"{\"\"floor\"\":NaN}\"\n", "", "line 2` … `JSON has no NaN or Infinity"},
+		{`{"key":"NaN","rate":`, "", "line 1` … `cut off"},
 		{`{"key":"a","name":"-","cents":"n/a"}`, "--null - --null n/a", "a {}"},
 		{"key,plan\na,1\n", "", `a {"plan":"PLAN_FREE"}`},
 		{"key,plan\na,7\n", "--exact", `a {"plan":7}`},
@@ -53,7 +59,11 @@ func TestMissingAndUndeclaredValues(t *testing.T) {
 
 func TestUnixTimes(t *testing.T) {
 	checkForms(t, [][3]string{
-		{"key,since\na,1775210400.25\nb,0\n", "--unix s", `a {"since":"2026-04-03T10:00:00.250Z"} b {"since":"1970-01-01T00:00:00Z"}`},
+		{"key,since\na,1775210400.25\nb,0\n", "--unix s --null 0", `a {"since":"2026-04-03T10:00:00.250Z"} b {}`},
+		{"key,since\na,0\n", "--unix s --exact", `a {"since":"1970-01-01T00:00:00Z"}`},
+		{"key,since\na,0.0\n", "--unix s", "line 2` … `--null 0.0, which applies to all columns"},
+		{`{"key":"a","since":0}`, "--unix ms", "line 1` … `--exact"},
+		{`{"key":"a","since":0}`, "--unix ms --null 0", "a {}"},
 		{"key,since\na,-100000000500\n", "--unix ms", `a {"since":"1966-10-31T14:13:19.500Z"}`},
 		{`{"key":"a","since":1775210400000001}`, "--unix us", `a {"since":"2026-04-03T10:00:00.000001Z"}`},
 		{"key,since\na,1775210400000000001\n", "--unix ns", `a {"since":"2026-04-03T10:00:00.000000001Z"}`},

@@ -1,6 +1,7 @@
 package tablefile
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -25,6 +26,21 @@ func whereInvalid(text []byte) string {
 		return fmt.Sprintf(" (see byte %d)", syntax.Offset)
 	}
 	return ""
+}
+
+// checkFinite returns an error if the first syntax error of a text is NaN or Infinity, which Python writes without quotes.
+func checkFinite(text []byte) error {
+	syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(text, new(json.RawMessage)))
+	if !ok || syntax.Offset == 0 {
+		return nil
+	}
+
+	rest := text[syntax.Offset-1:]
+	if !bytes.HasPrefix(rest, []byte("NaN")) && !bytes.HasPrefix(rest, []byte("Infinity")) {
+		return nil
+	}
+	return fmt.Errorf(`JSON has no NaN or Infinity (see byte %d): write null for no value, or else put the value in quotes; `+
+		`"NaN" also needs --exact`, syntax.Offset)
 }
 
 // nextValue returns the next value of an array or an object, or "" at its end.
@@ -104,6 +120,10 @@ func (e *encoder) appendComposite(out []byte, f *field, c cell) ([]byte, error) 
 			return e.appendList(out, f, items)
 		}
 		if !json.Valid([]byte(text)) {
+			err := checkFinite([]byte(text))
+			if err != nil && (text[0] == '[' || text[0] == '{') {
+				return nil, err
+			}
 			return nil, fmt.Errorf(`the field %s has several values: write them as JSON, such as ["a","b"] or {"city":"Oslo"}%s`, f.Name(), whereInvalid([]byte(text)))
 		}
 	}

@@ -48,6 +48,10 @@ func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 		}
 	}
 	if j.copied = append(j.copied[:0], text...); text[0] != '{' || !json.Valid(j.copied) {
+		err := checkFinite(j.copied)
+		if err != nil && text[0] == '{' {
+			return false, fault(line, "%v", err)
+		}
 		return false, fault(line, "the line is not one whole JSON object%s: if the file is not cut off, write an object in each line, for example with jq -c",
 			whereInvalid(j.copied))
 	}

@@ -2,6 +2,7 @@ package tablefile
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -147,7 +148,7 @@ func parseOffset(text string) (seconds int, ok bool) {
 func unixUnits() []string { return []string{"s", "ms", "us", "ns"} }
 
 // parseUnix reads a number of the units of the option Unix since 1970.
-func (e *encoder) parseUnix(isNegative bool, whole, fraction string) (scalar, error) {
+func (e *encoder) parseUnix(text string, isNegative bool, whole, fraction string) (scalar, error) {
 	if e.options.Unix == "" {
 		return scalar{}, errors.New("the time is a number: if it counts from 1970, add its unit with --unix s, ms, us or ns, " +
 			"or else write it like 2026-12-24T18:00:00+01:00")
@@ -168,10 +169,13 @@ func (e *encoder) parseUnix(isNegative bool, whole, fraction string) (scalar, er
 
 	// A time in a larger unit ends up in 1970, and so do 20261224 and the day number of a spreadsheet.
 	const year = 365 * 24 * 3600
-	isNearZero := max(seconds, -seconds) < year && (seconds != 0 || nanos != 0)
+	isNearZero := max(seconds, -seconds) < year
 	switch {
 	case err != nil || seconds < firstTime || seconds > lastTime:
 		return scalar{}, errors.New("the time is not in the years 1 to 9999: check the unit of --unix")
+	case seconds == 0 && nanos == 0 && !e.options.Exact:
+		return scalar{}, fmt.Errorf("the time is zero: if this stands for no date, add --null %s, which applies to all columns, "+
+			"or empty these cells; add --exact if 1970-01-01 is meant", text)
 	case isNearZero && !e.options.Exact:
 		return scalar{}, errors.New("the time is within a year of 1970-01-01: check the unit of --unix, or add --exact if that is meant")
 	}
@@ -182,7 +186,7 @@ func (e *encoder) parseTime(text string) (scalar, error) {
 	number, isNegative := strings.CutPrefix(text, "-")
 	whole, fraction, hasPoint := strings.Cut(number, ".")
 	if isDigits(whole) && (!hasPoint || isDigits(fraction)) {
-		return e.parseUnix(isNegative, whole, fraction)
+		return e.parseUnix(text, isNegative, whole, fraction)
 	}
 
 	s := scanner{rest: text}
