@@ -141,8 +141,11 @@ func TestDueTimersOfAHomeAreSkipped(t *testing.T) {
 	c.want(1, "timers skip tenant/acme", "add --yes")
 	c.want(0, "timers skip tenant/acme fee --yes", "Skipped 2 due timers")
 	c.want(0, "timers skip tenant/acme --yes -o json", `"skipped": 2`)
-	c.want(1, "timers skip tenant/acme --yes", "nothing was changed")
+	c.want(0, "timers skip tenant/acme --yes", "Skipped 0 due timers")
+	c.want(0, "timers skip tenant/acme fee --yes -o json", `"skipped": 0`)
+	c.want(1, "timers skip tenant/acne --yes", "no held actor")
 	c.want(0, "release Invoice --yes")
+	c.want(1, "timers skip tenant/acme --yes", "no held actor")
 	c.Advance(4 * time.Hour)
 	for i, want := range []int64{100, 100, 111} {
 		if got := invoices.Run(t, pid(keys[i]), nil).GetCents(); got != want {

@@ -52,7 +52,7 @@ To leave that call out, skip it before.`,
 that calls once is removed.
 
 With a home or kinds in place of KIND/KEY, or without TIMER, it skips the due timers of all these
-actors that an import holds. You can repeat that. It needs the right Bulk.`,
+actors that an import holds. You can repeat that until they are released. It needs the right Bulk.`,
 			question: "Leave out the next call of %s?", done: "has left out its next call",
 		},
 		{

@@ -58,7 +58,7 @@ func skipDue(s *session, of *adminv1.Selection, text, name string) error {
 		due++
 	}
 	if due == 0 {
-		return fmt.Errorf("nothing was changed, because no held actor of %s has such a due timer: cajun waiting lists what is held", human.Clean(text))
+		return skipNothing(s, of, text)
 	}
 
 	err := consent.AskWithoutException(s.cmd, consent.Text("Leave out the overdue calls of %s of %s, such as %s of %s? Timers that call once are removed.",
@@ -81,11 +81,26 @@ func skipDue(s *session, of *adminv1.Selection, text, name string) error {
 			skipped++
 		}
 	}
+	return printSkipped(s, skipped, text)
+}
 
+// skipNothing ends a command that has found no due timer. That is a success, so that a script can repeat it. But without held actors, the
+// name is wrong, or their timers run already.
+func skipNothing(s *session, of *adminv1.Selection, text string) error {
+	for _, err := range operator.Held(s.ctx, bulkCalls{s.Client}, of) {
+		if err != nil {
+			return explainOlder(err)
+		}
+		return printSkipped(s, 0, text)
+	}
+	return fmt.Errorf("nothing was changed, because %s has no held actor: cajun waiting lists what is held", human.Clean(text))
+}
+
+func printSkipped(s *session, skipped int, text string) error {
 	if s.output == asJSON {
 		return indent(s.out, fmt.Appendf(nil, `{"skipped":%d}`, skipped))
 	}
-	_, err = fmt.Fprintf(s.out, "Skipped %s of %s.\n", plural(skipped, "due timer", "due timers"), human.Clean(text))
+	_, err := fmt.Fprintf(s.out, "Skipped %s of %s.\n", plural(skipped, "due timer", "due timers"), human.Clean(text))
 	return err
 }
 
