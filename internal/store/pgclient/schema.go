@@ -161,7 +161,8 @@ func (t Tables) version(ctx context.Context, q querier) (int, error) {
 		return 0, fmt.Errorf("schema %q contains a table %s of another program: choose another schema", t.Schema, t.Meta)
 	}
 	if Code(err) == insufficientPrivilege {
-		return 0, fmt.Errorf("this role may not read schema %q: grant it the rights, or give the tables to a role that all logins "+
+		return 0, fmt.Errorf("this role may not read schema %q: a reader, such as cajun export, needs usage on the schema and "+
+			"select on its tables; for nodes, grant the rights in docs/stores.md, or give the tables to a role that all their logins "+
 			"are members of, with REASSIGN OWNED: %w", t.Schema, err)
 	}
 	if err != nil {

@@ -59,10 +59,11 @@ func TestExportOnlyReads(t *testing.T) {
 	newCounters(t, "").chat(cajunpg.With(server.Conn), 1)
 	admin := pgtest.Connect(t, server.Conn)
 	admin.Do("create role reader login")
+	reader := strings.Replace(server.Conn, "user=postgres", "user=reader", 1)
+	fails(t, "usage on the schema and select on its tables", "export", "Room", "--from", reader)
 	admin.Do("grant usage on schema cajun to reader")
 	admin.Do("grant select on all tables in schema cajun to reader")
 	admin.Do("alter role reader set default_transaction_read_only = on")
-	reader := strings.Replace(server.Conn, "user=postgres", "user=reader", 1)
 	hasAllRows := func(address string) {
 		t.Helper()
 		if text := exported(t, "1 actor", "Room", "--from", address); !strings.Contains(text, `"m300"`) {
