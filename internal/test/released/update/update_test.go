@@ -80,8 +80,15 @@ func (c *cluster) checkCopies() {
 	c.t.Helper()
 	const views = "select count(*) from pg_views where schemaname = 'actors' and viewname !~ 'history'"
 	c.db.CompareCopies("cajun", c.db.Number(views))
+
+	// The column definition fails while a node replaces a view, so the query reads the dependencies.
+	const oldViews = views + ` and not exists (select from pg_rewrite r
+  join pg_depend d on d.classid = 'pg_rewrite'::regclass and d.objid = r.oid and d.refclassid = 'pg_class'::regclass
+  join pg_class source on source.oid = d.refobjid
+  join pg_class v on v.oid = r.ev_class
+  where v.relname = viewname and v.relnamespace = 'actors'::regnamespace and source.relname ~ '_chosen$')`
 	pgtest.Until(c.t, "no view and no copy of the release is left", func() bool {
-		return c.db.Number(views+" and definition !~ '_chosen'")+c.db.Number("select count(*) from pg_tables where tablename ~ '^_cajun_'") == 0
+		return c.db.Number(oldViews)+c.db.Number("select count(*) from pg_tables where tablename ~ '^_cajun_'") == 0
 	})
 }
 
