@@ -26,6 +26,7 @@ func TestOtherMessages(t *testing.T) {
 		Left, Right *tree[T]
 		leaf        T
 	}
+	_ = tree[span]{}.leaf // only the type of this unexported field matters
 	type tagged struct {
 		When date `json:"at"`
 	}
