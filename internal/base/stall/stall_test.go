@@ -3,12 +3,13 @@ package stall
 import (
 	"errors"
 	"testing"
-	"testing/synctest"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/bubble"
 )
 
 func TestPartsShareALine(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		var b Board
 		first, second := Task{Timers, "kind", 1}, Task{Timers, "kind", 2}
 		wantAge := func(want time.Duration) {
@@ -29,7 +30,7 @@ func TestPartsShareALine(t *testing.T) {
 }
 
 func TestOnlyLastingSeriesAreListed(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		var b Board
 		for i, step := range []struct {
 			pause time.Duration

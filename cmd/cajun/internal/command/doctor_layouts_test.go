@@ -303,6 +303,7 @@ echo 'managed: {enabled: true, disable: [{path: cajun}],
 
 // TestDoctorAgainst has edits that the comparison has to see, and projects that it has to refuse.
 func TestDoctorAgainst(t *testing.T) {
+	const harmless = "Harmless edits, which keep the stored data and need no action:\n  "
 	const (
 		asActor = `swap 's/durable_actor) = {/actor) = {undo: UNDO_RENEW delivery: DELIVERY_EXACTLY_ONCE /' proto/bank/v1/bank.proto
 `
@@ -332,8 +333,10 @@ go mod edit -require=example.com/apis@v0.0.0 -replace=example.com/apis=./apis
 		succeeds bool
 		want     string
 	}{
-		"from actor to durable_actor": {asActor + olderOptions + "cajun generate; commit; project; cajun generate", true, unchanged},
-		"from durable_actor to actor": {"cajun generate; commit; " + asActor + "cajun generate", true, unchanged},
+		"from actor to durable_actor": {asActor + olderOptions + "cajun generate; commit; project; cajun generate", true,
+			harmless + "bank.v1.Account sets the option durable_actor"},
+		"from durable_actor to actor": {"cajun generate; commit; " + asActor + "cajun generate", true,
+			harmless + "bank.v1.Account removes the option durable_actor"},
 		"ignored code with older options": {asActor + olderOptions + "echo gen >.gitignore; commit; project; " + breakBank + "; cajun generate",
 			false, refusal},
 		"durable_actor with older options": {olderOptions + "commit", false, "-options"},
@@ -396,7 +399,8 @@ rm buf.gen.yaml; project`, true, unchanged},
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			out := newTeam(t, bin, tt.setup).want("cajun doctor --against HEAD", tt.succeeds, tt.want)
-			if tt.succeeds && strings.Contains(out, "Plan") {
+			hasEdit := strings.HasPrefix(tt.want, harmless)
+			if tt.succeeds && !hasEdit && strings.Contains(out, "Plan") {
 				t.Errorf("a change is reported:\n%s", out)
 			}
 		})

@@ -79,7 +79,7 @@ func TestMistakeMakesNoFolder(t *testing.T) {
 	fails(t, "a folder in which a node has run", "state", "check", "./dta")
 	fails(t, "a folder in which a node has run", "state", "check", ".")
 	fails(t, "environment variable", "state", "copy", "--from", source, "--to", "")
-	fails(t, "./ for a new folder", "state", "copy", "--from", source, "--to", "host=db password=secret")
+	fails(t, "./ for a new folder", "state", "copy", "--from", source, "--to", "postgres:/app:secret@db")
 	if entries, err := os.ReadDir("."); err != nil || len(entries) > 0 {
 		t.Errorf("the commands have left %v, %v", entries, err)
 	}
