@@ -141,9 +141,10 @@ func TestDashboard(t *testing.T) {
 	if queries < 30 {
 		t.Errorf("the dashboard has only %d queries", queries)
 	}
+	isLabel := map[string]bool{"cajun_member_state": true, "cajun_outcome": true, "cajun_kind": true, "cajun_work": true}
 	for _, a := range alerts(t) {
 		for _, metric := range regexp.MustCompile(`cajun_\w+`).FindAllString(a.Expr, -1) {
-			if metric != "cajun_member_state" && metric != "cajun_outcome" && metric != "cajun_kind" { // labels
+			if !isLabel[metric] {
 				p.await(ctx, t, a.Alert, metric)
 			}
 		}
