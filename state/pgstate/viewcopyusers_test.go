@@ -24,7 +24,10 @@ create function twice(n bigint) returns bigint language sql immutable as 'select
 create function doubled(n bigint) returns bigint language plpgsql immutable as 'begin return twice(n); end';
 create trigger each_row after insert or update or delete on %s for each row execute function note();
 create trigger first before delete on %[1]s execute function note();
-create index on %[1]s (doubled(cents)); alter table %[1]s add check (doubled(cents) > 0)`, copied))
+alter table %[1]s add check (doubled(cents) > 0)`, copied))
+	if s.db.number("select current_setting('server_version_num')::int") < 170000 { // later versions refuse such an index on any table
+		s.do(fmt.Sprintf("create index on %s (doubled(cents))", copied))
+	}
 	const notes = "select coalesce(string_agg(op, ' '), '') from "
 
 	s.putText(table, "a", "cents: 3")
