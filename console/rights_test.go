@@ -54,6 +54,10 @@ func callEmpty(t *testing.T, client *connect.Client, m protoreflect.MethodDescri
 		return client.CallUnary(t.Context(), spec, request, reply)
 	}
 
+	if field := m.Input().Fields().ByName("history_only"); field != nil {
+		request.Set(field, protoreflect.ValueOfBool(true)) // otherwise WatchEvents waits for an event
+	}
+
 	spec.StreamType = connect.StreamTypeServer
 	stream, err := client.CallServerStream(t.Context(), spec, request)
 	if err != nil {
