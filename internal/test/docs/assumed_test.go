@@ -1,246 +1,33 @@
 package docs
 
-import "strings"
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
 
 // This file has what the Go blocks of the pages need beside their own text.
 
-// assumed contains the declarations that the Go blocks of each page need, besides imports.
-var assumed = map[string]string{
-	"rows.md": `
-var (
-	ctx       context.Context
-	rows      chatv1cajun.RoomCollections
-	id, token string
-	last      int64
-)
-`,
-	"live.md": `
-var (
-	ctx  context.Context
-	node *cajun.Node
-)
-
-type channel struct{ rows channelv1cajun.ChannelCollections }
-`,
-	"homes.md": `
-var (
-	ctx   context.Context
-	node  *cajun.Node
-	t     *testing.T
-	hosts cajun.Option
-)
-
-type invoice struct {
-	self  *cajun.Self
-	state *billingv1.InvoiceState
-}
-
-type tenant struct {
-	self  *cajun.Self
-	state *billingv1.TenantState
-}
-`,
-	"overload.md": `
-var (
-	ctx   context.Context
-	alice *bankv1cajun.AccountPid
-	req   *bankv1.DepositRequest
-)
-`,
-	"guide.md":  "",
-	"fields.md": "",
-	"simulation.md": `
-var (
-	s    *cajuntest.Sim
-	card Card
-)
-
-type Card interface {
-	Charge(ctx context.Context, key string, cents int64) error
-}
-
-type order struct{ shopv1cajun.OrderHandlers }
-
-func newOrder(*cajun.Self, *shopv1.OrderState) (*order, error) { return nil, nil }
-
-type fulfilment struct{ card Card }
-
-type oldFulfilment = fulfilment
-
-func (fulfilment) Fulfil(*cajun.Process[*order], *shopv1.FulfilRequest) error { return nil }
-`,
-	"testing.md": "\nvar c *cajuntest.Cluster\n",
-	"streams.md": `
-var (
-	ctx  context.Context
-	node *cajun.Node
-)
-`,
-	"delivery.md": `
-var (
-	ctx   context.Context
-	alice *bankv1cajun.AccountPid
-	req   *bankv1.DepositRequest
-)
-
-type account struct {
-	state  *bankv1.AccountState
-	ledger interface {
-		InsertOnce(ctx context.Context, id string, cents int64) error
+// assumed returns the declarations that the Go blocks of each page need, besides imports. Those of rows.md are in
+// testdata/assumed/rows.txt.
+func assumed(t *testing.T) map[string]string {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join("testdata", "assumed", "*.txt"))
+	if err != nil {
+		t.Fatal(err)
 	}
-}
-`,
-	"transactions.md": `
-var (
-	ctx        context.Context
-	node       *cajun.Node
-	alice, bob *bankv1cajun.AccountPid
-	req        *bankv1.DepositRequest
-	accounts   []bankv1cajun.AccountPid
-)
 
-type account struct {
-	self  *cajun.Self
-	state *bankv1.AccountState
-}
-`,
-	"messages.md": `
-var (
-	ctx   context.Context
-	node  *cajun.Node
-	alice *bankv1cajun.AccountPid
-	post  *chatv1.Message
-	r     struct{ rows chatv1cajun.GroupCollections }
-)
-`,
-	"timers.md": `
-var (
-	ctx   context.Context
-	alice *bankv1cajun.AccountPid
-	req   *bankv1.DepositRequest
-)
-`,
-	"data.md": `
-type account struct {
-	self  *cajun.Self
-	state *bankv1.AccountState
-}
-`,
-	"stores.md": `
-var (
-	ctx           context.Context
-	first, second state.Store
-	options       cajun.Option
-)
-
-type account struct{ bankv1cajun.UnimplementedAccount }
-
-func newAccount(*cajun.Self, *bankv1.AccountState) (*account, error) { return nil, nil }
-`,
-	"gateway.md": `
-var (
-	ctx       context.Context
-	node      *cajun.Node
-	stores    cajun.Option
-	tlsConfig *tls.Config
-	tracing   connect.ServerInterceptor
-)
-
-func verify(authorization string) (user struct{ ID, Account string }, err error) { return }
-`,
-	"operations.md": `
-var (
-	ctx      context.Context
-	node     *cajun.Node
-	stores   cajun.Option
-	config   *tls.Config
-	password string
-)
-`,
-	"backup.md": `
-var (
-	ctx    context.Context
-	stores cajun.Option
-)
-`,
-	"queues.md": `
-var (
-	ctx      context.Context
-	node     *cajun.Node
-	self     *cajun.Self
-	customer string
-	webhook  *hookv1.Webhook
-	pid      hookv1cajun.EndpointPid
-	p        *cajun.Process[*endpoint]
-	provider interface {
-		Charge(context.Context, string) (*http.Response, error)
+	byPage := map[string]string{}
+	for _, file := range files {
+		declarations, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		page := strings.TrimSuffix(filepath.Base(file), ".txt") + ".md"
+		byPage[page] = "\n" + string(declarations)
 	}
-)
-
-type endpoint struct{}
-
-type sender struct{ client *http.Client }
-`,
-	"processes.md": `
-const day = 24 * time.Hour
-
-type order struct{ state *shopv1.OrderState }
-
-func (o *order) DecideRefund(context.Context, *shopv1.DecideRefundRequest) (*shopv1.DecideRefundResponse, error) {
-	return nil, nil
-}
-
-func newOrder(*cajun.Self, *shopv1.OrderState) (*order, error) { return nil, nil }
-
-type Receipt struct{ ID string }
-
-type Card interface {
-	Charge(ctx context.Context, key, card string, cents int64) (Receipt, error)
-	Refund(ctx context.Context, key, receipt string) error
-}
-
-type service struct{ ID string }
-
-func (service) Send(context.Context, string) error           { return nil }
-func (service) Charge(context.Context, string) error         { return nil }
-func (service) Void(context.Context, string) error           { return nil }
-func (service) Book(context.Context, string) error           { return nil }
-func (service) Cancel(context.Context, string) error         { return nil }
-func (service) IsPaid(context.Context, string) (bool, error) { return false, nil }
-
-var (
-	p                   *cajun.Process[*order]
-	hotel, flight, bank service
-	parcels             []service
-	task                *shopv1.Task
-)
-`,
-	"preview.md": `
-var (
-	ctx    context.Context
-	stores cajun.Option
-	login  gateway.Authorizer
-)
-`,
-	"queries.md": `
-var (
-	ctx  context.Context
-	node *cajun.Node
-)
-`,
-	"tables.md": "\nvar ctx context.Context\nvar t *testing.T\n", // see also TestTables
-	"telemetry.md": `
-var (
-	ctx    context.Context
-	stores cajun.Option
-)
-`,
-	"tls.md": `
-var (
-	ctx    context.Context
-	stores cajun.Option
-)
-`,
+	return byPage
 }
 
 // generated contains the packages with generated code for pages whose Account differs from the one
@@ -250,6 +37,7 @@ var generated = map[string]string{
 	"transactions.md": "example.com/bank/gen/more/v1",
 	"messages.md":     "example.com/bank/gen/more/v1",
 	"timers.md":       "example.com/bank/gen/more/v1",
+	"guarantees.md":   "example.com/bank/gen/more/v1",
 	"fields.md":       "example.com/bank/gen/more/v1",
 }
 

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// anchors returns the anchors that GitHub gives to the headings of a document.
+// anchors returns the anchors that GitHub gives to the headings of a document, and those that the document declares.
 func anchors(t *testing.T, document string) []string {
 	t.Helper()
 	for _, b := range blocks(t, document) { // comments in blocks are not headings
@@ -28,6 +28,9 @@ func anchors(t *testing.T, document string) []string {
 			name += "-" + strconv.Itoa(n-1)
 		}
 		all = append(all, name)
+	}
+	for _, explicit := range regexp.MustCompile(`<a id="([\w-]+)"></a>`).FindAllStringSubmatch(document, -1) {
+		all = append(all, explicit[1])
 	}
 	return all
 }

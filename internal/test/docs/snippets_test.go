@@ -75,7 +75,7 @@ func TestSnippets(t *testing.T) {
 	}
 	f.Write("connect.yaml", "version: v2\nplugins: [{local: protoc-gen-connect-go, out: ., opt: module=github.com/cajun-go/cajun/examples}]\n")
 	f.Run("buf generate && buf generate '" + checkout + "' --template connect.yaml --path '" + filepath.Join(checkout, "examples", "proto", "greeter") + "'")
-	for _, page := range slices.Sorted(maps.Keys(assumed)) {
+	for _, page := range slices.Sorted(maps.Keys(assumed(t))) {
 		name := strings.TrimSuffix(path.Base(page), ".md")
 		compiled := 0
 		for _, b := range blocks(t, read(t, page)) {
@@ -105,12 +105,12 @@ func TestSnippetsAreAllCompiled(t *testing.T) {
 	}
 	for _, document := range documents {
 		page := document.Name()
-		if _, ok := assumed[page]; ok || filepath.Ext(page) != ".md" || page == "tutorial.md" || page == "buf.md" { // they have tests of their own
+		if _, ok := assumed(t)[page]; ok || filepath.Ext(page) != ".md" || page == "tutorial.md" || page == "buf.md" { // they have tests of their own
 			continue
 		}
 		for _, b := range blocks(t, read(t, page)) {
 			if b.language == "go" {
-				t.Errorf("%s:%d: nothing compiles this block: add the page to assumed", page, b.line)
+				t.Errorf("%s:%d: nothing compiles this block: add a file for the page to testdata/assumed", page, b.line)
 			}
 		}
 	}
@@ -133,7 +133,7 @@ func program(t *testing.T, page string, b block) string {
 	} else if _, err := parser.ParseFile(token.NewFileSet(), "", "package p\n"+text, 0); err != nil {
 		code = "func _() (_ error) {" + code + used(t, page, b, text) + "\nreturn nil\n}\n"
 	}
-	code += assumed[page]
+	code += assumed(t)[page]
 	bare := regexp.MustCompile(`(?m)//.*$`).ReplaceAllString(code, "") // a comment needs no imports
 	var head strings.Builder
 	head.WriteString("package snippet\n\n")
