@@ -23,7 +23,8 @@ func ExampleAtomically() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))
 	defer node.Close()
-	alice, bob := bankv1cajun.NewAccountPid(node, "alice"), bankv1cajun.NewAccountPid(node, "bob")
+	alice := bankv1cajun.NewAccountPid(node, "alice")
+	bob := bankv1cajun.NewAccountPid(node, "bob")
 
 	err := cajun.Atomically(ctx, node, func(ctx context.Context) error {
 		if _, err := bob.Deposit(ctx, &bankv1.DepositRequest{Cents: 100}); err != nil {

@@ -102,7 +102,8 @@ func ExampleDeadLetter() {
 		fmt.Println("sent:", r.GetText())
 		return nil
 	}))
-	ctx, node := t.Context(), c.Node(0)
+	ctx := t.Context()
+	node := c.Node(0)
 	check(libraryv1cajun.NewReaderPid(node, "alice").Notify(ctx, &libraryv1.NotifyRequest{Text: "Welcome"}))
 	c.Advance(time.Minute)
 
@@ -126,7 +127,8 @@ func ExampleSchedule() {
 		fmt.Println(r.GetText())
 		return nil
 	}))
-	ctx, alice := t.Context(), libraryv1cajun.NewReaderPid(c.Node(0), "alice")
+	ctx := t.Context()
+	alice := libraryv1cajun.NewReaderPid(c.Node(0), "alice")
 	const day = 24 * time.Hour
 
 	reminder := &libraryv1.NotifyRequest{Text: "Please return Emma."}
@@ -149,7 +151,8 @@ func ExampleSchedule_cron() {
 		fmt.Println(call.Due.UTC().Format("Mon Jan 2 15:04"), r.GetText())
 		return nil
 	}))
-	ctx, alice := t.Context(), libraryv1cajun.NewReaderPid(c.Node(0), "alice")
+	ctx := t.Context()
+	alice := libraryv1cajun.NewReaderPid(c.Node(0), "alice")
 	c.Advance(time.Date(2100, time.March, 1, 0, 0, 0, 0, time.UTC).Sub(c.Now()))
 
 	news := &libraryv1.NotifyRequest{Text: "New books"}

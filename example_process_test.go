@@ -122,7 +122,8 @@ func ExampleWait() {
 	t := new(exampleT) // in a test, this is its *testing.T
 	defer t.end()
 	c := cajuntest.Start(t, 1, libraryv1cajun.HostPurchase(newPurchase, buyFunc(buy)))
-	first, second := libraryv1cajun.NewPurchasePid(c.Node(0), "17"), libraryv1cajun.NewPurchasePid(c.Node(0), "18")
+	first := libraryv1cajun.NewPurchasePid(c.Node(0), "17")
+	second := libraryv1cajun.NewPurchasePid(c.Node(0), "18")
 	check(first.Buy(t.Context(), &libraryv1.BuyRequest{Title: "Emma"}))
 	check(second.Buy(t.Context(), &libraryv1.BuyRequest{Title: "Ulysses"}))
 	c.Advance(time.Hour)

@@ -109,7 +109,8 @@ func ExampleSelf_Delete() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), hostReaders(nil)))
 	defer node.Close()
-	alice, readers := libraryv1cajun.NewReaderPid(node, "alice"), libraryv1cajun.ReadersByKey(node)
+	alice := libraryv1cajun.NewReaderPid(node, "alice")
+	readers := libraryv1cajun.ReadersByKey(node)
 
 	must(alice.Register(ctx, &libraryv1.RegisterRequest{Email: "alice@example.com"}))
 	fmt.Println("readers:", must(readers.Count(ctx)))
@@ -127,7 +128,8 @@ func ExampleSelf_Delete_ttl() {
 	t := new(exampleT) // in a test, this is its *testing.T
 	defer t.end()
 	c := cajuntest.Start(t, 1, hostReaders(nil))
-	ctx, node := t.Context(), c.Node(0)
+	ctx := t.Context()
+	node := c.Node(0)
 	must(libraryv1cajun.NewReaderPid(node, "alice").Register(ctx, &libraryv1.RegisterRequest{Email: "alice@example.com"}))
 
 	for _, days := range []int{300, 600} {

@@ -58,7 +58,8 @@ func Example_transaction() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))
 	defer node.Close()
-	alice, bob := bankv1cajun.NewAccountPid(node, "alice"), bankv1cajun.NewAccountPid(node, "bob")
+	alice := bankv1cajun.NewAccountPid(node, "alice")
+	bob := bankv1cajun.NewAccountPid(node, "bob")
 	must(alice.Deposit(ctx, &bankv1.DepositRequest{Cents: 100}))
 
 	for range 2 {

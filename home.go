@@ -51,7 +51,8 @@ func homeOf(from dispatch.Caller, option, name string) Home {
 
 // WithProgress returns the same home, whose methods call report every few seconds and at their end, in the goroutine of their caller.
 func (h Home) WithProgress(report func(HomeProgress)) Home {
-	if h.home.Report = nil; report != nil {
+	h.home.Report = nil
+	if report != nil {
 		h.home.Report = func(p homeclient.Progress) { report(HomeProgress(p)) }
 	}
 	return h

@@ -160,7 +160,8 @@ func (r rowRange) first(ctx context.Context, like proto.Message) (row proto.Mess
 
 // page passes the rows of [Range.Page] to add.
 func (r rowRange) page(ctx context.Context, token string, like proto.Message, add func(proto.Message)) (next string, err error) {
-	last, size := "", min(cmp.Or(r.limit, defaultPage), maxPage)
+	last := ""
+	size := min(cmp.Or(r.limit, defaultPage), maxPage)
 	if token != "" {
 		if last, err = r.keyIn(token); err != nil {
 			return "", err
@@ -178,7 +179,8 @@ func (r rowRange) page(ctx context.Context, token string, like proto.Message, ad
 			return false
 		}
 		err = r.keep(stored.Value, &total, like, add)
-		n, last = n+1, stored.Name
+		n = n + 1
+		last = stored.Name
 		return err == nil
 	})
 	return next, cmp.Or(failure, err)

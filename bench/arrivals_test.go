@@ -140,7 +140,8 @@ func summarize(calls []call, length time.Duration) map[string]float64 {
 	m := map[string]float64{"offered/s": 0, "first-good/s": 0, "good/s": 0, "refused-%": 0, "late-%": 0, "failed-%": 0}
 	lags := make([]time.Duration, len(calls))
 	for i, c := range calls {
-		if lags[i] = c.lag; c.planned+c.lag < length {
+		lags[i] = c.lag
+		if c.planned+c.lag < length {
 			m["offered/s"] += 1 / length.Seconds()
 		}
 		switch ended := c.planned + c.took; {

@@ -74,7 +74,8 @@ func dialCajun(cancellable bool) func(etcd, address string) (func(int) error, fu
 		for i := range pids {
 			pids[i] = benchv1cajun.NewEchoPid(node, fmt.Sprint("actor-", i))
 		}
-		ctx, cancel := context.Background(), func() {}
+		ctx := context.Background()
+		cancel := func() {}
 		if cancellable {
 			ctx, cancel = context.WithCancel(ctx)
 		}
@@ -90,7 +91,8 @@ func dialCajun(cancellable bool) func(etcd, address string) (func(int) error, fu
 // startAlone starts a node that stores everything in memory.
 func startAlone(b *testing.B) *cajun.Node {
 	b.Helper()
-	meta, records := memmeta.New(), memstate.New()
+	meta := memmeta.New()
+	records := memstate.New()
 	b.Cleanup(func() {
 		meta.Close()
 		records.Close()

@@ -184,7 +184,9 @@ func BenchmarkCollections(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer pool.Close()
-	small, large, plain := newArchive(b, postgres, "small"), newArchive(b, postgres, "large"), plainJournal{pool, lines}
+	small := newArchive(b, postgres, "small")
+	large := newArchive(b, postgres, "large")
+	plain := plainJournal{pool, lines}
 	var filling sync.WaitGroup
 	var errs [5]error
 	began := b.Elapsed()
@@ -238,7 +240,8 @@ func measureAppends(b *testing.B, small, large *archive, plain plainJournal) {
 	small.restart(defaultRowCache)
 	for _, writers := range []int{1, manyWriters} {
 		alternate(b, writers, func(round int) contestants {
-			name, key := fmt.Sprint("append", writers), fmt.Sprint(writers, "-", round) // Each round begins with a small journal.
+			name := fmt.Sprint("append", writers)
+			key := fmt.Sprint(writers, "-", round) // Each round begins with a small journal.
 			if err := small.fill(key, fewLines); err != nil {
 				b.Fatal(err)
 			}

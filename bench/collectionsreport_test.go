@@ -41,7 +41,8 @@ func printRound(name string, rate float64) {
 
 // rateFor makes calls for some time, and returns their number per second.
 func rateFor(b *testing.B, d time.Duration, callers int, call func(int) error) float64 {
-	counts, end := make([]int, callers), time.Now().Add(d)
+	counts := make([]int, callers)
+	end := time.Now().Add(d)
 	took, err := drive(callers, callers, func(caller int) (err error) {
 		for ; err == nil && time.Now().Before(end); counts[caller]++ {
 			err = call(caller)

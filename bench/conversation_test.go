@@ -40,7 +40,7 @@ func BenchmarkConversation(b *testing.B) {
 				c := cajuntest.Start(b, 1, cajun.WithLogger(quiet()), cajun.WithProcessReplay(true), hostOfTrips())
 				count := int64(0)
 				cpu := cpuOf(b, func() {
-					for ; count == 0 || continues && count < 9000; count += rounds {
+					for ; count == 0 || (continues && count < 9000); count += rounds {
 						if _, err := benchv1cajun.NewTripPid(c.Node(0), fmt.Sprint(count)).Talk(b.Context(), &benchv1.TalkRequest{End: rounds, Continues: continues}); err != nil {
 							b.Fatal(err)
 						}

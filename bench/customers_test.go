@@ -44,7 +44,8 @@ func (c customer) Charge(_ context.Context, r *benchv1.Amount) (*benchv1.Amount,
 	if c.state.Cents < r.GetCents() {
 		return nil, errNoMoney
 	}
-	c.state.Cents, c.state.Orders = c.state.Cents-r.GetCents(), c.state.Orders+1
+	c.state.Cents = c.state.Cents - r.GetCents()
+	c.state.Orders = c.state.Orders + 1
 	return &benchv1.Amount{Cents: c.state.Cents}, nil
 }
 

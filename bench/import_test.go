@@ -58,7 +58,9 @@ func BenchmarkImport(b *testing.B) {
 			plain := middle(3, func() float64 { return copyPayers(b, db, payers, bills).Seconds() })
 
 			run := importRun{command: command, address: startPayers(b, postgres), folder: b.TempDir()}
-			began, node, database := time.Now(), cpuTime(b), databaseCPU(b, db)
+			began := time.Now()
+			node := cpuTime(b)
+			database := databaseCPU(b, db)
 			run.do(b, payers, "--key", "id")
 			run.do(b, bills, "--key", "payer", "--rows", "bills")
 			took := time.Since(began)
@@ -165,7 +167,9 @@ type importRun struct {
 func (r *importRun) do(b *testing.B, file string, flags ...string) {
 	var out bytes.Buffer
 	cmd := exec.CommandContext(b.Context(), r.command, append([]string{"import", "Payer", file, "--addr", r.address, "--yes"}, flags...)...)
-	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), "XDG_CACHE_HOME="+r.folder), &out, &out
+	cmd.Env = append(os.Environ(), "XDG_CACHE_HOME="+r.folder)
+	cmd.Stdout = &out
+	cmd.Stderr = &out
 	if err := cmd.Start(); err != nil {
 		b.Fatal(err)
 	}

@@ -71,7 +71,7 @@ func (w *invoicing) round(b *testing.B, orders *atomic.Int64, percent, calls int
 	took, err := drive(invoiceCallers, calls, func(caller int) error {
 		if rand.IntN(100) < percent {
 			_, err := w.issue(caller, 0)
-			if refusal, ok := errors.AsType[*pgconn.PgError](err); ok && refusal.Code == "23505" || connect.CodeOf(err) == connect.CodeAlreadyExists {
+			if refusal, ok := errors.AsType[*pgconn.PgError](err); (ok && refusal.Code == "23505") || connect.CodeOf(err) == connect.CodeAlreadyExists {
 				return nil
 			}
 			return fmt.Errorf("a second invoice for one order returned %v", err)
@@ -146,7 +146,9 @@ func invoicesInCajun(b *testing.B, postgres string) []*invoicing {
 	method := func(name string) *cajun.Method[*benchv1.AddRequest, *benchv1.AddReply] {
 		return cajun.NewMethod[*benchv1.AddRequest, *benchv1.AddReply](kind, name, cajun.MethodOptions{})
 	}
-	add, bill, insert := method("Add"), method("Bill"), method("Insert")
+	add := method("Add")
+	bill := method("Bill")
+	insert := method("Insert")
 	var addHandler, billHandler, insertHandler billerHandler
 	addHandler = func(a *biller, _ context.Context, r *benchv1.AddRequest) (*benchv1.AddReply, error) {
 		a.state.Cents += r.GetAmount()

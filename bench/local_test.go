@@ -13,7 +13,8 @@ import (
 // BenchmarkLocal compares calls to an actor on the same node with a message to another goroutine and back.
 func BenchmarkLocal(b *testing.B) {
 	req := &benchv1.EchoRequest{Payload: make([]byte, 32)}
-	there, back := make(chan *benchv1.EchoRequest), make(chan *benchv1.EchoRequest)
+	there := make(chan *benchv1.EchoRequest)
+	back := make(chan *benchv1.EchoRequest)
 	go func() {
 		defer close(back)
 		for r := range there {

@@ -154,7 +154,11 @@ type cost struct{ seconds, nodes, postgres, wal float64 }
 // measure calls send, and waits until n counters are raised and nothing more is written. The time ends with the last handler.
 func (c *crowd) measure(n int64, send func() error) (k cost) {
 	const quietBytes = 2000 // the nodes renew their leases
-	end, wal, postgres, nodes, began := c.raised.Load()+n, c.wal(), c.postgresTimes(), cpuTime(c.b), time.Now()
+	end := c.raised.Load() + n
+	wal := c.wal()
+	postgres := c.postgresTimes()
+	nodes := cpuTime(c.b)
+	began := time.Now()
 	for c.check(send()); c.raised.Load() < end; time.Sleep(5 * time.Millisecond) {
 		if time.Since(began) > 10*time.Minute {
 			c.b.Fatalf("%d counters are not raised", end-c.raised.Load())
@@ -183,7 +187,8 @@ func medianOf(costs []cost, of func(cost) float64) float64 {
 // BenchmarkMany raises the counters of many actors with SendAll, and by turns those of as many others through relays.
 func BenchmarkMany(b *testing.B) {
 	const warmUps, rounds, perCall = 2, 9, 5000
-	c, n := startCrowd(b, "Many"), int64(flag.Lookup("receivers").Value.(flag.Getter).Get().(int))
+	c := startCrowd(b, "Many")
+	n := int64(flag.Lookup("receivers").Value.(flag.Getter).Get().(int))
 	news := benchv1cajun.NewChannelPid(c.nodes[0], "news")
 	for first := int64(0); first < n; first += perCall {
 		_, err := news.Follow(b.Context(), &benchv1.Numbers{First: first, End: min(n, first+perCall)})

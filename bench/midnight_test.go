@@ -47,7 +47,8 @@ func (c *crowd) plan(timers, actors int) {
 	const perCall = 50
 	calls := (timers/actors + perCall - 1) / perCall
 	each(actors*calls, 256, func(i int) {
-		actor, first := i%actors, i/actors*perCall
+		actor := i % actors
+		first := i / actors * perCall
 		own := (timers + actors - 1 - actor) / actors
 		r := &benchv1.Numbers{First: int64(first), End: int64(first + perCall)}
 		if i/actors == calls-1 {
@@ -97,9 +98,12 @@ func percentile99(took []time.Duration) (milliseconds float64) {
 // watchRush waits for the calls of all timers. It reports their rate, that of the slowest and the fastest tenth of them, and the peak of
 // the live heap.
 func (c *crowd) watchRush(timers int64) {
-	live, peak := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, uint64(0)
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	peak := uint64(0)
 	var rates []float64
-	began, since, done := time.Now(), time.Now(), int64(0)
+	began := time.Now()
+	since := time.Now()
+	done := int64(0)
 	for done < timers {
 		time.Sleep(20 * time.Millisecond)
 		metrics.Read(live)

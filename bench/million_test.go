@@ -19,7 +19,8 @@ func BenchmarkMillionActors(b *testing.B) {
 				node := footprint.Start(b, 100)
 				use.Load(b, node, 0, first) // claims the shards and starts the workers
 				debug.FreeOSMemory()
-				heapBefore, residentBefore := footprint.Heap(), residentBytes(b)
+				heapBefore := footprint.Heap()
+				residentBefore := residentBytes(b)
 				use.Load(b, node, first, first+actors)
 				b.ReportMetric(float64(residentBytes(b)-residentBefore)/actors, "RSS-B/actor") // with garbage, as an operator sees it
 				b.ReportMetric(float64(footprint.Heap()-heapBefore)/actors, "heap-B/actor")

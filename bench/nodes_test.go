@@ -36,7 +36,8 @@ func BenchmarkStartNodes(b *testing.B) {
 // BenchmarkIdleNode reports what each of 30 nodes without actors takes, with its part of the stores.
 func BenchmarkIdleNode(b *testing.B) {
 	const count = 30
-	bytes, goroutines := heap(), runtime.NumGoroutine()
+	bytes := heap()
+	goroutines := runtime.NumGoroutine()
 	nodes := startNodes(b, count, 16)
 	time.Sleep(2 * time.Second) // The nodes connect to those that they watch.
 	b.ReportMetric(float64(heap()-bytes)/count, "heap-B/node")
@@ -79,7 +80,9 @@ func each(count, atOnce int, f func(int)) {
 
 func startNodes(b *testing.B, count, atOnce int) []*cajun.Node {
 	b.Helper()
-	meta, records, network := memmeta.New(), memstate.New(), memlink.NewNetwork()
+	meta := memmeta.New()
+	records := memstate.New()
+	network := memlink.NewNetwork()
 	b.Cleanup(func() {
 		meta.Close()
 		records.Close()

@@ -105,7 +105,8 @@ func (t *trial) run(b *testing.B) {
 	for _, times := range loads() {
 		t.settle(b)
 		t.peak(b)
-		load, relief := stage{before * float64(times), t.phase}, stage{before / 2, t.phase}
+		load := stage{before * float64(times), t.phase}
+		relief := stage{before / 2, t.phase}
 		if times == 1 {
 			relief.length = 0
 		}

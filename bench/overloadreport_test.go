@@ -19,7 +19,8 @@ func (o overloadCase) median(unit string) float64 { return median(o.values(unit)
 
 // percent returns the goodput of a load in percent of the mean of both capacities: the median of all rounds.
 func (o overloadCase) percent(times int) float64 {
-	before, after := o.values("capacity-before/s"), o.values("capacity-after/s")
+	before := o.values("capacity-before/s")
+	after := o.values("capacity-after/s")
 	var all []float64
 	for i, goodput := range o.values(loadUnit(times, "good/s")) {
 		all = append(all, 100*goodput/((before[i]+after[i])/2))

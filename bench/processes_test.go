@@ -57,7 +57,8 @@ func BenchmarkProcesses(b *testing.B) {
 }
 
 func (s processSystem) measure(b *testing.B) {
-	run, next := s.start(b), new(atomic.Int64)
+	run := s.start(b)
+	next := new(atomic.Int64)
 	call := func(int) error {
 		to := fmt.Sprint("trip-", next.Add(1))
 		booked, err := run(to)
@@ -172,7 +173,8 @@ func serveTrips(postgres string) (address string, stop func(), err error) {
 
 // startGatewayTrips is like startTrips, with the node in another process.
 func startGatewayTrips(b *testing.B) booking {
-	address, client := mustSpawn(b, "trips", ownPostgres(b)), httpClient(b)
+	address := mustSpawn(b, "trips", ownPostgres(b))
+	client := httpClient(b)
 	return func(to string) (string, error) {
 		var reply struct{ Booked string }
 		err := postJSON(client, "http://"+address+"/keys/"+to+"/bench.v1.Trip/Book", "", fmt.Sprintf(`{"to":%q}`, to), &reply)
@@ -212,7 +214,8 @@ func processTable(f figures) string {
 		{"---", "---", "---:", "---:", "---:", "---:", "---:"}}
 	for _, pair := range processPairs() {
 		for _, n := range atSameTime() {
-			own, peer := "Processes/"+pair.own.name+"/"+name(n), "Processes/"+pair.peer.name+"/"+name(n)
+			own := "Processes/" + pair.own.name + "/" + name(n)
+			peer := "Processes/" + pair.peer.name + "/" + name(n)
 			if ratios := f.ratios(own, peer, "calls/s"); len(ratios) > 0 {
 				rows = append(rows, []string{pair.callers, pair.peer.title, fmt.Sprint(n), thousands(median(f[[2]string{own, "calls/s"}])),
 					thousands(median(f[[2]string{peer, "calls/s"}])), fmt.Sprintf("%.2f", median(ratios)), spreadOf(ratios)})

@@ -59,7 +59,8 @@ func (s peerServer) await(request func(context.Context) error) {
 	ctx, cancel := context.WithTimeout(s.b.Context(), peerTimeout)
 	defer cancel()
 	for err := request(ctx); err != nil; err = request(ctx) {
-		if time.Sleep(100 * time.Millisecond); ctx.Err() != nil {
+		time.Sleep(100 * time.Millisecond)
+		if ctx.Err() != nil {
 			log, _ := os.ReadFile(filepath.Join(s.dir, "log"))
 			s.b.Fatalf("%s has not started: %v\n%s", s.program, err, log)
 		}

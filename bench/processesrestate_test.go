@@ -49,7 +49,8 @@ rocksdb-disable-wal-fsync = false
 
 // startRestate starts a server of Restate and a service.
 func startRestate(b *testing.B) booking {
-	s, ports := findPeer(b, "restate-server"), freePorts(b, 3)
+	s := findPeer(b, "restate-server")
+	ports := freePorts(b, 3)
 	if !isOffline(b) {
 		leaveOut(b, `Restate asks GitHub for updates, and has no setting against that: add "-exec $PWD/offline"`)
 	}

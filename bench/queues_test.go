@@ -192,7 +192,7 @@ func (c *queueCase) measure(ctx context.Context, open func(context.Context, *que
 	var rates, program, server []float64
 	for range queueRounds {
 		var e effort
-		for i, began := 0, time.Now(); i == 0 || i < maxRepeats && time.Since(began) < round; i++ {
+		for i, began := 0, time.Now(); i == 0 || (i < maxRepeats && time.Since(began) < round); i++ {
 			if err := c.work(ctx, round, &e); err != nil {
 				return err
 			}
@@ -241,7 +241,9 @@ func (c *queueCase) work(ctx context.Context, length time.Duration, e *effort) e
 	if err != nil {
 		return err
 	}
-	doneBefore, programBefore, began := c.jobs.done.Load(), cpuTime(c.b), time.Now()
+	doneBefore := c.jobs.done.Load()
+	programBefore := cpuTime(c.b)
+	began := time.Now()
 	if err := c.runJobs(ctx, length); err != nil {
 		return fmt.Errorf("%d jobs have run in %v: %w", c.jobs.done.Load()-doneBefore, time.Since(began), err)
 	}

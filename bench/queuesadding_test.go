@@ -70,7 +70,8 @@ func (c *queueCase) measureAdding(a adding) {
 	rateFor(c.b, round/2, a.callers, call) // This opens connections, and prepares statements.
 	var rates, costs []float64
 	for range queueRounds {
-		addedBefore, cpuBefore := added.Load(), cpu()
+		addedBefore := added.Load()
+		cpuBefore := cpu()
 		rates = append(rates, rateFor(c.b, round, a.callers, call)*float64(a.jobs))
 		costs = append(costs, (cpu()-cpuBefore).Seconds()*1e6/float64(added.Load()-addedBefore))
 	}

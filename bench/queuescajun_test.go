@@ -178,7 +178,8 @@ func (s *cajunJobs) measureLength(ctx context.Context) error {
 			return err
 		}
 		time.Sleep(10 * time.Millisecond) // The actor leaves memory only if no call waits.
-		before, began := s.store.loads.Load(), time.Now()
+		before := s.store.loads.Load()
+		began := time.Now()
 		if _, err := cajun.QueueOf(s.method(pid)).Status(ctx); err != nil {
 			return err
 		}

@@ -73,7 +73,8 @@ func riverConfig(c *queueCase) *river.Config {
 		FetchCooldown: 2 * time.Millisecond, FetchPollInterval: 20 * time.Millisecond}
 	workers := 2000
 	if c.queues > 1 {
-		workers, config.FetchPollInterval = 50, 10*time.Second
+		workers = 50
+		config.FetchPollInterval = 10 * time.Second
 	}
 	for i := range c.queues {
 		config.Queues[fmt.Sprint("q", i)] = river.QueueConfig{MaxWorkers: workers}

@@ -16,7 +16,8 @@ func queueTable(f figures) string {
 	rows := [][]string{{"queues, backlog, wait", "system", "jobs/s ↑", "spread", "× River", "program, µs/job ↓", "PostgreSQL, µs/job ↓"},
 		{"---", "---", "---:", "---:", "---:", "---:", "---:"}}
 	for _, setup := range queueSetups() {
-		title, river := fmt.Sprintf("%d, %d, %d ms", setup.queues, setup.backlog, setup.wait), setup.figure(f, "river", "jobs/s")
+		title := fmt.Sprintf("%d, %d, %d ms", setup.queues, setup.backlog, setup.wait)
+		river := setup.figure(f, "river", "jobs/s")
 		for _, s := range jobTitles() {
 			of := func(unit string) float64 { return setup.figure(f, s[0], unit) }
 			if of("given-up") > 0 {

@@ -68,7 +68,8 @@ func (w *rawWriter) write(group int) error {
 	g := w.groups[group]
 	conds := make([]clientv3.Cmp, 0, 2*len(g.commits))
 	puts := make([]clientv3.Op, 0, 2*len(g.commits))
-	record, row := strings.Repeat("s", rawRecordSize), strings.Repeat("r", rawRowSize)
+	record := strings.Repeat("s", rawRecordSize)
+	row := strings.Repeat("r", rawRowSize)
 	for _, c := range g.commits {
 		conds = append(conds,
 			clientv3.Compare(clientv3.Value(c.fence), "=", rawFence),

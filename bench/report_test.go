@@ -63,7 +63,8 @@ func report(m *testing.M) (code int) {
 
 // conclude prints the tables of the benchmarks in an output, each with its machine.
 func conclude(output string, publish bool) error {
-	f, where := parse(output), machine(output)
+	f := parse(output)
+	where := machine(output)
 	versions, err := peerVersions()
 	if err != nil {
 		return err
@@ -205,7 +206,9 @@ func comparisons() []comparison {
 		{what: "CPU time of both nodes per call ↓", unit: "cpu-ns/call", group: "Pair"},
 	} {
 		for _, base := range []string{"tcp-limit", "tcp-handoff", "grpc-go", "protoactor-go"} {
-			c.with, c.subject, c.base = base, "cajun", base
+			c.with = base
+			c.subject = "cajun"
+			c.base = base
 			all = append(all, c)
 		}
 	}
@@ -215,7 +218,10 @@ func comparisons() []comparison {
 		{what: "same, context without end ↓", subject: "copied"},
 		{what: "same, both ↓", subject: "immutable"},
 	} {
-		c.with, c.unit, c.group, c.base = "channel ping-pong", "ns/op", "Local", "channel-ping-pong"
+		c.with = "channel ping-pong"
+		c.unit = "ns/op"
+		c.group = "Local"
+		c.base = "channel-ping-pong"
 		all = append(all, c)
 	}
 	return append(all,
@@ -235,10 +241,12 @@ func table(f figures) string {
 		rows[1] = append(rows[1], "---:")
 	}
 	for _, c := range comparisons() {
-		cells, found := []string{c.what, c.with}, false
+		cells := []string{c.what, c.with}
+		found := false
 		for _, n := range columns {
 			if ratio := c.ratio(f, n); ratio > 0 {
-				cells, found = append(cells, fmt.Sprintf("%.2f", ratio)), true
+				cells = append(cells, fmt.Sprintf("%.2f", ratio))
+				found = true
 			} else {
 				cells = append(cells, "")
 			}
@@ -304,7 +312,8 @@ func peerVersions() (string, error) {
 
 // renew replaces the text between two comments with this name in a file.
 func renew(page, name, text string) error {
-	begin, end := "<!-- begin "+name+" -->\n", "<!-- end "+name+" -->"
+	begin := "<!-- begin " + name + " -->\n"
+	end := "<!-- end " + name + " -->"
 	old, err := os.ReadFile(page)
 	if err != nil {
 		return err

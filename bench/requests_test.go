@@ -162,18 +162,23 @@ func (s *customerService) cpu() (program, database float64) {
 
 // send makes the requests of a round, checks the balance in each reply, and returns their number.
 func (s *customerService) send(load requestLoad) int {
-	n, body, price := len(s.order)/load.oneOf, "{}", int32(0)
+	n := len(s.order) / load.oneOf
+	body := "{}"
+	price := int32(0)
 	if load.method == "Charge" {
-		body, price = `{"cents":1}`, 1
+		body = `{"cents":1}`
+		price = 1
 		s.orders.Add(int64(n))
 	}
 	next := &s.used
 	if load.isWarm {
-		next, price = &s.reused, 2*price
+		next = &s.reused
+		price = 2 * price
 	}
 	_, err := drive(load.callers, n, func(int) error {
 		defer time.Sleep(load.pause)
-		i, key := s.order[next.Add(1)-1], ""
+		i := s.order[next.Add(1)-1]
+		key := ""
 		if load.hasKey {
 			key = fmt.Sprintf("%016x%016x", rand.Uint64(), rand.Uint64())
 		}
@@ -203,7 +208,8 @@ func postJSON(client *http.Client, url, key, body string, reply any) error {
 	if err != nil {
 		return err
 	}
-	if req.Header.Set("Content-Type", "application/json"); key != "" {
+	req.Header.Set("Content-Type", "application/json")
+	if key != "" {
 		req.Header.Set("Idempotency-Key", key)
 	}
 	res, err := client.Do(req)
@@ -242,7 +248,8 @@ func requestTable(f figures) string {
 		{"images", "write after a checkpoint", "bytes", "WAL with them, bytes"},
 		{"disk", "a customer", "bytes", "disk, bytes"},
 	} {
-		sql, own := "Requests/"+r.name+"/sql", "Requests/"+r.name+"/cajun"
+		sql := "Requests/" + r.name + "/sql"
+		own := "Requests/" + r.name + "/cajun"
 		ratios := f.ratios(own, sql, r.unit)
 		rows = append(rows, []string{r.title, r.cost, thousands(median(f[[2]string{sql, r.unit}])), thousands(median(f[[2]string{own, r.unit}])),
 			fmt.Sprintf("%.2f", median(ratios)), spreadOf(ratios)})

@@ -91,7 +91,8 @@ func (c clinic) merge(b *testing.B, callers, n int, request func(int) *benchv1.V
 
 // groupBy returns how long a report takes.
 func groupBy(b *testing.B, db *pgx.Conn, store string, rows int) time.Duration {
-	began, got := time.Now(), 0
+	began := time.Now()
+	got := 0
 	err := db.QueryRow(b.Context(), "select sum(n)::int, max(cents) from (select count(*) n, sum(cents) cents from "+store+"_actors.visit group by doctor) t").Scan(&got, nil)
 	if err != nil || got != rows {
 		b.Fatalf("the report has %d of %d rows: %v", got, rows, err)
@@ -203,7 +204,8 @@ func toPlain(b *testing.B, db *pgx.Conn, rounds int, query, table string) float6
 	seconds := func(table string) float64 {
 		began := time.Now()
 		rows, _ := db.Query(b.Context(), fmt.Sprintf(query, table))
-		if rows.Close(); rows.Err() != nil || rows.CommandTag().RowsAffected() < 20 {
+		rows.Close()
+		if rows.Err() != nil || rows.CommandTag().RowsAffected() < 20 {
 			b.Fatal(rows.CommandTag(), rows.Err())
 		}
 		return time.Since(began).Seconds()
@@ -218,7 +220,9 @@ func BenchmarkTableWrites(b *testing.B) {
 		b.Skip("it runs only if it is named")
 	}
 	postgres, db := connectPostgres(b)
-	with, without, round := startClinic(b, postgres, "copied", true), startClinic(b, postgres, "viewed", false), int64(0)
+	with := startClinic(b, postgres, "copied", true)
+	without := startClinic(b, postgres, "viewed", false)
+	round := int64(0)
 	with.awaitCopy(b, db)
 	cpu := func() time.Duration {
 		server, err := tpcc.ServerCPU(int(db.PgConn().PID()))

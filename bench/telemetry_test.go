@@ -39,7 +39,8 @@ func BenchmarkTelemetry(b *testing.B) {
 	} {
 		for _, callers := range []int{1, 64} {
 			b.Run(c.name+"/"+name(callers), func(b *testing.B) {
-				without, with := dialPair(b, c.ctx, off), dialPair(b, c.ctx, c.with)
+				without := dialPair(b, c.ctx, off)
+				with := dialPair(b, c.ctx, c.with)
 				measure := func(call func(int) error) float64 {
 					before := cpuTime(b)
 					if _, err := drive(callers, roundCalls, call); err != nil {

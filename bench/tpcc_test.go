@@ -85,7 +85,9 @@ func BenchmarkTPCCFlood(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	before, during, after := costs[1], costs[2], costs[3]
+	before := costs[1]
+	during := costs[2]
+	after := costs[3]
 	for unit, value := range map[string]float64{"ns/op": 0, "capacity-before/s": before.PerSecond, "capacity-after/s": after.PerSecond,
 		"good-%":        100 * during.PerSecond / max(before.PerSecond, after.PerSecond),
 		"good-orders-%": 100 * during.OrdersPerSecond / max(before.OrdersPerSecond, after.OrdersPerSecond)} {

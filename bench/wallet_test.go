@@ -68,7 +68,7 @@ func audit(calls []call, wallets []*benchv1.WalletState) error {
 		return fmt.Errorf("the wallets have %d cents together, want 0", sum)
 	}
 	for _, c := range calls {
-		if n := stored[c.id]; n > 1 || c.err == nil && n == 0 || c.err != nil && c.undone && n > 0 {
+		if n := stored[c.id]; n > 1 || (c.err == nil && n == 0) || (c.err != nil && c.undone && n > 0) {
 			return fmt.Errorf("payment %d is stored %d times, but its call returned: %v", c.id, n, c.err)
 		}
 	}

@@ -118,7 +118,8 @@ func (rs *rooms) compareWrites(b *testing.B) {
 // writeFor lets 20 writers write for some time.
 func writeFor(b *testing.B, pid benchv1cajun.RoomPid, length time.Duration) (writes float64, took time.Duration) {
 	var count atomic.Int64
-	began, post := time.Now(), &benchv1.Post{Text: textOf(0)}
+	began := time.Now()
+	post := &benchv1.Post{Text: textOf(0)}
 	took, err := drive(clients, clients, func(int) (err error) {
 		for ; err == nil && time.Since(began) < length; count.Add(1) {
 			_, err = pid.Write(b.Context(), post)

@@ -197,7 +197,8 @@ func (rs *httpReaders) read(ctx context.Context, reader int64, opened func()) er
 		case !bytes.Contains(message, []byte(textOf(number))):
 			return fmt.Errorf("%q is not post %d", message, number)
 		default:
-			if opened(); rs.got[number].Add(1) == rs.readers {
+			opened()
+			if rs.got[number].Add(1) == rs.readers {
 				rs.complete[number] <- message
 			}
 			number++

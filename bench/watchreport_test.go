@@ -16,7 +16,8 @@ type watchPart struct {
 }
 
 func watchParts() []watchPart {
-	cpu, handlers := [3]string{"CPU, ms ↓", "cpu-ms", "%.0f"}, [3]string{"handlers", "handlers", "%.0f"}
+	cpu := [3]string{"CPU, ms ↓", "cpu-ms", "%.0f"}
+	handlers := [3]string{"handlers", "handlers", "%.0f"}
 	return []watchPart{
 		{"writes", "20 writers, one room", [][3]string{{"writes/s ↑", "writes/s", "%.0f"},
 			{"results/s of the slowest reader", "results/s", "%.1f"}, {"CPU, µs/write", "cpu-µs/write", "%.0f"}}, []watchLine{

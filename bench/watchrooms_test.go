@@ -31,7 +31,8 @@ type rooms struct {
 }
 
 func startRooms(b *testing.B) *rooms {
-	rs, postgres := new(rooms), mustSpawn(b, "postgres", "")
+	rs := new(rooms)
+	postgres := mustSpawn(b, "postgres", "")
 	start := func(role cajun.Option) *cajun.Node {
 		node, err := cajun.Start(b.Context(), cajunpg.With(postgres), cajun.WithLogger(quiet()), cajun.WithLeaseTTL(30*time.Second), role)
 		if err != nil {
@@ -93,7 +94,8 @@ func (r *room) Last(context.Context, *benchv1.Look) (*benchv1.Post, error) {
 }
 
 func (r *room) Sum(ctx context.Context, req *benchv1.SumRequest) (*benchv1.Post, error) {
-	sum, look := new(benchv1.Post), new(benchv1.Look)
+	sum := new(benchv1.Post)
+	look := new(benchv1.Look)
 	if run := r.reads.Add(1); req.GetReusesNothing() {
 		look.Viewer = fmt.Sprint(run)
 	}
@@ -158,10 +160,12 @@ func newAudience(b *testing.B, readers int, first int64, open posts) *audience {
 		a.reading.Go(func() {
 			ctx, cancel := context.WithCancel(a.ctx)
 			defer cancel()
-			s, opened := &a.seats[i], sync.OnceFunc(func() { <-openings })
+			s := &a.seats[i]
+			opened := sync.OnceFunc(func() { <-openings })
 			defer opened()
 			for p, err := range open(ctx, i) {
-				if opened(); err != nil || p.GetNumber() <= s.last.Load() {
+				opened()
+				if err != nil || p.GetNumber() <= s.last.Load() {
 					a.fail(fmt.Errorf("reader %d has got %d after %d: %v", i, p.GetNumber(), s.last.Load(), err))
 					return
 				}

@@ -49,7 +49,7 @@ func Actor(kind, key string) Selection {
 
 func (s Selection) message() (*adminv1.Selection, error) {
 	kinds := s.of.GetKinds()
-	if s.isActor && s.of.GetKey() == "" || slices.Contains(kinds, "") || kinds == nil && (s.of.GetOption() == "" || s.of.GetName() == "") {
+	if (s.isActor && s.of.GetKey() == "") || slices.Contains(kinds, "") || (kinds == nil && (s.of.GetOption() == "" || s.of.GetName() == "")) {
 		return nil, errors.New("nothing was done, because the selection has an empty name")
 	}
 	return s.of, nil

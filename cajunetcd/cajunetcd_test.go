@@ -33,7 +33,8 @@ func refused(t *testing.T) clientv3.Config {
 func TestNoEtcd(t *testing.T) {
 	plain := refused(t)
 	user := plain
-	user.Username, user.Password = "alice", "secret"
+	user.Username = "alice"
+	user.Password = "secret"
 	several := plain
 	several.Endpoints = append(several.Endpoints, refused(t).Endpoints...)
 	stranger := httptest.NewUnstartedServer(nil) // its certificate has an unknown authority

@@ -79,7 +79,8 @@ func BenchmarkChanges(b *testing.B) {
 	for _, changes := range []int{10_000, 100_000} {
 		b.Run(fmt.Sprint(changes), func(b *testing.B) {
 			dir := b.TempDir()
-			node, began := startPadded(b, dir), time.Now()
+			node := startPadded(b, dir)
+			began := time.Now()
 			change(b, node, changes)
 			b.ReportMetric(float64(changes)/time.Since(began).Seconds(), "changes/s")
 			report(b, node, dir)
@@ -94,7 +95,8 @@ func BenchmarkRuns(b *testing.B) {
 			dir := b.TempDir()
 			for run := 1; ; run++ {
 				node := startPadded(b, dir)
-				if change(b, node, 100); run == runs {
+				change(b, node, 100)
+				if run == runs {
 					report(b, node, dir)
 					return
 				}

@@ -138,7 +138,7 @@ func TestDataArePrivate(t *testing.T) {
 	if out, err := exec.Command("git", "-C", project, "ls-files", "--others", "--exclude-standard").Output(); string(out) != "data/own.csv\n" {
 		t.Errorf("git would add %q, %v", out, err)
 	}
-	if info, err := os.Stat(filepath.Join(dir, "etcd")); err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != fs.FileMode(0o700) {
+	if info, err := os.Stat(filepath.Join(dir, "etcd")); err != nil || (runtime.GOOS != "windows" && info.Mode().Perm() != fs.FileMode(0o700)) {
 		t.Errorf("the data are in %v, %v", info, err)
 	}
 }
@@ -150,7 +150,8 @@ func TestEmptyName(t *testing.T) { refused(t, "the name of the folder is empty",
 func TestRequireCopied(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
-	meta, records := memmeta.New(), memstate.New()
+	meta := memmeta.New()
+	records := memstate.New()
 	defer meta.Close()
 	defer records.Close()
 	other := cajun.Options(cajunlocal.RequireCopied(dir), cajun.WithMetadata(meta), cajun.WithState(records))

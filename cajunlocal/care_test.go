@@ -40,7 +40,8 @@ func TestNoTimeLimits(t *testing.T) {
 func TestMissingParts(t *testing.T) {
 	t.Parallel()
 	thorough.Slow(t, "it copies folders")
-	old, whole := t.TempDir(), t.TempDir()
+	old := t.TempDir()
+	whole := t.TempDir()
 	run(t, old, "1")
 	if err := os.CopyFS(whole, os.DirFS(old)); err != nil {
 		t.Fatal(err)

@@ -88,7 +88,8 @@ func TestFullDisk(t *testing.T) {
 		t.Skipf("needs the right to mount a file system: %v", err)
 	}
 	defer syscall.Unmount(disk, syscall.MNT_DETACH)
-	dir, filler := filepath.Join(disk, "data"), filepath.Join(disk, "filler")
+	dir := filepath.Join(disk, "data")
+	filler := filepath.Join(disk, "filler")
 	leave := func(megabytes uint64) {
 		var room syscall.Statfs_t
 		if err := errors.Join(os.RemoveAll(filler), syscall.Statfs(disk, &room)); err != nil {

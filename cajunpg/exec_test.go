@@ -118,7 +118,7 @@ func (s *shops) audit(t *testing.T, want map[string]int) {
 	for key, n := range want {
 		reply, err := s.tally.Call(t.Context(), s.pid(key), &greeterv1.TallyRequest{})
 		rows := s.db.Number("select count(*) from "+s.table+" where shop = $1", key)
-		if err != nil || int(reply.GetExactlyOnce()) != rows || n >= 0 && rows != n {
+		if err != nil || int(reply.GetExactlyOnce()) != rows || (n >= 0 && rows != n) {
 			t.Errorf("shop %s has counted %d sales, and has %d rows, want %d: %v", key, reply.GetExactlyOnce(), rows, n, err)
 		}
 	}
@@ -261,7 +261,8 @@ func TestExecAudit(t *testing.T) {
 				want[key] = calls - calls/6
 				all.Go(func() {
 					for n := range calls {
-						method, item := s.sell, "good"
+						method := s.sell
+						item := "good"
 						if n%3 == 0 {
 							method = s.sellForAll
 						}
@@ -274,7 +275,7 @@ func TestExecAudit(t *testing.T) {
 							lost.Store(true) // the sale may be stored
 							continue
 						}
-						if (err != nil) != (item == "bad") || err != nil && connect.CodeOf(err) != connect.CodeFailedPrecondition {
+						if (err != nil) != (item == "bad") || (err != nil && connect.CodeOf(err) != connect.CodeFailedPrecondition) {
 							t.Errorf("call %d of %s with a %s item: %v", n, key, item, err)
 						}
 						if err == nil && n%3 == 0 {
@@ -294,7 +295,8 @@ func TestExecAudit(t *testing.T) {
 				}
 			}
 			<-ended
-			if want["all"] = int(shared.Load()); lost.Load() {
+			want["all"] = int(shared.Load())
+			if lost.Load() {
 				for key := range want {
 					want[key] = -1 // any number, if the table has the same one
 				}

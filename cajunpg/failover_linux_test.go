@@ -17,7 +17,9 @@ import (
 // An actor without a state stays, unless it has stored a reply.
 func TestLostCommitLeavesMemory(t *testing.T) {
 	t.Parallel()
-	server, k, meta := pgtest.New(t, "fsync = off"), newCounting(), memmeta.New()
+	server := pgtest.New(t, "fsync = off")
+	k := newCounting()
+	meta := memmeta.New()
 	defer meta.Close()
 	get := cajun.NewMethod[*greeterv1.GreetRequest, *greeterv1.GreetResponse](k.kind, "Get", cajun.MethodOptions{Immutable: true})
 	read := func(c *counter, _ context.Context, _ *greeterv1.GreetRequest) (*greeterv1.GreetResponse, error) {
@@ -28,7 +30,8 @@ func TestLostCommitLeavesMemory(t *testing.T) {
 		kind := &cajun.Kind{Name: name}
 		return counting{kind, cajun.NewMethod[*greeterv1.GreetRequest, *greeterv1.GreetResponse](kind, "Add", cajun.MethodOptions{})}
 	}
-	plain, once := stateless("test.v1.Plain"), stateless("test.v1.Once")
+	plain := stateless("test.v1.Plain")
+	once := stateless("test.v1.Once")
 	spawnPlain := func(*cajun.Self) (*counter, error) { return &counter{new(greeterv1.GreeterState)}, nil }
 	node, err := cajun.Start(pgtest.Deadline(t), cajun.WithMetadata(meta), State(server.Conn), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 		cajun.Host(plain.kind, spawnPlain, cajun.Handle(plain.add, (*counter).add)),

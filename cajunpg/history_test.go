@@ -28,7 +28,10 @@ import (
 // TestHistoryInSQL reads the table of a history, also with the query of the manual.
 func TestHistoryInSQL(t *testing.T) {
 	t.Parallel()
-	db, meta, schema, program := pgtest.Connect(t, pgtest.Server(t)), memmeta.New(), pgtest.Schema(t), new(audit.Program)
+	db := pgtest.Connect(t, pgtest.Server(t))
+	meta := memmeta.New()
+	schema := pgtest.Schema(t)
+	program := new(audit.Program)
 	defer meta.Close()
 	store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(schema))
 	if err != nil {
@@ -59,7 +62,11 @@ func TestHistoryInSQL(t *testing.T) {
 		return all
 	}
 	change("ann", "7", &auditv1.Request{Set: &auditv1.AccountState{Limit: 5, Owner: "Änn\x00", Pin: "4711", Tags: []string{"a"}}})
-	change("bob\x00", "7", program.Do(func(_ context.Context, a *audit.Actor) error { a.Limit, a.Tags = 6, nil; return nil }))
+	change("bob\x00", "7", program.Do(func(_ context.Context, a *audit.Actor) error {
+		a.Limit = 6
+		a.Tags = nil
+		return nil
+	}))
 	change("ann", "gone", &auditv1.Request{Set: &auditv1.AccountState{Limit: 1}})
 	change("eve", "gone", program.Do(func(ctx context.Context, a *audit.Actor) error { return a.Self.Delete(ctx) }))
 	rows := 0

@@ -83,7 +83,8 @@ func TestShortReadOnlyPhase(t *testing.T) {
 // makeReadOnly sets default_transaction_read_only for a whole server.
 func makeReadOnly(t *testing.T, conn string) (undo func()) {
 	t.Helper()
-	admin, observer := pgtest.Connect(t, conn), pgtest.Connect(t, conn)
+	admin := pgtest.Connect(t, conn)
+	observer := pgtest.Connect(t, conn)
 	admin.Do("set default_transaction_read_only = off")
 	set := func(value string) {
 		admin.Do("alter system set default_transaction_read_only = " + value)

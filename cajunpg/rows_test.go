@@ -44,7 +44,8 @@ func (a tray) Write(ctx context.Context, r *probev1.ShelfRequest) (_ *probev1.Sh
 // TestRowsInSQL reads the views of two stores after each reply. The actors have only rows, and no value in their state.
 func TestRowsInSQL(t *testing.T) {
 	t.Parallel()
-	db, meta := pgtest.Connect(t, pgtest.Server(t)), memmeta.New()
+	db := pgtest.Connect(t, pgtest.Server(t))
+	meta := memmeta.New()
 	defer meta.Close()
 	var stores []state.Store
 	var schemas []string
@@ -85,7 +86,8 @@ func TestRowsInSQL(t *testing.T) {
 			if _, err := probev1cajun.NewTrayPid(node, key).Write(t.Context(), &probev1.ShelfRequest{Name: step.name}); err != nil {
 				t.Fatal(err)
 			}
-			actors, rows := count(fmt.Sprintf("tray where key = '%s' and note = ''", key)), count(fmt.Sprintf("tray_lines where key = '%s' and text = 'a'", key))
+			actors := count(fmt.Sprintf("tray where key = '%s' and note = ''", key))
+			rows := count(fmt.Sprintf("tray_lines where key = '%s' and text = 'a'", key))
 			if actors != step.actors || rows != step.rows {
 				t.Errorf("after %s, SQL finds %d actors and %d rows of %s, want %d and %d", step.name, actors, rows, key, step.actors, step.rows)
 			}

@@ -109,7 +109,8 @@ func shareAfterRefusals(t *testing.T, way func(*office, order) (uint64, error), 
 	all.Wait()
 
 	// The first callers may have joined the held commit, and the last one may not have been staged when the others were stored.
-	rows, commits := o.audit(nil)-held, o.number("select count(distinct stored_by) - 1 from invoices where number >= $1", held)
+	rows := o.audit(nil) - held
+	commits := o.number("select count(distinct stored_by) - 1 from invoices where number >= $1", held)
 	if rows != callers || commits > 2 {
 		t.Errorf("%d calls have stored %d rows, with %d commits after the held one", callers, rows, commits)
 	}

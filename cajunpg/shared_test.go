@@ -184,7 +184,8 @@ func (o *office) issueMany(ways []func(*office, order) (uint64, error), calls in
 	first := seed.First(o.t)
 	for caller := range 24 {
 		all.Go(func() {
-			random, stored := seed.New(first, uint64(caller)), ""
+			random := seed.New(first, uint64(caller))
+			stored := ""
 			for i := range calls {
 				r := order{[]guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce}[random.IntN(3)],
 					fmt.Sprint("customer", random.IntN(40)), fmt.Sprint(caller, "/", i), 1}
@@ -193,9 +194,11 @@ func (o *office) issueMany(ways []func(*office, order) (uint64, error), calls in
 				case withKills && r.level == guarantee.AtLeastOnce:
 					r.level = guarantee.ExactlyOnce // a repeat would be refused because of its own row
 				case n == 0:
-					r.cents, want = 0, connect.CodeFailedPrecondition
+					r.cents = 0
+					want = connect.CodeFailedPrecondition
 				case n == 1 && stored != "":
-					r.ref, want = stored, connect.CodeAlreadyExists
+					r.ref = stored
+					want = connect.CodeAlreadyExists
 				}
 				n, err := ways[random.IntN(len(ways))](o, r)
 				if r.level == guarantee.AtLeastOnce && want == 0 && connect.CodeOf(err) == connect.CodeAlreadyExists && cajun.OutcomeOf(err) == guarantee.MaybeExecuted {
@@ -207,7 +210,7 @@ func (o *office) issueMany(ways []func(*office, order) (uint64, error), calls in
 					answered[r.ref], stored = n, r.ref
 					mu.Unlock()
 				case withKills && err != nil && (code == connect.CodeUnavailable || code == connect.CodeDeadlineExceeded):
-				case err == nil || code != want || !withKills && r.level != guarantee.AtLeastOnce && cajun.OutcomeOf(err) != guarantee.NotCommitted:
+				case err == nil || code != want || (!withKills && r.level != guarantee.AtLeastOnce && cajun.OutcomeOf(err) != guarantee.NotCommitted):
 					o.t.Errorf("%+v returned %v (%v), want the code %v", r, err, cajun.OutcomeOf(err), want)
 				}
 			}
@@ -221,7 +224,8 @@ func (o *office) issueMany(ways []func(*office, order) (uint64, error), calls in
 func (o *office) audit(answered map[string]uint64) uint64 {
 	o.t.Helper()
 	last, err := o.call(o.t.Context(), o.Client(), "counter", counted)
-	rows, highest := o.number("select count(*) from invoices"), o.number("select coalesce(max(number), 0) from invoices")
+	rows := o.number("select count(*) from invoices")
+	highest := o.number("select coalesce(max(number), 0) from invoices")
 	if err != nil || rows != last || highest != last {
 		o.t.Errorf("the counter is at %d, and the table has %d rows up to %d: %v", last, rows, highest, err)
 	}
@@ -236,7 +240,8 @@ func (o *office) audit(answered map[string]uint64) uint64 {
 func (o *office) sumOfCustomers() (sum uint64) {
 	for i := range 40 {
 		n, err := o.call(o.t.Context(), o.Client(), fmt.Sprint("customer", i), counted)
-		if sum += n; err != nil {
+		sum += n
+		if err != nil {
 			o.t.Error(err)
 		}
 	}
@@ -251,8 +256,10 @@ func TestSharedCommits(t *testing.T) {
 			t.Parallel()
 			o := newOffice(t, 3)
 			answered := o.issueMany([]func(*office, order) (uint64, error){way}, thorough.Rounds(10, 40), false)
-			rows, commits := o.audit(answered), o.number("select count(distinct stored_by) from invoices")
-			if t.Logf("%d rows in %d commits", rows, commits); rows != uint64(len(answered)) || commits >= rows {
+			rows := o.audit(answered)
+			commits := o.number("select count(distinct stored_by) from invoices")
+			t.Logf("%d rows in %d commits", rows, commits)
+			if rows != uint64(len(answered)) || commits >= rows {
 				t.Errorf("%d calls have succeeded, with %d rows in %d commits", len(answered), rows, commits)
 			}
 			if sum := o.sumOfCustomers(); sum != rows && name != "only the counter" {
@@ -303,9 +310,11 @@ func TestHandlerFindsItsRows(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			o := newOffice(t, 3)
-			exec, read := execFunc(cajunpg.Exec), o.db.QueryRow
+			exec := execFunc(cajunpg.Exec)
+			read := o.db.QueryRow
 			if strings.HasPrefix(name, "ExecNoWait") {
-				exec, read = cajunpg.ExecNoWait, cajunpg.QueryRow
+				exec = cajunpg.ExecNoWait
+				read = cajunpg.QueryRow
 			}
 			turn := func(ctx context.Context, c *clerk) (uint64, error) {
 				var rows uint64
@@ -327,7 +336,8 @@ func TestHandlerFindsItsRows(t *testing.T) {
 			var all sync.WaitGroup
 			for caller := range 12 {
 				all.Go(func() {
-					key, s := "counter", script(turn)
+					key := "counter"
+					s := script(turn)
 					if caller%4 > 0 {
 						key, s = fmt.Sprint(caller), func(ctx context.Context, c *clerk) (uint64, error) { return o.call(ctx, c.self, "counter", turn) }
 					}
@@ -382,11 +392,13 @@ func TestOneWayCallsKeepTheirOrder(t *testing.T) {
 					return 0, send(ctx, guarantee.ExactlyOnce, c.self)
 				})
 			}
-			if all.Wait(); err != nil {
+			all.Wait()
+			if err != nil {
 				t.Fatal(err)
 			}
 			pgtest.Until(t, "all are handled", func() bool { return o.number("select count(*) from invoices") == messages })
-			if o.audit(nil); o.number("select count(*) from invoices where ref <> number::text") > 0 {
+			o.audit(nil)
+			if o.number("select count(*) from invoices where ref <> number::text") > 0 {
 				t.Error("calls have passed each other")
 			}
 		})
@@ -414,7 +426,8 @@ func TestRefusedMessageStaysFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	pgtest.Until(t, "all are handled", func() bool { return o.number("select count(*) from invoices") == 10 })
-	if o.audit(nil); o.number("select count(*) from invoices where ref <> number::text") > 0 {
+	o.audit(nil)
+	if o.number("select count(*) from invoices where ref <> number::text") > 0 {
 		t.Error("messages have passed each other")
 	}
 }

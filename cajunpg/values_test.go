@@ -66,7 +66,8 @@ func span[T any](lower, upper T) pgtype.Range[T] {
 
 // goValues returns values of the Go types in the documentation of pgx, and of those that programs declare.
 func goValues() []any {
-	at, later := newYear(), newYear().AddDate(0, 1, 0)
+	at := newYear()
+	later := newYear().AddDate(0, 1, 0)
 	huge, _ := new(big.Int).SetString("123456789012345678901234567890", 10)
 	_, network, _ := net.ParseCIDR("10.1.0.0/16")
 	points := []pgtype.Vec2{{X: 0.1, Y: 2}, {X: 3, Y: -4e30}}
@@ -152,7 +153,8 @@ func TestValuesLikePgx(t *testing.T) {
 		t.Fatal(err)
 	}
 	db.TypeMap().RegisterTypes(own)
-	values, same := goValues(), 0
+	values := goValues()
+	same := 0
 	for _, column := range columnTypes() {
 		if db.Number("select count(to_regtype($1))", column) == 0 {
 			continue // in an old version of PostgreSQL
@@ -174,7 +176,8 @@ func TestValuesLikePgx(t *testing.T) {
 			var want string // is empty after a refusal
 			refusal := db.QueryRow(t.Context(), column, v).Scan(&want)
 			texts, isPlain := pgclient.PlainArgs([]any{v})
-			if err = nil; !isPlain {
+			err = nil
+			if !isPlain {
 				texts, err = pgclient.TypedArgs(db.TypeMap(), query.ParamOIDs, []any{v})
 			}
 			got := stored(texts, err)

@@ -77,7 +77,7 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 	for end, step := now+int64(d), 0; ; step++ {
 		next := a.finishDue()
 		a.finishTurns()
-		if now = c.now(); now == 0 || now >= end && next > end {
+		if now = c.now(); now == 0 || (now >= end && next > end) {
 			a.pruneKeys()
 			a.passivate()
 			return
@@ -186,7 +186,7 @@ func (a *advance) finishDue() (next int64) {
 			return next
 		}
 		looked := time.Since(began)
-		if err == nil && !slices.Equal(due, before) || since.IsZero() {
+		if (err == nil && !slices.Equal(due, before)) || since.IsZero() {
 			before, since = due, time.Now()
 		}
 		isUpkeep := isOnlyUpkeep(due)
@@ -217,7 +217,8 @@ func isOnlyUpkeep(due []journal.Work) bool {
 func (a *advance) finishTurns() {
 	ctx, cancel := context.WithTimeout(context.Background(), faultTimeout)
 	defer cancel()
-	nodes, sawLock := a.c.reachable(), false
+	nodes := a.c.reachable()
+	sawLock := false
 	isOpen := func(id transaction.ID) bool { // a fault may hold the decision back
 		sawLock = true
 		return a.c.isDisturbed() || slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return engine.PartsOf(n.Runtime()).Actors().Decision(id, false).Open })
@@ -227,7 +228,8 @@ func (a *advance) finishTurns() {
 			a.isStuck = a.isStuck || !engine.PartsOf(n.Runtime()).Actors().AwaitFinished(ctx, isOpen)
 		}
 	}
-	if await(); sawLock { // the root of its transaction may have finished after the look at the locked actor
+	await()
+	if sawLock { // the root of its transaction may have finished after the look at the locked actor
 		await()
 	}
 }
@@ -235,7 +237,8 @@ func (a *advance) finishTurns() {
 // keepUp lets the nodes delete or remove actors, and waits for that. It returns false if no node serves these actors now.
 func (a *advance) keepUp(due []journal.Work) (isServed bool) {
 	var running sync.WaitGroup
-	nodes, served := a.c.reachable(), make(map[state.Shard]bool)
+	nodes := a.c.reachable()
+	served := make(map[state.Shard]bool)
 	for _, w := range due {
 		is, asked := served[w.Actor.Shard]
 		if !asked {
@@ -287,7 +290,8 @@ func (a *advance) passivate() {
 func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), workTimeout)
 	defer cancel()
-	stores, idle := a.c.stores(), int64(0)
+	stores := a.c.stores()
+	idle := int64(0)
 	if nodes := a.c.reachable(); len(nodes) > 0 {
 		clock := engine.PartsOf(nodes[0].Runtime()).Actors().Clock
 		idle = clock.Now() - clock.Elapsed()

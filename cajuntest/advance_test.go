@@ -216,7 +216,8 @@ func TestAdvanceRetries(t *testing.T) {
 // actors leave memory.
 func TestAdvanceAges(t *testing.T) {
 	everywhere(t, 2, func(t *testing.T, o *office) {
-		a, b := cajun.NewPid(o.Client(), clerk, "a"), cajun.NewPid(o.Client(), guest, "b")
+		a := cajun.NewPid(o.Client(), clerk, "a")
+		b := cajun.NewPid(o.Client(), guest, "b")
 		keyed := func() uint64 { return call(cajun.WithIdempotencyKey(t.Context(), "order"), t, count, a) }
 		first := []uint64{keyed(), call(t.Context(), t, visit, b)}
 		o.Advance(ttl / 2)
@@ -263,7 +264,8 @@ func TestAdvanceWithFaults(t *testing.T) {
 		o.Restart(1)
 		o.Pause(2)
 		daily("with a paused node", 2)
-		if o.Resume(2); o.Node(2).Ready() == nil {
+		o.Resume(2)
+		if o.Node(2).Ready() == nil {
 			t.Error("a node is ready after a pause of two days")
 		}
 		<-o.Node(2).Done()

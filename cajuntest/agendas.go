@@ -54,12 +54,13 @@ func (g *agendas) end(commits []state.Commit, err error) {
 		if g.writing[shard]--; g.writing[shard] == 0 {
 			delete(g.writing, shard)
 		}
-		if g.written[shard] = true; isUnknown(err) {
+		g.written[shard] = true
+		if isUnknown(err) {
 			g.doubted[shard] = true
 		}
 		actor := commits[i].Actor
 		c, isCopied := g.copies[actor]
-		if c != nil && (err != nil || !c.Follow(&commits[i])) || !isCopied && g.copies != nil && journal.PlansRetry(&commits[i]) {
+		if (c != nil && (err != nil || !c.Follow(&commits[i]))) || (!isCopied && g.copies != nil && journal.PlansRetry(&commits[i])) {
 			g.copies[actor] = nil
 		}
 	}
@@ -76,7 +77,8 @@ func isUnknown(err error) bool {
 func (g *agendas) setAdvancing(is bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.copies = nil; is {
+	g.copies = nil
+	if is {
 		g.copies = make(map[state.Actor]*journal.Copy)
 	}
 }
@@ -145,7 +147,8 @@ func (g *agendas) update(ctx context.Context, stores map[string]state.Store, idl
 			}
 		}
 		slices.SortStableFunc(all, func(x, y journal.Work) int { return cmp.Compare(x.Due, y.Due) })
-		if g.work[shard] = all; len(all) == 0 {
+		g.work[shard] = all
+		if len(all) == 0 {
 			delete(g.work, shard)
 		}
 	}
@@ -157,13 +160,14 @@ func (g *agendas) workOf(ctx context.Context, store state.Store, a state.Actor, 
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	c, isCopied := g.copies[a]
-	if agenda.Due == 0 || journal.IsUpkeep(agenda) || agenda.Due != journal.AtOnce && !isCopied {
+	if agenda.Due == 0 || journal.IsUpkeep(agenda) || (agenda.Due != journal.AtOnce && !isCopied) {
 		return journal.WorkOf(a, agenda), nil
 	}
 	if c == nil || g.doubted[a.Shard] {
 		g.mu.Unlock()
 		c, err = journal.ReadCopy(ctx, store, a)
-		if g.mu.Lock(); err != nil {
+		g.mu.Lock()
+		if err != nil {
 			return w, err
 		}
 		if g.writing[a.Shard] == 0 && !g.written[a.Shard] { // otherwise it may have missed a commit
@@ -213,7 +217,9 @@ const manyRetries = 100
 
 // next returns the time after now to which Advance jumps, or math.MaxInt64.
 func (g *agendas) next(now int64, stores map[string]state.Store) int64 {
-	first, latest, retries := int64(math.MaxInt64), int64(math.MaxInt64), 0
+	first := int64(math.MaxInt64)
+	latest := int64(math.MaxInt64)
+	retries := 0
 	for shard, all := range g.work {
 		for _, w := range all {
 			if w.Due > now && stores[shard.Kind] != nil {

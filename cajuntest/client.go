@@ -25,7 +25,8 @@ func (c *Cluster) Client() *cajun.Node {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
 	defer cancel()
-	g, clock := newGate(), newMachineClock(&c.advanced)
+	g := newGate()
+	clock := newMachineClock(&c.advanced)
 	if now := c.now(); now != 0 { // cajun.Now reads this clock
 		clock.step.Store(now - int64(clock.At(time.Now()).Wall))
 	}

@@ -53,10 +53,12 @@ func (c *Cluster) openBehind(g *gate, cfg *engine.Config) {
 	var meta metadata.Store
 	var records state.Store
 	if cfg.Metadata == c.metadata {
-		meta, cfg.Metadata = c.metadata, nil
+		meta = c.metadata
+		cfg.Metadata = nil
 	}
 	if cfg.State == c.state {
-		records, cfg.State = c.state, nil
+		records = c.state
+		cfg.State = nil
 	}
 	cfg.Metadata, cfg.State = c.behind(g, cfg.Metadata, cfg.State)
 	cfg.OpenStores = slices.Clone(cfg.OpenStores)
@@ -67,7 +69,8 @@ func (c *Cluster) openBehind(g *gate, cfg *engine.Config) {
 				return nil, nil, nil, err
 			}
 			if m != nil {
-				meta, g.openMetadata = nil, open
+				meta = nil
+				g.openMetadata = open
 			}
 			if s != nil {
 				records = nil
@@ -85,7 +88,8 @@ func (c *Cluster) openBehind(g *gate, cfg *engine.Config) {
 // behind returns stores behind a gate. A store that is nil stays nil.
 func (c *Cluster) behind(g *gate, m metadata.Store, s state.Store) (metadata.Store, state.Store) {
 	if m != nil {
-		g.metadata, m = m, gatedMetadata{m, g}
+		g.metadata = m
+		m = gatedMetadata{m, g}
 	}
 	if s == nil {
 		return m, nil
@@ -107,11 +111,12 @@ func (c *Cluster) checkState(s state.Store) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	isOwn := s == c.state
-	if isOwn && c.usesGivenState || !isOwn && c.usesOwnState {
+	if (isOwn && c.usesGivenState) || (!isOwn && c.usesOwnState) {
 		return errors.New("some nodes would use the state store of cajuntest, and others that of an option: " +
 			"give the option to Start, so that all nodes have it")
 	}
-	c.usesOwnState, c.usesGivenState = isOwn, !isOwn
+	c.usesOwnState = isOwn
+	c.usesGivenState = !isOwn
 	return nil
 }
 
@@ -126,14 +131,22 @@ func (c *Cluster) asClient(clock *machineClock) cajun.Option {
 			if cfg.State == c.state {
 				cfg.State = node.State
 			}
-			if cfg.Link.Transport == c.transport || cfg.Link.TLS == nil && node.Link.TLS != nil {
+			if cfg.Link.Transport == c.transport || (cfg.Link.TLS == nil && node.Link.TLS != nil) {
 				cfg.Link = node.Link
 			}
-			cfg.Cluster, cfg.OpenStores = node.Cluster, node.OpenStores
+			cfg.Cluster = node.Cluster
+			cfg.OpenStores = node.OpenStores
 		}
-		cfg.Name, cfg.Clock, cfg.ClientOnly, cfg.Recovery.Pause = "client", clock, true, false
-		cfg.Hosts, cfg.Services, cfg.Link.Listen, cfg.Link.Advertise = nil, nil, "", ""
-		cfg.MemoryLimit, cfg.RowCache = 0, 0 // they only concern actors
+		cfg.Name = "client"
+		cfg.Clock = clock
+		cfg.ClientOnly = true
+		cfg.Recovery.Pause = false
+		cfg.Hosts = nil
+		cfg.Services = nil
+		cfg.Link.Listen = ""
+		cfg.Link.Advertise = ""
+		cfg.MemoryLimit = 0
+		cfg.RowCache = 0 // they only concern actors
 		return nil
 	})
 }

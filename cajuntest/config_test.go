@@ -48,7 +48,8 @@ func TestGivenStores(t *testing.T) {
 				bubble.Test(t, func(t *testing.T) {
 					m := memmeta.New()
 					t.Cleanup(func() { m.Close() })
-					toStart, toAdd := option(m, memstate.New()), cajun.Options()
+					toStart := option(m, memstate.New())
+					toAdd := cajun.Options()
 					if to == "Add" {
 						toStart, toAdd = toAdd, toStart
 					}

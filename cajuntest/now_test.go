@@ -73,7 +73,9 @@ func startWatches(t *testing.T, seen *sync.Map) *cajuntest.Cluster {
 func TestNow(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		var seen sync.Map
-		c, ctx, outside := startWatches(t, &seen), t.Context(), &timepiece{seen: &seen}
+		c := startWatches(t, &seen)
+		ctx := t.Context()
+		outside := &timepiece{seen: &seen}
 		pid := cajun.NewPid(c.Client(), watches, "one")
 		check := func(err error) {
 			t.Helper()

@@ -29,7 +29,8 @@ func newSimCluster(t testing.TB) simulation.Cluster {
 // Launch implements simulation.Cluster.
 func (c simCluster) Launch(isClient bool, program, last cajun.Option) (int, error) {
 	h, i := c.newHost(nil)
-	h.options, h.last = []cajun.Option{program, c.refuseReplacements(h)}, []cajun.Option{last}
+	h.options = []cajun.Option{program, c.refuseReplacements(h)}
+	h.last = []cajun.Option{last}
 	if isClient {
 		h.options = append(h.options, c.asClient(h.clock))
 	}

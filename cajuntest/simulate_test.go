@@ -115,7 +115,8 @@ func TestDeploymentAfterFailedDrain(t *testing.T) {
 	var refused atomic.Int32
 	scenario := simulated(twoOrders)
 	scenario.NewCluster = func(t testing.TB) simulation.Cluster { return undrainable{newSimCluster(t), &refused} }
-	if simulation.Replay(t, "1; deploy at b calls Order/b.Fulfil#1", scenario); refused.Load() != 2 {
+	simulation.Replay(t, "1; deploy at b calls Order/b.Fulfil#1", scenario)
+	if refused.Load() != 2 {
 		t.Errorf("%d drains have failed, want 2", refused.Load())
 	}
 }

@@ -248,7 +248,8 @@ func TestAdvanceCosts(t *testing.T) {
 			continue
 		}
 		t.Run(w.name, func(t *testing.T) {
-			if w.n = 200; w.name == "waits of one actor" {
+			w.n = 200
+			if w.name == "waits of one actor" {
 				w.n = cajun.MaxProcesses + 20
 			}
 			bubble.Test(t, func(t *testing.T) {
@@ -275,7 +276,8 @@ func TestLateRetries(t *testing.T) {
 		p.AdvanceSteps(day+time.Minute, 2000)
 		givenUp := 0
 		for l, err := range p.Client().DeadLetters(t.Context(), mills.Name) {
-			if p.check(err); l.NextAttempt.IsZero() {
+			p.check(err)
+			if l.NextAttempt.IsZero() {
 				givenUp++
 			}
 		}
@@ -296,7 +298,8 @@ func TestStartsThatWaitForRoom(t *testing.T) {
 		}
 		p.Advance(time.Hour)
 		for l, err := range p.Client().DeadLetters(t.Context(), mills.Name) {
-			if p.check(err); l.Method != "Jam" {
+			p.check(err)
+			if l.Method != "Jam" {
 				t.Errorf("a start was refused: %+v", l)
 			}
 		}

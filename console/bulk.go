@@ -68,15 +68,18 @@ func (b *bulkStream) Receive(msg any) error {
 	b.run = run{operator: b.operator.Name}
 	switch r := msg.(type) {
 	case *adminv1.ExportRequest:
-		method, public = "Export", r
+		method = "Export"
+		public = r
 	case *adminv1.EraseHistoryRequest:
 		method, public, facts = "EraseHistory", r, cut(strings.Join(r.GetFields(), ", "))
-		if b.run.what = cut(r.GetKind()) + "/" + cut(r.GetKey()) + " " + facts; !b.server.runs.isNew(b.run) && r.GetAfter() > 0 {
+		b.run.what = cut(r.GetKind()) + "/" + cut(r.GetKey()) + " " + facts
+		if !b.server.runs.isNew(b.run) && r.GetAfter() > 0 {
 			return nil
 		}
 	case *adminv1.CallEachRequest:
 		method, public = "CallEach", &adminv1.CallEachRequest{Kind: r.GetKind(), Method: r.GetMethod()}
-		if b.run.number, b.run.what = r.GetRun(), cut(r.GetKind())+"/"+cut(r.GetMethod()); !b.server.runs.isNew(b.run) {
+		b.run.number, b.run.what = r.GetRun(), cut(r.GetKind())+"/"+cut(r.GetMethod())
+		if !b.server.runs.isNew(b.run) {
 			return nil
 		}
 	case *adminv1.ImportRequest:
@@ -89,7 +92,9 @@ func (b *bulkStream) Receive(msg any) error {
 		if first.GetSteps()[0].GetAction() == statev1.ImportStep_ACTION_RELEASE {
 			method = "ReleaseWork"
 		}
-		if b.run.number, b.run.what = first.GetSteps()[0].GetRun(), method; !b.server.runs.isNew(b.run) {
+		b.run.number = first.GetSteps()[0].GetRun()
+		b.run.what = method
+		if !b.server.runs.isNew(b.run) {
 			return nil
 		}
 	default:
@@ -100,7 +105,8 @@ func (b *bulkStream) Receive(msg any) error {
 }
 
 func (b *bulkStream) announce(method string, request proto.Message, facts string) {
-	if b.event = eventOf(b.admission, method, request); facts != "" {
+	b.event = eventOf(b.admission, method, request)
+	if facts != "" {
 		b.event.Text += ": " + facts
 	}
 	text := "an operator changes the cluster"
@@ -146,7 +152,7 @@ func (r *runs) isNew(of run) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	latest, isKnown := r.latest[of]
-	if r.latest == nil || !isKnown && len(r.latest) == maxRuns {
+	if r.latest == nil || (!isKnown && len(r.latest) == maxRuns) {
 		r.latest = make(map[run]time.Time)
 	}
 	r.latest[of] = time.Now()

@@ -86,7 +86,8 @@ func TestRightsForBulk(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, api := openBank(t, role.option)
-			ctx, plain := t.Context(), stepOf(&statev1.ImportStep{Action: statev1.ImportStep_ACTION_RELEASE})
+			ctx := t.Context()
+			plain := stepOf(&statev1.ImportStep{Action: statev1.ImportStep_ACTION_RELEASE})
 			hidden := stepOf(&statev1.ImportStep{Action: statev1.ImportStep_ACTION_PATCH, Patch: &statev1.Patch{HasHidden: true}})
 			for request, err := range map[string]error{
 				"held":          errorOf(api.ListHeld(ctx, new(adminv1.ListHeldRequest))),
@@ -144,7 +145,8 @@ func TestExportEndsWithoutItsRight(t *testing.T) {
 		return console.Operator{Name: "olga", Data: true, Bulk: asked.Add(1) == 1}, nil
 	}))
 	file, err := exportOf(t.Context(), api, false)
-	if check(t, "the export", err, connect.CodePermissionDenied); file != "" {
+	check(t, "the export", err, connect.CodePermissionDenied)
+	if file != "" {
 		t.Errorf("the export has %s", file)
 	}
 }

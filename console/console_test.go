@@ -175,7 +175,8 @@ func TestEventsOfLateNode(t *testing.T) {
 	}
 	s.Kill(1)
 	left(&adminv1.WatchEventsRequest{History: 100}, 1) // waits until the first node has noticed it
-	first, addr := s.url, testserver.FreeAddress(t)
+	first := s.url
+	addr := testserver.FreeAddress(t)
 	s.Add(console.With(addr))
 	for _, s.url = range []string{first, "http://" + addr} {
 		if n := left(&adminv1.WatchEventsRequest{History: 100, HistoryOnly: true}, 2); n != 1 {
@@ -338,7 +339,7 @@ func TestAddresses(t *testing.T) {
 			n.Close()
 		}
 		store.Close()
-		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
+		if (err == nil) != (test.want == "") || (err != nil && !strings.Contains(err.Error(), test.want)) {
 			t.Errorf("a console on %q with %d options: error %v, want %q", test.addr, len(test.opts), err, test.want)
 		}
 	}

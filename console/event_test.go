@@ -69,7 +69,7 @@ func TestEveryChangeHasAnEvent(t *testing.T) {
 		if m.Name() == "CallActor" { // that was a preview
 			s.post(t, "CallActor", `{"anyEffect": true}`)
 		}
-		if got := operatorEvents(t, s.url); len(got) != want || want > 0 && !strings.Contains(got[want-1], "Olga (user Ädä) asks to") {
+		if got := operatorEvents(t, s.url); len(got) != want || (want > 0 && !strings.Contains(got[want-1], "Olga (user Ädä) asks to")) {
 			t.Fatalf("after %s, the events are %q", m.Name(), got)
 		}
 	}

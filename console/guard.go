@@ -134,7 +134,8 @@ func (g *guarded) Send(msg any) error {
 		}
 	}
 	if m, ok := msg.(proto.Message); ok {
-		if m = g.renamed(g.request, m); !g.operator.Data {
+		m = g.renamed(g.request, m)
+		if !g.operator.Data {
 			m = proto.Clone(m) // others can use the message at the same time
 			redact(m.ProtoReflect())
 		}

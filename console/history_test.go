@@ -27,7 +27,9 @@ import (
 // TestHistoryNamesOperators changes actors by a call, by approvals and by a deletion.
 func TestHistoryNamesOperators(t *testing.T) {
 	const kind = auditv1cajun.AccountKind
-	ctx, program, addr := t.Context(), new(audit.Program), testserver.FreeAddress(t)
+	ctx := t.Context()
+	program := new(audit.Program)
+	addr := testserver.FreeAddress(t)
 	s := &site{Cluster: cajuntest.Start(t, 0), url: "http://" + addr}
 	s.Add(approval.Host(), console.With(addr, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
 		name, _, _ := r.BasicAuth()
@@ -57,7 +59,8 @@ func TestHistoryNamesOperators(t *testing.T) {
 			_, err := auditv1cajun.NewAccountPid(a.Self, "b").Change(ctx, &auditv1.Request{Set: &auditv1.AccountState{Cents: a.Limit}})
 			return err
 		})}
-		if c.Method, _ = described.Method("Change"); principal != "" {
+		c.Method, _ = described.Method("Change")
+		if principal != "" {
 			c.Headers = map[string]string{"cajun-principal": principal}
 		}
 		preview, err := engine.PartsOf(s.Node(0).Runtime()).Effects().Try(ctx, c)

@@ -49,7 +49,8 @@ func apiMethods() (all []protoreflect.MethodDescriptor) {
 // callEmpty calls a method with an empty request, and returns the error of its first reply.
 func callEmpty(t *testing.T, client *connect.Client, m protoreflect.MethodDescriptor) error {
 	spec := connect.Spec{Procedure: "/" + string(m.Parent().FullName()) + "/" + string(m.Name()), StreamType: connect.StreamTypeUnary}
-	request, reply := dynamicpb.NewMessage(m.Input()), dynamicpb.NewMessage(m.Output())
+	request := dynamicpb.NewMessage(m.Input())
+	reply := dynamicpb.NewMessage(m.Output())
 	if !m.IsStreamingServer() {
 		return client.CallUnary(t.Context(), spec, request, reply)
 	}

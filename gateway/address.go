@@ -46,18 +46,21 @@ func parseAddress(r *http.Request, path string) (address, error) {
 			"the key in the path is %q, but the key in the header %s is %q: send only one key, or equal keys",
 			a.key, KeyHeader, key)
 	}
-	a.key, a.keyed = key, true
+	a.key = key
+	a.keyed = true
 	return a, nil
 }
 
 // parsePath reads "/<service>/<method>", optionally after "/actors/<key>" or "/keys/<key>".
 // Everything between "/actors/" and the last two elements is the key.
 func parsePath(r *http.Request, full string) (a address, err error) {
-	rest, slash := full, strings.LastIndexByte(full, '/')
+	rest := full
+	slash := strings.LastIndexByte(full, '/')
 	if slash < 0 {
 		return a, noSuchPath()
 	}
-	rest, a.method = full[:slash], full[slash+1:]
+	rest = full[:slash]
+	a.method = full[slash+1:]
 	if slash = strings.LastIndexByte(rest, '/'); slash < 0 {
 		return a, noSuchPath()
 	}
@@ -146,7 +149,7 @@ func isCleaned(sent, got string) bool {
 		return false
 	}
 	plain, err := url.PathUnescape(sent)
-	return path.Clean(sent) == got || path.Clean(sent) == decoded || err == nil && path.Clean(plain) == decoded
+	return path.Clean(sent) == got || path.Clean(sent) == decoded || (err == nil && path.Clean(plain) == decoded)
 }
 
 // proxyHeaders are headers that proxies add.

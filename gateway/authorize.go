@@ -82,7 +82,7 @@ func (d *decision) isOld(c *config, now time.Time) bool {
 
 // renew returns the principal of the decision. It asks the authorizer if the decision is old.
 func (d *decision) renew(ctx context.Context, c *caller, r Request) (string, error) {
-	if c.config.authorize == nil || r.Key == d.key && !d.isOld(c.config, time.Now()) {
+	if c.config.authorize == nil || (r.Key == d.key && !d.isOld(c.config, time.Now())) {
 		return d.principal, nil
 	}
 	select {
@@ -93,7 +93,8 @@ func (d *decision) renew(ctx context.Context, c *caller, r Request) (string, err
 	}
 	asked := time.Now()
 	principal, err := authorize(ctx, c.config.authorize, r)
-	if *d = (decision{}); err == nil {
+	*d = (decision{})
+	if err == nil {
 		*d = decision{at: asked, key: r.Key, principal: principal}
 	}
 	return principal, err

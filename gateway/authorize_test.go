@@ -65,7 +65,8 @@ func TestAliasOfMethodPassesNoRule(t *testing.T) {
 		return "", nil
 	}))
 	o.curl(o.here, "/actors/closed/desk.v0.Desk/Increase", `{}`).want(t, 403, "permission_denied", "no adding")
-	if o.curl(o.here, "/actors/open/desk.v1.Desk/Increase", `{}`); o.runsOf("open") != 1 || o.runsOf("closed") != 0 {
+	o.curl(o.here, "/actors/open/desk.v1.Desk/Increase", `{}`)
+	if o.runsOf("open") != 1 || o.runsOf("closed") != 0 {
 		t.Errorf("the actors have %d and %d runs", o.runsOf("open"), o.runsOf("closed"))
 	}
 }

@@ -121,7 +121,8 @@ func TestInvalidAddresses(t *testing.T) {
 		} {
 			body := `{}`
 			if what == "path and field" {
-				body, c.mentions = `{"desk": "b"}`, `"b"`
+				body = `{"desk": "b"}`
+				c.mentions = `"b"`
 			}
 			a := o.curl(base, c.path, body, c.headers...)
 			a.want(t, c.status, c.code, c.mentions)
@@ -217,7 +218,8 @@ func TestDeadlinesReachTheHandler(t *testing.T) {
 
 func TestCancelReachesTheHandler(t *testing.T) {
 	o := open(t)
-	entered, ended := make(chan struct{}, 1), make(chan error, 1)
+	entered := make(chan struct{}, 1)
+	ended := make(chan error, 1)
 	o.on("wait", func(ctx context.Context) error {
 		entered <- struct{}{}
 		<-ctx.Done()

@@ -19,7 +19,8 @@ import (
 // transports returns an HTTP client for each version of HTTP. Over TLS, the certificate is not checked.
 func transports(t *testing.T, secure bool) map[string]*http.Transport {
 	t.Helper()
-	one, two := new(http.Protocols), new(http.Protocols)
+	one := new(http.Protocols)
+	two := new(http.Protocols)
 	one.SetHTTP1(true)
 	two.SetHTTP2(secure)
 	two.SetUnencryptedHTTP2(!secure)
@@ -64,7 +65,7 @@ func TestCloseWithQuietConnections(t *testing.T) {
 			connect(o)
 			start := time.Now()
 			must(t, o.Node(2).Close())
-			if took := time.Since(start); took >= time.Minute || thorough.On() && took > 4*time.Second {
+			if took := time.Since(start); took >= time.Minute || (thorough.On() && took > 4*time.Second) {
 				t.Errorf("Close took %v", took)
 			} else {
 				t.Log("Close took", took)
@@ -77,12 +78,15 @@ func TestCloseWithQuietConnections(t *testing.T) {
 func TestCloseWaitsForCalls(t *testing.T) {
 	server, _ := certificate(t, "gateway")
 	for _, secure := range []bool{false, true} {
-		opts, scheme := []gateway.Option{gateway.WithGrace(time.Minute)}, "http"
+		opts := []gateway.Option{gateway.WithGrace(time.Minute)}
+		scheme := "http"
 		if secure {
-			opts, scheme = append(opts, gateway.WithTLS(&tls.Config{Certificates: []tls.Certificate{server}})), "https"
+			opts = append(opts, gateway.WithTLS(&tls.Config{Certificates: []tls.Certificate{server}}))
+			scheme = "https"
 		}
 		o := open(t, opts...)
-		entered, release := make(chan struct{}, 2), make(chan struct{})
+		entered := make(chan struct{}, 2)
+		release := make(chan struct{})
 		o.on("slow", func(context.Context) error {
 			entered <- struct{}{}
 			<-release
@@ -101,7 +105,8 @@ func TestCloseWaitsForCalls(t *testing.T) {
 		}
 		<-entered
 		<-entered
-		quiet, closed := dial(t, o.elsewhere), make(chan error)
+		quiet := dial(t, o.elsewhere)
+		closed := make(chan error)
 		go func() { closed <- o.Node(2).Close() }()
 		_, err := io.ReadAll(quiet) // until Close closes quiet connections
 		must(t, err)

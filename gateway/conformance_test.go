@@ -165,10 +165,10 @@ func TestInvalidRequests(t *testing.T) {
 			if a.StatusCode == 415 && c.method == "POST" && !strings.Contains(a.Message, "application/connect+json or application/connect+proto") && !strings.Contains(a.Message, "application/json or application/proto") {
 				t.Errorf("%s: the response does not list the accepted content types: %s", what, a.body)
 			}
-			if a.Header.Get(gateway.OutcomeHeader) != "NOT_EXECUTED" || c.method != "HEAD" && (len(a.Details) != 1 || a.outcome() != "OUTCOME_NOT_EXECUTED") {
+			if a.Header.Get(gateway.OutcomeHeader) != "NOT_EXECUTED" || (c.method != "HEAD" && (len(a.Details) != 1 || a.outcome() != "OUTCOME_NOT_EXECUTED")) {
 				t.Errorf("%s: the response has not one outcome: %v %s", what, a.Header, a.body)
 			}
-			if a.StatusCode == 405 && a.Header.Get("Allow") == "" || a.StatusCode == 415 && c.method == "POST" && a.Header.Get("Accept-Post") == "" {
+			if (a.StatusCode == 405 && a.Header.Get("Allow") == "") || (a.StatusCode == 415 && c.method == "POST" && a.Header.Get("Accept-Post") == "") {
 				t.Errorf("%s: the response does not list what is allowed: %v", what, a.Header)
 			}
 		}
@@ -221,7 +221,7 @@ func TestSuccessOnTheWire(t *testing.T) {
 			"application/grpc-web": frame(""), "application/grpc-web+proto": frame(""), "application/grpc-web+json": frame(`{}`),
 		} {
 			a := o.raw(base, "POST", path, contentType, body, "Te", "trailers", "Accept-Encoding", "br", "Grpc-Accept-Encoding", "br", "Connect-Protocol-Version", "1")
-			if a.StatusCode != 200 || a.Header.Get("Content-Type") != strings.TrimSuffix(contentType, "; charset=utf-8") && a.Header.Get("Content-Type") != contentType {
+			if a.StatusCode != 200 || (a.Header.Get("Content-Type") != strings.TrimSuffix(contentType, "; charset=utf-8") && a.Header.Get("Content-Type") != contentType) {
 				t.Errorf("%s: %s %v %q", contentType, a.Status, a.Header, a.body)
 			}
 			switch {
@@ -249,7 +249,7 @@ func TestRefusalsOnTheWire(t *testing.T) {
 		for _, contentType := range []string{"application/grpc", "application/grpc+json", "application/grpc-web", "application/grpc-web+proto"} {
 			a := o.raw(base, "POST", path, contentType, frame(""), "Te", "trailers")
 			_, end := lastFrame(t, a.body)
-			if a.StatusCode != 200 || a.Header.Get("Content-Type") != contentType || a.grpcStatus() != "12" && !strings.Contains(end, "grpc-status: 12\r\n") {
+			if a.StatusCode != 200 || a.Header.Get("Content-Type") != contentType || (a.grpcStatus() != "12" && !strings.Contains(end, "grpc-status: 12\r\n")) {
 				t.Errorf("%s: %s %v %q, trailers %v", contentType, a.Status, a.Header, a.body, a.Trailer)
 			}
 		}

@@ -42,8 +42,8 @@ func allowOrigins(c *config, next http.Handler) http.Handler {
 func checkOrigin(c *config, r *http.Request) error {
 	origin := r.Header.Get("Origin")
 	_, host, _ := strings.Cut(origin, "://")
-	if origin == "" || host != "" && strings.EqualFold(host, r.Host) && hosts.Allows(host, c.hosts.names...) ||
-		len(c.cors.origins) > 0 && cors.New(cors.Options{AllowedOrigins: c.cors.origins}).OriginAllowed(r) {
+	if origin == "" || (host != "" && strings.EqualFold(host, r.Host) && hosts.Allows(host, c.hosts.names...)) ||
+		(len(c.cors.origins) > 0 && cors.New(cors.Options{AllowedOrigins: c.cors.origins}).OriginAllowed(r)) {
 		return nil
 	}
 	return refuse(connect.CodePermissionDenied, "the gateway does not accept web pages from %.100q: allow them with gateway.WithCORS", origin)

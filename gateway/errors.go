@@ -23,7 +23,8 @@ func publicError(err error) *connect.Error {
 			cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED).WithCause(hide(err))
 	}
 	status, details := statusOf(e)
-	code, message := e.Code(), e.Message()
+	code := e.Code()
+	message := e.Message()
 	switch {
 	case status.GetInternalText():
 		message = actorFailed + passedLimit(code, message)

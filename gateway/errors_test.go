@@ -81,7 +81,8 @@ func TestOutcomeAfterPanic(t *testing.T) {
 	o.eachGateway(t, func(t *testing.T, base string) {
 		for when, outcome := range map[string]string{"before": "OUTCOME_NOT_EXECUTED", "after": "OUTCOME_MAYBE_EXECUTED"} {
 			a := o.curl(base, "/actors/"+when+"/desk.v1.Desk/Try", `{"script": "fail"}`, "X-Panic", when)
-			if a.want(t, 500, "internal", "the gateway failed"); a.outcome() != outcome {
+			a.want(t, 500, "internal", "the gateway failed")
+			if a.outcome() != outcome {
 				t.Errorf("a panic %s the call: outcome %q", when, a.outcome())
 			}
 		}
@@ -109,7 +110,8 @@ func TestInterceptorCallsNextTwice(t *testing.T) {
 	o.eachGateway(t, func(t *testing.T, base string) {
 		key := strings.ReplaceAll(t.Name(), "/", ".")
 		a := o.curl(base, "/actors/"+key+"/desk.v1.Desk/Try", `{"script": "fail"}`)
-		if a.want(t, 500, "internal", "twice"); a.outcome() != "OUTCOME_MAYBE_EXECUTED" || o.runsOf(key) != 1 {
+		a.want(t, 500, "internal", "twice")
+		if a.outcome() != "OUTCOME_MAYBE_EXECUTED" || o.runsOf(key) != 1 {
 			t.Errorf("outcome %q after %d runs", a.outcome(), o.runsOf(key))
 		}
 		asked.Store(0)
@@ -134,7 +136,8 @@ func TestPassedLimit(t *testing.T) {
 		for script, text := range map[string]string{"large": "a repeat usually fails, too (log reference ", "nested": "rows or bytes",
 			"messages": "too many messages", "timers": "too many timers"} {
 			a := o.curl(base, "/actors/a/desk.v1.Desk/Try", `{"script": "`+script+`"}`)
-			if a.want(t, 429, "resource_exhausted", text); strings.Contains(string(a.body), "secret") {
+			a.want(t, 429, "resource_exhausted", text)
+			if strings.Contains(string(a.body), "secret") {
 				t.Errorf("%s: %s", script, a.body)
 			}
 		}
@@ -164,7 +167,8 @@ func TestUnexpectedErrors(t *testing.T) {
 		}
 		for _, script := range []string{"go error", "refused call", "go error"} {
 			a := try(script)
-			if a.want(t, 500, "internal", "the actor failed"); a.outcome() != "OUTCOME_ANSWERED" || strings.Contains(string(a.body), "secret") {
+			a.want(t, 500, "internal", "the actor failed")
+			if a.outcome() != "OUTCOME_ANSWERED" || strings.Contains(string(a.body), "secret") {
 				t.Errorf("%s: %s", script, a.body)
 			}
 		}

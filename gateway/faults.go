@@ -80,7 +80,8 @@ func (f *faults) log(logger *slog.Logger, method string, public *connect.Error) 
 func (f *faults) reference(method string, code connect.Code, text string) (reference string, isNew bool) {
 	var own connect.Code
 	if name, rest, _ := strings.Cut(text, ": "); own.UnmarshalText([]byte(name)) == nil {
-		code, text = own, rest // it would fill the beginning
+		code = own
+		text = rest // it would fill the beginning
 	}
 	text = strings.Map(func(r rune) rune {
 		if unicode.IsDigit(r) {

@@ -22,7 +22,7 @@ func TestCurlProgram(t *testing.T) {
 				out, err := exec.CommandContext(testContext(t), path, "-sS", "-i", "--compressed", version, "-H", "Content-Type: application/json", "-H", "Idempotency-Key: k",
 					"-d", `{"amount": 4}`, base+"/actors/"+key+"/desk.v1.Desk/Add").CombinedOutput()
 				text := strings.ToLower(string(out))
-				if err != nil || !strings.Contains(text, `"sum":"4"`) && !strings.Contains(text, `"sum": "4"`) || !strings.Contains(text, want) || want == "" && strings.Contains(text, "replayed") {
+				if err != nil || (!strings.Contains(text, `"sum":"4"`) && !strings.Contains(text, `"sum": "4"`)) || !strings.Contains(text, want) || (want == "" && strings.Contains(text, "replayed")) {
 					t.Errorf("%s, attempt %d: %v\n%s", version, attempt, err, out)
 				}
 			}

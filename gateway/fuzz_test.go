@@ -65,7 +65,8 @@ func FuzzGateway(f *testing.F) {
 			before := o.runsAsked()
 			request := fmt.Sprintf("%s %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Type: %s\r\n%s: %s\r\nContent-Length: %d\r\n\r\n%s", method, path, contentType, name, value, len(body), body)
 			text := exchange(t, host, request)
-			succeeded, timedOut := false, false
+			succeeded := false
+			timedOut := false
 			for _, m := range statusLine.FindAllStringSubmatch(text, -1) {
 				succeeded = succeeded || m[1] == "200"
 				timedOut = timedOut || m[1] == "504"

@@ -40,7 +40,8 @@ func healthFile() (protoreflect.FileDescriptor, error) {
 		status.Value = append(status.Value, &descriptorpb.EnumValueDescriptorProto{Name: &name,
 			Number: proto.Int32(int32(i))})
 	}
-	request, response := ".grpc.health.v1.HealthCheckRequest", ".grpc.health.v1.HealthCheckResponse"
+	request := ".grpc.health.v1.HealthCheckRequest"
+	response := ".grpc.health.v1.HealthCheckResponse"
 	return protodesc.NewFile(&descriptorpb.FileDescriptorProto{
 		Name: proto.String("grpc/health/v1/health.proto"), Package: proto.String("grpc.health.v1"),
 		Syntax: proto.String("proto3"),

@@ -76,7 +76,8 @@ func TestIdempotencyKeyNeedsExactlyOnce(t *testing.T) {
 			"two keys":     {"Idempotency-Key", "a", "Idempotency-Key", "b"},
 		} {
 			a := o.curl(base, "/actors/refused/desk.v1.Desk/Add", `{}`, values...)
-			if a.want(t, 400, "invalid_argument", "Idempotency-Key"); a.outcome() != "OUTCOME_NOT_EXECUTED" {
+			a.want(t, 400, "invalid_argument", "Idempotency-Key")
+			if a.outcome() != "OUTCOME_NOT_EXECUTED" {
 				t.Errorf("%s: outcome %q", what, a.outcome())
 			}
 		}

@@ -65,7 +65,8 @@ func (in *intake) presentRound() uint64 { return in.round >> in.halvings.Load() 
 
 // hasGrown reports to one caller that the program has a round of further goroutines.
 func (in *intake) hasGrown() bool {
-	fewest, now := in.fewest.Load(), int64(in.goroutines())
+	fewest := in.fewest.Load()
+	now := int64(in.goroutines())
 	if now < fewest {
 		in.fewest.CompareAndSwap(fewest, now)
 	}
@@ -75,7 +76,8 @@ func (in *intake) hasGrown() bool {
 // giveWay makes a pause, or extends it. It returns when the goroutines that waited for a processor have run.
 func (in *intake) giveWay() {
 	halvings := in.halvings.Load()
-	pause, began := make(chan struct{}), time.Now()
+	pause := make(chan struct{})
+	began := time.Now()
 	in.pause.Store(&pause)
 	in.yield()
 	if took := time.Since(began); took > longPause {

@@ -80,7 +80,9 @@ func TestErrorsOfInterceptors(t *testing.T) {
 // outcomeIn returns the outcome of an error. The error must have one CallStatus.
 func outcomeIn(t *testing.T, err error) cajunv1.Outcome {
 	t.Helper()
-	e, status, found := new(connect.Error), new(cajunv1.CallStatus), 0
+	e := new(connect.Error)
+	status := new(cajunv1.CallStatus)
+	found := 0
 	if !errors.As(err, &e) {
 		t.Fatalf("got %v", err)
 	}

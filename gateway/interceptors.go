@@ -38,7 +38,7 @@ func respond(logger *slog.Logger) connect.ServerInterceptor {
 						string(debug.Stack()))
 					err = connect.NewError(connect.CodeInternal, "the gateway failed; see its log")
 				}
-				if err == nil || connecthttp.IsNotModifiedError(err) && in.request.Method == http.MethodGet {
+				if err == nil || (connecthttp.IsNotModifiedError(err) && in.request.Method == http.MethodGet) {
 					return // a response without an error
 				}
 				complete := failed.log(logger, spec.Procedure, in.complete(err))

@@ -44,7 +44,7 @@ func EscapeKey(key string) string {
 
 // isPlain reports whether EscapeKey keeps a byte unchanged.
 func isPlain(c byte) bool {
-	return c == '-' || c == '_' || '0' <= c && c <= '9' || 'a' <= c|0x20 && c|0x20 <= 'z'
+	return c == '-' || c == '_' || ('0' <= c && c <= '9') || ('a' <= c|0x20 && c|0x20 <= 'z')
 }
 
 // unescapeKey decodes a key from EscapeKey. "~" may arrive percent-encoded.

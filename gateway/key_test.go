@@ -24,15 +24,19 @@ var awkward = []string{
 // ways returns base URLs that lead to a gateway through routers and proxies.
 func (o *office) ways(t *testing.T) map[string]string {
 	h := gateway.NewHandler(o.Client())
-	root, prefixed := http.NewServeMux(), http.NewServeMux()
+	root := http.NewServeMux()
+	prefixed := http.NewServeMux()
 	root.Handle("/", h)
 	root.HandleFunc("/healthz", func(http.ResponseWriter, *http.Request) {})
 	prefixed.Handle("/api/", http.StripPrefix("/api", h))
 	cleaning := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		r.URL.Path, r.URL.RawPath = path.Clean(r.URL.Path), ""
+		r.URL.Path = path.Clean(r.URL.Path)
+		r.URL.RawPath = ""
 		h.ServeHTTP(w, r)
 	})
-	ways, both, h2 := map[string]string{"alone": o.here}, new(http.Protocols), new(http.Protocols)
+	ways := map[string]string{"alone": o.here}
+	both := new(http.Protocols)
+	h2 := new(http.Protocols)
 	both.SetHTTP1(true)
 	both.SetUnencryptedHTTP2(true)
 	h2.SetUnencryptedHTTP2(true)
@@ -52,7 +56,8 @@ func (o *office) ways(t *testing.T) map[string]string {
 	}
 	serve("a proxy that decodes and cleans", "", &httputil.ReverseProxy{Transport: &http.Transport{Protocols: h2}, Rewrite: func(r *httputil.ProxyRequest) {
 		r.SetURL(to)
-		r.Out.URL.Path, r.Out.URL.RawPath = path.Clean(r.In.URL.Path), ""
+		r.Out.URL.Path = path.Clean(r.In.URL.Path)
+		r.Out.URL.RawPath = ""
 		r.SetXForwarded()
 	}})
 	return ways
@@ -86,7 +91,8 @@ func TestCleanedPaths(t *testing.T) {
 	o := open(t)
 	for name, base := range o.ways(t) {
 		for _, key := range []string{"a", "a/b", "a/b/c", "a//b", "a/", "/a", "a/./b", "a/c/../b", "https://x.example/page"} {
-			behind, isURL := strings.Contains(name, "proxy"), strings.Contains(key, "://")
+			behind := strings.Contains(name, "proxy")
+			isURL := strings.Contains(key, "://")
 			if behind && !isURL && path.Clean("/"+key) != "/"+key {
 				continue // the gateway cannot detect the missing slashes, see docs/gateway.md
 			}
@@ -121,10 +127,13 @@ func TestUnescapedSlashes(t *testing.T) {
 	}
 	// nginx forwards the User-Agent, and adds no header of its own.
 	r := httptest.NewRequestWithContext(testContext(t), http.MethodPost, "/actors/a//b/desk.v1.Desk/Try", strings.NewReader(`{}`))
-	r.Proto, r.ProtoMajor, r.ProtoMinor = "HTTP/1.0", 1, 0
+	r.Proto = "HTTP/1.0"
+	r.ProtoMajor = 1
+	r.ProtoMinor = 0
 	r.Header = http.Header{"Content-Type": {"application/json"}, "User-Agent": {"Go-http-client/1.1"}}
 	w := httptest.NewRecorder()
-	if gateway.NewHandler(o.Client()).ServeHTTP(w, r); w.Code != 400 || !strings.Contains(w.Body.String(), "/keys/a~2F~2Fb/") {
+	gateway.NewHandler(o.Client()).ServeHTTP(w, r)
+	if w.Code != 400 || !strings.Contains(w.Body.String(), "/keys/a~2F~2Fb/") {
 		t.Errorf("a path that nginx may have changed: got %d %s", w.Code, w.Body)
 	}
 	if o.allRuns() != runs {

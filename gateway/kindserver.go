@@ -111,7 +111,7 @@ func (ks *kindServers) unknown(name string, err error) error {
 	case connect.CodeUnavailable:
 		ks.mu.Lock()
 		defer ks.mu.Unlock()
-		if d := ks.byName[name]; d != nil && d.internal || knownInternal(protoreflect.FullName(name)) {
+		if d := ks.byName[name]; (d != nil && d.internal) || knownInternal(protoreflect.FullName(name)) {
 			return noService(name)
 		}
 		delete(ks.byName, name)

@@ -61,7 +61,8 @@ func TestLargeRequestsAreRefused(t *testing.T) {
 
 func TestConcurrentRequestsAreBounded(t *testing.T) {
 	o := open(t, gateway.WithMaxRequests(2))
-	entered, release := make(chan struct{}, 2), make(chan struct{})
+	entered := make(chan struct{}, 2)
+	release := make(chan struct{})
 	o.on("wait", func(context.Context) error {
 		entered <- struct{}{}
 		<-release

@@ -230,13 +230,15 @@ func TestClose(t *testing.T) {
 	t.Parallel()
 	const grace = 2 * briefLimit
 	o := open(t, gateway.WithGrace(grace), gateway.WithLogger(discard()))
-	entered, release := make(chan struct{}, 2), make(chan struct{})
+	entered := make(chan struct{}, 2)
+	release := make(chan struct{})
 	o.on("short", func(ctx context.Context) error {
 		entered <- struct{}{}
 		<-release
 		return nil
 	})
-	finish, finished := make(chan struct{}), make(chan error, 1)
+	finish := make(chan struct{})
+	finished := make(chan error, 1)
 	o.on("long", func(ctx context.Context) error {
 		entered <- struct{}{}
 		select {
@@ -293,14 +295,16 @@ func TestClose(t *testing.T) {
 func TestKeepAliveEndsDuringDrain(t *testing.T) {
 	o := open(t)
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
-	entered, release := make(chan struct{}, 1), make(chan struct{})
+	entered := make(chan struct{}, 1)
+	release := make(chan struct{})
 	o.on("wait", func(context.Context) error {
 		entered <- struct{}{}
 		<-release
 		return nil
 	})
 	// Calls to the shard of the held turn wait during the drain, so kept calls an actor of the node that stays.
-	key, other := o.keyOn(t, 0), o.keyOn(t, 1)
+	key := o.keyOn(t, 0)
+	other := o.keyOn(t, 1)
 	kept := func() bool {
 		res, err := http.Post(o.here+"/actors/"+other+"/desk.v1.Desk/Try", "application/json", strings.NewReader(`{}`))
 		if err != nil {

@@ -27,7 +27,8 @@ func TestWithIdleTimeout(t *testing.T) {
 // TestWithGrace checks that Close cuts a running call off before the default time is over.
 func TestWithGrace(t *testing.T) {
 	o := open(t, gateway.WithGrace(time.Millisecond), gateway.WithLogger(discard()))
-	entered, release := make(chan struct{}), make(chan struct{})
+	entered := make(chan struct{})
+	release := make(chan struct{})
 	defer close(release)
 	o.on("slow", func(context.Context) error {
 		close(entered)
@@ -55,7 +56,8 @@ func (teapot) ServeHTTP(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(
 func (p teapot) Close()                                         { close(p.closed) }
 
 func TestExtend(t *testing.T) {
-	o, pot := open(t), teapot{make(chan struct{})}
+	o := open(t)
+	pot := teapot{make(chan struct{})}
 	added := o.Add(gateway.With("127.0.0.1:0", gateway.Extend(gateway.Extension{
 		Path: "/tea", Documents: map[string]http.Handler{"/menu": pot}, Node: cajun.WithName("kitchen"),
 		Start: func(*cajun.Node, gateway.Port) (gateway.ExtensionHandler, error) { return pot, nil },
@@ -63,7 +65,8 @@ func TestExtend(t *testing.T) {
 	for _, path := range []string{"/tea", "/menu"} {
 		res, err := http.Get(o.base(added) + path)
 		must(t, err)
-		if res.Body.Close(); res.StatusCode != http.StatusTeapot {
+		res.Body.Close()
+		if res.StatusCode != http.StatusTeapot {
 			t.Errorf("%s: %s", path, res.Status)
 		}
 	}

@@ -41,7 +41,8 @@ func TestRefusalsOfConnect(t *testing.T) {
 				method = "Watch"
 			}
 			a := o.raw(base, "POST", path+method, c.contentType, frame(`{}`), c.name, c.value, "Accept-Encoding", "gzip", "Connect-Accept-Encoding", "gzip")
-			code, text := a.Code, a.Message
+			code := a.Code
+			text := a.Message
 			switch {
 			case method == "Watch":
 				_, end := lastFrame(t, a.body)
@@ -51,7 +52,8 @@ func TestRefusalsOfConnect(t *testing.T) {
 				if err := json.Unmarshal([]byte(end), &got); err != nil {
 					t.Errorf("%s: %v in %q", c.value, err, end)
 				}
-				code, text = got.Error.Code, got.Error.Message
+				code = got.Error.Code
+				text = got.Error.Message
 			case strings.Contains(c.contentType, "grpc"):
 				code, text = a.grpcStatus(), a.Trailer.Get("Grpc-Message")+a.Header.Get("Grpc-Message")
 			}
@@ -112,7 +114,8 @@ func TestOutcomeHeader(t *testing.T) {
 					if got := info.ResponseHeader().Get(gateway.OutcomeHeader); got != want {
 						t.Errorf("%s, %q: the header is %q", name, script, got)
 					}
-					e, details := new(connect.Error), 0
+					e := new(connect.Error)
+					details := 0
 					if errors.As(err, &e) {
 						for _, d := range e.Details() {
 							if d.Type == "cajun.v1.CallStatus" {
@@ -135,7 +138,8 @@ func TestOutcomeHeader(t *testing.T) {
 // TestOutcomeAtTheEndOfAStream checks streams that fail after an event, because the gateway closes.
 func TestOutcomeAtTheEndOfAStream(t *testing.T) {
 	o := open(t)
-	infos, streams := map[string]*connect.CallInfo{}, map[string]connect.ClientStream{}
+	infos := map[string]*connect.CallInfo{}
+	streams := map[string]connect.ClientStream{}
 	for protocol, opts := range protocols {
 		ctx, info := connect.NewClientContext(testContext(t))
 		infos[protocol], streams[protocol] = info, follow(ctx, t, clientFor(t, o.elsewhere, opts...), protocol)
@@ -171,7 +175,8 @@ func TestUnexpectedErrorsOfInterceptors(t *testing.T) {
 		code   string
 	}{"go error": {500, "internal"}, "another server": {500, "internal"}, "late": {504, "deadline_exceeded"}} {
 		a := o.curl(o.here, "/actors/k/desk.v1.Desk/Try", `{}`, "X-Do", do)
-		if a.want(t, want.status, want.code); a.Message == "" || strings.Contains(a.Message, "secret") || a.outcome() != "OUTCOME_NOT_EXECUTED" {
+		a.want(t, want.status, want.code)
+		if a.Message == "" || strings.Contains(a.Message, "secret") || a.outcome() != "OUTCOME_NOT_EXECUTED" {
 			t.Errorf("%s: %s", do, a.body)
 		}
 	}

@@ -20,14 +20,15 @@ import (
 // admit reports whether a call with a key in its path or header goes on. Otherwise it has written the refusal.
 func (h *handler) admit(t *transfer, r *http.Request, m *schema.Method, key string) bool {
 	f, isKnown := formOf(r)
-	d, spec := dispatch.Of(h.node), m.SpecOf(f.isBinary)
+	d := dispatch.Of(h.node)
+	spec := m.SpecOf(f.isBinary)
 	if !isKnown || !d.MayRefuse(spec) {
 		return true
 	}
 	timeout, isValid := f.timeout(r.Header)
 	// Interceptors see each call of the node, and may answer it or change its deadline. A client that still sends a large body could get
 	// a reset in place of the outcome.
-	if !isValid || len(h.config.interceptors) > 0 || f.isGet && !m.NoSideEffects() || r.ContentLength > maxDrain {
+	if !isValid || len(h.config.interceptors) > 0 || (f.isGet && !m.NoSideEffects()) || r.ContentLength > maxDrain {
 		return true
 	}
 	fail := d.Refusal(r.Context(), dispatch.Arrival{Method: spec, Key: key, Timeout: timeout})
@@ -60,7 +61,8 @@ func formOf(r *http.Request) (callForm, bool) {
 	case "application/proto":
 		f.isBinary = true
 	case "application/grpc", "application/grpc+proto", "application/grpc-web", "application/grpc-web+proto":
-		f.isGRPC, f.isBinary = true, true
+		f.isGRPC = true
+		f.isBinary = true
 	case "application/grpc+json", "application/grpc-web+json":
 		f.isGRPC = true
 	default:
@@ -71,7 +73,8 @@ func formOf(r *http.Request) (callForm, bool) {
 
 // timeout returns the timeout of a request, or 0 without one. It returns false for a value that Connect has to judge.
 func (f callForm) timeout(header http.Header) (time.Duration, bool) {
-	text, unit := header.Get("Connect-Timeout-Ms"), time.Millisecond
+	text := header.Get("Connect-Timeout-Ms")
+	unit := time.Millisecond
 	if f.isGRPC {
 		text = header.Get("Grpc-Timeout")
 	}
@@ -158,7 +161,8 @@ func (e *encodedRefusal) writeTo(w http.ResponseWriter) {
 	}
 	add(e.leading)
 	w.WriteHeader(e.status)
-	if add(e.header); e.Len() > 0 {
+	add(e.header)
+	if e.Len() > 0 {
 		_, _ = w.Write(e.Bytes()) // the client may have left
 	}
 }

@@ -109,7 +109,8 @@ func TestRefusalBeforeDecoding(t *testing.T) {
 			}
 			awaitRefusal := func() {
 				for i := 0; call(h, "a", json, "no JSON").StatusCode != http.StatusTooManyRequests; i++ {
-					if <-time.After(5 * time.Millisecond); i > 200 {
+					<-time.After(5 * time.Millisecond)
+					if i > 200 {
 						t.Fatal("each request was decoded")
 					}
 				}
@@ -150,8 +151,9 @@ func TestRefusalBeforeDecoding(t *testing.T) {
 				}
 			}
 			stop()
-			failed, byLanes := sumOf(t, node, "cajun_", `resource_exhausted",cajun_outcome="not`), sumOf(t, node, "cajun_admission_refused", "")
-			if want := int(refused.Load()); failed != want || !isRemote && byLanes != want {
+			failed := sumOf(t, node, "cajun_", `resource_exhausted",cajun_outcome="not`)
+			byLanes := sumOf(t, node, "cajun_admission_refused", "")
+			if want := int(refused.Load()); failed != want || (!isRemote && byLanes != want) {
 				t.Errorf("the metrics have %d failures and %d refusals, want %d", failed, byLanes, want)
 			}
 		})

@@ -41,7 +41,7 @@ func WithPreviews() Option { return optionFunc(func(c *config) { c.previews = tr
 
 // servesPreviews reports whether the gateway serves previews to a request.
 func servesPreviews(c *config, r *http.Request) bool {
-	return c.previews || c.authorize == nil && len(c.interceptors) == 0 && !c.hosts.any && len(c.hosts.names) == 0 && !isFromProxy(r)
+	return c.previews || (c.authorize == nil && len(c.interceptors) == 0 && !c.hosts.any && len(c.hosts.names) == 0 && !isFromProxy(r))
 }
 
 // cutPreview returns the parts of the path of a preview. ok is false for other paths.
@@ -49,7 +49,8 @@ func cutPreview(r *http.Request) (approved, path string, ok bool) {
 	full := r.URL.EscapedPath()
 	if path, ok = strings.CutPrefix(full, approvedPrefix); ok {
 		approved, path, _ = strings.Cut(path, "/")
-		path, ok = "/"+path, approved != ""
+		path = "/" + path
+		ok = approved != ""
 	} else {
 		path, ok = strings.CutPrefix(full, previewPrefix)
 	}
@@ -101,7 +102,8 @@ func wrapReply(got *recorded, result effect.TryResult) {
 		Reply  json.RawMessage `json:"reply,omitempty"`
 		Stored bool            `json:"stored"`
 	}
-	if answer.Stored = result.IsStored; result.Reply != nil {
+	answer.Stored = result.IsStored
+	if result.Reply != nil {
 		answer.Reply = bytes.Clone(got.Bytes())
 	}
 	if result.IsReplayed {

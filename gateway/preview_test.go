@@ -106,7 +106,8 @@ func TestPreviewHidesActors(t *testing.T) {
 		for _, status := range []int{409, 200} {
 			a := o.curl(base, "/approved/"+id+c.path, c.body, "User", "alice")
 			p := a.previewed(t, status)
-			if id = p.Effect.ID; p.Effect.Text != c.want || regexp.MustCompile("987654|secret|Ledger").Match([]byte(a.body)) {
+			id = p.Effect.ID
+			if p.Effect.Text != c.want || regexp.MustCompile("987654|secret|Ledger").Match([]byte(a.body)) {
 				t.Errorf("got %s", a.body)
 			}
 		}

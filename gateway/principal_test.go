@@ -124,7 +124,8 @@ func testPrincipal(t *testing.T, option cajun.Option) {
 		r := httptest.NewRequest(http.MethodPost, "/actors/a/lab.v1.Account/Run", strings.NewReader(`{"name":"`+script+`"}`))
 		r.Header = http.Header{"Content-Type": {"application/json"}, "User": {user}, "Cajun-Principal": {"eve"}}
 		answer := httptest.NewRecorder()
-		if h.ServeHTTP(answer, r); answer.Code != http.StatusOK {
+		h.ServeHTTP(answer, r)
+		if answer.Code != http.StatusOK {
 			t.Fatal(answer.Body)
 		}
 	}
@@ -145,7 +146,8 @@ func testPrincipal(t *testing.T, option cajun.Option) {
 	want := map[string]string{"hook": "", "for nobody": "", "without a login": "", "timer without a login": "", "for another": "robot"}
 	for _, path := range []string{"call", "call with a header", "transaction", "one-way call", "message", "own message", "dead letter",
 		"timer", "turn of a process", "process of a timer", "events", "call of events", "Atomically"} {
-		if want[path] = "ann"; strings.Contains(path, "process") {
+		want[path] = "ann"
+		if strings.Contains(path, "process") {
 			want["step before "+path], want["call of a step before "+path] = "ann", "ann"
 		}
 	}

@@ -67,7 +67,8 @@ func (qs queries) receive(ctx context.Context, stream connect.ServerStream) (s s
 	if err != nil {
 		return s, err
 	}
-	c, r := qs.kinds.caller, new(queryv1.Query)
+	c := qs.kinds.caller
+	r := new(queryv1.Query)
 	if err := stream.Receive(r); err != nil {
 		return s, receiveError(err)
 	}
@@ -100,7 +101,8 @@ func parseQuery(from dispatch.Caller, kind *schema.Kind, state protoreflect.Mess
 	if err != nil {
 		return q, err
 	}
-	m, limits := r.ProtoReflect(), 0
+	m := r.ProtoReflect()
+	limits := 0
 	for name, limit := range map[protoreflect.Name]func(any) query.Query{
 		"is": func(v any) query.Query { return q.Is(v) }, "prefix": func(v any) query.Query { return q.Prefix(v) },
 		"from": func(v any) query.Query { return q.From(v, true) }, "after": func(v any) query.Query { return q.From(v, false) },
@@ -111,7 +113,8 @@ func parseQuery(from dispatch.Caller, kind *schema.Kind, state protoreflect.Mess
 			if err != nil {
 				return q, err
 			}
-			q, limits = limit(v), limits+1
+			q = limit(v)
+			limits = limits + 1
 		}
 	}
 	if limits > 1 && (r.Is != nil || r.Prefix != nil) {

@@ -40,7 +40,8 @@ func TestQueries(t *testing.T) {
 	} {
 		a := o.curl(base, service+"ListStates", "{"+kind+query+"}")
 		var reply struct{ Actors []struct{ Key string } }
-		got, err := "", json.Unmarshal([]byte(a.body), &reply)
+		got := ""
+		err := json.Unmarshal([]byte(a.body), &reply)
 		for _, actor := range reply.Actors {
 			got += actor.Key
 		}
@@ -63,7 +64,8 @@ func TestQueries(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer stream.Close()
-	actor, state := new(queryv1.Actor), new(vaultv1.Values)
+	actor := new(queryv1.Actor)
+	state := new(vaultv1.Values)
 	if err := errors.Join(stream.Receive(actor), actor.GetState().UnmarshalTo(state)); err != nil || state.GetFloor() != 2 || state.GetPin() != "" {
 		t.Errorf("the stream has %v, %v", state, err)
 	}

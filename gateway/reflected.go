@@ -47,7 +47,8 @@ func (r reflection) serve(ctx context.Context, _ connect.Spec, stream connect.Se
 			response = &reflectionv1.ReflectionResponse{MessageResponse: &reflectionv1.ReflectionResponse_ErrorResponse{
 				ErrorResponse: &reflectionv1.Failure{ErrorCode: int32(connect.CodeOf(err)), ErrorMessage: err.Error()}}}
 		}
-		response.ValidHost, response.OriginalRequest = request.GetHost(), request
+		response.ValidHost = request.GetHost()
+		response.OriginalRequest = request
 		if err := in.response.afterSend(stream.Send(response)); err != nil {
 			return err
 		}

@@ -80,7 +80,8 @@ func (f *refusal) error(header http.Header) (code connect.Code, message string, 
 		switch strings.TrimPrefix(name, http.TrailerPrefix) { // gRPC
 		case "Grpc-Status":
 			n, err := strconv.ParseUint(values[0], 10, 32)
-			code, ok = connect.Code(n), err == nil
+			code = connect.Code(n)
+			ok = err == nil
 		case "Grpc-Message":
 			message, _ = url.PathUnescape(values[0])
 		default:
@@ -88,7 +89,7 @@ func (f *refusal) error(header http.Header) (code connect.Code, message string, 
 		}
 		delete(header, name)
 	}
-	if ok || f.status != 0 && f.body.Len() == 0 {
+	if ok || (f.status != 0 && f.body.Len() == 0) {
 		return code, message, ok
 	}
 	type wireError struct {

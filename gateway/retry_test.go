@@ -46,7 +46,8 @@ func wantRetryAfter(t *testing.T, base, seconds, millis string) {
 			},
 		} {
 			ctx, info := connect.NewClientContext(testContext(t))
-			err, pushback := call(ctx), ""
+			err := call(ctx)
+			pushback := ""
 			if strings.HasPrefix(name, "grpc") {
 				pushback = millis
 			}
@@ -79,7 +80,8 @@ func TestRetryAfter(t *testing.T) {
 			wantRetryAfter(t, o.here, tt.seconds, tt.millis)
 			get := o.get(o.here, "/actors/b/desk.v1.Desk/Look?encoding=json&message={}", "Origin", "https://shop.example")
 			for _, a := range []answer{get, o.curl(o.here, "/preview/actors/b/desk.v1.Desk/Try", "{}")} {
-				if a.want(t, 429, "resource_exhausted"); a.Header.Get("Retry-After") != tt.seconds {
+				a.want(t, 429, "resource_exhausted")
+				if a.Header.Get("Retry-After") != tt.seconds {
 					t.Errorf("%s: %v", a.Request.URL.Path, a.Header)
 				}
 			}
@@ -137,7 +139,8 @@ func TestOverloadedNode(t *testing.T) {
 			})
 		}
 		calls.Wait()
-		if t.Logf("%d of 100 calls were refused", refused.Load()); refused.Load() == 0 {
+		t.Logf("%d of 100 calls were refused", refused.Load())
+		if refused.Load() == 0 {
 			t.Error("no call was refused")
 		}
 	})
@@ -160,7 +163,8 @@ func TestFloodLeavesSlots(t *testing.T) {
 					refused.Add(1)
 				}
 			})
-			if time.Sleep(10 * time.Millisecond); i > 150 {
+			time.Sleep(10 * time.Millisecond)
+			if i > 150 {
 				if w := post(t.Context(), h, "other", "Get", time.Minute); w.Code != http.StatusOK {
 					t.Fatalf("another method, after %d calls: %s", i, w.Body)
 				}

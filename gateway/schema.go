@@ -36,7 +36,9 @@ func knownInternal(name protoreflect.FullName) bool {
 
 // publicFiles returns the file of a kind and its imports, without internal services and methods.
 func publicFiles(k *schema.Kind) (*protoregistry.Files, error) {
-	all, set, hides := filesOf(k.Descriptor().ParentFile()), new(descriptorpb.FileDescriptorSet), false
+	all := filesOf(k.Descriptor().ParentFile())
+	set := new(descriptorpb.FileDescriptorSet)
+	hides := false
 	all.RangeFiles(func(f protoreflect.FileDescriptor) bool {
 		public := protodesc.ToFileDescriptorProto(f)
 		hides = hideInternal(k, f, public) || hides

@@ -36,7 +36,7 @@ type slots struct {
 func (s *slots) take(method string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.free == 0 || s.held[method] >= heldPerFree*s.free && time.Since(s.refused) < crowdedFor {
+	if s.free == 0 || (s.held[method] >= heldPerFree*s.free && time.Since(s.refused) < crowdedFor) {
 		s.refused = time.Now()
 		return false
 	}

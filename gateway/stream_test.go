@@ -131,7 +131,8 @@ func TestRefusedStreams(t *testing.T) {
 // that. It returns the stream, the context of its handler, and the timeout.
 func (o *office) followBriefly(t *testing.T, base string, limit time.Duration) (connect.ClientStream, context.Context, time.Duration) {
 	t.Helper()
-	key, handlers := t.Name()+limit.String(), make(chan context.Context, 1)
+	key := t.Name() + limit.String()
+	handlers := make(chan context.Context, 1)
 	o.on("watch "+key, func(ctx context.Context) error {
 		handlers <- ctx
 		return nil

@@ -375,7 +375,8 @@ func discard() *slog.Logger { return slog.New(slog.DiscardHandler) }
 
 // trickle writes b every few milliseconds, until the returned function is called or a write fails.
 func trickle(w io.Writer, b string) (stop func()) {
-	done, ended := make(chan struct{}), make(chan struct{})
+	done := make(chan struct{})
+	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
 		ticker := time.NewTicker(10 * time.Millisecond)

@@ -25,7 +25,8 @@ func TestTimeoutsOnTheWire(t *testing.T) {
 			{"Watch", "application/grpc+json", frame("{}")},
 			{"Watch", "application/grpc-web+json", frame("{}")},
 		} {
-			began, ms := time.Now(), fmt.Sprint(timeout.Milliseconds())
+			began := time.Now()
+			ms := fmt.Sprint(timeout.Milliseconds())
 			a := o.raw(base, "POST", fmt.Sprintf("/actors/late%d/desk.v1.Desk/%s", n, c.method), c.contentType, c.body,
 				"Connect-Timeout-Ms", ms, "Grpc-Timeout", ms+"m", "Te", "trailers")
 			if took := time.Since(began); took < timeout {

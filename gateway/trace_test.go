@@ -48,7 +48,7 @@ func TestClientsDoNotDecideAboutTraces(t *testing.T) {
 					t.Errorf("the call has the links %v, want one to the client's span", span.Links())
 				}
 			}
-			if c.traced && turns != 2 || !c.traced && len(recorder.Started()) > 0 {
+			if (c.traced && turns != 2) || (!c.traced && len(recorder.Started()) > 0) {
 				t.Errorf("%d spans of the call, and %d in total", turns, len(recorder.Started()))
 			}
 		})

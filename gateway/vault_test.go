@@ -81,7 +81,8 @@ func TestInternal(t *testing.T) {
 			"/actors/a/vault.v1.Guard/Watch": "/actors/a/vault.v1.Nobody/Watch",
 			"/actors/a/vault.v0.Guard/Watch": "/actors/a/vault.v0.Nobody/Watch",
 		} {
-			got, want := o.curl(base, path, `{}`), o.curl(base, like, `{}`)
+			got := o.curl(base, path, `{}`)
+			want := o.curl(base, like, `{}`)
 			text := strings.NewReplacer("Nothing", "Empty", "Nobody", "Guard").Replace(string(want.body))
 			if got.StatusCode != want.StatusCode || string(got.body) != text {
 				t.Errorf("%s: got %s %s, want %s %s", path, got.Status, got.body, want.Status, text)
@@ -149,7 +150,8 @@ func TestJSONIsEqualAtAllGateways(t *testing.T) {
 		if _, err := pid.Put(testContext(t), v); err != nil {
 			t.Fatal(err)
 		}
-		here, elsewhere := o.curl(o.here, "/actors/"+name+"/vault.v1.Vault/Get", `{}`), o.curl(o.elsewhere, "/actors/"+name+"/vault.v1.Vault/Get", `{}`)
+		here := o.curl(o.here, "/actors/"+name+"/vault.v1.Vault/Get", `{}`)
+		elsewhere := o.curl(o.elsewhere, "/actors/"+name+"/vault.v1.Vault/Get", `{}`)
 		if here.StatusCode != 200 || here.Status != elsewhere.Status || string(here.body) != string(elsewhere.body) {
 			t.Errorf("%s: %s %s\nand %s %s", name, here.Status, here.body, elsewhere.Status, elsewhere.body)
 		}

@@ -86,7 +86,8 @@ func (w *watch) read(asked *watchv1.Watch) (err error) {
 	}
 	w.first = asked.GetJson() + string(asked.GetBinary())
 	w.origin = originOf(asked.GetMethod(), w.key, w.first)
-	if w.tag, err = parseTag(w.origin, asked.GetTag()); asked.GetResend() {
+	w.tag, err = parseTag(w.origin, asked.GetTag())
+	if asked.GetResend() {
 		w.resent = strings.Clone(strings.TrimPrefix(asked.GetTag(), w.origin))
 		clear(w.tag.hash[:])
 	}
@@ -110,7 +111,8 @@ func (w *watch) begin(ctx context.Context) *update {
 	if !ok || server.routes[w.procedure()] == nil {
 		return w.fail(noMethod(asked))
 	}
-	w.server, w.target = server, target
+	w.server = server
+	w.target = target
 	if w.tag.isAdvanced && !w.keyed { // the next request of a log need not repeat the key
 		if first := target.NewRequest(false); w.decodeFirst(ctx, first) == nil {
 			w.key, w.keyed = target.Key(first)
@@ -182,9 +184,12 @@ func (w *watch) fail(err error) *update {
 // ifNew returns the update and notes its tag, or returns nil if the client already has this result. A result that is only sent again
 // keeps the client's tag, by which the client knows it, although the lives of a feed may have another text.
 func (w *watch) ifNew(u *update) *update {
-	had, resent := u.tag, w.resent
-	had.lives, w.resent = w.tag.lives, ""
-	if w.tag.lives = u.tag.lives; u.tag == w.tag && !w.isEnded {
+	had := u.tag
+	resent := w.resent
+	had.lives = w.tag.lives
+	w.resent = ""
+	w.tag.lives = u.tag.lives
+	if u.tag == w.tag && !w.isEnded {
 		return nil
 	}
 	w.tag = u.tag
@@ -215,7 +220,8 @@ func (w *watch) deliver(ctx context.Context, result *dispatch.Update, now time.T
 	if err != nil {
 		return w.failResult(err, result.HasNext)
 	}
-	if w.failures = 0; result.HasNext {
+	w.failures = 0
+	if result.HasNext {
 		w.request = result.Next
 	}
 	return w.ifNew(u)
@@ -253,7 +259,8 @@ func (w *watch) passResult(ctx context.Context, result *dispatch.Update) (u *upd
 	if p.err != nil || !p.hasReply {
 		return w.failResult(cmp.Or(p.err, refuse(connect.CodeInternal, "an interceptor has sent no reply and no error")), isPage), true
 	}
-	if w.failures = 0; isPage {
+	w.failures = 0
+	if isPage {
 		w.stop()
 	}
 	return w.ifNew(w.replyUpdate(p.reply, next, isPage, lives)), true
@@ -309,7 +316,8 @@ func (w *watch) sharedUpdate(result *dispatch.Update) (*update, error) {
 	shared := known.(*sharedForm)
 	shared.once.Do(func() {
 		reply, err := w.encodeReply(context.Background(), result.Reply)
-		if shared.err = err; err == nil {
+		shared.err = err
+		if err == nil {
 			shared.update = w.replyUpdate(reply, result.Next, result.HasNext && result.Next != w.request, f.lives)
 		}
 	})

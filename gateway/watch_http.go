@@ -43,9 +43,11 @@ func serveScript(w http.ResponseWriter, r *http.Request) bool {
 	case r.Method != http.MethodGet && r.Method != http.MethodHead:
 		return false
 	case r.URL.Path == "/cajun/watch.js":
-		content, contentType = watchScript, "text/javascript; charset=utf-8"
+		content = watchScript
+		contentType = "text/javascript; charset=utf-8"
 	case r.URL.Path == "/cajun/watch.d.ts":
-		content, contentType = watchTypes, "text/plain; charset=utf-8"
+		content = watchTypes
+		contentType = "text/plain; charset=utf-8"
 	default:
 		return false
 	}
@@ -122,7 +124,8 @@ func (h *handler) serveEvents(t *transfer, r *http.Request, a address) {
 	}
 	t.Header().Set("Content-Type", eventsType)
 	t.Header().Set("Cache-Control", "no-store")
-	if t.Flush(); t.cannotFlush { // so the status is not sent yet
+	t.Flush()
+	if t.cannotFlush { // so the status is not sent yet
 		h.fail(t, r, noFlush(t.ResponseWriter))
 		return
 	}
@@ -162,12 +165,15 @@ type describedKey struct{}
 
 func newDescriber() describer {
 	const procedure = "/cajun.gateway.Request/Describe"
-	server, mounted := connect.NewServer(), routes{}
+	server := connect.NewServer()
+	mounted := routes{}
 	server.Register(connect.Method{Spec: connect.Spec{Procedure: procedure, IdempotencyLevel: connect.IdempotencyNoSideEffects},
 		Handler: func(ctx context.Context, _ connect.Spec, _ connect.ServerStream) error {
 			from, _ := connect.CallInfoForServerContext(ctx)
 			to := ctx.Value(describedKey{}).(*connect.CallInfo)
-			to.PeerAddr, to.Protocol, to.TransportInfo = from.PeerAddr, from.Protocol, from.TransportInfo
+			to.PeerAddr = from.PeerAddr
+			to.Protocol = from.Protocol
+			to.TransportInfo = from.TransportInfo
 			return nil
 		}})
 	connecthttp.Mount(mounted, server)
@@ -177,7 +183,9 @@ func newDescriber() describer {
 func (d describer) describe(r *http.Request) *connect.CallInfo {
 	info := new(connect.CallInfo)
 	probe := r.WithContext(context.WithValue(r.Context(), describedKey{}, info))
-	probe.Method, probe.Header, probe.Body = http.MethodPost, http.Header{"Content-Type": {"application/json"}}, http.NoBody
+	probe.Method = http.MethodPost
+	probe.Header = http.Header{"Content-Type": {"application/json"}}
+	probe.Body = http.NoBody
 	d.ServeHTTP(&recorded{header: make(http.Header)}, probe)
 	probe.Method = r.Method
 	return info

@@ -45,7 +45,8 @@ func TestHeartbeatsUntilNodeCloses(t *testing.T) {
 			t.Errorf("a watch that cannot begin has %q", got)
 		}
 		n.Close()
-		if p.after(time.Minute); !p.isOver.Load() || !waiting.isOver.Load() {
+		p.after(time.Minute)
+		if !p.isOver.Load() || !waiting.isOver.Load() {
 			t.Error("a closed node keeps its clients from other gateways")
 		}
 	})
@@ -55,7 +56,8 @@ func TestReadersShareEncodedReplies(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		o := &office{t: t, Cluster: cajuntest.Start(t, 1, board.Host())}
 		h := gateway.NewHandler(o.Node(0))
-		first, second := openPage(t, h, "/keys/a/board.v1.Board/Count"), openPage(t, h, "/keys/a/board.v1.Board/Count")
+		first := openPage(t, h, "/keys/a/board.v1.Board/Count")
+		second := openPage(t, h, "/keys/a/board.v1.Board/Count")
 		first.after(time.Second)
 		o.post("a", "1")
 		if got := first.after(time.Second); !strings.Contains(got, `"count":1`) || first.last != second.last {
@@ -138,7 +140,8 @@ func hostSign(t *testing.T, version int, count *atomic.Int32) cajun.Option {
 	text := &descriptorpb.DescriptorProto{Name: proto.String("Text"), Field: []*descriptorpb.FieldDescriptorProto{
 		{Name: proto.String("count"), Number: proto.Int32(1), Type: descriptorpb.FieldDescriptorProto_TYPE_INT32.Enum()},
 		{Name: proto.String("who"), Number: proto.Int32(2), Type: descriptorpb.FieldDescriptorProto_TYPE_STRING.Enum()}}[:min(version, 2)]}
-	actor, reads := new(descriptorpb.ServiceOptions), &descriptorpb.MethodOptions{IdempotencyLevel: descriptorpb.MethodOptions_NO_SIDE_EFFECTS.Enum()}
+	actor := new(descriptorpb.ServiceOptions)
+	reads := &descriptorpb.MethodOptions{IdempotencyLevel: descriptorpb.MethodOptions_NO_SIDE_EFFECTS.Enum()}
 	proto.SetExtension(actor, cajunv1.E_Actor, &cajunv1.Actor{Shards: 8})
 	proto.SetExtension(reads, cajunv1.E_Method, &cajunv1.Method{Internal: version == 3})
 	file, err := protodesc.NewFile(&descriptorpb.FileDescriptorProto{

@@ -56,7 +56,8 @@ func throughMiddleware(t *testing.T, h http.Handler, wrap func(http.ResponseWrit
 	if message != "" {
 		r = httptest.NewRequestWithContext(ctx, http.MethodPost, path,
 			bytes.NewReader(append(binary.BigEndian.AppendUint32([]byte{0}, uint32(len(message))), message...)))
-		r.ProtoMajor, r.Header = 2, http.Header{"Content-Type": {"application/connect+json"}}
+		r.ProtoMajor = 2
+		r.Header = http.Header{"Content-Type": {"application/connect+json"}}
 	}
 	w := &buffered{page: &page{header: http.Header{}}}
 	var serving sync.WaitGroup
@@ -91,7 +92,7 @@ func TestStreamsBehindMiddleware(t *testing.T) {
 				{"/keys/a/desk.v1.Desk/Watch", "{}", ""},
 			} {
 				got := throughMiddleware(t, h, c.wrap, r.path, r.message)
-				if isRefused := strings.Contains(got, "Flush or Unwrap (log reference"); isRefused == c.works || c.works && !strings.Contains(got, r.result) {
+				if isRefused := strings.Contains(got, "Flush or Unwrap (log reference"); isRefused == c.works || (c.works && !strings.Contains(got, r.result)) {
 					t.Errorf("%s, %s: got %q", name, r.path, got)
 				}
 			}

@@ -19,7 +19,8 @@ func TestLogBeginsAnewWhileClientIsAway(t *testing.T) {
 	for _, opts := range [][]gateway.Option{nil, {gateway.WithInterceptors(passOn)}} {
 		o := openBoards(t, opts...)
 		o.post("a", "1", "2")
-		log, tail := watchOf("Notes", "a", ""), watchOf("Notes", "a", `{"after":2}`)
+		log := watchOf("Notes", "a", "")
+		tail := watchOf("Notes", "a", `{"after":2}`)
 		w := watchAt(t, o.here, log, tail)
 		w.wantNotes(0, "1", "2")
 		w.want(1, "{}")
@@ -74,7 +75,8 @@ func TestResentResultKeepsItsTag(t *testing.T) {
 	}
 	had := logs[1].GetTag()
 	o.post("a", "1")
-	if w.wantNotes(0, "1"); logs[1].GetTag() == had {
+	w.wantNotes(0, "1")
+	if logs[1].GetTag() == had {
 		t.Error("a new page has the tag of the one before")
 	}
 }

@@ -42,7 +42,8 @@ type pass struct {
 
 // pass makes a call along the route.
 func (w *watch) pass(ctx context.Context, end routeEnd) *pass {
-	p, s := &pass{watch: w, end: end}, w.stream
+	p := &pass{watch: w, end: end}
+	s := w.stream
 	in := &inbound{address: w.address, request: s.request, detour: Detour{Via: ViaWatch}, pass: p, noCallStatus: s.config.noCallStatus,
 		response: &response{transfer: &transfer{ResponseWriter: &recorded{header: make(http.Header)}}}}
 	info := &connect.CallInfo{Spec: specOf(w.service, w.target.Descriptor()), PeerAddr: s.info.PeerAddr, Protocol: s.info.Protocol,

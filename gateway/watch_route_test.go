@@ -47,7 +47,8 @@ func TestWatchHasPrincipalAndHeaders(t *testing.T) {
 	t.Parallel()
 	g := new(doorman)
 	o := openBoards(t, gateway.WithAuthorize(g.authorize), gateway.WithForwardHeaders("X-Tenant"), gateway.WithReauthorize(time.Hour))
-	ann, bob := watchAs(t, "ann", o.elsewhere, watchOf("Count", "a", `{"who":true}`)), watchAs(t, "bob", o.elsewhere, watchOf("Count", "a", `{"who":true}`))
+	ann := watchAs(t, "ann", o.elsewhere, watchOf("Count", "a", `{"who":true}`))
+	bob := watchAs(t, "bob", o.elsewhere, watchOf("Count", "a", `{"who":true}`))
 	ann.want(0, `{"who":"ann/acme"}`)
 	bob.want(0, `{"who":"bob/acme"}`)
 	o.post("a", "1")
@@ -116,7 +117,8 @@ func TestStreamIsAuthorizedAgain(t *testing.T) {
 func TestDecisionHoldsForTenSeconds(t *testing.T) {
 	for _, opt := range []gateway.Option{nil, gateway.WithInterceptors(passOn)} {
 		bubble.Test(t, func(t *testing.T) {
-			g, o := new(doorman), &office{t: t, Cluster: cajuntest.Start(t, 1, board.Host())}
+			g := new(doorman)
+			o := &office{t: t, Cluster: cajuntest.Start(t, 1, board.Host())}
 			p := openPage(t, gateway.NewHandler(o.Node(0), gateway.WithAuthorize(g.authorize), opt), "/keys/a/board.v1.Board/Count")
 			p.after(8 * time.Second)
 			g.answers.Store("a", errors.New("no member"))
@@ -149,7 +151,8 @@ func TestDecisionsAreBounded(t *testing.T) {
 		for range 2 * gateway.MaxDecisions {
 			p = openPage(t, h, "/keys/a/board.v1.Board/Count")
 		}
-		if p.after(time.Second); asked.Load() != gateway.MaxDecisions {
+		p.after(time.Second)
+		if asked.Load() != gateway.MaxDecisions {
 			t.Errorf("the authorizer runs %d times at once", asked.Load())
 		}
 		if got := p.after(10 * time.Second); !strings.Contains(got, "deadline_exceeded") {
@@ -188,7 +191,7 @@ func TestInterceptorsSeeEachRequestAndReply(t *testing.T) {
 	t.Parallel()
 	o := openBoards(t, gateway.WithInterceptors(func(next connect.ServerFunc) connect.ServerFunc {
 		return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
-			if server, ok := connecthttp.ServerInfoForContext(ctx); !ok || server.HTTPMethod() == http.MethodGet && server.RequestURL().Path != "/keys/a"+spec.Procedure {
+			if server, ok := connecthttp.ServerInfoForContext(ctx); !ok || (server.HTTPMethod() == http.MethodGet && server.RequestURL().Path != "/keys/a"+spec.Procedure) {
 				return connect.NewError(connect.CodeInternal, "the interceptor does not see the request")
 			}
 			switch info, _ := connect.CallInfoForServerContext(ctx); info.RequestHeader().Get("Authorization") {

@@ -226,7 +226,8 @@ type page struct {
 
 // openPage starts a request, which ends with the test.
 func openPage(t *testing.T, h http.Handler, path string) *page {
-	p, r := &page{header: http.Header{}}, httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, nil)
+	p := &page{header: http.Header{}}
+	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, nil)
 	r.Header.Set("Accept", "text/event-stream")
 	var serving sync.WaitGroup
 	serving.Go(func() { h.ServeHTTP(p, r); p.isOver.Store(true) })

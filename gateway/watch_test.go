@@ -85,11 +85,13 @@ func TestWatchResends(t *testing.T) {
 	t.Parallel()
 	o := openBoards(t)
 	o.post("a", "1")
-	count, log := watchOf("Count", "a", ""), watchOf("Notes", "a", "")
+	count := watchOf("Count", "a", "")
+	log := watchOf("Notes", "a", "")
 	w := watchAt(t, o.here, count, log)
 	w.want(0, `{"count":1,"last":"1"}`)
 	w.wantNotes(1, "1")
-	count.Resend, log.Resend = true, true
+	count.Resend = true
+	log.Resend = true
 	w = watchAt(t, o.elsewhere, count, log)
 	w.want(0, `{"count":1,"last":"1"}`)
 	w.want(1, `{}`)
@@ -100,7 +102,8 @@ func TestShutdownEndsWatches(t *testing.T) {
 	t.Parallel()
 	o := openBoards(t)
 	h := gateway.NewHandler(o.Client())
-	first, second := httptest.NewServer(h), httptest.NewServer(h)
+	first := httptest.NewServer(h)
+	second := httptest.NewServer(h)
 	t.Cleanup(first.Close)
 	t.Cleanup(second.Close)
 	w := watchWith(testContext(t), t, connect.NewClient(connecthttp.NewTransport(first.Client(), first.URL)), watchOf("Count", "a", ""))
@@ -142,7 +145,8 @@ func TestErrorsOfHandlersAreResults(t *testing.T) {
 	t.Parallel()
 	o := openBoards(t, gateway.WithLogger(discard()))
 	o.post("a", "fail")
-	w, sse := watchAt(t, o.elsewhere, watchOf("Count", "a", "")), eventsAt(t, o.here+"/keys/a/board.v1.Board/Count")
+	w := watchAt(t, o.elsewhere, watchOf("Count", "a", ""))
+	sse := eventsAt(t, o.here+"/keys/a/board.v1.Board/Count")
 	sse.want("failure", "the board is closed")
 	if e := w.want(0, "failed_precondition").GetError(); e.GetMessage() != "the board is closed" || e.GetDetails()[0].GetType() != "cajun.v1.CallStatus" {
 		t.Errorf("got %v", e)
@@ -232,7 +236,8 @@ func TestWatchWaitsForHosts(t *testing.T) {
 			t.Fatal("boards still have a host")
 		}
 	}
-	w, sse := watchAt(t, o.elsewhere, watchOf("Count", "a", "")), eventsAt(t, o.elsewhere+"/keys/a/board.v1.Board/Count")
+	w := watchAt(t, o.elsewhere, watchOf("Count", "a", ""))
+	sse := eventsAt(t, o.elsewhere+"/keys/a/board.v1.Board/Count")
 	w.want(0, "unavailable")
 	sse.want("failure", "no node hosts")
 	o.Add(board.Host())

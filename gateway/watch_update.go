@@ -145,9 +145,11 @@ type sharedForm struct {
 // replyUpdate returns the update for an encoded reply. The tag of a page has the hash of an empty reply, so that the end of the log is
 // left out after it, also in another stream.
 func (w *watch) replyUpdate(reply []byte, next string, isPage bool, lives dispatch.Lives) *update {
-	m, empty := &watchv1.Update{Result: &watchv1.Update_Binary{Binary: reply}}, ""
+	m := &watchv1.Update{Result: &watchv1.Update_Binary{Binary: reply}}
+	empty := ""
 	if !w.isBinary {
-		m.Result, empty = &watchv1.Update_Json{Json: string(reply)}, "{}"
+		m.Result = &watchv1.Update_Json{Json: string(reply)}
+		empty = "{}"
 	}
 	if isPage {
 		return w.stream.format.encode(m, tag{next: next, isAdvanced: true, lives: w.sealLives(lives)}.withHash([]byte(empty)))

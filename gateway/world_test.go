@@ -127,7 +127,9 @@ func TestHealthIsWatched(t *testing.T) {
 			return string(status.Enum().Values().ByNumber(got.Get(status).Enum()).Name())
 		}
 	}
-	desk, node, unknown := watch("desk.v1.Desk"), watch(""), watch("no.such.Service")
+	desk := watch("desk.v1.Desk")
+	node := watch("")
+	unknown := watch("no.such.Service")
 	for want, next := range map[string]func() string{"SERVING": desk, "SERVICE_UNKNOWN": unknown} {
 		if got := next(); got != want {
 			t.Errorf("got %s instead of %s", got, want)
@@ -225,7 +227,8 @@ func TestInternalErrorTextsAreHidden(t *testing.T) {
 	o.eachGateway(t, func(t *testing.T, base string) {
 		// Errors from the runtime to a handler are internal, too.
 		nested := o.curl(base, "/actors/nested/desk.v1.Desk/Try", `{"script":"nested"}`)
-		if nested.want(t, 500, "internal", "the actor failed"); strings.Contains(nested.Message, "empty") {
+		nested.want(t, 500, "internal", "the actor failed")
+		if strings.Contains(nested.Message, "empty") {
 			t.Errorf("%s", nested.body)
 		}
 		for script, c := range map[string]struct {
@@ -238,7 +241,7 @@ func TestInternalErrorTextsAreHidden(t *testing.T) {
 		} {
 			a := o.curl(base, "/actors/"+script+"/desk.v1.Desk/Try", `{"script":"`+script+`"}`)
 			a.want(t, c.status, c.code, c.words)
-			if strings.Contains(string(a.body), "hunter2") || strings.Contains(string(a.body), "node-") || script == "fail" && a.outcome() != c.outcome {
+			if strings.Contains(string(a.body), "hunter2") || strings.Contains(string(a.body), "node-") || (script == "fail" && a.outcome() != c.outcome) {
 				t.Errorf("%s: %s", script, a.body)
 			}
 		}
@@ -320,7 +323,8 @@ func TestUnknownServicesUseNoMemory(t *testing.T) {
 		}
 		req.Header.Set("Content-Type", "application/json")
 		w := &sink{header: http.Header{}}
-		if h.ServeHTTP(w, req); w.status != 200 {
+		h.ServeHTTP(w, req)
+		if w.status != 200 {
 			t.Errorf("%s: status %d", name, w.status)
 		}
 	}

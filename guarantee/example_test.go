@@ -9,7 +9,8 @@ import (
 
 // A call can raise the level of its method, and cannot lower it.
 func ExampleResolve() {
-	method, service := guarantee.Unspecified, guarantee.AtLeastOnce
+	method := guarantee.Unspecified
+	service := guarantee.AtLeastOnce
 	fmt.Println(guarantee.Resolve(guarantee.ExactlyOnce, method, service))
 	fmt.Println(guarantee.Resolve(guarantee.AtMostOnce, method, service))
 	// Output:

@@ -82,7 +82,8 @@ func TestWindowAgainstModel(t *testing.T) {
 		answered := map[uint64]int{}
 		// begun holds the calls from the lowest outstanding one upwards, and includes finished calls. The sender limits
 		// the length of this list.
-		begun, finished := []uint64{}, map[uint64]bool{}
+		begun := []uint64{}
+		finished := map[uint64]bool{}
 		next := uint64(1)
 		for range 500 {
 			if len(begun) < MaxOutstanding && rnd.IntN(2) == 0 {
@@ -102,7 +103,7 @@ func TestWindowAgainstModel(t *testing.T) {
 			w.Advance(begun[0])
 			got, v := w.Look(s)
 			want, known := answered[s]
-			if known && (v != Known || got != want) || !known && v != New {
+			if (known && (v != Known || got != want)) || (!known && v != New) {
 				t.Fatalf("seed %d: call %d: verdict %v, answer %d; model: %v, %d", seed, s, v, got, known, want)
 			}
 			if !known {
@@ -164,7 +165,8 @@ func TestWindowWithExceptions(t *testing.T) {
 			} else if len(open) > 0 {
 				f = frame{open[rnd.IntN(len(open))], last + 1, slices.Clone(open)}
 				if len(open) > MaxOpen {
-					f.watermark, f.open = open[MaxOpen], f.open[:MaxOpen]
+					f.watermark = open[MaxOpen]
+					f.open = f.open[:MaxOpen]
 				}
 				sent = append(sent, f)
 			} else {

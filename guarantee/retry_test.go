@@ -9,7 +9,8 @@ import (
 
 // releasedPause is RetryPolicy.Pause of v0.3.0.
 func releasedPause(p RetryPolicy, n int, random float64) time.Duration {
-	backoff, limit := p.InitialBackoff, p.MaxBackoff
+	backoff := p.InitialBackoff
+	limit := p.MaxBackoff
 	if backoff <= 0 {
 		backoff = DefaultInitialBackoff
 	}

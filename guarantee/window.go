@@ -64,7 +64,8 @@ func (w *Window[A]) Advance(watermark uint64, open ...uint64) {
 		}
 		return
 	}
-	before, wasOpen := w.watermark, w.open
+	before := w.watermark
+	wasOpen := w.open
 	forgotten := func(s, below uint64, open []uint64) bool {
 		_, excepted := slices.BinarySearch(open, s)
 		return s < below && !excepted

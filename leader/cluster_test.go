@@ -105,7 +105,8 @@ func (c *cluster) add(edit func(*member.Member)) *node {
 		}
 	}
 	if self.ClientOnly {
-		self.Kinds, kinds = nil, nil
+		self.Kinds = nil
+		kinds = nil
 	}
 	var err error
 	n.session, err = member.Join(ctx, member.Config{Store: n.store, Space: c.space, Member: self})
@@ -316,7 +317,8 @@ func (f *faultyStore) Revoke(ctx context.Context, id metadata.LeaseID) error {
 
 // Watch holds back events while the connection is interrupted.
 func (f *faultyStore) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	in, out := f.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
+	in := f.Store.Watch(ctx, prefix, after)
+	out := make(chan metadata.Batch)
 	go func() {
 		defer close(out)
 		for b := range in {

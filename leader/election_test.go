@@ -196,7 +196,9 @@ func TestClientsDoNotLead(t *testing.T) {
 // TestDrainingNodesComeLast checks that a draining node becomes the leader only if there is no other node.
 func TestDrainingNodesComeLast(t *testing.T) {
 	run(t, 3, 0, func(t *testing.T, c *cluster) {
-		old, second, third := c.nodes[0], c.nodes[1], c.nodes[2]
+		old := c.nodes[0]
+		second := c.nodes[1]
+		third := c.nodes[2]
 		if err := second.session.Update(t.Context(), func(m *member.Member) { m.Draining = true }); err != nil {
 			t.Fatal(err)
 		}

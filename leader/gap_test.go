@@ -54,7 +54,8 @@ func TestWaitingMovesYield(t *testing.T) {
 func TestWaitingMovesIgnoreClients(t *testing.T) {
 	run(t, 2, 2000, func(t *testing.T, c *cluster) {
 		c.startWaitingMoves()
-		client, empty := c.add(func(m *member.Member) { m.ClientOnly = true }), c.add(func(m *member.Member) { m.Kinds = nil })
+		client := c.add(func(m *member.Member) { m.ClientOnly = true })
+		empty := c.add(func(m *member.Member) { m.Kinds = nil })
 		for _, n := range c.nodes { // no leader may plan the moves again
 			n.leader.stop()
 			n.leader.work.Wait()

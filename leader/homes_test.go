@@ -177,7 +177,8 @@ func TestClaimsFollowTheHome(t *testing.T) {
 // TestOtherHosts checks that a kind that only a new node hosts does not pull the homes there, and joins them after a rolling update.
 func TestOtherHosts(t *testing.T) {
 	runHomes(t, 0, 3, func(t *testing.T, c *cluster) {
-		added, old := c.homeKinds[0], c.homeKinds[1:]
+		added := c.homeKinds[0]
+		old := c.homeKinds[1:]
 		for range 2 {
 			c.add(func(m *member.Member) { delete(m.Kinds, added) })
 		}
@@ -186,7 +187,8 @@ func TestOtherHosts(t *testing.T) {
 		pass(time.Second)
 		c.wantHomes(old, 4, 4, 4)
 		before := c.revision()
-		if pass(10 * time.Second); c.revision() != before {
+		pass(10 * time.Second)
+		if c.revision() != before {
 			t.Error("shards move without end")
 		}
 		c.add(nil)
@@ -235,9 +237,11 @@ func (c *calls) reporter(table *placement.Table) func(context.Context, *member.M
 func (c *cluster) withLargeHome() {
 	c.claimHomes(c.nodes[0], 12, c.homeKinds...)
 	pass(time.Second)
-	perNumber, large := make(map[uint32]uint64), uint32(0)
+	perNumber := make(map[uint32]uint64)
+	large := uint32(0)
 	for number, node := range c.homes(c.homeKinds...) {
-		if perNumber[number] = 100; node == len(c.nodes)-1 {
+		perNumber[number] = 100
+		if node == len(c.nodes)-1 {
 			large = number
 		}
 	}
@@ -259,7 +263,8 @@ func TestMovesByTrafficStay(t *testing.T) {
 		}
 		pass(5 * time.Minute)
 		c.calls.change(func() { c.calls.perNumber = nil })
-		if pass(5 * time.Minute); c.revision() != before || c.leader() != c.nodes[1] {
+		pass(5 * time.Minute)
+		if c.revision() != before || c.leader() != c.nodes[1] {
 			t.Fatal("the homes have moved again, or there is no new leader")
 		}
 		c.drain(c.nodes[0])
@@ -298,7 +303,8 @@ func TestNodesThatOnlyLookIdle(t *testing.T) {
 				}
 			})
 			before := c.homes(c.homeKinds...)
-			if pass(7 * time.Minute); !maps.Equal(before, c.homes(c.homeKinds...)) {
+			pass(7 * time.Minute)
+			if !maps.Equal(before, c.homes(c.homeKinds...)) {
 				t.Errorf("%s: homes have moved", name)
 			}
 		})

@@ -190,7 +190,8 @@ var campaignBackoff = sleep.Backoff{First: 250 * time.Millisecond, Longest: time
 
 // campaign tries to become the leader until ctx ends. That happens as soon as any node is elected.
 func (l *Leader) campaign(ctx context.Context) {
-	pause, failures := l.startDelay(), 0
+	pause := l.startDelay()
+	failures := 0
 	for {
 		if !sleep.For(ctx, pause) {
 			return
@@ -214,7 +215,7 @@ func (l *Leader) startDelay() time.Duration {
 		if m.Session == l.me || m.ClientOnly {
 			continue
 		}
-		if self.Draining && !m.Draining || self.Draining == m.Draining && member.Older(*m, self) < 0 {
+		if (self.Draining && !m.Draining) || (self.Draining == m.Draining && member.Older(*m, self) < 0) {
 			before++
 		}
 	}

@@ -11,7 +11,8 @@ const soon = 500 * time.Millisecond
 // TestADeadMemberIsRemoved also checks that the removal of another member does not change the leader.
 func TestADeadMemberIsRemoved(t *testing.T) {
 	run(t, 4, 0, func(t *testing.T, c *cluster) {
-		leader, dead := c.leader(), c.nodes[2]
+		leader := c.leader()
+		dead := c.nodes[2]
 		c.kill(dead)
 		c.within(soon, "removal", func() bool { return !c.isMember(dead) })
 		c.during(10 * time.Second)

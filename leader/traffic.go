@@ -39,7 +39,8 @@ func (l *Leader) collectTraffic(ctx context.Context, to chan<- reports) {
 		// If a member has not answered the question before, it is unknown since when it has counted.
 		all := maps.Clone(answers)
 		maps.DeleteFunc(all, func(session string, _ *adminv1.TakeTrafficReply) bool { return before[session] == nil })
-		if before = answers; len(all) == 0 {
+		before = answers
+		if len(all) == 0 {
 			continue
 		}
 		select {

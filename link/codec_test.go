@@ -335,7 +335,8 @@ func TestEncodeAgreesWithDecoder(t *testing.T) {
 func FuzzDecoder(f *testing.F) {
 	g := generator{rand.New(rand.NewPCG(7, 8))}
 	for range 50 {
-		encoder, frame := link.NewEncoder(0, true), g.frame()
+		encoder := link.NewEncoder(0, true)
+		frame := g.frame()
 		first, err := tryEncode(encoder, frame)
 		if err != nil {
 			f.Fatal(err)
@@ -385,7 +386,8 @@ func BenchmarkCodec(b *testing.B) {
 		Watermark: 1 << 20, Timeout: time.Second, Payload: make([]byte, 32),
 	}}
 	b.Run("encode", func(b *testing.B) {
-		batch, scratch := make([]byte, 0, 1024), make([]byte, 1024)
+		batch := make([]byte, 0, 1024)
+		scratch := make([]byte, 1024)
 		encoder := link.NewEncoder(0, true)
 		b.ReportAllocs()
 		for b.Loop() {
@@ -397,14 +399,16 @@ func BenchmarkCodec(b *testing.B) {
 		}
 	})
 	b.Run("encode generated", func(b *testing.B) {
-		batch, m := make([]byte, 0, 1024), toProto(f)
+		batch := make([]byte, 0, 1024)
+		m := toProto(f)
 		b.ReportAllocs()
 		for b.Loop() {
 			batch, _ = proto.MarshalOptions{}.MarshalAppend(batch[:0], m)
 		}
 	})
 	b.Run("decode generated", func(b *testing.B) {
-		batch, m := encode(b, f), new(linkv1.Batch)
+		batch := encode(b, f)
+		m := new(linkv1.Batch)
 		b.ReportAllocs()
 		for b.Loop() {
 			if err := proto.Unmarshal(batch, m); err != nil {

@@ -18,7 +18,8 @@ func TestNamesOfMethodsTravelOnce(t *testing.T) {
 	for i := range link.MaxRoutes + 50 {
 		methods = append(methods, fmt.Sprint("Method", i))
 	}
-	encoder, decoder := link.NewEncoder(0, true), link.NewDecoder(0)
+	encoder := link.NewEncoder(0, true)
+	decoder := link.NewDecoder(0)
 	for round := range 3 {
 		named := 0
 		for _, method := range methods {

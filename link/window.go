@@ -20,7 +20,8 @@ type Window struct {
 // Admit returns true exactly once per id. It returns false if id is 0, was admitted before, or is too far below the
 // highest one.
 func (w *Window) Admit(id uint64) bool {
-	word, bit := id/64, uint64(1)<<(id%64)
+	word := id / 64
+	bit := uint64(1) << (id % 64)
 	if id == 0 || word < w.low {
 		return false
 	}

@@ -88,7 +88,8 @@ func (s *signature) takeRepeat(all object) (uint64, error) {
 	if s.repeatArgument == "" {
 		return 1, nil
 	}
-	value, number := all[s.repeatArgument], new(wrapperspb.UInt64Value)
+	value := all[s.repeatArgument]
+	number := new(wrapperspb.UInt64Value)
 	delete(all, s.repeatArgument)
 	if text, _ := json.Marshal(value); value != nil && protojson.Unmarshal(text, number) != nil {
 		return 0, fmt.Errorf("%s must be a whole number from 1", s.repeatArgument)
@@ -122,7 +123,8 @@ func normalize(types column.Types, m protoreflect.MessageDescriptor, value any) 
 		} else if name != "@type" {
 			err = fmt.Errorf("unknown field %.100q in %s", name, m.Name())
 		}
-		if result[ownName] = member; err != nil {
+		result[ownName] = member
+		if err != nil {
 			return nil, err
 		}
 	}

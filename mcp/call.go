@@ -44,7 +44,8 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 	c := &toolCall{tool: t, arguments: a, exchange: e.exchange}
 	c.asksUser = !t.asksOperators && canAsk(r) && (e.hasSession || r.ProtocolVersion() >= sessionless)
 	if answer, ok := r.Params.InputResponses[question].(*sdk.ElicitResult); ok && c.asksUser {
-		if c.approved = r.Params.RequestState; answer.Action != "accept" || answer.Content[question] != true {
+		c.approved = r.Params.RequestState
+		if answer.Action != "accept" || answer.Content[question] != true {
 			return failed("Nothing has changed, because the user has not approved the call. Do not repeat it unless the user asks for that."), nil
 		}
 	}
@@ -95,7 +96,8 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 		c.exchange.needsLogin.Store(true)
 		return nil, nil
 	}
-	call.Name, call.Approved = fmt.Sprint("tool ", c.repeat), c.approved
+	call.Name = fmt.Sprint("tool ", c.repeat)
+	call.Approved = c.approved
 	if c.permit != nil {
 		call.Permit = func(e *cajun.Effect) bool { return c.permit(call.Authorized, e) }
 	}

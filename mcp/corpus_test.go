@@ -74,7 +74,8 @@ func ownCorpus(t *testing.T) corpus {
 	compiler := protocompile.Compiler{Resolver: protocompile.CompositeResolver{
 		&protocompile.SourceResolver{Accessor: protocompile.SourceAccessorFromMap(sources)}, linked}}
 	files := must(compiler.Compile(t.Context(), "odd.proto", "enums.proto", shapesv1.File_lab_shapes_v1_shapes_proto.Path()))
-	set, decoded := new(descriptorpb.FileDescriptorSet), new(descriptorpb.FileDescriptorSet)
+	set := new(descriptorpb.FileDescriptorSet)
+	decoded := new(descriptorpb.FileDescriptorSet)
 	for _, f := range protofile.WithImports(files...) {
 		set.File = append(set.File, protodesc.ToFileDescriptorProto(f))
 	}
@@ -226,13 +227,14 @@ func (m model) string(s object) any {
 }
 
 func (m model) object(s object) object {
-	all, groups := object{}, map[string]bool{}
+	all := object{}
+	groups := map[string]bool{}
 	required, _ := s["required"].([]any)
 	properties := s["properties"].(object)
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
 		_, group, _ := strings.Cut(fmt.Sprint(properties[name]), "Set only one field of the group ")
 		group, _, _ = strings.Cut(group, ".")
-		if slices.Contains(required, any(name)) || m.IntN(2) == 0 && !groups[group] {
+		if slices.Contains(required, any(name)) || (m.IntN(2) == 0 && !groups[group]) {
 			all[name], groups[group] = m.value(properties[name].(object)), group != ""
 		}
 	}
@@ -270,14 +272,15 @@ func isIn(sent, got any) bool {
 		items, ok := got.([]any)
 		return ok && slices.EqualFunc(sent, items, isIn)
 	}
-	return sent == got || sent == "NULL_VALUE" && got == nil
+	return sent == got || (sent == "NULL_VALUE" && got == nil)
 }
 
 func TestValuesOfSchemasArrive(t *testing.T) {
 	m := model{rand.New(rand.NewPCG(39, 1))}
 	for i, c := range corpora(t) {
 		for _, tool := range c.tools {
-			schema, validator := asJavaScript[object](tool.InputSchema), must(asJavaScript[*jsonschema.Schema](tool.InputSchema).Resolve(nil))
+			schema := asJavaScript[object](tool.InputSchema)
+			validator := must(asJavaScript[*jsonschema.Schema](tool.InputSchema).Resolve(nil))
 			for range []int{30, 3}[i] {
 				sent := m.object(schema)
 				text := must(json.Marshal(sent))

@@ -35,12 +35,14 @@ const (
 // send sends a request with pairs of headers to a handler, and checks the status.
 func send(t *testing.T, h http.Handler, want int, method, url, body string, headers ...string) *httptest.ResponseRecorder {
 	t.Helper()
-	r, w := httptest.NewRequestWithContext(t.Context(), method, url, strings.NewReader(body)), httptest.NewRecorder()
+	r := httptest.NewRequestWithContext(t.Context(), method, url, strings.NewReader(body))
+	w := httptest.NewRecorder()
 	r.Header = http.Header{"Content-Type": {"application/json"}, "Accept": {"application/json, text/event-stream"}}
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
 	}
-	if h.ServeHTTP(w, r); w.Code != want {
+	h.ServeHTTP(w, r)
+	if w.Code != want {
 		t.Errorf("%s %s %q: got %d %.200s, want %d", method, body, headers, w.Code, w.Body, want)
 	}
 	return w
@@ -51,7 +53,9 @@ func TestSessions(t *testing.T) {
 	at := func(node int) http.Handler {
 		return gateway.NewHandler(s.Node(node), gateway.WithAuthorize(login), mcp.Serve())
 	}
-	own, beside, other := at(1), at(1), at(2)
+	own := at(1)
+	beside := at(1)
+	other := at(2)
 	begin := func() string {
 		return send(t, own, 200, "POST", mcp.Path, initialize, "User", "alice").Header().Get("Mcp-Session-Id")
 	}
@@ -95,7 +99,8 @@ func TestNoUserTakesAllSessions(t *testing.T) {
 	var users, ids []string
 	begin := func(user string) {
 		id := send(t, h, 200, "POST", mcp.Path, initialize, "User", user).Header().Get("Mcp-Session-Id")
-		if users, ids = append(users, user), append(ids, id); id == "" {
+		users, ids = append(users, user), append(ids, id)
+		if id == "" {
 			t.Errorf("%s gets no session", user)
 		}
 	}
@@ -184,7 +189,8 @@ func TestOrigins(t *testing.T) {
 func TestClientsFindTheLogin(t *testing.T) {
 	const metadata = "/.well-known/oauth-protected-resource"
 	const challenge = `resource_metadata="https://api.example.com` + metadata + `/v1/mcp", scope="read pay"`
-	n, option := start(t).Node(0), mcp.Serve(mcp.Login("https://api.example.com/v1/mcp", "https://login.example.com", "read", "pay"))
+	n := start(t).Node(0)
+	option := mcp.Serve(mcp.Login("https://api.example.com/v1/mcp", "https://login.example.com", "read", "pay"))
 	wants := func(w *httptest.ResponseRecorder, want string) {
 		t.Helper()
 		if got := w.Header().Get("WWW-Authenticate"); got != want {
@@ -241,8 +247,9 @@ func TestOnlyAPersonApproves(t *testing.T) {
 			a.connected = must(client.Connect(t.Context(), &sdk.StreamableClientTransport{Endpoint: "http://" + s.gateways[0] + mcp.Path,
 				HTTPClient: &http.Client{Transport: a}}, &sdk.ClientSessionOptions{ProtocolVersion: version}))
 			got := a.call(pay, payBob)
-			isExplained := strings.Contains(got, "has not approved") || version > "2026" && strings.Contains(got, "schema") // by the client
-			if a.connected.Close(); !isExplained || lab.Get(t, s.Node(0), "alice").GetCents() != 500 ||
+			isExplained := strings.Contains(got, "has not approved") || (version > "2026" && strings.Contains(got, "schema")) // by the client
+			a.connected.Close()
+			if !isExplained || lab.Get(t, s.Node(0), "alice").GetCents() != 500 ||
 				fmt.Sprint(form) != "map[properties:map[approve:map[title:Store these changes type:boolean]] required:[approve] type:object]" {
 				t.Errorf("%s: the answer %v to %v gives %s", version, answer, form, got)
 			}

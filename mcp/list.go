@@ -55,5 +55,6 @@ func (l *toolList) update(ctx context.Context, s *site, server *sdk.Server) {
 		server.AddTool(t.signature.describe(names[i], t.kind.Comment), t.handle)
 	}
 	server.RemoveTools(slices.DeleteFunc(l.names, func(name string) bool { return slices.Contains(names, name) })...)
-	l.kinds, l.names = found, names
+	l.kinds = found
+	l.names = names
 }

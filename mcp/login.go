@@ -51,7 +51,7 @@ func Login(resource, issuer string, scopes ...string) Option {
 
 func loginURL(text string) (*url.URL, error) {
 	u, err := url.Parse(text)
-	if err != nil || u.Host == "" || strings.ContainsAny(text, "?#") || u.Scheme != "https" && (u.Scheme != "http" || !hosts.IsLoopback(u.Hostname())) {
+	if err != nil || u.Host == "" || strings.ContainsAny(text, "?#") || (u.Scheme != "https" && (u.Scheme != "http" || !hosts.IsLoopback(u.Hostname()))) {
 		return nil, fmt.Errorf("mcp: Login got %q: pass a URL with https, without a query and a fragment; http works only for this machine", text)
 	}
 	return u, nil
@@ -86,7 +86,8 @@ type loginWriter struct {
 
 // WriteHeader implements http.ResponseWriter.
 func (w *loginWriter) WriteHeader(status int) {
-	if w.hasBegun = true; w.exchange.needsLogin.Load() {
+	w.hasBegun = true
+	if w.exchange.needsLogin.Load() {
 		w.login.challenge(w, w.exchange.Request)
 		status = http.StatusUnauthorized
 	}

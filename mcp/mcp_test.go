@@ -101,7 +101,8 @@ type agent struct {
 
 func (a *agent) RoundTrip(r *http.Request) (*http.Response, error) {
 	r = r.Clone(r.Context())
-	if r.Header.Set("User", a.user); a.spreads {
+	r.Header.Set("User", a.user)
+	if a.spreads {
 		r.URL.Host = a.gateways[a.requests.Add(1)%2]
 	}
 	return http.DefaultTransport.RoundTrip(r)
@@ -156,9 +157,12 @@ const pay, payBob = "Account_Pay", `{"account":"alice","to":"bob","cents":100}`
 func TestUserApproves(t *testing.T) {
 	for _, version := range []string{"2026-07-28", "2025-11-25", "2025-06-18"} {
 		t.Run(version, func(t *testing.T) {
-			s, questions, accepts := start(t), make(chan string, 10), false
+			s := start(t)
+			questions := make(chan string, 10)
+			accepts := false
 			a := &agent{site: s, user: "alice", version: version, spreads: version > "2026", answer: func(question string) bool {
-				if questions <- question; len(questions) == 2 {
+				questions <- question
+				if len(questions) == 2 {
 					lab.Put(t, s.Node(0), "alice", 600) // while the user reads
 				}
 				return accepts || len(questions) > 1
@@ -171,7 +175,8 @@ func TestUserApproves(t *testing.T) {
 				t.Errorf("the questions were\n%s\n%s", first, last)
 			}
 			a.wants(pay, `{"cents":"100","repeat":1.0,"pin":"","to":"bob","account":"alice"}`, "not executed again; to do the same on purpose, add `repeat: 2`", 500)
-			if accepts = true; a.connected.InitializeResult().ProtocolVersion != version || len(questions) > 0 {
+			accepts = true
+			if a.connected.InitializeResult().ProtocolVersion != version || len(questions) > 0 {
 				t.Error("the client has another version, or was asked again")
 			}
 			a.wants(pay, `{"account":"alice","to":"bob","cents":1e2,"repeat":2.0}`, `"400"`, 400)
@@ -229,7 +234,8 @@ func TestTools(t *testing.T) {
 	a.wants("Account_Get", `{"account":"nobody"}`, `"0"`, 500)
 	a.wants("Account_Tell", `{"account":"alice","name":"who"}`, "{}", 500)
 	a.wants("Account_Ship", `{"account":"alice","name":"who"}`, "{}", 500)
-	if s.Advance(time.Second); fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice alice]" {
+	s.Advance(time.Second)
+	if fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice alice]" {
 		t.Error("a one-way method or a process has not run for the principal")
 	}
 	a.wants(pay, `{"account":"alice","to":"bob","euros":1}`, "unknown field", 500)

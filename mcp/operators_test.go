@@ -51,7 +51,8 @@ func (s *site) stored() (all string) {
 func TestNoUserTakesAllApprovals(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	s := start(t, mcp.AskOperators())
-	script, alice := &agent{site: s, user: "script"}, &agent{site: s, user: "alice"}
+	script := &agent{site: s, user: "script"}
+	alice := &agent{site: s, user: "alice"}
 	again := func(i int) string { return fmt.Sprintf(`{"account":"alice","to":"bob","cents":100,"repeat":%d}`, i+1) }
 	for i := range 1000 {
 		script.wants(pay, again(i), "waits for the approval", 500)
@@ -93,7 +94,8 @@ func TestOperatorsApprove(t *testing.T) {
 	a.wants("Printer_Print", `{"name":"p"}`, "not executed again", 400)
 
 	a.wants("Account_Run", `{"account":"bob","name":"ask who"}`, "waits for", 400)
-	if s.decide(s.latest(), ""); fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice]" {
+	s.decide(s.latest(), "")
+	if fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice]" {
 		t.Error("the nested call has not got the principal of the agent")
 	}
 }
@@ -101,14 +103,16 @@ func TestOperatorsApprove(t *testing.T) {
 // TestDecisionIsOneCommit lets two operators decide at the same time.
 func TestDecisionIsOneCommit(t *testing.T) {
 	s := start(t)
-	a, cents := &agent{site: s, user: "alice", version: "2025-03-26"}, int64(500) // a client that cannot ask
+	a := &agent{site: s, user: "alice", version: "2025-03-26"}
+	cents := int64(500) // a client that cannot ask
 	for i := range 20 {
 		a.wants(pay, fmt.Sprintf(`{"account":"alice","to":"bob","cents":1,"repeat":%d}`, i+1), "waits for", cents)
 		var both sync.WaitGroup
 		for asked, refusals := s.latest(), []string{"", "no"}; len(refusals) > 0; refusals = refusals[1:] {
 			both.Go(func() { s.decide(asked, refusals[0]) })
 		}
-		if both.Wait(); s.latest().GetStatus() == "approved" {
+		both.Wait()
+		if s.latest().GetStatus() == "approved" {
 			cents--
 		}
 	}
@@ -119,10 +123,12 @@ func TestApprovalsEnd(t *testing.T) {
 	s := start(t)
 	a := &agent{site: s, user: "nobody"}
 	a.wants(pay, payBob, "waits for", 500)
-	if s.Advance(23 * time.Hour); s.latest().GetStatus() != "waiting" {
+	s.Advance(23 * time.Hour)
+	if s.latest().GetStatus() != "waiting" {
 		t.Error("the call has not waited for a day")
 	}
-	if s.Advance(2 * time.Hour); !strings.Contains(s.decide(s.latest(), ""), "already expired") {
+	s.Advance(2 * time.Hour)
+	if !strings.Contains(s.decide(s.latest(), ""), "already expired") {
 		t.Error("the call has waited for more than a day")
 	}
 	// An operator deletes an actor that does not even exist.
@@ -132,10 +138,12 @@ func TestApprovalsEnd(t *testing.T) {
 	a.wants("Account_Put", `{"account":"alice"}`, "waits for", 500)
 	a.wants("Account_Run", `{"account":"alice","name":"delete"}`, "waits for", 500)
 	s.decide(s.latest(), "")
-	if s.Advance(2 * time.Hour); strings.Contains(s.stored(), "alice") || !s.latest().GetIsErased() || s.latest().GetOperator() != "Olga" {
+	s.Advance(2 * time.Hour)
+	if strings.Contains(s.stored(), "alice") || !s.latest().GetIsErased() || s.latest().GetOperator() != "Olga" {
 		t.Errorf("after an actor has deleted itself: %q", s.stored())
 	}
-	if s.Advance(91 * 24 * time.Hour); s.stored() != "" {
+	s.Advance(91 * 24 * time.Hour)
+	if s.stored() != "" {
 		t.Errorf("after 90 days: %q", s.stored())
 	}
 }

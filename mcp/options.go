@@ -24,7 +24,8 @@ func SingleUser() Option { return func(c *config) { c.isSingleUser = true } }
 // Only serves the methods of these kinds, such as bankv1cajun.AccountKind.
 func Only(kinds ...string) Option {
 	return func(c *config) {
-		if c.only = append(c.only, kinds...); len(kinds) == 0 {
+		c.only = append(c.only, kinds...)
+		if len(kinds) == 0 {
 			c.errs = append(c.errs, errors.New("mcp: Only needs the name of a kind"))
 		}
 	}
@@ -34,7 +35,8 @@ func Only(kinds ...string) Option {
 // called several times for one call. The effect of an actor without a state has IsUnknown, and no actors.
 func Permit(f func(gateway.Request, *cajun.Effect) bool) Option {
 	return func(c *config) {
-		if c.permit = f; f == nil {
+		c.permit = f
+		if f == nil {
 			c.errs = append(c.errs, errors.New("mcp: the function of Permit is nil"))
 		}
 	}

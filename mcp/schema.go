@@ -100,7 +100,8 @@ func (w *schemaWriter) value(f protoreflect.FieldDescriptor, level int) object {
 }
 
 func (w *schemaWriter) enum(e protoreflect.EnumDescriptor) object {
-	names, size := make([]string, e.Values().Len()), 0
+	names := make([]string, e.Values().Len())
+	size := 0
 	for i := range names {
 		names[i] = string(e.Values().Get(i).Name())
 		size += len(names[i])
@@ -108,7 +109,8 @@ func (w *schemaWriter) enum(e protoreflect.EnumDescriptor) object {
 	if w.enumValues+len(names) > maxEnumValues || w.enumText+size > maxEnumText {
 		return explain(object{"type": "string"}, fmt.Sprintf("The name of a value of the enum %s, such as %s.", e.FullName(), names[len(names)-1]))
 	}
-	w.enumValues, w.enumText = w.enumValues+len(names), w.enumText+size
+	w.enumValues = w.enumValues + len(names)
+	w.enumText = w.enumText + size
 	return object{"type": "string", "enum": names}
 }
 
@@ -125,7 +127,7 @@ func (w *schemaWriter) message(m protoreflect.MessageDescriptor, level int) obje
 		names = append(names, argumentName(f))
 	}
 	s := w.fields(m, slices.DeleteFunc(fields, func(f protoreflect.FieldDescriptor) bool {
-		return f.Cardinality() != protoreflect.Required || f.Message() != nil && (level >= maxLevels || w.properties > 2*maxProperties)
+		return f.Cardinality() != protoreflect.Required || (f.Message() != nil && (level >= maxLevels || w.properties > 2*maxProperties))
 	}), level)
 	s["additionalProperties"] = true
 	return explain(s, fmt.Sprintf("A message %s, with fields such as [%s].", m.Name(), strings.Join(names, ", ")))

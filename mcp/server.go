@@ -70,7 +70,8 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r = r.Clone(r.Context())
 	e := &exchange{Request: r.Clone(r.Context())}
 	e.refusal = s.Admit(r)
-	if e.principal = r.Header.Get(gateway.PrincipalHeader); connect.CodeOf(e.refusal) == connect.CodeUnauthenticated {
+	e.principal = r.Header.Get(gateway.PrincipalHeader)
+	if connect.CodeOf(e.refusal) == connect.CodeUnauthenticated {
 		s.login.challenge(w, r)
 		http.Error(w, e.refusal.Error(), http.StatusUnauthorized)
 		return

@@ -80,7 +80,7 @@ func (s *sessions) takeSpare(principal string) (spare *sdk.ServerSession, isFull
 	}
 	var best *session
 	for id, c := range s.byID {
-		if c.requests > 0 || c.principal != principal && counts[c.principal] <= counts[principal] {
+		if c.requests > 0 || (c.principal != principal && counts[c.principal] <= counts[principal]) {
 			continue
 		}
 		if best == nil || cmp.Or(counts[c.principal]-counts[best.principal], cmp.Compare(best.used, c.used)) > 0 {
@@ -119,7 +119,8 @@ func (s *sessions) leave(id string) {
 	defer s.mu.Unlock()
 	if c := s.byID[id]; c != nil {
 		s.uses++
-		c.requests, c.used = c.requests-1, s.uses
+		c.requests = c.requests - 1
+		c.used = s.uses
 	}
 }
 

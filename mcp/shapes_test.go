@@ -40,7 +40,8 @@ func TestShapesComeBack(t *testing.T) {
 	s := start(t, mcp.Only(shapesv1cajun.MirrorKind, shapesv1cajun.EchoKind))
 	s.Add(shapesv1cajun.HostMirror(func(_ *cajun.Self, s *shapesv1.Shape) (mirror, error) { return mirror{s}, nil }),
 		shapesv1cajun.HostEcho(func(*cajun.Self) (mirror, error) { return mirror{}, nil }))
-	a, m := &agent{site: s, user: "alice", answer: yes}, model{rand.New(rand.NewPCG(39, 2))}
+	a := &agent{site: s, user: "alice", answer: yes}
+	m := model{rand.New(rand.NewPCG(39, 2))}
 	a.wants("Mirror_Number", `{"number":"0"}`, `"0"`, 500)
 	a.wants("Mirror_Keep", `{"mirrorKey":"m","oneDouble":"NaN"}`, `"NaN"`, 500)
 	tools := must(a.connected.ListTools(t.Context(), nil)).Tools
@@ -57,7 +58,8 @@ func TestShapesComeBack(t *testing.T) {
 			}
 			var want, got any = sent, nil
 			if tool.Name != "Mirror_Keep" {
-				if delete(sent, "repeat"); tool.Name != "Mirror_Number" {
+				delete(sent, "repeat")
+				if tool.Name != "Mirror_Number" {
 					want = sent["value"]
 				}
 			}

@@ -43,7 +43,7 @@ type signature struct {
 func newSignature(m protoreflect.MethodDescriptor, keyField protoreflect.FieldDescriptor, onlyReads bool, types column.Types) *signature {
 	s := &signature{method: m, keyField: keyField, types: types}
 	unused := func(name, end string) string {
-		for fieldNamed(m.Input(), name) != nil || name == s.keyArgument || name == valueArgument && hasOwnForm(m.Input()) {
+		for fieldNamed(m.Input(), name) != nil || name == s.keyArgument || (name == valueArgument && hasOwnForm(m.Input())) {
 			name += end
 		}
 		if !fits(name) {
@@ -62,14 +62,17 @@ func newSignature(m protoreflect.MethodDescriptor, keyField protoreflect.FieldDe
 
 // describe returns the tool as a model sees it. comment returns the comments of the proto file.
 func (s *signature) describe(name string, comment func(protoreflect.Descriptor) string) *sdk.Tool {
-	w, request, service := &schemaWriter{comment: comment}, s.method.Input(), s.method.Parent()
+	w := &schemaWriter{comment: comment}
+	request := s.method.Input()
+	service := s.method.Parent()
 	all := objectOf(false)
 	if hasOwnForm(request) {
 		addProperty(all, valueArgument, w.message(request, 2), true)
 	} else {
 		all = w.fields(request, column.AllFields(request), 1)
 	}
-	keyName, key := s.keyArgument, object{"type": "string"}
+	keyName := s.keyArgument
+	key := object{"type": "string"}
 	if s.keyField != nil {
 		keyName = argumentName(s.keyField)
 		if field, ok := all["properties"].(object)[keyName].(object); ok {

@@ -75,7 +75,8 @@ type faulty struct {
 func (f *faulty) List(ctx context.Context, prefix string) (metadata.Snapshot, error) {
 	f.mu.Lock()
 	f.lists++
-	err, hang := f.listErr, f.hang
+	err := f.listErr
+	hang := f.hang
 	f.mu.Unlock()
 	if hang {
 		<-ctx.Done()
@@ -254,7 +255,8 @@ func TestFollowSurvivesListErrors(t *testing.T) {
 	follow(t, func(t *testing.T, store *faulty, rec *recorder, _ context.CancelFunc, _ <-chan struct{}) {
 		rec.take()
 		store.mu.Lock()
-		store.listErr, store.lists = errors.New("unreachable"), 0
+		store.listErr = errors.New("unreachable")
+		store.lists = 0
 		store.mu.Unlock()
 		store.breakWatch(metadata.ErrCompacted)
 		time.Sleep(time.Minute)

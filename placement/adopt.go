@@ -37,14 +37,15 @@ func Adopt(ctx context.Context, store metadata.Store, space metadata.Space, reco
 	if err != nil {
 		return nil, err
 	}
-	owner, options := ownersOfNames(known), make(map[string]string)
+	owner := ownersOfNames(known)
+	options := make(map[string]string)
 	for _, name := range slices.Sorted(maps.Keys(homes)) {
 		identity := owner[name]
 		switch option, isNamed := options[identity]; {
 		case copied[identity] == nil:
 			return nil, fmt.Errorf("the state store has no kind %q: use one of the full names %s", name,
 				strings.Join(slices.Sorted(maps.Keys(ownersOfNames(copied))), ", "))
-		case homes[name] == "" || isNamed && option != homes[name]:
+		case homes[name] == "" || (isNamed && option != homes[name]):
 			return nil, fmt.Errorf("the kind %s needs exactly one option home", identity)
 		}
 		options[identity], known[identity].Home = homes[name], homes[name]

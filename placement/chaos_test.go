@@ -57,7 +57,8 @@ func unreliable(rng *rand.Rand) func(context.Context, metadata.Txn, commitFunc) 
 	var mu sync.Mutex
 	return func(ctx context.Context, txn metadata.Txn, commit commitFunc) (metadata.Result, error) {
 		mu.Lock()
-		dice, delay := rng.IntN(10), time.Duration(rng.IntN(1500))*time.Millisecond
+		dice := rng.IntN(10)
+		delay := time.Duration(rng.IntN(1500)) * time.Millisecond
 		mu.Unlock()
 		switch dice {
 		case 0:

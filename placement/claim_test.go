@@ -16,7 +16,8 @@ import (
 
 func TestFirstUse(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		if len(a.manager.Owned())+len(b.manager.Owned()) != 0 {
 			t.Error("never-claimed shards were claimed without a call")
 		}
@@ -126,7 +127,8 @@ func TestFullBatchFitsTheStore(t *testing.T) {
 // TestBatchWithARefusedClaim checks that a refused claim does not affect the other claims of its batch.
 func TestBatchWithARefusedClaim(t *testing.T) {
 	run(t, 2, 64, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		var once sync.Once
 		a.store.hook(func(ctx context.Context, txn metadata.Txn, commit commitFunc) (metadata.Result, error) {
 			once.Do(func() { b.mustClaim(shard(20)) })
@@ -152,7 +154,8 @@ type commitFunc = func(context.Context, metadata.Txn) (metadata.Result, error)
 
 func TestUnsealedShardIsReleasedToAnyone(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.fences.setDown(true)
 		start := time.Now()
 		if rec, err := a.claim(shard(1)); !errors.Is(err, ErrUnsealed) || rec.Phase != Released || rec.Target != "" {

@@ -122,6 +122,7 @@ func (p *Planner) PlanConvoy(c *Convoy, owners []string) []string {
 func (p *Planner) use(c *Convoy) {
 	if fresh := NewPlanner(c.name()); p.kind != fresh.kind || p.databases != c.databases {
 		*p = *fresh
-		p.databases, p.isExact = c.databases, c.Home != ""
+		p.databases = c.databases
+		p.isExact = c.Home != ""
 	}
 }

@@ -89,7 +89,8 @@ var errMarkGone = errors.New("another drop of the kind has begun or ended meanwh
 
 // MarkKind marks a kind, unless it has a mark.
 func MarkKind(ctx context.Context, store metadata.Store, space metadata.Space, identity string) (*Mark, error) {
-	m, key := &Mark{store: store, space: space, identity: identity}, space.Kind(identity)+markSuffix
+	m := &Mark{store: store, space: space, identity: identity}
+	key := space.Kind(identity) + markSuffix
 	for {
 		var found bool
 		var err error
@@ -104,7 +105,8 @@ func MarkKind(ctx context.Context, store metadata.Store, space metadata.Space, i
 		}
 		written, err := store.Commit(ctx, metadata.Txn{If: []metadata.Cond{metadata.Absent(key), metadata.Unchanged(kind.Key, kind, true)},
 			Then: []metadata.Op{metadata.Put(key, nil, 0), metadata.Put(space.Kinds(), nil, 0)}})
-		if m.IsNew = written.Applied; err != nil {
+		m.IsNew = written.Applied
+		if err != nil {
 			return nil, err
 		}
 	}

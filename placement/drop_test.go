@@ -42,10 +42,12 @@ func TestDropDuringRegister(t *testing.T) {
 		"the node is copying it":    {false, []string{"a"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			records, own := memstate.New(), KindSpec{Names: c.names, Shards: 1}
+			records := memstate.New()
+			own := KindSpec{Names: c.names, Shards: 1}
 			store, space := newStore(t)
 			registerAs(t, store, space, records, KindSpec{Names: []string{"a"}, Shards: 1})
-			if register(t, store, space, KindSpec{Names: []string{"b"}, Shards: 1}); c.isCopied {
+			register(t, store, space, KindSpec{Names: []string{"b"}, Shards: 1})
+			if c.isCopied {
 				registerAs(t, store, space, records)
 			}
 			held := heldRecords{records, !c.isCopied, sync.OnceFunc(func() {

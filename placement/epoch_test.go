@@ -33,7 +33,7 @@ func TestEpochs(t *testing.T) {
 	// A wrong clock must leave numbers for later owners.
 	for _, year := range []int{1969, 1970, 2025, 2100, 2250} {
 		e := epochAt(time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC))
-		if owner := e & ownerMask; owner > maxTimedOwner || year < 2026 && owner != 0 {
+		if owner := e & ownerMask; owner > maxTimedOwner || (year < 2026 && owner != 0) {
 			t.Errorf("in the year %d, the epoch is %d with the owner %d", year, e, owner)
 		}
 	}

@@ -192,7 +192,7 @@ func TestModelClaimsAsTheManagerDoes(t *testing.T) {
 			for _, c := range claimConditions(space, state.Shard{Kind: "kind", Number: 1}, "n0", metadata.Present(space.Member("n0")), record, found) {
 				switch {
 				case c.Key == key:
-					compared = c == metadata.Absent(key) && !found || c == metadata.ModifiedAt(key, 7) && found
+					compared = (c == metadata.Absent(key) && !found) || (c == metadata.ModifiedAt(key, 7) && found)
 				case c.Kind == metadata.CondPresent:
 					allowed = allowed && keys[c.Key]
 				case c.Kind == metadata.CondAbsent:

@@ -41,7 +41,8 @@ func (m *Manager) awaitGap(sl *slot, rec Record) bool {
 	found := host.AwaitGap(ctx, sl.shard, sl.epoch)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if sl.gap.cancel = nil; found {
+	sl.gap.cancel = nil
+	if found {
 		sl.gap = gapWait{}
 	}
 	return found

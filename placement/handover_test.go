@@ -16,7 +16,8 @@ import (
 
 func TestMove(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		a.took()
 		c.move(shard(1), b)
@@ -37,7 +38,8 @@ func TestMove(t *testing.T) {
 // TestSlowDrainDelaysNobodyElse checks that a slow drain delays only its own shard, for at most drainTimeout.
 func TestSlowDrainDelaysNobodyElse(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		for i := range 8 {
 			a.mustClaim(shard(i))
 		}
@@ -68,7 +70,8 @@ func TestSlowDrainDelaysNobodyElse(t *testing.T) {
 
 func TestTargetDiesWhileDraining(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		finish := make(chan struct{})
 		a.onDrain = func(context.Context, state.Shard) { <-finish }
@@ -126,7 +129,8 @@ func removeMember(c *cluster, n *node) {
 // TestTargetDiesBeforeItClaims checks that any node can claim a released shard whose target is dead.
 func TestTargetDiesBeforeItClaims(t *testing.T) {
 	run(t, 3, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		b.store.hook(func(context.Context, metadata.Txn, commitFunc) (metadata.Result, error) {
 			return metadata.Result{}, errNoAnswer
@@ -154,7 +158,8 @@ func TestTargetDiesBeforeItClaims(t *testing.T) {
 // store before it cancels the move.
 func TestTargetThatTheOwnerDoesNotKnow(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		a.view.Close() // from now on the view is out of date
 		late := c.add()
@@ -188,7 +193,8 @@ func TestTargetThatDoesNotHost(t *testing.T) {
 func TestReleaseThatTimedOut(t *testing.T) {
 	for _, applies := range []bool{true, false} {
 		run(t, 2, 8, func(t *testing.T, c *cluster) {
-			a, b := c.nodes[0], c.nodes[1]
+			a := c.nodes[0]
+			b := c.nodes[1]
 			a.mustClaim(shard(1))
 			failures := 0
 			a.store.hook(func(ctx context.Context, txn metadata.Txn, commit commitFunc) (metadata.Result, error) {
@@ -214,7 +220,8 @@ func TestReleaseThatTimedOut(t *testing.T) {
 // TestShardLostWhileDraining checks that a drain ends early when the shard is lost.
 func TestShardLostWhileDraining(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		a.onDrain = func(ctx context.Context, _ state.Shard) { <-ctx.Done() }
 		c.move(shard(1), b)
@@ -233,7 +240,8 @@ func TestShardLostWhileDraining(t *testing.T) {
 // shard.
 func TestUnservedShardIsHandedOn(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		claimed := Record{}.Claimed(a.session.ID(), 0)
 		c.put(shard(1), claimed.Moving(b.session.ID()))
 		synctest.Wait()
@@ -257,7 +265,9 @@ func TestUnservedShardIsHandedOn(t *testing.T) {
 // target in the store.
 func TestReleaseWithAnOldTable(t *testing.T) {
 	run(t, 3, 8, func(t *testing.T, c *cluster) {
-		a, b, d := c.nodes[0], c.nodes[1], c.nodes[2]
+		a := c.nodes[0]
+		b := c.nodes[1]
+		d := c.nodes[2]
 		a.mustClaim(shard(1))
 		finish := make(chan struct{})
 		a.onDrain = func(context.Context, state.Shard) { <-finish }
@@ -320,7 +330,8 @@ func TestDrainOfAllNodes(t *testing.T) {
 // TestDrainWhenTheOthersDie ends the only node that could take the shards of a draining node.
 func TestDrainWhenTheOthersDie(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		time.AfterFunc(time.Second, b.session.Abandon)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
@@ -370,7 +381,8 @@ func TestDrainOfTheLastNode(t *testing.T) {
 // context ends first, the node continues to serve its shards.
 func TestDrainWaitsForTheLeader(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		for i := range 4 {
 			a.mustClaim(shard(i))
 		}
@@ -406,7 +418,8 @@ func TestDrainWaitsForTheLeader(t *testing.T) {
 // TestDrainingTargetDeclines checks that a draining node does not take a shard that was released to it.
 func TestDrainingTargetDeclines(t *testing.T) {
 	run(t, 3, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		if err := b.session.Update(t.Context(), func(m *member.Member) { m.Draining = true }); err != nil {
 			t.Fatal(err)

@@ -44,7 +44,8 @@ func excludeBefore(k *statev1.Kind, oldest protocol.Version) bool {
 	if was := oldestHost(k); was == 0 || was >= oldest {
 		return false
 	}
-	if k.Hash = hostsSinceV4; oldest < protocol.V4 {
+	k.Hash = hostsSinceV4
+	if oldest < protocol.V4 {
 		k.Hash = hostsSinceV3
 	}
 	return true

@@ -14,7 +14,8 @@ import (
 func TestOlderHostsAreExcluded(t *testing.T) {
 	for name, hash := range map[string]string{"new": "", "v0.2.0": HashName, "v0.3.0": hostsSinceV3, "with rows": hostsSinceV4} {
 		t.Run(name, func(t *testing.T) {
-			records, ctx := memstate.New(), t.Context()
+			records := memstate.New()
+			ctx := t.Context()
 			store, space := newStore(t)
 			start := func(store metadata.Store, records state.Store, specs ...KindSpec) {
 				t.Helper()

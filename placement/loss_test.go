@@ -118,7 +118,8 @@ func TestFullRestart(t *testing.T) {
 func TestClaimOrder(t *testing.T) {
 	run(t, 4, 60, func(t *testing.T, c *cluster) {
 		c.claimAll()
-		crashed, blocked := c.nodes[0], c.nodes[1]
+		crashed := c.nodes[0]
+		blocked := c.nodes[1]
 		blocked.store.hook(func(context.Context, metadata.Txn, commitFunc) (metadata.Result, error) {
 			return metadata.Result{}, errNoAnswer
 		})
@@ -172,7 +173,8 @@ func TestOwnerThatTheViewDoesNotShow(t *testing.T) {
 // TestLostRecordDropsTheShard checks that a node drops a shard whose record was deleted.
 func TestLostRecordDropsTheShard(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		if _, err := c.meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Delete(c.space.Shard(testKind, 1))}}); err != nil {
 			t.Fatal(err)
@@ -211,7 +213,8 @@ func TestFencedShardIsDroppedAndClaimedAgain(t *testing.T) {
 func TestLostSessionDropsEverything(t *testing.T) {
 	run(t, 2, 40, func(t *testing.T, c *cluster) {
 		c.claimAll()
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		if len(a.manager.Owned()) == 0 {
 			t.Fatal("nothing to drop")
 		}
@@ -286,7 +289,8 @@ func TestRecordWithAnotherEpochDropsTheShard(t *testing.T) {
 // happen after a restore.
 func TestRecordWithAnotherOwnerDropsTheShard(t *testing.T) {
 	run(t, 2, 8, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		a.mustClaim(shard(1))
 		c.restored = true // two nodes may now serve the shard for a moment, because the old owner does not know yet
 		b.store.hook(func(context.Context, metadata.Txn, commitFunc) (metadata.Result, error) {

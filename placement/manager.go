@@ -297,7 +297,8 @@ func (m *Manager) Drain(ctx context.Context) error {
 	m.setDraining(true, handlersEnd)
 	for {
 		m.mu.Lock()
-		left, over := m.leftLocked(), m.ended
+		left := m.leftLocked()
+		over := m.ended
 		m.mu.Unlock()
 		if left == 0 || over != nil {
 			return over
@@ -313,7 +314,8 @@ func (m *Manager) Drain(ctx context.Context) error {
 
 func (m *Manager) setDraining(draining bool, handlersEnd time.Time) {
 	m.mu.Lock()
-	m.draining, m.handlersEnd = draining, handlersEnd
+	m.draining = draining
+	m.handlersEnd = handlersEnd
 	m.mu.Unlock()
 	m.wakeAll()
 }

@@ -133,7 +133,7 @@ func (m model) maySeal(s modelState, i int, e int8) bool {
 	case sealNamesSession:
 		return s.fence.epoch <= e
 	default:
-		return s.fence.epoch < e || s.fence.epoch == e && s.fence.owner == int8(i)
+		return s.fence.epoch < e || (s.fence.epoch == e && s.fence.owner == int8(i))
 	}
 }
 
@@ -141,7 +141,7 @@ func (m model) maySeal(s modelState, i int, e int8) bool {
 func (m model) mayClaim(s modelState, i int) bool {
 	r := s.nodes[i].read
 	switch {
-	case !s.member[i] || m.without != claimComparesRecord && r != s.rec:
+	case !s.member[i] || (m.without != claimComparesRecord && r != s.rec):
 		return false
 	case r.owner == nobody:
 		return true
@@ -176,7 +176,8 @@ func (m model) next(s modelState) []transition {
 	if s.left.restorations > 0 {
 		t := s
 		if !s.hasBackup {
-			t.backup, t.hasBackup = s.rec, true
+			t.backup = s.rec
+			t.hasBackup = true
 			all = append(all, transition{name: "the metadata store is backed up", to: t})
 		} else {
 			t.rec = s.backup
@@ -233,7 +234,8 @@ func (m model) claiming(s modelState, i int) []transition {
 	case hasClaimed:
 		if s.left.lostSeals > 0 && s.rec.owner == int8(i) && s.rec.epoch == n.epoch {
 			t := s.with(i, modelNode{late: n.epoch})
-			t.rec.phase, t.rec.target = Released, nobody
+			t.rec.phase = Released
+			t.rec.target = nobody
 			t.left.lostSeals--
 			add(t, false, "n%d gives up its seal of epoch %d and releases to anyone", i, n.epoch)
 		}
@@ -295,7 +297,8 @@ func (m model) serving(s modelState, i int) []transition {
 		t.rec.phase = Released
 		all = append(all, transition{name: fmt.Sprintf("n%d releases to n%d", i, s.rec.target), to: t, progress: true})
 		t = s
-		t.rec.phase, t.rec.target = Open, nobody // a move that waits may also yield while its target lives
+		t.rec.phase = Open
+		t.rec.target = nobody // a move that waits may also yield while its target lives
 		all = append(all, transition{name: fmt.Sprintf("n%d calls the move off", i), to: t, progress: !s.member[s.rec.target]})
 	}
 	return all
@@ -365,7 +368,7 @@ func (m model) wrong(s modelState) string {
 			continue
 		}
 		// Stale reads are allowed after the removal of a node that answers, and after a restore under running nodes.
-		expected := m.world.restorations > 0 || m.world.removals > 0 && m.world.suspensions == 0
+		expected := m.world.restorations > 0 || (m.world.removals > 0 && m.world.suspensions == 0)
 		if n.version < s.version && !expected {
 			return "a stale read"
 		}

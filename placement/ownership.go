@@ -132,7 +132,11 @@ func (m *Manager) markStale(sl *slot) {
 // serve tells the host to serve a sealed shard.
 func (m *Manager) serve(sl *slot, epoch uint64, afterCrash bool) {
 	m.mu.Lock()
-	sl.epoch, sl.drained, sl.floor, sl.fencedOff, sl.pauses = epoch, false, 0, false, 0
+	sl.epoch = epoch
+	sl.drained = false
+	sl.floor = 0
+	sl.fencedOff = false
+	sl.pauses = 0
 	m.mu.Unlock()
 	m.cfg.Host.Serve(sl.shard, epoch, afterCrash)
 }
@@ -195,7 +199,8 @@ func (m *Manager) drain(sl *slot) {
 	m.mu.Unlock()
 	m.cfg.Host.Drain(ctx, sl.shard, sl.epoch)
 	m.mu.Lock()
-	sl.interrupt, sl.drained = nil, true
+	sl.interrupt = nil
+	sl.drained = true
 	m.mu.Unlock()
 }
 

@@ -88,16 +88,18 @@ func (p *packing) lowest() map[uint32]int32 {
 // it does not fit beside the busier numbers of its node, and may then displace less busy numbers of another node. It also moves if
 // its node has that much too many calls, and another node has room for it.
 func (p *packing) pack(goal float64) map[uint32]int32 {
-	moves, totals := make(map[uint32]int32), p.totals(p.owners, p.calls)
+	moves := make(map[uint32]int32)
+	totals := p.totals(p.owners, p.calls)
 	decided := make([]float64, len(p.weights)) // the part of totals that will not move any more
 	limit := func(node int32) float64 { return goal * p.weights[node] }
 	for _, number := range p.busy {
-		calls, from := float64(p.calls[number]), p.owners[number]
+		calls := float64(p.calls[number])
+		from := p.owners[number]
 		mustMove := decided[from]+calls > limit(from)
 		if mustMove || totals[from]-calls >= limit(from) {
 			to := none
 			for node := range int32(len(p.weights)) {
-				fits := totals[node]+calls <= limit(node) || mustMove && decided[node]+calls <= limit(node)
+				fits := totals[node]+calls <= limit(node) || (mustMove && decided[node]+calls <= limit(node))
 				if fits && !p.isFull[node] && (to == none || (totals[node]+calls)/p.weights[node] < (totals[to]+calls)/p.weights[to]) {
 					to = node
 				}

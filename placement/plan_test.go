@@ -135,7 +135,8 @@ func TestPlanJoinMovesTheShareOnly(t *testing.T) {
 			if got := loadsOf(after)["joiner"]; got != tc.want {
 				t.Errorf("the joining node got %d shards, want %d", got, tc.want)
 			}
-			was, is := loadsOf(before), loadsOf(after)
+			was := loadsOf(before)
+			is := loadsOf(after)
 			share := 1024 / (float64(tc.nodes) + tc.weight)
 			for from := range moves(before, after) {
 				if float64(was[from]) <= share || float64(is[from]) < math.Floor(share) {
@@ -152,7 +153,8 @@ func TestPlanJoinTakesTheShardsThatRankItBest(t *testing.T) {
 	before := Plan("kind", make([]string, 1024), cs)
 	cs = append(cs, Candidate{Session: "joiner"})
 	after := Plan("kind", before, cs)
-	got, first := 0, 0
+	got := 0
+	first := 0
 	for n := range after {
 		if Order("kind", uint32(n), cs)[0] == "joiner" {
 			first++
@@ -233,7 +235,9 @@ func TestPlanBalancesClaimedShards(t *testing.T) {
 
 func TestPlanFewShards(t *testing.T) {
 	cs := nodes(3)
-	a, b, c := cs[0].Session, cs[1].Session, cs[2].Session
+	a := cs[0].Session
+	b := cs[1].Session
+	c := cs[2].Session
 	for _, tc := range []struct {
 		name   string
 		owners []string
@@ -275,7 +279,9 @@ func TestPlanWithoutCandidates(t *testing.T) {
 func leastMoves(owners []string, cs []Candidate) int {
 	p := NewPlanner("kind")
 	p.setNodes(cs, 0)
-	orphans, claimed, index := 0, 0, p.index
+	orphans := 0
+	claimed := 0
+	index := p.index
 	for _, o := range owners {
 		if i, ok := index[o]; ok {
 			p.nodes[i].load++
@@ -286,7 +292,8 @@ func leastMoves(owners []string, cs []Candidate) int {
 		}
 	}
 	p.setShares(claimed, len(owners)-claimed)
-	over, under := 0, 0
+	over := 0
+	under := 0
 	for _, n := range p.nodes {
 		over += max(0, n.load-n.high)
 		under += max(0, n.low-n.load)
@@ -430,15 +437,17 @@ func TestPlannerIsExact(t *testing.T) {
 	for range thorough.Rounds(20, 20) {
 		var cs []Candidate
 		owners := make([]string, 1+rng.IntN(600))
-		planner, claimed := NewPlanner("kind"), NewPlanner("kind")
+		planner := NewPlanner("kind")
+		claimed := NewPlanner("kind")
 		for step := range 40 {
 			changeSome(rng, &cs, step)
-			got, want := planner.Plan(owners, cs), Plan("kind", owners, cs)
+			got := planner.Plan(owners, cs)
+			want := Plan("kind", owners, cs)
 			if !slices.Equal(got, want) {
 				t.Fatalf("step %d: %d of %d shards go elsewhere than in a plan from scratch", step, total(moves(got, want)), len(owners))
 			}
 			for n, to := range claimed.PlanClaimed(owners, cs) {
-				if owners[n] == "" && to != "" || owners[n] != "" && to != want[n] {
+				if (owners[n] == "" && to != "") || (owners[n] != "" && to != want[n]) {
 					t.Fatalf("step %d: PlanClaimed gives shard %d of %q to %q, and Plan to %q", step, n, owners[n], to, want[n])
 				}
 			}

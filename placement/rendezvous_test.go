@@ -59,7 +59,8 @@ func TestOrderFollowsWeights(t *testing.T) {
 	}
 	for i, w := range []float64{1, 2, 4, 0.5} {
 		p := w / 7.5
-		want, deviation := p*shards, math.Sqrt(p*(1-p)*shards)
+		want := p * shards
+		deviation := math.Sqrt(p * (1 - p) * shards)
 		if got := float64(first[cs[i].Session]); math.Abs(got-want) > 5*deviation {
 			t.Errorf("weight %v comes first %v times, want about %v", w, got, want)
 		}

@@ -55,7 +55,9 @@ func (sl *slot) answerLocked(rec Record, err error) {
 	for _, w := range sl.waiters {
 		w <- claimed{rec, err}
 	}
-	sl.waiters, sl.asked, sl.failure = nil, false, nil
+	sl.waiters = nil
+	sl.asked = false
+	sl.failure = nil
 }
 
 // refusalWindow is the time without a refusal by a fence after which refusals are counted from 0 again.

@@ -104,7 +104,7 @@ func (m *Manager) refusalLocked(kind string) error {
 	switch _, hosted := m.kinds[kind]; {
 	case !hosted:
 		return ErrNotHosted
-	case m.draining || known && (self.Draining || self.Joining):
+	case m.draining || (known && (self.Draining || self.Joining)):
 		return ErrDraining
 	case self.Unreachable != "" && m.peers.excluded(kind):
 		return ErrUnreachable
@@ -213,7 +213,7 @@ func (m *Manager) nextOfOtherLocked(sl *slot, rec Record, found bool) step {
 	mine := found && rec.Owner == m.me && rec.Phase != Released
 	toMe := found && rec.Target == m.me && (rec.Phase == Released || m.peers.orphaned(rec))
 	switch {
-	case mine && (refused || rec.Phase == Draining && !m.targetGone(sl, rec)):
+	case mine && (refused || (rec.Phase == Draining && !m.targetGone(sl, rec))):
 		return stepRelease
 	case toMe && refused && rec.Phase == Released:
 		return stepRelease
@@ -251,7 +251,8 @@ func (m *Manager) failed(sl *slot, what string, err error) {
 	if sl.failure != nil {
 		level = slog.LevelDebug // the current callers already had a warning, and an outage may last for hours
 	}
-	sl.stale, sl.failure = true, failure
+	sl.stale = true
+	sl.failure = failure
 	if errors.Is(err, metadata.ErrFull) { // the store stays full until an operator frees space
 		sl.answerLocked(Record{}, failure)
 	}

@@ -128,7 +128,8 @@ func (t *Traffic) choose(p *packing) map[uint32]int32 {
 	case certainty(gains) >= sure:
 		return moves
 	case t.trial == nil:
-		t.trial, t.trialLeft = moves, samplesPerPlan
+		t.trial = moves
+		t.trialLeft = samplesPerPlan
 	}
 	return nil
 }
@@ -161,7 +162,8 @@ func certainty(gains []float64) float64 {
 		return 0
 	}
 	n := float64(len(gains))
-	mean, squares := sumOf(gains)/n, 0.0
+	mean := sumOf(gains) / n
+	squares := 0.0
 	for _, g := range gains {
 		squares += (g - mean) * (g - mean)
 	}

@@ -122,7 +122,8 @@ func TestUnevenHomes(t *testing.T) {
 				s.run(t, 15)
 				after, worst, moves = after+s.ratio(), max(worst, s.ratio()), moves+float64(s.moves)
 				// A second plan corrects the first one if the noise has misled that.
-				if s.run(t, 15); s.plans > 2 || s.plans > 1 && noise == 0 {
+				s.run(t, 15)
+				if s.plans > 2 || (s.plans > 1 && noise == 0) {
 					t.Errorf("%d nodes, noise %v, seed %d: %d plans", nodes, noise, seed, s.plans)
 				}
 			}
@@ -145,7 +146,8 @@ func TestEvenHomesStay(t *testing.T) {
 					s.owners[home] = s.convoy.Candidates[home%tc.nodes].Session
 				}
 				s.noise = noise
-				if s.run(t, 120); s.moves > 0 {
+				s.run(t, 120)
+				if s.moves > 0 {
 					t.Errorf("%+v, noise %v, seed %d: %d moves in %d plans", tc, noise, seed, s.moves, s.plans)
 				}
 			}
@@ -158,7 +160,8 @@ func TestLuckyMovesNeedTrial(t *testing.T) {
 	for _, lasts := range []bool{false, true} {
 		s := twoNodes([]float64{0, 0}, []float64{0, 0})
 		for i := range 2 * samplesPerPlan {
-			if s.rates = []float64{50, 50, 40, 40}; i%2 == 0 {
+			s.rates = []float64{50, 50, 40, 40}
+			if i%2 == 0 {
 				s.rates = []float64{50, 50, 5, 5}
 			}
 			if i >= samplesPerPlan && !lasts {
@@ -178,7 +181,8 @@ func TestHomeThatIsTooLarge(t *testing.T) {
 		s := simulate(seed, 3, append([]float64{200}, slices.Repeat([]float64{20}, 11)...), true)
 		s.noise = 0.1
 		owner := s.owners[0]
-		if s.run(t, 120); s.plans != 1 || s.ratio() > 1 || s.owners[0] != owner {
+		s.run(t, 120)
+		if s.plans != 1 || s.ratio() > 1 || s.owners[0] != owner {
 			t.Errorf("seed %d: %d plans, ratio %.2f, and the home went from %s to %s", seed, s.plans, s.ratio(), owner, s.owners[0])
 		}
 	}
@@ -196,7 +200,8 @@ func twoNodes(first, second []float64) *simulation {
 // TestLargeHomesDisplaceSmallOnes checks a division that no single move improves.
 func TestLargeHomesDisplaceSmallOnes(t *testing.T) {
 	s := twoNodes([]float64{60, 60}, slices.Repeat([]float64{2}, 40))
-	if s.run(t, 3); s.ratio() > 1.05 {
+	s.run(t, 3)
+	if s.ratio() > 1.05 {
 		t.Errorf("the nodes have %v and %v calls", s.calls(0), s.calls(1))
 	}
 }
@@ -229,7 +234,8 @@ func TestOnlyLastingTrafficMovesHomes(t *testing.T) {
 		}, false},
 	} {
 		s := twoNodes([]float64{0, 0}, []float64{0, 0})
-		if tc.run(s); s.moves > 0 != tc.moves {
+		tc.run(s)
+		if s.moves > 0 != tc.moves {
 			t.Errorf("%s: %d moves", name, s.moves)
 		}
 	}
@@ -239,7 +245,8 @@ func TestOnlyLastingTrafficMovesHomes(t *testing.T) {
 func TestTrafficFollowsWeights(t *testing.T) {
 	s := twoNodes(slices.Repeat([]float64{10}, 20), slices.Repeat([]float64{10}, 20))
 	s.convoy.Candidates[1].Weight = 3
-	if s.run(t, 30); s.plans != 1 || s.calls(0) != 100 {
+	s.run(t, 30)
+	if s.plans != 1 || s.calls(0) != 100 {
 		t.Errorf("after %d plans, the nodes have %v and %v calls", s.plans, s.calls(0), s.calls(1))
 	}
 }
@@ -250,7 +257,8 @@ func TestCallsThatGoBackAndForth(t *testing.T) {
 	s := twoNodes(make([]float64, 50), make([]float64, 50))
 	beBusy := func(node int) {
 		for home := range s.rates {
-			if s.rates[home] = 1; s.owners[home] == s.convoy.Candidates[node].Session {
+			s.rates[home] = 1
+			if s.owners[home] == s.convoy.Candidates[node].Session {
 				s.rates[home] = 10
 			}
 		}
@@ -265,7 +273,8 @@ func TestCallsThatGoBackAndForth(t *testing.T) {
 	clear(s.rates)
 	s.run(t, 5*60)
 	before := s.plans
-	if beBusy(0); s.plans != before+1 {
+	beBusy(0)
+	if s.plans != before+1 {
 		t.Error("the homes do not move after some calm hours")
 	}
 }

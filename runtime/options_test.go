@@ -36,9 +36,12 @@ func configOf(t *testing.T, opts ...cajun.Option) (config engine.Config) {
 
 // TestOptionsWithValues checks that the old options configure a node like their successors, whose effects other tests check.
 func TestOptionsWithValues(t *testing.T) {
-	meta, states, transport := memmeta.New(), memstate.New(), connectlink.New()
+	meta := memmeta.New()
+	states := memstate.New()
+	transport := connectlink.New()
 	defer meta.Close()
-	logger, secure := slog.New(slog.DiscardHandler), &tls.Config{ServerName: "a"}
+	logger := slog.New(slog.DiscardHandler)
+	secure := &tls.Config{ServerName: "a"}
 	for name, twins := range map[string][2]cajun.Option{
 		"Options":            {runtime.Options(cajun.WithName("a"), cajun.WithWeight(2)), cajun.Options(cajun.WithName("a"), cajun.WithWeight(2))},
 		"WithAdvertise":      {runtime.WithAdvertise("localhost:1"), cajun.WithAdvertise("localhost:1")},

@@ -16,7 +16,8 @@ var (
 )
 
 func commit(key string, c state.Commit) state.Commit {
-	c.Actor, c.Fence = state.Actor{Shard: shard, Key: key}, fence
+	c.Actor = state.Actor{Shard: shard, Key: key}
+	c.Fence = fence
 	return c
 }
 

@@ -41,7 +41,8 @@ const findPage = 1000
 func (s oneByOne) Read(ctx context.Context, r Range, row string, yield func(FoundActor) bool) (failure error) {
 	fences := make(map[Shard]Fence) // bounded by the shards of the kind
 	err := s.each(ctx, r, func(f Found) bool {
-		fence, a := fences[f.Actor.Shard], FoundActor{Found: f}
+		fence := fences[f.Actor.Shard]
+		a := FoundActor{Found: f}
 		if a.Snapshot, failure = Peek(ctx, s, f.Actor, &fence); failure != nil {
 			return false
 		}

@@ -171,7 +171,8 @@ func commitAll(b *testing.B, store state.Store, actors int) float64 {
 			}
 		})
 	}
-	if loading.Wait(); b.Failed() {
+	loading.Wait()
+	if b.Failed() {
 		b.FailNow()
 	}
 	var left atomic.Int64

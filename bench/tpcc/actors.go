@@ -219,7 +219,8 @@ func (a *district) customer(ctx context.Context, who *pb.Who) (*pb.Customer, err
 
 func (a *district) Receive(ctx context.Context, p *pb.Payment) (_ *pb.Receipt, err error) {
 	a.state.Ytd += p.Amount
-	receipt, who := &pb.Receipt{District: a.state.Place}, p.Customer
+	receipt := &pb.Receipt{District: a.state.Place}
+	who := p.Customer
 	if who.Warehouse == p.Warehouse && who.District == p.District {
 		receipt.Customer, err = a.Charge(ctx, p)
 	} else {
@@ -237,7 +238,9 @@ func (a *district) Charge(ctx context.Context, p *pb.Payment) (*pb.Customer, err
 	if err != nil {
 		return nil, err
 	}
-	c.Balance, c.Ytd, c.Payments = c.Balance-p.Amount, c.Ytd+p.Amount, c.Payments+1
+	c.Balance = c.Balance - p.Amount
+	c.Ytd = c.Ytd + p.Amount
+	c.Payments = c.Payments + 1
 	shown := ""
 	if c.Credit == badCredit {
 		c.Data = noteOf(p, c.Id) + c.Data
@@ -329,7 +332,9 @@ func (a *stock) Take(ctx context.Context, o *pb.Order) (*pb.Taken, error) {
 		if s.Quantity -= l.Quantity; s.Quantity < 10 {
 			s.Quantity += 91
 		}
-		if s.Ytd, s.Orders = s.Ytd+int64(l.Quantity), s.Orders+1; l.Supply != o.Warehouse {
+		s.Ytd = s.Ytd + int64(l.Quantity)
+		s.Orders = s.Orders + 1
+		if l.Supply != o.Warehouse {
 			s.Remotes++
 		}
 		taken.Lines = append(taken.Lines, &pb.TakenLine{Info: s.Infos[(o.District-1)*infoLength:][:infoLength], Left: s.Quantity,

@@ -58,7 +58,8 @@ func (a *audit) addWarehouse(w int32, data *warehouseData) {
 			a.unpaid[[3]int32{p.Customer.Warehouse, p.Customer.District, p.Customer.Id}] -= p.Amount
 		}
 		a.want("9", d.State.Ytd == inDistrict)
-		ytd, paid = ytd+d.State.Ytd, paid+inDistrict
+		ytd = ytd + d.State.Ytd
+		paid = paid + inDistrict
 	}
 	a.want("1", data.state.Ytd == ytd)
 	a.want("8", data.state.Ytd == paid)
@@ -71,7 +72,9 @@ func (a *audit) addWarehouse(w int32, data *warehouseData) {
 
 // addOrders checks the orders of a district, and their customers. All rows are in the order of their keys.
 func (a *audit) addOrders(w, d int32, data *pb.DistrictData) {
-	rows, waits, owed := data.Rows, make(map[int32]bool), make(map[int32]int64)
+	rows := data.Rows
+	waits := make(map[int32]bool)
+	owed := make(map[int32]int64)
 	for _, o := range rows.Waiting {
 		waits[o.Order] = true
 	}
@@ -81,7 +84,8 @@ func (a *audit) addOrders(w, d int32, data *pb.DistrictData) {
 		a.want("5", waits[o.Id] == (o.Carrier == 0))
 		a.want("6", int(o.LineCount) == len(o.Lines))
 		for _, l := range o.Lines {
-			if a.want("7", (l.Delivered == 0) == (o.Carrier == 0)); l.Delivered != 0 {
+			a.want("7", (l.Delivered == 0) == (o.Carrier == 0))
+			if l.Delivered != 0 {
 				owed[o.Customer] += l.Amount
 			}
 			if o.Id > a.customers() {

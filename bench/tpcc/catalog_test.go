@@ -17,7 +17,8 @@ import (
 // TestCopyOfCatalog checks the recipe for data that all homes read. The catalog is in another database than the warehouse, so an order
 // would fail if the read belonged to its transaction.
 func TestCopyOfCatalog(t *testing.T) {
-	ctx, scale := t.Context(), Scale{Warehouses: 1, Divisor: 100}
+	ctx := t.Context()
+	scale := Scale{Warehouses: 1, Divisor: 100}
 	var reads atomic.Int32
 	c := cajuntest.Start(t, 1, hosts(), cajuntest.WithDatabasePerHome(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {

@@ -33,7 +33,8 @@ func startProcess(ctx context.Context, s settings) (*process, error) {
 		return nil, err
 	}
 	p := &process{cmd: exec.CommandContext(ctx, os.Args[0])}
-	p.cmd.Env, p.cmd.Stderr = append(os.Environ(), workerVariable+"="+string(encoded)), os.Stderr
+	p.cmd.Env = append(os.Environ(), workerVariable+"="+string(encoded))
+	p.cmd.Stderr = os.Stderr
 	if p.in, err = p.cmd.StdinPipe(); err != nil {
 		return nil, err
 	}
@@ -159,7 +160,8 @@ func (c *cluster) assign(client actors) bool {
 	if slices.ContainsFunc(view.Shards, func(s cajun.ClusterShard) bool { return s.Target != "" }) {
 		return false
 	}
-	mean, assigned := int(c.Scale.Warehouses)/len(c.processes), 0
+	mean := int(c.Scale.Warehouses) / len(c.processes)
+	assigned := 0
 	for _, p := range c.processes {
 		p.warehouses = nil
 		for w := int32(1); w <= c.Scale.Warehouses; w++ {
@@ -167,7 +169,8 @@ func (c *cluster) assign(client actors) bool {
 				p.warehouses = append(p.warehouses, w)
 			}
 		}
-		if assigned += len(p.warehouses); len(p.warehouses) < mean || len(p.warehouses) > mean+1 {
+		assigned += len(p.warehouses)
+		if len(p.warehouses) < mean || len(p.warehouses) > mean+1 {
 			return false
 		}
 	}
@@ -190,8 +193,10 @@ func (c *cluster) tell(what command) (sum answer, err error) {
 		}
 		sum.Tally.add(a.Tally)
 		sum.Good = goodput{sum.Good.Transactions + a.Good.Transactions, sum.Good.Orders + a.Good.Orders}
-		sum.CPU, sum.Allocations = sum.CPU+a.CPU, sum.Allocations+a.Allocations
-		sum.RoundTrips, sum.Messages = sum.RoundTrips+a.RoundTrips, sum.Messages+a.Messages
+		sum.CPU = sum.CPU + a.CPU
+		sum.Allocations = sum.Allocations + a.Allocations
+		sum.RoundTrips = sum.RoundTrips + a.RoundTrips
+		sum.Messages = sum.Messages + a.Messages
 	}
 	return sum, nil
 }

@@ -22,7 +22,8 @@ type goodput struct{ Transactions, Orders int64 }
 // flood starts so many transactions per second, whatever the replies do. The terminals share the processors with the system, so they
 // reuse their inputs, and their goroutines as the connections of a server do.
 func flood(ctx context.Context, s system, scale Scale, warehouses []int32, rate float64, length time.Duration) (sum tally, good goodput) {
-	inputs, r := make([]proto.Message, 1<<14), newDice(scale, rand.Uint64())
+	inputs := make([]proto.Message, 1<<14)
+	r := newDice(scale, rand.Uint64())
 	for i := range inputs {
 		inputs[i] = r.nextInput(warehouses[i%len(warehouses)])
 	}
@@ -42,7 +43,8 @@ func flood(ctx context.Context, s system, scale Scale, warehouses []int32, rate 
 		at := time.Since(began)
 		mu.Lock()
 		defer mu.Unlock()
-		if sum.add(done); time.Since(due(i)) < floodTimeout && at >= floodTimeout && at < length {
+		sum.add(done)
+		if time.Since(due(i)) < floodTimeout && at >= floodTimeout && at < length {
 			good = goodput{good.Transactions + done.Transactions, good.Orders + done.Orders}
 		}
 	}

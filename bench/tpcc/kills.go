@@ -48,7 +48,8 @@ func (c *cluster) killUnderLoad(ctx context.Context, client actors, terminals in
 	}
 	var begun atomic.Int64
 	var isOver atomic.Bool
-	due, ended := make(chan struct{}), make(chan struct{})
+	due := make(chan struct{})
+	ended := make(chan struct{})
 	var failure error
 	go func() {
 		defer close(ended)

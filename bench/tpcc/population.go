@@ -90,7 +90,8 @@ func (r dice) place() *pb.Place {
 
 // newItems returns the items by their numbers.
 func newItems(s Scale) map[int32]*pb.Item {
-	r, items := newDice(s, 0), make(map[int32]*pb.Item)
+	r := newDice(s, 0)
+	items := make(map[int32]*pb.Item)
 	for i := range s.items() {
 		items[i+1] = &pb.Item{Name: r.text(14, 24), Price: int64(r.between(100, 10000)), Data: r.description()}
 	}
@@ -130,7 +131,8 @@ func (r dice) districtRows(w, d int32) *pb.DistrictRows {
 		for range o.LineCount {
 			l := &pb.Line{Item: r.between(1, r.items()), Supply: w, Quantity: 5, Info: r.text(infoLength, infoLength), Delivered: loadedAt}
 			if o.Carrier == 0 {
-				l.Amount, l.Delivered = int64(r.between(1, 999_999)), 0
+				l.Amount = int64(r.between(1, 999_999))
+				l.Delivered = 0
 			}
 			o.Lines = append(o.Lines, l)
 		}

@@ -77,10 +77,12 @@ func (c *cluster) measure(run command) (Cost, tally, error) {
 	if err != nil {
 		return Cost{}, tally{}, err
 	}
-	took, n := time.Since(began), max(sum.Tally.Transactions, 1)
+	took := time.Since(began)
+	n := max(sum.Tally.Transactions, 1)
 	good := goodput{n, sum.Tally.Orders}
 	if run.Rate > 0 {
-		good, took = sum.Good, run.Duration-floodTimeout
+		good = sum.Good
+		took = run.Duration - floodTimeout
 	}
 	after, err := ServerCPU(backend)
 	return Cost{Program: sum.CPU / time.Duration(n), Database: (after - before) / time.Duration(n), Messages: float64(sum.Messages) / float64(n),

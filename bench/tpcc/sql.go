@@ -117,13 +117,17 @@ func columnsOf(lines []*pb.Line) lineColumns {
 }
 
 func (t tables) newOrder(ctx context.Context, o *pb.Order) (*pb.Confirmation, error) {
-	reply, lines, items, taken := new(pb.Confirmation), columnsOf(o.Lines), make(map[int32]*pb.Item), make([]pb.TakenLine, len(o.Lines))
+	reply := new(pb.Confirmation)
+	lines := columnsOf(o.Lines)
+	items := make(map[int32]*pb.Item)
+	taken := make([]pb.TakenLine, len(o.Lines))
 	var warehouseTax, districtTax, discount int64
 	first := []statement{sql("begin"),
 		sql(`select tax, discount, last, credit from warehouse join customer using (w) where w = $1 and d = $2 and c = $3`,
 			o.Warehouse, o.District, o.Customer).into(&warehouseTax, &discount, &reply.Last, &reply.Credit),
 		sql(`select i, name, price, data from item where i = any($1)`, lines.items).each(func(r pgx.Rows) error {
-			id, item := int32(0), new(pb.Item)
+			id := int32(0)
+			item := new(pb.Item)
 			err := r.Scan(&id, &item.Name, &item.Price, &item.Data)
 			items[id] = item
 			return err
@@ -161,7 +165,10 @@ func (t tables) newOrder(ctx context.Context, o *pb.Order) (*pb.Confirmation, er
 }
 
 func (t tables) payment(ctx context.Context, p *pb.Payment) (*pb.Receipt, error) {
-	w, d, c, who := new(pb.Place), new(pb.Place), new(pb.Customer), p.Customer
+	w := new(pb.Place)
+	d := new(pb.Place)
+	c := new(pb.Customer)
+	who := p.Customer
 	return &pb.Receipt{Warehouse: w, District: d, Customer: c}, t.connect(ctx, func(send sender) (err error) {
 		if c.Id, err = send.customer(who); err != nil {
 			return err
@@ -202,7 +209,8 @@ func (t tables) orderStatus(ctx context.Context, who *pb.Who) (*pb.Status, error
 }
 
 func (t tables) delivery(ctx context.Context, r *pb.Delivery) (*pb.Delivered, error) {
-	reply, list := new(pb.Delivered), []statement{sql("begin")}
+	reply := new(pb.Delivered)
+	list := []statement{sql("begin")}
 	for d := range districts {
 		list = append(list, sql(`with
 			n as (delete from new_order where w = $1 and d = $2

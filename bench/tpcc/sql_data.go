@@ -92,7 +92,8 @@ func (t tables) create(ctx context.Context, s Scale) error {
 	if _, err := t.pool.Exec(ctx, schema); err != nil {
 		return err
 	}
-	all, items := make(newRows), newItems(s)
+	all := make(newRows)
+	items := newItems(s)
 	for i := int32(1); i <= s.items(); i++ {
 		all.add("item", nil, i, items[i].Name, items[i].Price, items[i].Data)
 	}
@@ -106,7 +107,8 @@ func (t tables) fill(ctx context.Context, w int32, data *warehouseData) error {
 		all.add("stock", supplyFields(s), w)
 	}
 	for i, district := range data.districts {
-		d, rows := i+1, district.Rows
+		d := i + 1
+		rows := district.Rows
 		all.add("district", districtFields(district.State), w, d)
 		for _, c := range rows.Customers {
 			all.add("customer", customerFields(c), w, d, c.Id)
@@ -144,11 +146,14 @@ func (t tables) read(ctx context.Context, w int32) (*warehouseData, error) {
 		from("stock where w = $1 order by i", 1, func() []any { return supplyFields(last(&data.supplies, new(pb.Supply))) }, w),
 	}
 	for i := range data.districts {
-		d, state, rows := int32(i+1), &pb.DistrictState{Place: new(pb.Place)}, new(pb.DistrictRows)
+		d := int32(i + 1)
+		state := &pb.DistrictState{Place: new(pb.Place)}
+		rows := new(pb.DistrictRows)
 		data.districts[i] = &pb.DistrictData{State: state, Rows: rows}
 		list = append(list,
 			from("district where w = $1 and d = $2", 2, func() []any {
-				state.WarehouseName, state.WarehouseTax = data.state.Place.Name, data.state.Place.Tax
+				state.WarehouseName = data.state.Place.Name
+				state.WarehouseTax = data.state.Place.Tax
 				return districtFields(state)
 			}, w, d),
 			from("customer where w = $1 and d = $2 order by c", 2, func() []any {
@@ -169,7 +174,8 @@ func (t tables) read(ctx context.Context, w int32) (*warehouseData, error) {
 
 // scanLine adds a line to its order.
 func scanLine(r pgx.Rows, rows *pb.DistrictRows) error {
-	id, l := 0, new(pb.Line)
+	id := 0
+	l := new(pb.Line)
 	if err := r.Scan(append([]any{nil, nil, &id, nil}, lineFields(l)...)...); err != nil {
 		return err
 	}

@@ -41,7 +41,8 @@ type system interface {
 
 // nextInput returns the input of a transaction at a terminal of a warehouse, in the mix of clause 5.2.3.
 func (r dice) nextInput(w int32) proto.Message {
-	d, now := r.between(1, districts), time.Now().UnixMicro()
+	d := r.between(1, districts)
+	now := time.Now().UnixMicro()
 	switch n := r.IntN(100); {
 	case n < 45:
 		return &pb.Order{Warehouse: w, District: d, Customer: r.customer(), Entered: now, Lines: r.lines(w)}
@@ -119,7 +120,8 @@ func transact(ctx context.Context, s system, input proto.Message) (output proto.
 	switch in := input.(type) {
 	case *pb.Order:
 		if output, err = s.newOrder(ctx, in); errors.Is(err, errNoItem) {
-			output, err = nil, nil
+			output = nil
+			err = nil
 		} else {
 			done.Orders = 1
 		}

@@ -20,7 +20,8 @@ func TestMain(m *testing.M) {
 
 // filled returns a system in this process with a database of its own.
 func filled(t *testing.T, name System, scale Scale) system {
-	ctx, server := t.Context(), pgtest.Server(t)
+	ctx := t.Context()
+	server := pgtest.Server(t)
 	database := pgtest.Schema(t)
 	conn, err := pgx.Connect(ctx, server)
 	if err != nil {
@@ -49,7 +50,8 @@ func filled(t *testing.T, name System, scale Scale) system {
 func TestSystemsAgree(t *testing.T) {
 	t.Parallel()
 	scale := Scale{Warehouses: 2, Divisor: 100}
-	actors, sql := filled(t, Cajun, scale), filled(t, SQL, scale).(tables)
+	actors := filled(t, Cajun, scale)
+	sql := filled(t, SQL, scale).(tables)
 	r := newDice(scale, 3)
 	for i := range 200 {
 		input := r.nextInput(r.between(1, scale.Warehouses))
@@ -103,7 +105,8 @@ func TestAuditFindsDamage(t *testing.T) {
 		{[]string{"size"}, func(w *warehouseData, _ *pb.DistrictData) { w.supplies = w.supplies[1:] }},
 		{[]string{"11", "acknowledged"}, func(_ *warehouseData, d *pb.DistrictData) { d.Rows.Customers[0].Deliveries++ }},
 	} {
-		data, a := newWarehouseData(scale, 1), newAudit(scale)
+		data := newWarehouseData(scale, 1)
+		a := newAudit(scale)
 		c.damage(data, data.districts[4])
 		a.addWarehouse(1, data)
 		if got := a.end(tally{}); !slices.Equal(got, c.want) {

@@ -175,7 +175,9 @@ func (w *worker) measure(ctx context.Context, c command) (a answer) {
 	var before, after runtime.MemStats
 	var began, ended syscall.Rusage
 	runtime.ReadMemStats(&before)
-	roundTrips, messages, first := w.roundTrips.Load(), w.messages.Load(), syscall.Getrusage(syscall.RUSAGE_SELF, &began)
+	roundTrips := w.roundTrips.Load()
+	messages := w.messages.Load()
+	first := syscall.Getrusage(syscall.RUSAGE_SELF, &began)
 	done, good, err := w.obey(ctx, c)
 	if err := errors.Join(first, err, syscall.Getrusage(syscall.RUSAGE_SELF, &ended)); err != nil {
 		return answer{Error: err.Error()}

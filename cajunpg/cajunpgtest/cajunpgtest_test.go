@@ -74,9 +74,11 @@ func (e *ending) Fatalf(format string, args ...any) {
 func TestStartExplains(t *testing.T) {
 	want := func(ddl, begin, reason string) {
 		t.Helper()
-		e, done := &ending{TB: t}, make(chan struct{})
+		e := &ending{TB: t}
+		done := make(chan struct{})
 		go func() { defer close(done); cajunpgtest.Start(e, 1, ddl) }()
-		if <-done; !strings.HasPrefix(e.text, begin) || !strings.Contains(e.text, reason) {
+		<-done
+		if !strings.HasPrefix(e.text, begin) || !strings.Contains(e.text, reason) {
 			t.Errorf("Start has ended with %q, want %s and %q", e.text, begin, reason)
 		}
 	}

@@ -101,7 +101,9 @@ func newFile(name string, data []byte) *file {
 // ServeHTTP answers with the file. Browsers keep it for a year if the request has its hash. Otherwise they ask each
 // time.
 func (f *file) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	h, data, tag := w.Header(), f.plain, `"`+f.hash+`"`
+	h := w.Header()
+	data := f.plain
+	tag := `"` + f.hash + `"`
 	h.Set("Cache-Control", "no-cache")
 	if r.URL.RawQuery == f.hash {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
@@ -109,7 +111,8 @@ func (f *file) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Content-Type", f.mediaType)
 	h.Set("Vary", "Accept-Encoding")
 	if takesGzip(r) {
-		data, tag = f.zipped, `"`+f.hash+`-gzip"`
+		data = f.zipped
+		tag = `"` + f.hash + `-gzip"`
 		h.Set("Content-Encoding", "gzip")
 	}
 	h.Set("ETag", tag)

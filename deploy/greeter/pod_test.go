@@ -120,8 +120,10 @@ func (p *pod) watch(ctx context.Context) {
 			return
 		}
 	}
-	ready, live := p.container.ReadinessProbe, p.container.LivenessProbe
-	readiness, liveness := time.NewTicker(seconds(ready.PeriodSeconds)), time.NewTicker(seconds(live.PeriodSeconds))
+	ready := p.container.ReadinessProbe
+	live := p.container.LivenessProbe
+	readiness := time.NewTicker(seconds(ready.PeriodSeconds))
+	liveness := time.NewTicker(seconds(live.PeriodSeconds))
 	defer readiness.Stop()
 	defer liveness.Stop()
 	p.endpoints.observe(p, p.succeeds(ctx, ready))

@@ -68,7 +68,8 @@ func hostOrders() cajun.Option {
 // startNodes starts nodes that share their stores, and returns them with the addresses of their metrics.
 func startNodes(t *testing.T, count int) (nodes []*cajun.Node, addresses []string) {
 	t.Helper()
-	meta, records := memmeta.New(), memstate.New()
+	meta := memmeta.New()
+	records := memstate.New()
 	t.Cleanup(func() {
 		if err := errors.Join(meta.Close(), records.Close()); err != nil {
 			t.Error(err)
@@ -106,7 +107,8 @@ func load(t *testing.T, nodes []*cajun.Node) {
 	})
 	for n, node := range nodes {
 		callers.Go(func() {
-			own, request := cajun.NewPid(node, orders, fmt.Sprint(n)), new(greeterv1.WaveRequest)
+			own := cajun.NewPid(node, orders, fmt.Sprint(n))
+			request := new(greeterv1.WaveRequest)
 			if err := errors.Join(fulfil.Send(ctx, own, request), notify.Send(ctx, own, request), notify.Send(ctx, own, request)); err != nil && ctx.Err() == nil {
 				t.Error(err)
 			}

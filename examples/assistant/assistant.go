@@ -38,7 +38,8 @@ func (a assistant) Ask(p *cajun.Process[*conversation], q *assistantv1.Question)
 	if err != nil {
 		return nil, err
 	}
-	prompt, tokens := "Answer with these findings:\n", plan.GetTokens()
+	prompt := "Answer with these findings:\n"
+	tokens := plan.GetTokens()
 	for _, f := range findings {
 		prompt, tokens = prompt+f.GetText(), tokens+f.GetTokens()
 	}

@@ -52,7 +52,8 @@ func TestStop(t *testing.T) {
 			}
 			return emit("rain")
 		}}))
-		chat, ended := assistantv1cajun.NewConversationPid(c.Client(), "17"), make(chan error, 1)
+		chat := assistantv1cajun.NewConversationPid(c.Client(), "17")
+		ended := make(chan error, 1)
 		go func() {
 			_, err := chat.Ask(t.Context(), &assistantv1.Question{User: "ann", MaxTokens: 50})
 			ended <- err
@@ -66,7 +67,8 @@ func TestStop(t *testing.T) {
 			t.Errorf("the error is %v", err)
 		}
 		wantBudget(t, c, 0, 0)
-		if c.Advance(24 * time.Hour); researched.Load() != 1 {
+		c.Advance(24 * time.Hour)
+		if researched.Load() != 1 {
 			t.Errorf("the child has asked the model %d times", researched.Load())
 		}
 	})

@@ -47,7 +47,8 @@ func newClient(c *cajuntest.Cluster, p demo.Plan, attemptTimeout time.Duration) 
 // TestOrders checks the answer to an order and its effects. An order that is refused
 // at the second account has to undo the withdrawal and the receipt, too.
 func TestOrders(t *testing.T) {
-	from, to := demo.AccountKey(0), demo.AccountKey(1)
+	from := demo.AccountKey(0)
+	to := demo.AccountKey(1)
 	for name, test := range map[string]struct {
 		from, to string
 		cents    int64
@@ -86,7 +87,7 @@ func TestOrders(t *testing.T) {
 						notified = []uint64{1}
 					}
 					for key, cents := range want {
-						if got := accounts[key].GetCents(); got != cents || !slices.Equal(inboxes[key], notified) && key != demo.Nobody {
+						if got := accounts[key].GetCents(); got != cents || (!slices.Equal(inboxes[key], notified) && key != demo.Nobody) {
 							t.Errorf("%s has %d cents and the notifications %v; want %d and %v", key, got, inboxes[key], cents, notified)
 						}
 					}
@@ -160,7 +161,8 @@ func TestBankSurvivesKills(t *testing.T) {
 	for name, attemptTimeout := range map[string]time.Duration{"patient": patient, "impatient": 40 * time.Millisecond} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, p, func(t *testing.T, c *cajuntest.Cluster, tl demo.Teller) {
-				opened, dir := time.Now().Add(-time.Minute), t.TempDir()
+				opened := time.Now().Add(-time.Minute)
+				dir := t.TempDir()
 				c.Faults(link.Faults{Seed: 1, Loss: 0.01, Duplicate: 0.05, Reorder: 0.05, Delay: 20 * time.Millisecond})
 				runWhileNodesDie(t, c, p, dir, attemptTimeout)
 				var r demo.Report
@@ -168,7 +170,7 @@ func TestBankSurvivesKills(t *testing.T) {
 					t.Fatal(err)
 				}
 				// Impatient clients make few orders, and there may be enough money for all of them.
-				if err := r.SetVerdict(); err != nil || r.Orders.Refused == 0 && name == "patient" {
+				if err := r.SetVerdict(); err != nil || (r.Orders.Refused == 0 && name == "patient") {
 					t.Errorf("%v: %+v", err, r)
 				}
 			})

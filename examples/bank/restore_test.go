@@ -34,10 +34,15 @@ import (
 // Accounts notify mailboxes, so one file has both kinds.
 func TestAuditAfterARestore(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		ctx, p, store := t.Context(), demo.Plan{Seed: 3, Accounts: 6, Clients: 4}, memstate.New()
+		ctx := t.Context()
+		p := demo.Plan{Seed: 3, Accounts: 6, Clients: 4}
+		store := memstate.New()
 		c := cajuntest.Start(t, 3, hostBank(), cajun.WithState(store))
-		tl, opened, dir := demo.Teller{Plan: p, Node: c.Client()}, time.Now(), t.TempDir()
-		client, answers := newClient(c, p, patient), new(atomic.Int64)
+		tl := demo.Teller{Plan: p, Node: c.Client()}
+		opened := time.Now()
+		dir := t.TempDir()
+		client := newClient(c, p, patient)
+		answers := new(atomic.Int64)
 		client.Tell = func(uint64) { answers.Add(1) }
 		awaitOrders := func() {
 			for goal, began := answers.Load()+40, time.Now(); answers.Load() < goal; sleep.For(ctx, 10*time.Millisecond) {
@@ -115,13 +120,15 @@ func forgetOrders(t *testing.T, dir string, from, until time.Time) (before, betw
 			var word string
 			var number, begun, answered int64
 			_, err := fmt.Sscan(order[0]+order[1], &number, &word, &begun, &number, &word, &answered)
-			switch check(t, err); {
+			check(t, err)
+			switch {
 			case answered < from.UnixMilli():
 				before++
 			case begun > until.UnixMilli():
 				after++
 			case begun > from.UnixMilli() && answered < until.UnixMilli():
-				between, order = between+1, nil
+				between = between + 1
+				order = nil
 			default:
 				order = order[:1]
 			}

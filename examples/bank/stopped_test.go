@@ -26,7 +26,9 @@ import (
 // The stopped process loses its session. It has to join again with the same node, and each order must take effect once.
 func TestStoppedClient(t *testing.T) {
 	thorough.Only(t, "it stops a process for a minute")
-	ctx, dir, plan := t.Context(), t.TempDir(), demo.Plan{Seed: 5, Accounts: 16, Clients: 8}
+	ctx := t.Context()
+	dir := t.TempDir()
+	plan := demo.Plan{Seed: 5, Accounts: 16, Clients: 8}
 	settings := harness.Settings{Store: harness.Store{Postgres: pgtest.New(t, "").Conn}, LeaseTTL: member.DefaultTTL}
 	settings.NewCluster("bank")
 
@@ -38,7 +40,8 @@ func TestStoppedClient(t *testing.T) {
 		defer node.Close()
 		host = node
 	}
-	teller, opened := demo.Teller{Plan: plan, Node: host}, time.Now()
+	teller := demo.Teller{Plan: plan, Node: host}
+	opened := time.Now()
 	check(t, teller.Open(ctx))
 
 	stopped := startClients(t, settings, plan, dir, "stopped", 0, 6)
@@ -124,7 +127,8 @@ func startClients(t *testing.T, s harness.Settings, plan demo.Plan, dir, name st
 // awaitAnswers waits until the clients have got so many further answers.
 func (c *clientProcess) awaitAnswers(t *testing.T, n int64) {
 	t.Helper()
-	goal, began := c.answers.Load()+n, time.Now()
+	goal := c.answers.Load() + n
+	began := time.Now()
 	for c.answers.Load() < goal {
 		if time.Since(began) > time.Minute {
 			t.Fatalf("after a minute, %d of %d answers are missing", goal-c.answers.Load(), n)

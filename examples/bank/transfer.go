@@ -25,7 +25,8 @@ func (a *account) Transfer(ctx context.Context, req *bankv1.TransferRequest) (*b
 // transfer does the same as Account.Transfer, but in a program without an actor. The keys let a
 // client repeat the order after a crash without a second effect.
 func transfer(ctx context.Context, node *cajun.Node, account string, req *bankv1.TransferRequest) error {
-	from, to := bankv1cajun.NewAccountPid(node, account), bankv1cajun.NewAccountPid(node, req.GetTo())
+	from := bankv1cajun.NewAccountPid(node, account)
+	to := bankv1cajun.NewAccountPid(node, req.GetTo())
 	key := strconv.FormatUint(req.GetOrder(), 10)
 	return cajun.Atomically(ctx, node, func(ctx context.Context) error {
 		if _, err := from.Withdraw(cajun.WithIdempotencyKey(ctx, key),

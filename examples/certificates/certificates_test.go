@@ -189,8 +189,10 @@ func (g *greeter) Greet(context.Context, *greeterv1.GreetRequest) (*greeterv1.Gr
 // TestReplaceCertificates replaces the authority and all certificates of running nodes during calls and
 // reconnects. No call fails, and each call takes effect once.
 func TestReplaceCertificates(t *testing.T) {
-	before, after := sign(t, "before", nil), sign(t, "after", nil)
-	meta, records := memmeta.New(), memstate.New()
+	before := sign(t, "before", nil)
+	after := sign(t, "after", nil)
+	meta := memmeta.New()
+	records := memstate.New()
 	t.Cleanup(func() { meta.Close(); records.Close() })
 	start := func(config *tls.Config, opts ...cajun.Option) *cajun.Node {
 		t.Helper()
@@ -238,9 +240,11 @@ func TestReplaceCertificates(t *testing.T) {
 	outdated.trust(before, after)
 	for by, want := range map[*authority]bool{after: true, before: false} {
 		outdated.identify(by)
-		ctx, timeout := t.Context(), time.Second // a refused call lasts until its timeout
+		ctx := t.Context()
+		timeout := time.Second // a refused call lasts until its timeout
 		if want {
-			ctx, timeout = cajun.WithLevel(ctx, guarantee.AtLeastOnce), patience
+			ctx = cajun.WithLevel(ctx, guarantee.AtLeastOnce)
+			timeout = patience
 		}
 		client := start(outdated.files.Config(), cajun.WithClientOnly(), cajun.WithCallTimeout(timeout))
 		_, err := greeterv1cajun.NewGreeterPid(client, "new").Greet(ctx, &greeterv1.GreetRequest{})
@@ -262,7 +266,8 @@ type load struct {
 func begin(t *testing.T, nodes []*cajun.Node) *load {
 	l := &load{stop: make(chan struct{})}
 	for i := range 12 {
-		pid, answered := greeterv1cajun.NewGreeterPid(nodes[i%len(nodes)], fmt.Sprint(i)), make(chan struct{})
+		pid := greeterv1cajun.NewGreeterPid(nodes[i%len(nodes)], fmt.Sprint(i))
+		answered := make(chan struct{})
 		l.answered = append(l.answered, answered)
 		l.running.Go(func() {
 			defer close(answered)

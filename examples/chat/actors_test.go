@@ -231,7 +231,8 @@ func TestSite(t *testing.T) {
 			r.Header.Set("Content-Type", "application/json")
 			r.Header.Set("Authorization", "Name "+c.user)
 			w := httptest.NewRecorder()
-			if site.ServeHTTP(w, r); w.Code != c.want {
+			site.ServeHTTP(w, r)
+			if w.Code != c.want {
 				t.Errorf("%q calls %s with %.40s: status %d, %s; want %d", c.user, c.path, c.body, w.Code, w.Body, c.want)
 			}
 		}

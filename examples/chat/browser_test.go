@@ -164,7 +164,8 @@ const oldPosts = pageSize + 10
 
 // TestBrowser uses the page in Chromium. Each kill hits the node that serves the streams and the calls of all users.
 func TestBrowser(t *testing.T) {
-	b, c := chromium.Start(t), startCluster(t)
+	b := chromium.Start(t)
+	c := startCluster(t)
 	callSite(t.Context(), t, c.URL+"/keys/dee/chat.v1.User/Join", `{"channel": "general"}`)
 	for i := range oldPosts {
 		callSite(t.Context(), t, c.URL+"/keys/general/chat.v1.Channel/Post", fmt.Sprintf(`{"text": "%d"}`, i))
@@ -323,7 +324,8 @@ func (p party) leave() {
 	p.ann.submit("for everybody")
 	p.cy.reads("for everybody")
 
-	cy, bob := p.cy.take(), p.bob.take()
+	cy := p.cy.take()
+	bob := p.bob.take()
 	if !strings.Contains(cy, "for everybody") {
 		p.t.Errorf("the wire has missed what cy may read:\n%q", cy)
 	}

@@ -34,7 +34,8 @@ func TestRun(t *testing.T) {
 	lines := bufio.NewScanner(output)
 	awaitLine := func(prefix string) string {
 		for lines.Scan() {
-			if t.Log(lines.Text()); strings.HasPrefix(lines.Text(), prefix) {
+			t.Log(lines.Text())
+			if strings.HasPrefix(lines.Text(), prefix) {
 				return lines.Text()
 			}
 		}

@@ -18,11 +18,13 @@ func TestShots(t *testing.T) {
 	if *shots == "" {
 		t.Skip("use the flag -shots to write pictures")
 	}
-	b, c := chromium.Start(t), startCluster(t)
+	b := chromium.Start(t)
+	c := startCluster(t)
 	ann := arrive(t, b, c, "ann")
 	ann.photograph("sign-in")
 	ann.signIn().photograph("empty")
-	bob, cleo := arrive(t, b, c, "bob").signIn(), arrive(t, b, c, "cleo").signIn()
+	bob := arrive(t, b, c, "bob").signIn()
+	cleo := arrive(t, b, c, "cleo").signIn()
 	for _, channel := range [][2]string{
 		{"design", "Sketches and reviews"}, {"general", "Everything that has no other place"}, {"lunch", "Where and when"},
 		{"release", "What goes out on Thursday"},

@@ -18,7 +18,8 @@ func TestTenTabs(t *testing.T) {
 		"tabs":    (*chromium.Browser).NewTab,
 	} {
 		t.Run(name, func(t *testing.T) {
-			b, shared := chromium.Start(t), newWire(t, c)
+			b := chromium.Start(t)
+			shared := newWire(t, c)
 			var all []person
 			for i := range 10 {
 				p := person{tab{open(b, t)}, shared, fmt.Sprint(name, i)}

@@ -36,7 +36,8 @@ func start(t *testing.T, folder string, args ...string) (*exec.Cmd, *bufio.Reade
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { reader.Close() })
-	cmd.Stdout, cmd.Stderr = writer, writer
+	cmd.Stdout = writer
+	cmd.Stderr = writer
 	err = cmd.Start()
 	writer.Close()
 	if err != nil {
@@ -53,7 +54,8 @@ func wantLine(t *testing.T, out *bufio.Reader, text string) {
 		if strings.Contains(line, text) {
 			return
 		}
-		if before += line; err != nil {
+		before += line
+		if err != nil {
 			t.Fatalf("the output lacks %q:\n%s", text, before)
 		}
 	}

@@ -31,7 +31,9 @@ func scheduleReport(ctx context.Context, node *cajun.Node) error {
 func (s shop) Report(p *cajun.Process[*sales], _ *shopv1.ReportRequest) error {
 	sold, err := cajun.Turn(p, "begin new day", func(_ context.Context, a *sales) (*shopv1.SalesState, error) {
 		sold := proto.CloneOf(a.state)
-		a.state.Payments, a.state.Refunds, a.state.Cents = 0, 0, 0
+		a.state.Payments = 0
+		a.state.Refunds = 0
+		a.state.Cents = 0
 		return sold, nil
 	})
 	if err != nil {

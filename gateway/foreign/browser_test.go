@@ -71,7 +71,8 @@ type site struct {
 // newSite bundles the page, because browsers cannot load npm packages directly.
 func newSite(t *testing.T) *site {
 	t.Helper()
-	dir, bundle := javascript(t), filepath.Join(t.TempDir(), "page.bundle.js")
+	dir := javascript(t)
+	bundle := filepath.Join(t.TempDir(), "page.bundle.js")
 	output(t, filepath.Join(dir, "node_modules", ".bin", "esbuild"), filepath.Join(dir, "page.js"),
 		"--bundle", "--format=esm", "--log-level=warning", "--outfile="+bundle)
 	s := &site{reports: make(chan report, 1)}

@@ -18,7 +18,8 @@ import (
 func TestConformance(t *testing.T) {
 	const modfile = "tools/conformance/go.mod"
 	suite := toolOf(t, modfile, "connectconformance")
-	f, checkout := usermodule.New(t), usermodule.Checkout(t)
+	f := usermodule.New(t)
+	checkout := usermodule.Checkout(t)
 	if err := os.CopyFS(f.Dir, os.DirFS(filepath.Join("testdata", "conformance"))); err != nil {
 		t.Fatal(err)
 	}

@@ -79,7 +79,8 @@ func eachCurl(t *testing.T, f func(t *testing.T, base, key string, curl func(arg
 func curl(t *testing.T, path string, args ...string) reply {
 	t.Helper()
 	dir := t.TempDir()
-	head, body := filepath.Join(dir, "head"), filepath.Join(dir, "body")
+	head := filepath.Join(dir, "head")
+	body := filepath.Join(dir, "body")
 	out := output(t, path, append([]string{"-sS", "-D", head, "-o", body, "-w", "%{http_code} %{http_version}"}, args...)...)
 	var r reply
 	r.status, r.version, _ = strings.Cut(out, " ")

@@ -120,7 +120,8 @@ func TestDocumentedCommands(t *testing.T) {
 
 // TestDocumentedTypeScript runs all TypeScript examples of docs/gateway.md as one program in Node.
 func TestDocumentedTypeScript(t *testing.T) {
-	node, dir := program(t, "node", "nodejs"), javascript(t)
+	node := program(t, "node", "nodejs")
+	dir := javascript(t)
 	address, greet := documented(t)
 	code := strings.Join(blocks(t, "ts", address), "\n")
 	bundle := filepath.Join(t.TempDir(), "documented.mjs")

@@ -44,7 +44,8 @@ func TestNode(t *testing.T) {
 
 // TestTools pays twice with the client of another SDK for MCP, whose user approves.
 func TestTools(t *testing.T) {
-	node, script := program(t, "node", "nodejs"), filepath.Join(javascript(t), "mcp.js")
+	node := program(t, "node", "nodejs")
+	script := filepath.Join(javascript(t), "mcp.js")
 	n := cajuntest.Start(t, 1, new(lab.Lab).Host(), gateway.With("127.0.0.1:0", mcp.Serve(mcp.SingleUser()))).Node(0)
 	lab.Put(t, n, "alice", 500)
 	m, _ := n.Member(n.ID())

@@ -61,7 +61,10 @@ func run(t *testing.T, path string, args ...string) (string, error) {
 	t.Helper()
 	var out, errs bytes.Buffer
 	cmd := exec.CommandContext(bounded(t), path, args...)
-	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = t.TempDir(), &out, &errs, time.Second
+	cmd.Dir = t.TempDir()
+	cmd.Stdout = &out
+	cmd.Stderr = &errs
+	cmd.WaitDelay = time.Second
 	err := cmd.Run()
 	return out.String() + errs.String(), err
 }
@@ -91,7 +94,9 @@ func launch(t *testing.T, input string, path string, args ...string) *process {
 	t.Helper()
 	p := &process{t: t, cmd: exec.CommandContext(bounded(t), path, args...)}
 	group(p.cmd)
-	p.cmd.Stdin, p.cmd.Stderr, p.cmd.WaitDelay = strings.NewReader(input), &p.errs, time.Second
+	p.cmd.Stdin = strings.NewReader(input)
+	p.cmd.Stderr = &p.errs
+	p.cmd.WaitDelay = time.Second
 	out, err := p.cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)

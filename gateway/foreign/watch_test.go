@@ -47,14 +47,16 @@ func (o *office) post(t *testing.T, texts ...string) {
 }
 
 func TestWatchWithGeneratedClient(t *testing.T) {
-	node, script := program(t, "node", "nodejs"), filepath.Join(javascript(t), "watch-typed.js")
+	node := program(t, "node", "nodejs")
+	script := filepath.Join(javascript(t), "watch-typed.js")
 	if out, err := run(t, node, script, openBoards(t).elsewhere); err != nil || strings.Count(out, "ok ") != 4 {
 		t.Errorf("%v\n%s", err, out)
 	}
 }
 
 func TestWatchScript(t *testing.T) {
-	node, script := program(t, "node", "nodejs"), filepath.Join(javascript(t), "watch-script.js")
+	node := program(t, "node", "nodejs")
+	script := filepath.Join(javascript(t), "watch-script.js")
 	o := openBoards(t, gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
 		if token := r.Header.Get("Authorization"); token != "expired" {
 			return token, nil
@@ -68,7 +70,8 @@ func TestWatchScript(t *testing.T) {
 
 // TestWatchTypes has TypeScript find the served types as docs/live.md says.
 func TestWatchTypes(t *testing.T) {
-	dir, project := javascript(t), t.TempDir()
+	dir := javascript(t)
+	project := t.TempDir()
 	thorough.Only(t, "TypeScript takes seconds")
 	output(t, program(t, "curl"), "-sSf", "-o", filepath.Join(project, "watch.d.ts"), openBoards(t).here+"/cajun/watch.d.ts")
 	config := fmt.Sprintf(`{"files": [%q], "compilerOptions": {"strict": true, "noEmit": true, "types": [], "skipDefaultLibCheck": true,
@@ -82,7 +85,8 @@ func TestWatchTypes(t *testing.T) {
 // behindNginx starts nginx in front of a server, and returns its URL. It sets only what a test needs to run without privileges.
 func behindNginx(t *testing.T, upstream string) string {
 	t.Helper()
-	nginx, dir := program(t, "nginx", "/usr/sbin/nginx"), t.TempDir()
+	nginx := program(t, "nginx", "/usr/sbin/nginx")
+	dir := t.TempDir()
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -109,7 +113,8 @@ func behindNginx(t *testing.T, upstream string) string {
 }
 
 func TestCurlWatchesBehindNginx(t *testing.T) {
-	curl, o := program(t, "curl"), openBoards(t)
+	curl := program(t, "curl")
+	o := openBoards(t)
 	p := launch(t, "", curl, "-sSN", "-H", "Accept: text/event-stream", behindNginx(t, o.elsewhere)+"/keys/a/board.v1.Board/Count")
 	p.await("data: {}\n\n")
 	o.post(t, "1")

@@ -199,8 +199,10 @@ func (a *activation) logFields(others ...any) []any {
 
 // warnOfLoss logs that a write is not stored, once in a minute for each kind and text. The text is a constant.
 func (a *activation) warnOfLoss(text string, others ...any) {
-	n, key, now := a.shard.node, [2]string{a.self.Kind(), text}, time.Now()
-	if last, ok := n.warned.LoadOrStore(key, now); !ok || now.Sub(last.(time.Time)) >= time.Minute && n.warned.CompareAndSwap(key, last, now) {
+	n := a.shard.node
+	key := [2]string{a.self.Kind(), text}
+	now := time.Now()
+	if last, ok := n.warned.LoadOrStore(key, now); !ok || (now.Sub(last.(time.Time)) >= time.Minute && n.warned.CompareAndSwap(key, last, now)) {
 		n.Logger.Warn(text, a.logFields(others...)...)
 	}
 }
@@ -280,7 +282,8 @@ func (a *activation) Run() {
 		}
 	}()
 	store := a.runTurns(&running)
-	if returned = true; store != nil {
+	returned = true
+	if store != nil {
 		store()
 	}
 }

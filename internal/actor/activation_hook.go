@@ -59,7 +59,8 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 	case mode == dropEffects:
 		a.warnOfLoss("OnUndo has sent a message, changed a timer or published an event; that is dropped: change only fields there")
 	case needs.takesHook(mode):
-		if isKept = true; hasChanges {
+		isKept = true
+		if hasChanges {
 			needs.adoptHook(e, mode == joinTurn)
 		}
 		needs.turn.afterCommit = append(needs.turn.afterCommit, c.turn.afterCommit...)
@@ -162,7 +163,8 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 	if a.actor == nil { // OnUndo was abandoned
 		return
 	}
-	before, hasChanges := d.presentState(), false
+	before := d.presentState()
+	hasChanges := false
 	err := a.runHook(func(ctx context.Context) error {
 		err := a.callHook(ctx, "OnPassivate", hook.OnPassivate)
 		e, _ := TurnFrom(ctx).end()

@@ -130,7 +130,7 @@ func (a *activation) leaveMemory() bool {
 	a.mu.Lock()
 	hasRetry := a.departure == departWhenEmpty && a.background.retry != noRetry && a.undoneTask() != nil // each attempt may ask to leave
 	a.departure = departNever
-	if a.head != nil || a.wantsBackground() || (a.background.hasWork() || hasRetry) && a.shard.phase.Load() == shardServing {
+	if a.head != nil || a.wantsBackground() || ((a.background.hasWork() || hasRetry) && a.shard.phase.Load() == shardServing) {
 		a.mu.Unlock()
 		return false
 	}

@@ -83,9 +83,11 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 		}
 	}
 	d.updateFlags()
-	a.durable, a.needsLoad = d, false
+	a.durable = d
+	a.needsLoad = false
 	if a.lock != nil {
-		a.lock.present, a.lock.base = 0, d.base
+		a.lock.present = 0
+		a.lock.base = d.base
 	}
 	a.shard.outbox.Load(a.self.key, j)
 	a.notifyLoaded(true)
@@ -171,8 +173,11 @@ func (a *activation) reload() {
 	}
 	d := a.durable
 	d.journal.InheritRows(old.journal)
-	d.state, d.activated, d.fitting = old.state, old.activated, old.fitting
-	if d.base = d.storedState(); d.rollback() != nil {
+	d.state = old.state
+	d.activated = old.activated
+	d.fitting = old.fitting
+	d.base = d.storedState()
+	if d.rollback() != nil {
 		a.dropMemory()
 	}
 }
@@ -189,9 +194,11 @@ func (a *activation) dropMemory() {
 		a.shard.kind.metrics.Count(telemetry.Passivation)
 	}
 	a.needsLoad = a.needsLoad || a.durable != nil
-	a.actor, a.durable = nil, nil
+	a.actor = nil
+	a.durable = nil
 	a.mu.Lock()
-	a.background.isLoaded, a.hasInstance = false, false
+	a.background.isLoaded = false
+	a.hasInstance = false
 	a.mu.Unlock()
 	a.endStreams(stream.ErrPassivated)
 }

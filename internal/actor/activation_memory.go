@@ -39,7 +39,8 @@ func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admi
 	}
 	n.workers.Yield(a)
 	// The actor may be loaded. Its earlier turns must not wait for room, and waiting actors must not fill the memory themselves.
-	if _ = a.durable.flush(); a.durable.size() >= largeSize {
+	_ = a.durable.flush()
+	if a.durable.size() >= largeSize {
 		a.dropMemory()
 	}
 	// While actors enter, the lane keeps further calls away, which wait there without a goroutine. In a stall, it has to admit more
@@ -76,15 +77,16 @@ func (s *Shard) enterRoom(r memory.Request, deadline time.Time) error {
 // after the turn, unless it is nil. A locked actor does not wait, because it cannot leave before.
 func (a *activation) roomToGrow(c *call) (finish func()) {
 	n := a.shard.node
-	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil || c != nil && (c.storesNothing || c.skipsHandler || c.isWithdrawn()) {
+	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil || (c != nil && (c.storesNothing || c.skipsHandler || c.isWithdrawn())) {
 		return nil
 	}
 	r := memory.Request{Rank: memory.Resident, Stalled: func(memory.GiveWayError) {}}
 	var deadline time.Time
 	if c != nil {
-		r.Age, deadline = c.transactionAge(), c.turn.deadline
+		r.Age = c.transactionAge()
+		deadline = c.turn.deadline
 	}
-	if c != nil && c.rank() == memory.Awaited || c == nil && a.backgroundRank() == memory.Needed {
+	if (c != nil && c.rank() == memory.Awaited) || (c == nil && a.backgroundRank() == memory.Needed) {
 		r.Rank = memory.Needed
 	}
 	if !n.room.TryEnter(r.Rank) {
@@ -130,7 +132,8 @@ func (a *activation) leaveRoom() {
 	var finish func()
 	a.mu.Lock()
 	if w := a.background.pending; w != nil {
-		finish, w.leaveRoom = w.leaveRoom, nil
+		finish = w.leaveRoom
+		w.leaveRoom = nil
 	}
 	a.mu.Unlock()
 
@@ -141,7 +144,8 @@ func (a *activation) leaveRoom() {
 
 // runMetered is runStages. If the memory is scarce, it notes how much the turn may have added to an actor without a state.
 func (c *call) runMetered() rpc.Result {
-	a, room := c.activation, c.activation.shard.node.room
+	a := c.activation
+	room := c.activation.shard.node.room
 	if a.shard.kind.newState != nil || room.MeteredSince() == 0 {
 		return c.runStages()
 	}
@@ -162,7 +166,8 @@ func (a *activation) addAllocated(bytes, since int64) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if rare.meteredSince != since {
-		rare.allocated, rare.meteredSince = 0, since
+		rare.allocated = 0
+		rare.meteredSince = since
 	}
 	rare.allocated += bytes
 }
@@ -332,7 +337,8 @@ func (a *activation) enterForTask(entry **admission.Entry) {
 	waiting := &a.shard.kind.waitingTasks
 	waiting.Add(1) // the agendas must not wake all actors, because each wait takes a goroutine
 	hasRoom := a.enterInBackground(memory.Ordinary, *entry)
-	if waiting.Add(-1); !hasRoom {
+	waiting.Add(-1)
+	if !hasRoom {
 		return
 	}
 	fail := a.loadAgain()
@@ -380,7 +386,8 @@ func (s *Shard) WakeDue(key string, done func()) {
 	isInRush := s.joinsRush(key)
 	s.inSlot(key, func() {}, func(a *activation, finish func()) {
 		a.background.isInRush = a.background.isInRush || isInRush
-		if a.whenLoaded(finish); done != nil {
+		a.whenLoaded(finish)
+		if done != nil {
 			w := a.background.work()
 			w.due = append(w.due, done)
 		}
@@ -405,7 +412,8 @@ const residentSize = 1 << 10
 func (a *activation) resident() (memory.Actor, bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	r, hasState := memory.Actor{Handle: a, LastUsed: a.lastUsed, Size: residentSize}, a.shard.kind.newState != nil
+	r := memory.Actor{Handle: a, LastUsed: a.lastUsed, Size: residentSize}
+	hasState := a.shard.kind.newState != nil
 	isBusy := a.isBusy()
 	isEmpty := a.phase == phaseIdle && a.lock == nil && a.actor == nil && a.durable == nil
 	switch {

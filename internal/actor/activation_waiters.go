@@ -55,7 +55,8 @@ func (w *loadWatch) review() {
 		if c.isAlwaysAwaited() {
 			return
 		}
-		if c.load.Store(w); c.isWithdrawn() {
+		c.load.Store(w)
+		if c.isWithdrawn() {
 			continue // withdraw may not have seen w
 		}
 		if c.expires() {
@@ -68,7 +69,7 @@ func (w *loadWatch) review() {
 // lastAwaited returns the latest call that still needs the actor, or nil. The caller holds a.mu, and a.current is set.
 func (a *activation) lastAwaited(now time.Time) (last *call) {
 	note := func(c *call) {
-		if c.isAlwaysAwaited() || !c.isWithdrawn() && (!c.expires() || now.Before(c.turn.deadline)) {
+		if c.isAlwaysAwaited() || (!c.isWithdrawn() && (!c.expires() || now.Before(c.turn.deadline))) {
 			last = c
 		}
 	}

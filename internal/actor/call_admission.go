@@ -32,14 +32,14 @@ func (c *call) work() admission.Work {
 }
 
 // isSent reports whether the sender of a call has gone on without a reply. Its later calls must not overtake this one.
-func (c *call) isSent() bool { return c.isMessage || c.waiter == nil && c.peer == nil }
+func (c *call) isSent() bool { return c.isMessage || (c.waiter == nil && c.peer == nil) }
 
 // isQuick reports whether the turn of a call costs less than its refusal, if the actor is in memory.
 func (c *call) isQuick() bool { return c.storesNothing && c.method.inline.isQuick() }
 
 // refuseOnArrival returns the failure of a new call that would wait too long, or nil. Its caller waits for a result.
 func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
-	if lane := c.method.lane; lane == nil || !lane.Refuses() && !s.kind.flood.lasts() || !c.isNewWork() || c.repeat || c.isMessage {
+	if lane := c.method.lane; lane == nil || (!lane.Refuses() && !s.kind.flood.lasts()) || !c.isNewWork() || c.repeat || c.isMessage {
 		return nil
 	}
 	if c.Level < guarantee.ExactlyOnce && c.method.inline.isQuick() && s.find(key) != nil {
@@ -68,14 +68,17 @@ func (s *Shard) Refusal(o *rpc.Call, isAuthorized bool) *rpc.Failure {
 	if !s.kind.MayRefuse(o.MethodName()) || o.IsOneWay() {
 		return nil
 	}
-	m, key := s.kind.methods[o.MethodName()], o.Key
+	m := s.kind.methods[o.MethodName()]
+	key := o.Key
 	if !isAuthorized {
-		if key = ""; o.Level < guarantee.ExactlyOnce && m.inline.isQuick() {
+		key = ""
+		if o.Level < guarantee.ExactlyOnce && m.inline.isQuick() {
 			return nil // it depends on whether the actor is in memory
 		}
 	}
 	c := &call{method: m, Envelope: o.Envelope, began: o.Began, nested: o.Nested, callExtras: noExtras}
-	if c.turn.deadline = o.Deadline; o.Task.Kind != link.TaskCall {
+	c.turn.deadline = o.Deadline
+	if o.Task.Kind != link.TaskCall {
 		c.setTask(o.Task)
 	}
 	return s.refuseOnArrival(key, c)
@@ -119,7 +122,7 @@ func (a *activation) needsAdmission(c *call) bool {
 func (a *activation) hasBlockedCalls() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.head != nil && a.head.entry != nil && a.head.entry.Waits() || a.hasPaused()
+	return (a.head != nil && a.head.entry != nil && a.head.entry.Waits()) || a.hasPaused()
 }
 
 // takeAdmitted removes the next call from the mailbox, which is not empty. It returns nil if all calls wait for their admission. The
@@ -155,13 +158,15 @@ func (a *activation) takeRunningWork() *call {
 			a.unlink(c, before)
 			return c
 		case !c.isNew:
-			if a.unlink(sent, beforeSent); sent.entry != nil {
+			a.unlink(sent, beforeSent)
+			if sent.entry != nil {
 				sent.entry.Force()
 			}
 			sent.isNew = false
 			return sent
 		case sent == nil && c.isSent():
-			sent, beforeSent = c, before
+			sent = c
+			beforeSent = before
 		}
 	}
 	return nil
@@ -206,7 +211,8 @@ func (c *call) refuse(r *admission.Refusal) {
 		c.skipWithdrawn()
 		return
 	}
-	joined, attempts := c.detach(), uint32(1)
+	joined := c.detach()
+	attempts := uint32(1)
 	for j := joined; j != nil; j = j.next {
 		if j.peer == c.peer && j.CallID.Key == "" {
 			attempts++

@@ -56,7 +56,8 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		c.extras().watermark, c.open = o.Watermark, o.Open
 	}
 	if o.Transaction != nil {
-		if c.extras().transaction = o.Transaction; !c.isWatchWithoutLocks() {
+		c.extras().transaction = o.Transaction
+		if !c.isWatchWithoutLocks() {
 			s.node.transactions.AddCalled(o.Transaction.ID, s.node.Session.ID())
 		}
 	}
@@ -72,8 +73,10 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 // takeRequest gives the call a request that it may keep. That is a copy, unless the method is
 // immutable. If the caller uses other message types than the host, the request is converted.
 func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
-	spec, req := c.method.spec, o.Request
-	c.req, c.copyReply = req, !o.Method.Options.Immutable
+	spec := c.method.spec
+	req := o.Request
+	c.req = req
+	c.copyReply = !o.Method.Options.Immutable
 	if !o.Task.Kind.NamesMethod() {
 		if req == nil && len(o.Payload) > 0 { // a stored message
 			c.req = c.method.newRequest()
@@ -106,14 +109,16 @@ func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 // await puts a call into the mailbox of its actor, and waits for the result.
 func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 	w := s.node.waiters.Get().(*rpc.Waiter)
-	c.waiter, c.inline = w, o.Transaction == nil
+	c.waiter = w
+	c.inline = o.Transaction == nil
 	if fail := s.deliver(o.Key, c); fail != nil {
 		s.node.waiters.Put(w)
 		return rpc.Failed(fail)
 	}
 	answered := false
 	if c.inline {
-		answered, o.HasWaited = c.activation.runInline(c), true
+		answered = c.activation.runInline(c)
+		o.HasWaited = true
 	}
 	if !answered {
 		timeout := rpc.NoTimeout
@@ -177,7 +182,8 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 	if fail := s.refuseOnArrival(r.Key, c); fail != nil {
 		return fail
 	}
-	c.peer, c.requestID = from, r.ID
+	c.peer = from
+	c.requestID = r.ID
 	from.Register(r.ID, c)
 	return s.deliver(r.Key, c)
 }

@@ -80,15 +80,18 @@ func notCommitted(err error) *rpc.Failure {
 	}
 	switch {
 	case errors.Is(err, state.ErrTooLarge):
-		f.Code, f.Retryable = connect.CodeResourceExhausted, e.Crowded
+		f.Code = connect.CodeResourceExhausted
+		f.Retryable = e.Crowded
 		_, why, _ := strings.Cut(err.Error(), state.ErrTooLarge.Error())
 		f.Message = rpc.CleanText("the turn is too large to be stored, and is undone" + why)
 		f = f.Exceeds(cajunv1.Limit_LIMIT_SIZE)
 	case errors.As(err, new(*state.PartitionError)):
-		f.Code, f.Retryable = connect.CodeFailedPrecondition, false
+		f.Code = connect.CodeFailedPrecondition
+		f.Retryable = false
 		f.Message = rpc.CleanText("the turn is undone: " + err.Error())
 	case errors.Is(err, state.ErrInvalid):
-		f.Code, f.Retryable = connect.CodeInternal, false
+		f.Code = connect.CodeInternal
+		f.Retryable = false
 		f.Message = rpc.CleanText("the state store has rejected the changes of the turn for good; the turn is undone: " +
 			err.Error())
 	}
@@ -147,7 +150,8 @@ func (t *Turn) callNotMade() *rpc.Failure {
 		t.retry(retryTransaction("an earlier turn of %s could not be stored", t.call.activation.self.Kind()))
 	}
 	f := earlierTurnFailed()
-	f.Outcome, f.Retryable = guarantee.NotExecuted, false
+	f.Outcome = guarantee.NotExecuted
+	f.Retryable = false
 	f.Message = "the call was not made, because an earlier turn of the calling actor could not be stored"
 	return f
 }
@@ -166,8 +170,9 @@ var (
 
 // refusedStatement returns the reason if the database has refused a statement of the turn, and otherwise nil.
 func refusedStatement(err error) *state.StatementError {
-	refused, of := new(state.StatementError), new(journal.Error)
-	if !errors.As(err, &refused) || errors.As(err, &of) && of.Outdated {
+	refused := new(state.StatementError)
+	of := new(journal.Error)
+	if !errors.As(err, &refused) || (errors.As(err, &of) && of.Outdated) {
 		return nil
 	}
 	return refused
@@ -175,8 +180,9 @@ func refusedStatement(err error) *state.StatementError {
 
 // isRefused reports whether the store has refused a turn because of its contents: a statement, or the value of a unique field.
 func isRefused(err error) bool {
-	taken, of := new(journal.TakenError), new(journal.Error)
-	return refusedStatement(err) != nil || errors.As(err, new(refusedAtStorer)) || errors.As(err, &taken) && !(errors.As(err, &of) && of.Outdated)
+	taken := new(journal.TakenError)
+	of := new(journal.Error)
+	return refusedStatement(err) != nil || errors.As(err, new(refusedAtStorer)) || (errors.As(err, &taken) && !(errors.As(err, &of) && of.Outdated))
 }
 
 // describeRefusal sets the code and the text of the failure of a turn for which isRefused is true.
@@ -186,7 +192,10 @@ func describeRefusal(f *rpc.Failure, err error) {
 		return
 	}
 	if told, ok := errors.AsType[refusedAtStorer](err); ok {
-		f.Code, f.Retryable, f.Message, f.InternalText = told.fail.Code, false, told.fail.Message, told.fail.InternalText
+		f.Code = told.fail.Code
+		f.Retryable = false
+		f.Message = told.fail.Message
+		f.InternalText = told.fail.InternalText
 		return
 	}
 	taken := new(journal.TakenError)
@@ -214,7 +223,8 @@ func describeStatement(f *rpc.Failure, refused *state.StatementError) {
 	case class == "55" && refused.Code != "55P03": // no lock, but an object that is not ready, such as a published table without a key
 		f.Code = connect.CodeFailedPrecondition
 	case strings.Contains("40 53 55 57 58", class): // conflicts, missing resources, locks, operators, the system
-		f.Code, f.Retryable = connect.CodeUnavailable, true
+		f.Code = connect.CodeUnavailable
+		f.Retryable = true
 	case class == "22": // wrong values
 		f.Code = connect.CodeInvalidArgument
 	case class == "23", class == "P0": // constraints without a name, and errors that a trigger has raised

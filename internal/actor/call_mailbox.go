@@ -63,7 +63,8 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 	}
 	c.storesNothing = c.Level < guarantee.ExactlyOnce && c.task.Kind == link.TaskCall && !spec.Streams && !c.method.queue.IsDeclared &&
 		(s.kind.newState == nil || spec.Options.NoSideEffects)
-	if c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver; c.transaction != nil {
+	c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver
+	if c.transaction != nil {
 		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once
 	}
 	c.isNew = c.isNewWork()
@@ -78,7 +79,8 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		}
 	}
 	if c.task.Kind == link.TaskStore {
-		if c.extras().stores = storeRequestOf(c.req); c.stores == nil {
+		c.extras().stores = storeRequestOf(c.req)
+		if c.stores == nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the transaction that is to be stored cannot be read")
 		}
 	}
@@ -120,7 +122,8 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	if c.repeat && !c.awaitsProcess() && a.shard.admits(true) { // each attempt waits for the process itself
 		if original := a.findOriginal(c); original != nil {
 			c.original.Store(original)
-			c.next, original.joined = original.joined, c
+			c.next = original.joined
+			original.joined = c
 			a.shard.kind.metrics.Count(telemetry.Repeat)
 			return false, nil
 		}
@@ -164,13 +167,16 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	}
 	switch {
 	case c.keepsPlace():
-		if a.insertInOrder(c); c.pause > 0 {
+		a.insertInOrder(c)
+		if c.pause > 0 {
 			a.pause(c, c.pause)
 		}
 	case a.tail == nil:
-		a.head, a.tail = c, c
+		a.head = c
+		a.tail = c
 	default:
-		a.tail.next, a.tail = c, c
+		a.tail.next = c
+		a.tail = c
 	}
 	a.queued++
 	a.meetWatches(c)
@@ -260,7 +266,8 @@ func (a *activation) nextWork() (c *call, next int) {
 // oldest transaction goes first, because it would otherwise undo the others one after the other. It passes no one-way call, which may be
 // from its own sender. The caller holds a.mu.
 func (a *activation) takeNext() *call {
-	next, before := a.head, (*call)(nil)
+	next := a.head
+	before := (*call)(nil)
 	if next.transaction != nil && !next.isWithdrawn() {
 		var now time.Time // no call is hopeless at this time
 		if a.queued > admission.DeepMailbox {
@@ -269,7 +276,9 @@ func (a *activation) takeNext() *call {
 		isHopeless := next.isHopeless(now)
 		for previous := next; previous.next != nil && !previous.next.isOneWay(); previous = previous.next {
 			if c := previous.next; c.transaction != nil && (isHopeless || c.transaction.Age.Before(next.transaction.Age)) && !c.isHopeless(now) {
-				next, before, isHopeless = c, previous, false
+				next = c
+				before = previous
+				isHopeless = false
 			}
 		}
 	}
@@ -377,7 +386,7 @@ func (a *activation) mayNeedStore() bool {
 		}
 		return d.accepted.Load() != 0 || d.participant.IsPending()
 	}
-	return a.needsLoad || a.shard.node.journal != nil && !a.shard.outbox.Started()
+	return a.needsLoad || (a.shard.node.journal != nil && !a.shard.outbox.Started())
 }
 
 // mayPassDrain reports whether a draining shard admits the call.
@@ -386,7 +395,7 @@ func (c *call) mayPassDrain() bool { return c.nested || c.awaited }
 // isRepeatOf reports whether c is another attempt of the same call. It compares the hashes, because a
 // caller may use its idempotency key for another request by mistake. That request gets an error.
 func (c *call) isRepeatOf(other *call) bool {
-	if mine, theirs := c.transactionInfo(), other.transactionInfo(); (mine == nil) != (theirs == nil) || mine != nil && mine.ID != theirs.ID {
+	if mine, theirs := c.transactionInfo(), other.transactionInfo(); (mine == nil) != (theirs == nil) || (mine != nil && mine.ID != theirs.ID) {
 		return false // calls with one idempotency key, whose changes belong to different transactions
 	}
 	return c.CallID == other.CallID && c.method == other.method && bytes.Equal(c.hash, other.hash)

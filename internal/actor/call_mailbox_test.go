@@ -11,7 +11,8 @@ import (
 func TestRepeatStaysInItsTransaction(t *testing.T) {
 	in := func(number uint64) *call {
 		c := &call{callExtras: new(callExtras)}
-		if c.CallID.Key = "key"; number != 0 {
+		c.CallID.Key = "key"
+		if number != 0 {
 			c.transaction = &transaction.CallData{Info: transaction.Info{ID: transaction.ID{Number: number}}}
 		}
 		return c

@@ -53,7 +53,7 @@ func (c *call) peerSession() string {
 // work of operators, watches and the actor itself.
 func (c *call) sender() string {
 	switch {
-	case c.origin != originCaller || c.skipsHandler && c.task.Kind != link.TaskAccept || c.isWatched():
+	case c.origin != originCaller || (c.skipsHandler && c.task.Kind != link.TaskAccept) || c.isWatched():
 		return ""
 	case len(c.Chain) > 0:
 		return rpc.ActorSender(c.peerSession(), c.Chain[len(c.Chain)-1])
@@ -152,7 +152,8 @@ func (c *call) ageBeforeFollowers(age transaction.Age) transaction.Age {
 		if q.transaction == nil || q.isWithdrawn() || !q.follows(c) {
 			continue
 		}
-		first, rare := q.arrival(), a.rareFields()
+		first := q.arrival()
+		rare := a.rareFields()
 		if first.sequence == ^uint64(0) && c.isOneWay() { // a call with an idempotency key has no number
 			first.sequence = a.lastOneWayBefore(q, c) + 1
 		}
@@ -205,7 +206,8 @@ func (a *activation) takeInOrder() (next *call) {
 	}
 	var all, free, paused []*call
 	for c := a.head; c != nil; c = c.next {
-		switch all = append(all, c); {
+		all = append(all, c)
+		switch {
 		case slices.ContainsFunc(paused, c.follows):
 			if c.isOneWay() && !slices.ContainsFunc(paused, func(p *call) bool { return p.isOneWay() && c.follows(p) }) {
 				paused = append(paused, c) // more calls follow this one than a call whose caller waits
@@ -233,7 +235,7 @@ func (m *mailbox) moveToEnd(first *call) {
 	}
 	var others, moved []*call
 	for c := m.head; c != nil; c = c.next {
-		if c == first || moved != nil && c.sender() == first.sender() {
+		if c == first || (moved != nil && c.sender() == first.sender()) {
 			moved = append(moved, c)
 		} else {
 			others = append(others, c)
@@ -350,7 +352,8 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 	a.putBack(before)
 	d := a.durable
 	d.participant.Lock()
-	c, row := d.unfinishedCall(), d.journal.InboxRow(first)
+	c := d.unfinishedCall()
+	row := d.journal.InboxRow(first)
 	if c == nil && row != nil {
 		c = d.taskCall(originMessage, storedtask.AttemptOf(first, row), row)
 	}

@@ -52,7 +52,8 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	switch verdict {
 	case guarantee.Known:
 		d.activation.shard.kind.metrics.Count(telemetry.Repeat)
-		if r = c.replay(reply); c.transaction != nil {
+		r = c.replay(reply)
+		if c.transaction != nil {
 			r.Changes = &transaction.Changes{Parts: c.readParts()}
 		}
 		return r, true
@@ -81,7 +82,8 @@ func (c *call) look() (*statev1.Reply, guarantee.Verdict) {
 			break
 		}
 		if earlier, found := j.Look(c.CallID, name, 0); found == guarantee.Known || found == journal.Unread {
-			reply, verdict = earlier, found
+			reply = earlier
+			verdict = found
 		}
 	}
 	return reply, verdict
@@ -99,7 +101,8 @@ func (c *call) appendKeys(calls []journal.KeyedCall) []journal.KeyedCall {
 // readKey asks the store about the idempotency key of the call. The same read serves the calls in the mailbox.
 func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail *rpc.Failure) {
 	a := c.activation
-	d, own := a.durable, c.appendKeys(nil)
+	d := a.durable
+	own := c.appendKeys(nil)
 	a.shard.node.workers.Yield(a)
 	var corrupt error
 	// The large replies to other calls may fill the first page.
@@ -109,7 +112,8 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 		d.participant.Unlock()
 		page, err := d.journal.ReadRows(a.shard.ctx, q)
 		if err != nil {
-			if fail = a.unreadRows(err); c.transaction == nil {
+			fail = a.unreadRows(err)
+			if c.transaction == nil {
 				fail = rpc.Unavailable("the actor's idempotency keys cannot be read now, so the call has not run: %v", err).WithCause(err)
 			}
 			return nil, verdict, fail
@@ -171,7 +175,8 @@ func anotherRequest(id guarantee.CallID) *rpc.Failure {
 // missing in the list. Then its node retries the call.
 func (d *durable) admitCaller(c *call) *rpc.Failure {
 	a := d.activation
-	n, session := a.shard.node, c.CallID.Session
+	n := a.shard.node
+	session := c.CallID.Session
 	if c.CallID.Key != "" || session == n.Session.ID() {
 		return nil
 	}

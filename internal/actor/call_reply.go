@@ -24,7 +24,7 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 		c.storeFailure(r.Fail)
 		return true
 	}
-	if !c.mustRetry(r) && (c.transaction == nil || !c.isLocal() && !c.isStorer) {
+	if !c.mustRetry(r) && (c.transaction == nil || (!c.isLocal() && !c.isStorer)) {
 		r, waits = a.durable.holdReply(c, r)
 	}
 	switch {
@@ -55,7 +55,8 @@ func (c *call) storeFailure(f *rpc.Failure) {
 	c.release().answerRepeats(rpc.Failed(turnIsRetried()))
 	c.turn.span.End(f.Code, f.Message)
 	next := c.nextAttempt()
-	next.refusal, f.Final = f, true
+	next.refusal = f
+	f.Final = true
 	c.runAgain(next)
 }
 
@@ -66,7 +67,7 @@ func (d *durable) holdReply(c *call, r rpc.Result) (rpc.Result, bool) {
 		l.root.answer = d.replyAfterCommit(c, r)
 		return rpc.Result{}, true
 	}
-	if d == nil || d.reply == nil && !d.participant.IsPending() {
+	if d == nil || (d.reply == nil && !d.participant.IsPending()) {
 		return r, false
 	}
 	if reply := d.reply; reply != nil {
@@ -86,7 +87,8 @@ func (d *durable) holdReply(c *call, r rpc.Result) (rpc.Result, bool) {
 	case err != nil && isOutdated(err) && depends(r) && !c.isStoredTask():
 		r = rpc.Failed(undoneBy(err))
 	case err != nil && (r.Fail == nil || r.Fail.IsAnswer()):
-		if r = rpc.Failed(c.notStored(notCommitted(err))); isForGood(notCommitted(err)) {
+		r = rpc.Failed(c.notStored(notCommitted(err)))
+		if isForGood(notCommitted(err)) {
 			r.Fail = earlierTurnFailed() // this turn was not in that commit
 		}
 	case err == nil:
@@ -148,7 +150,8 @@ func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) (f 
 	case !isForGood(f):
 	case !s.Alone && !isRefused(s.Err):
 		d.activation.unsharedTurns.Store(maxUnsharedTurns)
-		if f = earlierTurnFailed(); c.Level > guarantee.AtMostOnce && c.transactionInfo() == nil && !c.isStoredAlone {
+		f = earlierTurnFailed()
+		if c.Level > guarantee.AtMostOnce && c.transactionInfo() == nil && !c.isStoredAlone {
 			next = c.nextAttempt()
 			next.isStoredAlone = true
 		}
@@ -156,7 +159,8 @@ func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) (f 
 		// The data can change, so a repeat with the key runs again.
 	case c.isRemembered() && c.transaction == nil && r.Fail == nil:
 		next = c.nextAttempt()
-		next.refusal, f.Final = f, true
+		next.refusal = f
+		f.Final = true
 	}
 	return f, next
 }
@@ -177,7 +181,8 @@ func (c *call) retryTurn() {
 	c.turn.span.End(connect.CodeAborted, "the turn runs again because of another transaction")
 	if c.stores != nil && c.stores.isNew { // its caller runs the transaction again
 		f := retryTransaction("another transaction was stored first")
-		f.Outcome, f.Final = guarantee.NotCommitted, true
+		f.Outcome = guarantee.NotCommitted
+		f.Final = true
 		c.answer(rpc.Failed(f))
 		return
 	}
@@ -192,7 +197,8 @@ func (c *call) nextAttempt() *call {
 	}
 	c.endAwait()
 	extras := *c.callExtras
-	next.callExtras, extras.requestCopy = &extras, nil // the next attempt may change the copy, so it needs another one
+	next.callExtras = &extras
+	extras.requestCopy = nil // the next attempt may change the copy, so it needs another one
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
 		next.age, next.refusesStorer = s.nextAge(), next.refusesStorer || s.refusesStorer()
@@ -222,7 +228,8 @@ func (c *call) runAgain(next *call) {
 	}
 	// A call that keeps its place needs a pause at once, in which the transaction passes for which it was interrupted.
 	retried := c.turn.retried()
-	if next.pause = retried.Pause(); next.attempt > 1 && !next.keepsPlace() || retried != nil && next.keepsPlace() {
+	next.pause = retried.Pause()
+	if (next.attempt > 1 && !next.keepsPlace()) || (retried != nil && next.keepsPlace()) {
 		next.pause = max(next.pause, turnBackoff.Pause(max(1, next.attempt-1)))
 	}
 	if next.pause == 0 || next.keepsPlace() {

@@ -120,7 +120,7 @@ func (a *activation) carryStreams(old any) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for p := range a.streams {
-		if !carried.IsComplete || carried.HadChannels && !p.ReadsTopic() {
+		if !carried.IsComplete || (carried.HadChannels && !p.ReadsTopic()) {
 			p.Cancel(stream.ErrPassivated)
 		}
 	}

@@ -77,7 +77,8 @@ func (a *activation) runningCode() (code runningCode, isRunning bool) {
 	code = runningCode{activation: a, call: a.current, aside: a.shard.aside.of(a)}
 	switch {
 	case code.aside != nil:
-		code.guard, code.name = code.aside.guard, code.aside.name
+		code.guard = code.aside.guard
+		code.name = code.aside.name
 	case code.call != nil && !code.call.isStoredTask():
 		code.guard = &code.call.guard
 	default:
@@ -100,7 +101,8 @@ func (a *activation) runningCode() (code runningCode, isRunning bool) {
 // one. The caller holds the mutex of the activation.
 func (code *runningCode) setTimes() {
 	n := code.activation.shard.node
-	began, timeout := n.watchdog.timeOf(code.began), n.CallTimeout
+	began := n.watchdog.timeOf(code.began)
+	timeout := n.CallTimeout
 
 	var ofCall time.Time
 	if c := code.call; c != nil {
@@ -137,7 +139,7 @@ func (code *runningCode) isUnwanted(now time.Time) bool {
 		return false
 	}
 	turn := &code.call.turn
-	return turn.leftBecause() != nil || turn.caller != nil && turn.caller.Err() != nil
+	return turn.leftBecause() != nil || (turn.caller != nil && turn.caller.Err() != nil)
 }
 
 // abandon lets the actor continue without the code. state is guardAbandoned or guardAbandonedByOperator. It returns false, and

@@ -151,7 +151,8 @@ func (c *call) untoldFailure() *rpc.Failure {
 
 // runCounted is runAside for code of a process. If the code is abandoned in a turn of the process, that turn has to run again.
 func (a *processActor) runCounted(step process.CodeID, run *asideRun, f func()) *rpc.Failure {
-	all, id := &a.activation.shard.node.watchdog.attempts, workID{actor: a.activation.id(), step: step}
+	all := &a.activation.shard.node.watchdog.attempts
+	id := workID{actor: a.activation.id(), step: step}
 	fail := a.activation.runAside(run, f)
 	if fail == nil {
 		if all.hasAny.Load() {
@@ -169,7 +170,8 @@ func (a *processActor) runCounted(step process.CodeID, run *asideRun, f func()) 
 
 // earlierAbandonment returns an error if code of a process must not run now, because its previous attempt was abandoned.
 func (a *processActor) earlierAbandonment(step process.CodeID) error {
-	all, id := &a.activation.shard.node.watchdog.attempts, workID{actor: a.activation.id(), step: step}
+	all := &a.activation.shard.node.watchdog.attempts
+	id := workID{actor: a.activation.id(), step: step}
 	if !all.hasAny.Load() {
 		return nil
 	}

@@ -17,7 +17,8 @@ import (
 
 // invokeHere is invoke on the goroutine of the activation. The caller has to check isTakenOver afterwards, also after a panic.
 func (c *call) invokeHere(ctx context.Context) (reply proto.Message, err error) {
-	w, instance := &c.activation.shard.node.watchdog, c.activation.actor
+	w := &c.activation.shard.node.watchdog
+	instance := c.activation.actor
 	c.guard.enter(w.stamp(c.began))
 	defer func() {
 		if !c.guard.leave() {
@@ -41,7 +42,8 @@ type takeover struct {
 
 // Run implements workers.Job.
 func (t *takeover) Run() {
-	c, a := t.call, t.call.activation
+	c := t.call
+	a := t.call.activation
 	c.entry.EndHandler(t.began)
 	if c.inline { // the caller gets the result from its waiter, if the handler ever returns
 		c.method.inline.end()

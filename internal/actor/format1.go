@@ -100,9 +100,10 @@ func (u *unfinishedTurn) changes(d *durable, task storedtask.Attempt, fail *rpc.
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	changes := []journal.Change{journal.RemoveUnfinished()}
-	inbox, tick := d.journal.InboxRow(task.Inbox), d.journal.TimerNamed(task.Timer)
-	dead, sequence := &statev1.StoredTask{Message: inbox.GetMessage(), Sender: inbox.GetSender(), CallId: task.CallID},
-		task.Inbox
+	inbox := d.journal.InboxRow(task.Inbox)
+	tick := d.journal.TimerNamed(task.Timer)
+	dead := &statev1.StoredTask{Message: inbox.GetMessage(), Sender: inbox.GetSender(), CallId: task.CallID}
+	sequence := task.Inbox
 	switch {
 	case inbox != nil:
 		changes = append(changes, journal.RemoveInbox(task.Inbox))
@@ -159,7 +160,8 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 // earlierResult returns the result of a call that an unfinished turn has made before its node was killed. If known is false,
 // the call had no effect yet, and must be made.
 func (t *Turn) earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool) {
-	u, a := t.call.unfinished, t.call.activation
+	u := t.call.unfinished
+	a := t.call.activation
 	if u == nil || o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
 		return r, false
 	}

@@ -115,7 +115,8 @@ func fieldEntries(indexes []rpc.Index) (journal.Index, error) {
 func (k *Hosted) measure(r *telemetry.Recorder) {
 	k.metrics = r.Kind(k.spec.Name)
 	for _, m := range k.declared {
-		if m.metrics = k.metrics.Method(m.spec.Name); m.process != nil {
+		m.metrics = k.metrics.Method(m.spec.Name)
+		if m.process != nil {
 			m.process.Metrics = m.metrics.Process(k.metrics)
 		}
 	}
@@ -265,7 +266,8 @@ func addSchema(parts map[protoreflect.FullName]proto.Message, m protoreflect.Mes
 		return
 	}
 	described := protodesc.ToDescriptorProto(m)
-	described.NestedType, described.EnumType = nil, nil // only those that a field has
+	described.NestedType = nil
+	described.EnumType = nil // only those that a field has
 	parts[m.FullName()] = described
 	for i := range m.Fields().Len() {
 		field := m.Fields().Get(i)

@@ -42,11 +42,13 @@ func largestField(m protoreflect.MessageDescriptor, encoded []byte) (path string
 		}
 		number := slices.MaxFunc(slices.Sorted(maps.Keys(sizes)), func(a, b protowire.Number) int { return cmp.Compare(sizes[a], sizes[b]) })
 		f := m.Fields().ByNumber(number)
-		if size = sizes[number]; f == nil { // another program has declared it
+		size = sizes[number]
+		if f == nil { // another program has declared it
 			names = append(names, strconv.Itoa(int(number)))
 			break
 		}
-		if names = append(names, string(f.Name())); f.Message() == nil || f.Cardinality() == protoreflect.Repeated {
+		names = append(names, string(f.Name()))
+		if f.Message() == nil || f.Cardinality() == protoreflect.Repeated {
 			break
 		}
 		m, encoded = f.Message(), contents[number]

@@ -12,7 +12,8 @@ import (
 
 func TestLargestField(t *testing.T) {
 	type file = descriptorpb.FileDescriptorProto
-	long, unknown := strings.Repeat("x", 1000), &file{Name: new("a")}
+	long := strings.Repeat("x", 1000)
+	unknown := &file{Name: new("a")}
 	unknown.ProtoReflect().SetUnknown(protowire.AppendString(protowire.AppendTag(nil, 99, protowire.BytesType), long))
 	for want, m := range map[string]proto.Message{
 		"name":               &file{Name: &long, Package: new("a")},

@@ -148,7 +148,7 @@ func checkHook(kind string, actor reflect.Type, name string, hook reflect.Type) 
 	if !found && actor.Kind() != reflect.Pointer {
 		m, found = reflect.PointerTo(actor).MethodByName(name)
 	}
-	if !found || m.Type.NumIn() > 2 && m.Type.In(2).Implements(reflect.TypeFor[proto.Message]()) {
+	if !found || (m.Type.NumIn() > 2 && m.Type.In(2).Implements(reflect.TypeFor[proto.Message]())) {
 		return nil
 	}
 	return fmt.Errorf("cajun: the actor type %v of %s has a method %s that the runtime will not call, because its type "+
@@ -209,7 +209,8 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		m := newHostedMethod(handler)
 		k.methods[handler.spec.Name], m.hasRows = m, len(k.collections) > 0
 		if m.spec.OneWay || m.process != nil {
-			m.queue.Rules, m.queue.IsDeclared = queue.Rules(m.spec.Options.Queue, m.process != nil), m.spec.Options.Queue != nil
+			m.queue.Rules = queue.Rules(m.spec.Options.Queue, m.process != nil)
+			m.queue.IsDeclared = m.spec.Options.Queue != nil
 		}
 	}
 	k.name(service)
@@ -327,7 +328,7 @@ func canBeInvalid(m protoreflect.MessageDescriptor, seen map[protoreflect.FullNa
 	}
 	for i := range m.Fields().Len() {
 		f := m.Fields().Get(i)
-		if f.Kind() == protoreflect.StringKind || f.Message() != nil && canBeInvalid(f.Message(), seen) {
+		if f.Kind() == protoreflect.StringKind || (f.Message() != nil && canBeInvalid(f.Message(), seen)) {
 			return true
 		}
 	}

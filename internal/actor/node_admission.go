@@ -32,7 +32,8 @@ func (n *node) openGate() {
 	for _, k := range n.Kinds {
 		for _, m := range k.declared {
 			// A step may start a process of its own method. Steps that hold all places of a fixed limit would wait for that forever.
-			if m.lane = n.gate.NewLane(k.spec.Name, m.spec.Name); m.process != nil && n.MaxRunning == 0 {
+			m.lane = n.gate.NewLane(k.spec.Name, m.spec.Name)
+			if m.process != nil && n.MaxRunning == 0 {
 				m.process.Admit = func(ctx context.Context) func() { return admitStep(ctx, m.lane) }
 			}
 		}
@@ -94,7 +95,8 @@ const bottleneckKey = attribute.Key("cajun.bottleneck")
 // observeAdmission registers the values that are read from the lanes.
 func (n *node) observeAdmission() {
 	n.Metrics.Observe([]*telemetry.Metric{&workWaiting, &callsRefused}, func(yield func(telemetry.Sample)) {
-		waiting, refused := 0, make(map[admission.Bottleneck]uint64)
+		waiting := 0
+		refused := make(map[admission.Bottleneck]uint64)
 		for _, s := range n.gate.Statuses() {
 			waiting += s.Waiting
 			for b, count := range s.Refused {

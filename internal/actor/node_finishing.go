@@ -31,11 +31,13 @@ func (sys *System) AwaitFinished(ctx context.Context, isOpen func(transaction.ID
 // waits for a commit or for a decision that was made. Both can wake it again.
 func (a *activation) isFinishing(isOpen func(transaction.ID) bool) bool {
 	a.mu.Lock()
-	c, l, isWanted := a.current, a.lock, a.head != nil || a.departure != departNever
-	isBusy := a.phase == phaseRunning || a.phase == phaseIdle && a.durable != nil && a.durable.participant.IsPending()
+	c := a.current
+	l := a.lock
+	isWanted := a.head != nil || a.departure != departNever
+	isBusy := a.phase == phaseRunning || (a.phase == phaseIdle && a.durable != nil && a.durable.participant.IsPending())
 	a.mu.Unlock()
-	if isWanted || c != nil && !c.turn.hasEnded() {
+	if isWanted || (c != nil && !c.turn.hasEnded()) {
 		return false
 	}
-	return isBusy || l != nil && !isOpen(l.ID)
+	return isBusy || (l != nil && !isOpen(l.ID))
 }

@@ -66,7 +66,8 @@ func (hs *handovers) nextCalls(h *handover) []heldCall {
 	calls := hs.removeAllLocked(h, func(heldCall) bool { return true })
 	if len(calls) == 0 {
 		close(h.done)
-		h.done, h.byKey = nil, nil
+		h.done = nil
+		h.byKey = nil
 		hs.active--
 	}
 	return calls

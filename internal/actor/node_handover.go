@@ -152,7 +152,8 @@ func (hs *handovers) addLocked(h *handover, c heldCall) {
 	}
 
 	h.done = make(chan struct{})
-	h.oldest, h.newest = c.epoch, c.epoch
+	h.oldest = c.epoch
+	h.newest = c.epoch
 	hs.active++
 	hs.node.Tasks.Go(func() { hs.forward(h) })
 }

@@ -88,7 +88,8 @@ func (a *activation) waitsFor() (w Awaited) {
 	defer a.mu.Unlock()
 	if l := a.lock; w.Kind == "" && l != nil && a.current == nil {
 		w.Kind, w.Key, _ = strings.Cut(l.Root, "/")
-		w.Since, w.IsLock = l.began, true
+		w.Since = l.began
+		w.IsLock = true
 	}
 	return w
 }
@@ -145,7 +146,8 @@ func (in Inspector) RecallFailing(ctx context.Context, r *Recalled) (isComplete 
 	if in.journal == nil {
 		return true
 	}
-	known, left := make(map[uint64]bool), make(map[string][]*Shard)
+	known := make(map[uint64]bool)
+	left := make(map[string][]*Shard)
 	for s := range in.shards {
 		if r.ownerships[s.ownership] {
 			known[s.ownership] = true
@@ -207,13 +209,14 @@ func (s *Shard) recallFailingOf(ctx context.Context, key string) error {
 	var noted *journal.Actor
 	for noted != nil || s.find(key) == nil {
 		j, err := s.readStored(ctx, key)
-		if err != nil || noted != nil && noted.Check().Version == j.Check().Version {
+		if err != nil || (noted != nil && noted.Check().Version == j.Check().Version) {
 			return err
 		}
 		s.mu.Lock()
 		fails := s.actors[key] == nil && (noted != nil || hasFailing(j)) && s.failing.Set(key, j, s.node.Clock)
 		s.mu.Unlock()
-		if noted = j; !fails {
+		noted = j
+		if !fails {
 			break
 		}
 	}
@@ -280,9 +283,11 @@ func (in Inspector) InspectWork(ctx context.Context, id state.Actor) (Inspection
 func (in Inspector) inspectWork(ctx context.Context, s *Shard, id state.Actor) (Inspection, *rpc.Failure) {
 	found := Inspection{Status: Status{Kind: id.Shard.Kind, Key: id.Key, Shard: id.Shard.Number}}
 	if a := in.find(id); a != nil {
-		found.Status, found.InMemory = a.status(), true
+		found.Status = a.status()
+		found.InMemory = true
 	}
-	found.Steps, found.SkipsWaits = s.processes.Running(id.Key), s.kind.processes.SkipsWaits
+	found.Steps = s.processes.Running(id.Key)
+	found.SkipsWaits = s.kind.processes.SkipsWaits
 	if in.journal == nil {
 		return found, nil
 	}
@@ -311,7 +316,8 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	if found.Stored == nil {
 		return found, fail
 	}
-	if found.Queues = s.kind.queues.Describe(id.Key, found.Stored, &s.queues, in.Clock.Now()); s.kind.newState == nil {
+	found.Queues = s.kind.queues.Describe(id.Key, found.Stored, &s.queues, in.Clock.Now())
+	if s.kind.newState == nil {
 		return found, nil
 	}
 	m, err := s.kind.decodeState(found.Stored.State())

@@ -97,7 +97,8 @@ func (a *activation) status() Status {
 		s.AwaitsRoom = a.current == nil && a.lock == nil && a.head.entry != nil && a.head.entry.Waits()
 	}
 	if a.background.awaitsRoom {
-		if s.AwaitsRoom = true; a.current != nil {
+		s.AwaitsRoom = true
+		if a.current != nil {
 			s.memorySince = a.current.began
 		}
 	}
@@ -176,14 +177,17 @@ func (c *call) measure(r rpc.Result, now time.Time) {
 	if now.IsZero() {
 		now = time.Now()
 	}
-	code, text := connect.Code(0), ""
+	code := connect.Code(0)
+	text := ""
 	if r.Fail != nil {
-		code, text = r.Fail.Code, r.Fail.Message
+		code = r.Fail.Code
+		text = r.Fail.Message
 	}
 	if c.turn.span != nil {
 		c.turn.span.End(code, text)
 	}
-	s, took := c.activation.shard, now.Sub(c.began)
+	s := c.activation.shard
+	took := now.Sub(c.began)
 	m.End(s.id.Number, c.Level, code, took)
 	s.node.recent.add(s.id, &record{method: c.method, key: c.activation.self.key, took: took, waited: c.turn.timing.waited,
 		id: c.CallID}, c.began, r.Fail)

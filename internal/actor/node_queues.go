@@ -73,7 +73,7 @@ func (h *Hosted) countQueues() map[string]queueLoad {
 			}
 			l := loads[name]
 			l.length, l.oldest = l.length+q.Latest.GetLength(), max(l.oldest, q.Age())
-			if q.Latest.GetBlocked() || q.Latest.GetRules().GetStrictOrder() && q.Latest.GetAttempts() >= blockingAttempts {
+			if q.Latest.GetBlocked() || (q.Latest.GetRules().GetStrictOrder() && q.Latest.GetAttempts() >= blockingAttempts) {
 				l.blocked++
 			}
 			if q.Latest.GetPaused() {
@@ -103,7 +103,9 @@ func (s *Shard) postedQueues() []queue.Posted {
 	for i, q := range all {
 		if method := q.Latest.GetMethod(); s.kind.methods[method] == nil && q.Latest.GetLength() > 0 && !s.node.hasMethod(s.id.Kind, method) {
 			status := proto.CloneOf(q.Latest)
-			status.Blocked, status.Failing, status.NextNanos = true, 0, 0
+			status.Blocked = true
+			status.Failing = 0
+			status.NextNanos = 0
 			status.Reason = "no node has this method: start a program that has it, or clear the queue"
 			all[i].Latest = status
 		}

@@ -51,7 +51,8 @@ func New(c Config) *System {
 	if c.State != nil && c.Clock != nil {
 		n.journal = journal.New(c.State, sessions{n}, c.Clock, c.Logger)
 		n.agendas = agenda.NewReader(c.Context, c.State, c.Tasks.Go)
-		n.journal.Unique, n.journal.Committed = n.uniqueFields(), c.Metrics.Committed
+		n.journal.Unique = n.uniqueFields()
+		n.journal.Committed = c.Metrics.Committed
 		n.journal.Cache = collection.NewCache(c.rowCacheBytes())
 	}
 	n.openGate()

@@ -137,7 +137,8 @@ func (a *activation) overdueName() string {
 func (w *watchdog) report(overdue []runningCode, now time.Time) {
 	maps.DeleteFunc(w.warned, func(_ codeName, at time.Time) bool { return now.Sub(at) >= warningPause })
 
-	late, unreported := make(map[*guard]bool), make(map[codeName][]runningCode)
+	late := make(map[*guard]bool)
+	unreported := make(map[codeName][]runningCode)
 	for _, code := range overdue {
 		if now.Sub(code.deadline) < warnAfter {
 			continue

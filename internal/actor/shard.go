@@ -79,7 +79,7 @@ func (s *Shard) fence() state.Fence { return state.Fence{Epoch: s.epoch, Session
 // admits reports whether the shard takes new work. While it drains, it takes only work that a running turn waits for.
 func (s *Shard) admits(awaited bool) bool {
 	phase := s.phase.Load()
-	return phase == shardServing || phase == shardDraining && awaited
+	return phase == shardServing || (phase == shardDraining && awaited)
 }
 
 // activation returns the activation of an actor, which it creates if necessary. While the shard
@@ -241,7 +241,8 @@ func (s *Shard) storedAgenda(yield func(state.Entry, error) bool) {
 			return
 		}
 		for _, e := range page {
-			if after = e.Key; !yield(e, nil) {
+			after = e.Key
+			if !yield(e, nil) {
 				return
 			}
 		}

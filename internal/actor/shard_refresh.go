@@ -93,7 +93,7 @@ func (p *shardPass) check(stored state.Stored) bool {
 	if err == nil && current {
 		current, err = p.isPlanned(stored)
 	}
-	if err != nil || current && !(hasState && (p.activates || p.renews)) {
+	if err != nil || (current && !(hasState && (p.activates || p.renews))) {
 		p.ended(stored.Key, false, err)
 		return true
 	}
@@ -154,7 +154,8 @@ func (p *shardPass) ended(key string, stored bool, err error) {
 	}
 	if err != nil {
 		p.result.Failed++
-		p.result.Key, p.result.Err = key, err
+		p.result.Key = key
+		p.result.Err = err
 	}
 }
 
@@ -190,7 +191,8 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	}
 	d := a.durable
 	w := journal.Write{Cause: journal.ByRefresh}
-	if w.SetState(d.base); p.renews {
+	w.SetState(d.base)
+	if p.renews {
 		w.Cause = journal.ByNewTTL
 	}
 	d.participant.Lock()

@@ -38,7 +38,8 @@ type homeCount struct {
 // count counts a call of an actor. It keeps a part of key.
 func (t *traffic) count(key string) {
 	t.calls++
-	home, free := state.HomeOf(key), -1
+	home := state.HomeOf(key)
+	free := -1
 	for i := range t.present {
 		if c := &t.present[i]; c.calls == 0 {
 			free = i

@@ -10,7 +10,8 @@ import (
 func TestBusyHomeAmongMany(t *testing.T) {
 	var counted traffic
 	for i := range 1000 {
-		if counted.count(fmt.Sprint("other", i, "/1")); i >= 100 {
+		counted.count(fmt.Sprint("other", i, "/1"))
+		if i >= 100 {
 			counted.count(fmt.Sprint("busy/", i))
 		}
 	}

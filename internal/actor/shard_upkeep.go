@@ -140,7 +140,8 @@ func (a *activation) keepUp() {
 		return
 	}
 	d.participant.Lock()
-	lifetime, old := d.journal.Lifetime(), d.journal.ForgetPast(a.shard.node.Clock.Now(), storedtask.MaxSends)
+	lifetime := d.journal.Lifetime()
+	old := d.journal.ForgetPast(a.shard.node.Clock.Now(), storedtask.MaxSends)
 	d.participant.Unlock()
 	switch {
 	case lifetime == journal.Outdated && len(old) == 0:

@@ -55,7 +55,8 @@ func (a *activation) takeTaskEntry() *admission.Entry {
 		return nil
 	}
 	w := pending.task
-	if pending.task = nil; w.stop() {
+	pending.task = nil
+	if w.stop() {
 		a.shard.kind.waitingTasks.Add(-1)
 	}
 	return w.entry

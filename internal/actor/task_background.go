@@ -107,7 +107,8 @@ func (a *activation) runBackground() {
 	}
 	a.inBackground = true
 	defer func() { a.inBackground = false }()
-	isNew, hasRoom := a.needsRoom(false), false
+	isNew := a.needsRoom(false)
+	hasRoom := false
 	if isNew {
 		rank := a.backgroundRank()
 		if !a.enterInBackground(rank, entry) {
@@ -121,7 +122,8 @@ func (a *activation) runBackground() {
 		defer finish()
 	}
 	for do := a.takeChore(); do != nil; do = a.takeChore() {
-		if do(a, fail); fail == nil {
+		do(a, fail)
+		if fail == nil {
 			fail = a.load() // the chore may have dropped the actor
 		}
 	}
@@ -137,7 +139,8 @@ func (a *activation) runBackground() {
 	a.submitUpdates()
 	a.mu.Lock()
 	w := a.background.work()
-	failed, mustPause := w.failed, a.background.retry == retryAwaited
+	failed := w.failed
+	mustPause := a.background.retry == retryAwaited
 	w.failed = nil
 	a.mu.Unlock()
 	for _, f := range failed {
@@ -167,7 +170,8 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	if d.hold.Load() != nil {
 		d.participant.Lock()
 		defer d.participant.Unlock()
-		if d.planNext(0, 0); d.hasQueues() {
+		d.planNext(0, 0)
+		if d.hasQueues() {
 			d.queues().Post(a.shard.node.Clock.Now(), false)
 		}
 		return
@@ -191,7 +195,8 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		switch a.screenTask(c, false) {
 		case taskChanged:
 			// A queue of messages may never be empty, so the processes do not wait for that.
-			if a.wakeBackground(); c.origin != originElement || c.method.process != nil || a.durable != d {
+			a.wakeBackground()
+			if c.origin != originElement || c.method.process != nil || a.durable != d {
 				return
 			}
 		case taskDelayed:
@@ -201,14 +206,16 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		}
 	}
 	now := a.shard.node.Clock.Now() // a suspect that became due between the two would wait for its mark for ever
-	if d.screenProcesses(now); !d.grantProcesses(now) {
+	d.screenProcesses(now)
+	if !d.grantProcesses(now) {
 		a.retryBackground()
 		return
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	if next = d.planNext(next, d.startProcesses(now)); c == nil {
+	next = d.planNext(next, d.startProcesses(now))
+	if c == nil {
 		d.leaveRush(now, next)
 	}
 	if d.hasQueues() {
@@ -255,7 +262,8 @@ func (a *activation) takeChore() (next chore) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if w := a.background.work(); len(w.chores) > 0 {
-		next, w.chores = w.chores[0], w.chores[1:]
+		next = w.chores[0]
+		w.chores = w.chores[1:]
 	}
 	return next
 }
@@ -319,7 +327,9 @@ func (a *activation) notifyLoaded(isLoaded bool) {
 	a.mu.Lock()
 	w := a.background.work()
 	waiting := w.onLoad
-	w.onLoad, w.slots, a.background.isLoaded = nil, nil, isLoaded
+	w.onLoad = nil
+	w.slots = nil
+	a.background.isLoaded = isLoaded
 	a.mu.Unlock()
 	for _, f := range waiting {
 		f()

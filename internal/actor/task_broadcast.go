@@ -35,8 +35,10 @@ func (t *Turn) Network() Network { return t.call.activation.shard.node.Network }
 
 // Broadcast adds a message for many actors to the commit of the turn. The call has no key.
 func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
-	a, envelope := t.call.activation, o.Envelope
-	envelope.Level, envelope.Hops = guarantee.ExactlyOnce, t.call.Hops+1
+	a := t.call.activation
+	envelope := o.Envelope
+	envelope.Level = guarantee.ExactlyOnce
+	envelope.Hops = t.call.Hops + 1
 	m, err := storedtask.NewMessage(o.ActorID, o.Method, o.MethodName(), link.TaskDeliver, envelope, o.Request)
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
@@ -48,7 +50,8 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 		if !state.HasCollections(a.shard.node.State) {
 			return rpc.FailedPrecondition("nothing is sent, because SendAll needs a state store with collections: implement state.RowStore")
 		}
-		if m.Audience = broadcast.ToKeys(to.Keys); to.Rows != nil {
+		m.Audience = broadcast.ToKeys(to.Keys)
+		if to.Rows != nil {
 			m.Audience, fail = broadcast.ToRows(e.collections(), to.Rows.spec, to.Span, to.Prefix, to.Field)
 		}
 		if fail != nil || len(m.Audience.Keys)+len(m.Audience.Spans) == 0 {
@@ -61,7 +64,8 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 		if fail != nil {
 			return fail
 		}
-		if e.send(a.shard.outbox, rpc.ActorID{Kind: o.Kind, Key: outbox.Everybody}, m); to.Rows != nil {
+		e.send(a.shard.outbox, rpc.ActorID{Kind: o.Kind, Key: outbox.Everybody}, m)
+		if to.Rows != nil {
 			e.rows.Keep(m.Audience.Collection, to.Span)
 		}
 		t.call.noteTask(e, m, link.Task{})

@@ -58,7 +58,8 @@ func (sys *System) Receive(from string, r *linkv1.BroadcastRequest) (run func(co
 	}
 	b.running = callExtras{task: link.Task{Kind: link.TaskDeliver}, isMessage: true, watermark: r.GetWatermark(), hash: r.GetSender(), broadcast: b}
 	b.accepting = b.running
-	b.accepting.task.Kind, b.accepting.skipsHandler = link.TaskAccept, true
+	b.accepting.task.Kind = link.TaskAccept
+	b.accepting.skipsHandler = true
 	return func(ctx context.Context) rpc.Result {
 		defer sys.receiving.Add(-n)
 		ctx, cancel := context.WithDeadline(ctx, b.deadline.Add(BroadcastGrace))
@@ -89,13 +90,15 @@ func (b *receivers) call(i int, accepts bool, now time.Time) *rpc.Failure {
 	}
 	c := &call{method: b.method, Envelope: storedtask.Envelope(b.Message), repeat: b.Repeat && !accepts, began: now, callExtras: &b.running,
 		replyTo: replyTo{peer: b, requestID: uint64(i)}}
-	c.CallID, c.turn.deadline = guarantee.CallID{Session: b.CallSession, Sequence: b.CallSequence}, b.deadline
+	c.CallID = guarantee.CallID{Session: b.CallSession, Sequence: b.CallSequence}
+	c.turn.deadline = b.deadline
 	if accepts {
 		c.callExtras, c.turn.deadline = &b.accepting, now.Add(deliveryTimeout)
 	}
 	if b.Awaited && !s.admits(false) { // only in a drain, because such a call needs no admission
 		extras := *c.callExtras
-		c.callExtras, extras.awaited = &extras, true
+		c.callExtras = &extras
+		extras.awaited = true
 	}
 	if fail := rpc.CheckKey(b.kind.Identity, key); fail != nil {
 		return fail
@@ -126,7 +129,8 @@ func (b *receivers) Streams() *stream.Set { return nil }
 
 // isOwnBroadcast reports whether the call is a broadcast of its own actor, accepted or not.
 func (c *call) isOwnBroadcast() bool {
-	a, sender := c.activation, c.storedTask.Sender
+	a := c.activation
+	sender := c.storedTask.Sender
 	if c.broadcast != nil {
 		sender = journal.BroadcastSender(c.CallID.Session, c.hash)
 	}
@@ -138,7 +142,8 @@ func (c *call) isOwnBroadcast() bool {
 func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 	b := c.broadcast
 	d.participant.Lock()
-	isKnown, mustWait := d.journal.HasReceived(c.CallID, c.hash, c.watermark), c.skipsHandler || b.FollowsAccepted(d.journal)
+	isKnown := d.journal.HasReceived(c.CallID, c.hash, c.watermark)
+	mustWait := c.skipsHandler || b.FollowsAccepted(d.journal)
 	d.participant.Unlock()
 	if isKnown || !mustWait || d.isQueued(c.method) {
 		return r, isKnown

@@ -55,11 +55,13 @@ func (d *durable) isClosed() bool {
 
 // stopWork ends the runs of the actor's processes, and urges its messages. It reports whether any of these can still reach other actors.
 func (d *durable) stopWork() (isBusy bool, _ *rpc.Failure) {
-	s, key := d.activation.shard, d.activation.self.key
+	s := d.activation.shard
+	key := d.activation.self.key
 	isRunning, fail := d.endRuns()
 	isBusy = isRunning || s.outbox.IsRetrying(key)
 	d.participant.Lock()
-	delivers, sent := d.journal.Delivers(), d.journal.Outbox()
+	delivers := d.journal.Delivers()
+	sent := d.journal.Outbox()
 	d.participant.Unlock()
 	s.outbox.Urge(key, sent) // a full queue would never get room if its actor is held, too
 	return isBusy || delivers, fail
@@ -77,7 +79,8 @@ func (d *durable) endRuns() (hasFound bool, _ *rpc.Failure) {
 		d.participant.Lock()
 		begun, isRunning := d.activation.shard.processes.EndAll(d.activation.self.key, d.journal, errHeld)
 		d.participant.Unlock()
-		if hasFound = hasFound || isRunning; len(begun) == 0 {
+		hasFound = hasFound || isRunning
+		if len(begun) == 0 {
 			break
 		}
 		for _, changes := range begun {
@@ -121,7 +124,9 @@ func (d *durable) putOnHold(w *journal.Write, run uint64, closes bool) *rpc.Fail
 	if hold == nil {
 		hold = imports.NewHold(w, d.activation.shard.node.Clock.Now())
 	}
-	if hold.IsClosed, hold.ClosedBy = closes, run; proto.Equal(hold, before) {
+	hold.IsClosed = closes
+	hold.ClosedBy = run
+	if proto.Equal(hold, before) {
 		return nil
 	}
 	return d.submit(journal.Write{Cause: journal.ByRequest, UseReserve: true, Changes: []journal.Change{journal.PutHold(hold)}})
@@ -186,7 +191,8 @@ func (d *durable) unpack() *rpc.Failure {
 		}
 		var w journal.Write
 		var err error
-		if d.withImport(func(m imports.Import) { w, err = m.Unpack() }); err != nil {
+		d.withImport(func(m imports.Import) { w, err = m.Unpack() })
+		if err != nil {
 			d.activation.warnOfRead(err, "an import cannot be completed now, so its actor takes no calls; trying again later")
 			return rpc.Unavailable("an earlier import of the actor cannot be completed now: %v", err).WithCause(err)
 		}

@@ -19,7 +19,8 @@ import (
 
 // answerImport answers a link.TaskImport. The write contains the reply.
 func (d *durable) answerImport(c *call, w *journal.Write) rpc.Result {
-	a, step := d.activation, new(statev1.ImportStep)
+	a := d.activation
+	step := new(statev1.ImportStep)
 	if err := proto.Unmarshal(c.asRequest().Payload, step); err != nil {
 		return rpc.Failed(rpc.Unreadable(err))
 	}
@@ -39,7 +40,8 @@ func (d *durable) answerImport(c *call, w *journal.Write) rpc.Result {
 	if a.actor == nil && action != statev1.ImportStep_ACTION_STAGE && action != statev1.ImportStep_ACTION_RELEASE {
 		defer a.leaveUnlessUsed() // so an import does not fill the memory
 	}
-	w.Author, w.Wakes = imports.Named(c, imports.Method), false
+	w.Author = imports.Named(c, imports.Method)
+	w.Wakes = false
 	switch action {
 	case statev1.ImportStep_ACTION_STAGE:
 		return d.stageImport(step, w)
@@ -165,7 +167,8 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 	var result *statev1.ImportResult
 	var fail *rpc.Failure
 	filled := *w
-	if d.withImport(func(m imports.Import) { result, fail = m.Replace(step, &filled) }); fail != nil || result.GetOutcome() != imports.Done {
+	d.withImport(func(m imports.Import) { result, fail = m.Replace(step, &filled) })
+	if fail != nil || result.GetOutcome() != imports.Done {
 		return unwritten(result, fail)
 	}
 	isBusy, fail := d.stopWork()
@@ -210,10 +213,11 @@ func (d *durable) reloadImported() {
 	a := d.activation
 	d.participant.Lock()
 	d.planNext(0, 0)
-	hasTasks := d.hasQueues() || d.journal.Hold() == nil && (d.journal.Counts().Inbox > 0 || !d.journal.IsClear())
+	hasTasks := d.hasQueues() || (d.journal.Hold() == nil && (d.journal.Counts().Inbox > 0 || !d.journal.IsClear()))
 	d.participant.Unlock()
 	a.dropMemory()
-	if a.shard.processes.Forget(a.self.key); hasTasks {
+	a.shard.processes.Forget(a.self.key)
+	if hasTasks {
 		a.wakeBackground()
 	}
 }
@@ -236,7 +240,9 @@ func (d *durable) endInstance() *rpc.Failure {
 // forgetInstance makes the next instance begin with the latest state.
 func (d *durable) forgetInstance() {
 	if a := d.activation; a.durable == d {
-		d.base, d.activated, d.deletes = d.latestState(), nil, true
+		d.base = d.latestState()
+		d.activated = nil
+		d.deletes = true
 		a.dropInstance()
 	}
 }

@@ -62,7 +62,8 @@ func (d *durable) runJobs(sorts ...feature.Sort) (wasDue bool) {
 
 // runStep makes one step of the i-th job. The caller holds d.participant.
 func (d *durable) runStep(i int, job *feature.Job) {
-	a, l := d.activation, (*locked)(d)
+	a := d.activation
+	l := (*locked)(d)
 	began := time.Now()
 	if job.Sort != feature.Urgent {
 		d.restOf(i).until.Store(untilStored)
@@ -88,7 +89,8 @@ func (d *durable) runStep(i int, job *feature.Job) {
 	default:
 		r.failures = 0
 		d.afterCommit(func(err error) {
-			if r.until.Store(l.Now() + int64(time.Since(began))); err == nil {
+			r.until.Store(l.Now() + int64(time.Since(began)))
+			if err == nil {
 				a.wakeBackground()
 			}
 		})

@@ -123,7 +123,8 @@ func (c *call) beginAwait() {
 	if c.awaitedReply != nil { // an interceptor has called the handler again
 		return
 	}
-	all, id := &c.activation.shard.awaited, awaitedID{c.activation.self.key, c.method.identity(), c.CallID.Key}
+	all := &c.activation.shard.awaited
+	id := awaitedID{c.activation.self.key, c.method.identity(), c.CallID.Key}
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.byID == nil {
@@ -151,7 +152,8 @@ func (c *call) endAwait() {
 
 // replied passes a stored reply to the calls that wait for it.
 func (a *activation) replied(to *statev1.Awaiter, reply *statev1.Reply) {
-	all, id := &a.shard.awaited, awaitedID{a.self.key, to.GetMethod(), to.GetCallKey()}
+	all := &a.shard.awaited
+	id := awaitedID{a.self.key, to.GetMethod(), to.GetCallKey()}
 	if m := a.shard.kind.methods[id.method]; m != nil {
 		id.method = m.identity()
 	}
@@ -166,8 +168,11 @@ func (a *activation) replied(to *statev1.Awaiter, reply *statev1.Reply) {
 
 // answerWhenEnded is answer for a call whose process has started.
 func (c *call) answerWhenEnded() {
-	s, w, entry := c.activation.shard, c.awaitedReply, c.entry
-	if c.entry = nil; entry != nil {
+	s := c.activation.shard
+	w := c.awaitedReply
+	entry := c.entry
+	c.entry = nil
+	if entry != nil {
 		entry.Leave()
 	}
 	s.node.Tasks.Go(func() {
@@ -198,7 +203,8 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 		return rpc.FailedPrecondition("nothing was cancelled, because the handler has deleted its actor, which ends its processes without compensations")
 	}
 	m, _ := request.(*statev1.Message)
-	q, d := new(statev1.ChildRequest), e.durable
+	q := new(statev1.ChildRequest)
+	d := e.durable
 	if err := proto.Unmarshal(m.GetPayload(), q); err != nil {
 		return rpc.Unreadable(err)
 	}
@@ -229,7 +235,8 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 // followed as a message, it would also cancel what others start meanwhile. e.mu is held.
 func (e *effects) checkSentStarts(c *call, q *statev1.ChildRequest) *rpc.Failure {
 	const reason = "nothing was cancelled, because a start of %s may still be on its way to this actor, in or behind its own SendAll: "
-	a, tasks := c.activation, e.durable.tasks()
+	a := c.activation
+	tasks := e.durable.tasks()
 	isStart := func(m *statev1.Message) bool {
 		to := m.GetAudience()
 		mayBeListed := to == nil || to.GetCollection() != 0 || slices.Contains(to.GetKeys(), a.self.key)

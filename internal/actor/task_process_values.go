@@ -82,7 +82,8 @@ func (e *effects) putValue(t *Turn, v collection.Value, data []byte) (err error)
 
 // PutValue implements process.Actor.
 func (a *processActor) PutValue(owner uint64, data []byte) (v collection.Value, err error) {
-	if v = a.newValue(owner, data); a.turn == nil {
+	v = a.newValue(owner, data)
+	if a.turn == nil {
 		return v, a.submitValue(v, data).Err()
 	}
 	fail := a.turn.change("a large value", func(e *effects) *rpc.Failure {
@@ -179,7 +180,8 @@ func (d *durable) acceptLarge(c *call, m *statev1.Message, from storedtask.Origi
 
 // loadRequest gives the call of a stored task its request, if that is stored apart.
 func (c *call) loadRequest() *rpc.Failure {
-	a, v := c.activation, c.storedTask.Request
+	a := c.activation
+	v := c.storedTask.Request
 	if v == nil {
 		return nil
 	}
@@ -210,7 +212,8 @@ func (s *Shard) readValue(key string, v collection.Value, what string) ([]byte, 
 
 // addAny is add for a message that may start a child with a large request. e.mu is held.
 func (e *effects) addAny(t *Turn, o *rpc.Call, m *statev1.Message) *rpc.Failure {
-	n, data := t.call.activation.shard.node, m.GetPayload()
+	n := t.call.activation.shard.node
+	data := m.GetPayload()
 	switch {
 	case t.call.origin != originProcess || m.GetHeaders()[process.AwaiterHeader] == "" || len(data) == 0 ||
 		proto.Size(m) <= journal.MaxItem || !state.HasCollections(n.State):

@@ -39,7 +39,8 @@ func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Fa
 	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues() && all+len(turn.Changes)+otherRows <= rows {
 		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
-	if d.endWaits(state, numbers, &ends); len(before.sums) > 0 && ends.Err != nil {
+	d.endWaits(state, numbers, &ends)
+	if len(before.sums) > 0 && ends.Err != nil {
 		return failureOf(&ends)
 	}
 	if fail := c.keepLeftWaits(before, &ends); fail != nil {
@@ -88,17 +89,20 @@ func (d *durable) addEnds(turn *journal.Write, ends process.Ends) (wakes bool) {
 	ends.Changes = slices.DeleteFunc(ends.Changes, func(c journal.Change) bool { // a cancellation wakes its process, too
 		return slices.ContainsFunc(turn.Changes, func(own journal.Change) bool { return own.CancelsProcess() && own.IsAboutSame(c) })
 	})
-	turn.Changes, turn.UseReserve = d.tasks().Wake(append(turn.Changes, ends.Changes...), ends.Woken), true
+	turn.Changes = d.tasks().Wake(append(turn.Changes, ends.Changes...), ends.Woken)
+	turn.UseReserve = true
 	return true
 }
 
 // keepLeftWaits adds the results of the left waits to ends if the present state does not stand for them any more. Only then do they take
 // more than the actor's share of the rows, because the other choice is a failure or another result.
 func (c *call) keepLeftWaits(before leftWaits, ends *process.Ends) *rpc.Failure {
-	isMissed, isChanged := false, false
+	isMissed := false
+	isChanged := false
 	for wait, sum := range before.sums {
 		now, ok := ends.Left[wait]
-		isMissed, isChanged = isMissed || !ok, isChanged || now != sum
+		isMissed = isMissed || !ok
+		isChanged = isChanged || now != sum
 	}
 	switch a := c.activation; {
 	case !isMissed && !isChanged:
@@ -120,14 +124,17 @@ func (c *call) keepLeftWaits(before leftWaits, ends *process.Ends) *rpc.Failure 
 // findLeftWaits returns the left waits of a locked actor, before the handler of c changes its state again.
 func (c *call) findLeftWaits() (leftWaits, *rpc.Failure) {
 	d := c.activation.durable
-	left, numbers := leftWaits{sums: map[process.WaitID]uint32{}}, d.dueProcesses()
+	left := leftWaits{sums: map[process.WaitID]uint32{}}
+	numbers := d.dueProcesses()
 	ends := process.Ends{IsLate: true, Left: left.sums}
-	if d.endWaits(d.base, numbers, &ends); ends.Err != nil {
+	d.endWaits(d.base, numbers, &ends)
+	if ends.Err != nil {
 		return leftWaits{}, failureOf(&ends)
 	}
 	if rest := c.activation.shard.node.State.Limits().Rows - c.rowsForWaits(); rest > 0 && len(left.sums) > 0 {
 		all := process.Ends{IsLate: true, Room: rest}
-		if d.endWaits(d.base, numbers, &all); !all.IsPartial && len(all.Woken) == 0 {
+		d.endWaits(d.base, numbers, &all)
+		if !all.IsPartial && len(all.Woken) == 0 {
 			left.results = all.Changes
 		}
 	}
@@ -161,7 +168,8 @@ func (d *durable) endWaits(state []byte, numbers []uint64, ends *process.Ends) {
 		return
 	}
 	a := d.activation
-	if a.shard.processes.EndWaits(a.self.key, &processActor{durable: d, before: state}, numbers, ends); ends.HasFailed {
+	a.shard.processes.EndWaits(a.self.key, &processActor{durable: d, before: state}, numbers, ends)
+	if ends.HasFailed {
 		a.warnOfLoss("the wait of a process may miss a change, because its condition has failed or was not reached, or its result " +
 			"cannot be stored; the process looks again, and fails if the reason lasts")
 	}
@@ -170,7 +178,8 @@ func (d *durable) endWaits(state []byte, numbers []uint64, ends *process.Ends) {
 // settleWaits stores the results for which the latest change of the state had no room, before the handler of c may change it again.
 // It also ends the waits whose time is over, because nothing in the store would tell that the change has come too late for them.
 func (c *call) settleWaits() *rpc.Failure {
-	a, d := c.activation, c.activation.durable
+	a := c.activation
+	d := c.activation.durable
 	if d == nil || d.state == nil {
 		return nil
 	}
@@ -188,7 +197,8 @@ func (c *call) settleWaits() *rpc.Failure {
 	case d.areWaitsSettled && !d.hasOverdueProcess():
 	default:
 		hasStaged, fail := d.submitLateWaits()
-		if d.areWaitsSettled = fail == nil; hasStaged && c.transaction != nil { // it has joined an earlier version of the actor
+		d.areWaitsSettled = fail == nil
+		if hasStaged && c.transaction != nil { // it has joined an earlier version of the actor
 			return retryTransaction("%s had to store the results of waits first", a.self.Kind())
 		}
 		return fail
@@ -227,7 +237,8 @@ func (d *durable) dueProcesses() []uint64 {
 
 // submitLateWaits ends the waits of dueProcesses, in as many turns as that takes.
 func (d *durable) submitLateWaits() (hasStaged bool, fail *rpc.Failure) {
-	a, numbers := d.activation, d.dueProcesses()
+	a := d.activation
+	numbers := d.dueProcesses()
 	for {
 		ends := process.Ends{Room: max(a.shard.node.State.Limits().Rows/2, 1), IsLate: true, PutsValues: true}
 		d.endWaits(d.base, numbers, &ends)

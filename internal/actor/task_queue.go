@@ -86,7 +86,9 @@ func (d *durable) moveToQueue(c *call) taskResult {
 
 // runElement runs the turn of an element of a queue, unless the rate holds it back.
 func (d *durable) runElement(c *call) taskResult {
-	qs, timeout, runsHandler := d.queues(), time.Until(c.turn.deadline), c.loadFailure == nil && c.method.process == nil
+	qs := d.queues()
+	timeout := time.Until(c.turn.deadline)
+	runsHandler := c.loadFailure == nil && c.method.process == nil
 	d.participant.Lock()
 	mayRun, fail := qs.Begin(c.storedTask, runsHandler)
 	d.participant.Unlock()
@@ -153,7 +155,8 @@ func SetQueueLimits(ctx context.Context, of rpc.ActorID, method *rpc.Method, lim
 		e.durable.participant.Lock()
 		defer e.durable.participant.Unlock()
 		changes, rules, fail := m.queue.SetLimits((*locked)(e.durable), e.changes, limits)
-		if e.changes = changes; fail == nil && c.isPreview() {
+		e.changes = changes
+		if fail == nil && c.isPreview() {
 			e.previewTasks = append(e.previewTasks, &linkv1.ShownTask{Message: &statev1.Message{Kind: of.Kind, Key: of.Key},
 				Queue: m.identity(), QueueRules: rules})
 		}

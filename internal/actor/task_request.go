@@ -19,7 +19,8 @@ import (
 
 // answerRequest answers such a call. The actor needs no instance for it. The changes and the reply are stored together.
 func (d *durable) answerRequest(c *call) rpc.Result {
-	a, kind := d.activation, c.task.Kind
+	a := d.activation
+	kind := c.task.Kind
 	request := a.shard.kind.requests[kind]
 	switch {
 	case request.Read != nil:
@@ -136,7 +137,9 @@ func (c *call) Entry() *historyv1.Entry {
 
 // ownMessage returns the call as a message that its actor stores, with its origin.
 func (c *call) ownMessage() (*statev1.Message, storedtask.Origin, *rpc.Failure) {
-	spec, e, id := c.method.spec, c.Envelope, c.idString()
+	spec := c.method.spec
+	e := c.Envelope
+	id := c.idString()
 	from := storedtask.Origin{Sender: c.sender(), CallID: id}
 	if c.isOwn {
 		from.Sender = c.activation.durable.tasks().OwnSender()

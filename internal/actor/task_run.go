@@ -20,7 +20,8 @@ import (
 
 // tasks returns the rules for the actor's stored tasks. Most of their methods need the lock of d.participant.
 func (d *durable) tasks() storedtask.Rules {
-	a, s := d.activation, d.activation.shard
+	a := d.activation
+	s := d.activation.shard
 	return storedtask.Rules{Kind: a.self.Kind(), Key: a.self.key, Node: s.node.Node, Journal: d.journal, Outbox: s.outbox,
 		Identities: s.kind.identities, Processes: s.processes, CallTimeout: s.node.CallTimeout}
 }
@@ -48,7 +49,7 @@ func (d *durable) nextTask() (c *call, next int64) {
 		}
 	}
 	switch {
-	case dead != nil && (!a.ranDeadLetter || inbox == nil && tick == nil):
+	case dead != nil && (!a.ranDeadLetter || (inbox == nil && tick == nil)):
 		a.ranDeadLetter = true
 		return d.taskCall(originMessage, storedtask.AttemptOf(number, dead), dead), 0
 	case inbox != nil:
@@ -81,7 +82,8 @@ func (d *durable) tickCall(name string, row *statev1.StoredTask, now int64) *cal
 // taskCall returns the call of a stored task. Its field loadFailure is set if this node does not have the method or
 // cannot read the request.
 func (d *durable) taskCall(o origin, task storedtask.Attempt, row *statev1.StoredTask) *call {
-	a, m := d.activation, row.GetMessage()
+	a := d.activation
+	m := row.GetMessage()
 	h := a.shard.kind
 	c := &call{
 		activation: a, Envelope: storedtask.Envelope(m),
@@ -107,7 +109,8 @@ func (d *durable) taskCall(o origin, task storedtask.Attempt, row *statev1.Store
 		}
 	}
 	if fail != nil {
-		c.method, c.loadFailure = h.taskMethod, fail
+		c.method = h.taskMethod
+		c.loadFailure = fail
 	}
 	return c
 }
@@ -170,7 +173,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	}
 	// Only this task needs the actor that has got no room. Its pause is stored, so that the other tasks go on.
 	needsMemory := fail.IsAnswer() && fail.IsMemoryFull()
-	if fail.IsTransient() && !needsMemory || fail.Outcome == guarantee.MaybeExecuted {
+	if (fail.IsTransient() && !needsMemory) || fail.Outcome == guarantee.MaybeExecuted {
 		c.noteUndone()
 		return false
 	}
@@ -181,7 +184,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if needsMemory {
 		failed.WaitForMemory()
 	}
-	failed.IsFinal = fail.IsAbandonedForGood() || c.origin == originElement && process.IsFinal(fail.Cause)
+	failed.IsFinal = fail.IsAbandonedForGood() || (c.origin == originElement && process.IsFinal(fail.Cause))
 	failed.PausesTimer = fail.IsAbandonedForGood() && c.origin == originTimer && c.storedTask.Next != 0
 	if failed.PausesTimer {
 		a.logger().Warn(`a periodic timer is paused, because its handler was abandoned: "cajun waiting" shows the timer, and `+

@@ -24,7 +24,8 @@ func (r *rush) add(now int64, idle time.Duration) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if now-r.since > int64(idle) {
-		r.woken, r.since = 0, now
+		r.woken = 0
+		r.since = now
 	}
 	r.woken++
 	return r.woken > maxWoken
@@ -43,7 +44,7 @@ func (d *durable) leaveRush(now, next int64) {
 	a.mu.Lock()
 	isInRush := a.background.isInRush
 	a.mu.Unlock()
-	if !isInRush || next != 0 && next-now < int64(a.shard.kind.spec.Idle()) {
+	if !isInRush || (next != 0 && next-now < int64(a.shard.kind.spec.Idle())) {
 		return
 	}
 	if have := d.journal.Counts(); have.Outbox+have.Inbox+have.Processes > 0 {

@@ -60,8 +60,10 @@ func (e *effects) roomToSend() *rpc.Failure {
 
 // add puts a message among what the turn's commit stores. e.mu is held.
 func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
-	a, d := c.activation, e.durable
-	tasks, out := d.tasks(), a.shard.outbox
+	a := c.activation
+	d := e.durable
+	tasks := d.tasks()
+	out := a.shard.outbox
 	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
 	if o.ActorID == a.id() && o.Task.Kind == link.TaskChildRequest {
 		return e.cancelProcesses(c, o.Request)
@@ -92,7 +94,8 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		return fail
 	}
 	d.participant.Lock()
-	tooLarge, tooMany := tasks.RoomFor(proto.Size(m)), tasks.RoomInOutbox(e.countSent())
+	tooLarge := tasks.RoomFor(proto.Size(m))
+	tooMany := tasks.RoomInOutbox(e.countSent())
 	d.participant.Unlock()
 	switch {
 	case tooLarge != nil:
@@ -115,7 +118,8 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 		e.changes = append(e.changes, journal.PutHeld(out.Sequencer.Next(), m))
 		return
 	}
-	reserved, row := out.Sequencer.Reserve(to), &statev1.StoredTask{Message: m}
+	reserved := out.Sequencer.Reserve(to)
+	row := &statev1.StoredTask{Message: m}
 	e.reserved = append(e.reserved, reserved)
 	e.outbox = append(e.outbox, journal.Outgoing{Sequence: reserved.Sequence, Row: row})
 	e.changes = append(e.changes, journal.PutOutbox(reserved.Sequence, row))
@@ -173,7 +177,8 @@ var _ outbox.Shard = (*Shard)(nil)
 
 // Send implements outbox.Shard. It retries as far as the message's delivery level allows.
 func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
-	n, m := s.node, d.Message
+	n := s.node
+	m := d.Message
 	kind, ok := n.Table.Kind(m.GetKind())
 	if !ok {
 		reason, isFinal := n.Table.WhyUnknown(s.ctx, m.GetKind())
@@ -245,7 +250,8 @@ func (w *attempts) Begin(ctx context.Context, session string) *rpc.Failure {
 		if err != nil {
 			return rpc.Unavailable("it is unknown whether the node of the attempt before has crashed: %v", err)
 		}
-		if d.RunsOn = ""; crashed {
+		d.RunsOn = ""
+		if crashed {
 			w.stopped = attempt.Crash(d.Retry)
 		}
 	}
@@ -300,9 +306,11 @@ func (s *Shard) Store(key string, u outbox.Update) {
 	isAdded := false
 	add := func(a *activation) {
 		w := a.background.work()
-		w.updates, isAdded = append(w.updates, u), true
+		w.updates = append(w.updates, u)
+		isAdded = true
 	}
-	if s.addWork(key, add); isAdded {
+	s.addWork(key, add)
+	if isAdded {
 		return
 	}
 	if a := s.find(key); a != nil {
@@ -332,7 +340,7 @@ func (a *activation) submitUpdate(u outbox.Update) {
 	}
 	d.participant.Lock()
 	isGone := u.DeadLetter != 0 && d.journal.Dead(u.DeadLetter) == nil
-	if row := d.journal.Sending(u.Replaces); u.Replaces != 0 && row == nil || u.Passed != 0 && u.Passed <= row.GetMessage().GetAudience().GetPassed() {
+	if row := d.journal.Sending(u.Replaces); (u.Replaces != 0 && row == nil) || (u.Passed != 0 && u.Passed <= row.GetMessage().GetAudience().GetPassed()) {
 		u.Changes = nil
 	}
 	d.participant.Unlock()

@@ -87,7 +87,7 @@ func (sys *System) transact(ctx context.Context, preview transaction.Preview, na
 		if pause := retry.Pause(); pause > 0 {
 			sleep.For(ctx, pause)
 		}
-		if ctx.Err() != nil || attempt > 0 && !turnBackoff.Wait(ctx, attempt) {
+		if ctx.Err() != nil || (attempt > 0 && !turnBackoff.Wait(ctx, attempt)) {
 			late := rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotCommitted,
 				"while other transactions were in the way: "+retry.Message)
 			return rpc.CallerError(ctx, time.Time{}, late.Err())
@@ -157,7 +157,7 @@ func (f *function) store(ctx context.Context, err error) (retry *rpc.Failure, _ 
 	if refusal != nil {
 		return nil, refusal.Err()
 	}
-	if retry := f.retried(); retry != nil || !mustStore(parts) && len(statements) == 0 {
+	if retry := f.retried(); retry != nil || (!mustStore(parts) && len(statements) == 0) {
 		return retry, err
 	}
 	if time.Since(f.began) > guarantee.MaxCallTime {
@@ -268,10 +268,12 @@ func storeRequestOf(req proto.Message) *storeRequest {
 // the actor has prepared are stored with the reply, which retries get.
 func (c *call) storeTransaction() rpc.Result {
 	a := c.activation
-	if c.stores.isNew = true; c.checksPreview() {
+	c.stores.isNew = true
+	if c.checksPreview() {
 		return c.checkForPreview()
 	}
-	own, parts := c.stores.parts[0], c.stores.parts[1:]
+	own := c.stores.parts[0]
+	parts := c.stores.parts[1:]
 	if fail := a.follow("", own.ID); fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -279,7 +281,7 @@ func (c *call) storeTransaction() rpc.Result {
 	if !own.IsAtStorer() && !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
 		return rpc.Failed(retryTransaction("%s was changed after the transaction had read it", a.self.Kind()))
 	}
-	if !own.IsAtStorer() && d.flush() != nil || d == nil {
+	if (!own.IsAtStorer() && d.flush() != nil) || d == nil {
 		return rpc.Failed(rpc.Unavailable("an earlier turn of the actor could not be stored"))
 	}
 	if a.lock != nil { // also without a change, because the staging ends the lock

@@ -56,7 +56,8 @@ func (c *call) storeForOtherNode() *rpc.Failure {
 // every other change. Without a change, the call finds the actor as if it had no lock. follow refuses a call that a later one
 // has overtaken, because it would undo the change of that one.
 func (a *activation) follow(place transaction.Place, relied transaction.CommitID) *rpc.Failure {
-	l, n := a.lock, 0
+	l := a.lock
+	n := 0
 	if l != nil {
 		if place.Before(l.latest) {
 			return retryTransaction("a later call has reached %s before this one", a.self.Kind())
@@ -115,18 +116,19 @@ func (c *call) changesWith(s *Scope, parts []transaction.Part, statements []stat
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return &transaction.Changes{Parts: parts, Statements: statements, HasCalled: s.hasCalled.Load(),
-		MustRunAlone: s.attempts > 0 || s.hasCalled.Load() && c.transaction.IsParallel}
+		MustRunAlone: s.attempts > 0 || (s.hasCalled.Load() && c.transaction.IsParallel)}
 }
 
 // ownParts returns the part of the called actor in the transaction, if it has one. An actor that has changed is locked.
 // called has the parts of the handler's calls.
 func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]transaction.Part, *rpc.Failure) {
 	// The next turn of the actor may read what these turns have written elsewhere, so it has to wait for them as for a change.
-	isAwaited := len(e.statements) > 0 || e.hasQueried && c.canBeStoredWith(called)
+	isAwaited := len(e.statements) > 0 || (e.hasQueried && c.canBeStoredWith(called))
 	if isAwaited && c.activation.load() != nil {
 		return nil, retryTransaction("%s cannot be loaded", c.activation.self.Kind())
 	}
-	d, publishes := c.activation.durable, len(c.turn.afterCommit) > 0
+	d := c.activation.durable
+	publishes := len(c.turn.afterCommit) > 0
 	if d == nil {
 		if publishes && c.transaction.Preview != transaction.StrictPreview { // nothing of an actor without a state is undone
 			c.runAfterCommit()
@@ -148,7 +150,8 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 
 // writeParts locks the called actor with the changes of a turn, and returns its part.
 func (c *call) writeParts(turn *encodedTurn, e *effects) ([]transaction.Part, *rpc.Failure) {
-	d, publishes := c.activation.durable, len(c.turn.afterCommit) > 0
+	d := c.activation.durable
+	publishes := len(c.turn.afterCommit) > 0
 	c.awaitCommit(&turn.Write, e, true)
 	l, part, fail := d.lockWith(c.transaction.Info, c.transaction.Place, turn, e)
 	if fail != nil {
@@ -157,7 +160,8 @@ func (c *call) writeParts(turn *encodedTurn, e *effects) ([]transaction.Part, *r
 	if c.isPreview() {
 		part.Preview = c.describeWrite(l, publishes)
 	}
-	switch l.writes[l.present-1].isAtStorer = c.isStorer; {
+	l.writes[l.present-1].isAtStorer = c.isStorer
+	switch {
 	case c.isLocal():
 		d.describeLocally(&part)
 	case c.isStorer:

@@ -54,7 +54,7 @@ func (s *Scope) storeSeen() *rpc.Failure {
 	s.mu.Lock()
 	seesStorer := false
 	for _, v := range s.view.Versions().All() {
-		seesStorer = seesStorer || v.IsAtStorer() && !s.owner.isActor(v.Actor)
+		seesStorer = seesStorer || (v.IsAtStorer() && !s.owner.isActor(v.Actor))
 		if c, ok := v.Local.(*calledActor); ok {
 			seen = append(seen[:len(seen):len(seen)], c.durable)
 		}
@@ -106,7 +106,8 @@ func (s *Scope) Again(o *rpc.Call) *transaction.CallData {
 	defer s.mu.Unlock()
 	c := *o.Transaction
 	s.attempts++
-	if c.Place = s.place.Below(s.attempts); s.line.overlaps {
+	c.Place = s.place.Below(s.attempts)
+	if s.line.overlaps {
 		c.SetParallel(o.StateActor())
 	}
 	return &c
@@ -161,7 +162,8 @@ func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 
 // addResult is the part of Returned that changes the transaction.
 func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
-	changes, fail := cmp.Or(r.Changes, new(transaction.Changes)), r.Fail
+	changes := cmp.Or(r.Changes, new(transaction.Changes))
+	fail := r.Fail
 	if s.Watch != nil {
 		return s.addSeen(changes.Seen, fail)
 	}
@@ -189,7 +191,8 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	}
 	if fail.Outcome == guarantee.MaybeExecuted {
 		undone := *fail // the transaction does not contain the changes of a call without an answer
-		undone.Outcome, fail = guarantee.NotCommitted, &undone
+		undone.Outcome = guarantee.NotCommitted
+		fail = &undone
 	}
 	return fail
 }
@@ -247,7 +250,7 @@ func (s *Scope) add(parts []transaction.Part) *rpc.Failure {
 		}
 		return notTogether(err)
 	}
-	s.storer.isChosen = s.storer.isChosen || s.storer.isAllowed && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsAtStorer() })
+	s.storer.isChosen = s.storer.isChosen || (s.storer.isAllowed && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsAtStorer() }))
 	return nil
 }
 
@@ -275,12 +278,13 @@ func (t *Turn) isActor(id state.Actor) bool { return t.call.activation.stateActo
 
 // limitsWith implements scopeOwner. The handler's own actor may be in the commit, too.
 func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Failure) {
-	a, limits := t.call.activation, s.node.transactionLimits()
+	a := t.call.activation
+	limits := s.node.transactionLimits()
 	if s.node.journal == nil {
 		return limits, rpc.FailedPrecondition("it stores a state, and node %s, which makes the call, has no state store: "+
 			"start it with WithState", s.node.Node)
 	}
-	if stored := s.root != nil || a.durable != nil && a.durable.state != nil; stored {
+	if stored := s.root != nil || (a.durable != nil && a.durable.state != nil); stored {
 		if err := s.node.together(limits, a.stateActor(), called); err != nil {
 			return limits, notTogether(err)
 		}
@@ -293,5 +297,5 @@ func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Fail
 
 // mustNotSee implements scopeOwner. A timeout of another actor does not count as a failed attempt of a message's handler.
 func (t *Turn) mustNotSee(fail *rpc.Failure) bool {
-	return t.call.unfinished.waitsFor(fail) || t.call.durableOneWay() && fail.IsTransient() && t.interruption() != nil
+	return t.call.unfinished.waitsFor(fail) || (t.call.durableOneWay() && fail.IsTransient() && t.interruption() != nil)
 }

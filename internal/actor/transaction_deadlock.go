@@ -124,10 +124,12 @@ func (ws *waits) beginBroadcast(b *receivers) (end func()) {
 
 func (n *node) beginWait(w *Wait) *Wait {
 	w.node, w.id, w.began = n, rand.Uint64(), time.Now()
-	ws, key := &n.waits, w.waiter()
+	ws := &n.waits
+	key := w.waiter()
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if ws.of[key] = append(ws.of[key], w); w.follower != nil {
+	ws.of[key] = append(ws.of[key], w)
+	if w.follower != nil {
 		if ws.followers == nil {
 			ws.followers = make(map[uint64]*follower)
 		}
@@ -164,7 +166,8 @@ func (w *Wait) GoesTo(session string) {
 
 // End removes the wait, because the call has returned.
 func (w *Wait) End() {
-	ws, key := &w.node.waits, w.waiter()
+	ws := &w.node.waits
+	key := w.waiter()
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	w.timer.Stop()
@@ -178,10 +181,11 @@ func (w *Wait) End() {
 
 // search looks for a deadlock with this call, breaks it, and plans the next search.
 func (w *Wait) search() {
-	n, ws := w.node, &w.node.waits
+	n := w.node
+	ws := &w.node.waits
 	w.searches++
 	pause := w.pause()
-	if pause > searchInside && w.turn != nil || w.follower != nil {
+	if (pause > searchInside && w.turn != nil) || w.follower != nil {
 		ws.noteSharing(w, w.turn.scope())
 	}
 	if own := w.describe(); own != nil && ws.searches.Try() {
@@ -219,7 +223,8 @@ func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
 	for w, s := range sharing {
 		if m := w.describe(); m != nil {
 			h := holderOf(s.Info)
-			h.Waits, h.RootTurn = []*linkv1.Wait{m}, &linkv1.RootTurn{IsShared: true}
+			h.Waits = []*linkv1.Wait{m}
+			h.RootTurn = &linkv1.RootTurn{IsShared: true}
 			holders = append(holders, h)
 		}
 	}
@@ -252,9 +257,10 @@ func (w *Wait) ask(ctx context.Context, session string, q *linkv1.WaitQuestion) 
 // describe returns the wait for a search. It returns nil if the call has returned, or its caller has without waiting for it.
 func (w *Wait) describe() *linkv1.Wait {
 	w.node.waits.mu.Lock()
-	session, hasReturned := w.session, w.timer == nil
+	session := w.session
+	hasReturned := w.timer == nil
 	w.node.waits.mu.Unlock()
-	if hasReturned || w.turn != nil && (w.turn.IsOver() || w.turn.hasEnded()) {
+	if hasReturned || (w.turn != nil && (w.turn.IsOver() || w.turn.hasEnded())) {
 		return nil
 	}
 	m := &linkv1.Wait{Id: w.id, Actor: &linkv1.ActorVersion{Kind: w.to.Shard.Kind, Shard: w.to.Shard.Number, Key: w.to.Key},
@@ -306,7 +312,8 @@ func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
 
 // AnswerAboutWait answers the question of a search for a deadlock, and does what it asks for. It does not block.
 func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
-	id, w := transaction.IDOf(q.GetTransaction()), q.GetWait()
+	id := transaction.IDOf(q.GetTransaction())
+	w := q.GetWait()
 	to := w.GetActor()
 	a := n.find(state.Actor{Shard: state.Shard{Kind: to.GetKind(), Number: to.GetShard()}, Key: to.GetKey()})
 	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO && q.GetTransaction() != nil {
@@ -377,7 +384,8 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 	var queued *call
 	isOutside := a.keepsOutside(w)
 	a.mu.Lock()
-	running, l := a.current, a.lock
+	running := a.current
+	l := a.lock
 	isQueued := isOutside || a.hasQueuedLocked(func(c *call) bool { queued = c; return c.isCallOf(w) })
 	isLocked := isQueued && l != nil && l.decision == nil && (isOutside || !l.admits(queued))
 	a.mu.Unlock()
@@ -393,7 +401,7 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 		} else if s := running.turn.scope(); s != nil {
 			h = holderOf(s.Info)
 		}
-		h.IsLate = running.turn.retried() != nil || running.transaction != nil && a.shard.node.isOver(running.transaction.ID)
+		h.IsLate = running.turn.retried() != nil || (running.transaction != nil && a.shard.node.isOver(running.transaction.ID))
 	}
 	h.Waits = a.shard.node.waits.describe(waiter{actor: a})
 	answer.Holders = append(answer.Holders, h)

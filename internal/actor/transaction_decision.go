@@ -91,7 +91,8 @@ func (l *actorLock) end() {
 		err = l.settle()
 	} else {
 		stored := l.decided()
-		if l.endEffects(stored); stored == 0 {
+		l.endEffects(stored)
+		if stored == 0 {
 			err = errNotKnown
 		}
 	}
@@ -128,7 +129,9 @@ func (l *actorLock) settle() error {
 	a := l.activation
 	d := a.durable
 	d.participant.Lock()
-	stored, known, err := l.decided(), true, error(nil)
+	stored := l.decided()
+	known := true
+	err := error(nil)
 	if l.isOpen() {
 		stored, err = l.resolve()
 	}
@@ -209,7 +212,9 @@ func (l *actorLock) restore(n int) *rpc.Failure {
 func (l *actorLock) setStateTo(n int) *rpc.Failure {
 	a := l.activation
 	d := a.durable
-	if l.present, d.base = n, l.base; n > 0 {
+	l.present = n
+	d.base = l.base
+	if n > 0 {
 		d.base = l.writes[n-1].base
 	}
 	if err := d.rollback(); err != nil {
@@ -226,7 +231,7 @@ func (l *actorLock) setStateTo(n int) *rpc.Failure {
 // actor, or the messages and timers of OnActivate are undone.
 func (l *actorLock) needsNewInstance() bool {
 	for i, w := range l.writes {
-		if w.effect.deletes() || w.effect.hasActivated && !slices.Contains(l.chain(l.present), i+1) {
+		if w.effect.deletes() || (w.effect.hasActivated && !slices.Contains(l.chain(l.present), i+1)) {
 			return true
 		}
 	}

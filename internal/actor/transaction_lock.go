@@ -154,10 +154,12 @@ func (d *durable) lockWith(info transaction.Info, place transaction.Place, turn 
 	if err != nil {
 		return nil, transaction.Part{}, notCommitted(err)
 	}
-	l, id := d.activation.lockFor(info, place), transaction.CommitID(p.ID)
+	l := d.activation.lockFor(info, place)
+	id := transaction.CommitID(p.ID)
 	l.writes = append(l.writes, preparedWrite{id: id, previous: l.present, place: place, of: d, effect: e,
 		state: state, base: turn.base, after: after})
-	l.present, d.base = len(l.writes), turn.base
+	l.present = len(l.writes)
+	d.base = turn.base
 	l.hasWrites.Store(true)
 	return l, transaction.Part{ID: id, Commit: p.Commit}, nil
 }
@@ -188,7 +190,8 @@ func (l *actorLock) inquire() {
 	n := a.shard.node
 	n.Tasks.Go(func() {
 		a.mu.Lock()
-		contended, decided := l.contended, l.decision != nil
+		contended := l.contended
+		decided := l.decision != nil
 		a.mu.Unlock()
 		if decided || a.shard.ctx.Err() != nil {
 			return
@@ -276,14 +279,15 @@ func (a *activation) woundYounger(c *call) {
 // overtakes reports whether c shows that nobody waits for another call of its actor: both belong to one transaction, and c is
 // later, or belongs to a later attempt.
 func (c *call) overtakes(other *call) bool {
-	mine, theirs := c.transactionInfo(), other.transaction
+	mine := c.transactionInfo()
+	theirs := other.transaction
 	switch {
 	case mine == nil || theirs == nil || mine.Age != theirs.Age:
 		return false
 	case mine.ID != theirs.ID:
 		return mine.ID.Number > theirs.ID.Number
 	}
-	return c.stores != nil || theirs.Place.Before(c.transaction.Place) && !c.isRepeatOf(other)
+	return c.stores != nil || (theirs.Place.Before(c.transaction.Place) && !c.isRepeatOf(other))
 }
 
 // isNeededByOlder reports whether a call of an older transaction waits in the mailbox. The caller

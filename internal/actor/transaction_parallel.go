@@ -170,7 +170,8 @@ func (s *Scope) end(actor rpc.ActorID) {
 	l := &s.line
 	i := slices.Index(l.running, actor)
 	l.running = slices.Delete(l.running, i, i+1)
-	if l.admit(); len(l.running) == 0 {
+	l.admit()
+	if len(l.running) == 0 {
 		s.owner.admitted().Calls(-1)
 	}
 }
@@ -186,7 +187,7 @@ func (l *line) admit() {
 	isNew := len(l.running) == 0
 	if isNew && len(l.waiting) > 0 {
 		habit := l.waiting[0].habit
-		l.period = period{isExclusive: habit.mustRunAlone() || len(l.waiting) == 1 && !habit.callsNobody()}
+		l.period = period{isExclusive: habit.mustRunAlone() || (len(l.waiting) == 1 && !habit.callsNobody())}
 		l.begin(0)
 	}
 	for i := 0; !l.isExclusive && len(l.running) < maxParallelCalls && i < min(len(l.waiting), maxPassedCalls); {
@@ -225,7 +226,8 @@ func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool
 	}
 	s.mu.Lock()
 	l := &s.line
-	isDropped, isAwaited := l.overlaps && told.MustRunAlone, len(l.waiting) > 0
+	isDropped := l.overlaps && told.MustRunAlone
+	isAwaited := len(l.waiting) > 0
 	l.isExclusive = l.isExclusive || !l.overlaps // a call that began now would not know the changes of this one
 
 	waited := max(0, told.Waited-l.longestWait) // the waits of calls that overlap do not add up
@@ -258,7 +260,8 @@ func (t *Turn) noteCall() *rpc.Failure {
 	if s == nil {
 		return turnHasEnded()
 	}
-	if s.hasCalled.Store(true); t.call.transaction.IsParallel {
+	s.hasCalled.Store(true)
+	if t.call.transaction.IsParallel {
 		return s.abort(retryTransaction("the handler calls an actor while other calls of its caller run, so it runs again alone"))
 	}
 	return nil

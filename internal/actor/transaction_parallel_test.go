@@ -18,7 +18,8 @@ type testLine struct {
 
 func inLine(t *testing.T, test func(l testLine, leaf *Habit)) {
 	bubble.Test(t, func(t *testing.T) {
-		f, leaf := new(function), new(Habit)
+		f := new(function)
+		leaf := new(Habit)
 		f.scope = newScope(transaction.Info{}, nil, f, nil)
 		leaf.learn(false, false)
 		test(testLine{f.scope, t}, leaf)
@@ -75,7 +76,8 @@ func TestCallThatRunsAloneGetsItsTurn(t *testing.T) {
 // TestRareCallsOfActors counts the calls that run alone after one handler has called an actor, and after many have.
 func TestRareCallsOfActors(t *testing.T) {
 	for nested, want := range map[int]int{1: 4, 1000: 100} {
-		h, alone := new(Habit), 0
+		h := new(Habit)
+		alone := 0
 		h.learn(false, false)
 		for range nested {
 			h.learn(true, true)

@@ -134,7 +134,8 @@ func (t *Turn) previewOneWay(o *rpc.Call) {
 func (f *function) previewOneWay(o *rpc.Call) {
 	waits := *o.Method
 	waits.OneWay, waits.Reply = false, rpc.TypeOf[*emptypb.Empty]()
-	o.Method, o.Task.Kind = &waits, link.TaskCall
+	o.Method = &waits
+	o.Task.Kind = link.TaskCall
 }
 
 // cannotUndo reports whether the call of a preview may change an actor without a state.
@@ -163,20 +164,24 @@ func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
 // replaced. A person does not see those of a replacement, because they depend on earlier undos and not on the call.
 func (c *call) adoptHook(hook *effects, replaces bool) {
 	e := c.turn.effects()
-	e.durable, e.hasActivated, e.hasReplaced = hook.durable, !replaces, replaces
+	e.durable = hook.durable
+	e.hasActivated = !replaces
+	e.hasReplaced = replaces
 	e.reserved, e.outbox = append(e.reserved, hook.reserved...), append(e.outbox, hook.outbox...)
 	e.endless = append(e.endless, hook.endless...)
 	if hook.stateOfHook != nil {
 		e.stateOfHook = hook.stateOfHook
 	}
-	if e.changes = append(e.changes, hook.changes...); !replaces {
+	e.changes = append(e.changes, hook.changes...)
+	if !replaces {
 		e.previewTasks = hook.previewTasks
 	}
 }
 
 // describeWrite returns what the transaction changes of a locked actor, after the write of a call.
 func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
-	d, w := c.activation.durable, &l.writes[l.present-1]
+	d := c.activation.durable
+	w := &l.writes[l.present-1]
 	if w.previous > 0 {
 		w.preview = proto.CloneOf(l.writes[w.previous-1].preview)
 	} else {
@@ -187,8 +192,10 @@ func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 	p := w.preview
 	p.After, p.EndedNanos, p.Publishes = w.state, time.Now().UnixNano(), p.Publishes || publishes
 	p.Rows = append(p.Rows, w.effect.previewRows...)
-	if p.Tasks = append(p.Tasks, w.effect.previewTasks...); w.effect.deletion.wanted {
-		p.IsDeleted, p.Rows = true, nil
+	p.Tasks = append(p.Tasks, w.effect.previewTasks...)
+	if w.effect.deletion.wanted {
+		p.IsDeleted = true
+		p.Rows = nil
 		p.Tasks = slices.DeleteFunc(p.Tasks, func(t *linkv1.ShownTask) bool { // see clearActor
 			m := t.GetMessage()
 			return m.GetTimer() != "" && (rpc.ActorID{Kind: m.GetKind(), Key: m.GetKey()}) == c.activation.id()

@@ -83,7 +83,7 @@ func (j *joining) Join() (with []state.Commit, err error) {
 	if root.complete {
 		return nil, root.view.Add(j.parts, j.scope.node.transactionLimits())
 	}
-	if root.ended || j.root != nil && j.root != root {
+	if root.ended || (j.root != nil && j.root != root) {
 		return nil, errors.New("the turns before this one were stored")
 	}
 	if j.view, err = root.with(j.parts, j.scope.node.transactionLimits()); err != nil {
@@ -95,7 +95,8 @@ func (j *joining) Join() (with []state.Commit, err error) {
 // Staged implements group.Joiner.
 func (j *joining) Staged() {
 	root := j.scope.root
-	root.running, j.scope.isStaged = nil, true
+	root.running = nil
+	j.scope.isStaged = true
 	if !j.isShared() {
 		return
 	}
@@ -160,7 +161,8 @@ func (c *call) stageReads(s *Scope) *rpc.Failure {
 	if s.hasStorer() {
 		return s.retryWithoutStorer("its failure may depend on changes that are not stored")
 	}
-	a, parts := c.activation, s.close(true)
+	a := c.activation
+	parts := s.close(true)
 	if !mustStore(parts) && (len(parts) == 0 || a.durable == nil || !a.durable.hasPending()) {
 		return nil
 	}
@@ -182,7 +184,8 @@ func (s *Scope) afterStaging(parts []transaction.Part) {
 	remote := s.isShared()
 	for _, p := range parts {
 		c, ok := p.Local.(*calledActor)
-		if remote = remote || !ok; ok && c.lock != nil {
+		remote = remote || !ok
+		if ok && c.lock != nil {
 			c.lock.decide(d)
 		}
 	}
@@ -265,7 +268,8 @@ func calledParts(parts []transaction.Part) (called []group.Called) {
 		part := group.Called{Participant: c.participant, Position: c.position, IsLocked: c.lock != nil}
 		if p.Writes() {
 			part.Commit = p.ID[:]
-			part.Staged, part.After = c.staged, c.after
+			part.Staged = c.staged
+			part.After = c.after
 		}
 		called = append(called, part)
 	}
@@ -273,14 +277,17 @@ func calledParts(parts []transaction.Part) (called []group.Called) {
 }
 
 // staged notes that the latest write belongs to the transaction. The caller holds the lock of the group.
-func (c *calledActor) staged() { c.lock.isStaged, c.lock.stored = true, c.write }
+func (c *calledActor) staged() {
+	c.lock.isStaged = true
+	c.lock.stored = c.write
+}
 
 // readParts returns the version of an actor that the call has read and not changed. It returns nil
 // if the caller knows the version already, or if the call has read nothing that is stored: neither a state nor the replies of
 // idempotency keys. It locks the actor if the transaction locks what it reads, also after an error of the handler.
 func (c *call) readParts() []transaction.Part {
 	a := c.activation
-	if _, known := c.transaction.Relies.Of(a.stateActor()); known || a.durable == nil || a.durable.state == nil && !c.isDeduplicated {
+	if _, known := c.transaction.Relies.Of(a.stateActor()); known || a.durable == nil || (a.durable.state == nil && !c.isDeduplicated) {
 		return nil
 	}
 	if c.transaction.LockReads {
@@ -308,6 +315,6 @@ func (c *call) readParts() []transaction.Part {
 func mustStore(parts []transaction.Part) bool {
 	return len(parts) > 1 || slices.ContainsFunc(parts, func(p transaction.Part) bool {
 		c, ok := p.Local.(*calledActor)
-		return p.Writes() || ok && c.isUnstored
+		return p.Writes() || (ok && c.isUnstored)
 	})
 }

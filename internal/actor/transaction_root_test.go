@@ -6,7 +6,8 @@ import "testing"
 // transaction of the root. The commit must not wait for this next turn.
 func TestAbortOfEarlierTurn(t *testing.T) {
 	root := new(rootTransaction)
-	ended, next := &Scope{root: root, owner: new(Turn)}, &Scope{root: root, owner: new(Turn)}
+	ended := &Scope{root: root, owner: new(Turn)}
+	next := &Scope{root: root, owner: new(Turn)}
 	root.running = next
 	d := &durable{root: root}
 	if !d.IsShared() {

@@ -181,7 +181,7 @@ func (t *Turn) owns(o *rpc.Call) bool {
 		return false
 	}
 	s := t.scope()
-	return alwaysJoins(o) || s != nil && (s.IsPreview() || s.contains(o))
+	return alwaysJoins(o) || (s != nil && (s.IsPreview() || s.contains(o)))
 }
 
 // alwaysJoins reports whether a call of a handler belongs to its transaction, whichever actors that contains.
@@ -211,7 +211,7 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 	// woundYounger interrupts the turn only for transactions that arrive after the scope exists.
 	a := c.activation
 	a.mu.Lock()
-	needed := c.isWatchWithoutLocks() && a.hasQueuedLocked((*call).passesWatches) || a.isNeededByOlder(s.Age)
+	needed := (c.isWatchWithoutLocks() && a.hasQueuedLocked((*call).passesWatches)) || a.isNeededByOlder(s.Age)
 	a.mu.Unlock()
 	if needed {
 		t.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
@@ -224,7 +224,8 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 func (t *Turn) openScope(e *effects) *rpc.Failure {
 	info := t.call.newTransaction()
 	root := &rootTransaction{Info: info, began: time.Now(), view: new(transaction.View)}
-	d, callers := e.durable, []*durable{}
+	d := e.durable
+	callers := []*durable{}
 	if d != nil {
 		callers = append(callers, d)
 		d.participant.Lock()

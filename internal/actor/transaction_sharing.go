@@ -49,7 +49,7 @@ func (s *Scope) stopSharingAfter(fail *rpc.Failure) *rpc.Failure {
 // stopSharingBefore is stopSharing before a call that may be outside of the transaction, or that follows a message of an earlier turn.
 func (t *Turn) stopSharingBefore(o *rpc.Call) *rpc.Failure {
 	s := t.scope()
-	if !s.followsTurns() || alwaysJoins(o) && !slices.Contains(s.earlierReceivers, o.ActorID) {
+	if !s.followsTurns() || (alwaysJoins(o) && !slices.Contains(s.earlierReceivers, o.ActorID)) {
 		return nil
 	}
 	return s.stopSharing()

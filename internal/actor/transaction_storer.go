@@ -64,7 +64,7 @@ func (c *call) becomesStorer() bool {
 // must check the version that is stored.
 func (c *call) storeRead(r rpc.Result) rpc.Result {
 	a := c.activation
-	if a.lock.isAtStorer() || r.Fail != nil && r.Fail.RetryTransaction {
+	if a.lock.isAtStorer() || (r.Fail != nil && r.Fail.RetryTransaction) {
 		return r
 	}
 	if a.durable.flush() != nil {
@@ -104,7 +104,8 @@ func (s *Scope) refusesStorer() bool {
 
 // handToStorer is submitTurn for a turn whose transaction has a storer. The actor is locked until the decision.
 func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
-	a, s := d.activation, e.scope.Load()
+	a := d.activation
+	s := e.scope.Load()
 	parts := s.close(false)
 	undo := func(why *rpc.Failure) rpc.Result {
 		a.undoTurn(e)
@@ -131,9 +132,11 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 		return undo(s.retryWithoutStorer(fail.Message))
 	}
 	d.participant.Lock()
-	s.isStaged, s.root.running = true, nil
+	s.isStaged = true
+	s.root.running = nil
 	d.participant.Unlock()
-	l.isSent, l.root = true, &remoteRoot{call: c}
+	l.isSent = true
+	l.root = &remoteRoot{call: c}
 	a.shard.node.workers.Run(&storerRequest{scope: s, parts: append(parts, own), statements: e.statements, root: l.root})
 	return r
 }
@@ -150,7 +153,9 @@ type storerRequest struct {
 
 // Run asks the storer to store the transaction, and tells everybody the decision.
 func (st *storerRequest) Run() {
-	s, n, parts := st.scope, st.scope.node, st.parts
+	s := st.scope
+	n := st.scope.node
+	parts := st.parts
 	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
 	defer ctx.Release()
 	end := transaction.Decision{}

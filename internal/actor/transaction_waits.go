@@ -47,7 +47,8 @@ func (s *Scope) noteWaits(called rpc.ActorID, from *transaction.Changes, waited 
 		s.nodeWait.Store(int64(from.NodeWait))
 	}
 	e := s.owner.admitted()
-	if e.Loaded(from.Loads); e != nil && max(waited, from.NodeWait) >= admission.ShortWait {
+	e.Loaded(from.Loads)
+	if e != nil && max(waited, from.NodeWait) >= admission.ShortWait {
 		e.WaitedFor(maphash.Comparable(s.node.marks, called), waited, from.NodeWait)
 	}
 }

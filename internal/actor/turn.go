@@ -86,7 +86,7 @@ func (c *call) enter() *rpc.Failure {
 
 // isRequest reports whether the call runs no handler now: it is about messages, timers or processes, or the actor stores it for later.
 func (c *call) isRequest() bool {
-	return c.skipsHandler || c.sort() == rootTurn && c.entersQueue() || c.followsOwnMessage()
+	return c.skipsHandler || (c.sort() == rootTurn && c.entersQueue()) || c.followsOwnMessage()
 }
 
 // prepareHandler gives the actor an instance that fits its state, and lets the waits of its processes see that state. What these and the
@@ -150,7 +150,8 @@ func (c *call) runCall() (waits bool) {
 // execute runs the turn of a call, a message or a timer, if this node owns the actor before and after it.
 func (c *call) execute() rpc.Result {
 	a := c.activation
-	began, wasActive := c.begin(), a.actor != nil
+	began := c.begin()
+	wasActive := a.actor != nil
 	if fail := c.admit(began); fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -187,7 +188,7 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 	if wasActive && c.storesNothing { // an activation takes longer than the handler, because it reads the store
 		c.observe(began, ended)
 	}
-	if d := a.durable; d != nil && (d.reply != nil || d.hasPending()) || a.lock.holdsResult(c) {
+	if d := a.durable; (d != nil && (d.reply != nil || d.hasPending())) || a.lock.holdsResult(c) {
 		return r // the owner is checked after the commit
 	}
 	if fail := a.shard.checkOwner(c, ended); fail != nil {
@@ -201,7 +202,8 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 
 // begin returns the start of the turn. It records how long the call has waited.
 func (c *call) begin() time.Time {
-	s, arrived := c.activation.shard, c.began
+	s := c.activation.shard
+	arrived := c.began
 	if !c.inline {
 		c.began = time.Now()
 	}
@@ -243,7 +245,8 @@ func (c *call) loadActor() *rpc.Failure {
 		d.reply = nil
 	}
 	if a.loadState() == outdated {
-		switch a.dropFailed(); { // an earlier task or one-way call may be undone, and has to run first
+		a.dropFailed()
+		switch { // an earlier task or one-way call may be undone, and has to run first
 		case c.isStoredTask():
 			return earlierTurnFailed()
 		case a.lock == nil && c.sender() != "":
@@ -261,7 +264,7 @@ func (c *call) loadActor() *rpc.Failure {
 func (c *call) needsStore() bool {
 	a := c.activation
 	return c.isDeduplicated || c.skipsHandler || c.method.queue.IsDeclared ||
-		a.shard.node.journal != nil && (a.shard.kind.newState != nil || a.needsLoad || !a.shard.outbox.Started())
+		(a.shard.node.journal != nil && (a.shard.kind.newState != nil || a.needsLoad || !a.shard.outbox.Started()))
 }
 
 // handle runs the handler with the node's interceptors. The outcome of a failure is Answered if the
@@ -277,7 +280,8 @@ func (c *call) handle() (r rpc.Result) {
 		return rpc.Failed(c.refusal) // the handler would have the same result
 	}
 	if c.transaction != nil {
-		if c.turn.effects().scope.Store(c.joinedScope()); c.entersQueue() {
+		c.turn.effects().scope.Store(c.joinedScope())
+		if c.entersQueue() {
 			return rpc.Failed(c.enqueueInTransaction())
 		}
 	}
@@ -374,7 +378,8 @@ func (c *call) handlerFailure(err error) *rpc.Failure {
 // immutable, because later turns may change that memory. A reply is encoded here or never. takeReply refuses one that is nil,
 // too large or not encodable, or that has the wrong type. Only an interceptor can return another type.
 func (c *call) takeReply(reply proto.Message) rpc.Result {
-	spec, limit := c.method.spec, c.maxReply()
+	spec := c.method.spec
+	limit := c.maxReply()
 	if !spec.Replies() {
 		return rpc.Result{}
 	}
@@ -390,7 +395,8 @@ func (c *call) takeReply(reply proto.Message) rpc.Result {
 	if size > limit {
 		f := rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the reply of %s has %d bytes, at most %d are allowed: send less at a time",
 			spec.Path(), size, limit)
-		f.Outcome, f.Final = guarantee.NotCommitted, true
+		f.Outcome = guarantee.NotCommitted
+		f.Final = true
 		return rpc.Failed(f)
 	}
 	isEncoded := c.waiter == nil || c.isDeduplicated || c.converts

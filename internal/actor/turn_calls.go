@@ -53,8 +53,8 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if !joins {
 		t.call.makeFinal(a.shard.kind.rehearsal)
 	}
-	o.HasWaited = true                                        // the call may first wait for the state store
-	if d := t.call.durable; !joins || d != nil && d.sends() { // see followMessages
+	o.HasWaited = true                                          // the call may first wait for the state store
+	if d := t.call.durable; !joins || (d != nil && d.sends()) { // see followMessages
 		if fail := t.storeEarlierTurns(); fail != nil {
 			return nil, fail
 		}
@@ -62,8 +62,10 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if t.call.isStorer && t.call.durable.participant.Settle() != nil { // the called actor is perhaps on another node
 		return nil, t.callNotMade()
 	}
-	o.Hops, o.Nested = t.call.Hops, true
-	caller, called := a.path(), o.Path()
+	o.Hops = t.call.Hops
+	o.Nested = true
+	caller := a.path()
+	called := o.Path()
 	if o.Method.OneWay {
 		o.CallID.Session = rpc.ActorSender(a.shard.node.Session.ID(), caller) // it has no chain
 	}

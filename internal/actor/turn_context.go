@@ -143,7 +143,8 @@ func (t *Turn) real() context.Context {
 
 func (t *Turn) makeInner() *innerContext {
 	ctx, stop := context.WithCancelCause(context.Background())
-	cancel, release := func() {}, func() bool { return true }
+	cancel := func() {}
+	release := func() bool { return true }
 	if !t.deadline.IsZero() {
 		ctx, cancel = context.WithDeadline(ctx, t.deadline)
 	}
@@ -164,7 +165,8 @@ func (t *Turn) cancelLocked(cause error) {
 	if t.cause == nil {
 		t.cause = cause
 	}
-	inner, f := t.inner.Load(), t.producer
+	inner := t.inner.Load()
+	f := t.producer
 	t.mu.Unlock()
 	if f != nil {
 		f.Cancel(cause)

@@ -67,7 +67,8 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 // checkArchive returns a failure if the actor has too much for the commit of a deletion, or the error of a read.
 func (d *durable) checkArchive() (*rpc.Failure, error) {
 	d.participant.Lock()
-	rules, measure := d.tasks(), d.journal.MeasureArchive(storedtask.MaxCleared)
+	rules := d.tasks()
+	measure := d.journal.MeasureArchive(storedtask.MaxCleared)
 	d.participant.Unlock()
 	if measure == nil {
 		return nil, nil
@@ -210,7 +211,7 @@ func (c *call) retireJoined(own []transaction.Part) ([]transaction.Part, *rpc.Fa
 		e.cancel(a.shard.outbox)
 		hook.runAfterCommit()
 	}
-	if a.durable == nil || e == nil && len(hook.turn.afterCommit) == 0 {
+	if a.durable == nil || (e == nil && len(hook.turn.afterCommit) == 0) {
 		return own, nil
 	}
 	e = cmp.Or(e, new(effects))

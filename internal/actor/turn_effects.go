@@ -112,7 +112,9 @@ func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
 // are none, and the reason if the turn must run again.
 func (t *Turn) end() (e *effects, retry *rpc.Failure) {
 	t.mu.Lock()
-	e, retry, t.ended = t.effect, t.retryBecause, true
+	e = t.effect
+	retry = t.retryBecause
+	t.ended = true
 	t.mu.Unlock()
 	if e != nil {
 		e.mu.Lock()
@@ -133,7 +135,13 @@ func (e *effects) cancel(out *outbox.Outbox) {
 	for _, r := range e.reserved {
 		out.Sequencer.Finish(r.To, r.Sequence)
 	}
-	e.reserved, e.outbox, e.endless, e.changes, e.statements, e.rows, e.previewRows = nil, nil, nil, nil, nil, nil, nil
+	e.reserved = nil
+	e.outbox = nil
+	e.endless = nil
+	e.changes = nil
+	e.statements = nil
+	e.rows = nil
+	e.previewRows = nil
 }
 
 // AfterCommit calls f after the changes of the handler that ctx belongs to are stored. f must
@@ -186,7 +194,7 @@ func (c *call) runAfterCommit() {
 // if the handler has succeeded.
 func (c *call) awaitCommit(w *journal.Write, e *effects, succeeded bool) {
 	if w.ChangesItems() || w.Rows.NeedsUpkeep() {
-		w.Wakes = w.Wakes || e.deletes() || e != nil && len(e.changes) > 0 || c.origin == originTimer
+		w.Wakes = w.Wakes || e.deletes() || (e != nil && len(e.changes) > 0) || c.origin == originTimer
 		w.Then(func(err error) {
 			if err != nil {
 				c.loseEffects(e, err)

@@ -81,7 +81,8 @@ func (c *call) turnFailure(fail, retry *rpc.Failure, s *Scope) *rpc.Failure {
 // submitTurn stages the changes of a turn whose handler has answered with a reply or an error. If the turn fits into no
 // commit, it is undone, and the caller gets the reason.
 func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
-	a, fail := d.activation, r.Fail
+	a := d.activation
+	fail := r.Fail
 	var s *Scope
 	var parts []transaction.Part
 	if e != nil {
@@ -97,7 +98,8 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		}
 	}
 	var turn encodedTurn
-	w, unstorable := &turn.Write, d.encodeTurn(&turn, c, r, e)
+	w := &turn.Write
+	unstorable := d.encodeTurn(&turn, c, r, e)
 	if unstorable == nil {
 		if e != nil {
 			w.Statements = e.statements
@@ -111,7 +113,8 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		unstorable = d.checkSize(w)
 	}
 	if unstorable != nil {
-		switch a.undoTurn(e); {
+		a.undoTurn(e)
+		switch {
 		case s != nil && s.isShared(): // the turn may fit into a separate commit
 			return rpc.Failed(retryTransaction("%s", unstorable.Message))
 		case a.durable != d || fail != nil || !unstorable.Final:
@@ -158,8 +161,12 @@ func (c *call) cause() journal.Cause {
 
 // encodeTurn fills an empty turn. The state and the effects of one that has failed are undone already.
 func (d *durable) encodeTurn(turn *encodedTurn, c *call, r rpc.Result, e *effects) (unstorable *rpc.Failure) {
-	w, changes := &turn.Write, false
-	w.Cause, w.Author, w.UseReserve, turn.base = c.cause(), c, c.origin != originCaller && c.storedTask.Step == "", d.base
+	w := &turn.Write
+	changes := false
+	w.Cause = c.cause()
+	w.Author = c
+	w.UseReserve = c.origin != originCaller && c.storedTask.Step == ""
+	turn.base = d.base
 	switch {
 	case c.unfinished != nil:
 		w.Changes = c.unfinished.changes(d, c.storedTask, r.Fail)
@@ -196,13 +203,14 @@ func (d *durable) encodeState(turn *encodedTurn, c *call, e *effects) (changes b
 	if turn.base, changes, unstorable = d.stateAfter(c); unstorable != nil {
 		return false, unstorable
 	}
-	switch w.SetState(turn.base); {
+	w.SetState(turn.base)
+	switch {
 	case changes:
 		w.Cause = journal.ByHandler
 	case !w.Cause.StoresState() && e != nil && e.stateOfHook != nil:
 		w.Cause = journal.ByHook
 	}
-	if d.hasProcesses() && (changes || w.Cause.StoresState() && d.isActivationUnstored()) {
+	if d.hasProcesses() && (changes || (w.Cause.StoresState() && d.isActivationUnstored())) {
 		unstorable = d.checkWaits(c, w, turn.base)
 	}
 	return changes, unstorable
@@ -226,7 +234,8 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 	case err != nil:
 		return nil, false, rpc.Unstorable(connect.CodeInternal, "the actor's state cannot be encoded, and the turn is undone: %v", err)
 	case !c.method.spec.Options.NoSideEffects:
-		if a.noteSize(after); d.watch.IsLinkDue() {
+		a.noteSize(after)
+		if d.watch.IsLinkDue() {
 			d.noteLink()
 		}
 		return after, true, nil

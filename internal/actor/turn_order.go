@@ -49,7 +49,8 @@ func (f *follower) CountDeadlock(own, delivery uint64) deadlock.Count {
 	case c.isMessage:
 		turn = c.CallID
 	case c.origin == originMessage:
-		turn, limit = c.storedTask.CallID, maxGivenWayAccepted
+		turn = c.storedTask.CallID
+		limit = maxGivenWayAccepted
 	case c.sort() == hookTurn:
 		turn = own
 	default:
@@ -63,7 +64,8 @@ func (f *follower) CountDeadlock(own, delivery uint64) deadlock.Count {
 // the call's deadline, or if package deadlock finds that the messages wait for this turn.
 func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 	const when = "while an earlier message of the calling actor was not handled yet"
-	a, d := t.call.activation, t.call.durable
+	a := t.call.activation
+	d := t.call.durable
 	if d != nil && !d.sends() {
 		return nil
 	}
@@ -81,7 +83,8 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 		if undone := t.retried(); undone != nil { // ctx may not end with the turn's context
 			return rpc.Interrupted(retryCause{undone}, guarantee.NotExecuted, when)
 		}
-		if a.storeUpdates(t); d != nil && d.participant.HasFailed() { // the outbox repeats its updates only after the next load
+		a.storeUpdates(t)
+		if d != nil && d.participant.HasFailed() { // the outbox repeats its updates only after the next load
 			return t.callNotMade()
 		}
 		select {
@@ -164,7 +167,7 @@ func (a *activation) giveWay(w *linkv1.Wait) bool {
 	}
 	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
 		t := own.turn
-		if t.call.isWatchWithoutLocks() || own.follower != nil && t.call.sort() != hookTurn && t.scope() == nil {
+		if t.call.isWatchWithoutLocks() || (own.follower != nil && t.call.sort() != hookTurn && t.scope() == nil) {
 			t.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
 		}
 	}
@@ -266,9 +269,11 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 
 // describeObstacles returns what the outbox waits for before the call can go on.
 func (f *follower) describeObstacles() (waits []*linkv1.Wait) {
-	s, all := f.turn.call.activation.shard, f.Obstacles()
+	s := f.turn.call.activation.shard
+	all := f.Obstacles()
 	for _, o := range all[:min(len(all), maxToldWaits)] {
-		to, caller := state.Actor{Shard: state.Shard{Kind: o.Actor.Kind}}, s.outbox.Caller
+		to := state.Actor{Shard: state.Shard{Kind: o.Actor.Kind}}
+		caller := s.outbox.Caller
 		if o.IsBroadcast {
 			caller = journal.BroadcastCaller(s.id)
 		}
@@ -279,7 +284,8 @@ func (f *follower) describeObstacles() (waits []*linkv1.Wait) {
 				}
 			}
 		} else if kind, isKnown := s.node.Table.Kind(o.Actor.Kind); isKnown {
-			to.Shard.Number, to.Key = kind.ShardOf(o.Actor.Key), o.Actor.Key
+			to.Shard.Number = kind.ShardOf(o.Actor.Key)
+			to.Key = o.Actor.Key
 			record, _ := s.node.Table.Lookup(to.Shard.Kind, to.Shard.Number)
 			waits = append(waits, describeDelivery(to, record.Owner, caller, o.Sequence))
 		}

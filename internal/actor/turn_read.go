@@ -48,8 +48,10 @@ func (d *durable) skipsComparison(c *call) bool {
 
 // undoReads compares the state if reads have skipped that, and undoes what they have changed.
 func (d *durable) undoReads() {
-	a, reads := d.activation, d.uncompared
-	if d.uncompared = 0; reads == 0 || !d.isChanged() {
+	a := d.activation
+	reads := d.uncompared
+	d.uncompared = 0
+	if reads == 0 || !d.isChanged() {
 		return
 	}
 	a.shard.node.Logger.Error(forbiddenChange, a.logFields("method", a.shard.kind.namesOf(reads))...)

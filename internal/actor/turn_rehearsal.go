@@ -101,7 +101,8 @@ func (c *call) runInSeam(ctx context.Context, s seam.Seam, instance any, req pro
 // rehearse runs a handler and undoes it. The attempt counts instead if it fails, which undoes it anyway, or if it cannot be undone.
 // The undo may replace the instance.
 func (c *call) rehearse(ctx context.Context, r *Rehearsal, instance *any, req proto.Message) (reply proto.Message, counts bool, err error) {
-	a, t := c.activation, &c.turn
+	a := c.activation
+	t := &c.turn
 	reply, err = c.runAttempt(ctx, *instance, proto.Clone(req)) // the handler may change its request, or keep it
 	if !r.canUndo(a.path()) || err != nil || t.interruption() != nil {
 		return reply, true, err
@@ -118,7 +119,9 @@ func (c *call) rehearse(ctx context.Context, r *Rehearsal, instance *any, req pr
 	}
 	a.undoTurn(e)
 	t.mu.Lock()
-	t.effect, t.ended, t.afterCommit = nil, false, nil
+	t.effect = nil
+	t.ended = false
+	t.afterCommit = nil
 	t.mu.Unlock()
 	if c.transaction != nil {
 		second := c.joinedScope()

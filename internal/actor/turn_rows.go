@@ -212,7 +212,9 @@ func (c Collection) Put(ctx context.Context, prefix string, row proto.Message) e
 // Append gives a row the next number, and stores a copy.
 func (c Collection) Append(ctx context.Context, row proto.Message) error {
 	return useRows(ctx, c, true, func(a access) (err error) {
-		m, key, last := row.ProtoReflect(), a.spec.Key[0], a.Header(a.spec.Number).Last
+		m := row.ProtoReflect()
+		key := a.spec.Key[0]
+		last := a.Header(a.spec.Number).Last
 		if last += min(a.call.skippedNumbers(a.spec.Name), math.MaxInt64-last); last == math.MaxInt64 {
 			return errors.New("the log has no number left, because a row has had the highest one")
 		}

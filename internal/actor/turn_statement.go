@@ -70,7 +70,8 @@ func EncodeArgs(ctx context.Context, sql string, args []any, otherwise func([]an
 // databaseFailure returns the failure of a turn whose request the database has refused, or has not answered.
 func databaseFailure(err error) *rpc.Failure {
 	fail := rpc.Unavailable("the turn is undone, because the database does not answer now: %v", err).WithCause(err)
-	fail.InternalText, fail.Outcome = true, guarantee.NotCommitted
+	fail.InternalText = true
+	fail.Outcome = guarantee.NotCommitted
 	if refused, ok := errors.AsType[*state.StatementError](err); ok {
 		describeStatement(fail, refused)
 	}
@@ -92,7 +93,8 @@ func BeginTableRead(ctx context.Context) (*TableRead, error) {
 		return nil, rpc.FailedPrecondition("the query was not run, because it needs the connections of a node: use the context " +
 			"that a handler gets, or a connection of your own").Err()
 	}
-	r, n := &TableRead{turn: t}, t.call.activation.shard.node
+	r := &TableRead{turn: t}
+	n := t.call.activation.shard.node
 	if n.journal != nil && n.State.Limits().Partitions <= 1 {
 		r.Encoder = n.State.Limits().Encoder
 	}

@@ -156,7 +156,8 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 func (a *activation) renew(c *call) (fail *rpc.Failure) {
 	d := a.durable
 	if a.shard.kind.aliases().Keeps() {
-		if d.fit = undone; d.isTentative {
+		d.fit = undone
+		if d.isTentative {
 			d.fit = stale // only another activation brings back what the undo has taken from the first one
 		}
 	}
@@ -223,10 +224,15 @@ func (a *activation) runOnUndo() error {
 // While a transaction has locked the actor, nothing else can be stored, and the hooks see changes that may still be undone. So what
 // they do belongs to the turn of c. If that is undone, the next replacement does it again.
 func (a *activation) replace(c *call) *rpc.Failure {
-	d, kind, old, before := a.durable, a.shard.kind, a.actor, a.durable.base
-	mode, joined := storeEffects, (*call)(nil)
+	d := a.durable
+	kind := a.shard.kind
+	old := a.actor
+	before := a.durable.base
+	mode := storeEffects
+	joined := (*call)(nil)
 	if a.lock != nil && c.transaction != nil {
-		mode, joined = joinTurn, c
+		mode = joinTurn
+		joined = c
 	}
 	kind.aliases().Retire(a.self.key, old, d.state)
 	a.runPassivator(mode, joined)
@@ -243,7 +249,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 		return fail
 	}
 	// The earlier turns may not be stored yet, so a refused commit can take back a change of the activation, too.
-	d.isTentative = !bytes.Equal(before, d.base) || joined != nil && joined.hasReplaced()
+	d.isTentative = !bytes.Equal(before, d.base) || (joined != nil && joined.hasReplaced())
 	if err := a.runOnUndo(); err != nil {
 		a.runPassivator(mode, joined)
 		a.dropMemory()
@@ -265,7 +271,8 @@ func (c *call) hasReplaced() bool {
 
 // adopt begins the turns of a new instance. After a failure, the actor has left memory.
 func (d *durable) adopt() *rpc.Failure {
-	a, before := d.activation, d.base
+	a := d.activation
+	before := d.base
 	if fail := d.rebase(d.state); fail != nil {
 		a.dropMemory()
 		return fail

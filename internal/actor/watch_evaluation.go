@@ -164,7 +164,8 @@ func (s *Scope) noteFailure(fail *rpc.Failure) *rpc.Failure {
 		return fail
 	}
 	why := *fail
-	why.RetryTransaction, why.Retryable = true, false
+	why.RetryTransaction = true
+	why.Retryable = false
 	return s.abort(&why)
 }
 

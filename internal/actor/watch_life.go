@@ -19,7 +19,8 @@ func (a *activation) life(e *effects) *linkv1.Life {
 	if a.shard.kind.newState == nil && len(a.shard.kind.collections) == 0 {
 		own := &a.rareFields().birth
 		own.CompareAndSwap(journal.NoBirth, max(rand.Uint32(), journal.UnknownBirth+1)|1) // see journal.HasData
-		life.Birth, life.Source = own.Load(), linkv1.Life_SOURCE_FIELDS
+		life.Birth = own.Load()
+		life.Source = linkv1.Life_SOURCE_FIELDS
 	} else if d := a.durable; d != nil {
 		d.participant.Lock()
 		defer d.participant.Unlock()

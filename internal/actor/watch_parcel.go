@@ -64,7 +64,8 @@ func (c *call) packReply(r rpc.Result) rpc.Result {
 	all.last, all.bytes = all.last+1, all.bytes+len(r.Payload)
 	number := all.last
 	all.byNumber[number] = parcel{r.Payload, time.AfterFunc(parcelTime, func() { all.drop(number) })}
-	r.Changes.Seen.Parcel, r.Payload = &linkv1.Parcel{Session: n.Session.ID(), Number: number, Size: uint32(len(r.Payload))}, nil
+	r.Changes.Seen.Parcel = &linkv1.Parcel{Session: n.Session.ID(), Number: number, Size: uint32(len(r.Payload))}
+	r.Payload = nil
 	return r
 }
 

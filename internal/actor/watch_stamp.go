@@ -41,8 +41,10 @@ type stamps struct {
 
 // takeStamp returns the stamp of the actor's present state. Only the activation's own goroutine calls it.
 func (a *activation) takeStamp() transaction.Stamp {
-	n, own := a.shard.node, &a.rareFields().stamp
-	all, s := &n.stamps, own.Load()
+	n := a.shard.node
+	own := &a.rareFields().stamp
+	all := &n.stamps
+	s := own.Load()
 	all.mu.Lock()
 	holds := s != nil && all.held[s.number] == s
 	all.mu.Unlock()
@@ -58,7 +60,8 @@ func (a *activation) takeStamp() transaction.Stamp {
 	s = &stamp{number: all.last, actor: stampedActor{a.shard, a.self.key}, waiters: make(map[sleep.Bell]struct{})}
 	all.held[s.number] = s
 	all.mu.Unlock()
-	if own.Store(s); a.shard.phase.Load() == shardGone { // Shard.drop may have missed it
+	own.Store(s)
+	if a.shard.phase.Load() == shardGone { // Shard.drop may have missed it
 		a.endStamp()
 	}
 	return transaction.Stamp{Session: n.Session.ID(), Number: s.number}
@@ -111,7 +114,8 @@ func (a *activation) suspendStamp() *stamp {
 	if rare == nil || a.shard.kind.newState == nil { // an actor without a state loses all that its watches show
 		return nil
 	}
-	all, s := &a.shard.node.stamps, rare.stamp.Load()
+	all := &a.shard.node.stamps
+	s := rare.stamp.Load()
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if s == nil || len(s.waiters) == 0 || a.shard.phase.Load() != shardServing {
@@ -159,7 +163,8 @@ func (a *activation) isWatchedAfter(at int64) bool {
 	if rare == nil {
 		return false
 	}
-	all, s := &a.shard.node.stamps, rare.stamp.Load()
+	all := &a.shard.node.stamps
+	s := rare.stamp.Load()
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	return s != nil && all.held[s.number] == s && (len(s.waiters) > 0 || s.lastAwaited > at)
@@ -208,7 +213,8 @@ func (all *stamps) removeWaiter(awaited []*stamp, bell sleep.Bell, now int64) {
 	defer all.mu.Unlock()
 	for _, s := range awaited {
 		s.lastAwaited = now
-		if delete(s.waiters, bell); len(s.waiters) == 0 {
+		delete(s.waiters, bell)
+		if len(s.waiters) == 0 {
 			all.forgetSuspended(s)
 		}
 	}

@@ -40,7 +40,8 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 	if fail := d.stage(w, s, parts, reply); fail != nil {
 		return rpc.Failed(fail)
 	}
-	if d.reply = reply; w.Alone {
+	d.reply = reply
+	if w.Alone {
 		_ = d.participant.Settle() // the reply gets the error
 	}
 	if s != nil {
@@ -52,7 +53,8 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 // stage passes a write to the group. Only its transaction may do that for a locked actor, because each write contains the state, with
 // the changes that are only prepared.
 func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, reply *group.HeldReply) *rpc.Failure {
-	a, after := d.activation, d.finish(w)
+	a := d.activation
+	after := d.finish(w)
 	if l := a.lock; l != nil && (s == nil || s.ID != l.ID) {
 		return notStaged(rpc.Unavailable("nothing was stored, because a transaction has locked the actor"), after)
 	}
@@ -81,10 +83,12 @@ func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, re
 // nothing waits for that.
 func (d *durable) finish(w *journal.Write) func(error) {
 	a := d.activation
-	if d.record(w); w.Cause.WakesWatches() {
+	d.record(w)
+	if w.Cause.WakesWatches() {
 		a.endStamp()
 	}
-	then, wakes := w.Callback(), w.Wakes || w.Rows.NeedsUpkeep()
+	then := w.Callback()
+	wakes := w.Wakes || w.Rows.NeedsUpkeep()
 	if !wakes && !w.ChangesItems() && !w.Cause.IsBackground() {
 		return then
 	}
@@ -164,7 +168,8 @@ func (d *durable) Launched() {
 	if d.root.inUse() {
 		d.root.running.owner.retry(retryTransaction("the turns before it had to be stored"))
 	}
-	d.root.ended, d.root = true, nil
+	d.root.ended = true
+	d.root = nil
 }
 
 // Failed implements group.Owner.
@@ -180,7 +185,7 @@ func (d *durable) Failed(err error) {
 // refuse new values of unique fields. It may also refuse a turn again after it has refused a shared commit. Statements count only
 // if the store cannot tell whose statement it has refused.
 func (d *durable) mayBeRefused(w *journal.Write, parts []transaction.Part) bool {
-	return len(w.Statements) > 0 && !d.activation.shard.node.State.Limits().SharesStatements ||
+	return (len(w.Statements) > 0 && !d.activation.shard.node.State.Limits().SharesStatements) ||
 		d.activation.unsharedTurns.Load() > 0 || d.takes(func(j *journal.Actor) bool { return j.Takes(j.StateAfter(w)) }) ||
 		slices.ContainsFunc(parts, func(p transaction.Part) bool {
 			if c, ok := p.Local.(*calledActor); ok {

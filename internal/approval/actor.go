@@ -76,7 +76,8 @@ func eraseData(r *approvalv1.Record) {
 // expire ends the wait for a decision.
 func expire(r *approvalv1.Record) {
 	if r.GetStatus() == approvalv1.Status_STATUS_WAITING {
-		r.Status, r.Question.Call = approvalv1.Status_STATUS_EXPIRED, nil
+		r.Status = approvalv1.Status_STATUS_EXPIRED
+		r.Question.Call = nil
 	}
 }
 

@@ -55,7 +55,7 @@ func (a Admin) ListMethods(ctx context.Context, r *adminv1.ListMethodsRequest) (
 func template(m protoreflect.MessageDescriptor, key protoreflect.FieldDescriptor, outer []protoreflect.FullName) string {
 	var fields []string
 	for _, f := range column.AllFields(m) {
-		if oneof := f.ContainingOneof(); f == key || oneof != nil && oneof.Fields().Get(0) != f {
+		if oneof := f.ContainingOneof(); f == key || (oneof != nil && oneof.Fields().Get(0) != f) {
 			continue
 		}
 		value := "0"
@@ -95,7 +95,8 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 			template(c.Method.Descriptor().Input(), c.Method.KeyField(), nil)).Err()
 	}
 	c.Key, c.Approved, c.IsUnasked, c.Principal = r.GetKey(), r.GetEffectId(), r.GetAnyEffect(), rpc.OperatorPrincipal(a.Operator(ctx))
-	c.IsOperator, c.Headers = true, map[string]string{rpc.PrincipalHeader: c.Principal}
+	c.IsOperator = true
+	c.Headers = map[string]string{rpc.PrincipalHeader: c.Principal}
 	result, err := engine.PartsOf(a.Node.Runtime()).Effects().Try(ctx, c)
 	if err != nil {
 		return nil, err
@@ -114,7 +115,8 @@ func isUsed(err error) bool { return connect.CodeOf(err) != connect.CodeNotFound
 
 // ListApprovals implements the API.
 func (a Admin) ListApprovals(ctx context.Context, r *adminv1.ListApprovalsRequest) (*adminv1.ListApprovalsResponse, error) {
-	size, reply := int(min(cmp.Or(r.GetPageSize(), 100), 1000)), new(adminv1.ListApprovalsResponse)
+	size := int(min(cmp.Or(r.GetPageSize(), 100), 1000))
+	reply := new(adminv1.ListApprovalsResponse)
 	read := approvalv1cajun.ApprovalsByStatusAndAsked(a.Node, approvalv1.Status_STATUS_WAITING).Limit(size).StatesPage
 	if r.GetId() != "" {
 		read = approvalv1cajun.ApprovalsByKey(a.Node).Is(r.GetId()).StatesPage
@@ -206,7 +208,8 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 		return nil, connect.Errorf(connect.CodeFailedPrecondition, "nothing was stored, because the call cannot be approved now: %s",
 			cmp.Or(result.Effect.GetRefusal(), "it changes nothing"))
 	}
-	asked.Status, asked.Decision = approvalv1.Status_STATUS_WAITING, nil
+	asked.Status = approvalv1.Status_STATUS_WAITING
+	asked.Decision = nil
 	asked.Question.Effect, asked.Question.Subjects, asked.Question.Reason = forOperators(result), subjects(result.Existed), ""
 	_, err = pid.Decide(ctx, asked)
 	return asked, err

@@ -157,7 +157,8 @@ func seal(ctx context.Context, n *cajun.Node, id string, c effect.Proposal) ([]b
 
 // unseal returns the call of a question.
 func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record) (c effect.Proposal, err error) {
-	q, stored := r.GetQuestion(), new(approvalv1.Call)
+	q := r.GetQuestion()
+	stored := new(approvalv1.Call)
 	if c, err = newCall(ctx, n, r.GetKind(), r.GetMethod()); err != nil {
 		return c, err
 	}

@@ -117,7 +117,9 @@ func (o *outgoing) callUnlessThrottled(ctx context.Context, r route) rpc.Result 
 func (o *outgoing) callRemote(ctx context.Context, r route) rpc.Result {
 	o.prepareAttempt()
 	isRetry := o.sent
-	o.sent, o.Epoch, o.Resend = true, r.epoch, 0
+	o.sent = true
+	o.Epoch = r.epoch
+	o.Resend = 0
 	if o.Level > guarantee.AtMostOnce && o.Method.CallRetry().Allows(o.tries+2) {
 		o.Resend = o.resendPause() // the last attempt waits until the deadline of the call
 	}
@@ -223,7 +225,8 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		}
 		o.HasWaited = true
 		o.lastOutcome = fail.Outcome
-		if o.outcome = o.outcome.After(fail.Outcome); o.Level == guarantee.ExactlyOnce && fail.IsAnswer() {
+		o.outcome = o.outcome.After(fail.Outcome)
+		if o.Level == guarantee.ExactlyOnce && fail.IsAnswer() {
 			o.outcome = fail.Outcome // the stored failure is the result of all attempts
 		}
 		fail.Outcome = o.outcome
@@ -237,7 +240,8 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 			earlier = fail.Message
 		}
 		if !waiting && (!o.Method.IsSlow() || fail.Outcome == guarantee.NotExecuted) { // otherwise it waits for its process
-			if waiting = true; s.waitingCalls.Add(1) > maxWaitingCalls {
+			waiting = true
+			if s.waitingCalls.Add(1) > maxWaitingCalls {
 				fail.Code = connect.CodeResourceExhausted
 				fail.Message = "too many calls wait for owners of their actors: " + fail.Message
 				return r

@@ -34,7 +34,7 @@ func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, conte
 // sendAll stores the result of a capture as a broadcast.
 func sendAll(ctx context.Context, c captured, err error, req proto.Message, to *actor.Audience) error {
 	switch {
-	case errors.Is(err, errNoMethod) || errors.Is(err, errSeveralCalls) || err == nil && (!c.spec.OneWay || c.req != req):
+	case errors.Is(err, errNoMethod) || errors.Is(err, errSeveralCalls) || (err == nil && (!c.spec.OneWay || c.req != req)):
 		return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll runs no function for each receiver: "+
 			"pass a one-way method of a generated Pid type, such as chatv1cajun.UserPid.Notify").Err()
 	case err != nil:
@@ -96,7 +96,8 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 		}
 		return failures
 	}
-	shards, owners := make([]uint32, len(r.GetKeys())), make(map[uint32]*owner)
+	shards := make([]uint32, len(r.GetKeys()))
+	owners := make(map[uint32]*owner)
 	var unknown []*owner
 	for i, key := range r.GetKeys() {
 		if fail := cmp.Or(rpc.CheckKey(name, key), rpc.CheckHome(name, kind.Home, key)); fail != nil {
@@ -104,7 +105,8 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 			shards[i] = noShard
 		} else if shards[i] = kind.ShardOf(key); owners[shards[i]] == nil {
 			o := &owner{key: key, member: d.knownOwner(kind.Identity, shards[i])}
-			if owners[shards[i]] = o; o.member == nil {
+			owners[shards[i]] = o
+			if o.member == nil {
 				unknown = append(unknown, o)
 			}
 		}
@@ -155,12 +157,14 @@ func (d *Dispatcher) findOwners(ctx context.Context, kind placement.KindInfo, ow
 		searches.Go(func() {
 			defer places.Release()
 			o.fail = d.Visit(ctx, kind.Identity, o.key, func(_ context.Context, m *member.Member) *rpc.Failure {
-				if o.member = m; !o.hasRefused {
+				o.member = m
+				if !o.hasRefused {
 					return nil
 				}
 				rec, _ := d.Table.Lookup(kind.Identity, kind.ShardOf(o.key))
 				f := rpc.Unavailable("the owner of the shard does not serve it")
-				o.hasRefused, f.Redirect = false, &link.Redirect{Owner: rec.Owner, Epoch: rec.Epoch, Target: rec.Target}
+				o.hasRefused = false
+				f.Redirect = &link.Redirect{Owner: rec.Owner, Epoch: rec.Epoch, Target: rec.Target}
 				return f
 			})
 		})

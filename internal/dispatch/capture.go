@@ -33,7 +33,8 @@ type captured struct {
 // options returns the options of ctx, with the headers of the call.
 func (c captured) options(ctx context.Context) callOptions {
 	options := callOptionsFrom(ctx)
-	options.headers, options.isSet = c.headers, true
+	options.headers = c.headers
+	options.isSet = true
 	return options
 }
 
@@ -46,13 +47,14 @@ var (
 // capture runs f, and returns its only call. The error is errNoMethod, errSeveralCalls, or one that f has returned for its own reasons.
 // If methodValue is not 0, it is the address of the function that f calls, which must be the method of a Pid itself.
 func capture(ctx context.Context, f func(context.Context) error, methodValue uintptr) (captured, error) {
-	r, options := &recorder{methodValue: methodValue}, callOptionsFrom(ctx)
+	r := &recorder{methodValue: methodValue}
+	options := callOptionsFrom(ctx)
 	options.isCaptured = true
 	err := f(context.WithValue(options.in(ctx), recorderKey{}, r))
 	switch call, count := r.end(); {
 	case count > 1:
 		return captured{}, errSeveralCalls
-	case err != nil && (count == 0 || call.spec != nil && call.spec.OneWay): // other calls have got their error from take
+	case err != nil && (count == 0 || (call.spec != nil && call.spec.OneWay)): // other calls have got their error from take
 		return captured{}, err
 	case call.spec == nil:
 		return captured{}, errNoMethod
@@ -74,7 +76,7 @@ func captureValue(ctx context.Context, method any, f func(context.Context) error
 // other functions.
 func captureExpression(ctx context.Context, pid reflect.Type, method any, f func(context.Context) error) (captured, error) {
 	code := codeOf(method)
-	if code == 0 || !hasMethod(pid, code) && !isNamedAsMethod(pid, code) {
+	if code == 0 || (!hasMethod(pid, code) && !isNamedAsMethod(pid, code)) {
 		return captured{}, errNoMethod
 	}
 	return capture(ctx, f, 0)
@@ -130,7 +132,8 @@ func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task 
 	r.count++
 	isFirst := r.count == 1 && !r.hasEnded && task == link.TaskCall
 	if isFirst && (r.methodValue == 0 || isListed(spec.Kind, r.methodValue) || isCalledDirectly()) {
-		if r.first = (captured{pid: p, spec: spec, req: req}); spec.OneWay {
+		r.first = (captured{pid: p, spec: spec, req: req})
+		if spec.OneWay {
 			r.first.asSent, r.first.headers = proto.Clone(req), callOptionsFrom(ctx).headers
 			return errCaptured
 		}

@@ -90,7 +90,8 @@ func checkReads[Res proto.Message, P getter[Res]](t *testing.T, pid P, embedded 
 }
 
 func TestCaptureRead(t *testing.T) {
-	n, o := queuesv1cajun.NewWorkerPid(nil, "a"), forumv1cajun.NewMailerPid(nil, "a")
+	n := queuesv1cajun.NewWorkerPid(nil, "a")
+	o := forumv1cajun.NewMailerPid(nil, "a")
 	checkReads(t, n, embedsNew{n}, n.Get, embedsNew{n}.Get)
 	checkReads(t, o, embedsOld{o}, o.Get, embedsOld{o}.Get)
 	if _, err := dispatch.CaptureRead(t.Context(), aroundNew{n}.Get, new(empty)); err == nil {
@@ -99,7 +100,8 @@ func TestCaptureRead(t *testing.T) {
 }
 
 func TestCaptureQueue(t *testing.T) {
-	n, o := queuesv1cajun.NewWorkerPid(nil, "a"), forumv1cajun.NewMailerPid(nil, "b")
+	n := queuesv1cajun.NewWorkerPid(nil, "a")
+	o := forumv1cajun.NewMailerPid(nil, "b")
 	for i, c := range []struct {
 		got  dispatch.Queue
 		want string

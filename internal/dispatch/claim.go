@@ -32,7 +32,9 @@ func (rt *router) claimHere(ctx context.Context, o *outgoing) *rpc.Failure {
 // claimThere asks another node to claim the shard. The answer names the owner.
 func (rt *router) claimThere(ctx context.Context, o *outgoing, to *member.Member) *rpc.Failure {
 	claim := rpc.NodeCall(ctx, link.TaskCall, nil, nil)
-	claim.Kind, claim.Shard, claim.Timing = o.Kind, o.Shard, o.Timing
+	claim.Kind = o.Kind
+	claim.Shard = o.Shard
+	claim.Timing = o.Timing
 	claim.Resend = o.resendPause()
 	fail := peer.Call(ctx, rt.Peers.Peer(to.Session), claim, nil).Fail
 	if fail == nil {
@@ -42,7 +44,8 @@ func (rt *router) claimThere(ctx context.Context, o *outgoing, to *member.Member
 		o.failedClaims++
 	}
 	// No handler has run. A retry makes no sense only if the store is full.
-	fail.Outcome, fail.Retryable = guarantee.NotExecuted, fail.Code != connect.CodeResourceExhausted
+	fail.Outcome = guarantee.NotExecuted
+	fail.Retryable = fail.Code != connect.CodeResourceExhausted
 	return fail
 }
 
@@ -50,7 +53,8 @@ func (rt *router) claimThere(ctx context.Context, o *outgoing, to *member.Member
 func notClaimed(node string, err error) *rpc.Failure {
 	f := rpc.Unavailable("%s could not claim the actor's shard: %v", node, err).WithCause(err)
 	if errors.Is(err, metadata.ErrFull) {
-		f.Code, f.Retryable = connect.CodeResourceExhausted, false
+		f.Code = connect.CodeResourceExhausted
+		f.Retryable = false
 	}
 	return f
 }

@@ -101,7 +101,8 @@ func UnreadDeadLetters(kind string, err error) *rpc.Failure {
 }
 
 func (d *Dispatcher) decodeDeadLetter(kind, key string, row *statev1.StoredTask) DeadLetter {
-	m, t := row.GetMessage(), row.GetRetry()
+	m := row.GetMessage()
+	t := row.GetRetry()
 	l := DeadLetter{
 		Kind: kind, Key: key, ID: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: d.methodName(m.GetKind(), m.GetMethod()),
 		Request: process.RequestOf(m),

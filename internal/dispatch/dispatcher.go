@@ -86,7 +86,9 @@ func (d *Dispatcher) Deliver(
 	ctx context.Context, c *rpc.Call, from *outbox.Sequencer, watch actor.Attempts,
 ) (latest guarantee.Outcome, fail *rpc.Failure) {
 	o := &outgoing{Call: *c, sequencer: from}
-	o.outcome, o.maybeSent, o.watch = guarantee.NotExecuted, c.Repeat, watch
+	o.outcome = guarantee.NotExecuted
+	o.maybeSent = c.Repeat
+	o.watch = watch
 	o.HasWaited = true // watch may ask the metadata store before the first attempt
 	if end, bounded := ctx.Deadline(); bounded {
 		o.Grace = end.Sub(c.Deadline)
@@ -101,7 +103,9 @@ func (d *Dispatcher) Visit(
 	ctx context.Context, kind, key string, f func(ctx context.Context, owner *member.Member) *rpc.Failure,
 ) *rpc.Failure {
 	o := &outgoing{visit: f}
-	o.Method, o.Key, o.Task = rpc.TaskMethod(&rpc.Kind{Name: kind}), key, link.Task{Kind: link.TaskListDead}
+	o.Method = rpc.TaskMethod(&rpc.Kind{Name: kind})
+	o.Key = key
+	o.Task = link.Task{Kind: link.TaskListDead}
 	o.Request = new(statev1.Message)
 	if fail := d.prepare(ctx, o); fail != nil {
 		return fail
@@ -119,8 +123,11 @@ func (d *Dispatcher) StoreTransaction(ctx context.Context, s *actor.Scope, to st
 	payload []byte) *rpc.Failure {
 	o := &outgoing{options: callOptionsFrom(ctx), scope: s}
 	defer d.recycle(o)
-	o.Method, o.Key, o.Request = rpc.TaskMethod(&rpc.Kind{Name: to.Shard.Kind}), to.Key, &statev1.Message{Payload: payload}
-	o.Task, o.Nested = link.Task{Kind: link.TaskStore}, true
+	o.Method = rpc.TaskMethod(&rpc.Kind{Name: to.Shard.Kind})
+	o.Key = to.Key
+	o.Request = &statev1.Message{Payload: payload}
+	o.Task = link.Task{Kind: link.TaskStore}
+	o.Nested = true
 	if fail := d.prepare(ctx, o); fail != nil {
 		return fail
 	}

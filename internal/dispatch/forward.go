@@ -46,7 +46,9 @@ func (d *Dispatcher) servingOwner(ctx context.Context, shard state.Shard, m *mem
 	}
 
 	claim := rpc.NodeCall(ctx, link.TaskCall, nil, nil)
-	claim.Kind, claim.Shard, claim.Resend = shard.Kind, shard.Number, firstResend
+	claim.Kind = shard.Kind
+	claim.Shard = shard.Number
+	claim.Resend = firstResend
 	answer := peer.Call(ctx, d.Peers.Peer(m.Session), claim, nil).Fail
 	if answer == nil || answer.Redirect == nil || answer.Redirect.Owner != m.Session {
 		return actor.Owner{}
@@ -87,7 +89,9 @@ func (d *Dispatcher) AnswerAboutHandover(from *peer.Peer, r *link.Request) *rpc.
 		return rpc.Unavailable("too many nodes wait for the shards of node %s", d.Node)
 	}
 
-	id, shard, epoch := r.ID, state.Shard{Kind: r.Kind, Number: r.Shard}, r.Epoch // the link reuses r
+	id := r.ID
+	shard := state.Shard{Kind: r.Kind, Number: r.Shard}
+	epoch := r.Epoch // the link reuses r
 	d.Tasks.Go(func() {
 		defer d.claims.Add(-1)
 		ctx, cancel := context.WithTimeout(d.Context, handoverAnswerTime)

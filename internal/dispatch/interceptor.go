@@ -51,7 +51,8 @@ func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failu
 	if fail := rpc.CheckKeyField(o.Method, o.Key, req); fail != nil && o.audience == nil {
 		return fail
 	}
-	o.Request, o.HasWaited = req, true
+	o.Request = req
+	o.HasWaited = true
 	if d, bounded := ctx.Deadline(); !bounded {
 		o.OwnDeadline = true
 	} else if d.Before(o.Deadline) {

@@ -51,7 +51,10 @@ func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, ta
 	}
 
 	o := d.calls.Get().(*outgoing)
-	o.Method, o.Key, o.Request, o.options = spec, p.key, req, options
+	o.Method = spec
+	o.Key = p.key
+	o.Request = req
+	o.options = options
 	return d, o, nil
 }
 
@@ -63,7 +66,8 @@ func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, ta
 //  4. send brings it to the owner of the actor, and retries failed attempts.
 func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message, err error) {
 	if d.Tracer != nil {
-		if ctx = o.startSpan(ctx, d.Tracer); o.span != nil {
+		ctx = o.startSpan(ctx, d.Tracer)
+		if o.span != nil {
 			defer func() { o.span.EndWith(err) }()
 		}
 	}
@@ -108,10 +112,12 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	o.outcome, o.sequencer, o.Began = guarantee.NotExecuted, &d.sequencer, time.Now()
 	var bounded bool
 	if o.Deadline, bounded = ctx.Deadline(); !bounded {
-		o.Deadline, o.OwnDeadline = o.Began.Add(spec.CallTimeout(d.CallTimeout)), true
+		o.Deadline = o.Began.Add(spec.CallTimeout(d.CallTimeout))
+		o.OwnDeadline = true
 	}
 	if principal := rpc.InheritedPrincipal(ctx); principal != "" {
-		o.options.headers, o.options.isSet = rpc.AddPrincipal(o.options.headers, principal), true
+		o.options.headers = rpc.AddPrincipal(o.options.headers, principal)
+		o.options.isSet = true
 	}
 	if o.options.isSet {
 		if fail := o.applyOptions(); fail != nil {
@@ -145,7 +151,8 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		o.Level = guarantee.ExactlyOnce // the caller waits until the task is stored, whatever the level of the method is
 	}
 	if latest := o.Began.Add(guarantee.MaxCallTime); o.Level == guarantee.ExactlyOnce && o.CallID.Key == "" && latest.Before(o.Deadline) {
-		o.Deadline, o.OwnDeadline = latest, true // the actor may forget the call later
+		o.Deadline = latest
+		o.OwnDeadline = true // the actor may forget the call later
 	}
 	if fail == nil && o.leavesTransaction() {
 		d.warnIfUndeclared(o)
@@ -193,7 +200,8 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 		}
 		sequence, room := begin(o.ActorID)
 		if room == nil {
-			o.CallID, o.outstanding = guarantee.CallID{Session: d.Session.ID(), Sequence: sequence}, true
+			o.CallID = guarantee.CallID{Session: d.Session.ID(), Sequence: sequence}
+			o.outstanding = true
 			return nil
 		}
 		if fail := d.awaitNumber(o.withDeadline(ctx), o, room); fail != nil {
@@ -205,7 +213,8 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 // awaitNumber waits for the end of earlier calls to the actor. These may wait for the caller, so the wait can be part of a deadlock.
 func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan struct{}) *rpc.Failure {
 	var refused chan *rpc.Failure
-	if o.HasWaited = true; o.turn != nil {
+	o.HasWaited = true
+	if o.turn != nil {
 		refused = make(chan *rpc.Failure, 1)
 		defer d.Actors.BeginWaitForNumber(o.turn, &o.Call, refused).End()
 	}
@@ -223,7 +232,8 @@ func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan s
 // call goes to the actor.
 func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc.Failure) {
 	var r rpc.Result
-	switch o.passedOn = true; {
+	o.passedOn = true
+	switch {
 	case o.audience != nil:
 		r.Fail = o.turn.Broadcast(&o.Call, o.audience)
 	case o.isStored():
@@ -263,7 +273,8 @@ func (o *outgoing) joinLate(ctx context.Context, fail *rpc.Failure) bool {
 	if o.joined == nil {
 		return false
 	}
-	o.outcome, o.tries = guarantee.NotExecuted, 0
+	o.outcome = guarantee.NotExecuted
+	o.tries = 0
 	return true
 }
 
@@ -279,7 +290,8 @@ func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) rpc.Res
 	}
 	o.target.metrics.Retried()
 	o.span.Event("cajun.retry", "the call is made again alone, because its handler may call other actors")
-	o.outcome, o.tries = guarantee.NotExecuted, 0
+	o.outcome = guarantee.NotExecuted
+	o.tries = 0
 	if r, _ = d.sendJoined(ctx, o, nil, o.Transaction.CallID); r.Fail != nil && r.Fail.Outcome == guarantee.NotExecuted {
 		r.Fail = new(*r.Fail).WithOutcome(guarantee.NotCommitted) // the handler may have run the first time
 	}

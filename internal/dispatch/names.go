@@ -21,7 +21,8 @@ func (rt *router) chooseName(o *outgoing) {
 	if len(o.Method.Aliases) == 0 || o.target == nil {
 		return
 	}
-	members, chosen := rt.View.Snapshot(), o.target.name.Load()
+	members := rt.View.Snapshot()
+	chosen := o.target.name.Load()
 	if chosen == nil || chosen.generation != members.Generation() {
 		chosen = &chosenName{nameOnHosts(members, o.Kind, o.Method), members.Generation()}
 		o.target.name.Store(chosen)
@@ -45,7 +46,8 @@ func nameOnHosts(members *member.Snapshot, kind string, m *rpc.Method) (best str
 			}
 		}
 		if n > most {
-			best, most = name, n
+			best = name
+			most = n
 		}
 	}
 	return best

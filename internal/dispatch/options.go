@@ -28,7 +28,9 @@ func WithLevel(ctx context.Context, l guarantee.Level) context.Context {
 // and process. The context works for one method of one actor only. It refuses all others.
 func WithIdempotencyKey(ctx context.Context, key string) context.Context {
 	o := callOptionsFrom(ctx)
-	o.key, o.replayed, o.answered = &callKey{key: key}, nil, nil // these are about another call, such as the one around an interceptor
+	o.key = &callKey{key: key}
+	o.replayed = nil
+	o.answered = nil // these are about another call, such as the one around an interceptor
 	return o.in(ctx)
 }
 

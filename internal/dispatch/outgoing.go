@@ -123,7 +123,8 @@ func (o *outgoing) applyOptions() *rpc.Failure {
 	if fail := checkHeaders(o.Headers); fail != nil {
 		return fail
 	}
-	asked, key := o.options.level, o.options.key
+	asked := o.options.level
+	key := o.options.key
 	if key != nil {
 		asked = guarantee.ExactlyOnce
 	}

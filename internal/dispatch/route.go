@@ -52,7 +52,8 @@ func (rt *router) route(o *outgoing) (route, *rpc.Failure) {
 			return w.route, nil
 		}
 	}
-	records, members := rt.Table.Changed(), rt.View.Changed()
+	records := rt.Table.Changed()
+	members := rt.View.Changed()
 	rec, found := rt.Table.Lookup(o.Kind, o.Shard)
 	wait := o.unservedEpoch
 	o.unservedEpoch = 0 // holds for one attempt
@@ -225,7 +226,8 @@ func (o *outgoing) address(kind *placement.KindInfo, level guarantee.Level) *rpc
 
 // target returns the target of a method, or nil if the cluster does not know the kind.
 func (rt *router) target(spec *rpc.Method) *target {
-	cache, generation := &rt.routes, rt.Table.KindsGeneration()
+	cache := &rt.routes
+	generation := rt.Table.KindsGeneration()
 	var cached *target
 	if known := cache.targets.Load(); known != nil {
 		if cached = (*known)[spec]; cached != nil && cached.generation.Load() == generation {

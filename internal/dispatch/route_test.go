@@ -49,7 +49,8 @@ func TestCachedRoutesExpire(t *testing.T) {
 	remember := func() {
 		t.Helper()
 		w := &cachedRoute{records: table.Changed(), members: view.Changed()}
-		if to.routes[shard].Store(w); to.cachedRoute(view.Changed(), shard) != w || d.target(method) != to {
+		to.routes[shard].Store(w)
+		if to.cachedRoute(view.Changed(), shard) != w || d.target(method) != to {
 			t.Fatal("the route is not cached")
 		}
 	}

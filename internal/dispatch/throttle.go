@@ -86,7 +86,8 @@ func (ts *throttles) note(session string, timeout time.Duration, fail *rpc.Failu
 	defer ts.mu.Unlock()
 	t := ts.bySession[session]
 	if t == nil && isRefusal {
-		if t = (&throttle{began: now}); ts.bySession == nil {
+		t = (&throttle{began: now})
+		if ts.bySession == nil {
 			ts.bySession = make(map[string]*throttle)
 		}
 		ts.bySession[session] = t
@@ -114,5 +115,9 @@ func (t *throttle) advance(now time.Time) {
 	} else {
 		t.allowed = max(t.allowed*3/4, answered*3/2)
 	}
-	t.allowed, t.began, t.sent, t.answered, t.failed = max(t.allowed, leastAllowed), now, 0, 0, 0
+	t.allowed = max(t.allowed, leastAllowed)
+	t.began = now
+	t.sent = 0
+	t.answered = 0
+	t.failed = 0
 }

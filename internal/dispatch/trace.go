@@ -25,7 +25,8 @@ func (o *outgoing) startSpan(ctx context.Context, tracer *telemetry.Tracer) cont
 		headers = all
 	}
 	if len(headers) <= link.MaxHeaders {
-		o.options.headers, o.options.isSet = headers, true
+		o.options.headers = headers
+		o.options.isSet = true
 	}
 	o.span = span
 	return o.options.in(ctx)

@@ -166,7 +166,9 @@ func (s *sender) askAboutHandover(ctx context.Context, shard state.Shard, earlie
 	defer cancel()
 
 	question := rpc.NodeCall(ctx, link.TaskAwaitHandover, nil, rpc.TypeOf[*linkv1.HandoverAnswer]())
-	question.Kind, question.Shard, question.Epoch = shard.Kind, shard.Number, earlier.Epoch
+	question.Kind = shard.Kind
+	question.Shard = shard.Number
+	question.Epoch = earlier.Epoch
 	answer, _ := peer.Call(ctx, s.Peers.Peer(earlier.Session), question, nil).Message.(*linkv1.HandoverAnswer)
 	return answer
 }

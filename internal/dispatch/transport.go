@@ -69,7 +69,8 @@ func (t *transport) cached(p procedure, describe func() *rpc.Method) *rpc.Method
 	defer t.mu.Unlock()
 	m := t.specs[p]
 	if m == nil {
-		if m = describe(); t.specs == nil || len(t.specs) >= maxProcedures {
+		m = describe()
+		if t.specs == nil || len(t.specs) >= maxProcedures {
 			t.specs = make(map[procedure]*rpc.Method)
 		}
 		t.specs[p] = m
@@ -101,7 +102,9 @@ func (t *transport) NewClientStream(ctx context.Context, spec connect.Spec) (con
 	}
 	info, ok := connect.CallInfoForClientContext(ctx)
 	if ok {
-		info.Spec, info.Protocol, info.Codec = spec, "cajun", connect.CodecNameProto
+		info.Spec = spec
+		info.Protocol = "cajun"
+		info.Codec = connect.CodecNameProto
 	}
 	desc, _ := spec.Schema.(protoreflect.MethodDescriptor) // method has checked it
 	call := &unaryStream{ctx: ctx, transport: t, spec: method, desc: desc, info: info}

@@ -111,7 +111,8 @@ func TestFeedsAboveTheBoundOfQuestionsPoll(t *testing.T) {
 			t.Errorf("the feed has run %d times after a place was free", runs)
 		}
 		r.Close()
-		if runsIn(time.Second); questions.Load() != others {
+		runsIn(time.Second)
+		if questions.Load() != others {
 			t.Errorf("%d questions are left", questions.Load()-others)
 		}
 	})

@@ -144,9 +144,10 @@ func (f *feed) publish(u *Update, isPersonal bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	before := f.result.Load()
-	now := &feedResult{ended: before.ended, latest: before.latest, isPersonal: isPersonal || u == nil && before.isPersonal}
+	now := &feedResult{ended: before.ended, latest: before.latest, isPersonal: isPersonal || (u == nil && before.isPersonal)}
 	if u != nil {
-		if now.ended = f.begun; now.latest == nil || now.latest.isDropped || now.latest.Hash != u.Hash || !now.latest.lives.equals(u.lives) {
+		now.ended = f.begun
+		if now.latest == nil || now.latest.isDropped || now.latest.Hash != u.Hash || !now.latest.lives.equals(u.lives) {
 			now.latest = u
 		}
 	}
@@ -204,13 +205,15 @@ func (f *feed) run(ctx context.Context) {
 func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transaction.Seen) {
 	timeout := cmp.Or(f.read.Method.Options.Timeout, f.CallTimeout)
 	eval := actor.Evaluation{Age: transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}}
-	failing, lockLimit := time.Duration(0), firstLock
+	failing := time.Duration(0)
+	lockLimit := firstLock
 	for spoiled, failures := 0, 0; ; {
 		slot, ok := f.enter(ctx, spoiled >= lockAfter && f.answerNow(ctx, wait.sessions()))
 		if !ok {
 			return nil, transaction.Seen{}
 		}
-		began, limit := time.Now(), timeout-failing
+		began := time.Now()
+		limit := timeout - failing
 		if eval.Locks = slot.locks; eval.Locks {
 			limit = min(limit, lockLimit)
 		}
@@ -226,12 +229,14 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 		case eval.Locks && time.Since(began) >= lockLimit && lockLimit < maxLock:
 			lockLimit = min(2*lockLimit, maxLock)
 		default:
-			spoiled, failures = 0, failures+1
+			spoiled = 0
+			failures = failures + 1
 			evaluationBackoff.Wait(ctx, failures)
 		}
 		if failing += time.Since(began); failing >= timeout {
 			late := rpc.Unavailable("%s has had no result for %v, and the watch goes on", f.read.Method.Path(), timeout)
-			u, failing = newUpdate(nil, late.WithCause(errors.New(r.Fail.Message)).Err(), 0), 0
+			u = newUpdate(nil, late.WithCause(errors.New(r.Fail.Message)).Err(), 0)
+			failing = 0
 			f.releasePage()
 		}
 		f.publish(u, r.IsPersonal || f.id.headers != "") // an evaluation that has failed may not have come to its question
@@ -266,7 +271,8 @@ func (f *feed) evaluate(ctx context.Context, eval actor.Evaluation) (*Update, ac
 		return f.checkStamps(ctx, seen.Stamps)
 	}
 	r := f.Actors.Evaluate(ctx, eval)
-	if f.watches.counts.add(eval, r); r.Fail != nil {
+	f.watches.counts.add(eval, r)
+	if r.Fail != nil {
 		return nil, r
 	}
 	r.IsPolled = r.IsPolled || len(r.Stamps) == 0 // an outbound interceptor has answered

@@ -83,10 +83,11 @@ func (l Lives) surviving(seen seenLives) (rest Lives, isDeleted bool) {
 	births := maps.Collect(l.all)
 	for actor, birth := range births {
 		if now := seen.byActor[actor]; now != nil && now.GetBirth() != birth && now.GetBirth() != journal.UnknownBirth {
-			if births[actor] = now.GetBirth(); now.GetSource() == linkv1.Life_SOURCE_FIELDS { // others may still be deleted
+			births[actor] = now.GetBirth()
+			if now.GetSource() == linkv1.Life_SOURCE_FIELDS { // others may still be deleted
 				delete(births, actor)
 			}
-			isDeleted = isDeleted || now.GetSource() != linkv1.Life_SOURCE_FIELDS && journal.IsDeletedBetween(birth, now.GetBirth())
+			isDeleted = isDeleted || (now.GetSource() != linkv1.Life_SOURCE_FIELDS && journal.IsDeletedBetween(birth, now.GetBirth()))
 		}
 	}
 	return livesOf(births), isDeleted
@@ -97,13 +98,16 @@ func (l Lives) surviving(seen seenLives) (rest Lives, isDeleted bool) {
 func (r *Reader) noteLives(u *Update) (isAnew bool) {
 	rest, isDeleted := r.read.Lives.surviving(u.lives)
 	if !isDeleted && rest != r.read.Lives {
-		warned, method, now := &r.feed.watches.warned, r.read.Method.Path(), time.Now()
-		if last, ok := warned.LoadOrStore(method, now); !ok || now.Sub(last.(time.Time)) >= time.Minute && warned.CompareAndSwap(method, last, now) {
+		warned := &r.feed.watches.warned
+		method := r.read.Method.Path()
+		now := time.Now()
+		if last, ok := warned.LoadOrStore(method, now); !ok || (now.Sub(last.(time.Time)) >= time.Minute && warned.CompareAndSwap(method, last, now)) {
 			r.feed.Logger.Warn("the reader of a log keeps its place, although an actor has lost its Go fields or emptied its state; "+
 				"if the log was there, the reader may miss entries: keep it in rows", "method", method)
 		}
 	}
-	if r.read.Lives = rest; u.Err == nil {
+	r.read.Lives = rest
+	if u.Err == nil {
 		r.read.Lives = rest.after(u.lives, u.HasNext && u.Next != r.id.request)
 	}
 	return isDeleted
@@ -130,7 +134,9 @@ func (r *Reader) Lives() Lives { return r.read.Lives }
 func (r *Reader) restart() *Update {
 	r.last = newUpdate(nil, rpc.Refuse(connect.CodeOutOfRange, "the log of %s has begun anew, because an actor was deleted: drop the "+
 		"entries that you have, because the watch goes on with its first request", r.read.Method.Path()).WithCause(ErrLogRestarted).Err(), 0)
-	if r.last.IsRestart, r.read.Lives = true, ""; r.id.request == r.firstRequest {
+	r.last.IsRestart = true
+	r.read.Lives = ""
+	if r.id.request == r.firstRequest {
 		r.bell.Ring()
 	} else {
 		r.id.request = r.firstRequest

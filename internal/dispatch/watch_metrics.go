@@ -53,7 +53,8 @@ func (c *watchCounts) add(eval actor.Evaluation, r actor.WatchResult) {
 
 // observeWatches registers the metrics of watches.
 func (d *Dispatcher) observeWatches() {
-	w, c := &d.watches, &d.watches.counts
+	w := &d.watches
+	c := &d.watches.counts
 	all := []*telemetry.Metric{&watchReaders, &watchFeeds, &watchEvaluations, &watchLocks, &watchPolls, &watchFallbacks, &watchReuses}
 	d.Metrics.Observe(all, func(yield func(telemetry.Sample)) {
 		count := func(m *telemetry.Metric, n *atomic.Uint64, attributes ...attribute.KeyValue) {

@@ -91,7 +91,7 @@ type evaluationSlot struct {
 
 // enter waits until an evaluation may begin. It returns false if ctx ends first. Otherwise the caller has to leave the slot.
 func (f *feed) enter(ctx context.Context, wantsLocks bool) (evaluationSlot, bool) {
-	if pause := f.pacer.untilTick(); pause > 0 && !sleep.For(ctx, pause) || ctx.Err() != nil {
+	if pause := f.pacer.untilTick(); (pause > 0 && !sleep.For(ctx, pause)) || ctx.Err() != nil {
 		return evaluationSlot{}, false
 	}
 	if wantsLocks {

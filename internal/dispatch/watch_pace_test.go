@@ -30,7 +30,9 @@ func TestRunsGiveWayToOverload(t *testing.T) {
 		400 * time.Millisecond: {1000, 1400}, // the rests of the feeds alone would allow 3,000
 	} {
 		bubble.Test(t, func(t *testing.T) {
-			d, kind, end := new(Dispatcher), new(rpc.Kind), time.Now().Add(time.Second)
+			d := new(Dispatcher)
+			kind := new(rpc.Kind)
+			end := time.Now().Add(time.Second)
 			d.watches.init()
 			var feeds sync.WaitGroup
 			var runs atomic.Int64
@@ -39,14 +41,16 @@ func TestRunsGiveWayToOverload(t *testing.T) {
 				feeds.Go(func() {
 					for range 20 {
 						slot, _ := f.enter(t.Context(), false)
-						if slot.leave(actor.WatchResult{NodeWait: nodeWait}); time.Now().After(end) {
+						slot.leave(actor.WatchResult{NodeWait: nodeWait})
+						if time.Now().After(end) {
 							return
 						}
 						runs.Add(1)
 					}
 				})
 			}
-			if feeds.Wait(); runs.Load() < want[0] || runs.Load() > want[1] {
+			feeds.Wait()
+			if runs.Load() < want[0] || runs.Load() > want[1] {
 				t.Errorf("with a wait of %v on the nodes, there are %d runs, want %v", nodeWait, runs.Load(), want)
 			}
 		})

@@ -57,10 +57,11 @@ func (f *feed) publishIfRoom(u *Update, isPersonal bool) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	page, hasRoom := p.held[f]
-	if page.size = len(u.Payload); page.since.IsZero() {
+	page.size = len(u.Payload)
+	if page.since.IsZero() {
 		page.since = time.Now()
 	}
-	if !hasRoom && len(p.first) > 0 || !p.hold(f, page) {
+	if (!hasRoom && len(p.first) > 0) || !p.hold(f, page) {
 		p.drop(f)
 		return false
 	}

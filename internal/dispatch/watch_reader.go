@@ -105,7 +105,8 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 
 // check returns an error if a watch of the call can never work.
 func (read Read) check(ctx context.Context) error {
-	m, p := read.Method, read.Pid
+	m := read.Method
+	p := read.Pid
 	_, unusable := dispatcherOf(p)
 	switch {
 	case !m.Replies() || !m.Options.NoSideEffects:
@@ -157,7 +158,8 @@ func (r *Reader) join(isNew bool) {
 	if r.feed != nil {
 		w.leave(r)
 	}
-	if r.feed = f; f.Context.Err() != nil {
+	r.feed = f
+	if f.Context.Err() != nil {
 		r.bell.Ring() // the feed may not run at all
 	}
 }
@@ -208,10 +210,11 @@ func (r *Reader) Take() *Update {
 		return nil
 	}
 	last := r.last
-	if r.last = u; r.feed.isLarge(u) {
+	r.last = u
+	if r.feed.isLarge(u) {
 		r.last = u.dropped()
 	}
-	if last != nil && (last.Hash == u.Hash || last.HasNext && !r.read.Stays && u.isEmpty()) {
+	if last != nil && (last.Hash == u.Hash || (last.HasNext && !r.read.Stays && u.isEmpty())) {
 		return nil
 	}
 	return u

@@ -57,7 +57,8 @@ func (rs *reusedReplies) age() {
 	if age < reuseTime && rs.bytes < maxReusedBytes {
 		return
 	}
-	if rs.older = rs.newer; age >= 2*reuseTime {
+	rs.older = rs.newer
+	if age >= 2*reuseTime {
 		rs.older = nil
 	}
 	rs.newer, rs.began, rs.bytes = make(map[reuseKey]*reusedReply), time.Now(), 0
@@ -86,7 +87,8 @@ func (rs *reusedReplies) replace(key reuseKey, r *reusedReply) {
 	defer rs.mu.Unlock()
 	rs.age()
 	delete(rs.older, key)
-	if delete(rs.newer, key); r != nil {
+	delete(rs.newer, key)
+	if r != nil {
 		rs.newer[key] = r
 		rs.bytes += replyOverhead + len(key.actor.Key) + len(key.request) + len(key.headers) + len(r.payload) + stampSize*(len(r.seen.Stamps)+len(r.seen.Lives))
 	}

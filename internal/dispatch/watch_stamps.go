@@ -155,7 +155,8 @@ func (d *Dispatcher) askAboutStamps(ctx context.Context, session string, numbers
 
 // AnswerAboutStamps answers askAboutStamps and fetchParcel of another node. It does not block.
 func (d *Dispatcher) AnswerAboutStamps(from *peer.Peer, r *link.Request) *rpc.Failure {
-	q, id := new(linkv1.StampQuestion), r.ID // the link reuses r
+	q := new(linkv1.StampQuestion)
+	id := r.ID // the link reuses r
 	if err := proto.Unmarshal(r.Payload, q); err != nil {
 		return rpc.Unreadable(err)
 	}

@@ -107,7 +107,8 @@ func (u *Update) findNext(next protowire.Number) {
 			if kind == protowire.StartGroupType { // the message has the encoding DELIMITED
 				value, _ = protowire.ConsumeGroup(number, rest[tag:])
 			}
-			u.Next, u.HasNext = u.Next+string(value), true
+			u.Next = u.Next + string(value)
+			u.HasNext = true
 		}
 		rest = rest[size:]
 	}

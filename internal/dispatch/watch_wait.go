@@ -81,7 +81,8 @@ func (d *Dispatcher) awaitStamps(stamps []transaction.Stamp) *stampWait {
 // startQuestion starts a question, which begins when the caller has added its stamps and has released the mutex.
 func (d *Dispatcher) startQuestion(session string) *stampQuestion {
 	ctx, cancel := context.WithCancel(d.Context)
-	all, q := &d.watches.awaited, &stampQuestion{cancel: cancel}
+	all := &d.watches.awaited
+	q := &stampQuestion{cancel: cancel}
 	d.Tasks.Go(func() {
 		for wait := firstStampWait; ; wait = min(2*wait, maxStampWait) {
 			numbers := all.numbersOf(q)
@@ -128,7 +129,8 @@ func (all *awaitedStamps) answer(q *stampQuestion, ended []uint64, hasFailed boo
 			continue
 		}
 		for w := range s.waits {
-			w.ended, w.hasFailed = append(w.ended, s.Stamp), w.hasFailed || hasFailed
+			w.ended = append(w.ended, s.Stamp)
+			w.hasFailed = w.hasFailed || hasFailed
 			w.over.Ring()
 		}
 		all.drop(s)
@@ -178,7 +180,8 @@ func (w *stampWait) end() {
 	w.all.mu.Lock()
 	defer w.all.mu.Unlock()
 	for _, s := range w.stamps {
-		if delete(s.waits, w); len(s.waits) == 0 {
+		delete(s.waits, w)
+		if len(s.waits) == 0 {
 			w.all.drop(s)
 		}
 	}

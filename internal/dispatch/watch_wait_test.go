@@ -50,8 +50,11 @@ func TestWaitsShareQuestions(t *testing.T) {
 			t.Errorf("the question is about %v, want %v", got, want)
 		}
 	}
-	a, b, c := await(1, 2, 3), await(3, 4), await(3, 3)
-	ofA, ofB := a.stamps[0].question, b.stamps[1].question
+	a := await(1, 2, 3)
+	b := await(3, 4)
+	c := await(3, 3)
+	ofA := a.stamps[0].question
+	ofB := b.stamps[1].question
 	asks(ofA, 1, 2, 3)
 	asks(ofB, 4)
 
@@ -72,7 +75,8 @@ func TestWaitsShareQuestions(t *testing.T) {
 		}
 		w.end()
 	}
-	if asks(ofB); len(all.byStamp) != 0 {
+	asks(ofB)
+	if len(all.byStamp) != 0 {
 		t.Errorf("%d stamps are left without waits", len(all.byStamp))
 	}
 }

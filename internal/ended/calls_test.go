@@ -9,7 +9,9 @@ import (
 
 // TestCalls ends the context of a call that does not stop with it. It keeps its place until it returns.
 func TestCalls(t *testing.T) {
-	calls, release, began := NewCalls(1), make(chan struct{}), make(chan struct{})
+	calls := NewCalls(1)
+	release := make(chan struct{})
+	began := make(chan struct{})
 	slow := func() (int, error) {
 		close(began)
 		<-release

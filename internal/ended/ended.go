@@ -10,7 +10,8 @@ import (
 // Why returns the reason why ctx has ended. The error matches both ctx.Err() and the context's
 // cause with errors.Is. Why returns nil if ctx has not ended.
 func Why(ctx context.Context) error {
-	err, cause := ctx.Err(), context.Cause(ctx)
+	err := ctx.Err()
+	cause := context.Cause(ctx)
 	if err == nil || errors.Is(cause, err) {
 		return cause
 	}

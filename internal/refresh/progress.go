@@ -50,7 +50,8 @@ func (r *Refresher) While(ctx context.Context, identity, index string, read Read
 		if s.err != nil || !complete {
 			break
 		}
-		witness, isLost := s.record.Witness(), false
+		witness := s.record.Witness()
+		isLost := false
 		isComplete := func() bool {
 			if !isLost && !witness.Holds() {
 				s.load(ctx)
@@ -84,7 +85,8 @@ type status struct {
 // load reads the record, which is linearizable, and keeps it for later queries.
 func (s *status) load(ctx context.Context) {
 	record, err := coverage.Load(ctx, s.refresher.State, s.record.Identity)
-	if s.err = err; err == nil {
+	s.err = err
+	if err == nil {
 		s.record = record
 		s.refresher.records.Store(record.Identity, record)
 	}

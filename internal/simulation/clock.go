@@ -98,13 +98,15 @@ func (r *Run) Sleep(ctx context.Context, d time.Duration) {
 	o.exitIfCrashed()
 	o.act(func(u *user) {
 		r.sleeps++
-		if d = u.beginRound(d); !u.isPolling() {
+		d = u.beginRound(d)
+		if !u.isPolling() {
 			r.resumeFaults()
 		}
 	})
 	r.sleep(ctx, o.user, d, 0)
 	o.user.endRound()
-	if o.exitIfCrashed(); r.Failed() || r.Skipped() {
+	o.exitIfCrashed()
+	if r.Failed() || r.Skipped() {
 		runtime.Goexit() // a loop that waits for a result would never end
 	}
 }
@@ -171,7 +173,8 @@ func (r *Run) keepTime() {
 				return
 			}
 		case r.jump(next):
-			stuck.due, isTidy = nil, false
+			stuck.due = nil
+			isTidy = false
 		case !isTidy:
 			r.cluster.Tidy()
 			isTidy = true
@@ -226,7 +229,7 @@ func (r *Run) jump(to time.Time) bool {
 			to = s.until
 		}
 	}
-	if len(r.sleepers) == 0 || !r.isResting() || !to.After(now) || r.lacksKind() && r.rollForward() {
+	if len(r.sleepers) == 0 || !r.isResting() || !to.After(now) || (r.lacksKind() && r.rollForward()) {
 		r.mu.Unlock()
 		time.Sleep(time.Millisecond)
 		return true

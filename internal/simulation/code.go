@@ -43,21 +43,25 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 		return run(ctx)
 	}
 	defer n.run.work()()
-	before, after, text := "", "."+c.Name, actorName(c.Kind, c.Key)+"."+c.Name+show(c.Request)
+	before := ""
+	after := "." + c.Name
+	text := actorName(c.Kind, c.Key) + "." + c.Name + show(c.Request)
 	if call, _ := cajun.CallFrom(ctx); call.Ticks > 1 {
 		text += fmt.Sprintf(" for %d due times of its timer", call.Ticks)
 	} else if call.Repeat && c.Sort == seam.Handler {
 		text += ", which its caller has repeated"
 	}
 	begins := offer{main: []faults.Kind{delay}, others: []faults.Kind{faults.Partition, faults.Pause}}
-	ends, end := offer{main: []faults.Kind{evict, faults.Kill}, others: []faults.Kind{faults.Partition, faults.Lose}}, " returns"
+	ends := offer{main: []faults.Kind{evict, faults.Kill}, others: []faults.Kind{faults.Partition, faults.Lose}}
+	end := " returns"
 	switch c.Sort {
 	case seam.Turn:
 		before, after, text = "turn ", " "+escape(c.Name), "turn "+actorName(c.Kind, c.Key)+" "+c.Name
 	case seam.Step:
 		before, after, text = "step ", " "+escape(c.Name), "step "+actorName(c.Kind, c.Key)+" "+c.Name
 		begins = offer{main: []faults.Kind{delay, faults.Pause}, others: []faults.Kind{faults.Kill, faults.Close}}
-		ends, end = offer{main: []faults.Kind{faults.Kill}}, " ends"
+		ends = offer{main: []faults.Kind{faults.Kill}}
+		end = " ends"
 	}
 	p := actorPoint(before, c.Kind, c.Key, after)
 	if c.Sort != seam.Handler {
@@ -65,7 +69,8 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 	}
 	n.awaitResume()
 	n.reach(p.followedBy(" begins"), begins, true)
-	if n.awaitResume(); n.isDead.Load() {
+	n.awaitResume()
+	if n.isDead.Load() {
 		return errDead
 	}
 	n.log(text, p.shape)
@@ -101,14 +106,16 @@ type running struct {
 // watch runs code where watchSilence sees it.
 func (n *node) watch(ctx context.Context, name string, isStep bool, run func(context.Context) error) error {
 	if deadline, ok := ctx.Deadline(); ok {
-		r, code := n.run, &running{n, name, deadline, isStep}
+		r := n.run
+		code := &running{n, name, deadline, isStep}
 		r.mu.Lock()
 		r.running[code] = true
 		r.mu.Unlock()
 		defer func() {
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			if delete(r.running, code); isStep {
+			delete(r.running, code)
+			if isStep {
 				r.latest = time.Now()
 				r.noteNews()
 			}

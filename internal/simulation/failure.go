@@ -28,7 +28,8 @@ func (r *Run) fail(id, text string) {
 func (r *Run) failLocked(f *failure) {
 	if !r.isOver && r.result.failure == nil {
 		f.text = strings.TrimSpace(f.text)
-		r.result.failure, r.hasFaults = f, false
+		r.result.failure = f
+		r.hasFaults = false
 	}
 }
 
@@ -160,7 +161,8 @@ func (r *Run) runCleanups() {
 	for {
 		r.mu.Lock()
 		last := len(r.cleanups) - 1
-		if r.isOver = last < 1; last < 0 {
+		r.isOver = last < 1
+		if last < 0 {
 			r.mu.Unlock()
 			return
 		}

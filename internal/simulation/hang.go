@@ -84,7 +84,8 @@ func (r *Run) hang(id, text string) {
 func (r *Run) abandon(stacks string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.isOver, r.result.isFinal = false, true
+	r.isOver = false
+	r.result.isFinal = true
 	r.failLocked(&failure{id: "stall", text: "the time of the simulation stands still. A goroutine loops without a pause, or waits for a " +
 		"socket, or for a mutex that somebody holds during a call: use a channel in place of such a mutex\n" + r.goroutines(stacks, true)})
 }

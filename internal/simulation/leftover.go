@@ -40,7 +40,8 @@ func (r *Run) failingWork() (found []failingTask) {
 	r.mu.Lock()
 	actors := slices.SortedFunc(maps.Keys(r.states), compareActors)
 	r.mu.Unlock()
-	ctx, store := context.Background(), r.cluster.Store()
+	ctx := context.Background()
+	store := r.cluster.Store()
 	for _, a := range actors {
 		snapshot, err := state.Peek(ctx, store, a, new(state.Fence))
 		if err != nil {
@@ -50,7 +51,8 @@ func (r *Run) failingWork() (found []failingTask) {
 			if err := cmp.Or(err, task.Damage); err != nil {
 				r.Fatalf("the work of %s cannot be read: %v", actorName(a.Shard.Kind, a.Key), err)
 			}
-			retry, isDead := task.GetRetry(), task.Sort == journal.DeadLetter
+			retry := task.GetRetry()
+			isDead := task.Sort == journal.DeadLetter
 			if task.Sort != journal.Step && task.Sort != journal.EndedProcess && (isDead || retry.GetAttempts() > 0) {
 				found = append(found, failingTask{taskID{a, task.Number, task.Name}, task.GetMessage(), retry,
 					isDead && retry.GetRetryNanos() == 0, process.HasStopped(task.StoredTask)})
@@ -68,12 +70,14 @@ func (r *Run) checkLeftovers(before []failingTask) {
 		attempts[t.taskID] = t.retry.GetAttempts()
 	}
 	for _, t := range r.failingWork() {
-		keeper, kind, key := t.actor.Shard.Kind, cmp.Or(t.message.GetKind(), t.actor.Shard.Kind), cmp.Or(t.message.GetKey(), t.actor.Key)
+		keeper := t.actor.Shard.Kind
+		kind := cmp.Or(t.message.GetKind(), t.actor.Shard.Kind)
+		key := cmp.Or(t.message.GetKey(), t.actor.Key)
 		r.mu.Lock()
 		isAllowed := r.allowed[keeper] || r.allowed[kind] || r.allowed[r.kinds[keeper].name] || r.allowed[r.kinds[kind].name]
 		mayBeHit := len(r.result.done.faults) > 0 && t.retry.GetAttempts() <= min(attempts[t.taskID], maxFaults)
 		r.mu.Unlock()
-		if isAllowed || mayBeHit && !t.isGivenUp {
+		if isAllowed || (mayBeHit && !t.isGivenUp) {
 			continue
 		}
 		what := "still fails after the end of the faults"

@@ -57,7 +57,8 @@ func (r *Run) Start(nodes int, program []cajun.Option) *cajun.Node {
 	r.mu.Lock()
 	isRepeat := r.first != nil
 	if !isRepeat {
-		r.first, r.hasFaults = cajun.Options(program...), r.result.failure == nil
+		r.first = cajun.Options(program...)
+		r.hasFaults = r.result.failure == nil
 	}
 	r.mu.Unlock()
 	if isRepeat || nodes < 1 || nodes > maxNodes {
@@ -72,7 +73,8 @@ func (r *Run) Start(nodes int, program []cajun.Option) *cajun.Node {
 		mode = append(mode, cajun.WithProcessReplay(true))
 	}
 	r.mu.Lock()
-	r.mode, r.hasFaults = cajun.Options(mode...), false
+	r.mode = cajun.Options(mode...)
+	r.hasFaults = false
 	r.mu.Unlock()
 	for range nodes {
 		r.addNode()
@@ -118,7 +120,8 @@ func (r *Run) addNode() {
 		case <-r.cluster.Node(n.number).Done():
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			if n.isDead.Store(true); r.remove(n) {
+			n.isDead.Store(true)
+			if r.remove(n) {
 				r.note(line{who: n.name, text: "has stopped"})
 				r.goFault(r.addNode)
 			}
@@ -177,7 +180,8 @@ func (r *Run) newNode(isClient bool) (*node, cajun.Option) {
 	defer r.mu.Unlock()
 	r.launched++
 	n := &node{origin: origin{run: r, name: "client"}, version: r.version, selves: make(map[actorID]engine.Self)}
-	if n.node = n; !isClient {
+	n.node = n
+	if !isClient {
 		number := r.launched
 		if r.client != nil {
 			number--
@@ -194,7 +198,9 @@ func (r *Run) newNode(isClient bool) (*node, cajun.Option) {
 // configure leads a node through the points.
 func (n *node) configure(c *engine.Config, logger *slog.Logger) {
 	r := n.run
-	c.Name, c.Seam, n.lease = n.name, n, c.LeaseTTL
+	c.Name = n.name
+	c.Seam = n
+	n.lease = c.LeaseTTL
 	if c.Logger != logger { // the program has one
 		c.Logger = slog.New(slog.NewMultiHandler(logger.Handler(), c.Logger.Handler()))
 	}

@@ -33,14 +33,16 @@ func (o *origin) callOutside(ctx context.Context, name string, effect func()) er
 	r := o.run
 	defer r.work()()
 	sending := ctx
-	if o.awaitResume(); o.hasExpiredInPause(ctx) { // in production, a pause can begin between the look at ctx and the request
+	o.awaitResume()
+	if o.hasExpiredInPause(ctx) { // in production, a pause can begin between the look at ctx and the request
 		sending = context.WithoutCancel(ctx)
 	}
 	if sending.Err() != nil {
 		return ctx.Err()
 	}
 	fault := o.reach(servicePoint(outsidePrefix, name), offer{main: []faults.Kind{faults.LoseReply, faults.LoseRequest, slowRequest, slowReply}}, true)
-	there, back := r.lag(name, outsideLag), r.lag(name, outsideLag)
+	there := r.lag(name, outsideLag)
+	back := r.lag(name, outsideLag)
 	switch fault {
 	case slowRequest:
 		there = delayTime

@@ -23,7 +23,9 @@ type point struct {
 
 // followedBy returns the point whose names go on with a text.
 func (p point) followedBy(text string) point {
-	if p.name, p.shape = p.name+text, p.shape+text; p.outline != "" {
+	p.name = p.name + text
+	p.shape = p.shape + text
+	if p.outline != "" {
 		p.outline += text
 	}
 	return p
@@ -100,7 +102,8 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 		as := func(name string) fault { return fault{kind, name, r.counts[name]} }
 		c := chance{as(p.name), as(p.shape), as(p.outline), i < len(offered.main), r.visitsOf(p, kind), before}
 		if isPoll { // it stays a chance, because a poll can find work without news
-			c.isMain, c.visits = false, 0
+			c.isMain = false
+			c.visits = 0
 		}
 		if isListed {
 			r.result.chances = append(r.result.chances, c)

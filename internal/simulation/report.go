@@ -85,7 +85,8 @@ func chooseLines(lines []line, isWhole bool) (isShown []bool) {
 // withoutRepeats joins the events that follow each other with the same text, as those of retries do.
 func withoutRepeats(all []line) (lines []line) {
 	for i := 0; i < len(all); {
-		l, n := all[i], 1
+		l := all[i]
+		n := 1
 		for i+n < len(all) && all[i+n].text == l.text && all[i+n].who == l.who {
 			n++
 		}
@@ -94,7 +95,8 @@ func withoutRepeats(all []line) (lines []line) {
 		} else {
 			n = 1
 		}
-		lines, i = append(lines, l), i+n
+		lines = append(lines, l)
+		i = i + n
 	}
 	return lines
 }

@@ -113,7 +113,8 @@ func run(t *testing.T, p plan, s Scenario, memory *sync.Map) *result {
 	hadFailed := t.Failed()
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
-	ended, stalled := make(chan struct{}), make(chan string, 1)
+	ended := make(chan struct{})
+	stalled := make(chan string, 1)
 	defer r.watchdog.Start(ticks.C, func(stacks string, isStuck bool) {
 		if !isStuck {
 			stalled <- stacks
@@ -157,7 +158,8 @@ func (r *Run) inBubble(t *testing.T) {
 		go func() { // it may hang
 			defer close(scenarioEnded)
 			r.guard(&r.main.origin, func() {
-				if r.scenario.Run(r); r.needsSettle() {
+				r.scenario.Run(r)
+				if r.needsSettle() {
 					r.Settle(0)
 				}
 			})
@@ -193,7 +195,8 @@ func (r *Run) needsSettle() bool {
 // end stops the cluster after the cleanups of the scenario.
 func (r *Run) end() {
 	r.mu.Lock()
-	r.hasFaults, r.isOver = false, true
+	r.hasFaults = false
+	r.isOver = true
 	r.result.cost, r.result.lasted = r.cost(), time.Since(r.born)
 	r.mu.Unlock()
 	r.passivateAll()

@@ -181,13 +181,14 @@ func (s *search) tryOutages(singles []chance) {
 func (s *search) trySingles(calm *result, singles []chance, budget int) (pairs []pair) {
 	hashes := maphash.MakeSeed()
 	isKnown := map[uint64]bool{essenceOf(hashes, calm): true}
-	isSingle, isTried := make(map[fault]bool), make(map[fault]bool)
+	isSingle := make(map[fault]bool)
+	isTried := make(map[fault]bool)
 	for _, c := range singles {
 		isSingle[s.faultOf(c)] = true
 		isTried[pointIn(c)] = false
 	}
 	for _, first := range singles {
-		if s.spent >= budget && roundOf(first) > 1 || s.isDone() {
+		if (s.spent >= budget && roundOf(first) > 1) || s.isDone() {
 			break
 		}
 		r := s.try(plan{s.options.Seed, []fault{s.faultOf(first)}})
@@ -254,7 +255,8 @@ func (s *search) tryRandom(singles []chance, left []pair, budget int) {
 	for i := 0; i < s.options.Runs && len(singles) > 0 && s.spent < budget && !s.isDone(); i++ {
 		p := plan{seed: s.random.Uint64N(1e6)}
 		if i%2 == 0 && len(left) > 0 {
-			p.faults, left = slices.Clone(left[0].faults[:]), left[1:]
+			p.faults = slices.Clone(left[0].faults[:])
+			left = left[1:]
 		}
 		for len(p.faults) < maxFaults {
 			p.faults = append(p.faults, s.faultOf(faults.Pick(s.random, singles...)))

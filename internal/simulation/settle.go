@@ -29,7 +29,10 @@ func (r *Run) Settle(d time.Duration) {
 		if !r.isSettled && r.hasUser(func(u *user) bool { return u.rounds.all > 0 && u.isAwake() }) {
 			return false // no check may see half of a round
 		}
-		if r.hasFaults, r.isSettled, r.covered = false, true, nil; r.hasUser(func(u *user) bool { return u.again == nil && !u.isBusy() }) {
+		r.hasFaults = false
+		r.isSettled = true
+		r.covered = nil
+		if r.hasUser(func(u *user) bool { return u.again == nil && !u.isBusy() }) {
 			waiting = r.waitingNames()
 		}
 		return waiting != "" || !r.hasUser(func(u *user) bool { return u.again == nil })

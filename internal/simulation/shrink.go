@@ -24,7 +24,7 @@ type finder struct {
 func (f *finding) isReliable() bool { return f.isFinal || f.repeated >= repeats-1 }
 
 func (f *finder) isDone() bool {
-	return f.found != nil && f.found.isReliable() || f.unreliable == maxUnreliable
+	return (f.found != nil && f.found.isReliable()) || f.unreliable == maxUnreliable
 }
 
 // examine reduces a failed run, and finds out how often it repeats. The order of goroutines is not in a plan, so the search goes on after

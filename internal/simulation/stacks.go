@@ -44,7 +44,7 @@ func (r *Run) goroutines(stacks string, onlyAwake bool) string {
 	for stack := range strings.SplitSeq(stacks, "\n\n") {
 		header, frames, _ := strings.Cut(stack, "\n")
 		status, _, _ := strings.Cut(stateOf(header), ",")
-		if bubbleOf(header) != r.bubble || onlyAwake && strings.Contains(status, "(durable)") {
+		if bubbleOf(header) != r.bubble || (onlyAwake && strings.Contains(status, "(durable)")) {
 			continue
 		}
 		if places := programFrames(frames); places != "" {
@@ -60,7 +60,8 @@ func (r *Run) goroutines(stacks string, onlyAwake bool) string {
 // programFrames returns a line for each of the first frames of a stack that are neither Go's nor Cajun's.
 func programFrames(stack string) string {
 	var b strings.Builder
-	lines, n := strings.Split(stack, "\n"), 0
+	lines := strings.Split(stack, "\n")
+	n := 0
 	for i := 1; i < len(lines) && n < maxFrames; i++ {
 		place, isPlace := strings.CutPrefix(lines[i], "\t")
 		function := lines[i-1]

@@ -82,7 +82,8 @@ func (s *store) read(what string, a state.Actor) error {
 	if isOwnKind(a.Shard.Kind) {
 		return nil
 	}
-	p, r := actorPoint(what, a.Shard.Kind, a.Key, ""), s.node.run
+	p := actorPoint(what, a.Shard.Kind, a.Key, "")
+	r := s.node.run
 	defer r.work()()
 	time.Sleep(r.lag(p.name, readLag))
 	if s.node.reach(p, offer{others: []faults.Kind{faults.LoseRequest}}, true) != "" {
@@ -136,7 +137,8 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	if fault == faults.LoseRequest || fault == faults.LoseReply || fault == faults.Late {
 		return r.stores.Fail(ctx, fault, lateTime, write)
 	}
-	if write(ctx); err != nil {
+	write(ctx)
+	if err != nil {
 		return err
 	}
 	s.reachAll("stored ", actors, r.takeSteps(actors), offer{main: []faults.Kind{faults.Kill, deploy, rollBack}, others: []faults.Kind{slowDeploy}})
@@ -183,7 +185,8 @@ func (n *node) noteCommits(commits []state.Commit) {
 		if c.Check || isOwnKind(c.Actor.Shard.Kind) {
 			continue
 		}
-		name, kind := actorName(c.Actor.Shard.Kind, c.Actor.Key), r.kinds[c.Actor.Shard.Kind]
+		name := actorName(c.Actor.Shard.Kind, c.Actor.Key)
+		kind := r.kinds[c.Actor.Shard.Kind]
 		before := r.states[c.Actor]
 		r.states[c.Actor], r.isSettled = before, false
 		// A commit lacks a large state that has not changed.

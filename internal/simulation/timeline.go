@@ -97,7 +97,8 @@ func (w *warnings) WithGroup(string) slog.Handler { return w }
 func (w *warnings) Handle(_ context.Context, record slog.Record) error {
 	record = record.Clone()
 	record.AddAttrs(w.attrs...)
-	text, values := "log: "+record.Message, make(map[string]string)
+	text := "log: " + record.Message
+	values := make(map[string]string)
 	for a := range record.Attrs {
 		values[a.Key] = a.Value.Resolve().String()
 		if !slices.Contains([]string{"stack", "node", "session", "cluster"}, a.Key) {

@@ -65,14 +65,14 @@ type user struct {
 
 // isAwake reports whether the user may be about to do something, so that the time must not jump.
 func (u *user) isAwake() bool {
-	return u.sleeps == 0 && (time.Since(u.active) < userTime || time.Since(u.evaluated) < coolTime || u.standsStill && !u.run.isSettled)
+	return u.sleeps == 0 && (time.Since(u.active) < userTime || time.Since(u.evaluated) < coolTime || (u.standsStill && !u.run.isSettled))
 }
 
 // isBusy reports whether Settle waits for the user before it lets the time pass. Otherwise the user may need that time, for a process,
 // a watch, a stream or a fake. One that waits in an unknown way may also be in time.Sleep, so it gets longer.
 func (u *user) isBusy() bool {
 	isUnknown := u.calls == 0 && u.evaluated.IsZero() && u.again == nil
-	return u.awaitsWork() || u.isAwake() || isUnknown && time.Since(u.active) < sleepTime
+	return u.awaitsWork() || u.isAwake() || (isUnknown && time.Since(u.active) < sleepTime)
 }
 
 func (r *Run) newUser(name string) *user {
@@ -98,7 +98,8 @@ func (r *Run) resumeFaults() {
 func (r *Run) startUser(name string, mayCrash bool, f func(context.Context)) {
 	u := r.newUser(name)
 	ctx, cancel := context.WithCancel(withOrigin(r.ctx, &u.origin))
-	if u.cancel = cancel; mayCrash {
+	u.cancel = cancel
+	if mayCrash {
 		u.again = func() { r.startUser(name, true, f) }
 	}
 	r.users = append(r.users, u)
@@ -177,7 +178,8 @@ func (r *Run) interceptUsers(next cajun.Invoker) cajun.Invoker {
 		method := actorName(c.Kind, c.Key) + "." + c.Method
 		if actor.IsEvaluation(ctx) { // the goroutine belongs to the client
 			reply, err := next(ctx, c, req)
-			if o.noteEvaluation(); err == nil {
+			o.noteEvaluation()
+			if err == nil {
 				o.log("watches "+method+", which returns "+show(reply), "")
 			}
 			return reply, err

@@ -42,7 +42,8 @@ func TestWaitEndsWithThePauseOrTheContext(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 		defer cancel()
-		b, began := Backoff{First: time.Second, Longest: time.Minute}, time.Now()
+		b := Backoff{First: time.Second, Longest: time.Minute}
+		began := time.Now()
 		if ok := b.Wait(ctx, 2); !ok || time.Since(began) != 2*time.Second {
 			t.Errorf("Wait = %v after %v, want true after 2s", ok, time.Since(began))
 		}

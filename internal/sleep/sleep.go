@@ -22,7 +22,7 @@ func For(ctx context.Context, d time.Duration) bool {
 // IsOver reports whether ctx has ended, or is about to. A connection notices its deadline a moment before ctx does.
 func IsOver(ctx context.Context) bool {
 	deadline, ok := ctx.Deadline()
-	return ctx.Err() != nil || ok && !time.Now().Before(deadline)
+	return ctx.Err() != nil || (ok && !time.Now().Before(deadline))
 }
 
 // KeepReason returns the error of a last attempt. If ctx has ended, that error may say nothing else, so it gets the text of the earlier one.

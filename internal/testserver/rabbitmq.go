@@ -19,7 +19,8 @@ func RabbitMQ(settings ...string) (*Server, error) {
 		}
 	}
 	return New("rabbitmq", func(s *Server) (*exec.Cmd, error) {
-		config, plugins := filepath.Join(s.Dir, "rabbitmq.conf"), filepath.Join(s.Dir, "plugins")
+		config := filepath.Join(s.Dir, "rabbitmq.conf")
+		plugins := filepath.Join(s.Dir, "plugins")
 		lines := append([]string{"listeners.tcp.1 = " + s.Address()}, settings...)
 		if err := os.WriteFile(config, []byte(strings.Join(lines, "\n")+"\n"), 0o600); err != nil {
 			return nil, err

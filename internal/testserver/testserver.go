@@ -66,13 +66,16 @@ func (s *Server) Start() error {
 		return err
 	}
 	defer log.Close()
-	cmd.Dir, cmd.Stdout, cmd.Stderr = s.Dir, log, log
+	cmd.Dir = s.Dir
+	cmd.Stdout = log
+	cmd.Stderr = log
 	separate(cmd)
 	ended, err := Run(cmd)
 	if err != nil {
 		return fmt.Errorf("testserver: %w", err)
 	}
-	s.process, s.ended = cmd, ended
+	s.process = cmd
+	s.ended = ended
 	if err := s.await(); err != nil {
 		out, _ := os.ReadFile(log.Name())
 		return fmt.Errorf("testserver: %s: %w\n%s", cmd, err, out)
@@ -83,7 +86,8 @@ func (s *Server) Start() error {
 // Run starts a server, and returns a channel that is closed when it has ended. The thread that starts the server stays
 // until then. So with Pdeathsig, the server ends together with this process, even if that is killed.
 func Run(cmd *exec.Cmd) (<-chan struct{}, error) {
-	started, ended := make(chan error), make(chan struct{})
+	started := make(chan error)
+	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
 		runtime.LockOSThread()

@@ -119,7 +119,8 @@ func (c *conn) Write(p []byte) (written int, err error) {
 		}
 		written += len(m.payload)
 		c.inbox.mu.Lock()
-		c.sent, c.publishing = c.sent+uint64(len(m.payload)), false
+		c.sent = c.sent + uint64(len(m.payload))
+		c.publishing = false
 		c.inbox.mu.Unlock()
 	}
 	return written, nil
@@ -173,9 +174,11 @@ func (c *conn) receive(offset uint64, data []byte, last bool) error {
 	case end > c.granted:
 		return fmt.Errorf("brokerlink: %q has sent more data than it may: %w", c.peer, syscall.ECONNRESET)
 	case len(c.unread) == 0:
-		c.unread, c.received = slices.Clip(data), end
+		c.unread = slices.Clip(data)
+		c.received = end
 	default:
-		c.unread, c.received = append(c.unread, data...), end
+		c.unread = append(c.unread, data...)
+		c.received = end
 	}
 	c.changed.Broadcast()
 	return nil
@@ -202,7 +205,8 @@ func (c *conn) Close() error {
 	if c.life.Err() == nil {
 		c.inbox.reply(c.peer, message{kind: kindEnd, id: c.id, offset: c.sent})
 	}
-	c.unread, c.ended = nil, false
+	c.unread = nil
+	c.ended = false
 	c.fail(net.ErrClosed)
 	return nil
 }

@@ -39,7 +39,8 @@ func pipe(t testing.TB, a, b *network) (dialed, accepted net.Conn) {
 func TestConn(t *testing.T) {
 	nettest.TestConn(t, func() (c1, c2 net.Conn, stop func(), err error) {
 		broker := newMemory(later)
-		a, b := openNetwork(t, broker, "a"), openNetwork(t, broker, "b")
+		a := openNetwork(t, broker, "a")
+		b := openNetwork(t, broker, "b")
 		c1, c2 = pipe(t, a, b)
 		return c1, c2, func() { c1.Close(); c2.Close(); a.end(); b.end() }, nil
 	})

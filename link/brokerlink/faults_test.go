@@ -53,7 +53,8 @@ func TestLostMessage(t *testing.T) {
 		"end":            {kindEnd, []int{1}, false},
 	} {
 		t.Run(name, inBubble(func(t *testing.T) {
-			broker, seen := newMemory(later), 0
+			broker := newMemory(later)
+			seen := 0
 			broker.copies = func(_ string, m message) int {
 				if m.kind != test.kind {
 					return 1

@@ -283,7 +283,8 @@ func (in *inbox) dial(ctx context.Context, peer string) (net.Conn, error) {
 	checking.Go(func() { in.checkBroker(dialing, peer) })
 	again := time.NewTicker(in.network.beat)
 	defer again.Stop()
-	echo, ask := message{kind: kindEcho, id: id, from: in.name}, message{kind: kindOpen, id: id, from: in.name}
+	echo := message{kind: kindEcho, id: id, from: in.name}
+	ask := message{kind: kindOpen, id: id, from: in.name}
 	for range maxSilence {
 		err := in.publish(ctx, in.name, echo.append(nil))
 		if err == nil {

@@ -65,8 +65,10 @@ func parse(b []byte) (m message, ok bool) {
 		return m, false
 	}
 	m.kind, m.id, m.offset = kind(b[0]), connID(b[1:17]), binary.BigEndian.Uint64(b[17:25])
-	from, payload := b[fixed:fixed+int(b[fixed-1])], b[fixed+int(b[fixed-1]):]
-	m.from, m.payload = string(from), payload
+	from := b[fixed : fixed+int(b[fixed-1])]
+	payload := b[fixed+int(b[fixed-1]):]
+	m.from = string(from)
+	m.payload = payload
 	return m, isName(m.from)
 }
 

@@ -23,7 +23,8 @@ func (r *receiver) PeerDown(string, error)     { r.downs.Add(1) }
 func openEndpoint(t *testing.T, b Broker, cfg link.Config) (link.Endpoint, *receiver) {
 	t.Helper()
 	r := new(receiver)
-	cfg.Cluster, cfg.Receiver = "c", r
+	cfg.Cluster = "c"
+	cfg.Receiver = r
 	e, err := New(b).Open(t.Context(), cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +89,8 @@ func TestTLS(t *testing.T) {
 	roots := x509.NewCertPool()
 	roots.AddCert(server.Certificate())
 	secure := &tls.Config{Certificates: server.TLS.Certificates, RootCAs: roots, ServerName: "example.com"}
-	broker, secret := newMemory(later), []byte("the secret payload")
+	broker := newMemory(later)
+	secret := []byte("the secret payload")
 	var sent, leaked atomic.Bool
 	broker.copies = func(_ string, m message) int {
 		sent.Store(true)

@@ -62,7 +62,8 @@ type echoer struct {
 }
 
 func (e *echoer) Receive(from string, f link.Frame) {
-	e.reply.ID, e.reply.Payload = f.Request.ID, f.Request.Payload
+	e.reply.ID = f.Request.ID
+	e.reply.Payload = f.Request.Payload
 	if err := e.Send(context.Background(), link.Peer{Session: from}, link.Frame{Response: &e.reply}); err != nil {
 		e.b.Error(err)
 	}
@@ -71,7 +72,8 @@ func (e *echoer) Receive(from string, f link.Frame) {
 func (*echoer) PeerDown(string, error) {}
 
 func startLink(b *testing.B, callers int, secure *tls.Config, opts ...Option) func(int) error {
-	server, client := &echoer{b: b}, newWaiters(callers)
+	server := &echoer{b: b}
+	client := newWaiters(callers)
 	var err error
 	server.Endpoint, err = New().Open(b.Context(), link.Config{Cluster: "c", Session: "server", Receiver: server, TLS: secure})
 	if err != nil {
@@ -85,7 +87,8 @@ func startLink(b *testing.B, callers int, secure *tls.Config, opts ...Option) fu
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = e.Close() })
-	to, rs := link.Peer{Session: "server", Address: server.Address()}, echo.Requests(callers)
+	to := link.Peer{Session: "server", Address: server.Address()}
+	rs := echo.Requests(callers)
 	return func(c int) error {
 		if err := e.Send(context.Background(), to, link.Frame{Request: &rs[c]}); err != nil {
 			return err
@@ -110,7 +113,8 @@ func startTCP(b *testing.B, callers int) func(int) error {
 	if err != nil {
 		b.Fatal(err)
 	}
-	toFar, toNear := newSendQueue(defaultSendBuffer, 0), newSendQueue(defaultSendBuffer, 0)
+	toFar := newSendQueue(defaultSendBuffer, 0)
+	toNear := newSendQueue(defaultSendBuffer, 0)
 	var wg sync.WaitGroup
 	wg.Go(func() { tcpWrite(near, toFar) })
 	wg.Go(func() { tcpWrite(far, toNear) })

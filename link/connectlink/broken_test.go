@@ -28,8 +28,12 @@ func TestOneConnectionFails(t *testing.T) {
 	} {
 		for i, call := range []string{"Receive", "Send"} {
 			t.Run(call+" "+test.name, func(t *testing.T) {
-				times := func(t *transport) { t.silence, t.dialTimeout = time.Second, time.Minute }
-				a, b := openNode(t, "a", nil, times), openNode(t, "b", nil, times)
+				times := func(t *transport) {
+					t.silence = time.Second
+					t.dialTimeout = time.Minute
+				}
+				a := openNode(t, "a", nil, times)
+				b := openNode(t, "b", nil, times)
 				wire := startProxy(t, b.Address())
 				if err := a.send(b.at(wire.address()), 1); err != nil {
 					t.Fatal(err)
@@ -60,7 +64,8 @@ func TestOneConnectionFails(t *testing.T) {
 
 // TestTraffic checks the counters of bytes and streams.
 func TestTraffic(t *testing.T) {
-	a, b := openNode(t, "a", nil), openNode(t, "b", nil)
+	a := openNode(t, "a", nil)
+	b := openNode(t, "b", nil)
 	wire := startProxy(t, b.Address())
 	if err := a.send(b.at(wire.address()), 1); err != nil {
 		t.Fatal(err)
@@ -89,7 +94,9 @@ func TestSecondConnectionGoesElsewhere(t *testing.T) {
 	thorough.Only(t, "its healthy connections need an idle machine to stay within the timeouts")
 	t.Parallel()
 	brief := WithDialTimeout(briefDial)
-	a, b, other := openNode(t, "a", nil, brief), openNode(t, "b", nil, brief), openNode(t, "other", nil, brief)
+	a := openNode(t, "a", nil, brief)
+	b := openNode(t, "b", nil, brief)
+	other := openNode(t, "other", nil, brief)
 	wire := startProxy(t, b.Address())
 	wire.divert(other.Address())
 	if err := a.send(b.at(wire.address()), 1); err != nil {
@@ -113,7 +120,8 @@ func TestCloseWhileFrozen(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			secure := func(c *link.Config) { c.TLS = config }
 			endless := func(t *transport) { t.silence = time.Hour } // Close must not wait for it
-			a, b := openNode(t, "a", secure, endless), openNode(t, "b", secure, endless)
+			a := openNode(t, "a", secure, endless)
+			b := openNode(t, "b", secure, endless)
 			wire := startProxy(t, b.Address())
 			if err := a.send(b.at(wire.address()), 1); err != nil {
 				t.Fatal(err)
@@ -128,7 +136,7 @@ func TestCloseWhileFrozen(t *testing.T) {
 			}
 			eventually(t, "full buffers", func() bool { return a.sendersWait("b") && b.sendersWait("a") })
 			began := time.Now()
-			if err := errors.Join(a.Close(), b.Close()); err != nil || thorough.On() && time.Since(began) > defaultSilence/2 {
+			if err := errors.Join(a.Close(), b.Close()); err != nil || (thorough.On() && time.Since(began) > defaultSilence/2) {
 				t.Errorf("Close says %v after %v", err, time.Since(began))
 			}
 			senders.Wait()

@@ -36,7 +36,9 @@ func (d *dialer) callGRPC(ctx context.Context, conn net.Conn, session, address s
 		abort()
 		return nil, err
 	}
-	c.sender, c.heard, c.abort = send, client.heard, abort
+	c.sender = send
+	c.heard = client.heard
+	c.abort = abort
 	c.endSend = func() { _ = send.CloseSend() }
 	return c, nil
 }

@@ -86,7 +86,8 @@ func TestReceiveCompletesItsBody(t *testing.T) {
 
 // TestSendBelongsToReceive checks that Send cannot join a stream of another session or certificate.
 func TestSendBelongsToReceive(t *testing.T) {
-	mine, other := mutualTLS(t), mutualTLS(t)
+	mine := mutualTLS(t)
+	other := mutualTLS(t)
 	node := openNode(t, "node", func(c *link.Config) {
 		c.TLS = mine.Clone()
 		c.TLS.ClientCAs = nil
@@ -168,7 +169,8 @@ func TestDialerGivesUp(t *testing.T) {
 // TestCertificateChangesWhileDialing checks that both connections of a stream use the same certificate, even if it is
 // replaced in between.
 func TestCertificateChangesWhileDialing(t *testing.T) {
-	first, second := mutualTLS(t), mutualTLS(t)
+	first := mutualTLS(t)
+	second := mutualTLS(t)
 	node := openNode(t, "node", func(c *link.Config) {
 		c.TLS = first.Clone()
 		c.TLS.ClientCAs = nil

@@ -351,7 +351,7 @@ func TestListenAddresses(t *testing.T) {
 			_ = e.Close()
 		}
 		noIPv6 := strings.Contains(test.listen, "::1") && err != nil
-		if (err == nil) != (test.says == "") && !noIPv6 || err != nil && !strings.Contains(err.Error(), test.says) {
+		if ((err == nil) != (test.says == "") && !noIPv6) || (err != nil && !strings.Contains(err.Error(), test.says)) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -405,7 +405,8 @@ func TestServesNothingElse(t *testing.T) {
 
 // TestLyingLength checks that a false length prefix does not make the node allocate memory.
 func TestLyingLength(t *testing.T) {
-	node, friend := openNode(t, "node", nil), openNode(t, "friend", nil)
+	node := openNode(t, "node", nil)
+	friend := openNode(t, "friend", nil)
 	lie := binary.BigEndian.AppendUint32([]byte{0}, 1<<31)
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://"+node.Address()+sendProcedure,
 		bytes.NewReader(append(lie, "short"...)))

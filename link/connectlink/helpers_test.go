@@ -211,7 +211,8 @@ func helloBatch(t *testing.T, h *linkv1.Hello) []byte {
 // appendRequest appends a request to a batch, even if the request exceeds the peer's limit.
 func appendRequest(t *testing.T, batch []byte, r link.Request) []byte {
 	t.Helper()
-	encoder, f := link.NewEncoder(maxMaxMessage, false), link.Frame{Request: &r}
+	encoder := link.NewEncoder(maxMaxMessage, false)
+	f := link.Frame{Request: &r}
 	encoded, err := encoder.Encode(nil, &f)
 	if err != nil {
 		t.Fatal(err)
@@ -298,7 +299,8 @@ func (p *proxy) forward(from, to net.Conn) {
 	for {
 		n, err := from.Read(buffer)
 		p.mu.Lock()
-		slowed, frozen := p.slowed, p.frozen[from]
+		slowed := p.slowed
+		frozen := p.frozen[from]
 		p.mu.Unlock()
 		if frozen {
 			<-p.done

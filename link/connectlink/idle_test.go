@@ -81,7 +81,8 @@ func TestSilentPeerIsFoundOut(t *testing.T) {
 		open := func(session string) *testNode {
 			return openNode(t, session, func(c *link.Config) { c.Listen = session }, WithNetwork(network))
 		}
-		a, b := open("a"), open("b")
+		a := open("a")
+		b := open("b")
 		if err := a.send(b.peer(), 1); err != nil {
 			t.Fatal(err)
 		}

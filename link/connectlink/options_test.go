@@ -25,16 +25,21 @@ func TestWithSendBuffer(t *testing.T) {
 	const frame = 1 << 10
 	for _, buffer := range []int{64 << 10, 2 << 20} {
 		bubble.Test(t, func(t *testing.T) {
-			network, receiver := WithNetwork(&pipes{listeners: make(map[string]*pipeListener)}), make(stalled)
+			network := WithNetwork(&pipes{listeners: make(map[string]*pipeListener)})
+			receiver := make(stalled)
 			defer close(receiver)
 			a := openNode(t, "a", func(c *link.Config) { c.Listen = "a" }, network, WithSendBuffer(buffer))
-			b := openNode(t, "b", func(c *link.Config) { c.Listen, c.Receiver = "b", receiver }, network)
+			b := openNode(t, "b", func(c *link.Config) {
+				c.Listen = "b"
+				c.Receiver = receiver
+			}, network)
 			accepted := 0
 			for ; accepted < 4*buffer; accepted += frame {
 				time.Sleep(time.Microsecond) // of fake time, so that the writer takes what it can
 				ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 				err := a.Send(ctx, b.peer(), link.Frame{Request: &link.Request{ID: 1, Payload: make([]byte, frame)}})
-				if cancel(); errors.Is(err, context.DeadlineExceeded) {
+				cancel()
+				if errors.Is(err, context.DeadlineExceeded) {
 					break
 				} else if err != nil {
 					t.Fatal(err)
@@ -56,7 +61,8 @@ func TestLogger(t *testing.T) {
 		t.Fatal(err)
 	}
 	refusal := receiveError(wire)
-	if node.Close(); !strings.Contains(log.String(), "has sent an invalid frame") {
+	node.Close()
+	if !strings.Contains(log.String(), "has sent an invalid frame") {
 		t.Errorf("the node says %v, and its log is\n%s", refusal, &log)
 	}
 }

@@ -58,7 +58,7 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 		p.mu.Lock()
 		s := p.best.Load()
 		switch {
-		case insist && (mine != nil && mine.done || p.find(true) != nil),
+		case insist && ((mine != nil && mine.done) || p.find(true) != nil),
 			!insist && s != nil && !s.out.closed.Load():
 			p.mu.Unlock()
 			return s, nil
@@ -66,7 +66,7 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 			p.mu.Unlock()
 			return nil, mine.err
 		}
-		if (len(p.streams) == 0 || insist && p.broken == nil) && !p.reporting {
+		if (len(p.streams) == 0 || (insist && p.broken == nil)) && !p.reporting {
 			if p.dialing == nil {
 				if err := p.startDial(address, insist); err != nil {
 					p.mu.Unlock()
@@ -155,7 +155,8 @@ func (p *peer) open(ctx context.Context, address string) (*stream, firstBatch, e
 		return nil, nil, err
 	}
 	s := newStream(p, c.halves, c.hello)
-	s.dialed, s.greeting = true, c.greeting
+	s.dialed = true
+	s.greeting = c.greeting
 	if err := p.attach(ctx, s); err != nil {
 		s.wire.abort()
 		return nil, nil, err
@@ -304,7 +305,8 @@ func (p *peer) detach(s *stream) {
 	}
 	p.peers.cfg.Receiver.PeerDown(p.session, reason)
 	p.mu.Lock()
-	p.broken, p.reporting = nil, false
+	p.broken = nil
+	p.reporting = false
 	p.broadcast()
 	p.mu.Unlock()
 }

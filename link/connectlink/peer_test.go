@@ -23,7 +23,8 @@ func (n *testNode) streamsTo(session string) (count int) {
 }
 
 func TestCutConnection(t *testing.T) {
-	a, b := openNode(t, "a", nil), openNode(t, "b", nil)
+	a := openNode(t, "a", nil)
+	b := openNode(t, "b", nil)
 	wire := startProxy(t, b.Address())
 	if err := a.send(b.at(wire.address()), 1); err != nil {
 		t.Fatal(err)
@@ -47,11 +48,14 @@ func TestCutConnection(t *testing.T) {
 
 func TestCloseEndsStreamsInOrder(t *testing.T) {
 	for _, closes := range []string{"dialer", "dialed"} {
-		a, b := openNode(t, "dialer", nil), openNode(t, "dialed", nil)
+		a := openNode(t, "dialer", nil)
+		b := openNode(t, "dialed", nil)
 		a.mustReach(b)
-		first, other := a, b
+		first := a
+		other := b
 		if closes == "dialed" {
-			first, other = b, a
+			first = b
+			other = a
 		}
 		before := len(other.received())
 		const count = 500
@@ -79,7 +83,8 @@ func TestCloseEndsStreamsInOrder(t *testing.T) {
 
 func TestBothDialAndOneStays(t *testing.T) {
 	for round := range 20 {
-		a, b := openNode(t, "a", nil), openNode(t, "b", nil)
+		a := openNode(t, "a", nil)
+		b := openNode(t, "b", nil)
 		var wg sync.WaitGroup
 		wg.Go(func() { _ = a.probe(b.peer()) })
 		wg.Go(func() { _ = b.probe(a.peer()) })
@@ -100,7 +105,8 @@ func TestBothDialAndOneStays(t *testing.T) {
 func TestSecondStreamReplacesTheFirst(t *testing.T) {
 	node := openNode(t, "node", nil)
 	hello := helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "peer", To: "node"})
-	first, second := dialRaw(t, node.Address()), dialRaw(t, node.Address())
+	first := dialRaw(t, node.Address())
+	second := dialRaw(t, node.Address())
 	var batch firstBatch
 	if err := errors.Join(first.Send(hello), first.join(nil), first.Receive(&batch)); err != nil {
 		t.Fatal(err)
@@ -141,7 +147,8 @@ func TestOneBreakEndsBoth(t *testing.T) {
 		}
 		return s
 	}
-	first, second := open(true), open(false)
+	first := open(true)
+	second := open(false)
 	p.fail(second, errors.New("broke"))
 	if !aborted[0] || !aborted[1] || node.Connected("peer") {
 		t.Errorf("aborted: %v, connected: %v", aborted, node.Connected("peer"))
@@ -193,7 +200,8 @@ func TestFailedDialsAreSpread(t *testing.T) {
 }
 
 func TestSendersShareADial(t *testing.T) {
-	a, b := openNode(t, "a", nil), openNode(t, "b", nil)
+	a := openNode(t, "a", nil)
+	b := openNode(t, "b", nil)
 	listener := startProxy(t, b.Address())
 	var wg sync.WaitGroup
 	for range 50 {

@@ -24,7 +24,8 @@ func TestSlowIsNotSilent(t *testing.T) {
 			t.Parallel()
 			brief := func(t *transport) { t.silence = briefSilence }
 			secure := func(c *link.Config) { c.TLS = config }
-			a, b := openNode(t, "a", secure, brief), openNode(t, "b", secure, brief)
+			a := openNode(t, "a", secure, brief)
+			b := openNode(t, "b", secure, brief)
 			wire := startProxy(t, b.Address())
 			if err := a.probe(b.at(wire.address())); err != nil {
 				t.Fatal(err)
@@ -81,7 +82,8 @@ func TestSlowEndIsNotSilent(t *testing.T) {
 	thorough.Only(t, "its healthy connections need an idle machine to stay within the timeouts")
 	t.Parallel()
 	brief := func(t *transport) { t.silence = briefSilence }
-	a, b := openNode(t, "a", nil, brief), openNode(t, "b", nil, brief)
+	a := openNode(t, "a", nil, brief)
+	b := openNode(t, "b", nil, brief)
 	wire := startProxy(t, a.Address())
 	if err := b.send(a.at(wire.address()), 1); err != nil {
 		t.Fatal(err)

@@ -15,7 +15,8 @@ import (
 )
 
 func testDelivery(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	request := link.Request{
 		ID: 7, Kind: "k", Key: "key", Method: "m", Shard: 3, Epoch: 9, OneWay: true, Repeat: true,
 		Envelope: link.Envelope{
@@ -70,7 +71,8 @@ func testClientOnly(t *testing.T, n *net) {
 
 func testManySenders(t *testing.T, n *net) {
 	const senders, each = 32, 100
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	var wg sync.WaitGroup
 	for s := range senders {
 		for _, pair := range [][2]*node{{a, b}, {b, a}} {
@@ -109,7 +111,8 @@ func (n *numbers) Number() uint64 { return n.last.Add(1) }
 // Send must not use an ID.
 func testNumbers(t *testing.T, n *net) {
 	const senders, each = 32, 100
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	given := new(numbers)
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -144,7 +147,8 @@ func testNumbers(t *testing.T, n *net) {
 // be called.
 func testBothDial(t *testing.T, n *net) {
 	for round := range 20 {
-		a, b := n.open(fmt.Sprintf("a%d", round)), n.open(fmt.Sprintf("b%d", round))
+		a := n.open(fmt.Sprintf("a%d", round))
+		b := n.open(fmt.Sprintf("b%d", round))
 		const each = 50
 		start := make(chan struct{})
 		var wg sync.WaitGroup
@@ -176,7 +180,8 @@ func testBothDial(t *testing.T, n *net) {
 func testLargePayloads(t *testing.T, n *net) {
 	const limit = 3 << 20
 	limited := func(c *link.Config) { c.MaxMessage = limit }
-	a, b := n.open("a", limited), n.open("b", limited)
+	a := n.open("a", limited)
+	b := n.open("b", limited)
 	for i, size := range []int{0, 1, 4 << 10, 64 << 10, 1 << 20, limit - 1, limit} {
 		payload := bytes.Repeat([]byte{byte(i + 1)}, size)
 		a.mustSend(b.peer(), link.Request{ID: uint64(i + 1), Payload: payload})
@@ -221,7 +226,8 @@ func testPeerTakesLess(t *testing.T, n *net) {
 }
 
 func testBadFrames(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	connect(a, b)
 	wantError(t, "Send", a.Send(t.Context(), b.peer(), link.Frame{}), link.ErrMalformed)
 	wantError(t, "Send", a.send(b.peer(), link.Request{Envelope: link.Envelope{Chain: []string{"\xff"}}}),
@@ -237,7 +243,8 @@ func testBadFrames(t *testing.T, n *net) {
 
 // testNothingRetained reuses the payload directly after Send.
 func testNothingRetained(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	payload := make([]byte, 100)
 	const count = 500
 	for i := range count {
@@ -254,7 +261,8 @@ func testNothingRetained(t *testing.T, n *net) {
 }
 
 func testSlowReceiver(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	const count = 200
 	var got atomic.Int64
 	b.mu.Lock()
@@ -282,7 +290,8 @@ func testSlowReceiver(t *testing.T, n *net) {
 }
 
 func testSendHonoursContext(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	connect(a, b)
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()

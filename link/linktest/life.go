@@ -10,7 +10,8 @@ import (
 )
 
 func testPeerDownOnClose(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	connect(a, b)
 	// Frames that were sent before Close must still arrive.
 	b.mustSend(a.peer(), link.Request{ID: 9})
@@ -25,7 +26,8 @@ func testPeerDownOnClose(t *testing.T, n *net) {
 		t.Error("Connected to a closed peer")
 	}
 
-	c, d := n.open("c"), n.open("d")
+	c := n.open("c")
+	d := n.open("d")
 	connect(c, d)
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
@@ -34,7 +36,8 @@ func testPeerDownOnClose(t *testing.T, n *net) {
 }
 
 func testPeerDownOnKill(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	killer, ok := b.transport.(Killer)
 	if !ok {
 		t.Skip("the transport cannot kill")
@@ -50,7 +53,8 @@ func testPeerDownOnKill(t *testing.T, n *net) {
 }
 
 func testRefused(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	to := b.peer()
 	if err := b.Close(); err != nil {
 		t.Fatal(err)
@@ -67,7 +71,9 @@ func testRefused(t *testing.T, n *net) {
 // testProbeDials checks that Probe dials a peer even if the peer has opened a stream itself. Only a new connection
 // shows whether the peer's address works. The attempt must not affect the stream.
 func testProbeDials(t *testing.T, n *net) {
-	a, b, gone := n.open("a"), n.open("b"), n.open("gone")
+	a := n.open("a")
+	b := n.open("b")
+	gone := n.open("gone")
 	nowhere := gone.Address()
 	if err := gone.Close(); err != nil {
 		t.Fatal(err)
@@ -90,7 +96,8 @@ func testProbeDials(t *testing.T, n *net) {
 }
 
 func testRestart(t *testing.T, n *net) {
-	a, old := n.open("a"), n.open("old")
+	a := n.open("a")
+	old := n.open("old")
 	connect(a, old)
 	was := old.peer()
 	if err := old.Close(); err != nil {
@@ -128,7 +135,8 @@ func testOtherCluster(t *testing.T, n *net) {
 }
 
 func testCloseEndsEverything(t *testing.T, n *net) {
-	a, b := n.open("a"), n.open("b")
+	a := n.open("a")
+	b := n.open("b")
 	connect(a, b)
 	for range 2 {
 		if err := a.Close(); err != nil {
@@ -145,7 +153,9 @@ func testCloseEndsEverything(t *testing.T, n *net) {
 // testCloseWhileBusy closes an endpoint under load, with a peer that does not read. The checks at the end of each test
 // detect remaining goroutines and late calls.
 func testCloseWhileBusy(t *testing.T, n *net) {
-	a, b, stuck := n.open("a"), n.open("b"), n.open("stuck")
+	a := n.open("a")
+	b := n.open("b")
+	stuck := n.open("stuck")
 	release := make(chan struct{})
 	defer close(release)
 	stuck.mu.Lock()

@@ -113,7 +113,8 @@ func (e *endpoint) mayRun(ctx context.Context) error {
 			return nil
 		}
 		e.network.mu.Lock()
-		changed, paused := e.network.changed, e.paused.Load()
+		changed := e.network.changed
+		paused := e.paused.Load()
 		e.network.mu.Unlock()
 		if !paused {
 			continue
@@ -180,7 +181,8 @@ func (e *endpoint) tryReach(to link.Peer, awake bool) (*stream, error) {
 	if peer != nil {
 		names = append(names, peer.names()...)
 	}
-	there, back := n.faulty.worst(e.names(), names), n.faulty.worst(names, e.names())
+	there := n.faulty.worst(e.names(), names)
+	back := n.faulty.worst(names, e.names())
 	switch {
 	case there == lossy, back == lossy:
 		return nil, nil

@@ -77,7 +77,8 @@ func send(t *testing.T, from, to *node, ids ...uint64) {
 func TestPartition(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		send(t, a, b, 1)
@@ -120,7 +121,8 @@ func TestPartition(t *testing.T) {
 func TestPartitionHealedBeforeItIsNoticed(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		send(t, a, b, 1)
@@ -143,7 +145,8 @@ func TestPartitionHealedBeforeItIsNoticed(t *testing.T) {
 func TestDialAcrossAPartitionThatHeals(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		network.Partition("a", "b")
@@ -159,7 +162,8 @@ func TestKill(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
 		network.SetFaults(link.Faults{Delay: time.Second})
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		send(t, a, b, 1)
@@ -187,7 +191,8 @@ func TestKill(t *testing.T) {
 func TestLose(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		send(t, a, b, 1)
@@ -219,7 +224,8 @@ func TestLose(t *testing.T) {
 func TestRefuse(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		send(t, a, b, 1)
@@ -250,7 +256,9 @@ func TestRefuse(t *testing.T) {
 func TestPause(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b, c := open(t, network, "a"), open(t, network, "b"), open(t, network, "c")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
+		c := open(t, network, "c")
 		defer a.Close()
 		defer b.Close()
 		defer c.Close()
@@ -288,7 +296,8 @@ func TestPause(t *testing.T) {
 func TestPauseWithinABatch(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		b.stuck = make(chan struct{})
@@ -314,7 +323,8 @@ func TestPauseWithinABatch(t *testing.T) {
 func TestNewStreamWaitsForTheNews(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		b.stuck = make(chan struct{})
@@ -344,7 +354,8 @@ func TestNewStreamWaitsForTheNews(t *testing.T) {
 func TestPausedQueueIsBounded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		send(t, a, b, 1)
@@ -376,7 +387,8 @@ func outcome(t *testing.T, f link.Faults, n uint64) (ids []uint64) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
 		network.SetFaults(f)
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		for id := uint64(1); id <= n; id++ {
@@ -452,7 +464,8 @@ func TestDelayTakesTime(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
 		network.SetFaults(link.Faults{Seed: 3, Delay: time.Second})
-		a, b := open(t, network, "a"), open(t, network, "b")
+		a := open(t, network, "a")
+		b := open(t, network, "b")
 		defer a.Close()
 		defer b.Close()
 		send(t, a, b, 1)

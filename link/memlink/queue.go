@@ -107,7 +107,9 @@ func (q *queue) done(n int) {
 // discard drops all queued frames.
 func (q *queue) discard() {
 	q.mu.Lock()
-	q.ready, q.late.frames, q.size = q.ready[:0], nil, 0
+	q.ready = q.ready[:0]
+	q.late.frames = nil
+	q.size = 0
 	q.makeRoom()
 	q.mu.Unlock()
 }
@@ -115,7 +117,8 @@ func (q *queue) discard() {
 // end refuses new frames. Queued frames are delivered before PeerDown, unless drop is set.
 func (q *queue) end(reason error, drop bool) {
 	q.mu.Lock()
-	q.reason, q.late.frames = reason, nil
+	q.reason = reason
+	q.late.frames = nil
 	if drop {
 		q.drop.Store(true)
 		q.ready = q.ready[:0]

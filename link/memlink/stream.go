@@ -50,7 +50,9 @@ type inbox struct {
 
 func newInbox(s *stream, owner, from *endpoint) *inbox {
 	in := &inbox{stream: s, owner: owner, from: from}
-	in.encoder, in.faults, in.stopped = from.encoder, &from.network.faults, from.stopped
+	in.encoder = from.encoder
+	in.faults = &from.network.faults
+	in.stopped = from.stopped
 	in.wake = sleep.NewBell()
 	in.late.route = from.number<<32 | owner.number
 	return in

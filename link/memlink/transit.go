@@ -56,8 +56,12 @@ func (t *transit) arrived(batch []byte) ([]byte, time.Duration) {
 // always draws the same number of random values, so that the faults of a frame do not depend on which faults are
 // enabled.
 func (t *transit) arrivals(now time.Time) []time.Time {
-	loss, duplicate, reorder := t.random.Float64(), t.random.Float64(), t.random.Float64()
-	delay, again, hold := t.random.Float64(), t.random.Float64(), t.random.Float64()
+	loss := t.random.Float64()
+	duplicate := t.random.Float64()
+	reorder := t.random.Float64()
+	delay := t.random.Float64()
+	again := t.random.Float64()
+	hold := t.random.Float64()
 	p := t.plan
 	if loss < p.Loss {
 		return nil

@@ -21,7 +21,8 @@ import (
 // secure turns on etcd's authentication. It returns a client of the user root.
 func secure(t *testing.T, server *embedetcd.Server) *clientv3.Client {
 	t.Helper()
-	c, ctx := client(t, server.Config()), t.Context()
+	c := client(t, server.Config())
+	ctx := t.Context()
 	_, userErr := c.UserAdd(ctx, "root", "secret")
 	_, roleErr := c.UserGrantRole(ctx, "root", "root")
 	_, enableErr := c.AuthEnable(ctx)
@@ -33,7 +34,8 @@ func secure(t *testing.T, server *embedetcd.Server) *clientv3.Client {
 
 // login returns cfg with a user and a password, and counts the logins of its clients.
 func login(cfg clientv3.Config, logins *atomic.Int64) clientv3.Config {
-	cfg.Username, cfg.Password = "root", "secret"
+	cfg.Username = "root"
+	cfg.Password = "secret"
 	cfg.DialOptions = []grpc.DialOption{grpc.WithChainUnaryInterceptor(func(ctx context.Context, method string, req, reply any,
 		conn *grpc.ClientConn, send grpc.UnaryInvoker, opts ...grpc.CallOption) error {
 		if method == "/etcdserverpb.Auth/Authenticate" {
@@ -105,7 +107,8 @@ func retry(t *testing.T, call func() error) {
 // nodes would log in at once after a failure of the network, and could lose their leases meanwhile.
 func TestReconnectWithoutLogin(t *testing.T) {
 	t.Parallel()
-	server, p := start(t, ""), newProxy(t)
+	server := start(t, "")
+	p := newProxy(t)
 	secure(t, server)
 	p.lead(server)
 	var logins atomic.Int64

@@ -157,7 +157,7 @@ func TestOneServerPerFolder(t *testing.T) {
 	} else if !strings.Contains(err.Error(), dir) {
 		t.Errorf("the error does not name the folder: %v", err)
 	}
-	if took := time.Since(began); took > time.Minute || thorough.On() && took > 5*time.Second {
+	if took := time.Since(began); took > time.Minute || (thorough.On() && took > 5*time.Second) {
 		t.Errorf("the refusal took %v", took)
 	}
 	put(t, open(t, first), "k", "v") // the first server still works
@@ -189,7 +189,7 @@ func TestCloseDoesNotWaitForClients(t *testing.T) {
 	if err := server.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if took := time.Since(began); took > time.Minute || thorough.On() && took > 3*time.Second {
+	if took := time.Since(began); took > time.Minute || (thorough.On() && took > 3*time.Second) {
 		t.Errorf("Close took %v", took)
 	}
 	if err := server.Close(); err != nil {

@@ -132,7 +132,7 @@ func wantDeadline(t *testing.T, store metadata.Store) {
 		if !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("%s: %v, want context.DeadlineExceeded", name, err)
 		}
-		if took := time.Since(began); took > time.Minute || thorough.On() && took > 5*time.Second {
+		if took := time.Since(began); took > time.Minute || (thorough.On() && took > 5*time.Second) {
 			t.Errorf("%s took %v for a deadline of 150ms", name, took)
 		}
 	}
@@ -152,7 +152,8 @@ func TestCloseDuringCalls(t *testing.T) {
 	for name := range calls(nil) {
 		// The client stays open, so the store itself must end the call.
 		store := etcdmeta.New(c)
-		entered, done := make(chan struct{}), make(chan error, 1)
+		entered := make(chan struct{})
+		done := make(chan error, 1)
 		go func() { done <- calls(store)[name](&entering{Context: t.Context(), entered: entered}) }()
 		<-entered
 		store.Close()

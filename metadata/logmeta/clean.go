@@ -36,7 +36,9 @@ func (c *cleaner) clean(ctx context.Context) error {
 		if r.size <= r.limit {
 			return nil, errCleaned
 		}
-		oldest, start, resets = r.cleaned, r.position+1, r.resets
+		oldest = r.cleaned
+		start = r.position + 1
+		resets = r.resets
 		return &statev1.LogRecord{Purpose: statev1.LogPurpose_LOG_PURPOSE_COPYING}, nil
 	})
 	for next, more := "", true; more && err == nil; {
@@ -48,7 +50,8 @@ func (c *cleaner) clean(ctx context.Context) error {
 			copies, last = r.copies(next)
 			return copies, nil
 		})
-		next, more = last+"\x00", last != ""
+		next = last + "\x00"
+		more = last != ""
 	}
 	for err == nil && oldest < start {
 		oldest = min(start, oldest+trimStep)

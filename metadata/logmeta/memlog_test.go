@@ -58,8 +58,9 @@ func (l *log) end() int64 { return l.first + int64(len(l.records)) }
 
 // check returns ErrLost if the last record that this node knows is not the stored one.
 func (l *log) check() error {
-	if l.seen >= l.end() || l.seen >= l.first && !slices.Equal(l.records[l.seen-l.first], l.last) {
-		l.seen, l.last = 0, nil
+	if l.seen >= l.end() || (l.seen >= l.first && !slices.Equal(l.records[l.seen-l.first], l.last)) {
+		l.seen = 0
+		l.last = nil
 		return logmeta.ErrLost
 	}
 	return nil
@@ -98,7 +99,8 @@ func (l *log) Read(ctx context.Context, from int64) (int64, [][]byte, bool, erro
 	}
 	defer l.mu.Unlock()
 	if from == 1 {
-		l.seen, l.last = 0, nil
+		l.seen = 0
+		l.last = nil
 	}
 	if err := l.check(); err != nil {
 		return 0, nil, false, err
@@ -115,7 +117,8 @@ func (l *log) Read(ctx context.Context, from int64) (int64, [][]byte, bool, erro
 
 func (l *log) Wait(ctx context.Context, position int64) {
 	l.mu.Lock()
-	changed, there := l.changed, position < l.end()
+	changed := l.changed
+	there := position < l.end()
 	l.mu.Unlock()
 	if there {
 		return

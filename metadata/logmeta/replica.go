@@ -181,7 +181,8 @@ func (r *replica) copies(key string) (record *statev1.LogRecord, last string) {
 		if size += len(e.Key) + len(e.Value); size > copySize && last != "" {
 			return record, last
 		}
-		record.Changes, last = append(record.Changes, changeOf(e)), e.Key
+		record.Changes = append(record.Changes, changeOf(e))
+		last = e.Key
 	}
 	if last != "" {
 		return record, last

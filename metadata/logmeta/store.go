@@ -152,7 +152,7 @@ func (s *Store) Revoke(ctx context.Context, id metadata.LeaseID) error {
 func (s *Store) end(ctx context.Context, id metadata.LeaseID, onlyExpired bool) error {
 	return s.appender.change(ctx, func(r *replica, revision int64) (*statev1.LogRecord, error) {
 		l := r.leases[id]
-		if l == nil || onlyExpired && !l.expired() {
+		if l == nil || (onlyExpired && !l.expired()) {
 			return nil, nil
 		}
 		if onlyExpired && !r.trying.IsZero() {

@@ -59,7 +59,8 @@ func put(t testing.TB, s metadata.Store, key string, value []byte, lease metadat
 func TestOutageEndsNoLease(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		m := newMemory(t)
-		a, b := open(t, m), open(t, m)
+		a := open(t, m)
+		b := open(t, m)
 		lease, err := a.Grant(t.Context(), 2*time.Second)
 		if err != nil {
 			t.Fatal(err)
@@ -110,7 +111,8 @@ func TestFullLogEndsNoLease(t *testing.T) {
 func TestCleaning(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		m := newMemory(t)
-		a, b := open(t, m), open(t, m)
+		a := open(t, m)
+		b := open(t, m)
 		lease, err := a.Grant(t.Context(), time.Hour)
 		if err != nil {
 			t.Fatal(err)
@@ -175,7 +177,8 @@ func TestLostAnswers(t *testing.T) {
 		for range 4 {
 			stores = append(stores, open(t, m))
 		}
-		m.lossRate, m.repeatRate = 0.1, 0.1
+		m.lossRate = 0.1
+		m.repeatRate = 0.1
 		var confirmed, unknown atomic.Int64
 		var callers sync.WaitGroup
 		for i := range 40 {
@@ -215,7 +218,8 @@ func TestLostRecords(t *testing.T) {
 	for _, refilled := range []bool{false, true} {
 		bubble.Test(t, func(t *testing.T) {
 			m := newMemory(t)
-			a, b := open(t, m), open(t, m)
+			a := open(t, m)
+			b := open(t, m)
 			kept := put(t, a, "kept", nil, 0)
 			changes := a.Watch(t.Context(), "", kept.Revision)
 			put(t, a, "lost", nil, 0)
@@ -292,7 +296,8 @@ func TestLossBeforeWatch(t *testing.T) {
 // TestLostLease checks that a lease which a failover has lost does not become the next lease that another node gets.
 func TestLostLease(t *testing.T) {
 	m := newMemory(t)
-	a, b := open(t, m), open(t, m)
+	a := open(t, m)
+	b := open(t, m)
 	_, before := m.bounds()
 	lost, err := a.Grant(t.Context(), time.Minute)
 	if err != nil {

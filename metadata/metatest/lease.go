@@ -24,7 +24,8 @@ func leaseTests() []test {
 }
 
 func testGrant(e *env) {
-	a, b := e.grant(1500*time.Millisecond), e.grant(time.Minute)
+	a := e.grant(1500 * time.Millisecond)
+	b := e.grant(time.Minute)
 	if a.ID == 0 || b.ID == 0 || a.ID == b.ID {
 		e.Errorf("leases %d and %d", a.ID, b.ID)
 	}
@@ -162,7 +163,8 @@ func testConditionsComeFirst(e *env) {
 }
 
 func testRebind(e *env) {
-	a, b := e.grant(time.Minute), e.grant(time.Minute)
+	a := e.grant(time.Minute)
+	b := e.grant(time.Minute)
 	e.bind("k", a.ID)
 	e.bind("freed", a.ID)
 	e.bind("k", b.ID)

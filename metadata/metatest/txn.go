@@ -24,7 +24,8 @@ func txnTests() []test {
 }
 
 func testConditions(e *env) {
-	k, none := e.key("k"), e.key("none")
+	k := e.key("k")
+	none := e.key("none")
 	created := e.put("k", "v").Revision
 	modified := e.put("k", "w").Revision
 

@@ -76,7 +76,9 @@ func testWatchHistory(e *env) {
 func testWatchFuture(e *env) {
 	after := e.list("").Revision + 5
 	w := e.watch("", after)
-	created, revision, i := int64(0), int64(0), 0
+	created := int64(0)
+	revision := int64(0)
+	i := 0
 	for ; revision <= after; i++ {
 		revision = e.put("k", fmt.Sprint(i)).Revision
 		if created == 0 {
@@ -88,14 +90,19 @@ func testWatchFuture(e *env) {
 
 func testWatchPrefix(e *env) {
 	start := e.list("").Revision
-	dir, key, all := e.watch("a/", start), e.watch("a", start), e.watch("", start)
+	dir := e.watch("a/", start)
+	key := e.watch("a", start)
+	all := e.watch("", start)
 	r1 := e.put("a", "1").Revision
 	r2 := e.put("a/b", "2").Revision
 	r3 := e.put("ab", "3").Revision
 	r4 := e.put("b", "4").Revision
 	r5 := e.put("a/", "5").Revision
-	e1, e2, e3 := e.putEvent("a", "1", r1, r1), e.putEvent("a/b", "2", r2, r2), e.putEvent("ab", "3", r3, r3)
-	e4, e5 := e.putEvent("b", "4", r4, r4), e.putEvent("a/", "5", r5, r5)
+	e1 := e.putEvent("a", "1", r1, r1)
+	e2 := e.putEvent("a/b", "2", r2, r2)
+	e3 := e.putEvent("ab", "3", r3, r3)
+	e4 := e.putEvent("b", "4", r4, r4)
+	e5 := e.putEvent("a/", "5", r5, r5)
 	dir.wantEvents(e2, e5)
 	key.wantEvents(e1, e2, e3, e5)
 	all.wantEvents(e1, e2, e3, e4, e5)
@@ -103,7 +110,9 @@ func testWatchPrefix(e *env) {
 
 func testWatchOddPrefixes(e *env) {
 	start := e.list("").Revision
-	a, ff, everything := e.watch("a\xff", start), e.watch("\xff", start), e.watchKey(e.Context(), "", start)
+	a := e.watch("a\xff", start)
+	ff := e.watch("\xff", start)
+	everything := e.watchKey(e.Context(), "", start)
 	e.put("b", "no")
 	e.put("a", "no")
 	r1 := e.put("a\xff\xff", "1").Revision
@@ -235,7 +244,9 @@ func testWatchCompacted(e *env) {
 	r1 := e.put("k", "1").Revision
 	r2 := e.put("k", "2").Revision
 	r3 := e.put("k", "3").Revision
-	e1, e2, e3 := e.putEvent("k", "1", r1, r1), e.putEvent("k", "2", r1, r2), e.putEvent("k", "3", r1, r3)
+	e1 := e.putEvent("k", "1", r1, r1)
+	e2 := e.putEvent("k", "2", r1, r2)
+	e3 := e.putEvent("k", "3", r1, r3)
 	live.wantEvents(e1, e2, e3)
 	if err := store.Compact(e.Context(), r3); err != nil {
 		e.Fatalf("Compact: %v", err)

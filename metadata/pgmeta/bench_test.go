@@ -31,7 +31,8 @@ func BenchmarkCommitParallel(b *testing.B) {
 func BenchmarkWatch(b *testing.B) {
 	pgtest.Fsync(b)
 	schema := pgtest.Schema(b)
-	s, other := open(b, schema), open(b, schema)
+	s := open(b, schema)
+	other := open(b, schema)
 	w := other.Watch(b.Context(), "k", 1)
 	for b.Loop() {
 		revision := commit(b, s, "k")

@@ -74,7 +74,8 @@ func TestEndedOnce(t *testing.T) {
 			}
 		})
 	}
-	deleted, puts := make(map[string]int64), make(map[int64]bool)
+	deleted := make(map[string]int64)
+	puts := make(map[int64]bool)
 	for last := int64(1); len(deleted) < 2*leases; {
 		b, ok := <-w
 		if !ok || b.Err != nil {
@@ -155,7 +156,8 @@ func TestClockSteps(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			schema := pgtest.Schema(t)
-			s, a := open(t, schema), pgtest.Connect(t, pgtest.Server(t))
+			s := open(t, schema)
+			a := pgtest.Connect(t, pgtest.Server(t))
 			lease := grant(t, s, time.Hour)
 			r := put(t, s, "k", "", lease.ID)
 			stepped := time.Now()
@@ -178,7 +180,8 @@ update {schema}.metadata_leases set ttl = $2::bigint, deadline = upkeep.passed +
 // TestOverdueLease checks that a renewal saves a lease that is late, if nobody has ended it. No reader has missed it.
 func TestOverdueLease(t *testing.T) {
 	schema := pgtest.Schema(t)
-	s, a := open(t, schema), pgtest.Connect(t, pgtest.Server(t))
+	s := open(t, schema)
+	a := pgtest.Connect(t, pgtest.Server(t))
 	lease := grant(t, s, time.Minute)
 	put(t, s, "k", "", lease.ID)
 	hold, err := a.Begin(pgtest.Deadline(t))

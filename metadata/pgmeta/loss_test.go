@@ -42,8 +42,10 @@ func TestLossOfAnUnreadChange(t *testing.T) {
 	t.Parallel()
 	for _, source := range []string{"commit", "get", "list"} {
 		t.Run(source, func(t *testing.T) {
-			schema, ctx := pgtest.Schema(t), pgtest.Deadline(t)
-			s, writer := open(t, schema), open(t, schema)
+			schema := pgtest.Schema(t)
+			ctx := pgtest.Deadline(t)
+			s := open(t, schema)
+			writer := open(t, schema)
 			if source == "commit" {
 				writer = s
 			}

@@ -116,7 +116,8 @@ func TestReadOnly(t *testing.T) {
 func TestPlainRole(t *testing.T) {
 	t.Parallel()
 	pgtest.Private(t)
-	schema, a := pgtest.Schema(t), pgtest.Connect(t, pgtest.Server(t))
+	schema := pgtest.Schema(t)
+	a := pgtest.Connect(t, pgtest.Server(t))
 	open(t, schema)
 	a.Do(pgclient.InSchema(schema, `create role cajun_meta login;
 grant usage on schema {schema} to cajun_meta;

@@ -51,7 +51,8 @@ func TestOutages(t *testing.T) {
 	}
 	progress := func() {
 		for _, n := range nodes {
-			number, revision := n.confirmed.Load(), n.followed.Load()
+			number := n.confirmed.Load()
+			revision := n.followed.Load()
 			pgtest.Until(t, "each node commits and follows", func() bool {
 				return n.confirmed.Load() > number && n.followed.Load() > revision
 			})
@@ -127,7 +128,7 @@ func (n *node) count(ctx context.Context) {
 			Then: []metadata.Op{metadata.Put(n.key, []byte(strconv.FormatInt(i, 10)), n.lease.ID)},
 		})
 		cancel()
-		if errors.Is(err, metadata.ErrLeaseGone) || err == nil && !r.Applied {
+		if errors.Is(err, metadata.ErrLeaseGone) || (err == nil && !r.Applied) {
 			n.Errorf("%s has lost its entry: %v", n.key, err)
 			return
 		}

@@ -23,7 +23,8 @@ import (
 func TestPlans(t *testing.T) {
 	pgtest.Private(t)
 	t.Parallel()
-	schema, ctx := pgtest.Schema(t), pgtest.Deadline(t)
+	schema := pgtest.Schema(t)
+	ctx := pgtest.Deadline(t)
 	first := open(t, schema)
 	put(t, first, "k", "", grant(t, first, time.Hour).ID)
 	pgtest.Connect(t, pgtest.Server(t)).Do(pgclient.InSchema(schema, "vacuum analyze {schema}.metadata_entries"))
@@ -43,7 +44,8 @@ func TestPlans(t *testing.T) {
 		t.Fatal(err)
 	}
 	// An index scan without a condition reads the whole index. The condition is in the next line.
-	whole, seen := regexp.MustCompile(`Seq Scan on metadata_entries|Scan using metadata_entries.*(\n +([^I ]|I[^n]).*|$)`), 0
+	whole := regexp.MustCompile(`Seq Scan on metadata_entries|Scan using metadata_entries.*(\n +([^I ]|I[^n]).*|$)`)
+	seen := 0
 	for plan := range plans.Range {
 		if seen++; whole.MatchString(plan.(string)) {
 			t.Errorf("all entries are read in %s", plan)

@@ -43,7 +43,8 @@ func released(t *testing.T, schema string) func() {
 // not stop the cluster meanwhile.
 func TestPrimaryKeys(t *testing.T) {
 	t.Parallel()
-	schema, a := pgtest.Schema(t), pgtest.Connect(t, pgtest.Server(t))
+	schema := pgtest.Schema(t)
+	a := pgtest.Connect(t, pgtest.Server(t))
 	openReleased := released(t, schema)
 	commit := func(key string) {
 		t.Helper()
@@ -81,7 +82,8 @@ func TestPrimaryKeys(t *testing.T) {
 // TestPublication runs each kind of write in a database with a publication for all tables.
 func TestPublication(t *testing.T) {
 	t.Parallel()
-	a, name := pgtest.Connect(t, pgtest.Server(t)), fmt.Sprint("published_", time.Now().UnixNano())
+	a := pgtest.Connect(t, pgtest.Server(t))
+	name := fmt.Sprint("published_", time.Now().UnixNano())
 	a.Do("create database " + name)
 	t.Cleanup(func() { pgtest.Connect(t, pgtest.Server(t)).Do("drop database " + name + " with (force)") })
 	published := func(c *pgxpool.Config) { c.ConnConfig.Database = name }

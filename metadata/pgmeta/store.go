@@ -201,8 +201,12 @@ func (s *Store) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, er
 
 // commitArgs returns the arguments of metadata_commit_v1.
 func commitArgs(t metadata.Txn) []any {
-	kinds, revisions, leases := []int64{}, []int64{}, []int64{}
-	condKeys, keys, values := [][]byte{}, [][]byte{}, [][]byte{}
+	kinds := []int64{}
+	revisions := []int64{}
+	leases := []int64{}
+	condKeys := [][]byte{}
+	keys := [][]byte{}
+	values := [][]byte{}
 	for _, c := range t.If {
 		kinds = append(kinds, int64(c.Kind))
 		condKeys = append(condKeys, []byte(c.Key))

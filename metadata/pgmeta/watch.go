@@ -136,7 +136,8 @@ func (r *reading) start(compacted, newest int64) {
 	}
 	r.all.newest = max(r.all.newest, newest)
 	for _, l := range r.landmarks { // the latest one now stands for all
-		if delete(r.all.unread, l); l.revision > r.all.last.revision {
+		delete(r.all.unread, l)
+		if l.revision > r.all.last.revision {
 			r.all.last = l
 		}
 	}

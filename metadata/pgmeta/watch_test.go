@@ -52,7 +52,8 @@ func TestHistoryIsBounded(t *testing.T) {
 func TestWatchWithoutNotifications(t *testing.T) {
 	t.Parallel()
 	schema := pgtest.Schema(t)
-	s, other := open(t, schema), open(t, schema)
+	s := open(t, schema)
+	other := open(t, schema)
 	a := pgtest.Connect(t, pgtest.Server(t))
 	var function string
 	err := a.QueryRow(pgtest.Deadline(t), "select pg_get_functiondef(($1 || '.metadata_publish_v1')::regproc)", schema).
@@ -71,7 +72,7 @@ func TestWatchWithoutNotifications(t *testing.T) {
 		wantEvent(t, w, put(t, s, "k", "", 0).Revision)
 	}
 	// Without the upkeep, each change would wait for listenInterval.
-	if took := time.Since(began); took > 3*listenInterval || thorough.On() && took > listenInterval {
+	if took := time.Since(began); took > 3*listenInterval || (thorough.On() && took > listenInterval) {
 		t.Errorf("5 changes took %v", took)
 	}
 }
@@ -96,7 +97,8 @@ func TestWatchOnDeadConnections(t *testing.T) {
 	t.Parallel()
 	schema := pgtest.Schema(t)
 	proxy, through := pgtest.NewProxy(t)
-	s, other := open(t, schema), open(t, schema, through)
+	s := open(t, schema)
+	other := open(t, schema, through)
 	w := other.Watch(pgtest.Deadline(t), "", put(t, s, "k", "", 0).Revision)
 	wantEvent(t, w, put(t, s, "k", "", 0).Revision)
 	proxy.Forgets.Add(1)
@@ -116,7 +118,8 @@ func TestChanged(t *testing.T) {
 	ws.newest = 5
 	for revision, want := range map[int64]int{4: 1, 5: 0, 6: 1} {
 		ws.wake = make(chan struct{}, 1)
-		if ws.changed(revision); len(ws.wake) != want {
+		ws.changed(revision)
+		if len(ws.wake) != want {
 			t.Errorf("revision %d wakes the reader %d times, want %d", revision, len(ws.wake), want)
 		}
 	}

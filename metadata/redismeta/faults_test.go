@@ -54,7 +54,8 @@ func wantRecords(t *testing.T, log *stream, from int64, want ...string) {
 // primary, calls fail, but the records do not count as lost.
 func TestFailover(t *testing.T) {
 	each(t, func(t *testing.T, start func(...string) *testserver.Server) {
-		primary, replica := start("repl-diskless-sync-delay 0"), start()
+		primary := start("repl-diskless-sync-delay 0")
+		replica := start()
 		var current atomic.Pointer[testserver.Server]
 		current.Store(primary)
 		connect := func() *redis.Client {

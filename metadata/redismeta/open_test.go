@@ -30,7 +30,7 @@ func TestSettings(t *testing.T) {
 			if err == nil {
 				err = s.Close()
 			}
-			if (err == nil) != (fault == "") || err != nil && !strings.Contains(err.Error(), fault) {
+			if (err == nil) != (fault == "") || (err != nil && !strings.Contains(err.Error(), fault)) {
 				t.Errorf("%q: Open returns %v, want %q", settings, err, fault)
 			}
 		}

@@ -94,7 +94,7 @@ func parse(address string) (*redis.Options, error) {
 	options, err := redis.ParseURL(address)
 	// The error may contain the password. If a special character is not encoded, so may the address of the server.
 	u, _ := url.Parse(address)
-	if err != nil || u.User == nil && strings.Contains(address, "@") || strings.Contains(u.Path+u.Fragment, "@") {
+	if err != nil || (u.User == nil && strings.Contains(address, "@")) || strings.Contains(u.Path+u.Fragment, "@") {
 		return nil, errors.New("write it like redis://user:password@host:6379/0, encode special characters of the " +
 			"password, for example / as %2F, and check the names and values of the options")
 	}
@@ -153,7 +153,8 @@ func check(ctx context.Context, client redis.UniversalClient, key string) error 
 // judge returns an error for settings that lose metadata. Without the right to read the configuration, config is empty.
 func judge(info map[string]map[string]string, config map[string]string) error {
 	var major int
-	version, policy := info["Server"]["redis_version"], info["Memory"]["maxmemory_policy"]
+	version := info["Server"]["redis_version"]
+	policy := info["Memory"]["maxmemory_policy"]
 	_, _ = fmt.Sscanf(version, "%d.", &major) // 0 is too old, too
 	switch {
 	case info["Replication"]["role"] != "master":

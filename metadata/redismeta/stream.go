@@ -137,7 +137,8 @@ func (s *stream) Read(ctx context.Context, from int64) (int64, [][]byte, bool, e
 		return 0, nil, false, err
 	}
 	found, _ := result.([]any)
-	first, records := from, make([][]byte, 0, len(found)/2)
+	first := from
+	records := make([][]byte, 0, len(found)/2)
 	for i := 1; i+1 < len(found); i += 2 {
 		known, _ = found[i].(string)
 		record, _ := found[i+1].(string)

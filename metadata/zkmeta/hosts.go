@@ -48,11 +48,15 @@ func (h *hosts) Next() (address string, pause bool) {
 		server := h.servers[0]
 		h.servers, h.addresses, h.tried = append(h.servers[1:], server), h.resolve(server), h.tried+1
 	}
-	address, h.addresses = h.addresses[0], h.addresses[1:]
+	address = h.addresses[0]
+	h.addresses = h.addresses[1:]
 	return address, pause
 }
 
-func (h *hosts) Connected() { h.addresses, h.tried = nil, 0 }
+func (h *hosts) Connected() {
+	h.addresses = nil
+	h.tried = 0
+}
 
 // resolve returns the addresses of a server in a random order, because one name may stand for all servers. Without addresses it
 // returns the name, so that the attempt to connect fails with the reason.

@@ -48,11 +48,13 @@ func TestNewAddresses(t *testing.T) {
 		var got []string
 		for i := range want {
 			address, pause := h.Next()
-			if got = append(got, address); pause != (pauses && i == 0) {
+			got = append(got, address)
+			if pause != (pauses && i == 0) {
 				t.Errorf("the pause before %s is %t", address, pause)
 			}
 		}
-		if slices.Sort(got); !slices.Equal(got, want) {
+		slices.Sort(got)
+		if !slices.Equal(got, want) {
 			t.Errorf("tried %q, want %q", got, want)
 		}
 	}

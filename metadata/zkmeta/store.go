@@ -150,7 +150,7 @@ func OpenConn(ctx context.Context, conn *zk.Conn, cluster string, rights ...zk.A
 // on the parent first.
 func (z *znodes) create() error {
 	exists, stat, err := z.conn.Exists(z.path)
-	if err != nil || exists && stat.Cversion > 0 {
+	if err != nil || (exists && stat.Cversion > 0) {
 		return err
 	}
 	var first any = &zk.CreateRequest{Path: z.path, Acl: z.rights}

@@ -130,7 +130,8 @@ func (z *znodes) Read(ctx context.Context, from int64) (int64, [][]byte, bool, e
 // them the next time.
 func (z *znodes) get(from int64) ([][]byte, bool, error) {
 	count := max(minReads, z.reads.Load())
-	records, errs := make([][]byte, count), make([]error, count)
+	records := make([][]byte, count)
+	errs := make([]error, count)
 	var running sync.WaitGroup
 	for i := range records {
 		running.Go(func() { records[i], _, errs[i] = z.conn.Get(z.record(from + int64(i))) })
@@ -196,7 +197,8 @@ func (z *znodes) notify(position int64) (<-chan zk.Event, error) {
 	}
 	_, _, created, err := z.conn.ExistsW(z.record(position))
 	if err == nil {
-		z.awaited, z.created = position, created
+		z.awaited = position
+		z.created = created
 	}
 	return created, err
 }

@@ -13,7 +13,8 @@ func (n *Parts) hasCollections(ctx context.Context) (bool, error) {
 	for _, k := range n.hosted {
 		what := "collections"
 		if len(k.Collections()) == 0 {
-			if what = "queues, which are collections"; !k.HasQueues() {
+			what = "queues, which are collections"
+			if !k.HasQueues() {
 				continue
 			}
 		}

@@ -168,8 +168,8 @@ func (n *Parts) predecessors(identity string, own *declared.Kind, published []sc
 		ofOthers = slices.AppendSeq(ofOthers, maps.Values(m.Schemas))
 	}
 	for _, p := range slices.Backward(published) {
-		isCandidate := slices.Contains(ofHosts, p.Schema) || ofHosts == nil && !slices.Contains(ofOthers, p.Schema)
-		if !isCandidate || !slices.Contains(p.Names, identity) && !slices.Contains(p.Names, own.Names[0]) {
+		isCandidate := slices.Contains(ofHosts, p.Schema) || (ofHosts == nil && !slices.Contains(ofOthers, p.Schema))
+		if !isCandidate || (!slices.Contains(p.Names, identity) && !slices.Contains(p.Names, own.Names[0])) {
 			continue
 		}
 		if own.CanFollow(p.Kind) {

@@ -58,7 +58,8 @@ func refuseIncompleteCopy(ctx context.Context, store state.Store) error {
 
 // clusterID returns the cluster's ID. The first node creates it.
 func (n *Parts) clusterID(ctx context.Context) (string, error) {
-	store, key := n.config.Metadata, n.space.ClusterID()
+	store := n.config.Metadata
+	key := n.space.ClusterID()
 	for {
 		// A node writes the ID into the metadata store before it binds the state store.
 		// So an ID that is read here can be missing below only if it was lost.

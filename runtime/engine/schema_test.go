@@ -97,7 +97,8 @@ func TestLargeSchemasAreNotPublished(t *testing.T) {
 // one of the nodes runs, and is removed some time later.
 func TestSchemasAreRemovedAfterTheirNodes(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store, network := memmeta.New(), memlink.NewNetwork()
+		store := memmeta.New()
+		network := memlink.NewNetwork()
 		defer store.Close()
 		var space metadata.Space
 		start := func() *Node {
@@ -116,7 +117,8 @@ func TestSchemasAreRemovedAfterTheirNodes(t *testing.T) {
 			}
 			return len(found.Entries)
 		}
-		first, second := start(), start()
+		first := start()
+		second := start()
 		if n := schemas(); n != 1 {
 			t.Errorf("two nodes have written %d schemas, want one", n)
 		}

@@ -25,7 +25,8 @@ func upgradeState(ctx context.Context, records state.Store, logger *slog.Logger)
 	var actors, reported atomic.Int64
 	began := time.Now()
 	err := old.Upgrade(ctx, func(more int) {
-		all, before := actors.Add(int64(more)), reported.Load()
+		all := actors.Add(int64(more))
+		before := reported.Load()
 		if now := int64(time.Since(began) / upgradeReport); now > before && reported.CompareAndSwap(before, now) {
 			logger.Info("the data of release v0.1.0 is being converted", "actors", all)
 		}

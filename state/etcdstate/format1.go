@@ -164,7 +164,8 @@ func (s format1Data) upgradeRows(ctx context.Context, ranges []keyRange) (rest [
 			return nil
 		}
 		_, err := s.send(ctx, clientv3.OpTxn(nil, writes, nil))
-		writes, size = nil, 0
+		writes = nil
+		size = 0
 		return err
 	}
 	for i, page := range found {

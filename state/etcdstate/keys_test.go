@@ -19,7 +19,8 @@ func FuzzEscape(f *testing.F) {
 		f.Add(s+"\x01", s)
 	}
 	f.Fuzz(func(t *testing.T, a, b string) {
-		ea, eb := escape(a)+terminator, escape(b)+terminator
+		ea := escape(a) + terminator
+		eb := escape(b) + terminator
 		if got := unescape(escape(a)); got != a {
 			t.Fatalf("%q came back as %q", a, got)
 		}
@@ -70,7 +71,8 @@ func FuzzAgendaRange(f *testing.F) {
 	f.Add("", "/", "k", uint32(1), "k", uint32(1))
 	f.Add("\xff", "\U0010ffff", "k", uint32(0), "k", uint32(math.MaxUint32))
 	f.Fuzz(func(t *testing.T, after, key, kind string, number uint32, otherKind string, otherNumber uint32) {
-		shard, other := state.Shard{Kind: kind, Number: number}, state.Shard{Kind: otherKind, Number: otherNumber}
+		shard := state.Shard{Kind: kind, Number: number}
+		other := state.Shard{Kind: otherKind, Number: otherNumber}
 		actor := state.Actor{Shard: other, Key: key}
 		if state.CheckList(shard, 1) != nil || actor.Check() != nil {
 			t.Skip("the package state refuses such actors")
@@ -98,7 +100,8 @@ func FuzzIndexOrder(f *testing.F) {
 	f.Add("\xff", "\x01", "\xff", "\x00", "i.", uint32(math.MaxUint32))
 	f.Fuzz(func(t *testing.T, value, key, toValue, toKey, index string, number uint32) {
 		keys := keyspace("/cajun/prod/")
-		at, to := state.Position{Value: value, Key: key}, state.Position{Value: toValue, Key: toKey}
+		at := state.Position{Value: value, Key: key}
+		to := state.Position{Value: toValue, Key: toKey}
 		actor := state.Actor{Shard: state.Shard{Kind: "k", Number: number}, Key: key}
 		commit := state.Commit{Actor: actor, PutIndex: []state.IndexEntry{{Index: index, Value: value}}}
 		if limits().Check([]state.Commit{commit}) != nil {

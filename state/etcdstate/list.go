@@ -75,7 +75,8 @@ func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limi
 					return nil, err
 				}
 				if i == neighbours {
-					next, more = number, true
+					next = number
+					more = true
 				} else {
 					list = append(list, number)
 				}
@@ -288,7 +289,8 @@ func (s *Store) Scan(ctx context.Context, shard state.Shard, after string, limit
 func (s *Store) scan(ctx context.Context, v *view, shard state.Shard, after string, limit int) ([]state.Stored, error) {
 	cut := loads.CutOf(ctx)
 	all := s.keys.actors(shard)
-	from, end := clientv3.GetPrefixRangeEnd(all+escape(after)+terminator), clientv3.GetPrefixRangeEnd(all)
+	from := clientv3.GetPrefixRangeEnd(all + escape(after) + terminator)
+	end := clientv3.GetPrefixRangeEnd(all)
 	var list []state.Stored
 	for size := 0; ; {
 		found, err := v.page(ctx, keyPage{from: from, end: end, limit: scanKeys})

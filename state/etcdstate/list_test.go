@@ -41,7 +41,8 @@ func TestLastPart(t *testing.T) {
 			slices.Sort(keys)
 			keys = slices.Compact(keys)
 			for range 50 {
-				a, b := r.IntN(len(keys)), r.IntN(len(keys))
+				a := r.IntN(len(keys))
+				b := r.IntN(len(keys))
 				testLastPart(t, keys, keys[min(a, b)], keys[max(a, b)]+"\x00", 1+r.IntN(300))
 			}
 			testLastPart(t, keys, "p/", "p0", 1)
@@ -64,11 +65,12 @@ func testLastPart(t *testing.T, keys []string, from, end string, limit int) {
 		}
 		return counts, nil
 	})
-	total, part := number(from, end), number(start, end)
+	total := number(from, end)
+	part := number(start, end)
 	if err != nil || start < from || part < min(limit, total) || part > limit+maxSorted {
 		t.Fatalf("the last %d of %d keys from %q to %q: %d keys from %q, %v", limit, total, from, end, part, start, err)
 	}
-	if most := 2 + 2*len(keys[len(keys)-1]); requests > most || total <= maxSorted && requests > 1 {
+	if most := 2 + 2*len(keys[len(keys)-1]); requests > most || (total <= maxSorted && requests > 1) {
 		t.Errorf("%d requests to find the last %d of %d keys", requests, limit, total)
 	}
 }

@@ -70,7 +70,8 @@ func (s *Store) loadMany(ctx context.Context, all []*loads.Load) error {
 //
 // One request reads the fences and the first keys of the actors. Only actors with more keys need to know the state.FirstRows.
 func (v *view) load(ctx context.Context, all []*loads.Load, limit int64) error {
-	cut, first := loads.CutOf(ctx), limit
+	cut := loads.CutOf(ctx)
+	first := limit
 	if cut.Limit > 0 && limit == 0 {
 		first = scanKeys
 	}
@@ -85,14 +86,16 @@ func (v *view) load(ctx context.Context, all []*loads.Load, limit int64) error {
 	}
 	var later []laterRange
 	for i, l := range all {
-		l.Snapshot, l.Err = state.Snapshot{}, nil
+		l.Snapshot = state.Snapshot{}
+		l.Err = nil
 		switch fence, keys := value(found[2*i]), found[2*i+1]; {
 		case string(fence) != encodeFence(l.Fence):
 			l.Err = fenced(l.Actor.Shard, fence)
 		case keys.More && cut.Limit == 0:
 			l.Err = loads.ErrAlone
 		default:
-			if v.addKeys(l, keys); keys.More {
+			v.addKeys(l, keys)
+			if keys.More {
 				later = append(later, v.laterRanges(l, cut, limit)...)
 			}
 		}
@@ -117,13 +120,16 @@ type laterRange struct {
 
 // laterRanges returns what a load needs behind the rows that it has.
 func (v *view) laterRanges(l *loads.Load, cut loads.Cut, limit int64) (later []laterRange) {
-	record, rows := v.store.keys.record(l.Actor), l.Snapshot.Rows
+	record := v.store.keys.record(l.Actor)
+	rows := l.Snapshot.Rows
 	for i := range len(cut.Bounds) - 1 {
-		from, end := record+max(string(cut.Bounds[i]), rows[len(rows)-1].Name+"\x00"), record+string(cut.Bounds[i+1])
+		from := record + max(string(cut.Bounds[i]), rows[len(rows)-1].Name+"\x00")
+		end := record + string(cut.Bounds[i+1])
 		if cut.Bounds[i+1] == nil {
 			end = clientv3.GetPrefixRangeEnd(record)
 		}
-		most, isCut := limit, i%2 == 1
+		most := limit
+		isCut := i%2 == 1
 		if isCut {
 			most = int64(cut.Limit - rowsFrom(rows, cut.Bounds[i]))
 		}
@@ -145,14 +151,16 @@ func (v *view) loadLater(ctx context.Context, later []laterRange) error {
 		var ops []clientv3.Op
 		for keys := int64(0); len(ops) < min(len(later), maxParts) && keys < laterKeys; {
 			r := later[len(ops)]
-			ops, keys = append(ops, r.read), keys+r.limit
+			ops = append(ops, r.read)
+			keys = keys + r.limit
 		}
 		found, err := v.read(ctx, ops...)
 		if err != nil {
 			return err
 		}
 		for i, r := range later[:len(ops)] {
-			if v.addKeys(r.of, found[i]); found[i].More && !r.isCut {
+			v.addKeys(r.of, found[i])
+			if found[i].More && !r.isCut {
 				r.of.Err = loads.ErrAlone
 			}
 		}

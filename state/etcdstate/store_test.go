@@ -126,16 +126,16 @@ func TestAmbiguousAnswers(t *testing.T) {
 				t.Errorf("the transaction was sent %d times", n)
 			}
 			seal := state.Seal{Shard: aCommit()[0].Actor.Shard, Fence: aCommit()[0].Fence}
-			if err := store.Seal(ctx, []state.Seal{seal})[0]; err == nil || definite(err) && !errors.Is(err, state.ErrFull) {
+			if err := store.Seal(ctx, []state.Seal{seal})[0]; err == nil || (definite(err) && !errors.Is(err, state.ErrFull)) {
 				t.Errorf("Seal = %v, want an error with an unknown outcome", err)
 			}
-			if err := store.Bind(ctx, "id"); err == nil || definite(err) && !errors.Is(err, state.ErrFull) {
+			if err := store.Bind(ctx, "id"); err == nil || (definite(err) && !errors.Is(err, state.ErrFull)) {
 				t.Errorf("Bind = %v, want an error with an unknown outcome", err)
 			}
-			if _, err := store.Load(ctx, aCommit()[0].Actor, aCommit()[0].Fence); err == nil || definite(err) && !errors.Is(err, state.ErrFull) {
+			if _, err := store.Load(ctx, aCommit()[0].Actor, aCommit()[0].Fence); err == nil || (definite(err) && !errors.Is(err, state.ErrFull)) {
 				t.Errorf("Load = %v", err)
 			}
-			if list, err := store.Agenda(ctx, aCommit()[0].Actor.Shard, "", 1); err == nil || definite(err) && !errors.Is(err, state.ErrFull) || list != nil {
+			if list, err := store.Agenda(ctx, aCommit()[0].Actor.Shard, "", 1); err == nil || (definite(err) && !errors.Is(err, state.ErrFull)) || list != nil {
 				t.Errorf("Agenda = %v, %v", list, err)
 			}
 		})
@@ -198,7 +198,8 @@ func testSafeRepeat(t *testing.T, first error) {
 // TestLostConnection closes the connection while the server processes a commit. Stop closes the connection first, and
 // then waits for the handler.
 func TestLostConnection(t *testing.T) {
-	received, release := make(chan struct{}, 1), make(chan struct{})
+	received := make(chan struct{}, 1)
+	release := make(chan struct{})
 	f := &fakeKV{answer: func(context.Context) error {
 		received <- struct{}{}
 		<-release
@@ -435,8 +436,10 @@ func (s *script) Txn(context.Context, *pb.TxnRequest) (*pb.TxnResponse, error) {
 // TestNoSpaceAfterRemoval checks that Commit finds the result of commits that have used up the space, if the first of
 // them removes an actor.
 func TestNoSpaceAfterRemoval(t *testing.T) {
-	remove, write := aCommit()[0], aCommit()[0]
-	remove.Version, remove.Remove = 1, true
+	remove := aCommit()[0]
+	write := aCommit()[0]
+	remove.Version = 1
+	remove.Remove = true
 	write.Actor.Key, write.Record = "b", []byte("new")
 	fence := &mvccpb.KeyValue{Key: []byte("f"), Value: []byte(encodeFence(remove.Fence)), Version: 1}
 	read := func(kvs ...*mvccpb.KeyValue) func() (*pb.TxnResponse, error) {
@@ -451,7 +454,8 @@ func TestNoSpaceAfterRemoval(t *testing.T) {
 		return func() (*pb.TxnResponse, error) { return resp, nil }
 	}
 	noSpace := func() (*pb.TxnResponse, error) { return nil, rpctypes.ErrGRPCNoSpace }
-	a, b := &mvccpb.KeyValue{Key: []byte("a"), Version: 1}, &mvccpb.KeyValue{Key: []byte("b"), Version: 1, Value: write.Record}
+	a := &mvccpb.KeyValue{Key: []byte("a"), Version: 1}
+	b := &mvccpb.KeyValue{Key: []byte("b"), Version: 1, Value: write.Record}
 	store, _ := connectTo(t, &script{answers: []func() (*pb.TxnResponse, error){noSpace, read(fence, nil, fence, b), read(b)}})
 	if err := store.Commit(t.Context(), []state.Commit{remove, write}); err != nil {
 		t.Errorf("applied commits: %v", err)

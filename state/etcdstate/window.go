@@ -30,7 +30,8 @@ const depthMask = 1<<16 - 1
 func (d *depths) of(end string) (depth int, set func(int)) {
 	h := fnv.New64a()
 	h.Write([]byte(end))
-	entry, tag := &d[h.Sum64()%uint64(len(d))], h.Sum64()&^depthMask
+	entry := &d[h.Sum64()%uint64(len(d))]
+	tag := h.Sum64() &^ depthMask
 	if stored := entry.Load(); stored&^depthMask == tag {
 		depth = int(stored & depthMask)
 	}
@@ -48,9 +49,11 @@ type keyPage struct {
 // Its field More may be true for a full page although no key follows.
 func (v *view) first(ctx context.Context, p keyPage, others ...clientv3.Op) (results []*pb.RangeResponse, _ error) {
 	known, remember := v.store.depths.of(p.end)
-	depth, page := known, new(pb.RangeResponse)
+	depth := known
+	page := new(pb.RangeResponse)
 	for windows := 0; ; windows++ {
-		whole, bound := sharedBytes(p.from, p.end), p.end
+		whole := sharedBytes(p.from, p.end)
+		bound := p.end
 		if depth = max(min(depth, len(p.from)), whole); depth > whole && windows < maxWindows {
 			bound = min(clientv3.GetPrefixRangeEnd(p.from[:depth]), p.end)
 		}
@@ -63,10 +66,13 @@ func (v *view) first(ctx context.Context, p keyPage, others ...clientv3.Op) (res
 			return nil, err
 		}
 		window := found[len(others)]
-		results, others = append(results, found[:len(others)]...), nil
-		page.Kvs, page.More = append(page.Kvs, window.Kvs...), window.More || bound < p.end
+		results = append(results, found[:len(others)]...)
+		others = nil
+		page.Kvs = append(page.Kvs, window.Kvs...)
+		page.More = window.More || bound < p.end
 		if !window.More && bound < p.end && len(page.Kvs) < p.limit {
-			p.from, depth = bound, depth-1
+			p.from = bound
+			depth = depth - 1
 			continue
 		}
 		n := len(window.Kvs)

@@ -28,7 +28,8 @@ func (f *countingKV) Txn(_ context.Context, txn *pb.TxnRequest) (*pb.TxnResponse
 	f.requests.Add(1)
 	resp := &pb.TxnResponse{Header: &pb.ResponseHeader{Revision: 7}, Succeeded: true}
 	for _, op := range txn.Success {
-		r, found := op.GetRequestRange(), new(pb.RangeResponse)
+		r := op.GetRequestRange()
+		found := new(pb.RangeResponse)
 		if len(r.RangeEnd) > 0 {
 			keys := f.keys[sort.SearchStrings(f.keys, string(r.Key)):sort.SearchStrings(f.keys, string(r.RangeEnd))]
 			found.Count, found.More = int64(len(keys)), int64(len(keys)) > r.Limit
@@ -56,7 +57,8 @@ func namesOf[T any](list []T, name func(T) string) (names []string) {
 }
 
 func pagedLists(ctx context.Context, limit int) map[string]pagedList {
-	k, shard := keyspace("/cajun/test/"), state.Shard{Kind: "k", Number: 1}
+	k := keyspace("/cajun/test/")
+	shard := state.Shard{Kind: "k", Number: 1}
 	actor := func(key string) state.Actor { return state.Actor{Shard: shard, Key: key} }
 	return map[string]pagedList{
 		"Scan": {func(name string) string { return k.record(actor(name)) }, func(s *Store, after string) ([]string, error) {

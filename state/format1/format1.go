@@ -25,7 +25,7 @@ const (
 // Convert returns the present value of a row, and whether it differs from the stored one.
 func Convert(row state.Row) (value []byte, changed bool, err error) {
 	isTimer := strings.HasPrefix(row.Name, TimerPrefix)
-	if !isTimer && !strings.HasPrefix(row.Name, DeadPrefix) || !isOld(row.Value) {
+	if (!isTimer && !strings.HasPrefix(row.Name, DeadPrefix)) || !isOld(row.Value) {
 		return row.Value, false, nil
 	}
 	convert := convertDead

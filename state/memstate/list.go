@@ -118,7 +118,8 @@ func (s *Store) findLocked(r state.Range) []state.Found {
 		return indexEntry{state.Actor{Shard: state.Shard{Kind: r.Kind}, Key: p.Key},
 			state.IndexEntry{Index: index, Value: p.Value}}
 	}
-	from, to := at(r.Index, r.From), at(r.Index, r.To)
+	from := at(r.Index, r.From)
+	to := at(r.Index, r.To)
 	if r.To == (state.Position{}) {
 		to = at(r.Index+"\x00", state.Position{}) // no index has a name between the two
 	}

@@ -28,7 +28,8 @@ func (s *Store) Prune(ctx context.Context, p state.Pruning) (next state.RowPosit
 		if left--; left < 0 {
 			return state.RowPosition{Key: a.Key}, nil
 		}
-		rows, from := s.actors[a].rows, p.Prefix
+		rows := s.actors[a].rows
+		from := p.Prefix
 		if a.Key == p.From.Key {
 			from = max(from, p.From.Name)
 		}

@@ -56,7 +56,8 @@ func TestOpenFor(t *testing.T) {
 
 // TestOpenForIdleWriter has a forgotten transaction that has written, and holds no snapshot.
 func TestOpenForIdleWriter(t *testing.T) {
-	s, person := newSite(t), admin(t)
+	s := newSite(t)
+	person := admin(t)
 	person.exec("begin; select pg_current_xact_id()")
 	defer person.exec("rollback")
 	const writes = 100

@@ -22,7 +22,8 @@ func agendaDue(due int64) state.Entry {
 // TestAgendaFailsWithCommit ends a commit that has written the record and the row, and now writes the agenda. None of
 // the three may be stored.
 func TestAgendaFailsWithCommit(t *testing.T) {
-	s, a := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	a := admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, withAgenda(older, 0, "first", 1))
 	for name, agenda := range map[string]int64{"written": 2, "removed": 0} {
@@ -39,7 +40,8 @@ func TestAgendaFailsWithCommit(t *testing.T) {
 
 // TestSealWaitsForAgenda checks that Seal waits for an old owner's commit that is writing an agenda.
 func TestSealWaitsForAgenda(t *testing.T) {
-	s, watch := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	watch := admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, withAgenda(older, 0, "first", 1))
 	h := holdAgenda(t, s, deadline(t), withAgenda(older, 1, "second", 2))

@@ -65,7 +65,8 @@ func useCollections(t *testing.T, s *Store) {
 
 // TestGaps checks the table that the views read.
 func TestGaps(t *testing.T) {
-	s, a := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	a := admin(t)
 	mustSeal(t, s, older)
 	for version, step := range []struct {
 		change state.CollectionChange
@@ -89,7 +90,9 @@ func TestGaps(t *testing.T) {
 // TestWithoutCollections opens a schema of v0.3.0 with a role that may not add to it, and then one on whose new tables it has no rights.
 func TestWithoutCollections(t *testing.T) {
 	role, plain := plainRole(t)
-	schema, a, old := newSchema(t), admin(t), open(t, newSchema(t))
+	schema := newSchema(t)
+	a := admin(t)
+	old := open(t, newSchema(t))
 	released := tables(schema)
 	released.Additions = released.Additions[:2]
 	if err := released.Prepare(deadline(t), old.connections); err != nil {
@@ -113,10 +116,12 @@ func TestWithoutCollections(t *testing.T) {
 			if page, err := s.Rows(deadline(t), q); err != nil || fmt.Sprintf("%q", page.Rows) != want || !page.More {
 				t.Errorf("got %q, %v, want %s", page.Rows, err, want)
 			}
-			q.Descending, q.KeysOnly = true, true
+			q.Descending = true
+			q.KeysOnly = true
 		}
 	}
-	s, c := open(t, schema, plain), aCommit(older, 0, "r")
+	s := open(t, schema, plain)
+	c := aCommit(older, 0, "r")
 	c.Put = append(c.Put, state.Row{Name: "k1", Value: []byte("1")}, state.Row{Name: "k2"}, state.Row{Name: "k3", Value: []byte("3")})
 	mustSeal(t, s, older)
 	mustCommit(t, s, c)
@@ -134,7 +139,8 @@ func TestWithoutCollections(t *testing.T) {
 func TestAdditionWaitsForOtherMigrations(t *testing.T) {
 	thorough.Only(t, "it waits longer than an addition waits for a table")
 	own := database(t, "")
-	s, a := open(t, "cajun", own), admin(t)
+	s := open(t, "cajun", own)
+	a := admin(t)
 	later := tables("cajun")
 	later.Additions = append(later.Additions, "create table {schema}.later ()")
 	holder, err := s.connections.Pool.Begin(deadline(t))
@@ -163,7 +169,9 @@ func TestPutHoldsFence(t *testing.T) {
 }
 
 func testPutHoldsFence(t *testing.T, keys ...string) {
-	s, locker, a := open(t, newSchema(t)), admin(t), admin(t)
+	s := open(t, newSchema(t))
+	locker := admin(t)
+	a := admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, putting(0, "a"))
 	locker.exec(inSchema(s.schema, "begin; select from {schema}.collection_rows for update"))
@@ -215,7 +223,8 @@ func TestConsecutiveRows(t *testing.T) {
 // eight bytes. The server makes its plans for tiny tables first, and then for large ones.
 func TestRowsCostTheSame(t *testing.T) {
 	s, plans := explained(t, "set auto_explain.log_analyze = on; set auto_explain.log_buffers = on; set auto_explain.log_timing = off")
-	a, version := admin(t), uint64(1)
+	a := admin(t)
+	version := uint64(1)
 	analyze := inSchema(s.schema, "analyze {schema}.fences, {schema}.actors, {schema}.actor_rows, {schema}.collections, {schema}.collection_rows")
 	mustSeal(t, s, older)
 	mustCommit(t, s, putting(0, "a", "evt")) // the first deletion must find a row, so that it plans all its statements
@@ -231,7 +240,7 @@ func TestRowsCostTheSame(t *testing.T) {
 		found := blocks.FindStringSubmatch(all[len(all)-1])
 		hit, _ := strconv.Atoi(found[1])
 		read, _ := strconv.Atoi(found[2])
-		if text := strings.Join(all, "\n"); isLarge && hit+read > 90 || strings.Contains(text, "JIT:") || strings.Contains(text, "Seq Scan on") {
+		if text := strings.Join(all, "\n"); (isLarge && hit+read > 90) || strings.Contains(text, "JIT:") || strings.Contains(text, "Seq Scan on") {
 			t.Errorf("%s has read %d blocks:\n%s", what, hit+read, text)
 		}
 	}
@@ -242,7 +251,8 @@ func TestRowsCostTheSame(t *testing.T) {
 				{{From: "evt_2025", To: "evt_2026_00000003"}}, {{From: "evt_2026_00039997", To: "f"}}} {
 				for n := range 8 {
 					q := rowQuery([]uint64{testCollection, state.RecordRows}[n%2], 10, spans...)
-					if q.Descending = n&2 != 0; n&4 != 0 && spans[0].To != state.EndOfKeys {
+					q.Descending = n&2 != 0
+					if n&4 != 0 && spans[0].To != state.EndOfKeys {
 						q.Spans = append(q.Spans, state.KeySpan("z"))
 					}
 					_, err := s.Rows(deadline(t), q)

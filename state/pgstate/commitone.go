@@ -117,7 +117,9 @@ func recordArgs(c *state.Commit) []any {
 // appendActionArgs adds the agenda and the rows of a commit to the arguments of commit_one_v6.
 func appendActionArgs(args []any, c *state.Commit) []any {
 	n := c.RowCount()
-	actions, names, contents := make([]byte, 0, n), make([][]byte, 0, n), make([][]byte, 0, n)
+	actions := make([]byte, 0, n)
+	names := make([][]byte, 0, n)
+	contents := make([][]byte, 0, n)
 	add := func(action byte, name string, content []byte) {
 		actions, names, contents = append(actions, action), append(names, []byte(name)), append(contents, notNull(content))
 	}
@@ -150,7 +152,10 @@ func appendPutArgs(args []any, c *state.Commit) []any {
 		putNames, putValues = appendRows(nil, nil, c.Put)
 	}
 	n := c.CollectionRowCount()
-	collections, leads, names, values := make([]int64, 0, n), make([]int64, 0, n), make([][]byte, 0, n), make([][]byte, 0, n)
+	collections := make([]int64, 0, n)
+	leads := make([]int64, 0, n)
+	names := make([][]byte, 0, n)
+	values := make([][]byte, 0, n)
 	for _, of := range c.Collections {
 		for _, r := range of.Put {
 			collections, leads = append(collections, int64(of.Collection)), append(leads, leadOf(r.Name))

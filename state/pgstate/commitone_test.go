@@ -32,10 +32,13 @@ func withoutInline(s *Store) *Store {
 // TestShortWayWritesTheSame gives random commits to the short ways and to commit_v4, and compares all tables after each one.
 func TestShortWayWritesTheSame(t *testing.T) {
 	t.Parallel()
-	short, general := open(t, newSchema(t)), withoutCommitOne(open(t, newSchema(t)))
+	short := open(t, newSchema(t))
+	general := withoutCommitOne(open(t, newSchema(t)))
 	mustSeal(t, short, newer)
 	mustSeal(t, general, newer)
-	dice, versions, refused := rand.New(rand.NewPCG(1, 2)), make(map[state.Actor]uint64), 0
+	dice := rand.New(rand.NewPCG(1, 2))
+	versions := make(map[state.Actor]uint64)
+	refused := 0
 	for range 400 {
 		c := randomCommit(dice, versions)
 		isStored, err := short.tryShortWay(deadline(t), &c)
@@ -64,7 +67,8 @@ func randomCommit(dice *rand.Rand, versions map[state.Actor]uint64) state.Commit
 	if dice.IntN(4) == 0 {
 		c.Actor.Key = fmt.Sprint("new", len(versions))
 	}
-	switch c.Version = versions[c.Actor]; dice.IntN(14) {
+	c.Version = versions[c.Actor]
+	switch dice.IntN(14) {
 	case 0:
 		c.Fence.Epoch = older.Epoch
 	case 1:

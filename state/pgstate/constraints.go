@@ -89,7 +89,8 @@ func (b *statementBatch) addCheck() {
 
 // readCheck reads the row of checkModes.
 func (b *statementBatch) readCheck(row [][]byte) {
-	if b.hadWrongMode = string(row[1]) == "true"; len(row[0]) > 0 {
+	b.hadWrongMode = string(row[1]) == "true"
+	if len(row[0]) > 0 {
 		b.needed = strings.Split(string(row[0]), separator)
 	}
 }
@@ -104,5 +105,5 @@ func (b *statementBatch) doubtsModes(e *state.StatementError) bool {
 		return e.Constraint == "" || strings.HasSuffix(name, "."+e.Constraint) ||
 			strings.HasSuffix(name, "."+pgx.Identifier{e.Constraint}.Sanitize())
 	}
-	return b.hadWrongMode || slices.ContainsFunc(b.immediate, mayBeReason) && !mayPass(e.Code) && e.Code != divisionByZero
+	return b.hadWrongMode || (slices.ContainsFunc(b.immediate, mayBeReason) && !mayPass(e.Code) && e.Code != divisionByZero)
 }

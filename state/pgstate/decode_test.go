@@ -46,14 +46,17 @@ message State { optional int32 n = 1 [default = 4]; optional group G = 2 { optio
 // TestViewDecodes compares views with random messages, without and with a copy.
 func TestViewDecodes(t *testing.T) {
 	for _, source := range []string{allTypes, withGroups} {
-		s, table, random := newSite(t), declare(t, "t.Thing", source), rand.New(rand.NewPCG(1, 2))
+		s := newSite(t)
+		table := declare(t, "t.Thing", source)
+		random := rand.New(rand.NewPCG(1, 2))
 		want := make(map[string]any)
 		n := 150
 		if thorough.On() {
 			n = 3000
 		}
 		for i := range n {
-			m, key := dynamicpb.NewMessage(table.State), fmt.Sprint("Zoë\x00", i)
+			m := dynamicpb.NewMessage(table.State)
+			key := fmt.Sprint("Zoë\x00", i)
 			fillRandomly(random, m, 0)
 			if encoded := shuffled(t, random, m); len(encoded) > 0 {
 				s.put(table.Kind, key, encoded, i%5 == 0)
@@ -72,7 +75,8 @@ func TestViewDecodes(t *testing.T) {
 
 func compareRows(s *site, db *raw, table state.Table, want map[string]any) {
 	s.Helper()
-	key, object := column.Key(table.State), "to_jsonb(t)"
+	key := column.Key(table.State)
+	object := "to_jsonb(t)"
 	if key != "key" { // the same forms as in JSON columns
 		object += ` || jsonb_build_object('raw', replace(encode(raw, 'base64'), chr(10), ''), 'took', extract(epoch from took)::numeric,
   'at', to_char(at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'))`
@@ -136,7 +140,8 @@ func shuffled(t *testing.T, r *rand.Rand, m protoreflect.Message) (encoded []byt
 		if err != nil {
 			t.Fatal(err)
 		}
-		if encoded = append(encoded, part...); !isPlain && r.IntN(8) == 0 {
+		encoded = append(encoded, part...)
+		if !isPlain && r.IntN(8) == 0 {
 			encoded = append(encoded, []string{"\xf8\x07\xff\x01", "\xfa\x07\x02\x08\x01", "\xfd\x071234", "\xf9\x0712345678", "\xfb\x07\x08\x01\xfc\x07"}[r.IntN(5)]...)
 		}
 	}

@@ -21,7 +21,8 @@ func TestQueryForKey(t *testing.T) {
 	text := pgtest.SQL(t, "../../docs/data.md")[0]
 	const schema, key = "query_for_key", "o'hara@example.com"
 	s := open(t, schema)
-	shard, fence := state.Shard{Kind: "bank.v1.Account", Number: 7}, state.Fence{Epoch: 1, Session: "s"}
+	shard := state.Shard{Kind: "bank.v1.Account", Number: 7}
+	fence := state.Fence{Epoch: 1, Session: "s"}
 	actor := func(key string) state.Actor { return state.Actor{Shard: shard, Key: key} }
 	if err := errors.Join(s.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: fence}})...); err != nil {
 		t.Fatal(err)

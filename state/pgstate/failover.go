@@ -45,11 +45,13 @@ func (f *failovers) Watch(ctx context.Context, lost func(partition int)) {
 		return
 	}
 	defer leave()
-	known, answers := f.first, 0
+	known := f.first
+	answers := 0
 	for pause := serverInterval; sleep.For(ctx, pause); {
 		limited, cancel := context.WithTimeout(ctx, serverTimeout)
 		server, err := pgclient.Query(limited, f.store.connections, pgclient.One[string], readServer)
-		if pause = serverRetry; err == nil { // an error needs no report, because loads and commits fail for the same reason
+		pause = serverRetry
+		if err == nil { // an error needs no report, because loads and commits fail for the same reason
 			if server != known {
 				lost(0)
 			}

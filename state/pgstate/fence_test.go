@@ -114,7 +114,8 @@ func testSealWaitsForCommit(t *testing.T, s *Store) {
 func TestCommitWaitsForSeal(t *testing.T) { inEachWay(t, testCommitWaitsForSeal) }
 
 func testCommitWaitsForSeal(t *testing.T, s *Store) {
-	under, watch := admin(t), admin(t)
+	under := admin(t)
+	watch := admin(t)
 	mustSeal(t, s, older)
 	under.exec("begin")
 	under.exec(s.sql.seal, [][]byte{[]byte(testShard.Kind)}, []int64{int64(testShard.Number)},
@@ -134,7 +135,8 @@ func testCommitWaitsForSeal(t *testing.T, s *Store) {
 // locks the fence before the previous one releases it.
 func TestSealAmongCommits(t *testing.T) {
 	t.Parallel()
-	s, ctx := open(t, newSchema(t)), deadline(t)
+	s := open(t, newSchema(t))
+	ctx := deadline(t)
 	mustSeal(t, s, older)
 	const writers = 8
 	ready := make(chan struct{}, writers)
@@ -180,7 +182,8 @@ func TestSealAmongCommits(t *testing.T) {
 // TestSealTakesTheTable checks a seal that has waited too long for the lock of a row. It starts again with a lock of
 // the whole table, so no later commit can overtake it.
 func TestSealTakesTheTable(t *testing.T) {
-	s, watch := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	watch := admin(t)
 	mustSeal(t, s, older)
 	h := holdCommit(t, s, deadline(t), aCommit(older, 0, "slow"))
 	sealed := make(chan error, 1)
@@ -190,7 +193,8 @@ func TestSealTakesTheTable(t *testing.T) {
 	})
 	// A commit that starts now waits. Without the lock of the table, it would share the row's lock.
 	other := aCommit(older, 0, "next")
-	other.Actor.Key, other.Put = "b", nil
+	other.Actor.Key = "b"
+	other.Put = nil
 	late := make(chan error, 1)
 	go func() { late <- s.Commit(deadline(t), []state.Commit{other}) }()
 	until(t, "all three wait", func() bool { return watch.waiting(s.schema) == 3 })
@@ -242,7 +246,10 @@ func TestLockOrder(t *testing.T) {
 			"insert into {schema}.actors select 'k', n, 'a', 1, '' from generate_series(1, 19) n returning shard"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, taking, trying, watch := open(t, newSchema(t)), admin(t), admin(t), admin(t)
+			s := open(t, newSchema(t))
+			taking := admin(t)
+			trying := admin(t)
+			watch := admin(t)
 			var seals []state.Seal
 			var group []state.Commit
 			for n := range uint32(shards) {
@@ -310,14 +317,18 @@ func testTwoCreate(t *testing.T, s *Store) {
 func TestCheckHolds(t *testing.T) {
 	for version := range uint64(2) {
 		t.Run(fmt.Sprint("version ", version), func(t *testing.T) {
-			s, watch := open(t, newSchema(t)), admin(t)
+			s := open(t, newSchema(t))
+			watch := admin(t)
 			mustSeal(t, s, older)
 			first := aCommit(older, version, "first")
 			second := first
-			second.Actor.Key, second.Put = "b", nil
+			second.Actor.Key = "b"
+			second.Put = nil
 			if version > 0 {
-				a, b := first, second
-				a.Version, b.Version = 0, 0
+				a := first
+				b := second
+				a.Version = 0
+				b.Version = 0
 				mustCommit(t, s, a, b)
 			}
 			check := func(c state.Commit) state.Commit {
@@ -341,7 +352,8 @@ func TestCheckHolds(t *testing.T) {
 
 // TestSealWaitsForCheck checks that a seal also waits for commits that only check an actor of the shard.
 func TestSealWaitsForCheck(t *testing.T) {
-	s, watch := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	watch := admin(t)
 	mustSeal(t, s, older)
 	other := state.Shard{Kind: testShard.Kind, Number: 1}
 	if err := errors.Join(s.Seal(deadline(t), []state.Seal{{Shard: other, Fence: older}})...); err != nil {

@@ -29,8 +29,10 @@ func growSQL(t *testing.T, schema string, position int) string {
 func TestSecondDatabase(t *testing.T) {
 	const actors = 20
 	schemas := []string{newSchema(t), newSchema(t)}
-	one, two := open(t, schemas[0]), open(t, schemas[1])
-	ctx, fence := deadline(t), state.Fence{Epoch: 1, Session: "s"}
+	one := open(t, schemas[0])
+	two := open(t, schemas[1])
+	ctx := deadline(t)
+	fence := state.Fence{Epoch: 1, Session: "s"}
 	if err := one.Bind(ctx, "id"); err != nil {
 		t.Fatal(err)
 	}

@@ -58,11 +58,14 @@ func TestInlineLoadReadsTheSame(t *testing.T) {
 				c.Put = append(c.Put, state.Row{Name: fmt.Sprint(prefix, i)})
 			}
 		}
-		if mustCommit(t, inline, c); n == 29 {
+		mustCommit(t, inline, c)
+		if n == 29 {
 			admin(t).exec(inSchema(inline.schema, "delete from {schema}.actors"))
 		}
 		for _, fence := range []state.Fence{older, newer} {
-			one, many, want := loads.Load{Actor: c.Actor, Fence: fence}, loads.Load{Actor: c.Actor, Fence: fence}, loads.Load{Actor: c.Actor, Fence: fence}
+			one := loads.Load{Actor: c.Actor, Fence: fence}
+			many := loads.Load{Actor: c.Actor, Fence: fence}
+			want := loads.Load{Actor: c.Actor, Fence: fence}
 			one.Snapshot, one.Err = inline.Load(asNode(t), c.Actor, fence)
 			want.Snapshot, want.Err = function.Load(asNode(t), c.Actor, fence)
 			if err := inline.loadMany(asNode(t), []*loads.Load{&many}); err != nil || !reflect.DeepEqual(one, want) || !reflect.DeepEqual(many, want) {

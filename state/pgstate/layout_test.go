@@ -51,7 +51,8 @@ func commitCrowd(t *testing.T, s *Store) (all []state.Actor) {
 // TestDeletionsInPartitions partitions the tables of an open store, and then uses each statement that deletes by position.
 func TestDeletionsInPartitions(t *testing.T) {
 	t.Parallel()
-	s, a := withoutCommitOne(open(t, newSchema(t))), admin(t)
+	s := withoutCommitOne(open(t, newSchema(t)))
+	a := admin(t)
 	actors := commitCrowd(t, s)
 	a.partition(s.schema, "actors key", "actor_rows key", "agendas key", "index_entries key", "collection_rows owner")
 	entry := []state.IndexEntry{{Index: "i", Value: "1"}}
@@ -70,7 +71,8 @@ func TestDeletionsInPartitions(t *testing.T) {
 // TestPartitionsWithOldFunctions uses a schema of v0.4.0 with a role that may not add to it.
 func TestPartitionsWithOldFunctions(t *testing.T) {
 	role, plain := plainRole(t)
-	schema, a := newSchema(t), admin(t)
+	schema := newSchema(t)
+	a := admin(t)
 	released := tables(schema)
 	released.Additions = released.Additions[:6]
 	if err := released.Prepare(deadline(t), open(t, newSchema(t)).connections); err != nil {
@@ -82,7 +84,8 @@ func TestPartitionsWithOldFunctions(t *testing.T) {
 	c.Actor = commitCrowd(t, s)[0]
 	a.partition(schema, "collection_rows owner")
 	a.grantUse(schema, role)
-	withStatement, cfg := c, config(t, schema)
+	withStatement := c
+	cfg := config(t, schema)
 	withStatement.Statements = []state.Statement{{SQL: "select 1"}}
 	plain(cfg)
 	_, opening := OpenConfig(deadline(t), cfg, WithSchema(schema))
@@ -101,7 +104,8 @@ func TestPartitionsWithOldFunctions(t *testing.T) {
 // TestInheritance moves a row to a child table while the store is open. The row then has the position of another one.
 func TestInheritance(t *testing.T) {
 	t.Parallel()
-	s, a := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	a := admin(t)
 	c := changing(1, state.CollectionChange{Delete: []string{"a"}})
 	c.Actor = commitCrowd(t, s)[0]
 	a.exec(inSchema(s.schema, `create table {schema}.archive () inherits ({schema}.collection_rows);
@@ -131,8 +135,14 @@ func TestReadsWaitForPartitions(t *testing.T) {
 	for _, mode := range []pgx.QueryExecMode{pgx.QueryExecModeCacheStatement, pgx.QueryExecModeExec} {
 		t.Run(mode.String(), func(t *testing.T) {
 			t.Parallel()
-			s := open(t, newSchema(t), func(c *pgxpool.Config) { c.MaxConns, c.ConnConfig.DefaultQueryExecMode = 1, mode })
-			a, observer, ctx, actor := admin(t), admin(t), deadline(t), commitCrowd(t, s)[0]
+			s := open(t, newSchema(t), func(c *pgxpool.Config) {
+				c.MaxConns = 1
+				c.ConnConfig.DefaultQueryExecMode = mode
+			})
+			a := admin(t)
+			observer := admin(t)
+			ctx := deadline(t)
+			actor := commitCrowd(t, s)[0]
 			r := state.Range{Kind: testShard.Kind, Index: "i", Limit: 10}
 			rows := func(collection uint64, spans ...state.Span) func() (any, error) {
 				q := rowQuery(collection, 10, spans...)
@@ -196,7 +206,8 @@ func TestPartitionsOfTheManual(t *testing.T) {
 	}
 	recipe := regexp.MustCompile("(?s)### Partitions.*?```sql(.*?)```").FindSubmatch(manual)[1]
 	role, plain := plainRole(t)
-	schema, a := open(t, newSchema(t)).schema, admin(t)
+	schema := open(t, newSchema(t)).schema
+	a := admin(t)
 	a.grantUse(schema, role)
 	s := open(t, schema, plain)
 	c := changing(1, state.CollectionChange{Delete: []string{"a"}})

@@ -102,7 +102,8 @@ func (s *Store) withCut(ctx context.Context, read actorRead, args ...any) reques
 	if c.Limit == 0 || s.noCollections != nil {
 		return request{sql: read.whole, args: args}
 	}
-	if args = append(args, c.Bounds, int64(c.Limit)); s.inlines && read.inline != "" {
+	args = append(args, c.Bounds, int64(c.Limit))
+	if s.inlines && read.inline != "" {
 		return request{sql: read.inline, args: args, isInline: true}
 	}
 	return request{sql: read.cut, args: args}
@@ -138,9 +139,11 @@ type loaded struct {
 func (l *loaded) add(r loadedRow) {
 	switch r.what {
 	case isFence:
-		l.epoch, l.session = r.epoch, r.value
+		l.epoch = r.epoch
+		l.session = r.value
 	case isRecord:
-		l.snap.Version, l.snap.Record = uint64(*r.version), r.value
+		l.snap.Version = uint64(*r.version)
+		l.snap.Record = r.value
 	case isRow:
 		l.snap.Rows = append(l.snap.Rows, state.Row{Name: string(r.name), Value: r.value})
 	}

@@ -68,7 +68,8 @@ func TestLoadsShareStatements(t *testing.T) {
 func TestCancelledLoadsKeepConnections(t *testing.T) {
 	s := open(t, newSchema(t))
 	mustSeal(t, s, older)
-	locker, watcher := admin(t), admin(t)
+	locker := admin(t)
+	watcher := admin(t)
 	for range 20 {
 		locker.exec(inSchema(s.schema, "begin; lock table {schema}.actors"))
 		ctx, cancel := context.WithCancel(deadline(t))

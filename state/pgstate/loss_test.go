@@ -66,7 +66,9 @@ func prepareUpdate(t *testing.T, s *Store) {
 func TestFrozenClient(t *testing.T) {
 	p, through := pgtest.NewProxy(t)
 	schema := newSchema(t)
-	frozen, s, watch := open(t, schema, through), open(t, schema), admin(t)
+	frozen := open(t, schema, through)
+	s := open(t, schema)
+	watch := admin(t)
 	mustSeal(t, frozen, older)
 	mustCommit(t, frozen, aCommit(older, 0, "first"))
 	prepareUpdate(t, frozen)
@@ -92,7 +94,8 @@ func TestFrozenClient(t *testing.T) {
 
 // TestBackendTerminated ends the connection during a commit, like an administrator or a shutdown.
 func TestBackendTerminated(t *testing.T) {
-	s, a := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	a := admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, aCommit(older, 0, "first"))
 	h := holdCommit(t, s, deadline(t), aCommit(older, 1, "second"))
@@ -119,7 +122,8 @@ func TestBackendTerminated(t *testing.T) {
 // TestContextEndsOnTheWay checks that a blocked call returns when its context ends, and that the server cancels the
 // statement.
 func TestContextEndsOnTheWay(t *testing.T) {
-	s, watch := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	watch := admin(t)
 	mustSeal(t, s, older)
 	ctx, cancel := context.WithCancel(deadline(t))
 	defer cancel()
@@ -139,7 +143,8 @@ func TestContextEndsOnTheWay(t *testing.T) {
 // outcome.
 func TestCloseCutsCalls(t *testing.T) {
 	schema := newSchema(t)
-	s, watch := open(t, schema), admin(t)
+	s := open(t, schema)
+	watch := admin(t)
 	mustSeal(t, s, older)
 	h := holdCommit(t, s, deadline(t), aCommit(older, 0, "first"))
 	if err := s.Close(); err != nil {

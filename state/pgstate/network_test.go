@@ -52,7 +52,7 @@ func TestForgottenConnections(t *testing.T) {
 	until(t, "the connections are idle for long", func() bool { return time.Since(idle) > pgclient.Silence })
 	wantRecord(t, s, older, 1, "first")
 	// On a busy machine, the new connection for comparison may be late, too. Then the store tries another old one.
-	if n := p.Lost.Load(); n < 1 || n > DefaultMaxConns/2 || thorough.On() && n != 1 {
+	if n := p.Lost.Load(); n < 1 || n > DefaultMaxConns/2 || (thorough.On() && n != 1) {
 		t.Errorf("%d dead connections were tried, want 1", n)
 	}
 	mustCommit(t, s, aCommit(older, 1, "second"))
@@ -146,7 +146,7 @@ func TestUnreachable(t *testing.T) {
 			if err == nil || !strings.Contains(err.Error(), address) || strings.Contains(err.Error(), "hunter2") {
 				t.Errorf("Open = %v, want an error with the address and without the password", err)
 			}
-			if took := time.Since(began); took > time.Minute || thorough.On() && took > 2*pgclient.OpenTimeout {
+			if took := time.Since(began); took > time.Minute || (thorough.On() && took > 2*pgclient.OpenTimeout) {
 				t.Errorf("Open took %v", took)
 			}
 		})

@@ -26,7 +26,8 @@ func BenchmarkPlainSQL(b *testing.B) {
 	pgtest.Fsync(b)
 	for _, callers := range []int{1, 16, 64} {
 		b.Run(fmt.Sprintf("callers=%d", callers), func(b *testing.B) {
-			plain, store := plainCallers(b, callers), storeCallers(b, callers)
+			plain := plainCallers(b, callers)
+			store := storeCallers(b, callers)
 			var sql, commits, ratios []float64
 			for b.Loop() {
 				sql = append(sql, rate(b, plain))
@@ -49,7 +50,8 @@ const (
 
 // plainCallers returns a function for each caller, which makes one transaction.
 func plainCallers(b *testing.B, callers int) (calls []func(context.Context) error) {
-	schema, a := newSchema(b), admin(b)
+	schema := newSchema(b)
+	a := admin(b)
 	a.exec(inSchema(schema, `create schema {schema};
 		create table {schema}.actors (key bytea primary key, version bigint not null, record bytea not null)
 			with (fillfactor = 80);
@@ -128,7 +130,8 @@ func median(list []float64) float64 {
 // and the memory of this process during the whole list.
 func BenchmarkMillion(b *testing.B) {
 	const actors, page = 1_000_000, 1000
-	s, a := open(b, newSchema(b)), admin(b)
+	s := open(b, newSchema(b))
+	a := admin(b)
 	insert := func(sql string) {
 		if _, err := a.Exec(b.Context(), inSchema(s.schema, sql), actors); err != nil { // takes minutes
 			b.Fatal(err)
@@ -140,7 +143,9 @@ func BenchmarkMillion(b *testing.B) {
 	insert(`insert into {schema}.index_entries
 		select 'k', 'i', (n % 100)::text::bytea, md5(n::text)::bytea, 1 from generate_series(1, $1::int) n`)
 	find := func(r state.Range) (last state.Position, n int) {
-		r.Kind, r.Index, r.Limit = "k", "i", page
+		r.Kind = "k"
+		r.Index = "i"
+		r.Limit = page
 		list, err := s.Find(b.Context(), r)
 		if err != nil {
 			b.Fatal(err)
@@ -204,7 +209,8 @@ func listAll(b *testing.B, want int, pages func() func() int) {
 	var heap uint64
 	var m runtime.MemStats
 	for b.Loop() {
-		next, total := pages(), 0
+		next := pages()
+		total := 0
 		for n := next(); n > 0; n = next() {
 			total += n
 			if total%50_000 == 0 {

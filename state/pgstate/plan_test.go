@@ -100,7 +100,8 @@ func planCommits(t *testing.T, s *Store, seals []state.Seal, version uint64) {
 	var group []state.Commit
 	for n, seal := range seals {
 		c := aCommit(older, version, "r")
-		c.Actor.Shard, c.Delete = seal.Shard, []string{"gone"}
+		c.Actor.Shard = seal.Shard
+		c.Delete = []string{"gone"}
 		c.Agenda = &state.Agenda{Due: int64(n % 2)} // set or removed
 		group = append(group, c)
 	}
@@ -120,7 +121,8 @@ func planCommits(t *testing.T, s *Store, seals []state.Seal, version uint64) {
 func planRemovals(t *testing.T, s *Store, seals []state.Seal) {
 	t.Helper()
 	var create, change, remove []state.Commit
-	one, two := []state.IndexEntry{{Index: "i", Value: "1"}}, []state.IndexEntry{{Index: "i", Value: "2"}}
+	one := []state.IndexEntry{{Index: "i", Value: "1"}}
+	two := []state.IndexEntry{{Index: "i", Value: "2"}}
 	for n, seal := range seals {
 		a := state.Actor{Shard: seal.Shard, Key: fmt.Sprint(n)}
 		create = append(create, state.Commit{Actor: a, Fence: older, PutIndex: one})
@@ -145,7 +147,8 @@ func planRemovals(t *testing.T, s *Store, seals []state.Seal) {
 // planShortWay runs the statements of commit_one_v6.
 func planShortWay(t *testing.T, s *Store, shard state.Shard) {
 	t.Helper()
-	a, entries := state.Actor{Shard: shard, Key: "alone"}, []state.IndexEntry{{Index: "i"}}
+	a := state.Actor{Shard: shard, Key: "alone"}
+	entries := []state.IndexEntry{{Index: "i"}}
 	mustCommit(t, s, state.Commit{Actor: a, Fence: older, Put: []state.Row{{Name: "r"}}, PutIndex: entries, Agenda: &state.Agenda{Due: 1}})
 	mustCommit(t, s, state.Commit{Actor: a, Fence: older, Version: 1, Delete: []string{"r"}, DeleteIndex: entries, Agenda: new(state.Agenda)})
 	mustCommit(t, s, state.Commit{Actor: a, Fence: older, Version: 2, Remove: true})

@@ -54,7 +54,9 @@ func (s *Store) Prune(ctx context.Context, p state.Pruning) (next state.RowPosit
 	if err := state.CheckList(p.Shard, prunePage); err != nil {
 		return next, err
 	}
-	kind, shard, span := []byte(p.Shard.Kind), int64(p.Shard.Number), state.PrefixSpan(p.Prefix)
+	kind := []byte(p.Shard.Kind)
+	shard := int64(p.Shard.Number)
+	span := state.PrefixSpan(p.Prefix)
 	page, err := pgclient.QueryByKey(ctx, s.connections, pgclient.All(pgx.RowToStructByPos[prunable]), inSchema(s.schema, listPrunable),
 		kind, shard, []byte(p.From.Key), []byte(p.From.Name), []byte(span.From), []byte(span.To), int64(prunePage), int64(scanBytes))
 	if err != nil {

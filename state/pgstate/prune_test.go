@@ -36,7 +36,8 @@ func wantPruned(t *testing.T, s *Store, p state.Pruning, wantCalls, wantLeft int
 
 // TestPruneLeavesRowsInUse writes two rows again after Prune has read them. One of these writes has not ended.
 func TestPruneLeavesRowsInUse(t *testing.T) {
-	s, writer := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	writer := admin(t)
 	p := fillRows(t, s, "values (1, 'k/a', 'first'), (2, 'k/a', 'old'), (3, 'k/a', 'old')")
 	p.IsOld = func(value []byte) bool {
 		if string(value) == "first" {
@@ -68,11 +69,13 @@ func TestPruneReadsLittle(t *testing.T) {
 	wantPruned(t, s, p, 1, 0)
 	fillRows(t, s, "select 1, p || i, 'old' from generate_series(1, 3500) i, unnest('{a/,k/,s/}'::text[]) p")
 	wantPruned(t, s, p, 6, 7000)
-	counts, most := regexp.MustCompile(`(?:actual rows=|loops=|Filter: )(\d+)`), 0
+	counts := regexp.MustCompile(`(?:actual rows=|loops=|Filter: )(\d+)`)
+	most := 0
 	for _, plan := range plans() {
 		for _, found := range counts.FindAllStringSubmatch(plan, -1) {
 			n, _ := strconv.Atoi(found[1])
-			if most = max(most, n); n > prunePage {
+			most = max(most, n)
+			if n > prunePage {
 				t.Fatalf("a step reads %d rows: %s", n, plan)
 			}
 		}

@@ -24,7 +24,8 @@ func TestPublication(t *testing.T) {
 	first.PutIndex = []state.IndexEntry{{Index: "1:int", Value: "v"}}
 	mustCommit(t, s, first)
 	second := aCommit(older, 1, "second")
-	second.Agenda, second.DeleteIndex = new(state.Agenda), first.PutIndex
+	second.Agenda = new(state.Agenda)
+	second.DeleteIndex = first.PutIndex
 	mustCommit(t, s, second)
 	third := state.Commit{Actor: first.Actor, Fence: older, Version: 2, Delete: []string{"row"}, DeletePrefixes: []string{"r"}}
 	mustCommit(t, s, third)

@@ -114,7 +114,8 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 			report(r.witness, witness)
 			continue
 		}
-		if a.Value, a.Actor.Key, a.Actor.Shard.Kind = string(value), string(key), r.kind; row != nil {
+		a.Value, a.Actor.Key, a.Actor.Shard.Kind = string(value), string(key), r.kind
+		if row != nil {
 			a.Rows = []state.Row{{Name: r.row, Value: row}}
 		}
 		r.ahead = append(r.ahead, a)
@@ -128,7 +129,8 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 // flush yields the actors in ahead. It returns false if the reader wants no more.
 func (r *reading) flush() bool {
 	ahead := r.ahead
-	r.ahead, r.hasYielded = r.ahead[:0], true
+	r.ahead = r.ahead[:0]
+	r.hasYielded = true
 	return !slices.ContainsFunc(ahead, func(a state.FoundActor) bool { return !r.yield(a) })
 }
 

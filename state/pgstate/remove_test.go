@@ -88,7 +88,8 @@ func TestRemovalHolds(t *testing.T) {
 		"seal":                  {other: func(s *Store, ctx context.Context) error { return seal(s, ctx, newer) }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, watch := open(t, newSchema(t)), admin(t)
+			s := open(t, newSchema(t))
+			watch := admin(t)
 			mustSeal(t, s, older)
 			mustCommit(t, s, indexed(older, 0))
 			mustCommit(t, s, indexed(older, 1))
@@ -103,7 +104,7 @@ func TestRemovalHolds(t *testing.T) {
 			}
 			err := <-done
 			var conflict *state.ConflictError
-			if errors.As(err, &conflict) != c.refused || !c.refused && err != nil {
+			if errors.As(err, &conflict) != c.refused || (!c.refused && err != nil) {
 				t.Errorf("the other operation: %v; refused must be %v", err, c.refused)
 			}
 			wantIndexed(t, s, c.version)
@@ -113,7 +114,8 @@ func TestRemovalHolds(t *testing.T) {
 
 // TestRemovalFails ends the connection of a removal that has already deleted the index entry.
 func TestRemovalFails(t *testing.T) {
-	s, a := open(t, newSchema(t)), admin(t)
+	s := open(t, newSchema(t))
+	a := admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, indexed(older, 0))
 	h := holdAgenda(t, s, deadline(t), removal(older, 1))
@@ -143,7 +145,8 @@ func (d *deadlocks) TraceQueryEnd(_ context.Context, _ *pgx.Conn, data pgx.Trace
 func TestIndexStress(t *testing.T) {
 	t.Parallel()
 	const writers, actors = 8, 20
-	rounds, random := thorough.Rounds(10, 60), seed.For(t)
+	rounds := thorough.Rounds(10, 60)
+	random := seed.For(t)
 	var dead deadlocks
 	s := open(t, newSchema(t), func(c *pgxpool.Config) { c.ConnConfig.Tracer = &dead })
 	mustSeal(t, s, older)
@@ -200,7 +203,9 @@ func stressGroup(t *testing.T, s *Store, random seed.Random, actors []int, value
 		}
 		c := change(a, old, value)
 		if old.Version > 0 && random.IntN(30) == 0 {
-			c.Remove, c.Record, c.PutIndex = true, nil, nil
+			c.Remove = true
+			c.Record = nil
+			c.PutIndex = nil
 		}
 		group = append(group, c)
 	}

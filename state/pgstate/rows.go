@@ -59,7 +59,9 @@ func commitArgs(commits []state.Commit) []any {
 // checkArgs returns the next arguments of commit_v4: the agendas, and the flags of commits that are checks. A null
 // agenda stays unchanged.
 func checkArgs(commits []state.Commit) []any {
-	dues, deads, checks := make([]*int64, len(commits)), make([]*int64, len(commits)), make([]bool, len(commits))
+	dues := make([]*int64, len(commits))
+	deads := make([]*int64, len(commits))
+	checks := make([]bool, len(commits))
 	for i := range commits {
 		checks[i] = commits[i].Check
 		if agenda := commits[i].Agenda; agenda != nil {
@@ -155,7 +157,8 @@ func scanFound(rows pgx.Rows, r state.Range) ([]state.Found, error) {
 	var value, key []byte
 	var shard *uint32
 	_, err := pgx.ForEachRow(rows, []any{&witness, &value, &shard, &key}, func() error {
-		if report(r.Witness, witness); shard != nil {
+		report(r.Witness, witness)
+		if shard != nil {
 			actor := state.Actor{Shard: state.Shard{Kind: r.Kind, Number: *shard}, Key: string(key)}
 			list = append(list, state.Found{Value: string(value), Actor: actor})
 		}

@@ -12,7 +12,9 @@ import (
 
 // TestScanIsOneMoment changes an actor while a scan has read its record, but not yet its rows.
 func TestScanIsOneMoment(t *testing.T) {
-	s, watch, change := open(t, newSchema(t)), admin(t), admin(t)
+	s := open(t, newSchema(t))
+	watch := admin(t)
+	change := admin(t)
 	mustSeal(t, s, older)
 	mustCommit(t, s, aCommit(older, 0, "first"))
 	change.exec("begin")

@@ -29,7 +29,8 @@ func (r *raw) commit1(schema string, commits ...state.Commit) {
 // older.
 func version1(t *testing.T) string {
 	t.Helper()
-	schema, a := newSchema(t), admin(t)
+	schema := newSchema(t)
+	a := admin(t)
 	a.exec(inSchema(schema, "create schema {schema};\n"+tables(schema).Steps[0]))
 	a.exec(inSchema(schema, "insert into {schema}.meta values ('version', '1'), ('cluster', 'id')"))
 	sealed := a.number("select count(*) from "+inSchema(schema, "{schema}.seal_v1($1, $2, $3::text[]::numeric[], $4, false)"),
@@ -43,7 +44,8 @@ func version1(t *testing.T) string {
 // TestMigrateFrom1 checks that the newest version reads the data of version 1. Nodes of version 1 must still work while
 // the first new nodes start.
 func TestMigrateFrom1(t *testing.T) {
-	schema, a := version1(t), admin(t)
+	schema := version1(t)
+	a := admin(t)
 	first := aCommit(older, 0, "first")
 	a.commit1(schema, first)
 	a.commit1(schema, aCommit(older, 1, "second"))
@@ -81,7 +83,8 @@ func TestMigrateTogether(t *testing.T) {
 	const nodes, rounds = 8, 3
 	for range rounds {
 		schemas := []string{newSchema(t), version1(t)}
-		stores, errs := make([]*Store, nodes), make([]error, nodes)
+		stores := make([]*Store, nodes)
+		errs := make([]error, nodes)
 		var wg sync.WaitGroup
 		for i := range nodes {
 			schema := schemas[i%len(schemas)]
@@ -196,7 +199,8 @@ func TestMigrateKeepsRights(t *testing.T) {
 // missing, the error names the missing right.
 func TestPlainRole(t *testing.T) {
 	role, plain := plainRole(t)
-	schema, a := newSchema(t), admin(t)
+	schema := newSchema(t)
+	a := admin(t)
 	cfg := config(t, schema)
 	plain(cfg)
 	if _, err := OpenConfig(deadline(t), cfg, WithSchema(schema)); err == nil || !strings.Contains(err.Error(), "allowed to create") {
@@ -210,7 +214,8 @@ func TestPlainRole(t *testing.T) {
 	}
 	mustSeal(t, s, older)
 	c := aCommit(older, 0, "r")
-	c.Delete, c.Agenda = []string{"gone"}, &state.Agenda{Due: 1}
+	c.Delete = []string{"gone"}
+	c.Agenda = &state.Agenda{Due: 1}
 	mustCommit(t, s, c)
 	wantRecord(t, s, older, 1, "r")
 	wantAgendas(t, s, state.Entry{Key: "a", Agenda: *c.Agenda})

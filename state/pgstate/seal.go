@@ -33,7 +33,7 @@ func (s *Store) Seal(ctx context.Context, all []state.Seal) []error {
 // sealGroup sends seals in one transaction, and returns their errors.
 func (s *Store) sealGroup(ctx context.Context, group []state.Seal) []error {
 	current, err := s.sendSeals(ctx, group, false)
-	if code := pgclient.Code(err); code == lockNotAvailable || code == queryCanceled && ctx.Err() == nil {
+	if code := pgclient.Code(err); code == lockNotAvailable || (code == queryCanceled && ctx.Err() == nil) {
 		current, err = s.sendSeals(ctx, group, true)
 	}
 	errs := make([]error, len(group))

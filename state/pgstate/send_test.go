@@ -108,7 +108,8 @@ func TestUnreplicated(t *testing.T) {
 	careless := database(t, "", "synchronous_commit = local", "client_min_messages = error")
 	for _, end := range []string{"pg_cancel_backend", "pg_terminate_backend"} {
 		t.Run(end, func(t *testing.T) {
-			s, a := open(t, newSchema(t), careless), admin(t)
+			s := open(t, newSchema(t), careless)
+			a := admin(t)
 			mustSeal(t, s, older)
 			standbys := func(names string) {
 				a := admin(t)

@@ -59,5 +59,6 @@ func (s *sequences) last(cs *pgclient.Connections) (haveCaches, isKnown bool) {
 func (s *sequences) note(haveCaches bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.asked, s.haveCaches = time.Now(), haveCaches
+	s.asked = time.Now()
+	s.haveCaches = haveCaches
 }

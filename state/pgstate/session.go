@@ -111,7 +111,8 @@ func (h *hooks) observe(ctx context.Context, cs *pgclient.Connections) error {
 
 // renewSession makes a connection ready for other commits, or closes it.
 func renewSession(ctx context.Context, s *Store, c *pgx.Conn, b *statementBatch) {
-	before, after := b.preparedBefore, b.preparedAfter // after is empty if the batch has not reached its end
+	before := b.preparedBefore
+	after := b.preparedAfter // after is empty if the batch has not reached its end
 	if c.PgConn().TxStatus() != 'I' {
 		// After an error, the server has released the locks of the transaction. A pooler keeps this session for the client until the rollback.
 		if results, err := c.PgConn().Exec(ctx, "rollback;"+b.release+";"+countPrepared).ReadAll(); err == nil {

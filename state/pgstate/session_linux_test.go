@@ -85,7 +85,7 @@ func checkSessions(t *testing.T, s *Store) {
 			c.Statements = append(c.Statements, state.Statement{SQL: inSchema(s.schema, sql)})
 		}
 		err := s.Commit(deadline(t), []state.Commit{c})
-		if isRefused := errors.As(err, new(*state.StatementError)); isRefused != (len(statements) == 2) || !isRefused && err != nil {
+		if isRefused := errors.As(err, new(*state.StatementError)); isRefused != (len(statements) == 2) || (!isRefused && err != nil) {
 			t.Fatalf("%q: %v", statements, err)
 		}
 		if err == nil {

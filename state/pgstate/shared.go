@@ -36,7 +36,8 @@ func transactionsOf(commits []state.Commit) (all []transaction) {
 		for n < len(rest) && rest[n].Transaction == rest[0].Transaction {
 			n++
 		}
-		all, rest = append(all, rest[:n]), rest[n:]
+		all = append(all, rest[:n])
+		rest = rest[n:]
 	}
 	return all
 }

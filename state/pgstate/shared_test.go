@@ -86,7 +86,8 @@ func TestSharedTransactionsStayApart(t *testing.T) {
 // TestWhoIsRefused checks which transaction of a commit gets the blame, and whether the others may be the reason.
 func TestWhoIsRefused(t *testing.T) {
 	t.Parallel()
-	s, ok := newSharing(t), []string{"select 1"}
+	s := newSharing(t)
+	ok := []string{"select 1"}
 	holder := admin(t)
 	holder.exec("select pg_advisory_lock(4471)")
 	defer holder.exec("select pg_advisory_unlock(4471)")
@@ -170,7 +171,7 @@ func TestModesFollowTheTables(t *testing.T) {
 		for tries := 0; tries < 5 && e != nil && e.Shared && (e.Code == divisionByZero || mayPass(e.Code)); tries++ {
 			e = s.commit([]string{"select 1"}, later) // the commit has taken half a second on a busy machine
 		}
-		if (e != nil) != step.isRefused || e != nil && e.Shared {
+		if (e != nil) != step.isRefused || (e != nil && e.Shared) {
 			t.Errorf("after %s: %+v", step.change, e)
 		}
 	}

@@ -49,22 +49,26 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 		if b, err = newStatementBatch(ctx, s, c.Conn(), commits, all); err != nil {
 			return err
 		}
-		if err = b.run(ctx, c.Conn().PgConn()); !b.hasBegun() {
+		err = b.run(ctx, c.Conn().PgConn())
+		if !b.hasBegun() {
 			return err
 		}
 		if n := b.current(); n > 0 && pgclient.Code(err) != "" {
 			later = b.statementError(err, all)
-			later.Shared, err = b.hadWrongMode || !isRefusedAlone(ctx, c.Conn().PgConn(), all[n], later), nil
+			later.Shared = b.hadWrongMode || !isRefusedAlone(ctx, c.Conn().PgConn(), all[n], later)
+			err = nil
 		}
 		renewSession(ctx, s, c.Conn(), b)
 		return err
 	}
 	err := s.connections.Send(ctx, attempt)
 	for retries := 0; later != nil && later.Shared && b.doubtsModes(later); retries++ {
-		if s.immediate.learn(b.immediate, b.needed); retries == modeRetries {
+		s.immediate.learn(b.immediate, b.needed)
+		if retries == modeRetries {
 			break
 		}
-		b, later = nil, nil
+		b = nil
+		later = nil
 		err = s.connections.Send(ctx, attempt)
 	}
 	switch {
@@ -135,7 +139,8 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 	b.add("begin") // includes the earlier parts. After an error, the session then waits for renewSession.
 	b.begins = append(b.begins, b.size)
 	b.addFirst(all[0])
-	limit, between := limitStatement, slices.Concat(reset, firstModes(b.immediate))
+	limit := limitStatement
+	between := slices.Concat(reset, firstModes(b.immediate))
 	for n := 1; n < len(all); n++ {
 		b.addLater(all[n], all[n-1], limit, between)
 		limit = limitLater
@@ -199,7 +204,8 @@ func (b *statementBatch) addFirst(t transaction) {
 
 func (b *statementBatch) add(sql string, args ...[]byte) {
 	b.parts.ExecParams(sql, args, nil, nil, nil)
-	b.size, b.unnamed = b.size+1, sql
+	b.size = b.size + 1
+	b.unnamed = sql
 }
 
 // hasBegun reports whether the server has reached the statements of the program.

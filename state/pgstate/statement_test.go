@@ -17,7 +17,8 @@ import (
 func TestStatements(t *testing.T) {
 	t.Parallel()
 	schema := newSchema(t)
-	s, a := open(t, schema), admin(t)
+	s := open(t, schema)
+	a := admin(t)
 	mustSeal(t, s, older)
 	in := func(sql string) string { return inSchema(schema, sql) }
 	a.exec(in("create table {schema}.kinds (name text primary key)"))
@@ -61,7 +62,8 @@ func TestStatements(t *testing.T) {
 		lines(2)
 	}
 
-	conflict, fenced := new(state.ConflictError), new(state.FencedError)
+	conflict := new(state.ConflictError)
+	fenced := new(state.FencedError)
 	if err := s.Commit(deadline(t), []state.Commit{with("a", 1, add("3", "x", "1")), with("b", 7)}); !errors.As(err, &conflict) || conflict.Actor.Key != "b" {
 		t.Errorf("Commit = %v, want a conflict", err)
 	}
@@ -79,7 +81,8 @@ func TestStatements(t *testing.T) {
 func TestStatementWaits(t *testing.T) {
 	t.Parallel()
 	schema := newSchema(t)
-	s, a := open(t, schema), admin(t)
+	s := open(t, schema)
+	a := admin(t)
 	mustSeal(t, s, older)
 	a.exec(inSchema(schema, "create table {schema}.stock (n int)"))
 	a.exec("begin")

@@ -62,8 +62,11 @@ func TestConformance(t *testing.T) {
 
 // TestSecondHandle opens the same schema twice, like two nodes, and another schema once.
 func TestSecondHandle(t *testing.T) {
-	schema, ctx := newSchema(t), deadline(t)
-	one, two, other := open(t, schema), open(t, schema), open(t, newSchema(t))
+	schema := newSchema(t)
+	ctx := deadline(t)
+	one := open(t, schema)
+	two := open(t, schema)
+	other := open(t, newSchema(t))
 	if err := one.Bind(ctx, "id\x00"); err != nil {
 		t.Fatal(err)
 	}

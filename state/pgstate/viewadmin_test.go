@@ -27,7 +27,8 @@ import (
 func (s *site) programs() (old, next state.Table) {
 	old = declare(s, "a.Account", "int64 cents = 1; string pin = 2; message In { int32 n = 1; } In in = 3;")
 	next = declare(s, "a.Account", "int64 amount = 1; string pin = 2 [debug_redact = true]; message In { int32 n = 1; } In in = 3; bool vip = 4;")
-	old.HasCopy, next.HasCopy = true, true
+	old.HasCopy = true
+	next.HasCopy = true
 	s.putText(old, "a", `cents: 5 pin: "secret" in { n: 1 }`)
 	return old, next
 }
@@ -121,8 +122,10 @@ func TestViewSurvivesAdministrators(t *testing.T) {
 
 func TestWatchedViewComesBack(t *testing.T) {
 	s := newSite(t)
-	table, v := declare(t, "a.Account", "int64 cents = 1;"), s.keeper()
-	table.IsWatched, v.pause = true, time.Millisecond
+	table := declare(t, "a.Account", "int64 cents = 1;")
+	v := s.keeper()
+	table.IsWatched = true
+	v.pause = time.Millisecond
 	ctx, stop := context.WithCancel(deadline(t))
 	var node sync.WaitGroup
 	defer node.Wait()
@@ -137,7 +140,8 @@ func TestWatchedViewComesBack(t *testing.T) {
 func TestViewIsRepairedByOlderProgram(t *testing.T) {
 	s := newSite(t)
 	old, next := s.programs()
-	older, newer := s.show(old), s.show(next)
+	older := s.show(old)
+	newer := s.show(next)
 	s.do("drop schema {v} cascade")
 	s.check(older, old)
 	s.want(s.db, account, `{"in": {"n": 1}, "key": "a", "cents": 5}`)
@@ -149,7 +153,8 @@ func TestViewIsRepairedByOlderProgram(t *testing.T) {
 // TestViewHidesForBothPrograms has two programs, each of which shows what the other one hides.
 func TestViewHidesForBothPrograms(t *testing.T) {
 	s := newSite(t)
-	first, second := declare(t, "a.Account", "int32 a = 1 [debug_redact = true]; int32 b = 2;"), declare(t, "a.Account", "int32 a = 1; int32 b = 2 [debug_redact = true];")
+	first := declare(t, "a.Account", "int32 a = 1 [debug_redact = true]; int32 b = 2;")
+	second := declare(t, "a.Account", "int32 a = 1; int32 b = 2 [debug_redact = true];")
 	s.putText(first, "k", "a: 1 b: 2")
 	s.show(first)
 	running := s.show(second)
@@ -194,7 +199,9 @@ func TestViewKeepsTypesForOthers(t *testing.T) {
 // TestViewWithRoles has the roles of docs/stores.md, and a node that an administrator starts once.
 func TestViewWithRoles(t *testing.T) {
 	s := newSite(t)
-	first, owner, limited := s.role(), s.role(), s.role()
+	first := s.role()
+	owner := s.role()
+	limited := s.role()
 	s.do("create schema {store}_2 authorization " + first)
 	s.store, s.views = open(t, s.store.schema+"_2", func(c *pgxpool.Config) { c.ConnConfig.RuntimeParams["role"] = first }), view.Schemas(s.store.schema + "_2")[0]
 	s.do("grant usage on schema {store} to " + limited + "; grant select, insert, update, delete on all tables in schema {store} to " + limited)
@@ -225,7 +232,9 @@ func TestViewDuringBackup(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	old, next := s.programs()
-	copied, backup, v := s.fill(old), admin(t), s.keeper()
+	copied := s.fill(old)
+	backup := admin(t)
+	v := s.keeper()
 	backup.exec("begin; lock table " + copied + " in access share mode")
 	if err := v.check(deadline(t), []state.Table{next}); pgclient.Code(err) != lockNotAvailable {
 		t.Errorf("got %v, want that the copy is locked", err)
@@ -254,7 +263,8 @@ func TestViewAfterRestore(t *testing.T) {
 	from.show(next)
 	to := database(t, "", "search_path = ''", "datestyle = 'German'", "timezone = 'Asia/Kathmandu'", "bytea_output = escape", "quote_all_identifiers = on",
 		"standard_conforming_strings = off", "default_transaction_isolation = serializable", "intervalstyle = sql_standard")
-	cfg, dump := config(t, ""), filepath.Join(t.TempDir(), "dump")
+	cfg := config(t, "")
+	dump := filepath.Join(t.TempDir(), "dump")
 	to(cfg)
 	c := from.db.Config()
 	for _, command := range [][]string{{"pg_dump", "-Fc", "--no-comments", "-f", dump, "-d", c.Database},

@@ -118,7 +118,8 @@ func readCatalog(ctx context.Context, tx pgx.Tx, store string) (*catalog, error)
 	}
 	for i, r := range c.relations {
 		// Administrators rename and move views, and change comments. But a user's copy of our query elsewhere is not our view.
-		o, noted := view.Recognize(r.Query), parseMark(r.Comment)
+		o := view.Recognize(r.Query)
+		noted := parseMark(r.Comment)
 		if r.Schema == c.Schema || r.IsBesideFunctions || noted.Kind == o.Kind {
 			c.relations[i].origin = o
 		}

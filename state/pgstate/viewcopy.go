@@ -97,12 +97,13 @@ func (c *catalog) planCopy(t state.Table) func(context.Context, pgx.Tx) error {
 		return nil
 	}
 	d, isUsed := c.usedDefinition(t)
-	isNewest, hides := c.marks[view.Identity(t)].newest() == view.Program(t), len(without(stored.Shown, d.Hidden)) < len(stored.Shown)
+	isNewest := c.marks[view.Identity(t)].newest() == view.Program(t)
+	hides := len(without(stored.Shown, d.Hidden)) < len(stored.Shown)
 	switch {
 	case !isUsed, c.LacksKeyOf, !exists && d.HidesKey(t):
 	case d.HidesKey(t), !t.HasCopy && stored.Table == "":
 		return func(ctx context.Context, tx pgx.Tx) error { return c.dropCopy(ctx, tx, stored) }
-	case !stored.IsIntact || stored.Definition != d.ID && (isNewest || hides):
+	case !stored.IsIntact || (stored.Definition != d.ID && (isNewest || hides)):
 		return func(ctx context.Context, tx pgx.Tx) error { return c.installCopy(ctx, tx, t, d) }
 	case stored.Definition == d.ID && !stored.IsCurrent:
 		return func(ctx context.Context, tx pgx.Tx) error { return c.installCopy(ctx, tx, t, d) }
@@ -133,7 +134,8 @@ func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Tabl
 		if stored, exists := c.copyOf(t); exists {
 			v.copies = append(v.copies, stored)
 			isDone, failure := v.fill(ctx, stored, t.HasCopy, v.pause/time.Duration(len(c.copies)))
-			if err = errors.Join(err, failure); !isDone && failure == nil {
+			err = errors.Join(err, failure)
+			if !isDone && failure == nil {
 				failures = append(failures, errUnfinished)
 			}
 			if err == nil {
@@ -243,7 +245,8 @@ func (v *views) ask(ctx context.Context, stored storedCopy, sql string, args []a
 func (v *views) catchUp(ctx context.Context, stored storedCopy, failedBefore time.Time, limit time.Duration) (isDone bool, err error) {
 	for end := time.Now().Add(limit); err == nil; {
 		began := time.Now()
-		if err = v.ask(ctx, stored, "select not {schema}._copy_step($1::text, $2::timestamptz)", []any{failedBefore}, &isDone); isDone || began.After(end) {
+		err = v.ask(ctx, stored, "select not {schema}._copy_step($1::text, $2::timestamptz)", []any{failedBefore}, &isDone)
+		if isDone || began.After(end) {
 			break
 		}
 		sleep.For(ctx, time.Since(began))
@@ -306,7 +309,7 @@ func (c *catalog) planIndexes(ctx context.Context, tx pgx.Tx, t state.Table, isS
 	for _, x := range present {
 		name, isSubstitute := strings.CutSuffix(x.Name, substitute)
 		isSame := func(declared view.CopyIndex) bool { return declared.Name == name }
-		if x.IsUseless || isStart && !slices.ContainsFunc(declared, isSame) {
+		if x.IsUseless || (isStart && !slices.ContainsFunc(declared, isSame)) {
 			drops = append(drops, "drop index concurrently if exists "+x.SQL)
 		} else if !isStart || !isSubstitute {
 			missing = slices.DeleteFunc(missing, isSame)
@@ -361,7 +364,8 @@ func (v *views) buildCopyIndex(ctx context.Context, stored storedCopy, x view.Co
 	for n := len(x.Parts); n > 0; n-- {
 		forms = append(forms, "btree ("+strings.Join(x.Parts[:n], ", ")+")")
 	}
-	name, drop := x.Name, "drop index concurrently if exists "+stored.Schema+"."
+	name := x.Name
+	drop := "drop index concurrently if exists " + stored.Schema + "."
 	for _, form := range append(forms, "spgist ("+x.Parts[0]+")", "hash ("+x.Parts[0]+")") {
 		err = v.runPatiently(ctx, []string{fmt.Sprintf("create index concurrently if not exists %s on %s using %s", name, stored.Table, form)})
 		if code := pgclient.Code(err); !strings.HasPrefix(code, programLimitExceeded) && code != noOperatorClass {

@@ -16,7 +16,8 @@ import (
 )
 
 func withCopy(t state.Table, indexes ...[]string) state.Table {
-	t.HasCopy, t.Indexes = true, &state.TableIndexes{Fields: indexes}
+	t.HasCopy = true
+	t.Indexes = &state.TableIndexes{Fields: indexes}
 	return t
 }
 
@@ -159,7 +160,8 @@ func TestViewCopyFailsNoCommit(t *testing.T) {
 	} {
 		t.Run(c.do, func(t *testing.T) {
 			t.Parallel()
-			s, administrator := newSite(t), admin(t)
+			s := newSite(t)
+			administrator := admin(t)
 			table, copied := s.accounts()
 			administrator.exec(strings.ReplaceAll(c.do, "{t}", copied))
 			s.putText(table, "b", "cents: 7")
@@ -182,7 +184,8 @@ func TestViewCopyGetsRowsBesideRefusedOne(t *testing.T) {
 }
 
 func TestViewCopyIsNotReadWhileInexact(t *testing.T) {
-	s, reader := newSite(t), admin(t)
+	s := newSite(t)
+	reader := admin(t)
 	table, copied := s.accounts()
 	const all = balances + "{v}.account"
 	s.do("update " + copied + " set cents = 0")
@@ -217,7 +220,8 @@ func TestViewCopyIsNotReadWhileInexact(t *testing.T) {
 
 // TestViewCopyWaitsForCommit lets a pass meet an actor that a running commit deletes.
 func TestViewCopyWaitsForCommit(t *testing.T) {
-	s, commit := newSite(t), admin(t)
+	s := newSite(t)
+	commit := admin(t)
 	table, copied := s.accounts()
 	s.do("truncate " + copied)
 	commit.exec("begin; delete from " + s.store.schema + ".actors where key = 'a'")

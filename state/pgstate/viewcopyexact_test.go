@@ -144,7 +144,8 @@ func TestViewCopyGivesReadersNoLocks(t *testing.T) {
 
 // TestViewCopyCatchesUpBetweenChecks has a reader that keeps the view from changing.
 func TestViewCopyCatchesUpBetweenChecks(t *testing.T) {
-	s, reader := newSite(t), admin(t)
+	s := newSite(t)
+	reader := admin(t)
 	table, copied := s.accounts()
 	reader.exec("begin; table " + s.views + ".account")
 	defer reader.exec("rollback")
@@ -166,7 +167,8 @@ func TestViewCopyCatchesUpBetweenChecks(t *testing.T) {
 }
 
 func TestViewCopyFallsBehindBesideReader(t *testing.T) {
-	s, reader := newSite(t), admin(t)
+	s := newSite(t)
+	reader := admin(t)
 	table, copied := s.accounts()
 	s.do("create unique index mine on " + copied + " (cents)")
 	s.do("prepare cached as " + balances + "{v}.account; execute cached")
@@ -209,7 +211,8 @@ func TestViewCopyOfPlainStatement(t *testing.T) {
 func TestViewCopyReachesSubscriber(t *testing.T) {
 	publisher := pgtest.New(t, "wal_level = logical\nfsync = off\n").Conn
 	t.Setenv("CAJUN_POSTGRES", publisher)
-	s, subscriber := newSite(t), siteIn(t, database(t, ""))
+	s := newSite(t)
+	subscriber := siteIn(t, database(t, ""))
 	s.do("create publication everything for all tables")
 	table, copied := s.accounts()
 	s.do("create publication mine for table " + copied)

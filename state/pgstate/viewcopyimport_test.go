@@ -64,7 +64,8 @@ func TestViewsShowStagedRowsAtOnce(t *testing.T) {
 		shown.Collection = 9
 		s.changeGenerations(messages, nil, hiding(0), shown)
 		want := fmt.Sprint(c.rows-1, " from 1")
-		if s.want(s.db, summary+"{v}.room_messages", want); c.isWritten {
+		s.want(s.db, summary+"{v}.room_messages", want)
+		if c.isWritten {
 			s.want(s.db, summary+s.wantExact(messages), want)
 		} else {
 			s.want(s.db, "select count(*)::text from "+copied, "0")
@@ -138,7 +139,8 @@ where attrelid = '{v}.all'::regclass and attnum > 0`) // the text format has no 
 			if err != nil {
 				t.Fatalf("%v\n%s", err, &file)
 			}
-			got, want := dynamicpb.NewMessage(table.State), dynamicpb.NewMessage(table.State)
+			got := dynamicpb.NewMessage(table.State)
+			want := dynamicpb.NewMessage(table.State)
 			if err := errors.Join(proto.Unmarshal(record.Value, got), prototext.Unmarshal([]byte(text), want)); err != nil || !proto.Equal(got, want) {
 				t.Errorf("%s: got %v, %v, want %v", format, got, err, want)
 			}

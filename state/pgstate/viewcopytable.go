@@ -28,7 +28,8 @@ type script struct {
 // asOwner returns a script with the role that owns the store's tables, because commits write the copies with the rights of that role.
 func asOwner(ctx context.Context, tx pgx.Tx, store string) *script {
 	s := &script{ctx: ctx, tx: tx, store: store}
-	if s.do(s.in("select set_config('role', pg_get_userbyid(relowner), true) from pg_class where oid = '{schema}.actors'::regclass")); s.err != nil {
+	s.do(s.in("select set_config('role', pg_get_userbyid(relowner), true) from pg_class where oid = '{schema}.actors'::regclass"))
+	if s.err != nil {
 		s.err = fmt.Errorf("run a node with the role that owns the schema %s: %w", store, s.err)
 	}
 	return s
@@ -133,14 +134,17 @@ where id = $1::text`
 // installCopy gives the copy of a table a definition, and begins a pass.
 func (c *catalog) installCopy(ctx context.Context, tx pgx.Tx, t state.Table, d view.Definition) error {
 	stored, _ := c.copyOf(t)
-	s, wanted, token := asOwner(ctx, tx, c.Store), c.DefineCopy(t, d), rand.Text()
+	s := asOwner(ctx, tx, c.Store)
+	wanted := c.DefineCopy(t, d)
+	token := rand.Text()
 	s.release(stored)
 	s.do(view.SharedByCopies(c.Store, append(c.others(stored), stored.CopyOf)))
 	s.doEach(shareRights)
 	if stored.Columns == nil { // somebody may have emptied the list
 		stored.Columns, stored.Table = wanted.Columns, strings.Join(s.texts(findTable, stored.ID()), "")
 	}
-	table, isNew := stored.Table, stored.Table == ""
+	table := stored.Table
+	isNew := stored.Table == ""
 	if isNew {
 		table = s.createTable(view.CopyNames(t))
 	}
@@ -189,7 +193,8 @@ func (s *script) createTable(names []string) string {
 // only stay because other objects depend on them.
 func (s *script) alterColumns(table string, earlier, wanted []view.Column) (retired []view.Column) {
 	present := s.texts("select attname || ' ' || typname from pg_attribute join pg_type t on t.oid = atttypid where attrelid = $1::text::regclass", table)
-	alter, added := "alter table "+table, slices.Clone(wanted)
+	alter := "alter table " + table
+	added := slices.Clone(wanted)
 	var later []string
 	for _, old := range earlier {
 		if !slices.ContainsFunc(present, func(p string) bool { return strings.HasPrefix(p, old.Name+" ") }) {

@@ -205,9 +205,11 @@ func (s *site) wantNoDDL(t state.Table) {
 
 // TestViewsReportStalledWork checks that a node lists what fails, until it or another node has done the work.
 func TestViewsReportStalledWork(t *testing.T) {
-	s, reader := newSite(t), admin(t)
+	s := newSite(t)
+	reader := admin(t)
 	table, copied := s.accounts()
-	board, node := new(stall.Board), s.keeper()
+	board := new(stall.Board)
+	node := s.keeper()
 	wantStalled := func(table state.Table, want, reason string) {
 		t.Helper()
 		_ = node.check(stall.With(deadline(t), board), []state.Table{table})

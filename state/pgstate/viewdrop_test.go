@@ -13,8 +13,10 @@ import (
 func TestDropViews(t *testing.T) {
 	s := newSite(t)
 	_, account := s.programs()
-	rows, other := declareRows(t, 1, "entries", "int64 n = 1;"), declare(t, "a.AccountBook", "int64 cents = 1 [debug_redact = true];")
-	rows.Kind, rows.Name = account.Kind, account.Name
+	rows := declareRows(t, 1, "entries", "int64 n = 1;")
+	other := declare(t, "a.AccountBook", "int64 cents = 1 [debug_redact = true];")
+	rows.Kind = account.Kind
+	rows.Name = account.Name
 	s.show(rows)
 	s.show(other)
 	copied := s.fill(account)

@@ -99,7 +99,8 @@ message Rows { repeated State cards = 1 [(cajun.v1.rows).key = "name, pin"]; rep
 		"": strings.NewReplacer(), "encoding 'LATIN1' locale 'C' template template0": strings.NewReplacer(`\`, `\\`, "ü", `\303\274`),
 	} {
 		other := database(t, options)
-		s, cfg := &site{T: t, store: open(t, "cajun", other)}, config(t, "analyst")
+		s := &site{T: t, store: open(t, "cajun", other)}
+		cfg := config(t, "analyst")
 		var entries, wants []string
 		for stored, want := range hiddenChanges() {
 			field, value, _ := strings.Cut(stored, " = ")
@@ -111,7 +112,8 @@ message Rows { repeated State cards = 1 [(cajun.v1.rows).key = "name, pin"]; rep
 			for n := range field {
 				cuts += change(field[:n]+"…", value)
 			}
-			if entries = append(entries, cuts); want == "" {
+			entries = append(entries, cuts)
+			if want == "" {
 				want = stored
 			}
 			wants = append(wants, escape.Replace(want))
@@ -198,7 +200,8 @@ message Rows { repeated Other cards = 2 [(cajun.v1.rows).key = "n"]; }`)
 func TestViewOfHistoryAfterRemovalIsUndone(t *testing.T) {
 	s := newSite(t)
 	const query, other = "select new from {v}.room_history", "int32 a = 1 [debug_redact = true];"
-	with, without := declareHistory(t, "message State {"+other+"int32 pin = 2 [debug_redact = true]; }"), declareHistory(t, "message State {"+other+"}")
+	with := declareHistory(t, "message State {"+other+"int32 pin = 2 [debug_redact = true]; }")
+	without := declareHistory(t, "message State {"+other+"}")
 	s.putRows(with, "go", `number: 1 changes {field: "pin" new: "4711"}`)
 	s.show(with)
 	running := s.show(without)
@@ -211,7 +214,8 @@ func TestViewOfHistoryAfterRemovalIsUndone(t *testing.T) {
 // TestViewOfHistoryFromOlderRelease lets a node make the view that reads no changes, like one of release v0.4.0.
 func TestViewOfHistoryFromOlderRelease(t *testing.T) {
 	s := newSite(t)
-	own, older := declareHistory(t, "message State { int32 pin = 2 [debug_redact = true]; }"), declareHistory(t, "")
+	own := declareHistory(t, "message State { int32 pin = 2 [debug_redact = true]; }")
+	older := declareHistory(t, "")
 	s.putRows(own, "go", `number: 1 changes {field: "pin" new: "4711"}`)
 	running := s.show(own)
 	other := s.show(older)
@@ -225,8 +229,11 @@ func TestViewOfHistoryFromOlderRelease(t *testing.T) {
 func TestViewOfHistoryAfterEdits(t *testing.T) {
 	for name, c := range lineages.Cases() {
 		t.Run(name, func(t *testing.T) {
-			s, table, past := newSite(t), declareHistory(t, c.Programs[len(c.Programs)-1]), column.NewLineage(c.Deploy(t))
-			table.Collection.EarlierNames, table.Collection.Removed = past.EarlierNames, past.Unreadable
+			s := newSite(t)
+			table := declareHistory(t, c.Programs[len(c.Programs)-1])
+			past := column.NewLineage(c.Deploy(t))
+			table.Collection.EarlierNames = past.EarlierNames
+			table.Collection.Removed = past.Unreadable
 			s.wantRest(s.show(table), table)
 			for stored, want := range c.Changes {
 				field, value, _ := strings.Cut(stored, " = ")

@@ -65,7 +65,7 @@ var errBuilding = errors.New("the table is in use")
 func (v *views) keepIndexes(ctx context.Context, tables []state.Table) {
 	backoff := sleep.Backoff{First: time.Second, Longest: v.pause}
 	for attempt := 1; ; attempt++ {
-		if v.checkIndexes(ctx, tables) == nil && !isWatched(tables) || !backoff.Wait(ctx, attempt) {
+		if (v.checkIndexes(ctx, tables) == nil && !isWatched(tables)) || !backoff.Wait(ctx, attempt) {
 			return
 		}
 	}

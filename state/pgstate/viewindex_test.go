@@ -26,7 +26,8 @@ func withHomes(t state.Table) state.Table {
 func homeSite(t *testing.T, options string) (s *site, connect func() *raw) {
 	other := database(t, options)
 	connect = func() *raw {
-		ctx, cfg := deadline(t), config(t, "admin")
+		ctx := deadline(t)
+		cfg := config(t, "admin")
 		other(cfg)
 		c, err := pgx.ConnectConfig(ctx, cfg.ConnConfig)
 		if err != nil {
@@ -60,7 +61,8 @@ func TestViewOfHomePlans(t *testing.T) {
 	s, _ := homeSite(t, "")
 	const homes, each = 1000, 5
 	spec := rowspec.History(&cajunv1.Actor{History: true})
-	rooms, messages := withHomes(declare(t, "chat.v1.Room", "int64 n = 1;")), withHomes(declareRows(t, 1, "messages", "int64 number = 1; string text = 2;"))
+	rooms := withHomes(declare(t, "chat.v1.Room", "int64 n = 1;"))
+	messages := withHomes(declareRows(t, 1, "messages", "int64 number = 1; string text = 2;"))
 	history := state.Table{Kind: rooms.Kind, Name: rooms.Name, State: spec.Row, HasHomes: true,
 		Collection: &state.CollectionTable{Number: spec.Number, Name: spec.Name, Key: spec.Key}}
 	copied := withHomes(declare(t, "chat.v1.User", "int64 n = 1;"))
@@ -122,7 +124,8 @@ analyze {store}.actors, {store}.actor_rows, {store}.collections, {store}.collect
 func TestHomesInViews(t *testing.T) {
 	for _, options := range []string{"", "encoding 'LATIN1' locale 'C' template template0"} {
 		s, _ := homeSite(t, options)
-		rooms, messages := withHomes(declare(t, "chat.v1.Room", "int64 n = 1;")), withHomes(declareRows(t, 1, "messages", "int64 number = 1; string home = 2;"))
+		rooms := withHomes(declare(t, "chat.v1.Room", "int64 n = 1;"))
+		messages := withHomes(declareRows(t, 1, "messages", "int64 number = 1; string home = 2;"))
 		s.showHomes(rooms, messages)
 		keys := []string{"acme", "acme/", "acme/1/2", "acme2/1", "日本/ö", `a\000/b`, "ä\\\x00/\x00", `b\/` + "\x00", strings.Repeat("\x00", state.MaxKeyBytes)}
 		for _, key := range keys {
@@ -137,7 +140,8 @@ where r.home = m.actor_home and r.home = split_part(key, '/', 1) and m.home = 'f
 // TestHomeColumnDuringUpdates adds and removes a field with the name home. Objects of users keep the meaning of their columns.
 func TestHomeColumnDuringUpdates(t *testing.T) {
 	s := newSite(t)
-	plain, with := withHomes(declare(t, "a.Player", "int64 n = 1;")), withHomes(declare(t, "a.Player", "int64 n = 1; string home = 2;"))
+	plain := withHomes(declare(t, "a.Player", "int64 n = 1;"))
+	with := withHomes(declare(t, "a.Player", "int64 n = 1; string home = 2;"))
 	s.putText(with, "acme/1", `n: 5 home: "Rome"`)
 	s.wantRest(s.show(plain), plain)
 	s.want(s.analyst(), "select to_jsonb(p)::text from {v}.player p", `{"n": 5, "key": "acme/1", "home": "acme"}`)

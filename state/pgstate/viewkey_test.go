@@ -29,7 +29,8 @@ func (s *site) wantWork(sql string, want, maxRead, maxDecoded int) {
 	const reads = "select sum(pg_stat_get_xact_tuples_returned(oid))::int from pg_class where relnamespace = $1::text::regnamespace"
 	s.db.exec("begin; set local track_functions = pl; set local max_parallel_workers_per_gather = 0")
 	defer s.db.exec("commit")
-	decoded, read := s.db.number(calls, s.views), s.db.number(reads, s.store.schema)
+	decoded := s.db.number(calls, s.views)
+	read := s.db.number(reads, s.store.schema)
 	s.want(s.db, "select ("+sql+")::text", fmt.Sprint(want))
 	decoded, read = s.db.number(calls, s.views)-decoded, s.db.number(reads, s.store.schema)-read
 	if read == 0 || read > maxRead || decoded > maxDecoded {
@@ -55,7 +56,8 @@ func TestViewFindsKeys(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			s, _ := homeSite(t, "")
 			table := declare(t, "a.Account", "int64 cents = 1;")
-			table.HasCopy, table.HasHomes = c.hasCopy, c.hasPartitions
+			table.HasCopy = c.hasCopy
+			table.HasHomes = c.hasPartitions
 			s.putText(table, "first", "cents: 1")
 			s.put(table.Kind, "apart", []byte("\x08\x05"), true)
 			s.put("a.Other", "7", []byte("\x08\x09"), false)
@@ -87,7 +89,8 @@ var fewRows = regexp.MustCompile(`^.* rows=\d `)
 func TestViewFindsOddKeys(t *testing.T) {
 	for _, encoding := range []string{"UTF8", "LATIN1", "SQL_ASCII", "EUC_JP"} {
 		s, _ := homeSite(t, "encoding '"+encoding+"' locale 'C' template template0")
-		rooms, messages := declare(t, "chat.v1.Room", "int64 n = 1;"), declareRows(t, 1, "messages", "int64 number = 1;")
+		rooms := declare(t, "chat.v1.Room", "int64 n = 1;")
+		messages := declareRows(t, 1, "messages", "int64 number = 1;")
 		keys := []string{"a", "A", "a ", "\x01\x7f'", "日本/ö", `a\000`, `\`, "ä\\\x00", strings.Repeat("\x00", state.MaxKeyBytes), strings.Repeat("😀", state.MaxKeyBytes/4)}
 		for _, key := range keys {
 			s.putRows(messages, key, "number: 1")

@@ -92,24 +92,34 @@ type viewChange struct {
 //     do not insist, so no two programs replace each other's views again and again.
 func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	m, isOld := c.markOf(view.Identity(t))
-	own, program := c.Define(t, nil), view.Program(t)
+	own := c.Define(t, nil)
+	program := view.Program(t)
 	hides := len(without(own.Hidden, m.Shown)) < len(own.Hidden)
 	showsSame := len(without(own.Shown, m.Shown))+len(without(m.Shown, own.Shown)) == 0
-	isStale, isNew := c.isBroken(t), !slices.Contains(m.Definitions, program)
+	isStale := c.isBroken(t)
+	isNew := !slices.Contains(m.Definitions, program)
 	if len(own.Hidden)+len(view.Removed(t)) > 0 && view.HidesInChanges(own.Shown, own.Names) && !view.HidesInChanges(m.Shown, m.Names) {
 		// A node of release v0.4.0 has made the view. It leaves that of a newer program alone.
-		m.Definitions, isStale, isStart = withNewest(m.Definitions, program), true, true
+		m.Definitions = withNewest(m.Definitions, program)
+		isStale = true
+		isStart = true
 	}
 	if t.HasCopy && !m.KnowsCopies && (isStart || showsSame) { // the same for a view that reads no table
-		m.Definitions, isStale, isStart = withNewest(m.Definitions, program), true, true
+		m.Definitions = withNewest(m.Definitions, program)
+		isStale = true
+		isStart = true
 	}
-	if isNew || isOld && (hides || showsSame) {
-		m.Definitions, m.Hidden, isStale = withNewest(m.Definitions, program), own.Hidden, true
+	if isNew || (isOld && (hides || showsSame)) {
+		m.Definitions = withNewest(m.Definitions, program)
+		m.Hidden = own.Hidden
+		isStale = true
 	} else if added := without(own.Hidden, m.Hidden); isStart && m.reveals(t, added) {
-		m.Hidden, isStale = append(slices.Clone(m.Hidden), added...), true
+		m.Hidden = append(slices.Clone(m.Hidden), added...)
+		isStale = true
 	}
 	if added := without(view.Removed(t), m.Hidden); (isStart || isNew) && len(added) > 0 {
-		m.Hidden, isStale = slices.Concat(m.Hidden, added), true
+		m.Hidden = slices.Concat(m.Hidden, added)
+		isStale = true
 	}
 	d := own
 	if others := without(m.Hidden, own.Hidden); len(others) > 0 {
@@ -123,14 +133,19 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 
 // reveals reports whether the views show one of these fields. That of a history also shows the fields that its program does not know.
 func (m mark) reveals(t state.Table, fields []string) bool {
-	return len(without(fields, m.Shown)) < len(fields) || isHistory(t) && len(fields) > 0
+	return len(without(fields, m.Shown)) < len(fields) || (isHistory(t) && len(fields) > 0)
 }
 
 func isHistory(t state.Table) bool { return t.Collection != nil && t.Collection.Recorded != nil }
 
 // change returns the change that gives the views of a table a definition.
 func (c *catalog) change(t state.Table, m mark, d view.Definition, isNew bool) *viewChange {
-	m.Kind, m.Shown, m.KnowsCopies, m.Used, m.Names, m.Schema = view.Identity(t), d.Shown, true, d.ID, d.Names, c.Schema
+	m.Kind = view.Identity(t)
+	m.Shown = d.Shown
+	m.KnowsCopies = true
+	m.Used = d.ID
+	m.Names = d.Names
+	m.Schema = c.Schema
 	return &viewChange{mark: m, definition: d, isNew: isNew}
 }
 

@@ -32,8 +32,9 @@ func (s *site) wantCalls(sql string, maxFunctions, maxCalls int) {
 	if err != nil {
 		s.Fatal(err)
 	}
-	functions, calls := db.number("select count(*)"+from, s.views), db.number("select coalesce(max(calls), 0)"+from, s.views)
-	if functions > maxFunctions || calls > maxCalls || calls == 0 && maxCalls > 0 {
+	functions := db.number("select count(*)"+from, s.views)
+	calls := db.number("select coalesce(max(calls), 0)"+from, s.views)
+	if functions > maxFunctions || calls > maxCalls || (calls == 0 && maxCalls > 0) {
 		s.Errorf("%s has called %d functions up to %d times, want at most %d and %d:\n%s", sql, functions, calls, maxFunctions, maxCalls, plan)
 	}
 }
@@ -45,7 +46,8 @@ func (s *site) showLists(n, lists int, hasCopy bool) {
 	for i := range lists {
 		fields += fmt.Sprintf("repeated string list%d = %d;", i, i+4)
 	}
-	rooms, messages := declare(s, "chat.v1.Room", fields), declareRows(s, 1, "messages", fields)
+	rooms := declare(s, "chat.v1.Room", fields)
+	messages := declareRows(s, 1, "messages", fields)
 	rooms.HasCopy = hasCopy
 	var rows, entries []string
 	for i := range n {

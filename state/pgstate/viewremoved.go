@@ -21,10 +21,12 @@ import (
 func (v *views) hideInRemoved(ctx context.Context, c *catalog, tables []state.Table) (results []error) {
 	const text = "the view of a removed collection or history may still show hidden fields; the node tries again"
 	for _, t := range c.removed(tables) {
-		id, err := view.Identity(t), error(nil)
+		id := view.Identity(t)
+		err := error(nil)
 		if c.planRemoved(t, !v.found[id]) != nil {
 			err = v.update(ctx, t, (*catalog).planRemoved)
-			if results = append(results, err); err == nil && t.Collection.IsHidden {
+			results = append(results, err)
+			if err == nil && t.Collection.IsHidden {
 				v.log.Warn("the view of a removed collection is now empty, because it showed a field with debug_redact; declare the "+
 					"collection again to see its other fields", "kind", t.Name, "view", c.viewsOf(id)[0].Name)
 			}
@@ -47,7 +49,8 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 		}
 		t := tables[at]
 		if m, _ := c.markOf(r.origin.Kind); number == rowspec.HistoryNumber {
-			t.State, t.Collection = rowspec.HistoryWith(0).Row, t.PastHistory
+			t.State = rowspec.HistoryWith(0).Row
+			t.Collection = t.PastHistory
 		} else if t.Removed != nil && slices.ContainsFunc(t.Removed.Hidden[uint32(number)], func(f protoreflect.FieldDescriptor) bool {
 			return slices.Contains(m.Shown, view.FieldName(f))
 		}) {
@@ -65,13 +68,13 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 func (c *catalog) planRemoved(t state.Table, isStart bool) *viewChange {
 	m, _ := c.markOf(view.Identity(t))
 	hides := view.HidesInChanges(m.Shown, m.Names)
-	if !isStart && (hides || !isHistory(t)) || len(c.viewsOf(view.Identity(t))) == 0 {
+	if (!isStart && (hides || !isHistory(t))) || len(c.viewsOf(view.Identity(t))) == 0 {
 		return nil
 	}
 	own := c.Define(t, nil)
 	hidden := slices.Concat(own.Hidden, view.Removed(t))
 	added := without(hidden, m.Hidden)
-	if len(hidden) == 0 || len(added) == 0 && (hides || m.Used == c.Define(t, m.Hidden).ID) {
+	if len(hidden) == 0 || (len(added) == 0 && (hides || m.Used == c.Define(t, m.Hidden).ID)) {
 		return nil
 	}
 	m.Definitions, m.Hidden = withNewest(m.Definitions, view.Program(t)), slices.Concat(m.Hidden, added)

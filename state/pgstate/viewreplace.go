@@ -227,7 +227,8 @@ func (r *replacement) columns(v relation, names, types, collations []string) (co
 		numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
 	}
 	for i, name := range names {
-		if columns = append(columns, view.Column{Name: name, Type: types[i], Collation: collations[i]}); len(numbers) == len(names) {
+		columns = append(columns, view.Column{Name: name, Type: types[i], Collation: collations[i]})
+		if len(numbers) == len(names) {
 			columns[i].Number = numbers[i]
 		}
 	}

@@ -72,7 +72,8 @@ func TestViewOfRows(t *testing.T) {
 	messages := declareRows(t, 1, "messages", `sint64 number = 1; string key = 2; repeated string tags = 3; string pin = 4 [debug_redact = true];`)
 	history := declareRows(t, 1<<29-1, "history", "uint64 id = 1;")
 	other := messages
-	other.Kind, other.Name = "mail.v1.Room", "mail.v1.Room"
+	other.Kind = "mail.v1.Room"
+	other.Name = "mail.v1.Room"
 	s.show(declare(t, "a.RoomHistory", "int32 n = 1;"))
 	for _, table := range []state.Table{messages, history, other} {
 		s.wantRest(s.show(table), table)
@@ -100,8 +101,10 @@ func TestViewOfRows(t *testing.T) {
 func TestViewOfRowsHasKeysOfActors(t *testing.T) {
 	for _, options := range []string{"", "encoding 'LATIN1' locale 'C' template template0"} {
 		other := database(t, options)
-		s, cfg := &site{T: t, store: open(t, "cajun", other)}, config(t, "analyst")
-		rooms, messages := declare(t, "chat.v1.Room", "int64 n = 1;"), declareRows(t, 1, "messages", "int64 number = 1;")
+		s := &site{T: t, store: open(t, "cajun", other)}
+		cfg := config(t, "analyst")
+		rooms := declare(t, "chat.v1.Room", "int64 n = 1;")
+		messages := declareRows(t, 1, "messages", "int64 number = 1;")
 		for _, key := range []string{"anna", "Jörg", "日本", `a\000`, "ä\\\x00"} {
 			s.putRows(messages, key, "number: 1")
 		}
@@ -116,7 +119,8 @@ func TestViewOfRowsHasKeysOfActors(t *testing.T) {
 		}
 		var joined int
 		err = analyst.QueryRow(deadline(t), "select count(*) from actors.room join actors.room_messages using (key) where n = 0").Scan(&joined)
-		if analyst.Close(deadline(t)); err != nil || joined != 5 {
+		analyst.Close(deadline(t))
+		if err != nil || joined != 5 {
 			t.Errorf("%q: the join has %d rows, want 5, %v", options, joined, err)
 		}
 	}
@@ -125,7 +129,8 @@ func TestViewOfRowsHasKeysOfActors(t *testing.T) {
 func TestViewOfRowsDuringUpdates(t *testing.T) {
 	s := newSite(t)
 	row := func(name string) string { return "select to_jsonb(m)::text from {v}." + name + " m" }
-	old, next := declareRows(t, 1, "messages", "int32 n = 1; string text = 2;"), declareRows(t, 1, "posts", "int64 number = 1; string text = 2;")
+	old := declareRows(t, 1, "messages", "int32 n = 1; string text = 2;")
+	next := declareRows(t, 1, "posts", "int64 number = 1; string text = 2;")
 	s.putRows(old, "go", `n: 5 text: "a"`)
 	running := s.show(old)
 	analyst := s.analyst()
@@ -230,7 +235,8 @@ analyze {store}.collections, {store}.collection_rows; set track_functions = pl; 
 		const reads = `select sum(pg_stat_get_xact_tuples_returned(oid))::int from pg_class
 			where relnamespace = $1::text::regnamespace and starts_with(relname, 'collection')`
 		s.db.exec("begin")
-		decoded, read := s.db.number(calls, s.views), s.db.number(reads, s.store.schema)
+		decoded := s.db.number(calls, s.views)
+		read := s.db.number(reads, s.store.schema)
 		s.want(s.db, "select count(author || text)::text from "+c.from, fmt.Sprint(c.found))
 		decoded, read = s.db.number(calls, s.views)-decoded, s.db.number(reads, s.store.schema)-read
 		s.db.exec("commit")

@@ -102,7 +102,8 @@ func (v *views) check(ctx context.Context, tables []state.Table) error {
 	}
 	var failures []error
 	for _, t := range tables {
-		id, err := view.Identity(t), error(nil)
+		id := view.Identity(t)
+		err := error(nil)
 		if c.plan(t, !v.found[id]) != nil {
 			err = v.update(ctx, t, (*catalog).plan)
 			failures = append(failures, err)

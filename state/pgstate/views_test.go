@@ -79,7 +79,8 @@ func (s *site) check(v *views, t state.Table) {
 	for ctx, before := deadline(s), ""; errors.Is(err, errUnfinished) && ctx.Err() == nil; {
 		err = v.check(deadline(s), []state.Table{t})
 		if now, failure := s.query(s.db, progress); failure == nil && now != before {
-			ctx, before = deadline(s), now
+			ctx = deadline(s)
+			before = now
 		}
 	}
 	if err != nil {
@@ -90,9 +91,11 @@ func (s *site) check(v *views, t state.Table) {
 // put stores an encoded state, as the journal does: in the record, or apart in a row.
 func (s *site) put(kind, key string, encoded []byte, apart bool) {
 	s.Helper()
-	record, row := &statev1.ActorRecord{CommitId: []byte(cryptorand.Text()[:16]), State: encoded}, []byte(nil)
+	record := &statev1.ActorRecord{CommitId: []byte(cryptorand.Text()[:16]), State: encoded}
+	row := []byte(nil)
 	if apart {
-		record.State, row = nil, encoded
+		record.State = nil
+		row = encoded
 	}
 	stored, err := proto.Marshal(record)
 	if err != nil {
@@ -202,7 +205,8 @@ create function sees(key text) returns bool language plpgsql cost 0.001 as $$ be
 func TestViewDuringUpdates(t *testing.T) {
 	s := newSite(t)
 	const all = "select to_jsonb(a)::text from {v}.account a"
-	old, next := declare(t, "a.Account", "int64 cents = 1; string owner = 2;"), declare(t, "a.Account", "int64 amount = 1; reserved 2; bool vip = 3;")
+	old := declare(t, "a.Account", "int64 cents = 1; string owner = 2;")
+	next := declare(t, "a.Account", "int64 amount = 1; reserved 2; bool vip = 3;")
 	s.putText(old, "a", `cents: 5 owner: "Ann"`) // before there is a view
 	s.show(old)
 	analyst := s.analyst()

@@ -24,7 +24,8 @@ where d.classid = 'pg_rewrite'::regclass and d.refobjsubid > 0 and not starts_wi
 // showRooms shows a kind with messages and a history. Each room has as many rows in both as its key says.
 func (s *site) showRooms(sizes ...int) {
 	spec := rowspec.History(&cajunv1.Actor{History: true})
-	rooms, messages := declare(s, "chat.v1.Room", "int64 n = 1; optional string text = 2;"), declareRows(s, 1, "messages", "int64 number = 1; string text = 2; int64 n = 3;")
+	rooms := declare(s, "chat.v1.Room", "int64 n = 1; optional string text = 2;")
+	messages := declareRows(s, 1, "messages", "int64 number = 1; string text = 2; int64 n = 3;")
 	history := state.Table{Kind: rooms.Kind, Name: rooms.Name, State: spec.Row, Collection: &state.CollectionTable{Number: spec.Number, Name: spec.Name, Key: spec.Key}}
 	for _, size := range sizes {
 		var rows, entries []string
@@ -134,7 +135,8 @@ func TestViewWithOtherRights(t *testing.T) {
 		table := declare(t, "a.Account", `syntax = "proto2"; message State { optional string note = 1 [default = "{source}"]; optional int32 n = 2; }`)
 		s.putText(table, "a", "n: 1")
 		s.putText(table, "b", "n: 2")
-		running, analyst := s.show(table), s.analyst()
+		running := s.show(table)
+		analyst := s.analyst()
 		role, _ := s.query(analyst, "select current_user::text")
 		s.do(strings.ReplaceAll(`grant select on {store}.actors, {store}.actor_rows to {role}; alter table {store}.actors enable row level security;
 create policy one on {store}.actors using (key = 'a'); alter view {v}.account `+change, "{role}", role))

@@ -77,7 +77,9 @@ func TestViewCutsDeepValues(t *testing.T) {
 // TestViewReadsAnyBytes puts damaged messages into each field that has bytes, as after a change of its type.
 func TestViewReadsAnyBytes(t *testing.T) {
 	for _, source := range []string{allTypes, withGroups} {
-		s, random, n := newSite(t), rand.New(rand.NewPCG(3, 4)), 100
+		s := newSite(t)
+		random := rand.New(rand.NewPCG(3, 4))
+		n := 100
 		if thorough.On() {
 			n = 1000
 		}

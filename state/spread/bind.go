@@ -79,7 +79,8 @@ func (s *Store) Bind(ctx context.Context, clusterID string) error {
 		case len(bound):
 			return s.bindAll(ctx, clusterID)
 		}
-		if reason = incomplete(clusterID, bound); time.Since(began) > bindTimeout || !sleep.For(ctx, bindPause) {
+		reason = incomplete(clusterID, bound)
+		if time.Since(began) > bindTimeout || !sleep.For(ctx, bindPause) {
 			return reason
 		}
 	}
@@ -95,7 +96,8 @@ func (s *Store) checkPlaces(clusterID string, bound []string) (empty int, err er
 			empty++
 			continue
 		}
-		is, want := parsePlace(id), place{clusterID, i + 1, len(bound)}
+		is := parsePlace(id)
+		want := place{clusterID, i + 1, len(bound)}
 		if is.cluster != clusterID {
 			return 0, &state.ClusterError{Bound: is.cluster, Asked: clusterID}
 		}

@@ -55,7 +55,9 @@ func seal(t *testing.T, s state.Store, shards uint32) {
 func TestCommitOverTwoStores(t *testing.T) {
 	s := spread.New(stores(2)...)
 	seal(t, s, 4)
-	one, two, three := actor(0, "one"), actor(2, "two"), actor(3, "three")
+	one := actor(0, "one")
+	two := actor(2, "two")
+	three := actor(3, "three")
 	var commits []state.Commit
 	for _, a := range []state.Actor{one, two, three} {
 		commits = append(commits, state.Commit{Actor: a, Fence: fence})
@@ -113,7 +115,7 @@ func TestBind(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				err := bind(t, "id", test.stores...)
-				if test.want == "" && err != nil || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
+				if (test.want == "" && err != nil) || (test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want))) {
 					t.Errorf("got %v, want %q", err, test.want)
 				}
 			})
@@ -166,7 +168,8 @@ func testOneStoreDown(t *testing.T) {
 	s := spread.New(memstate.New(), down{memstate.New()})
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
-	up, lost := actor(0, "up"), actor(1, "lost")
+	up := actor(0, "up")
+	lost := actor(1, "lost")
 	errs := s.Seal(ctx, []state.Seal{{Shard: lost.Shard, Fence: fence}, {Shard: up.Shard, Fence: fence}})
 	if !errors.Is(errs[0], context.DeadlineExceeded) || errs[1] != nil {
 		t.Errorf("Seal = %v, want an error for the first shard", errs)

@@ -11,7 +11,7 @@ import (
 // compile returns the message State of a proto file. Without a syntax, the file has proto3.
 func compile(t testing.TB, file string) protoreflect.MessageDescriptor {
 	t.Helper()
-	if len(file) < 6 || file[:6] != "syntax" && file[:6] != "editio" {
+	if len(file) < 6 || (file[:6] != "syntax" && file[:6] != "editio") {
 		file = `syntax = "proto3"; ` + file
 	}
 	state := protosource.Compile(t, file).Messages().ByName("State")

@@ -25,7 +25,7 @@ func (c *comparison) names() {
 func coversService(s, other *statev1.ServiceSchema) bool {
 	for _, old := range other.GetMethods() {
 		if !slices.ContainsFunc(s.GetMethods(), func(m *statev1.SchemaMethod) bool {
-			hasNames := m.Name == old.Name && old.Names == nil || slices.Contains(m.Names, old.Name) && containsAll(m.Names, old.Names)
+			hasNames := (m.Name == old.Name && old.Names == nil) || (slices.Contains(m.Names, old.Name) && containsAll(m.Names, old.Names))
 			return hasNames && (m.OneWay || !old.OneWay) && (m.Process || !old.Process)
 		}) {
 			return false

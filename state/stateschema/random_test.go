@@ -82,7 +82,7 @@ func randomMessage(r *rand.Rand, d protoreflect.MessageDescriptor, depth int) *d
 	}
 	for i := range d.Fields().Len() {
 		f := d.Fields().Get(i)
-		if r.IntN(3) == 0 || depth > 3 && f.Message() != nil {
+		if r.IntN(3) == 0 || (depth > 3 && f.Message() != nil) {
 			continue
 		}
 		switch {
@@ -223,9 +223,11 @@ func difference(written, read protoreflect.Message) (found string) {
 // of the second one unchanged, or CheckValues must refuse them.
 func TestRandomSchemas(t *testing.T) {
 	r := seed.For(t).Rand
-	accepted, lossy, refusedValues := 0, 0, 0
+	accepted := 0
+	lossy := 0
+	refusedValues := 0
 	hasAllCases := func() bool { return accepted >= 20 && lossy >= 100 && refusedValues >= 2 }
-	for round := 0; round < 600 || round < 6000 && !hasAllCases(); round++ { // a few seeds need more rounds
+	for round := 0; round < 600 || (round < 6000 && !hasAllCases()); round++ { // a few seeds need more rounds
 		file := randomFile(r)
 		later := file
 		for range 1 + r.IntN(3) {
@@ -234,7 +236,8 @@ func TestRandomSchemas(t *testing.T) {
 		if later == file {
 			continue
 		}
-		old, now := compile(t, file), compile(t, later)
+		old := compile(t, file)
+		now := compile(t, later)
 		problems := Compare(Describe(now), Describe(old))
 		if len(problems) == 0 {
 			accepted++

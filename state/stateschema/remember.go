@@ -181,7 +181,7 @@ func Decode(encoded []byte) (*statev1.StateSchema, error) {
 func valid(s *statev1.StateSchema) bool {
 	for _, m := range s.Messages {
 		for _, f := range m.Fields {
-			if isMessage(f) && int(f.Index) >= len(s.Messages) || isEnum(f) && int(f.Index) >= len(s.Enums) {
+			if (isMessage(f) && int(f.Index) >= len(s.Messages)) || (isEnum(f) && int(f.Index) >= len(s.Enums)) {
 				return false
 			}
 			if entry := f.Cardinality == statev1.SchemaCardinality_SCHEMA_CARDINALITY_MAP; entry && (!isMessage(f) ||
@@ -198,7 +198,8 @@ func valid(s *statev1.StateSchema) bool {
 
 // check returns the refused kinds, or nil.
 func check(now map[string]*statev1.StateSchema, known map[string]History) *RefusedError {
-	refused, hash := &RefusedError{Kinds: make(map[string][]Problem)}, sha256.New()
+	refused := &RefusedError{Kinds: make(map[string][]Problem)}
+	hash := sha256.New()
 	canReset := true
 	for _, kind := range slices.Sorted(maps.Keys(now)) {
 		problems := Compare(now[kind], known[kind].Schemas...)
@@ -258,7 +259,8 @@ func (h History) afterReset(kind string) (left []*statev1.StateSchema) {
 
 // reset returns the commit that forgets the schemas.
 func (h History) reset(kind string) (state.Commit, error) {
-	commit, left := h.change(kind), h.afterReset(kind)
+	commit := h.change(kind)
+	left := h.afterReset(kind)
 	if left == nil {
 		commit.Delete = h.names
 	}
@@ -288,7 +290,9 @@ func put(commit *state.Commit, name string, s *statev1.StateSchema) error {
 func write(ctx context.Context, store state.Store, commits []state.Commit) error {
 	limits := store.Limits()
 	for len(commits) > 0 {
-		n, rows, bytes := 0, 0, 0
+		n := 0
+		rows := 0
+		bytes := 0
 		for ; n < len(commits); n++ {
 			rows, bytes = rows+commits[n].RowCount(), bytes+commits[n].Size()
 			if n > 0 && (n == limits.Commits || rows > limits.Rows || bytes > limits.Bytes) {

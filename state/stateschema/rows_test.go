@@ -56,7 +56,8 @@ func TestChangesOfCollections(t *testing.T) {
 		"number reused":       {[]string{byA(ab), none, collection("d", "a", ab)}, "the old collection was removed", false},
 	} {
 		for _, withCode := range []bool{true, false} {
-			m, last := newMemory(t), c.programs[len(c.programs)-1]
+			m := newMemory(t)
+			last := c.programs[len(c.programs)-1]
 			for _, program := range c.programs[:len(c.programs)-1] {
 				if refused := m.rememberRows(program, ""); refused != nil {
 					t.Fatalf("%s: %v", name, refused)

@@ -37,7 +37,8 @@ func misread(before, now *statev1.SchemaField) string {
 		repeated = statev1.SchemaCardinality_SCHEMA_CARDINALITY_REPEATED
 		mapped   = statev1.SchemaCardinality_SCHEMA_CARDINALITY_MAP
 	)
-	old, kind := protoreflect.Kind(before.Type), protoreflect.Kind(now.Type)
+	old := protoreflect.Kind(before.Type)
+	kind := protoreflect.Kind(now.Type)
 	switch {
 	case before.Cardinality != now.Cardinality && (before.Cardinality == mapped || now.Cardinality == mapped):
 		return "a map is stored in another way"

@@ -13,7 +13,8 @@ import (
 // happens if another program has declared a field differently. Examples are an int64 that does not fit into an int32,
 // and a list in a field for one value.
 func CheckValues(encoded []byte, m protoreflect.MessageDescriptor) error {
-	fields, last := m.Fields(), protowire.Number(0)
+	fields := m.Fields()
+	last := protowire.Number(0)
 	for len(encoded) > 0 {
 		number, wire, n := protowire.ConsumeTag(encoded)
 		if n < 0 {
@@ -32,7 +33,8 @@ func CheckValues(encoded []byte, m protoreflect.MessageDescriptor) error {
 				return err
 			}
 		}
-		encoded, last = encoded[size:], number
+		encoded = encoded[size:]
+		last = number
 	}
 	return nil
 }

@@ -64,7 +64,8 @@ func testAgendaAtomic(e *env) {
 			e.wantFenced(e.commit(commits...), shard(1), f)
 			e.wantAgendas(shard(1), before...)
 		}
-		c.Fence, c.Version = f, version+1
+		c.Fence = f
+		c.Version = version + 1
 		for _, commits := range [][]state.Commit{{c}, {right, c}, {c, right}} {
 			e.wantConflict(e.commit(commits...), c.Actor, version+1)
 			e.wantAgendas(shard(1), before...)
@@ -155,7 +156,8 @@ func testAgendaShardsApart(e *env) {
 }
 
 func testAgendaSurvivesOwner(e *env) {
-	a, b := actor(1, "a"), actor(1, "b")
+	a := actor(1, "a")
+	b := actor(1, "b")
 	f := e.mustSeal(shard(1), fence(1, "a"))
 	e.mustCommit(state.Commit{Actor: a, Fence: f, Agenda: due(1, 1)}, state.Commit{Actor: b, Fence: f, Agenda: due(2, 2)})
 	g := e.mustSeal(shard(1), fence(2, "b"))

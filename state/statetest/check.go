@@ -9,7 +9,8 @@ import (
 )
 
 func testCheck(e *env) {
-	a, none := actor(1, "k"), actor(1, "none")
+	a := actor(1, "k")
+	none := actor(1, "none")
 	f := e.mustSeal(a.Shard, fence(2, "a"))
 	e.mustCommit(state.Commit{Actor: a, Fence: f, Record: []byte("r"), Put: rows("x", "1"), Agenda: due(3, 4)})
 	for range 2 {
@@ -80,7 +81,8 @@ func testWriteSkew(e *env) {
 	f := e.mustSeal(shard(1), fence(1, "a"))
 	for round := range rounds {
 		for version := range uint64(2) {
-			a, b := actor(1, fmt.Sprint("a", round)), actor(1, fmt.Sprint("b", round))
+			a := actor(1, fmt.Sprint("a", round))
+			b := actor(1, fmt.Sprint("b", round))
 			transactions := [][]state.Commit{
 				{{Actor: a, Fence: f, Version: version}, check(b, f, version)},
 				{{Actor: b, Fence: f, Version: version}, check(a, f, version)},
@@ -103,7 +105,8 @@ func testWriteSkew(e *env) {
 			if errs[winner] != nil {
 				e.Fatalf("version %d: both transactions fail: %v", version, errors.Join(errs...))
 			}
-			written, other := transactions[winner][0].Actor, transactions[1-winner][0]
+			written := transactions[winner][0].Actor
+			other := transactions[1-winner][0]
 			e.wantConflict(errs[1-winner], written, version)
 			e.mustCommit(other) // for the next version
 		}

@@ -35,7 +35,8 @@ func testClaims(e *env) {
 				}
 			})
 		}
-		if all.Wait(); won.Load() != 1 {
+		all.Wait()
+		if won.Load() != 1 {
 			e.Fatalf("%d commits have created the same actor", won.Load())
 		}
 		i := int(winner.Load())

@@ -65,7 +65,8 @@ func (w *owner) put(collection uint64, all []state.Row) {
 	for part := range slices.Chunk(all, max(1, min(most, limits.Bytes/(len(all[0].Value)+2*state.MaxNameBytes)))) {
 		c := w.next(state.CollectionChange{Collection: collection, Put: part})
 		if collection == state.RecordRows {
-			c.Collections, c.Put = nil, part
+			c.Collections = nil
+			c.Put = part
 		}
 		w.write(c)
 	}
@@ -97,14 +98,15 @@ func (e *env) wantRows(q state.RowQuery, stored []state.Row) {
 		page, err := e.rows(q)
 		n := len(page.Rows)
 		diff := diffSnapshots(state.Snapshot{Rows: page.Rows}, state.Snapshot{Rows: want[:min(n, len(want))]})
-		if err != nil || diff != "" || n > q.Limit || page.More && n == 0 || !page.More && n < len(want) {
+		if err != nil || diff != "" || n > q.Limit || (page.More && n == 0) || (!page.More && n < len(want)) {
 			e.Fatalf("Rows(%.40q, collection %x, spans %.40q, limit %d, descending %t) has %d of %d rows, More = %t: %v %s",
 				q.Actor.Key, q.Collection, q.Spans[:min(len(q.Spans), 8)], q.Limit, q.Descending, n, len(want), page.More, err, diff)
 		}
 		if !page.More {
 			return
 		}
-		q.Spans, want = spansBehind(q, page.Rows[n-1].Name), want[n:]
+		q.Spans = spansBehind(q, page.Rows[n-1].Name)
+		want = want[n:]
 	}
 }
 
@@ -180,7 +182,8 @@ func keySpans(of []state.Row) (spans []state.Span) {
 
 // testRowsCopy modifies what it has written and read.
 func testRowsCopy(e *env) {
-	w, put := e.owner(actor(1, "a")), rows("a", "one", "b", "two")
+	w := e.owner(actor(1, "a"))
+	put := rows("a", "one", "b", "two")
 	w.put(firstCollection, put)
 	clear(put[0].Value)
 	page, err := e.rows(w.query(firstCollection))
@@ -195,7 +198,8 @@ func testRowsCopy(e *env) {
 }
 
 func testRowsManySpans(e *env) {
-	w, keys := e.owner(actor(1, "a")), numbered("a long common prefix ", state.MaxSpans, 1)
+	w := e.owner(actor(1, "a"))
+	keys := numbered("a long common prefix ", state.MaxSpans, 1)
 	stored := slices.DeleteFunc(slices.Clone(keys), func(r state.Row) bool { return r.Value[0]%3 != 0 })
 	for _, collection := range []uint64{firstCollection, state.RecordRows} {
 		w.put(collection, stored)
@@ -290,12 +294,14 @@ func testCollectionsApart(e *env) {
 }
 
 func testCollectionsAtomic(e *env) {
-	a, b := e.owner(actor(1, "a")), e.owner(actor(1, "b"))
+	a := e.owner(actor(1, "a"))
+	b := e.owner(actor(1, "b"))
 	a.put(firstCollection, rows("1", "old", "2", "old", "3", "old"))
 	b.put(firstCollection, rows("1", "old"))
 	change := state.CollectionChange{Collection: firstCollection, Put: rows("1", "new"), Delete: []string{"2"}, Purge: []state.Span{{From: "3", To: "4"}}}
 	for _, refused := range []state.CollectionChange{change, {Collection: firstCollection, Put: change.Put}} {
-		stale, fenced := b.next(refused), b.next(refused)
+		stale := b.next(refused)
+		fenced := b.next(refused)
 		stale.Version, fenced.Fence = 7, fence(2, "other")
 		e.wantConflict(e.commit(stale), b.actor, 7)
 		e.wantConflict(e.commit(a.next(refused), stale), b.actor, 7)

@@ -60,7 +60,8 @@ func (d dice) spans(most int) (spans []state.Span) {
 }
 
 func (d dice) change(collection uint64) state.CollectionChange {
-	c, onlyPuts := state.CollectionChange{Collection: collection}, d.IntN(2) == 0
+	c := state.CollectionChange{Collection: collection}
+	onlyPuts := d.IntN(2) == 0
 	for _, key := range d.keys(12) {
 		if !onlyPuts && d.IntN(3) == 0 {
 			c.Delete = append(c.Delete, key)
@@ -93,8 +94,10 @@ func testCollectionModel(e *env) {
 				}
 				change := d.change(collection)
 				models[i][n].apply(change)
-				if change.Remove = len(models[i][n]) == 0; collection == state.RecordRows {
-					c.Put, c.Delete = change.Put, change.Delete
+				change.Remove = len(models[i][n]) == 0
+				if collection == state.RecordRows {
+					c.Put = change.Put
+					c.Delete = change.Delete
 				} else {
 					c.Collections = append(c.Collections, change)
 				}

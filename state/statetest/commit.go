@@ -127,7 +127,8 @@ func testCommitAtomic(e *env) {
 }
 
 func testCommitFirstRefused(e *env) {
-	f1, f2 := e.mustSeal(shard(1), fence(1, "a")), e.mustSeal(shard(2), fence(2, "b"))
+	f1 := e.mustSeal(shard(1), fence(1, "a"))
+	f2 := e.mustSeal(shard(2), fence(2, "b"))
 	ok := state.Commit{Actor: actor(1, "ok"), Fence: f1}
 	conflict := state.Commit{Actor: actor(1, "conflict"), Fence: f1, Version: 8}
 	conflict2 := state.Commit{Actor: actor(2, "conflict"), Fence: f2, Version: 9}
@@ -166,7 +167,9 @@ func testCommitSurvivesOwner(e *env) {
 func testCommitCopies(e *env) {
 	a := actor(1, "k")
 	f := e.mustSeal(a.Shard, fence(1, "a"))
-	record, value, agenda := []byte("record"), []byte("value"), due(1, 2)
+	record := []byte("record")
+	value := []byte("value")
+	agenda := due(1, 2)
 	want := state.Snapshot{Version: 1, Record: []byte("record"), Rows: rows("x", "value")}
 	e.mustCommit(state.Commit{Actor: a, Fence: f, Record: record, Put: []state.Row{{Name: "x", Value: value}},
 		Agenda: agenda})

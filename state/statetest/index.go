@@ -77,7 +77,8 @@ func testIndexRanges(e *env) {
 }
 
 func testIndexChanges(e *env) {
-	a, b := actor(1, "a"), actor(1, "b")
+	a := actor(1, "a")
+	b := actor(1, "b")
 	f := e.mustSeal(shard(1), fence(1, "s"))
 	r := state.Range{Kind: kind, Index: "i"}
 	found := func(a state.Actor, v string) state.Found { return state.Found{Value: v, Actor: a} }
@@ -106,10 +107,12 @@ func testIndexChanges(e *env) {
 
 // testIndexAtomic checks that refused commits leave the index as it was.
 func testIndexAtomic(e *env) {
-	a, b := actor(1, "a"), actor(2, "b")
+	a := actor(1, "a")
+	b := actor(2, "b")
 	f := e.mustSeal(a.Shard, fence(1, "s"))
 	g := e.mustSeal(b.Shard, fence(7, "t"))
-	old, changed := []state.IndexEntry{inIndex("i", "old")}, []state.IndexEntry{inIndex("i", "new")}
+	old := []state.IndexEntry{inIndex("i", "old")}
+	changed := []state.IndexEntry{inIndex("i", "new")}
 	e.mustCommit(state.Commit{Actor: a, Fence: f, PutIndex: old}, state.Commit{Actor: b, Fence: g, PutIndex: old})
 	commits := func() []state.Commit {
 		return []state.Commit{{Actor: a, Fence: f, Version: 1, PutIndex: changed, DeleteIndex: old},
@@ -171,7 +174,8 @@ func testIndexInvalid(e *env) {
 		"put and gone": {PutIndex: []state.IndexEntry{good}, DeleteIndex: []state.IndexEntry{good}},
 		"in a check":   {Check: true, PutIndex: []state.IndexEntry{good}},
 	} {
-		c.Actor, c.Fence = a, f
+		c.Actor = a
+		c.Fence = f
 		if err := e.commit(c); !errors.Is(err, state.ErrInvalid) {
 			e.Errorf("%s: got %v, want ErrInvalid", name, err)
 		}

@@ -98,7 +98,8 @@ func testLoadMany(e *env) {
 // testLoadFresh loads an actor after each commit, while others load it all the time. A load must not take the result of a request
 // that was sent before.
 func testLoadFresh(e *env) {
-	a, f := actor(1, "k"), e.mustSeal(shard(1), fence(1, "a"))
+	a := actor(1, "k")
+	f := e.mustSeal(shard(1), fence(1, "a"))
 	var others sync.WaitGroup
 	defer others.Wait()
 	for version := range uint64(10) {

@@ -309,7 +309,8 @@ func indexOf(s state.Shard) string { return fmt.Sprint("i", s.Number) }
 
 func (w *walk) stepFind() {
 	index := indexOf(shard(uint32(w.IntN(walkShards))))
-	from, to := walkValues()[w.IntN(5)], walkValues()[w.IntN(5)]
+	from := walkValues()[w.IntN(5)]
+	to := walkValues()[w.IntN(5)]
 	w.wantFound(state.Range{Kind: kind, Index: index, From: state.Position{Value: from}, To: state.Position{Value: to}},
 		w.model.find(index, from, to)...)
 }

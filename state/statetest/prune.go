@@ -39,7 +39,8 @@ func testPrune(e *env) {
 		}
 	}
 	former := e.mustSeal(shard(1), fence(1, "former"))
-	f, few := fence(2, "owner"), rows("k", "old", "k/", "old", "k/\x00", "new", "k/\xff", "old")
+	f := fence(2, "owner")
+	few := rows("k", "old", "k/", "old", "k/\x00", "new", "k/\xff", "old")
 	want := map[state.Actor]*state.Snapshot{actor(1, "a"): {Rows: many}, actor(1, "a\x00"): {Rows: few}, actor(2, "a"): {Rows: few},
 		{Shard: state.Shard{Kind: kind + "2", Number: 1}, Key: "a"}: {Rows: few}}
 	for a, s := range want {

@@ -91,7 +91,9 @@ type writer struct {
 // returned, no commit of an older epoch becomes visible, not even a commit that was sent before the seal.
 func testNoOldCommitAfterSeal(e *env) {
 	const writers = 4
-	least, most, enough := uint64(12), uint64(1000), 1500*time.Millisecond
+	least := uint64(12)
+	most := uint64(1000)
+	enough := 1500 * time.Millisecond
 	t := &takeover{env: e}
 	for i := range writers {
 		key := fmt.Sprintf("writer-%d", i)
@@ -179,7 +181,8 @@ func (t *takeover) await(w *writer, at *atomic.Uint64, epoch uint64) {
 func (t *takeover) loadAll(f state.Fence) []state.Snapshot {
 	var all []state.Snapshot
 	for _, w := range t.writers {
-		one, two := t.mustLoad(w.actors[0], f), t.mustLoad(w.actors[1], f)
+		one := t.mustLoad(w.actors[0], f)
+		two := t.mustLoad(w.actors[1], f)
 		if one.Version != two.Version {
 			t.Fatalf("half of a commit is visible: versions %d and %d", one.Version, two.Version)
 		}
@@ -219,7 +222,9 @@ func (w *writer) commits(f state.Fence, version uint64) []state.Commit {
 func (t *takeover) write(ctx context.Context, w *writer) {
 	defer close(w.stopped)
 	for ctx.Err() == nil && !t.Failed() {
-		f, version, sealed := *t.holder.Load(), w.version.Load(), t.sealed.Load()
+		f := *t.holder.Load()
+		version := w.version.Load()
+		sealed := t.sealed.Load()
 		err := t.store.Commit(ctx, w.commits(f, version))
 		var fenced *state.FencedError
 		var conflict *state.ConflictError

@@ -41,7 +41,8 @@ func wantRead(e *env, r state.Range, want []state.Found) {
 }
 
 func testRead(e *env) {
-	f, entries := e.mustSeal(shard(1), fence(1, "s")), []state.IndexEntry{inIndex("i", "v")}
+	f := e.mustSeal(shard(1), fence(1, "s"))
+	entries := []state.IndexEntry{inIndex("i", "v")}
 	e.mustCommit(state.Commit{Actor: actor(1, "a"), Fence: f, Record: []byte("A"), Put: rows("r", "1", "row", "2", "rows", "3"), PutIndex: entries},
 		state.Commit{Actor: actor(1, "b"), Fence: f, Record: []byte("B"), PutIndex: entries})
 	r := state.Range{Kind: kind, Index: "i", Limit: 10}
@@ -66,7 +67,8 @@ func testReadMoment(e *env) {
 		e.Skip("the store is no state.Reader")
 	}
 	const n = 1200
-	f, record := e.mustSeal(shard(1), fence(1, "s")), bytes.Repeat([]byte("r"), 8000)
+	f := e.mustSeal(shard(1), fence(1, "s"))
+	record := bytes.Repeat([]byte("r"), 8000)
 	var all []state.Commit
 	for i := range n {
 		all = append(all, state.Commit{Actor: actor(1, fmt.Sprintf("%04d", i)), Fence: f, Record: record, PutIndex: []state.IndexEntry{inIndex("i", "v")}})
@@ -102,7 +104,7 @@ func testWitness(e *env) {
 				for name, count := range counters(e) {
 					w := &state.Witness{Actor: actor(1, key), Version: expected}
 					n, err := count(state.Range{Kind: kind, Index: index, Limit: 10, Witness: w})
-					if n != entries || err != nil || w.Holds() && expected != stored {
+					if n != entries || err != nil || (w.Holds() && expected != stored) {
 						e.Errorf("%s of index %s: %d entries, %v; version %d of %q holds: %t", name, index, n, err, expected, key, w.Holds())
 					}
 				}

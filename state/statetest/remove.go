@@ -27,7 +27,8 @@ func testBinaryPrefixes(e *env) {
 }
 
 func testDeletePrefixes(e *env) {
-	a, b := actor(1, "a"), actor(1, "a\x00")
+	a := actor(1, "a")
+	b := actor(1, "a\x00")
 	f := e.mustSeal(a.Shard, fence(1, "s"))
 	all := rows("a", "1", "a\x00", "2", "a/", "3", "a/\x00", "4", "a/b", "5", "a/\xff\xff", "6", "a0", "7", "b", "8",
 		"\xff", "9",
@@ -56,7 +57,9 @@ func testDeletePrefixes(e *env) {
 		"inner prefix":   {DeletePrefixes: []string{"a", "ab"}},
 		"prefix, checks": {DeletePrefixes: []string{"a"}, Check: true},
 	} {
-		c.Actor, c.Fence, c.Version = b, f, 1
+		c.Actor = b
+		c.Fence = f
+		c.Version = 1
 		if err := e.commit(c); !errors.Is(err, state.ErrInvalid) {
 			e.Errorf("%s: got %v, want ErrInvalid", name, err)
 		}
@@ -73,7 +76,8 @@ func testDeletePrefixes(e *env) {
 
 // testRemove removes an actor, and writes it again like a new one.
 func testRemove(e *env) {
-	a, b := actor(1, "a"), actor(1, "a\x00")
+	a := actor(1, "a")
+	b := actor(1, "a\x00")
 	f := e.mustSeal(a.Shard, fence(1, "s"))
 	entries := []state.IndexEntry{inIndex("i", "v")}
 	write := func(a state.Actor) state.Commit {
@@ -100,7 +104,8 @@ func testRemove(e *env) {
 }
 
 func testRemoveAtomic(e *env) {
-	a, b := actor(1, "a"), actor(2, "b")
+	a := actor(1, "a")
+	b := actor(2, "b")
 	f := e.mustSeal(a.Shard, fence(1, "s"))
 	g := e.mustSeal(b.Shard, fence(3, "t"))
 	e.mustCommit(state.Commit{Actor: a, Fence: f, Put: rows("x", "1"), Agenda: due(1, 0)},
@@ -136,7 +141,9 @@ func testRemoveInvalid(e *env) {
 		"check":   {Version: 1, Check: true},
 		"nothing": {Version: 0},
 	} {
-		c.Actor, c.Fence, c.Remove = a, f, true
+		c.Actor = a
+		c.Fence = f
+		c.Remove = true
 		if err := e.commit(c); !errors.Is(err, state.ErrInvalid) {
 			e.Errorf("Remove with %s: got %v, want ErrInvalid", name, err)
 		}

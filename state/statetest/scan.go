@@ -79,7 +79,8 @@ func testScanLarge(e *env) {
 	c := state.Commit{Actor: actor(1, "many rows"), Fence: f}
 	var snap state.Snapshot
 	for n := range uint64(8) {
-		c.Version, c.Put = n, nil
+		c.Version = n
+		c.Put = nil
 		for i := range 30 {
 			c.Put = append(c.Put, state.Row{Name: fmt.Sprintf("%d/%02d", n, i), Value: value[:30<<10]})
 		}

@@ -30,7 +30,8 @@ func testSealRefusesLower(e *env) {
 }
 
 func testSealRepeats(e *env) {
-	s, a := shard(1), actor(1, "k")
+	s := shard(1)
+	a := actor(1, "k")
 	f := e.mustSeal(s, fence(3, "a"))
 	e.mustSeal(s, f)
 	e.mustCommit(state.Commit{Actor: a, Fence: f, Record: []byte("r")})

@@ -85,7 +85,8 @@ func TestUnreliableFates(t *testing.T) {
 func TestUnreliableLateCommit(t *testing.T) {
 	t.Run("Flush", func(t *testing.T) {
 		u := newStore(t, statetest.CommitScript(statetest.Late))
-		record, agenda := []byte("late"), &state.Agenda{Due: 1, Dead: 2}
+		record := []byte("late")
+		agenda := &state.Agenda{Due: 1, Dead: 2}
 		ctx, cancel := context.WithCancel(t.Context())
 		wantUnknown(t, u.Commit(ctx, []state.Commit{{Actor: actor, Fence: first, Record: record, Agenda: agenda}}))
 		cancel()

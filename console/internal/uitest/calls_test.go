@@ -38,7 +38,8 @@ func testCalls(t *testing.T, b *browser) {
 	for i, key := range []string{"alice", "bob", "carol", "dave", "=erin"} {
 		lab.Put(t, node, key, int64(500+i*i*1250))
 	}
-	mux, api := http.NewServeMux(), connect.NewServer()
+	mux := http.NewServeMux()
+	api := connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node,
 		Operator: func(context.Context) string { return "operator" }})
 	connecthttp.Mount(mux, api)

@@ -260,7 +260,10 @@ func testOutage(t *testing.T, b *browser) {
 	p.Do("Page.bringToFront", nil, nil) // a page behind another one is hidden
 	s.set(func(s *shop) { s.down = http.StatusUnauthorized })
 	p.sees("Sign in first.")
-	s.set(func(s *shop) { s.down, s.missing = 0, "" })
+	s.set(func(s *shop) {
+		s.down = 0
+		s.missing = ""
+	})
 	p.sees("36.3k")
 	p.Until(`!document.querySelector("[role=alert]")`)
 }

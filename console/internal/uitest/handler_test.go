@@ -18,7 +18,8 @@ import (
 
 func get(t *testing.T, path string, header ...string) *http.Response {
 	t.Helper()
-	r, w := httptest.NewRequest(http.MethodGet, path, nil), httptest.NewRecorder()
+	r := httptest.NewRequest(http.MethodGet, path, nil)
+	w := httptest.NewRecorder()
 	for i := 0; i < len(header); i += 2 {
 		r.Header.Set(header[i], header[i+1])
 	}

@@ -42,7 +42,8 @@ func testHistory(t *testing.T, b *browser) {
 	}
 	change(cajun.WithPrincipal(t.Context(), "<i>eve</i>"), "busy", &auditv1.Request{Set: &auditv1.AccountState{
 		Owner: "<b>" + strings.Repeat("long ", 100) + "end", Tags: strings.Fields("a b c d e f g h last")}})
-	mux, api := http.NewServeMux(), connect.NewServer()
+	mux := http.NewServeMux()
+	api := connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node})
 	adminv1connect.RegisterCollectionServiceHandler(api, node.Runtime().Collections())
 	connecthttp.Mount(mux, api)

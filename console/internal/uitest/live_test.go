@@ -55,7 +55,8 @@ func startProcess(t *testing.T, ready, program string, args ...string) *os.Proce
 	if err != nil {
 		t.Fatal(err)
 	}
-	seen, ended := make(chan struct{}), make(chan struct{})
+	seen := make(chan struct{})
+	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
 		tell := sync.OnceFunc(func() { close(seen) })

@@ -47,7 +47,8 @@ func init() {
 
 // startBank starts three processes of the bank example on PostgreSQL, and returns a client with a console.
 func startBank(t *testing.T, address string) *cajun.Node {
-	dir, url := t.TempDir(), pgtest.New(t, "fsync = off\n").Conn
+	dir := t.TempDir()
+	url := pgtest.New(t, "fsync = off\n").Conn
 	added, _ := filepath.Abs("../../../examples/gen/bank/v1/history.go")
 	overlay, _ := json.Marshal(map[string]any{"Replace": map[string]string{added: filepath.Join(dir, "history.go")}})
 	for name, text := range map[string]string{"history.go": withHistory, "overlay.json": string(overlay)} {
@@ -88,7 +89,9 @@ func moveMoney(t *testing.T, client *cajun.Node) {
 	random := seed.For(t)
 	call := func(ctx context.Context) { // errors are part of the picture
 		pick := func() string { return names[int(math.Pow(random.Float64(), 1.5)*float64(len(names)))] }
-		from, to, cents := pick(), pick(), 50*(1+random.Int64N(100))
+		from := pick()
+		to := pick()
+		cents := 50 * (1 + random.Int64N(100))
 		account, ctx := bankv1cajun.NewAccountPid(client, from), cajun.WithPrincipal(ctx, from)
 		switch n := random.IntN(100); {
 		case n < 50 || from == to:
@@ -117,7 +120,8 @@ func TestManual(t *testing.T) {
 	if *shots == "" {
 		t.Skip("use the flag -shots to write pictures")
 	}
-	address, b := testserver.FreeAddress(t), newBrowser(t)
+	address := testserver.FreeAddress(t)
+	b := newBrowser(t)
 	moveMoney(t, startBank(t, address))
 	p := b.open(t, view{1280, 890, "light", 2}, "http://"+address+"/#/")
 	sleep.For(t.Context(), 150*time.Second) // the plots fill

@@ -28,7 +28,8 @@ import (
 func talk(t *testing.T, c *club.Club, node *cajun.Node) {
 	c.Fill(t, node, "releases", 1190)
 	c.Run(t, node, "releases", func(ctx context.Context, r *club.Room) (err error) {
-		r.State.Topic, r.State.PinnedMessage = "Release 4.2", 1193
+		r.State.Topic = "Release 4.2"
+		r.State.PinnedMessage = 1193
 		at := time.Date(2026, 3, 2, 9, 14, 7, 0, time.UTC)
 		for i, m := range []*clubv1.Message{
 			{Author: "mei", Text: "Good morning! Is the release still planned for today?"},
@@ -56,7 +57,8 @@ func testRows(t *testing.T, b *browser) {
 	c := new(club.Club)
 	node := cajuntest.Start(t, 1, c.Host()).Node(0)
 	talk(t, c, node)
-	mux, api := http.NewServeMux(), connect.NewServer()
+	mux := http.NewServeMux()
+	api := connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node})
 	adminv1connect.RegisterCollectionServiceHandler(api, node.Runtime().Collections())
 	connecthttp.Mount(mux, api)

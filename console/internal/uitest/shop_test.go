@@ -56,7 +56,8 @@ type shop struct {
 func newShop(t testing.TB) *shop {
 	s := &shop{Service: adminfake.New(), key: "sofa-0418", calls: make(map[string]uint64), requests: make(map[string]int),
 		running: make(map[string]int), most: make(map[string]int)}
-	mux, server := http.NewServeMux(), connect.NewServer()
+	mux := http.NewServeMux()
+	server := connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(server, s)
 	adminv1connect.RegisterProcessServiceHandler(server, s)
 	connecthttp.Mount(mux, server)
@@ -114,7 +115,8 @@ func (s *shop) GetCluster(ctx context.Context, r *adminv1.GetClusterRequest) (*a
 
 func (s *shop) ListActors(ctx context.Context, r *adminv1.ListActorsRequest) (*adminv1.ListActorsResponse, error) {
 	s.mu.Lock()
-	blind, key := s.blind, s.key
+	blind := s.blind
+	key := s.key
 	s.mu.Unlock()
 	reply, err := s.Service.ListActors(ctx, r)
 	if err != nil || !r.GetBusy() {
@@ -183,8 +185,10 @@ func (s *shop) GetStatistics(context.Context, *adminv1.GetStatisticsRequest) (*a
 			s.calls[m.kind+m.method+what] += uint64(n)
 			return s.calls[m.kind+m.method+what]
 		}
-		n, slow := 5*m.rate*wave, math.Pow(math.Abs(math.Sin(x/23)), 8)
-		took, waited := &adminv1.Histogram{}, &adminv1.Histogram{}
+		n := 5 * m.rate * wave
+		slow := math.Pow(math.Abs(math.Sin(x/23)), 8)
+		took := &adminv1.Histogram{}
+		waited := &adminv1.Histogram{}
 		for j := range 18 {
 			limit := 0.00005 * math.Pow(2, float64(j))
 			if j < 17 {

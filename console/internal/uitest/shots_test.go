@@ -14,7 +14,8 @@ func TestShots(t *testing.T) {
 	if *shots == "" {
 		t.Skip("use the flag -shots to write pictures")
 	}
-	s, b := newShop(t), newBrowser(t)
+	s := newShop(t)
+	b := newBrowser(t)
 	for name, c := range map[string]struct {
 		view
 		address, ready string

@@ -23,7 +23,8 @@ import (
 func testWatch(t *testing.T, b *browser) {
 	var isRevoked atomic.Bool
 	var events atomic.Int64
-	address, c := testserver.FreeAddress(t), cajuntest.Start(t, 0)
+	address := testserver.FreeAddress(t)
+	c := cajuntest.Start(t, 0)
 	c.Add(new(lab.Lab).Host())
 	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
 		if strings.HasSuffix(r.URL.Path, "WatchEvents") {
@@ -99,7 +100,8 @@ func testWatch(t *testing.T, b *browser) {
 	isRevoked.Store(true)
 	lab.Put(t, c.Node(0), "alice", 8)
 	p.sees("ended", "You do not have the permission")
-	if watches(0); events.Load() > 0 {
+	watches(0)
+	if events.Load() > 0 {
 		t.Error("the page of an actor takes a connection for events")
 	}
 }

@@ -148,7 +148,8 @@ type opener func(context.Context) (call func(context.Context) error, stop func()
 // callsOver returns a call from one node to an actor on another node, which stores nothing.
 func callsOver(newLink func() link.Transport) opener {
 	return func(ctx context.Context) (func(context.Context) error, func(), error) {
-		members, actors := memmeta.New(), memstate.New()
+		members := memmeta.New()
+		actors := memstate.New()
 		start := func(opts ...cajun.Option) (*cajun.Node, error) {
 			return cajun.Start(ctx, append(opts, cajun.WithMetadata(members), cajun.WithState(actors),
 				cajun.WithTransport(newLink()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)

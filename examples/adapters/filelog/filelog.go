@@ -47,7 +47,7 @@ func (l Log) Append(ctx context.Context, position int64, record []byte) (bool, e
 	first, err := l.first()
 	_, there := os.Stat(l.path(position))
 	_, before := os.Stat(l.path(position - 1))
-	if err != nil || there == nil || (first > 0 || position > 1) && before != nil {
+	if err != nil || there == nil || ((first > 0 || position > 1) && before != nil) {
 		return false, err
 	}
 	f, err := os.Create(filepath.Join(l.folder, "new"))

@@ -32,7 +32,8 @@ func TestRun(t *testing.T) {
 			defer stop()
 			args := []string{"-nodes", "2", "-actors", "90", "-calls", "3000", s.Flag, url}
 			out, err := exec.CommandContext(t.Context(), program, args...).CombinedOutput()
-			if t.Logf("%s", out); err != nil {
+			t.Logf("%s", out)
+			if err != nil {
 				t.Error(err)
 			}
 		})

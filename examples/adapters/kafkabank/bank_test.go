@@ -56,7 +56,8 @@ func TestAudit(t *testing.T) {
 // build compiles the bank with testdata/main.go, and returns the program.
 func build(t *testing.T) string {
 	dir := t.TempDir()
-	overlay, program := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "bank")
+	overlay := filepath.Join(dir, "overlay.json")
+	program := filepath.Join(dir, "bank")
 	text, err := json.Marshal(map[string]any{"Replace": map[string]string{"../../bank/main.go": "testdata/main.go"}})
 	if err == nil {
 		err = os.WriteFile(overlay, text, 0o600)
@@ -96,7 +97,8 @@ func run(t *testing.T, bank string, c testserver.KafkaCluster, admin *kadm.Clien
 		"-clients", fmt.Sprint(clients), "-seed", "1")
 	cmd.Env = append(os.Environ(), "KAFKA_BROKERS="+strings.Join(c.Addresses(), ","))
 	output, err := cmd.StdoutPipe()
-	if cmd.Stderr = cmd.Stdout; err == nil {
+	cmd.Stderr = cmd.Stdout
+	if err == nil {
 		err = cmd.Start()
 	}
 	if err != nil {

@@ -28,12 +28,14 @@ type Report struct {
 // must have an approval of its own, which has shown the money before and after.
 func auditRun(ctx context.Context, node *cajun.Node, a *Agent) (*Report, error) {
 	r := &Report{Calls: a.calls, Timeouts: a.timeouts, Replays: a.replays, Approvals: len(a.approved)}
-	total, paidStays := int64(0), 0
+	total := int64(0)
+	paidStays := 0
 	for account, err := range travelv1cajun.AccountsByKey(node).States(ctx) {
 		if err != nil {
 			return nil, err
 		}
-		if total += account.State.GetCents(); account.Pid.Key() != user {
+		total += account.State.GetCents()
+		if account.Pid.Key() != user {
 			continue
 		}
 		r.Left, r.Payments = openingCents, len(account.State.GetPayments())
@@ -41,7 +43,8 @@ func auditRun(ctx context.Context, node *cajun.Node, a *Agent) (*Report, error) 
 			if i >= len(a.approved) || !strings.Contains(a.approved[i], fmt.Sprintf("cents: %d → %d\n", r.Left, r.Left-p.GetCents())) {
 				r.AddViolations(fmt.Sprintf("payment %d of %d cents to %q was not approved", i+1, p.GetCents(), p.GetTo()))
 			}
-			if r.Left -= p.GetCents(); strings.HasPrefix(p.GetPurpose(), "booking ") {
+			r.Left -= p.GetCents()
+			if strings.HasPrefix(p.GetPurpose(), "booking ") {
 				paidStays++
 			}
 		}

@@ -41,7 +41,8 @@ func Run(args []string, start StartNode) int {
 		}
 	}
 	if *asJSON {
-		if a.Out = io.Discard; a.Person != nil {
+		a.Out = io.Discard
+		if a.Person != nil {
 			a.Out = os.Stderr
 		}
 	}
@@ -49,7 +50,8 @@ func Run(args []string, start StartNode) int {
 	if err == nil {
 		err = r.print(os.Stdout, *asJSON)
 	}
-	if stop(); err != nil {
+	stop()
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "agent:", err)
 		return 1
 	}

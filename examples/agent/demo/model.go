@@ -68,7 +68,8 @@ func ChatModel(address, key, name string) model {
 		}
 		messages := make([]any, len(history))
 		for i, m := range history {
-			if messages[i] = m; m.original != nil {
+			messages[i] = m
+			if m.original != nil {
 				messages[i] = m.original
 			}
 		}

@@ -27,7 +27,7 @@ func TestAudit(t *testing.T) {
 		q := &question{script: script{"sun rain", 50, true, []string{answered, "canceled"}}, answer: &assistantv1.Text{Text: text, Tokens: 6}}
 		e := &evidence{questions: []*question{q}, drafts: map[int]string{0: text}, budgets: map[string]*assistantv1.BudgetState{q.user(): {Spent: 6}}}
 		spoil(e, q)
-		if found := strings.Join(e.audit(), "\n"); !strings.Contains(found, want) || want == "" && found != "" {
+		if found := strings.Join(e.audit(), "\n"); !strings.Contains(found, want) || (want == "" && found != "") {
 			t.Errorf("the audit finds %q, want %q", found, want)
 		}
 	}

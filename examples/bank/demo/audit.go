@@ -38,8 +38,8 @@ func (e *evidence) auditMoney() (found []string) {
 	}
 	for _, key := range slices.Sorted(maps.Keys(e.accounts)) {
 		a := e.accounts[key]
-		if a.GetOpen() != (key != Nobody) || a.GetOpen() && a.GetOpenedWith() != OpeningCents || !a.GetOpen() &&
-			a.GetCents() != 0 {
+		if a.GetOpen() != (key != Nobody) || (a.GetOpen() && a.GetOpenedWith() != OpeningCents) || (!a.GetOpen() &&
+			a.GetCents() != 0) {
 			found = append(found, fmt.Sprintf("%s is open: %t, was opened with %s, and has %s", key, a.GetOpen(),
 				money(a.GetOpenedWith()), money(a.GetCents())))
 		}
@@ -106,7 +106,9 @@ func (e *evidence) sum(orders []uint64) (cents int64) {
 // auditOrders checks that each order has changed both of its accounts once, or none of them, as its
 // client was told.
 func (e *evidence) auditOrders() (found []string) {
-	withdrawn, deposited, notified := make(places), make(places), make(places)
+	withdrawn := make(places)
+	deposited := make(places)
+	notified := make(places)
 	for _, key := range slices.Sorted(maps.Keys(e.accounts)) {
 		out, in := e.orders(key)
 		withdrawn.add(key, out)
@@ -121,8 +123,9 @@ func (e *evidence) auditOrders() (found []string) {
 		}
 		known[n.number] = true
 		var from, to []string
-		if n.answer == AnswerDone || n.answer == "" && len(withdrawn[n.number]) > 0 {
-			from, to = []string{o.From}, []string{o.To}
+		if n.answer == AnswerDone || (n.answer == "" && len(withdrawn[n.number]) > 0) {
+			from = []string{o.From}
+			to = []string{o.To}
 		}
 		for _, effect := range []struct {
 			name      string
@@ -189,7 +192,8 @@ type money int64
 func (m money) String() string {
 	sign := ""
 	if m < 0 {
-		sign, m = "-", -m
+		sign = "-"
+		m = -m
 	}
 	return fmt.Sprintf("%s%d.%02d", sign, m/100, m%100)
 }

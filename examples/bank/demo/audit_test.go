@@ -45,7 +45,8 @@ func newLedger(t *testing.T) ledger {
 
 // tick handles a tick of a timer and pays the interest.
 func (l ledger) tick(key string, id uint64, cents int64) {
-	a, t := l.accounts[key], l.accounts[treasury]
+	a := l.accounts[key]
+	t := l.accounts[treasury]
 	a.Ticks = append(a.Ticks, id)
 	a.InterestDue, a.InterestReceived, t.InterestPaid[key] = a.InterestDue+cents, a.InterestReceived+cents, t.InterestPaid[key]+cents
 	l.book(key, 0, cents)
@@ -181,13 +182,16 @@ func TestAuditFinds(t *testing.T) {
 		}, "3 ticks for 2 due times"},
 		"ticks too many": {func(l ledger) { l.tick(first, 100, 10); l.tick(first, 101, 10) }, "at most 3 due times"},
 		"interest paid twice": {func(l ledger) {
-			a, t := l.accounts[first], l.accounts[treasury]
-			a.Cents, a.InterestReceived = a.Cents+10, a.InterestReceived+10
+			a := l.accounts[first]
+			t := l.accounts[treasury]
+			a.Cents = a.Cents + 10
+			a.InterestReceived = a.InterestReceived + 10
 			t.Cents, t.InterestPaid[first] = t.Cents-10, t.InterestPaid[first]+10
 		}, "requested 0.20 of interest, 0.30 were paid, and 0.30 arrived"},
 		"interest lost after it was paid": {func(l ledger) {
 			a := l.accounts[first]
-			a.Cents, a.InterestReceived = a.Cents-10, a.InterestReceived-10
+			a.Cents = a.Cents - 10
+			a.InterestReceived = a.InterestReceived - 10
 		}, "0.20 were paid, and 0.10 arrived"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -51,7 +51,8 @@ func (n *nightly) repeat(ctx context.Context, s settings, bank Bank) {
 		_ = s.withTeller(ctx, func(t Teller, ctx context.Context) (err error) {
 			for cents := int64(0); err == nil; sleep.For(ctx, nightlyPause) {
 				cents, err = bank.SumInGo(ctx, t.Node)
-				if note(&n.Go, "Go", cents, err); s.Store.Postgres != "" {
+				note(&n.Go, "Go", cents, err)
+				if s.Store.Postgres != "" {
 					cents, err := runNightlySQL(ctx, s, bank.SumInSQL)
 					note(&n.SQL, "SQL", cents, err)
 				}

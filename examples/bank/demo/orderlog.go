@@ -111,7 +111,8 @@ func (b *orderLog) begin(number uint64) error {
 func (b *orderLog) end(a Answer) error {
 	now := time.Now()
 	last := &b.entries[len(b.entries)-1]
-	last.answer, last.answered = a, now
+	last.answer = a
+	last.answered = now
 	return b.write(last.number, string(a), now)
 }
 

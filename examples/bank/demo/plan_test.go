@@ -6,9 +6,12 @@ import "testing"
 
 // TestOrdersAreFunctionsOfTheirNumbers checks that a restarted client repeats the same order.
 func TestOrdersAreFunctionsOfTheirNumbers(t *testing.T) {
-	p, other := Plan{Seed: 7, Accounts: 3, Clients: 2}, Plan{Seed: 8, Accounts: 3, Clients: 2}
+	p := Plan{Seed: 7, Accounts: 3, Clients: 2}
+	other := Plan{Seed: 8, Accounts: 3, Clients: 2}
 	seen := make(map[uint64]bool)
-	same, atomically, toNobody := 0, 0, 0
+	same := 0
+	atomically := 0
+	toNobody := 0
 	const orders = 1000
 	for i := range orders {
 		number := p.number(i%2, i/2)

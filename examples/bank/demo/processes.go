@@ -78,7 +78,8 @@ func (c *processes) startClients(ctx context.Context) error {
 		}
 	}
 	for i := range clientProcesses {
-		first, until := i*c.settings.clients/clientProcesses, (i+1)*c.settings.clients/clientProcesses
+		first := i * c.settings.clients / clientProcesses
+		until := (i + 1) * c.settings.clients / clientProcesses
 		name := fmt.Sprintf("clients-%d", i+1)
 		args := c.settings.ChildArgs(name, c.settings.forRole(roleClients)...)
 		s, err := harness.Supervise(ctx, name, tell, append(args, "-first", fmt.Sprint(first), "-until", fmt.Sprint(until))...)

@@ -30,7 +30,9 @@ func TestVerdict(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newReport(settings{})
-			r.Orders.Transfers, r.Orders.Atomically, r.Ticks.All = 1, 1, 1
+			r.Orders.Transfers = 1
+			r.Orders.Atomically = 1
+			r.Ticks.All = 1
 			test.observe(&r)
 			if err := r.SetVerdict(); (err == nil) != (test.verdict == audit.Kept) {
 				t.Errorf("the error is %v", err)
@@ -64,7 +66,9 @@ func TestTextReport(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newReport(settings{seed: 42})
-			r.Orders.Transfers, r.Orders.Atomically, r.Ticks.All = 1, 1, 1
+			r.Orders.Transfers = 1
+			r.Orders.Atomically = 1
+			r.Ticks.All = 1
 			r.Cents.Opened = -1205
 			test.observe(&r)
 			var out strings.Builder

@@ -72,7 +72,9 @@ func TestChildrenGetTheSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := parent
-	want.role, want.Name, want.Store.Postgres = roleNode, "n", "p"
+	want.role = roleNode
+	want.Name = "n"
+	want.Store.Postgres = "p"
 	if child != want {
 		t.Errorf("a child has %+v; want %+v", child, want)
 	}

@@ -56,7 +56,10 @@ func (c *Cluster) proxy(logger *slog.Logger) http.Handler {
 			http.Error(w, err.Error(), http.StatusBadGateway)
 			return
 		}
-		toNode := func(r *httputil.ProxyRequest) { r.Out.URL.Scheme, r.Out.URL.Host = "http", address }
+		toNode := func(r *httputil.ProxyRequest) {
+			r.Out.URL.Scheme = "http"
+			r.Out.URL.Host = address
+		}
 		(&httputil.ReverseProxy{Rewrite: toNode, ErrorLog: errorLog}).ServeHTTP(w, r)
 	})
 }

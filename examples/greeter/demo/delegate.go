@@ -23,14 +23,18 @@ func delegate(args []string) int {
 	harness.Say("Compiling the example with the clients of brokers and databases …")
 	// "go tool -n" compiles the program and prints its path. As a child of the go command, it could miss a signal.
 	compile := exec.CommandContext(ctx, "go", "tool", "-n", "greeter")
-	compile.Dir, compile.Stderr = module, os.Stderr
+	compile.Dir = module
+	compile.Stderr = os.Stderr
 	program, err := compile.Output()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "greeter: compiling examples/adapters:", err)
 		return 1
 	}
 	cmd := exec.CommandContext(ctx, strings.TrimSpace(string(program)), args...)
-	cmd.Dir, cmd.Stdin, cmd.Stdout, cmd.Stderr = module, os.Stdin, os.Stdout, os.Stderr
+	cmd.Dir = module
+	cmd.Stdin = os.Stdin
+	cmd.Stdout = os.Stdout
+	cmd.Stderr = os.Stderr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	if err := cmd.Run(); cmd.ProcessState == nil {
 		fmt.Fprintln(os.Stderr, "greeter:", err)

@@ -101,7 +101,8 @@ func (l *load) expectMove(m move) { l.moved.Store(&m) }
 // recordFailover records the time of the first answer from an actor that has moved from the killed
 // node.
 func (l *load) recordFailover(i int, node string) {
-	moved, killed := l.moved.Load(), l.killed.Load()
+	moved := l.moved.Load()
+	killed := l.killed.Load()
 	if moved != nil && killed != 0 && moved.actors[i] && node != moved.from {
 		l.failover.CompareAndSwap(0, max(1, time.Now().UnixNano()-killed))
 	}
@@ -117,7 +118,8 @@ func (l *load) audit(ctx context.Context, r *report) error {
 			return fmt.Errorf("cannot read the counters of %s: %w", l.key(i), err)
 		}
 		b := &l.actors[i]
-		ok, unknown := b.ok.Load(), b.unknown.Load()
+		ok := b.ok.Load()
+		unknown := b.unknown.Load()
 		c := counts{Sent: b.sent.Load(), OK: ok, Failed: b.failed.Load(), Unknown: unknown}
 		switch levels[i%len(levels)] {
 		case guarantee.AtMostOnce:

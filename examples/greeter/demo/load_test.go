@@ -6,7 +6,8 @@ import "testing"
 // count greetings of an earlier run.
 func TestRunsUseDifferentActors(t *testing.T) {
 	s := settings{actors: 3}
-	one, another := newLoad(s, nil), newLoad(s, nil)
+	one := newLoad(s, nil)
+	another := newLoad(s, nil)
 	seen := make(map[string]bool)
 	for i := range s.actors {
 		seen[one.key(i)], seen[another.key(i)] = true, true

@@ -50,7 +50,10 @@ type counts struct {
 }
 
 func (c *counts) add(d counts) {
-	c.Sent, c.OK, c.Failed, c.Unknown = c.Sent+d.Sent, c.OK+d.OK, c.Failed+d.Failed, c.Unknown+d.Unknown
+	c.Sent = c.Sent + d.Sent
+	c.OK = c.OK + d.OK
+	c.Failed = c.Failed + d.Failed
+	c.Unknown = c.Unknown + d.Unknown
 }
 
 // methodResult contains the results of the calls to one method with a declared guarantee.

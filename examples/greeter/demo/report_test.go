@@ -14,14 +14,17 @@ func TestVerdict(t *testing.T) {
 		verdict    string
 		violations int
 	}{
-		"nothing killed":         {func(r *report) { r.check("a", 4, 4, 4) }, audit.Kept, 0},
-		"within the unknown":     {func(r *report) { r.check("a", 5, 4, 5) }, audit.Kept, 0},
-		"one too few":            {func(r *report) { r.check("a", 3, 4, 5) }, audit.Broken, 1},
-		"one too many":           {func(r *report) { r.check("a", 6, 4, 5) }, audit.Broken, 1},
-		"repeated":               {func(r *report) { r.checkAtLeast("a", 9, 4) }, audit.Kept, 0},
-		"lost":                   {func(r *report) { r.checkAtLeast("a", 3, 4) }, audit.Broken, 1},
-		"two actors":             {func(r *report) { r.check("a", 3, 4, 5); r.checkAtLeast("b", 3, 4) }, audit.Broken, 2},
-		"killed and moved":       {func(r *report) { r.Killed, r.Failover = "n", 7 }, audit.Kept, 0},
+		"nothing killed":     {func(r *report) { r.check("a", 4, 4, 4) }, audit.Kept, 0},
+		"within the unknown": {func(r *report) { r.check("a", 5, 4, 5) }, audit.Kept, 0},
+		"one too few":        {func(r *report) { r.check("a", 3, 4, 5) }, audit.Broken, 1},
+		"one too many":       {func(r *report) { r.check("a", 6, 4, 5) }, audit.Broken, 1},
+		"repeated":           {func(r *report) { r.checkAtLeast("a", 9, 4) }, audit.Kept, 0},
+		"lost":               {func(r *report) { r.checkAtLeast("a", 3, 4) }, audit.Broken, 1},
+		"two actors":         {func(r *report) { r.check("a", 3, 4, 5); r.checkAtLeast("b", 3, 4) }, audit.Broken, 2},
+		"killed and moved": {func(r *report) {
+			r.Killed = "n"
+			r.Failover = 7
+		}, audit.Kept, 0},
 		"killed and not noticed": {func(r *report) { r.Killed = "n" }, audit.Open, 0},
 		"killed and broken":      {func(r *report) { r.Killed = "n"; r.check("a", 3, 4, 5) }, audit.Broken, 1},
 	} {
@@ -64,11 +67,17 @@ func TestUnknownNote(t *testing.T) {
 		observe func(*report)
 		want    string
 	}{
-		"none":        {func(r *report) { r.Killed = "n" }, ""},
-		"kill":        {func(r *report) { r.Killed, r.Calls.AtMostOnce.Unknown = "n", 1 }, byKill},
+		"none": {func(r *report) { r.Killed = "n" }, ""},
+		"kill": {func(r *report) {
+			r.Killed = "n"
+			r.Calls.AtMostOnce.Unknown = 1
+		}, byKill},
 		"a lost view": {func(r *report) { r.Killed = "n"; r.declaredResult(declaredMethods()[0]).Unknown = 1 }, byKill},
 		"no kill":     {func(r *report) { r.Calls.AtMostOnce.Unknown = 1 }, "UNKNOWN: there was no answer in time"},
-		"other level": {func(r *report) { r.Killed, r.Calls.ExactlyOnce.Unknown = "n", 1 }, "UNKNOWN: there was no answer in time"},
+		"other level": {func(r *report) {
+			r.Killed = "n"
+			r.Calls.ExactlyOnce.Unknown = 1
+		}, "UNKNOWN: there was no answer in time"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var r report
@@ -77,7 +86,7 @@ func TestUnknownNote(t *testing.T) {
 			if err := r.print(&out, false); err != nil {
 				t.Fatal(err)
 			}
-			if test.want == "" && strings.Contains(out.String(), "UNKNOWN:") || !strings.Contains(out.String(), test.want) {
+			if (test.want == "" && strings.Contains(out.String(), "UNKNOWN:")) || !strings.Contains(out.String(), test.want) {
 				t.Errorf("the note %q is wanted in:\n%s", test.want, &out)
 			}
 		})

@@ -101,11 +101,12 @@ func Repeat[E any](ctx context.Context, collect func(context.Context) (E, error)
 		}
 		found := check(e)
 		isClean := len(found) == 0
-		if isClean && wasClean || time.Now().After(deadline) {
+		if (isClean && wasClean) || time.Now().After(deadline) {
 			return e, found, nil
 		}
 		pause := Pause
-		if wasClean = isClean; isClean {
+		wasClean = isClean
+		if isClean {
 			pause = secondLook
 		}
 		if !sleep.For(ctx, pause) {

@@ -35,7 +35,8 @@ func (g Group) Finish(ctx context.Context) error {
 func (g Group) Exits() (unexpected, crashed int) {
 	for _, s := range g {
 		s.mu.Lock()
-		unexpected, crashed = unexpected+s.unexpected, crashed+s.crashed
+		unexpected = unexpected + s.unexpected
+		crashed = crashed + s.crashed
 		s.mu.Unlock()
 	}
 	return unexpected, crashed

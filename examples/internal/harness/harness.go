@@ -28,11 +28,13 @@ func Main(name string, flagErr error, run func(context.Context) error) int {
 	if errors.Is(flagErr, flag.ErrHelp) {
 		return 0
 	}
-	err, code := flagErr, 2
+	err := flagErr
+	code := 2
 	if err == nil {
 		ctx, stop := UntilSignal()
 		defer stop()
-		err, code = run(ctx), 1
+		err = run(ctx)
+		code = 1
 	}
 	if err == nil {
 		return 0

@@ -57,7 +57,8 @@ func TestChildEndsNormally(t *testing.T) {
 		t.Errorf("got the line %q", line)
 	}
 	p.Finish()
-	if <-p.Ended(); p.Err() != nil {
+	<-p.Ended()
+	if p.Err() != nil {
 		t.Errorf("the child ended with %v", p.Err())
 	}
 	if p.Kill() == nil {

@@ -21,9 +21,13 @@ func Say(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args.
 // On a terminal it updates a single line.
 func ShowProgress(line func() string) (stop func()) {
 	w := os.Stderr
-	every, begin, end := lineEvery, "", "\n"
+	every := lineEvery
+	begin := ""
+	end := "\n"
 	if isTerminal(w) {
-		every, begin, end = redrawEvery, "\r", ""
+		every = redrawEvery
+		begin = "\r"
+		end = ""
 	}
 	stopped := make(chan struct{})
 	var drawing sync.WaitGroup

@@ -68,7 +68,8 @@ func (s *Supervisor) start() (*Process, error) {
 	if s.finishing {
 		p.Finish()
 	}
-	s.current, s.killed = p, false
+	s.current = p
+	s.killed = false
 	return p, nil
 }
 
@@ -106,7 +107,7 @@ func (s *Supervisor) restartLoop(ctx context.Context) {
 func (s *Supervisor) ended(ctx context.Context, p *Process) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.canceled || ctx.Err() != nil || s.finishing && !s.killed && p.Err() == nil {
+	if s.canceled || ctx.Err() != nil || (s.finishing && !s.killed && p.Err() == nil) {
 		return true
 	}
 	if !s.killed {

@@ -17,7 +17,9 @@ import (
 
 // newEvidence returns the evidence of an order that was paid, one that was refunded, and one that was declined.
 func newEvidence() *evidence {
-	paid, refunded, declined := &customer{number: 1}, &customer{number: 2, refund: true}, &customer{number: 10}
+	paid := &customer{number: 1}
+	refunded := &customer{number: 2, refund: true}
+	declined := &customer{number: 10}
 	return &evidence{
 		customers: []*customer{paid, refunded, declined},
 		orders: map[int]*shopv1.OrderState{
@@ -88,10 +90,14 @@ func TestAudit(t *testing.T) {
 		"missing report": {func(e *evidence) { e.mails = e.mails[:3] }, "the reports have"},
 		"wrong report":   {func(e *evidence) { e.mails[3].text = "?" }, "is wrong"},
 
-		"lost webhook":     {func(e *evidence) { e.webhooks = e.webhooks[:1] }, `"order 2 was refunded" 0 times`},
-		"refused webhook":  {func(e *evidence) { e.webhooks[1].status = http.StatusTooManyRequests }, `"order 2 was refunded" 0 times`},
-		"webhook twice":    {func(e *evidence) { resend(e, 0).number = 3 }, `"order 10 was declined" 2 times`},
-		"false webhook":    {func(e *evidence) { w := resend(e, 0); w.number, w.event = 3, "order 1 was declined" }, "1 times, want 0"},
+		"lost webhook":    {func(e *evidence) { e.webhooks = e.webhooks[:1] }, `"order 2 was refunded" 0 times`},
+		"refused webhook": {func(e *evidence) { e.webhooks[1].status = http.StatusTooManyRequests }, `"order 2 was refunded" 0 times`},
+		"webhook twice":   {func(e *evidence) { resend(e, 0).number = 3 }, `"order 10 was declined" 2 times`},
+		"false webhook": {func(e *evidence) {
+			w := resend(e, 0)
+			w.number = 3
+			w.event = "order 1 was declined"
+		}, "1 times, want 0"},
 		"swapped webhooks": {func(e *evidence) { e.webhooks[0].number, e.webhooks[1].number = 2, 1 }, "webhook 2 came out of order"},
 		"webhook passes a refused one": {func(e *evidence) {
 			e.webhooks[0].status = http.StatusServiceUnavailable
@@ -130,7 +136,8 @@ func TestWebhooksProve(t *testing.T) {
 		"below the rate": func(w []webhook) { w[4].at = w[4].at.Add(time.Second) },
 	} {
 		changed := slices.Clone(all)
-		if change(changed); countWebhooks(changed).provesAll() {
+		change(changed)
+		if countWebhooks(changed).provesAll() {
 			t.Errorf("%s: the run proves all", name)
 		}
 	}

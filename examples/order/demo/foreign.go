@@ -53,7 +53,9 @@ func (f *foreign) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	asked := time.Now()
 	f.mu.Lock()
-	before, after, fate := f.random.Int64N(int64(slowest)), f.random.Int64N(int64(slowest)), f.random.IntN(4)
+	before := f.random.Int64N(int64(slowest))
+	after := f.random.Int64N(int64(slowest))
+	fate := f.random.IntN(4)
 	f.mu.Unlock()
 	time.Sleep(time.Duration(before))
 	status, answer := f.handle(r, asked, fate)

@@ -51,7 +51,9 @@ func newReport(m *Market, e *evidence, found []string, nodes harness.Group) *Rep
 		}
 	}
 	m.foreign.mu.Lock()
-	r.Requests.All, r.Requests.Refused, r.Requests.Lied = m.foreign.requests, m.foreign.refused, m.foreign.lied
+	r.Requests.All = m.foreign.requests
+	r.Requests.Refused = m.foreign.refused
+	r.Requests.Lied = m.foreign.lied
 	m.foreign.mu.Unlock()
 	latest := latestMails(e.mails)
 	r.Mails.Different, r.Mails.Again = len(latest), len(e.mails)-len(latest)

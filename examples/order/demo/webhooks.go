@@ -60,7 +60,8 @@ func (h *helpDesk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (h *helpDesk) receive(w webhook) (status int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	w.at, w.status = time.Now(), http.StatusOK
+	w.at = time.Now()
+	w.status = http.StatusOK
 	switch n := len(h.requests); {
 	case n < awayAfter:
 	case n == awayAfter || w.at.Sub(h.requests[awayAfter].at) < outage:
@@ -84,11 +85,12 @@ func (h *helpDesk) seen() []webhook {
 
 // auditWebhooks checks the order and the rate of all requests, and that the endpoint has accepted each event under one number.
 func (e *evidence) auditWebhooks() (found []string) {
-	got, want := make(map[string]int), make(map[string]int)
+	got := make(map[string]int)
+	want := make(map[string]int)
 	first := make(map[int]webhook)
 	latest := 0
 	for _, w := range e.webhooks {
-		if w.number == 0 || w.number != latest && w.number != latest+1 {
+		if w.number == 0 || (w.number != latest && w.number != latest+1) {
 			found = append(found, fmt.Sprintf("webhook %d came out of order, after %d", w.number, latest))
 		}
 		if before, known := first[w.number]; !known {
@@ -134,7 +136,8 @@ type WebhookCounts struct {
 }
 
 func countWebhooks(all []webhook) (c WebhookCounts) {
-	latest, oldest := 0, 0
+	latest := 0
+	oldest := 0
 	for i, w := range all {
 		switch {
 		case w.status == http.StatusServiceUnavailable:
@@ -144,7 +147,8 @@ func countWebhooks(all []webhook) (c WebhookCounts) {
 		case w.number == latest:
 			c.Repeats++
 		default:
-			c.Accepted, latest = c.Accepted+1, w.number
+			c.Accepted = c.Accepted + 1
+			latest = w.number
 		}
 		for w.at.Sub(all[oldest].at) >= time.Second {
 			oldest++

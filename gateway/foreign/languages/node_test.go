@@ -35,7 +35,8 @@ const (
 
 // TestMain runs a node instead of the tests if startNode has started the program.
 func TestMain(m *testing.M) {
-	if flag.Parse(); flag.Arg(0) != "node" {
+	flag.Parse()
+	if flag.Arg(0) != "node" {
 		os.Exit(m.Run())
 	}
 	if err := serve(flag.Arg(1), fault(flag.Arg(2))); err != nil {

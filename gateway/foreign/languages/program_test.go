@@ -37,7 +37,8 @@ func launch(t *testing.T, dir string, command ...string) *process {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	t.Cleanup(cancel)
 	p := &process{t: t, cmd: exec.CommandContext(ctx, command[0], command[1:]...)}
-	p.cmd.Dir, p.cmd.Stderr = dir, &p.errs
+	p.cmd.Dir = dir
+	p.cmd.Stderr = &p.errs
 	if _, err := p.cmd.StdinPipe(); err != nil { // a node ends with its input
 		t.Fatal(err)
 	}

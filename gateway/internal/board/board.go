@@ -54,7 +54,8 @@ func (b *board) Secret(ctx context.Context, r *boardv1.CountRequest) (*boardv1.C
 }
 
 func (b *board) Notes(_ context.Context, r *boardv1.NotesRequest) (*boardv1.NotesResponse, error) {
-	reply, after := new(boardv1.NotesResponse), max(r.GetAfter(), 0)
+	reply := new(boardv1.NotesResponse)
+	after := max(r.GetAfter(), 0)
 	for ; int(after) < len(b.state.Notes) && len(reply.Notes) < 2; after++ {
 		if n := b.state.Notes[after]; n.GetText() != r.GetWithout() {
 			reply.Notes = append(reply.Notes, n)

@@ -92,7 +92,8 @@ func (r *result) String() string {
 func (m *machine) run(lanes ...calls) (results []*result) {
 	var all sync.WaitGroup
 	for i, c := range lanes {
-		lane, r := m.NewLane("kind", fmt.Sprint(i)), new(result)
+		lane := m.NewLane("kind", fmt.Sprint(i))
+		r := new(result)
 		results = append(results, r)
 		all.Go(func() {
 			for end := time.Now().Add(c.lasts); time.Now().Before(end); m.sleep(time.Second / time.Duration(c.perSecond)) {
@@ -130,7 +131,8 @@ func (c calls) begin(m *machine, e *admission.Entry) {
 	if c.handler != nil {
 		c.handler()
 	}
-	if e.EndHandler(began); c.commit != nil {
+	e.EndHandler(began)
+	if c.commit != nil {
 		c.commit()
 	}
 }
@@ -218,7 +220,8 @@ func TestSlowerStoreOfBusyNode(t *testing.T) {
 				m.commit(320 * time.Millisecond)
 			}
 		}})[0]
-		if t.Log(r); r.good.Load() < 500*8 {
+		t.Log(r)
+		if r.good.Load() < 500*8 {
 			t.Errorf("%v, want to lose less than three seconds", r)
 		}
 	})

@@ -127,7 +127,7 @@ func TestRules(t *testing.T) {
 				}
 			}
 			got, exists := known[where][r.result]
-			if isLeast := strings.HasSuffix(r.result, " good"); !exists || isLeast && got < r.bound || !isLeast && got > r.bound {
+			if isLeast := strings.HasSuffix(r.result, " good"); !exists || (isLeast && got < r.bound) || (!isLeast && got > r.bound) {
 				t.Errorf("%s: %q is %.1f, and the bound is %v", where, r.result, got, r.bound)
 			}
 		})
@@ -191,7 +191,8 @@ func simulate(t *testing.T, s scenario, cores int, seed uint64) map[string]float
 		}
 	})
 	results := map[string]float64{"processor wait": float64(w.processorWait / ms), "commit time": float64(w.commitTime / ms)}
-	offered, took := make(map[string]int), make(map[string][]time.Duration)
+	offered := make(map[string]int)
+	took := make(map[string][]time.Duration)
 	for _, f := range w.flows {
 		offered[f.name] += f.offered
 		took[f.name] = append(took[f.name], f.took...)

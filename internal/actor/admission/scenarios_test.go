@@ -75,7 +75,8 @@ func loadScenarios(all map[string]scenario) {
 	}
 	all["several calls with one deadline"] = func(w *world) {
 		w.store = narrow()
-		w.store.latency, w.store.writers = 20*ms, 2
+		w.store.latency = 20 * ms
+		w.store.writers = 2
 		w.add(flow{name: "calls", perSecond: w.ofStore(3) / 3, until: 6 * second, timeout: second, does: fast(), follows: 2})
 	}
 	all["burst during steady load"] = func(w *world) {

@@ -128,7 +128,8 @@ func (n *node) look() {
 	n.wake(func() {
 		began := n.now
 		n.wake(func() {
-			if n.waited = n.now - began; n.now > second {
+			n.waited = n.now - began
+			if n.now > second {
 				n.processorWait = max(n.processorWait, n.waited)
 			}
 			var pause time.Duration
@@ -166,9 +167,11 @@ func (n *node) request(actors int, then func()) {
 }
 
 func (n *node) commit(then func()) {
-	r, began := n.commits.Begin(), n.now
+	r := n.commits.Begin()
+	began := n.now
 	n.batch = append(n.batch, func(actors int) {
-		if n.commits.End(r, actors, true); began > second {
+		n.commits.End(r, actors, true)
+		if began > second {
 			n.commitTime = max(n.commitTime, n.now-began)
 		}
 		then()
@@ -177,11 +180,12 @@ func (n *node) commit(then func()) {
 }
 
 func (n *node) write() {
-	if len(n.batch) == 0 || n.store.writers > 0 && n.writing == n.store.writers {
+	if len(n.batch) == 0 || (n.store.writers > 0 && n.writing == n.store.writers) {
 		return
 	}
 	batch := n.batch
-	n.batch, n.writing = nil, n.writing+1
+	n.batch = nil
+	n.writing = n.writing + 1
 	n.wake(func() {
 		n.request(len(batch), func() {
 			for _, end := range batch {
@@ -270,16 +274,19 @@ func (n *node) enter(f *flow, deadline time.Time, number int) {
 		n.gate.NoteRefusal()
 		return
 	}
-	lane, does := n.lanes[f.lane], f.does
+	lane := n.lanes[f.lane]
+	does := f.does
 	if number == 0 && f.query != nil {
-		lane, does = n.lanes["query"], f.query
+		lane = n.lanes["query"]
+		does = f.query
 	}
 	work := Work{Arrived: time.Now(), Deadline: deadline}
 	if lane.Check(work) != nil {
 		return
 	}
 	c := &call{node: n, flow: f, does: does, number: number}
-	if c.Entry = lane.Enter(work, c); !c.Waits() {
+	c.Entry = lane.Enter(work, c)
+	if !c.Waits() {
 		c.Decided()
 	}
 }
@@ -345,7 +352,8 @@ func loads(c *call, next func()) {
 func calls(actors int, does step) step {
 	mailboxes := make([][]func(), actors)
 	return func(c *call, next func()) {
-		i, began := c.random.IntN(actors), c.now
+		i := c.random.IntN(actors)
+		began := c.now
 		c.Calls(1)
 		turn := func() {
 			waited := c.now - began
@@ -353,7 +361,8 @@ func calls(actors int, does step) step {
 				if mailboxes[i] = mailboxes[i][1:]; len(mailboxes[i]) > 0 {
 					c.wake(mailboxes[i][0])
 				}
-				if c.Calls(-1); waited >= ShortWait {
+				c.Calls(-1)
+				if waited >= ShortWait {
 					c.WaitedFor(uint64(i), waited, 0)
 				}
 				next()
@@ -374,7 +383,8 @@ func callsNode(i int, does step) step {
 			does(there, func() {
 				nodeWait := there.gate.NodeWait()
 				c.wake(func() {
-					if c.Calls(-1); nodeWait >= ShortWait {
+					c.Calls(-1)
+					if nodeWait >= ShortWait {
 						c.WaitedFor(0, 0, nodeWait)
 					}
 					next()

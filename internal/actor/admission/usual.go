@@ -54,7 +54,8 @@ func (h *hastyCalls) add(timeout time.Duration, now time.Time) {
 	if now.Sub(h.latest) >= calmPeriod {
 		h.timeout = 0
 	}
-	h.timeout, h.latest = nextTimeout(h.timeout, max(timeout, 1)), now
+	h.timeout = nextTimeout(h.timeout, max(timeout, 1))
+	h.latest = now
 }
 
 // partLeft returns the part of the callers' time that is left for waits, if the handlers are slow by themselves.
@@ -96,11 +97,13 @@ type transactionWaits struct {
 
 // add notes the end of a transaction. All its waits count for the actor with the longest one.
 func (w *calledWaits) add(t transactionWaits) {
-	w.count, w.sum = w.count+1, w.sum+t.sum
+	w.count = w.count + 1
+	w.sum = w.sum + t.sum
 	if t.actor == w.suspect {
 		w.lead += t.sum
 	} else if w.lead -= t.sum; w.lead < 0 {
-		w.suspect, w.lead = t.actor, -w.lead
+		w.suspect = t.actor
+		w.lead = -w.lead
 	}
 }
 
@@ -109,9 +112,11 @@ func (w *calledWaits) update(now time.Time) {
 	if now.Sub(w.updated) < max(w.mean/2, min(w.nodes/4, callPeriod), longestStep) {
 		return
 	}
-	w.nodes, w.nodesNow = max(w.nodesNow, w.nodes/2), 0
+	w.nodes = max(w.nodesNow, w.nodes/2)
+	w.nodesNow = 0
 	if w.count < leastLimit {
-		w.mean, w.updated = w.mean*7/8, now
+		w.mean = w.mean * 7 / 8
+		w.updated = now
 		return
 	}
 	n := time.Duration(w.count)
@@ -136,7 +141,8 @@ func (r *rate) add(amount float64, now time.Time) {
 func (r *rate) advance(now time.Time) {
 	switch age := now.Sub(r.presentBegan); {
 	case r.presentBegan.IsZero():
-		r.earlierBegan, r.presentBegan = now, now
+		r.earlierBegan = now
+		r.presentBegan = now
 	case age >= ratePeriod:
 		*r = rate{earlier: r.present, earlierBegan: r.presentBegan, presentBegan: now}
 	}

@@ -43,14 +43,15 @@ type carrying struct {
 // carry passes the readers in old to next. Both have an address. next is not valid if the successor has no place for them.
 func (c *carrying) carry(old, next reflect.Value) {
 	s := c.shapeOf(old.Type())
-	if !s.hasTopics && !s.hasChannels && (!s.opens || !next.IsValid()) || isMessage(s.Type) {
+	if (!s.hasTopics && !s.hasChannels && (!s.opens || !next.IsValid())) || isMessage(s.Type) {
 		return
 	}
 	if c.steps++; c.steps > maxCarrySteps {
 		c.IsComplete = false
 		return
 	}
-	if old = unlocked(old); next.IsValid() {
+	old = unlocked(old)
+	if next.IsValid() {
 		next = unlocked(next)
 	}
 	switch {
@@ -110,7 +111,8 @@ func (c *carrying) dynamic(old, next reflect.Value) {
 		next.Set(old)
 	case next.IsValid() && !next.IsNil() && next.Elem().Type() == s.Type:
 		value := addressable(next.Elem())
-		if c.carry(addressable(old.Elem()), value); s.hasTopics {
+		c.carry(addressable(old.Elem()), value)
+		if s.hasTopics {
 			next.Set(value)
 		}
 	default:
@@ -131,12 +133,14 @@ func (c *carrying) fields(s *shape, old, next reflect.Value) {
 		}
 	}
 	for _, f := range s.fields {
-		from, to := old.Field(f.index), next
+		from := old.Field(f.index)
+		to := next
 		if next.IsValid() {
 			to = next.Field(f.index)
 		}
 		if from.Type() != f.Type { // the typed pointer of an atomic.Pointer
-			if from = reflect.NewAt(f.Type, copyOf(word(from.Addr().UnsafePointer()))).Elem(); to.IsValid() {
+			from = reflect.NewAt(f.Type, copyOf(word(from.Addr().UnsafePointer()))).Elem()
+			if to.IsValid() {
 				to = reflect.NewAt(f.Type, to.Addr().UnsafePointer()).Elem()
 			}
 		}
@@ -180,13 +184,15 @@ func (c *carrying) table(s *shape, old, next reflect.Value) {
 			c.carry(addressable(entry.Value()), reflect.Value{})
 			continue
 		}
-		value, present := reflect.New(s.elem.Type).Elem(), next.MapIndex(entry.Key())
+		value := reflect.New(s.elem.Type).Elem()
+		present := next.MapIndex(entry.Key())
 		if present.IsValid() {
 			value.Set(present)
 		} else if s.elem.opens && s.elem.kind != reflect.Interface { // half of an entry would mislead the successor
 			value = reflect.Value{}
 		}
-		if c.carry(addressable(entry.Value()), value); value.IsValid() && !value.IsZero() {
+		c.carry(addressable(entry.Value()), value)
+		if value.IsValid() && !value.IsZero() {
 			if next.IsNil() {
 				next.Set(reflect.MakeMap(s.Type))
 			}
@@ -198,7 +204,8 @@ func (c *carrying) table(s *shape, old, next reflect.Value) {
 func (c *carrying) syncMap(old, next *sync.Map) {
 	old.Range(func(key, from any) bool {
 		to, found := next.Load(key)
-		if c.carry(reflect.ValueOf(&from).Elem(), reflect.ValueOf(&to).Elem()); !found && to != nil {
+		c.carry(reflect.ValueOf(&from).Elem(), reflect.ValueOf(&to).Elem())
+		if !found && to != nil {
 			next.Store(key, to)
 		}
 		return c.IsComplete

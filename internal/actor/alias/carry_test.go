@@ -56,7 +56,8 @@ func firstEvent(t *testing.T, from *topic) (read func(to *topic) error) {
 }
 
 func TestReadersFollowTheirTopics(t *testing.T) {
-	old, next := newStation(), newStation()
+	old := newStation()
+	next := newStation()
 	old.lazy, old.byName, old.list, old.rooms["lazy"] = new(topic), map[string]*topic{"a": {}}, []*topic{{}}, new(room)
 	old.synced.Store("a", new(topic))
 	old.current.Store(new(topic))
@@ -91,7 +92,8 @@ func TestReadersFollowTheirTopics(t *testing.T) {
 }
 
 func TestCarryReportsWhatItLeaves(t *testing.T) {
-	s, shared := newFile(), make(chan int)
+	s := newFile()
+	shared := make(chan int)
 	f := alias.NewFinder(s, 0)
 	if f.Carry(hold(s, shared), hold(s, shared), nil).HadChannels || !f.Carry(hold(s, []chan int{shared}), hold[[]chan int](s, nil), nil).HadChannels {
 		t.Error("only channels that the successor lacks must be reported")

@@ -65,8 +65,12 @@ func newLayout(state proto.Message) *layout {
 // inherit adds what the parts of p contain, and reports whether that was new.
 func (p *part) inherit() bool {
 	before := *p
-	add := func(q *part) { p.below, p.hasMaps = p.below|q.below, p.hasMaps || q.hasMaps }
-	if p.below |= p.own; p.elem != nil {
+	add := func(q *part) {
+		p.below = p.below | q.below
+		p.hasMaps = p.hasMaps || q.hasMaps
+	}
+	p.below |= p.own
+	if p.elem != nil {
 		add(p.elem)
 	}
 	for _, f := range p.fields {

@@ -54,8 +54,10 @@ func (f *Finder) learn(next sample) {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	last, known := f.last, f.known.Load()
-	if f.last = next; last.anchors == nil {
+	last := f.last
+	known := f.known.Load()
+	f.last = next
+	if last.anchors == nil {
 		return
 	}
 	if known == nil {
@@ -63,13 +65,13 @@ func (f *Finder) learn(next sample) {
 	}
 	for _, a := range next.anchors {
 		for _, b := range last.anchors {
-			if a.address != b.address || a.length > 0 && a.length == b.length && next.key == last.key {
+			if a.address != b.address || (a.length > 0 && a.length == b.length && next.key == last.key) {
 				continue // the successor may have overwritten the entry of its own actor
 			}
 			if a.length != b.length {
 				a.length = -1
 			}
-			if old, found := known.shared[a.address]; found && old > 0 && a.length < 0 || !found && len(known.shared) < maxDependencies {
+			if old, found := known.shared[a.address]; (found && old > 0 && a.length < 0) || (!found && len(known.shared) < maxDependencies) {
 				known = &knowledge{shared: maps.Clone(known.shared)}
 				known.shared[a.address] = a.length
 			}
@@ -98,7 +100,8 @@ func (w *walk) leave(p unsafe.Pointer, m mark) {
 	if !w.inDependency && w.depth <= maxAnchorDepth && (w.depth == 1 || w.doubts > m.doubts || w.steps-m.steps > maxSharedSteps) {
 		w.collect(anchor{address: p})
 	}
-	w.depth, w.inDependency = w.depth-1, m.inDependency
+	w.depth = w.depth - 1
+	w.inDependency = m.inDependency
 }
 
 func (w *walk) collect(a anchor) {

@@ -43,7 +43,7 @@ func isPlatform(path string) bool {
 		"os", "reflect", "regexp", "runtime", "strings", "sync", "syscall", "testing", "text", "time":
 		return true
 	}
-	return strings.HasPrefix(path, protobufModule) || strings.HasPrefix(path+"/", module+"/") && !strings.HasSuffix(path, "_test")
+	return strings.HasPrefix(path, protobufModule) || (strings.HasPrefix(path+"/", module+"/") && !strings.HasSuffix(path, "_test"))
 }
 
 // form is how a walk reads a type.
@@ -127,7 +127,8 @@ func (f *Finder) build(t reflect.Type, added map[reflect.Type]*shape) *shape {
 	s.isForeign = isPlatform(t.PkgPath()) && !strings.Contains(t.Name(), "[")
 	added[t] = s
 	if s.form != formPlain {
-		s.opens, s.hasTopics = s.form == formSyncMap || s.form == formAtomic, s.form == formTopic
+		s.opens = s.form == formSyncMap || s.form == formAtomic
+		s.hasTopics = s.form == formTopic
 		s.hasRoom = s.opens
 		return s
 	}
@@ -141,20 +142,25 @@ func (f *Finder) build(t reflect.Type, added map[reflect.Type]*shape) *shape {
 	case reflect.Map:
 		s.class, s.key, s.elem = f.classOf(t), f.build(t.Key(), added), f.build(t.Elem(), added)
 	case reflect.Array, reflect.Chan:
-		s.elem, s.hasChannels = f.build(t.Elem(), added), s.kind == reflect.Chan
+		s.elem = f.build(t.Elem(), added)
+		s.hasChannels = s.kind == reflect.Chan
 	case reflect.UnsafePointer:
 		s.class = allClasses
 	case reflect.Func:
-		s.opens, s.hasRoom = true, true
+		s.opens = true
+		s.hasRoom = true
 	case reflect.Interface:
 		s.opens = true
 		s.fits = t.NumMethod() == 0 || slices.ContainsFunc(f.messages, func(m reflect.Type) bool { return reflect.PointerTo(m).Implements(t) })
-		s.hasRoom = s.fits || !s.isForeign && t != reflect.TypeFor[error]()
+		s.hasRoom = s.fits || (!s.isForeign && t != reflect.TypeFor[error]())
 	case reflect.Struct:
 		f.buildFields(s, added)
 	}
 	if s.class != 0 {
-		s.opens, s.fits, s.hasRoom, s.names = true, true, true, s.isMessage
+		s.opens = true
+		s.fits = true
+		s.hasRoom = true
+		s.names = s.isMessage
 	}
 	return s
 }
@@ -177,13 +183,15 @@ func (s *shape) inherit() bool {
 	before := s.reach
 	add := func(p *shape) {
 		if p != nil {
-			s.opens, s.hasTopics, s.hasChannels = s.opens || p.opens, s.hasTopics || p.hasTopics, s.hasChannels || p.hasChannels
+			s.opens = s.opens || p.opens
+			s.hasTopics = s.hasTopics || p.hasTopics
+			s.hasChannels = s.hasChannels || p.hasChannels
 			if s.kind == reflect.Chan {
 				return // its values leave it, so a table of channels is no lookup table
 			}
-			s.hasRoom = s.hasRoom || p.hasRoom && !(s.isForeign && s.kind == reflect.Struct)
-			s.names = s.names || p.names && !isMessage(s.Type) // a request with the same parts as the state is no lookup table
-			s.fits = s.fits || p.fits && !s.hasLock && !s.hasChannel
+			s.hasRoom = s.hasRoom || (p.hasRoom && !(s.isForeign && s.kind == reflect.Struct))
+			s.names = s.names || (p.names && !isMessage(s.Type)) // a request with the same parts as the state is no lookup table
+			s.fits = s.fits || (p.fits && !s.hasLock && !s.hasChannel)
 		}
 	}
 	add(s.key)

@@ -69,11 +69,13 @@ type visit struct {
 // run walks an instance.
 func (w *walk) run(instance any) {
 	v := reflect.ValueOf(instance)
-	if w.actor = w.shapeOf(v.Type()); v.Kind() != reflect.Pointer {
+	w.actor = w.shapeOf(v.Type())
+	if v.Kind() != reflect.Pointer {
 		w.dynamic(instance, zoneNear)
 	} else if s := w.actor.elem; !w.isRoot(v.Pointer()) && w.isNew(v.Pointer(), s, zoneOwn) {
 		z := zoneOwn
-		if w.actor = s; s.hasLock {
+		w.actor = s
+		if s.hasLock {
 			z = zoneNear
 		}
 		if s.kind == reflect.Struct {
@@ -131,7 +133,8 @@ func (w *walk) isTooFar(z zone) bool {
 // note records an address that may point to memory of these classes.
 func (w *walk) note(p unsafe.Pointer, c classes) {
 	if p != nil && c != 0 && !w.isRoot(uintptr(p)) {
-		w.list, w.classes = append(w.list, uintptr(p)), w.classes|c
+		w.list = append(w.list, uintptr(p))
+		w.classes = w.classes | c
 	}
 }
 
@@ -231,7 +234,8 @@ func (w *walk) pointer(target unsafe.Pointer, s *shape, z zone) {
 	if target == nil || w.isRoot(uintptr(target)) {
 		return
 	}
-	if w.note(target, s.class); s.isMessage && !w.isRemote(z) {
+	w.note(target, s.class)
+	if s.isMessage && !w.isRemote(z) {
 		w.messages += uintptr(target)
 	}
 	if w.isTooFar(z) && !s.names {
@@ -241,7 +245,7 @@ func (w *walk) pointer(target unsafe.Pointer, s *shape, z zone) {
 		z = max(z, zoneLocked) // a lock for it can only be elsewhere
 	}
 	messages := w.messages
-	if s.elem.opens && (w.isFull || z < zoneLocked && !s.elem.hasLock && !s.isMessage) && w.isNew(uintptr(target), s.elem, z) {
+	if s.elem.opens && (w.isFull || (z < zoneLocked && !s.elem.hasLock && !s.isMessage)) && w.isNew(uintptr(target), s.elem, z) {
 		m := w.enter(target)
 		w.value(target, s.elem, max(z, zoneNear))
 		w.leave(target, m)
@@ -280,7 +284,7 @@ func (w *walk) table(m unsafe.Pointer, s *shape, z zone) {
 			w.collect(anchor{m, mapLength(m)})
 		}
 	case m == nil || z == zoneShared:
-	case s.key.hasRoom || s.elem.hasRoom || z < zoneLocked && (s.key.fits || s.elem.fits) && mapLength(m) > 0:
+	case s.key.hasRoom || s.elem.hasRoom || (z < zoneLocked && (s.key.fits || s.elem.fits) && mapLength(m) > 0):
 		w.suspect(m)
 	}
 }

@@ -46,7 +46,8 @@ func (f *Finder) Watch(key string, instance any, state proto.Message) Watch {
 	w.collects = true
 	w.run(instance)
 	f.learn(sample{key, w.anchors})
-	if watch.update(&w, state); f.hasLinks(state) {
+	watch.update(&w, state)
+	if f.hasLinks(state) {
 		watch.refers = true
 		f.makesLinks.Store(true)
 	}
@@ -61,7 +62,7 @@ func (watch *Watch) update(w *walk, state proto.Message) {
 // nothing would show that it has belonged to it.
 func (f *Finder) BeforeTurn(watch *Watch, instance any, state proto.Message) {
 	hasLearned := watch.generation != f.known.Load().generation()
-	if !f.searches() || watch.refers || watch.inDoubt && !hasLearned {
+	if !f.searches() || watch.refers || (watch.inDoubt && !hasLearned) {
 		return
 	}
 	if watch.pause > 0 && !hasLearned {
@@ -70,7 +71,8 @@ func (f *Finder) BeforeTurn(watch *Watch, instance any, state proto.Message) {
 	}
 	w := f.newWalk(state, hasLearned)
 	w.run(instance)
-	if watch.update(&w, state); hasLearned {
+	watch.update(&w, state)
+	if hasLearned {
 		watch.pause = 0
 	} else if len(w.list) == 0 {
 		watch.pause = uint16(w.steps / stepsPerTurn)
@@ -89,7 +91,7 @@ func (f *Finder) Refers(watch *Watch, instance any, state proto.Message) bool {
 	if !watch.refers && !watch.inDoubt {
 		w := f.newWalk(state, true)
 		w.run(instance)
-		watch.refers = w.doubts > 0 || w.messages != watch.messages || w.found(state) || f.makesLinks.Load() && f.hasLinks(state)
+		watch.refers = w.doubts > 0 || w.messages != watch.messages || w.found(state) || (f.makesLinks.Load() && f.hasLinks(state))
 	}
 	return watch.refers || watch.inDoubt
 }

@@ -86,8 +86,13 @@ func (h itemHeap) first() *item { return h[0] }
 
 func TestAliasesAreFound(t *testing.T) {
 	s := newFile()
-	first, table := s.MessageType[0], map[string]*item{"x": s.MessageType[0]}
-	queue, linked, synced, pointer, value := make(chan *item, 1), list.New(), new(sync.Map), new(atomic.Pointer[item]), new(atomic.Value)
+	first := s.MessageType[0]
+	table := map[string]*item{"x": s.MessageType[0]}
+	queue := make(chan *item, 1)
+	linked := list.New()
+	synced := new(sync.Map)
+	pointer := new(atomic.Pointer[item])
+	value := new(atomic.Value)
 	queue <- first
 	linked.PushBack(first)
 	synced.Store("x", first)
@@ -199,17 +204,22 @@ func TestAliasesOfTurnsAreFound(t *testing.T) {
 			func(a *actor, _ *file) { clear(a.table) }},
 		"the turn takes a message out": {
 			func(*actor, *file) {},
-			func(a *actor, s *file) { a.table, s.MessageType = []*item{s.MessageType[0]}, nil }},
+			func(a *actor, s *file) {
+				a.table = []*item{s.MessageType[0]}
+				s.MessageType = nil
+			}},
 		"the turn makes the alias": {
 			func(*actor, *file) {},
 			func(a *actor, s *file) { a.names = s.Dependency }},
 	} {
-		a, s := new(actor), newFile()
+		a := new(actor)
+		s := newFile()
 		f := alias.NewFinder(s, 0)
 		w := f.Watch("a", a, s)
 		c.earlier(a, s)
 		f.BeforeTurn(&w, a, s)
-		if c.undone(a, s); !f.Refers(&w, a, s) {
+		c.undone(a, s)
+		if !f.Refers(&w, a, s) {
 			t.Errorf("%s: the alias is not found", name)
 		}
 	}
@@ -224,7 +234,8 @@ func TestBusyDependenciesAreSafe(t *testing.T) {
 		names  []string
 		last   any
 	}
-	locked, lockless := &recorder{seen: map[int]any{}}, &struct{ seen map[int]*item }{map[int]*item{}}
+	locked := &recorder{seen: map[int]any{}}
+	lockless := &struct{ seen map[int]*item }{map[int]*item{}}
 	var writer sync.WaitGroup
 	var done atomic.Bool
 	writer.Go(func() {
@@ -239,7 +250,8 @@ func TestBusyDependenciesAreSafe(t *testing.T) {
 	defer writer.Wait()
 	defer done.Store(true)
 	s := newFile()
-	f, other := alias.NewFinder(s, 0), alias.NewFinder(s, 0)
+	f := alias.NewFinder(s, 0)
+	other := alias.NewFinder(s, 0)
 	f.Watch("b", hold(s, locked), s)
 	for range 5000 {
 		a := hold(s, locked)
@@ -281,20 +293,23 @@ func TestHelpersAreToldFromDependencies(t *testing.T) {
 		"bare map":         func() any { return map[string]*struct{ tags []string }{} },
 		"large":            func() any { return make([]any, 1<<18) },
 	} {
-		f, shared := alias.NewFinder(s, 0), create()
+		f := alias.NewFinder(s, 0)
+		shared := create()
 		first := hold(s, shared)
 		w := f.Watch("a", first, s)
 		if refersIn(f, "b", hold(s, shared), s) {
 			t.Errorf("%s: the dependency is in doubt", name)
 		}
-		if f.BeforeTurn(&w, first, s); f.Refers(&w, first, s) {
+		f.BeforeTurn(&w, first, s)
+		if f.Refers(&w, first, s) {
 			t.Errorf("%s: the first instance is still in doubt", name)
 		}
 		own := hold(s, create())
 		if !refersIn(f, "c", own, s) {
 			t.Errorf("%s: the helper is not in doubt", name)
 		}
-		if f.Retire("c", own, s); !refersIn(f, "c", hold(s, create()), s) {
+		f.Retire("c", own, s)
+		if !refersIn(f, "c", hold(s, create()), s) {
 			t.Errorf("%s: the successor's helper is not in doubt", name)
 		}
 	}
@@ -332,7 +347,10 @@ func TestLinkNamesItsFields(t *testing.T) {
 }
 
 func TestRegistriesAreNoCatalogs(t *testing.T) {
-	bare, locked, synced, catalog := map[string]*item{}, &lockedIndex{byName: map[string]*item{"x": {}}}, new(sync.Map), map[string]*item{"x": {}}
+	bare := map[string]*item{}
+	locked := &lockedIndex{byName: map[string]*item{"x": {}}}
+	synced := new(sync.Map)
+	catalog := map[string]*item{"x": {}}
 	for i := range 1000 {
 		synced.Store(i, new(descriptorpb.UninterpretedOption_NamePart))
 	}
@@ -353,11 +371,14 @@ func TestRegistriesAreNoCatalogs(t *testing.T) {
 }
 
 func TestLinksInTheStateAreAliases(t *testing.T) {
-	linked, later := newFile(), newFile()
+	linked := newFile()
+	later := newFile()
 	linked.MessageType[1].NestedType = []*item{linked.MessageType[0]}
-	f, a := alias.NewFinder(later, 0), hold(later, 0)
+	f := alias.NewFinder(later, 0)
+	a := hold(later, 0)
 	w := f.Watch("b", a, later)
-	if later.MessageType[1] = later.MessageType[0]; f.Refers(&w, a, later) {
+	later.MessageType[1] = later.MessageType[0]
+	if f.Refers(&w, a, later) {
 		t.Error("a link that no constructor would make again counts")
 	}
 	if !refersIn(f, "a", hold(linked, 0), linked) || !f.Refers(&w, a, later) {

@@ -70,7 +70,8 @@ type Breaker struct {
 func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAlert bool) {
 	c := find(ctx, ask, call)
 	isConfirmed := c.equal(b.last)
-	if b.last = c; c != nil {
+	b.last = c
+	if c != nil {
 		b.found, b.hadSharedCommit = time.Now(), slices.ContainsFunc(c, func(x step) bool { return x.holdsCommit })
 		if b.Follower != nil {
 			b.breakOrder(ctx, ask, c, isConfirmed)
@@ -93,7 +94,7 @@ func (b *Breaker) breakDeadlock(ctx context.Context, ask Ask, c cycle, isConfirm
 	parties := c.parties()
 	slices.SortFunc(parties, undoFirst)
 	isAlone := c.isOneTransaction(parties)
-	if i := slices.IndexFunc(parties, func(p party) bool { return p.isStoring() || isAlone && p.needsNoLock() }); i >= 0 {
+	if i := slices.IndexFunc(parties, func(p party) bool { return p.isStoring() || (isAlone && p.needsNoLock()) }); i >= 0 {
 		parties[i].unlock(ctx, ask)
 		return
 	}
@@ -149,7 +150,8 @@ func (c cycle) isOneTransaction(parties []party) bool {
 // alone next time. A nested transaction comes later, because its caller keeps its actors,
 // and may cause the next deadlock. Otherwise the youngest one is first, as in wound-wait.
 func undoFirst(p, q party) int {
-	a, b := p.held.holder, q.held.holder
+	a := p.held.holder
+	b := q.held.holder
 	rank := func(h *linkv1.Holder) int {
 		switch root := h.GetRootTurn(); {
 		case root.GetIsShared():
@@ -193,13 +195,14 @@ func (p party) isStoring() bool { return p.held.holder.GetIsLock() && p.calls[0]
 // needsNoLock reports whether the party is a lock that its transaction can do without: the lock of a call that was given up, or
 // that of a read, if the call in the mailbox only reads, too.
 func (p party) needsNoLock() bool {
-	lock, queued := p.held.holder, p.held.wait
+	lock := p.held.holder
+	queued := p.held.wait
 	if !lock.GetIsLock() {
 		return false
 	}
 	for _, w := range slices.Backward(p.calls) { // the innermost handler of the transaction knows most
 		if proto.Equal(w.GetTransaction(), lock.GetTransaction()) {
-			return !slices.Contains(w.GetCalled(), pathOf(queued)) || !lock.GetHasChanges() && queued.GetOnlyReads()
+			return !slices.Contains(w.GetCalled(), pathOf(queued)) || (!lock.GetHasChanges() && queued.GetOnlyReads())
 		}
 	}
 	return false

@@ -11,7 +11,8 @@ import (
 // TestSharingTurnIsUndoneBeforeLateOne has a late handler whose reply waits for the commit that another handler shares. No
 // mailbox has that call, so its refusal would not end the deadlock.
 func TestSharingTurnIsUndoneBeforeLateOne(t *testing.T) {
-	sharing, late := &linkv1.Transaction{Number: 1}, &linkv1.Transaction{Number: 2}
+	sharing := &linkv1.Transaction{Number: 1}
+	late := &linkv1.Transaction{Number: 2}
 	toLate := &linkv1.Wait{Id: 1, Actor: &linkv1.ActorVersion{Key: "late"}}
 	toRoot := &linkv1.Wait{Id: 2, Actor: &linkv1.ActorVersion{Key: "root"}}
 	var undone []uint64

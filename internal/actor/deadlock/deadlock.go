@@ -73,7 +73,8 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 		holdsCommit := h.GetRootTurn().GetIsShared() // the root does not know that after an undo
 		if id := h.GetTransaction(); id != nil && answer.GetIsQueued() {
 			for _, root := range s.ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Transaction: id}).GetHolders() {
-				if h.RootTurn = root.GetRootTurn(); h.GetIsLock() {
+				h.RootTurn = root.GetRootTurn()
+				if h.GetIsLock() {
 					h.Waits = root.GetWaits()
 				}
 			}
@@ -113,7 +114,8 @@ func (c cycle) equal(other cycle) bool {
 func (c cycle) describe(i int) string {
 	var names []string
 	for _, x := range slices.Concat(c[i:], c[:i]) {
-		if names = append(names, pathOf(x.wait)); !x.holder.GetIsLock() {
+		names = append(names, pathOf(x.wait))
+		if !x.holder.GetIsLock() {
 			continue
 		}
 		root := x.holder.GetRoot()

@@ -63,7 +63,8 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c cycle, isConfirmed 
 
 // tryGiveWay lets a holder of the deadlock give way. It returns false if none can, or if that has not helped for too long.
 func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c cycle) bool {
-	isFirst, isLost := b.gaveWay.IsZero(), false
+	isFirst := b.gaveWay.IsZero()
+	isLost := false
 	var lasts time.Duration
 	if isFirst {
 		delivery := c[slices.IndexFunc(c, func(x step) bool { return !IsRelay(x.wait) })].wait
@@ -83,7 +84,8 @@ func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c cycle) bool {
 		return false
 	}
 	if isFirst || !b.isHeard {
-		b.gaveWay, b.isHeard = time.Now(), !isLost
+		b.gaveWay = time.Now()
+		b.isHeard = !isLost
 	}
 	return true
 }
@@ -110,7 +112,8 @@ func (c cycle) giveWay(ctx context.Context, ask Ask, inVain int) bool {
 
 // giveWay undoes the party. It returns false if the party cannot run again.
 func (p party) giveWay(ctx context.Context, ask Ask) bool {
-	w, id := p.held.wait, p.held.holder.GetTransaction()
+	w := p.held.wait
+	id := p.held.holder.GetTransaction()
 	if p.isStoring() {
 		p.unlock(ctx, ask)
 		return true

@@ -25,7 +25,8 @@ func (f *follower) Pass() { f.hasPassed = true }
 
 // TestEachPartyGivesWay has a deadlock of two calls that wait for messages. It comes back after each undo.
 func TestEachPartyGivesWay(t *testing.T) {
-	own, other := &linkv1.Wait{Id: 1, FollowsMessages: true}, &linkv1.Wait{Id: 3, FollowsMessages: true}
+	own := &linkv1.Wait{Id: 1, FollowsMessages: true}
+	other := &linkv1.Wait{Id: 3, FollowsMessages: true}
 	toOld := &linkv1.Wait{Id: 2, FollowsMessages: true, Actor: &linkv1.ActorVersion{Key: "old"}}
 	toYoung := &linkv1.Wait{Id: 4, FollowsMessages: true, Actor: &linkv1.ActorVersion{Key: "young"}}
 	next := map[*linkv1.Wait]*linkv1.Wait{own: toOld, toOld: other, other: toYoung, toYoung: own}
@@ -52,7 +53,8 @@ func TestLostUndoLetsNoCallPass(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		own := &linkv1.Wait{Id: 1, FollowsMessages: true}
 		delivery := &linkv1.Wait{Id: 2, FollowsMessages: true, Actor: &linkv1.ActorVersion{Key: "sender"}}
-		isLossy, undos := true, 0
+		isLossy := true
+		undos := 0
 		ask := func(_ context.Context, _ string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 			switch {
 			case q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO:
@@ -77,7 +79,8 @@ func TestLostUndoLetsNoCallPass(t *testing.T) {
 		if passes() {
 			t.Error("the call has passed, although no undo has arrived")
 		}
-		if isLossy = false; !passes() {
+		isLossy = false
+		if !passes() {
 			t.Error("the call still waits, although no undo helps")
 		}
 	})

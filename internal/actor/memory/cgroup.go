@@ -24,12 +24,14 @@ func cgroupFiles(root fs.FS) (files []string) {
 		if len(fields) < 3 {
 			continue
 		}
-		system, names := "cgroup2", []string{"memory.max", "memory.high"}
+		system := "cgroup2"
+		names := []string{"memory.max", "memory.high"}
 		if fields[1] != "" {
 			if !hasMemory(fields[1]) {
 				continue
 			}
-			system, names = "cgroup", []string{"memory.limit_in_bytes"}
+			system = "cgroup"
+			names = []string{"memory.limit_in_bytes"}
 		}
 		for i, folder := range cgroupFolders(root, system, fields[2]) {
 			if i == 0 && system == "cgroup" { // the kernel needs long for the statistics of a parent with many children
@@ -49,11 +51,13 @@ func cgroupFolders(root fs.FS, system, cgroup string) (folders []string) {
 	unescape := strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
 	for line := range strings.Lines(readText(root, "proc/self/mountinfo")) {
 		before, after, _ := strings.Cut(line, " - ")
-		mount, about := strings.Fields(before), strings.Fields(after)
-		if len(mount) < 5 || len(about) < 3 || about[0] != system || system == "cgroup" && !hasMemory(about[2]) {
+		mount := strings.Fields(before)
+		about := strings.Fields(after)
+		if len(mount) < 5 || len(about) < 3 || about[0] != system || (system == "cgroup" && !hasMemory(about[2])) {
 			continue
 		}
-		top, point := unescape.Replace(mount[3]), unescape.Replace(mount[4])
+		top := unescape.Replace(mount[3])
+		point := unescape.Replace(mount[4])
 		below, isBelow := strings.CutPrefix(cgroup+"/", strings.TrimSuffix(top, "/")+"/")
 		if !isBelow || slices.Contains(strings.Split(below, "/"), "..") {
 			continue // the mount shows other cgroups

@@ -81,10 +81,12 @@ func (k *Keeper) TryEnter(rank Rank) bool {
 // ErrFull, a GiveWayError or that of ctx. If the memory is full, Enter returns before the deadline of ctx, so that the caller gets
 // the reason.
 func (k *Keeper) Enter(ctx context.Context, r Request) error {
-	w, rank := &waiter{Request: r, result: make(chan error, 1)}, r.Rank
+	w := &waiter{Request: r, result: make(chan error, 1)}
+	rank := r.Rank
 	k.mu.Lock()
 	k.enqueue(w)
-	if k.admit(); w.place != nil && k.queues[rank].Len() == 1 {
+	k.admit()
+	if w.place != nil && k.queues[rank].Len() == 1 {
 		k.Bell.Ring()
 	}
 	k.mu.Unlock()
@@ -145,13 +147,18 @@ func (k *Keeper) Storing(size int) (finish func()) {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.loading, k.unread = k.loading+1, k.unread+1
+	k.loading = k.loading + 1
+	k.unread = k.unread + 1
 	k.expectHeavy()
 	return k.releaseWithin(firstCommit, k.release)
 }
 
 // expectHeavy gives turns reservations, until later actors have shown that actors are light again. The caller holds k.mu.
-func (k *Keeper) expectHeavy() { k.areLight, k.finished, k.allocated = false, 0, k.reading.Allocated }
+func (k *Keeper) expectHeavy() {
+	k.areLight = false
+	k.finished = 0
+	k.allocated = k.reading.Allocated
+}
 
 // releaseWithin calls release under k.mu when its result is called, and at the latest after d.
 func (k *Keeper) releaseWithin(d time.Duration, release func()) func() {
@@ -189,7 +196,7 @@ func (k *Keeper) admit() {
 			w := k.next(rank)
 			if isOver := k.isOver(w.Rank); isOver && isRefusing {
 				k.answer(w, w.Rank, ErrFull)
-			} else if !isOver && (pressure == Admitting || k.passesMarks(w.Rank) && k.isOver(Awaited)) && k.take(w.Rank) {
+			} else if !isOver && (pressure == Admitting || (k.passesMarks(w.Rank) && k.isOver(Awaited))) && k.take(w.Rank) {
 				k.answer(w, w.Rank, nil)
 			} else {
 				pressure = Delaying
@@ -240,7 +247,7 @@ func (k *Keeper) take(rank Rank) bool {
 		if rank > Awaited {
 			reserved++ // the others get one more, because the actors that wait for them may have all reservations
 		}
-		return k.marks.limit == 0 || grown+reserved*loadSize <= room || k.unread == 0 && !k.hasMuchGarbage()
+		return k.marks.limit == 0 || grown+reserved*loadSize <= room || (k.unread == 0 && !k.hasMuchGarbage())
 	}
 	if !fits() && k.unread > k.loading {
 		cycles := k.reading.Cycles
@@ -252,15 +259,19 @@ func (k *Keeper) take(rank Rank) bool {
 	if !fits() {
 		return false
 	}
-	k.loading, k.unread, k.entered = k.loading+1, k.unread+1, k.entered+1
+	k.loading = k.loading + 1
+	k.unread = k.unread + 1
+	k.entered = k.entered + 1
 	return true
 }
 
 // growth returns how much the heap has grown since the latest collection, and how much it may grow. If the collector enforces the
 // limit, only the growth by new actors counts. The caller holds k.mu.
 func (k *Keeper) growth() (grown, room int64) {
-	r, m := k.reading, k.marks
-	if grown = max(0, r.Heap-r.Live); m.isEnforced {
+	r := k.reading
+	m := k.marks
+	grown = max(0, r.Heap-r.Live)
+	if m.isEnforced {
 		grown = min(grown, k.entered*m.step())
 	}
 	return grown, max(m.ceiling-r.Live, m.step())

@@ -33,7 +33,8 @@ func TestLargeCommitsAreNoLightActors(t *testing.T) {
 		}
 		var commits []func()
 		for i := range 2 * sampleSize {
-			if commits = append(commits, k.Storing(lightSize)); !keepsRoom() {
+			commits = append(commits, k.Storing(lightSize))
+			if !keepsRoom() {
 				t.Fatalf("the actor after large commit %d has no reservation", i)
 			}
 		}
@@ -68,7 +69,8 @@ func lineUp(t *testing.T, k *Keeper, order ...Rank) <-chan Rank {
 				entered <- rank
 			}
 		}()
-		if synctest.Wait(); len(entered) > 0 {
+		synctest.Wait()
+		if len(entered) > 0 {
 			t.Fatalf("rank %d has entered without room", rank)
 		}
 	}
@@ -89,11 +91,14 @@ func TestResidentsGoOnInAFullMemory(t *testing.T) {
 	} {
 		bubble.Test(t, func(t *testing.T) {
 			k := New(Config{Gauge: fullGauge{}, Logger: slog.New(slog.DiscardHandler), Tick: func() int64 { return 0 }})
-			k.others, k.share, k.overAt = 0, share{}, 1
+			k.others = 0
+			k.share = share{}
+			k.overAt = 1
 			k.Resized(1 << 30)
 			entered := lineUp(t, k, Awaited, Ordinary, Resident)
 			happen(k)
-			if synctest.Wait(); len(entered) != 1 || <-entered != Resident {
+			synctest.Wait()
+			if len(entered) != 1 || <-entered != Resident {
 				t.Errorf("if %s, the actor in memory has to go on, and only that one", reason)
 			}
 		})

@@ -84,7 +84,8 @@ type process struct {
 func (p *process) Read() Reading {
 	metrics.Read(p.samples)
 	value := func(i int) int64 { return int64(p.samples[i].Value.Uint64()) }
-	r, mapped := &p.latest, value(total)-value(released)
+	r := &p.latest
+	mapped := value(total) - value(released)
 	if r.GoLimit = value(goLimit); r.GoLimit == math.MaxInt64 {
 		r.GoLimit = 0
 	}

@@ -84,7 +84,8 @@ func New(c Config) *Keeper {
 	k := &Keeper{Config: c, Bell: sleep.NewBell(), stalled: make(chan struct{}), warned: make(map[string]time.Time)}
 	if c.Gauge != nil {
 		k.read()
-		k.others, k.cycles = k.reading.Heap, k.reading.Cycles
+		k.others = k.reading.Heap
+		k.cycles = k.reading.Cycles
 		k.share = share{others: k.others, level: k.others}
 		k.logLimit()
 	}
@@ -146,7 +147,8 @@ func (k *Keeper) read() {
 	}
 	if k.finished >= sampleSize {
 		k.areLight = (r.Allocated-k.allocated)/k.finished < lightSize
-		k.finished, k.allocated = 0, r.Allocated
+		k.finished = 0
+		k.allocated = r.Allocated
 	}
 	k.unread = k.loading
 	k.reading, k.marks = r, marksOf(r, k.Limit)
@@ -193,7 +195,8 @@ func (k *Keeper) Step(ctx context.Context) time.Duration {
 			return 0
 		}
 	default:
-		k.overSince, k.wasFruitless = time.Time{}, false
+		k.overSince = time.Time{}
+		k.wasFruitless = false
 		k.settle(false)
 	}
 	// A count of many actors takes long, and must not take the processor from those that have to finish.
@@ -209,9 +212,11 @@ func (k *Keeper) measure() (r Reading, m marks, isNew bool) {
 	}
 	k.mu.Lock()
 	k.read()
-	r, m = k.reading, k.marks
+	r = k.reading
+	m = k.marks
 	k.mu.Unlock()
-	isNew, k.cycles = r.Cycles != k.cycles, r.Cycles
+	isNew = r.Cycles != k.cycles
+	k.cycles = r.Cycles
 	if r.Live <= m.most-m.step()/2 {
 		k.losses.verdict = verdict{}
 		if time.Since(k.losses.at) >= meterPeriod {
@@ -231,7 +236,7 @@ func (k *Keeper) measure() (r Reading, m marks, isNew bool) {
 func (k *Keeper) needsCollection() bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.hasMuchGarbage() || !k.fullSince.IsZero() && time.Since(k.collected) > max(time.Second, 10*k.collecting)
+	return k.hasMuchGarbage() || (!k.fullSince.IsZero() && time.Since(k.collected) > max(time.Second, 10*k.collecting))
 }
 
 // collect forces a collection, and returns the reading after it. Forced collections take at most half of the time.

@@ -108,7 +108,7 @@ func (l *losses) spares(live int64, m marks) bool {
 // mayLose reports whether the heap has been too large for so long that actors without a state have to leave.
 func (k *Keeper) mayLose(c *census) bool {
 	over := time.Since(k.overSince)
-	return time.Since(k.losses.at) < lossPeriod || over >= busyDelay || over >= lossDelay && c.statuses[Busy] == 0
+	return time.Since(k.losses.at) < lossPeriod || over >= busyDelay || (over >= lossDelay && c.statuses[Busy] == 0)
 }
 
 // removeUnstored makes one trial, or ends one whose actors were slow to leave. live is from a collection during which no census existed.
@@ -117,7 +117,8 @@ func (k *Keeper) removeUnstored(ctx context.Context, live int64, m marks) {
 		k.judge(live, m)
 		return
 	}
-	t, c := trial{live: live, tick: k.Tick()}, k.count()
+	t := trial{live: live, tick: k.Tick()}
+	c := k.count()
 	k.meteredSince.CompareAndSwap(0, t.tick)
 	chosen := k.choose(&t, c.unstored.actors, m)
 	if !t.isLast(m) || c.count() <= fewActors { // otherwise the few that stay could be those that grow
@@ -158,14 +159,16 @@ func (k *Keeper) Finish() {
 func (k *Keeper) choose(t *trial, idle []Actor, m marks) []Actor {
 	l := &k.losses
 	sortByUse(idle)
-	if t.candidates = len(idle); !l.isFutile { // until the heap is a bit below the mark most
+	t.candidates = len(idle)
+	if !l.isFutile { // until the heap is a bit below the mark most
 		if time.Since(l.at) >= lossPeriod {
 			l.part = oldestPart
 		}
 		excess := t.live - max(m.above(k.share.others).most-m.step(), k.share.others+m.step()/2)
 		return firstPart(idle, min(l.part, float64(excess)/float64(t.live-k.share.others)))
 	}
-	if t.hasGrown = l.hasGrown(t.live, m); t.isLast(m) {
+	t.hasGrown = l.hasGrown(t.live, m)
+	if t.isLast(m) {
 		t.choice = suspects
 		return idle
 	}
@@ -191,21 +194,25 @@ func firstPart(actors []Actor, part float64) []Actor {
 
 // judge ends the latest trial with the heap after it.
 func (k *Keeper) judge(live int64, m marks) {
-	l, t := &k.losses, k.losses.latest
-	freed, little := max(0, t.live-live), m.step()/2
+	l := &k.losses
+	t := k.losses.latest
+	freed := max(0, t.live-live)
+	little := m.step() / 2
 	if t.choice == suspects {
 		little = m.step() / 4 // the cleared actors may have the rest
 	}
 	if t.hasGrown && freed >= little { // the verdict about the oldest actors holds, so suspects are next again
-		l.isOpen, l.isSure = false, false
+		l.isOpen = false
+		l.isSure = false
 		return
 	}
 	each := freed / int64(max(1, t.removed))
 	l.isOpen, l.isFutile = false, each*int64(t.candidates) < little
-	l.isSure = l.isFutile && t.hasGrown || t.choice == sample && l.countSample()
+	l.isSure = (l.isFutile && t.hasGrown) || (t.choice == sample && l.countSample())
 	switch l.best = max(l.best, each); {
 	case l.isFutile, t.choice != oldest, each <= l.best/2: // light actors have left
-		l.part, l.best = oldestPart, 0
+		l.part = oldestPart
+		l.best = 0
 	case freed < m.step()/8, live <= m.above(k.share.others).most: // other work may have freed so little, or there is no hurry
 		l.part = min(largestPart, 2*l.part)
 	default:

@@ -37,7 +37,8 @@ func (*weightless) IsLeaving() bool    { return false }
 func TestCensusIsNoFreedMemory(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const all = 100_000
-		gauge, actors := new(ballastGauge), &weightless{all}
+		gauge := new(ballastGauge)
+		actors := &weightless{all}
 		gauge.Collect(false)
 		k := New(Config{Gauge: gauge, Logger: slog.New(slog.DiscardHandler), Tick: func() int64 { return 0 }, Actors: func(yield func(Actor) bool) {
 			for i := 0; i < actors.count && yield(Actor{Handle: actors, Status: Unstored}); i++ {
@@ -60,7 +61,8 @@ func TestWarningsAddUp(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const all = 1000
 		var log bytes.Buffer
-		gauge, actors := new(ballastGauge), &weightless{all}
+		gauge := new(ballastGauge)
+		actors := &weightless{all}
 		gauge.Collect(false)
 		logger := slog.New(slog.NewJSONHandler(&log, nil))
 		k := New(Config{Gauge: gauge, Logger: logger, Tick: func() int64 { return 0 }, Actors: func(yield func(Actor) bool) {

@@ -52,12 +52,14 @@ func (m *marks) add(r Reading, source string, limit, foreign int64) {
 	}
 	isEnforced := r.GoLimit > 0 && r.GoLimit <= limit
 	if m.limit == 0 || limit < m.limit {
-		m.limit, m.source, m.isEnforced = limit, source, isEnforced
+		m.limit = limit
+		m.source = source
+		m.isEnforced = isEnforced
 	}
 	heapAt := func(percent int64) int64 { return limit/100*percent - r.Runtime - min(r.Code, limit/4) - foreign }
 	// The collector lets the heap grow to this percentage of the live heap.
 	growth := 100 + r.Percent
-	if r.Percent < 0 || isEnforced && r.Percent > 100 {
+	if r.Percent < 0 || (isEnforced && r.Percent > 100) {
 		growth = 200
 	}
 	m.most, m.ceiling = min(m.most, heapAt(mostLive)), min(m.ceiling, heapAt(ceilingUse))

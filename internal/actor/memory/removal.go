@@ -103,10 +103,12 @@ func (k *Keeper) relieve(ctx context.Context, r Reading, m marks) bool {
 	if !isOver {
 		k.overSince = time.Time{}
 	} else if k.overSince.IsZero() {
-		k.overSince, k.isConfirmed, k.losses.isOpen = time.Now(), false, false
+		k.overSince = time.Now()
+		k.isConfirmed = false
+		k.losses.isOpen = false
 	}
 	removed := k.removeStored(ctx, c, r.Live, own)
-	if little := own.step() / 8; removed >= little || removed > 0 && !(isOver && k.wasFruitless) {
+	if little := own.step() / 8; removed >= little || (removed > 0 && !(isOver && k.wasFruitless)) {
 		*c = census{} // it would keep the actors alive
 		after, _ := k.collect(ctx)
 		k.wasFruitless = isOver && r.Live-after.Live < little // new actors may have entered otherwise
@@ -150,10 +152,11 @@ func (k *Keeper) removeStored(ctx context.Context, c *census, live int64, own ma
 	// The sizes lack what the code of the actors has allocated, so the actors give up the same part of their sizes as of their heap.
 	sizes := c.stored.size + c.unstored.size + c.leaving
 	known := min(1, float64(sizes)/float64(live-k.share.others))
-	wanted, kept := int64(float64(excess)*known)-c.leaving, int64(float64(own.step()/2)*known)
+	wanted := int64(float64(excess)*known) - c.leaving
+	kept := int64(float64(own.step()/2) * known)
 	hot := k.Tick() - int64(hotTime)
 	removed := evict(ctx, c.stored.actors, func(a Actor) bool {
-		if size > wanted || live <= own.most && a.LastUsed > hot && c.stored.size-size <= kept {
+		if size > wanted || (live <= own.most && a.LastUsed > hot && c.stored.size-size <= kept) {
 			return false
 		}
 		size += int64(a.Size)

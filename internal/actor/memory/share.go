@@ -15,7 +15,8 @@ type share struct {
 // explain updates the estimate after a reading. An actor grows only while it is used, and only by a step, so the rest of the
 // growth belongs to others. isNew is true after a collection. now is the actors' clock before the reading.
 func (k *Keeper) explain(r Reading, m marks, isNew bool, now int64) {
-	s, notable := &k.share, m.step()/4
+	s := &k.share
+	notable := m.step() / 4
 	if isNew {
 		s.others, s.level = min(s.others, r.Live), min(s.level, r.Live)
 		if grown := r.Live - s.level; grown > notable {
@@ -26,7 +27,8 @@ func (k *Keeper) explain(r Reading, m marks, isNew bool, now int64) {
 					}
 				}
 			}
-			s.others, s.level = s.others+max(0, grown), r.Live
+			s.others = s.others + max(0, grown)
+			s.level = r.Live
 		}
 	}
 	if r.Heap <= s.level+notable {

@@ -25,7 +25,8 @@ const (
 func (k *Keeper) enqueue(w *waiter) {
 	q := &k.queues[w.Rank]
 	k.arrivals++
-	w.place, w.arrival = q.PushBack(w), k.arrivals
+	w.place = q.PushBack(w)
+	w.arrival = k.arrivals
 	for e := w.place.Prev(); e != nil && w.isOlder(e.Value.(*waiter)); e = w.place.Prev() {
 		q.MoveBefore(w.place, e)
 	}
@@ -43,7 +44,8 @@ func (k *Keeper) checkStall() {
 		k.stalledFor = 0
 	} else if full := time.Since(k.fullSince); full >= max(firstStall, 2*k.stalledFor) {
 		close(k.stalled)
-		k.stalled, k.stalledFor = make(chan struct{}), full
+		k.stalled = make(chan struct{})
+		k.stalledFor = full
 		k.giveWay()
 	}
 }
@@ -51,7 +53,8 @@ func (k *Keeper) checkStall() {
 // watchStall calls the function Stalled of a waiter during a stall. The result is closed when it has to be called again.
 func (k *Keeper) watchStall(w *waiter) <-chan struct{} {
 	k.mu.Lock()
-	next, isStalled := k.stalled, k.stalledFor > 0 && w.place != nil
+	next := k.stalled
+	isStalled := k.stalledFor > 0 && w.place != nil
 	k.mu.Unlock()
 	if isStalled {
 		w.Stalled(GiveWayError{firstStall + longestGiveWay/4})
@@ -65,7 +68,8 @@ func (k *Keeper) giveWay() {
 	var oldest *waiter
 	for e := k.queues[Awaited].Front(); e != nil; e = e.Next() {
 		if w := e.Value.(*waiter); w.Age != nil {
-			if all = append(all, w); oldest == nil || w.isOlder(oldest) {
+			all = append(all, w)
+			if oldest == nil || w.isOlder(oldest) {
 				oldest = w
 			}
 		}

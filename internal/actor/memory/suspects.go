@@ -41,7 +41,8 @@ func spread(actors []Actor, n int, weight func(Actor) int64) (chosen []Actor) {
 	for _, a := range actors {
 		sum += weight(a)
 		if now := int64(float64(sum) / float64(max(1, total)) * float64(n)); now > passed {
-			chosen, passed = append(chosen, a), now
+			chosen = append(chosen, a)
+			passed = now
 		}
 	}
 	return chosen

@@ -76,7 +76,8 @@ func (m *model) begins(s *state, t int, try try) {
 					}
 				}
 				if p.program && p.busy > 0 { // no node stores the transaction yet
-					x.step, x.node = 0, outside
+					x.step = 0
+					x.node = outside
 					return
 				}
 				x.sees(root, e.changes)
@@ -97,7 +98,8 @@ func (x *attempt) hasCalled(actor int) bool { return (x.relies | x.reads | x.rem
 
 // continues adds the events in which a running transaction makes its next call.
 func (m *model) continues(s *state, t int, try try) {
-	p, x := &m.plans[t], &s.attempts[t]
+	p := &m.plans[t]
+	x := &s.attempts[t]
 	c := p.calls[x.step]
 	for n := range nodes {
 		e := &s.memory[n][c.actor]
@@ -107,15 +109,15 @@ func (m *model) continues(s *state, t int, try try) {
 		}
 		repeats := c.key && known != (changes{})
 		// If another node than the root's stores the transaction, it frees only the busy actor at the staging.
-		local := n == int(x.node) && (x.node == x.home || m.storer && c.actor == p.calls[p.busy].actor)
+		local := n == int(x.node) && (x.node == x.home || (m.storer && c.actor == p.calls[p.busy].actor))
 		// The node of the busy actor becomes the one that stores the transaction, unless the root's node has changes of it.
 		moves := m.storer && x.node == x.home && !local && int(x.step) == p.busy && !c.reads && !repeats &&
 			(x.relies&^only(p.root()) == 0 || m.omits(storerIsAlone))
 		local = local || moves
-		if !e.loaded || e.failed || moves && e.changes[t] > 0 && p.program || e.lock > 0 && (int(e.lock) != t+1 || e.orphan) ||
-			!local && e.group+e.write > 0 && !m.omits(othersSeeStored) ||
-			!m.omits(callsSeeOneState) && (x.hasCalled(c.actor) && x.saw[c.actor] != e.changes.by() ||
-				m.hasChanged(x, p, c.actor) && int(e.lock) != t+1) {
+		if !e.loaded || e.failed || (moves && e.changes[t] > 0 && p.program) || (e.lock > 0 && (int(e.lock) != t+1 || e.orphan)) ||
+			(!local && e.group+e.write > 0 && !m.omits(othersSeeStored)) ||
+			(!m.omits(callsSeeOneState) && ((x.hasCalled(c.actor) && x.saw[c.actor] != e.changes.by()) ||
+				(m.hasChanged(x, p, c.actor) && int(e.lock) != t+1))) {
 			continue
 		}
 		try(func(u *state) {
@@ -140,7 +142,8 @@ func (m *model) hasChanged(x *attempt, p *plan, actor int) bool {
 
 // run runs a call of the transaction on a node. A local call is stored by this node.
 func (m *model) run(u *state, t, n int, c call, local bool) {
-	y, e := &u.attempts[t], &u.memory[n][c.actor]
+	y := &u.attempts[t]
+	e := &u.memory[n][c.actor]
 	outdated := m.isOutdated(e)
 	if local {
 		y.relies.add(c.actor)
@@ -155,7 +158,8 @@ func (m *model) run(u *state, t, n int, c call, local bool) {
 			y.reads.add(c.actor)
 		}
 	case !local:
-		e.lock, e.atStorer = uint8(t+1), true
+		e.lock = uint8(t + 1)
+		e.atStorer = true
 		y.remote.add(c.actor)
 		y.reads.remove(c.actor)
 		y.far.remove(c.actor)
@@ -171,8 +175,10 @@ func (m *model) run(u *state, t, n int, c call, local bool) {
 
 // ends adds the events after the last call of a transaction.
 func (m *model) ends(s *state, t int, try try) {
-	p, x := &m.plans[t], &s.attempts[t]
-	n, root := int(x.node), p.root()
+	p := &m.plans[t]
+	x := &s.attempts[t]
+	n := int(x.node)
+	root := p.root()
 	valid := (!x.outdated || m.omits(readsAreCurrent)) && (!x.lost || m.omits(calledActorsRemain))
 	switch {
 	case x.phase == running && x.home != x.node:
@@ -182,15 +188,18 @@ func (m *model) ends(s *state, t int, try try) {
 		}
 		try(func(u *state) {
 			y := &u.attempts[t]
-			if y.phase = requested; p.program {
+			y.phase = requested
+			if p.program {
 				return
 			}
 			e := &u.memory[x.home][root]
 			y.remote.add(root)
 			y.relies.remove(root)
 			y.refused = y.refused || m.isOutdated(e)
-			if e.atStorer = true; m.omits(rootAwaitsStorer) {
-				e.lock, e.atStorer = 0, false
+			e.atStorer = true
+			if m.omits(rootAwaitsStorer) {
+				e.lock = 0
+				e.atStorer = false
 			}
 		}, "T%d asks node %d to store it", t, n)
 		return
@@ -215,9 +224,10 @@ func (m *model) serves(s *state, n, a int, try try) {
 	}
 	if e.lock > 0 && !e.atStorer {
 		t := int(e.lock) - 1
-		if x := &s.attempts[t]; e.orphan || int(x.home) != n && (x.phase == running || x.phase == requested) {
+		if x := &s.attempts[t]; e.orphan || (int(x.home) != n && (x.phase == running || x.phase == requested)) {
 			try(func(u *state) {
-				if u.memory[n][a].lock, u.memory[n][a].orphan = 0, false; !e.orphan {
+				u.memory[n][a].lock, u.memory[n][a].orphan = 0, false
+				if !e.orphan {
 					u.attempts[t].lost = true
 				}
 			}, "actor %d on node %d hears nothing, and is free", a, n)
@@ -296,7 +306,7 @@ func (s *state) crash(n int) {
 		x := &s.attempts[t]
 		switch {
 		case x.phase == idle || x.phase == answered:
-		case int(x.node) == n || int(x.home) == n && x.phase == running:
+		case int(x.node) == n || (int(x.home) == n && x.phase == running):
 			s.orphan(t)
 			*x = attempt{}
 		case int(x.home) == n:
@@ -333,7 +343,8 @@ func (m *model) undo(s *state, t int) {
 	for n := range nodes {
 		for a := range actors {
 			if e := &s.memory[n][a]; int(e.lock) == t+1 && !e.orphan {
-				e.lock, e.atStorer = 0, false
+				e.lock = 0
+				e.atStorer = false
 			}
 		}
 	}
@@ -344,7 +355,8 @@ func (m *model) undo(s *state, t int) {
 func (m *model) load(s *state, n, a int) {
 	m.lose(s, n, a)
 	isOwner := s.memory[n][a].fence
-	if s.memory[n][a] = (memory{}); isOwner {
+	s.memory[n][a] = (memory{})
+	if isOwner {
 		s.memory[n][a] = memory{loaded: true, fence: true, version: true, changes: s.store[a]}
 	}
 }

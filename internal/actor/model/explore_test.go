@@ -55,9 +55,11 @@ func TestStagingModel(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			switch rounds := thorough.Rounds(0, 1); {
 			case rounds > 1:
-				c.crashes, c.takes = 1, 1
+				c.crashes = 1
+				c.takes = 1
 			case rounds == 1:
-				c.crashes, c.takes = 1, 0
+				c.crashes = 1
+				c.takes = 0
 			}
 			c.search(t)
 		})
@@ -76,7 +78,8 @@ func TestStagingModel(t *testing.T) {
 // search fails the test if the model finds an error in the scene.
 func (c scene) search(t *testing.T) {
 	problem, trace, states := model{scene: c}.explore(20e6)
-	if t.Logf("%d states", states); problem != "" {
+	t.Logf("%d states", states)
+	if problem != "" {
 		t.Errorf("%s:\n\t%s", problem, strings.Join(trace, "\n\t"))
 	}
 }
@@ -87,7 +90,11 @@ func TestStagingNeedsEachRule(t *testing.T) {
 	remote := scene{calls: "0,2/1,2", away: true}
 	storer := scene{calls: "0,2/1,2", away: true, storer: true}
 	refusals := scene{calls: "0,1/2,1", refusals: true}
-	with := func(s scene, crashes, takes uint8) scene { s.crashes, s.takes = crashes, takes; return s }
+	with := func(s scene, crashes, takes uint8) scene {
+		s.crashes = crashes
+		s.takes = takes
+		return s
+	}
 	cases := []struct {
 		name    string
 		without rule

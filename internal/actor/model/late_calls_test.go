@@ -36,7 +36,8 @@ func (g *stepper) add(l label, isFault bool, do func(u *world)) {
 	do(&g.u)
 	g.sweep(&g.u)
 	if g.tracing {
-		name, c := fmt.Sprint("T", l.run/2, strings.Repeat("'", l.run%2)), g.site(l.run, l.call)
+		name := fmt.Sprint("T", l.run/2, strings.Repeat("'", l.run%2))
+		c := g.site(l.run, l.call)
 		call := fmt.Sprintf("call %s of %s at actor %d", c.path, name, c.actor)
 		if l.call == 0 {
 			call = "the root of " + name
@@ -50,7 +51,9 @@ func (g *stepper) add(l label, isFault bool, do func(u *world)) {
 
 // next calls out for each event that is possible in a state.
 func (g *stepper) next(w *world, tracing bool, out func(string, *world, bool)) {
-	g.w, g.tracing, g.out = w, tracing, out
+	g.w = w
+	g.tracing = tracing
+	g.out = out
 	for t, tree := range g.trees {
 		g.begins(t)
 		for r := 2 * t; r < 2*t+2; r++ {
@@ -82,13 +85,16 @@ func (g *stepper) next(w *world, tracing bool, out func(string, *world, bool)) {
 
 // begins adds the event in which an attempt begins. The pause before it outlasts the decision about the attempt before it.
 func (g *stepper) begins(t int) {
-	w, r, other, a := g.w, 2*t, 2*t+1, g.trees[t][0].actor
+	w := g.w
+	r := 2 * t
+	other := 2*t + 1
+	a := g.trees[t][0].actor
 	if w.runs[r].phase != idle {
 		r, other = other, r
 	}
 	o := &w.runs[other]
-	if w.answered.has(t) || w.runs[r].phase != idle || o.phase != idle && (o.phase != decided || o.called != 0) ||
-		a >= 0 && w.cells[a].run+w.cells[a].lock.run > 0 {
+	if w.answered.has(t) || w.runs[r].phase != idle || (o.phase != idle && (o.phase != decided || o.called != 0)) ||
+		(a >= 0 && w.cells[a].run+w.cells[a].lock.run > 0) {
 		return
 	}
 	g.step(label{"{T} begins", r, 0, 0}, func(u *world) {
@@ -138,8 +144,10 @@ func (m *lateModel) beginHandler(u *world, r, c int) {
 func (m *lateModel) goOn(u *world, r, c int) {
 	at := m.site(r, c)
 	from := &u.runs[r].frames[at.caller]
-	if from.awaits.remove(c); from.awaits == 0 {
-		from.overlaps, from.offersStorer = false, false
+	from.awaits.remove(c)
+	if from.awaits == 0 {
+		from.overlaps = false
+		from.offersStorer = false
 	}
 	if !m.site(r, at.caller).hasGoroutines {
 		m.send(u, r, at.caller, at.next)
@@ -152,14 +160,16 @@ func (m *lateModel) send(u *world, r, caller, c int) {
 		return
 	}
 	x := &u.runs[r]
-	from, f := &x.frames[caller], &x.frames[c]
+	from := &x.frames[caller]
+	f := &x.frames[c]
 	from.awaits.add(c)
 	from.sent++
-	n, hasStorer := m.node(m.site(r, c).actor), caller == 0 && from.lists(storerPart) >= 0
+	n := m.node(m.site(r, c).actor)
+	hasStorer := caller == 0 && from.lists(storerPart) >= 0
 	*f = frame{phase: onItsWay, place: m.placeOf(r, caller, from.place, from.sent), view: from.view, isParallel: from.overlaps}
 	f.local = from.local && !hasStorer && n == m.home(r) && !(from.offersStorer && m.has(storerComesFirst))
 	f.allowsStorer = caller == 0 && !hasStorer && from.lists(localPart) < 0 && !(f.isParallel && m.has(parallelHasNoStorer))
-	from.offersStorer = from.offersStorer || f.allowsStorer && n != m.home(r)
+	from.offersStorer = from.offersStorer || (f.allowsStorer && n != m.home(r))
 	if x.phase != decided {
 		x.called.add(n)
 	}
@@ -170,12 +180,14 @@ func (e *cell) admits(r int) bool { return e.run == 0 && (e.lock.run == 0 || int
 
 // arrives adds the events in which an actor takes a call from its mailbox. It follows call.join.
 func (g *stepper) arrives(r, c int) {
-	x, a := &g.w.runs[r], g.site(r, c).actor
-	f, e := &x.frames[c], &g.w.cells[a]
+	x := &g.w.runs[r]
+	a := g.site(r, c).actor
+	f := &x.frames[c]
+	e := &g.w.cells[a]
 	if !e.admits(r) {
 		return
 	}
-	if x.heard.has(g.node(a)) || e.lock.place > f.place && g.has(earlierIsRefused) {
+	if x.heard.has(g.node(a)) || (e.lock.place > f.place && g.has(earlierIsRefused)) {
 		g.step(label{"{call} is refused", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
 		return
 	}
@@ -185,7 +197,8 @@ func (g *stepper) arrives(r, c int) {
 	case p.chain != 0:
 		g.joins(r, c, p.form == storerPart)
 	default:
-		if g.joins(r, c, false); f.allowsStorer && !f.local { // calls from outside the model can make each actor busy
+		g.joins(r, c, false)
+		if f.allowsStorer && !f.local { // calls from outside the model can make each actor busy
 			g.joins(r, c, true)
 		}
 	}
@@ -193,7 +206,8 @@ func (g *stepper) arrives(r, c int) {
 
 // joins adds the event in which the handler of a call begins. With isStorer, the actor's node becomes the storer.
 func (g *stepper) joins(r, c int, isStorer bool) {
-	at, f := g.site(r, c), &g.w.runs[r].frames[c]
+	at := g.site(r, c)
+	f := &g.w.runs[r].frames[c]
 	if g.w.cells[at.actor].staged != 0 && !f.local && (!isStorer || at.first > 0) {
 		return // the earlier turns are stored first
 	}
@@ -202,7 +216,8 @@ func (g *stepper) joins(r, c int, isStorer bool) {
 		text = "{call} arrives, and its node becomes the storer"
 	}
 	g.step(label{text, r, c, 0}, func(u *world) {
-		e, f := &u.cells[at.actor], &u.runs[r].frames[c]
+		e := &u.cells[at.actor]
+		f := &u.runs[r].frames[c]
 		if e.lock.run > 0 {
 			e.lock.place = max(e.lock.place, f.place)
 		}
@@ -211,7 +226,9 @@ func (g *stepper) joins(r, c int, isStorer bool) {
 			return
 		}
 		e.run, e.call = uint8(r+1), uint8(c)
-		f.phase, f.isStorer, f.allowsStorer = handled, isStorer, false
+		f.phase = handled
+		f.isStorer = isStorer
+		f.allowsStorer = false
 		if f.isParallel && at.first > 0 && g.has(parallelCallsNobody) {
 			g.interrupt(u, r, c)
 			return
@@ -243,13 +260,14 @@ func (m *lateModel) restore(e *cell, p part, local bool) bool {
 
 // returns adds the events in which the handler of a called actor returns. It follows call.endJoined and storeRead.
 func (g *stepper) returns(r, c int) {
-	at, f := g.site(r, c), &g.w.runs[r].frames[c]
+	at := g.site(r, c)
+	f := &g.w.runs[r].frames[c]
 	e := &g.w.cells[at.actor]
 	if f.spoiled {
 		g.step(label{"{call} has seen a change that is undone", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
 		return
 	}
-	isAtStorer := at.change != 0 || f.view[at.actor].form == storerPart || e.lock.isAtStorer && !g.has(readsAreStored)
+	isAtStorer := at.change != 0 || f.view[at.actor].form == storerPart || (e.lock.isAtStorer && !g.has(readsAreStored))
 	if e.staged != 0 && f.isStorer && !isAtStorer {
 		return // the earlier turns are stored first
 	}
@@ -263,8 +281,12 @@ func (g *stepper) returns(r, c int) {
 			g.prepare(u, r, c, 0)
 			for a, known := range u.runs[r].frames[at.caller].view { // see View.Reads
 				p := &u.runs[r].frames[c].view[a]
-				if p.chain, p.own = known.chain, known.own; known.form != unused {
-					p.form, p.version, p.base = known.form, known.version, known.base
+				p.chain = known.chain
+				p.own = known.own
+				if known.form != unused {
+					p.form = known.form
+					p.version = known.version
+					p.base = known.base
 				}
 			}
 			g.reply(u, r, c)
@@ -274,9 +296,12 @@ func (g *stepper) returns(r, c int) {
 
 // prepare adds the actor of a call to the view of its handler. It locks an actor that the handler has changed.
 func (m *lateModel) prepare(u *world, r, c int, change value) {
-	x, a := &u.runs[r], m.site(r, c).actor
-	f, e := &x.frames[c], &u.cells[a]
-	p, l := &f.view[a], &e.lock
+	x := &u.runs[r]
+	a := m.site(r, c).actor
+	f := &x.frames[c]
+	e := &u.cells[a]
+	p := &f.view[a]
+	l := &e.lock
 	m.observe(p, r, a, e.value, change)
 	if change == 0 && p.form != unused {
 		return
@@ -287,7 +312,10 @@ func (m *lateModel) prepare(u *world, r, c int, change value) {
 	if change != 0 || x.lockReads {
 		l.run, l.place = uint8(r+1), max(l.place, f.place)
 	}
-	if p.form, p.version, p.base = sentPart, e.version, e.value; f.local {
+	p.form = sentPart
+	p.version = e.version
+	p.base = e.value
+	if f.local {
 		p.form = localPart
 	}
 	if change == 0 {
@@ -297,16 +325,23 @@ func (m *lateModel) prepare(u *world, r, c int, change value) {
 		return
 	}
 	l.chain |= change
-	l.isAtStorer, l.isSent = f.isStorer, l.isSent || !f.isStorer && !f.local
-	if p.chain = l.chain; f.isStorer {
-		p.form, p.version, p.base = storerPart, unstored, 0
+	l.isAtStorer = f.isStorer
+	l.isSent = l.isSent || (!f.isStorer && !f.local)
+	p.chain = l.chain
+	if f.isStorer {
+		p.form = storerPart
+		p.version = unstored
+		p.base = 0
 	}
 }
 
 // observe notes for the checks that a handler has found the value v, and has made a change.
 func (m *lateModel) observe(p *part, r, a int, v, change value) {
-	others, found := m.authors(^value(0), a)&^only(r/2), m.authors(v, a)
-	p.own, p.seen, p.missed = p.own|change, p.seen|others&found, p.missed|others&^found
+	others := m.authors(^value(0), a) &^ only(r/2)
+	found := m.authors(v, a)
+	p.own = p.own | change
+	p.seen = p.seen | others&found
+	p.missed = p.missed | others&^found
 }
 
 // reply ends a call. A caller that still waits takes over its view, and goes on.
@@ -315,16 +350,23 @@ func (m *lateModel) reply(u *world, r, c int) {
 		m.repeatAlone(u, r, c)
 		return
 	}
-	f, from := u.runs[r].frames[c], &u.runs[r].frames[m.site(r, c).caller]
-	if m.drop(u, r, c); f.late {
+	f := u.runs[r].frames[c]
+	from := &u.runs[r].frames[m.site(r, c).caller]
+	m.drop(u, r, c)
+	if f.late {
 		return
 	}
 	for a, p := range f.view {
 		known := &from.view[a]
-		if p.own, p.seen, p.missed = p.own|known.own, p.seen|known.seen, p.missed|known.missed; f.parts.has(a) || !from.overlaps {
+		p.own = p.own | known.own
+		p.seen = p.seen | known.seen
+		p.missed = p.missed | known.missed
+		if f.parts.has(a) || !from.overlaps {
 			*known = p
 		}
-		known.own, known.seen, known.missed = p.own, p.seen, p.missed
+		known.own = p.own
+		known.seen = p.seen
+		known.missed = p.missed
 	}
 	from.parts |= f.parts
 	m.goOn(u, r, c)
@@ -364,14 +406,16 @@ func (m *lateModel) interrupt(u *world, r, c int) {
 			return
 		}
 	}
-	if m.drop(u, r, c); c == 0 {
+	m.drop(u, r, c)
+	if c == 0 {
 		m.decide(u, r, m.home(r), false)
 	}
 }
 
 // disturbs adds the faults of a call. To its caller, a reply that comes too late is a handler that returns too late.
 func (g *stepper) disturbs(r, c int) {
-	f, at := &g.w.runs[r].frames[c], g.site(r, c)
+	f := &g.w.runs[r].frames[c]
+	at := g.site(r, c)
 	switch {
 	case f.phase == idle:
 	case c == 0:

@@ -233,12 +233,14 @@ func (m *lateModel) parseTrees() {
 	change := value(1)
 	for t, text := range strings.Split(m.calls, "/") {
 		var tree []site
-		caller, last := 0, 0 // last is the previous call of caller, or 0
+		caller := 0
+		last := 0 // last is the previous call of caller, or 0
 		for i, letter := range text {
 			switch letter {
 			case 'r', ',':
 			case '(', '{':
-				caller, last = len(tree)-1, 0
+				caller = len(tree) - 1
+				last = 0
 				tree[caller].hasGoroutines = letter == '{'
 				m.hasGoroutines = m.hasGoroutines || letter == '{'
 			case ')', '}':
@@ -298,7 +300,8 @@ func (m *lateModel) wrong(w *world) string {
 			return seesUnstored
 		}
 		for t := range m.trees {
-			o, stored := &w.outcomes[t], e.record.value&m.changes[t][a]
+			o := &w.outcomes[t]
+			stored := e.record.value & m.changes[t][a]
 			switch {
 			case !w.answered.has(t):
 			case o.own[a]&^stored != 0:

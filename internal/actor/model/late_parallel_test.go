@@ -62,7 +62,8 @@ func (g *stepper) mayOverlap(r, c int) bool {
 // mustRunAlone reports whether the caller drops the result of a call, because it has overlapped, and its handler has called an actor.
 // It follows Scope.MustRunAlone.
 func (m *lateModel) mustRunAlone(w *world, r, c int) bool {
-	at, f := m.site(r, c), &w.runs[r].frames[c]
+	at := m.site(r, c)
+	f := &w.runs[r].frames[c]
 	isStopped := f.isParallel && m.has(parallelCallsNobody)
 	return !f.late && f.phase == handled && at.first > 0 && w.runs[r].frames[at.caller].overlaps && (isStopped || m.has(callersRunAgain))
 }

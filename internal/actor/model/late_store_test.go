@@ -8,7 +8,8 @@ import "slices"
 
 // rootReturns adds the event in which the root's handler or the function of Atomically returns.
 func (g *stepper) rootReturns(r int) {
-	at, f := g.site(r, 0), &g.w.runs[r].frames[0]
+	at := g.site(r, 0)
+	f := &g.w.runs[r].frames[0]
 	storer := f.lists(storerPart)
 	switch {
 	case at.actor < 0:
@@ -34,7 +35,8 @@ func (g *stepper) rootReturns(r int) {
 // functionReturns is rootReturns for Atomically. It follows System.atomically and storeParts.
 func (g *stepper) functionReturns(r int) {
 	f := &g.w.runs[r].frames[0]
-	storer, parts := f.lists(storerPart), 0
+	storer := f.lists(storerPart)
+	parts := 0
 	if storer < 0 {
 		storer = slices.IndexFunc(f.view[:], func(p part) bool { return p.chain != 0 })
 	}
@@ -55,7 +57,8 @@ func (g *stepper) functionReturns(r int) {
 		storer = f.lists(sentPart)
 	}
 	g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *world) {
-		if g.askToStore(u, r, storer); onlyReads && !g.has(readersKeepLocks) {
+		g.askToStore(u, r, storer)
+		if onlyReads && !g.has(readersKeepLocks) {
 			u.runs[r].heard |= u.runs[r].called
 		}
 	})
@@ -112,16 +115,18 @@ func (g *stepper) ends(r int) {
 // call.storeTransaction.
 func (g *stepper) requestArrives(r int) {
 	a := int(g.w.runs[r].storer)
-	e, own := &g.w.cells[a], g.w.runs[r].frames[0].view[a]
+	e := &g.w.cells[a]
+	own := g.w.runs[r].frames[0].view[a]
 	isStorer := own.form == storerPart
 	if !g.has(callChoosesStorer) {
 		isStorer = e.lock.isAtStorer
 	}
-	if !e.admits(r) || !isStorer && e.staged != 0 {
+	if !e.admits(r) || (!isStorer && e.staged != 0) {
 		return
 	}
 	g.step(label{"the request to store {T} arrives at actor {n}", r, 0, a}, func(u *world) {
-		e, view := &u.cells[a], &u.runs[r].frames[0].view
+		e := &u.cells[a]
+		view := &u.runs[r].frames[0].view
 		if !g.restore(e, own, false) {
 			g.decide(u, r, g.home(r), false)
 			return
@@ -142,25 +147,30 @@ func (m *lateModel) stage(u *world, r int) {
 	view := &x.frames[0].view
 	for a, p := range view {
 		e := &u.cells[a]
-		if p.form == localPart && (p.base != e.value || p.chain != 0 && (int(e.lock.run) != r+1 || p.chain&^e.lock.chain != 0)) {
+		if p.form == localPart && (p.base != e.value || (p.chain != 0 && (int(e.lock.run) != r+1 || p.chain&^e.lock.chain != 0))) {
 			m.decide(u, r, m.home(r), false)
 			return
 		}
 	}
 	x.phase = staged
 	for a := range view {
-		e, p := &u.cells[a], &view[a]
+		e := &u.cells[a]
+		p := &view[a]
 		if p.form != localPart {
 			continue
 		}
 		isLocked := int(e.lock.run) == r+1
 		if !isLocked && e.staged == 0 && a != int(x.storer) { // the store compares the version
-			p.form, p.version = checkedPart, e.version
+			p.form = checkedPart
+			p.version = e.version
 			continue
 		}
 		e.staged.add(r)
-		e.value, e.lock.isStaged = e.value.plus(p.chain), e.lock.isStaged || isLocked
-		p.version, p.base, p.chain = 0, 0, 0
+		e.value = e.value.plus(p.chain)
+		e.lock.isStaged = e.lock.isStaged || isLocked
+		p.version = 0
+		p.base = 0
+		p.chain = 0
 	}
 }
 
@@ -193,7 +203,9 @@ func (w *world) writes(group set, a int) bool {
 func (w *world) accepts(group set) bool {
 	for a := range actors {
 		e := &w.cells[a]
-		isMember, parts, isChanged := e.staged.meets(group), 0, false
+		isMember := e.staged.meets(group)
+		parts := 0
+		isChanged := false
 		if isMember && e.version != e.record.version {
 			return false
 		}
@@ -202,8 +214,9 @@ func (w *world) accepts(group set) bool {
 			if !group.has(r) || p.form == unused || p.form == localPart {
 				continue
 			}
-			parts, isChanged = parts+1, isChanged || p.chain != 0
-			if p.version != e.record.version || p.form == sentPart && w.writes(group, a) {
+			parts = parts + 1
+			isChanged = isChanged || p.chain != 0
+			if p.version != e.record.version || (p.form == sentPart && w.writes(group, a)) {
 				return false
 			}
 		}
@@ -240,8 +253,11 @@ func (m *lateModel) commit(u *world, group set) {
 func (m *lateModel) refuse(u *world, group set) {
 	for a := range actors {
 		if e := &u.cells[a]; e.staged.meets(group) {
-			e.value, e.version, e.staged = e.record.value, e.record.version, 0
-			e.lock.chain, e.lock.isLost = 0, e.lock.run > 0
+			e.value = e.record.value
+			e.version = e.record.version
+			e.staged = 0
+			e.lock.chain = 0
+			e.lock.isLost = e.lock.run > 0
 			if e.run > 0 {
 				u.runs[e.run-1].frames[e.call].spoiled = true
 			}
@@ -256,7 +272,8 @@ func (m *lateModel) refuse(u *world, group set) {
 
 // decide ends a run on the node n, and sends the decision to the other nodes that it has called.
 func (m *lateModel) decide(u *world, r, n int, stored bool) {
-	x, t := &u.runs[r], r/2
+	x := &u.runs[r]
+	t := r / 2
 	view := x.frames[0].view
 	x.frames[0] = frame{}
 	if stored {
@@ -271,14 +288,18 @@ func (m *lateModel) decide(u *world, r, n int, stored bool) {
 	} else if u.repeated.add(t); t == 0 && m.attempts > 0 {
 		u.failures++
 	}
-	x.phase, x.stored, x.storer, x.before = decided, stored, 0, 0
+	x.phase = decided
+	x.stored = stored
+	x.storer = 0
+	x.before = 0
 	x.called.add(m.home(r))
 	x.heard.add(n)
 }
 
 // unlock ends a lock after the decision. It follows actorLock.settle.
 func (m *lateModel) unlock(e *cell, x *run, a int) {
-	l, stored := e.lock, x.frames[0].view[a].chain
+	l := e.lock
+	stored := x.frames[0].view[a].chain
 	e.lock = lock{}
 	switch {
 	case l.isStaged:
@@ -289,12 +310,15 @@ func (m *lateModel) unlock(e *cell, x *run, a int) {
 		if e.record.by != l.run && e.record.version == e.version { // the write of the old state prevents the commit
 			e.record.version++
 		}
-		e.value, e.version = e.record.value, e.record.version
+		e.value = e.record.value
+		e.version = e.record.version
 	case !x.stored || stored == 0 || e.staged != 0: // with staged turns, the store refuses these, and the actor is loaded
 	case stored&^l.chain == 0:
-		e.value, e.version = e.value.plus(stored), e.version+1
+		e.value = e.value.plus(stored)
+		e.version = e.version + 1
 	default:
-		e.value, e.version = e.record.value, e.record.version
+		e.value = e.record.value
+		e.version = e.record.version
 	}
 }
 
@@ -317,10 +341,14 @@ func (m *lateModel) sweep(u *world) {
 		if x.phase != decided {
 			continue
 		}
-		if x.called &^= x.heard | only(programs); m.hasCalls(x) {
+		x.called &^= x.heard | only(programs)
+		if m.hasCalls(x) {
 			continue
 		}
-		x.called, x.heard, x.doubts, x.lockReads = x.called&locked[r], 0, 0, false
+		x.called = x.called & locked[r]
+		x.heard = 0
+		x.doubts = 0
+		x.lockReads = false
 		if locked[r] != 0 {
 			continue
 		}

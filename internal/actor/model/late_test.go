@@ -87,7 +87,8 @@ func TestLateCallsModel(t *testing.T) {
 				c.faults++
 			}
 			problem, trace, states := lateModel{lateScene: c}.explore(5e6)
-			if t.Logf("%d states", states); problem != "" {
+			t.Logf("%d states", states)
+			if problem != "" {
 				t.Errorf("%s:\n\t%s", problem, strings.Join(trace, "\n\t"))
 			}
 		})

@@ -11,7 +11,8 @@ func (g *stepper) wounds(r int, place uint8, a int) {
 		g.step(label{"{T} has locked actor {n}, which an older one needs, and runs again", holder, 0, a},
 			func(u *world) { g.interrupt(u, holder, 0) })
 	}
-	holder, call := int(e.run)-1, int(e.call)
+	holder := int(e.run) - 1
+	call := int(e.call)
 	if holder < 0 || g.site(holder, call).first == 0 { // a handler without calls ends by itself
 		return
 	}
@@ -26,7 +27,8 @@ func (g *stepper) wounds(r int, place uint8, a int) {
 // inquires adds the events in which a locked actor asks for the decision. It follows actorLock.inquire. The answer about a run
 // that is not decided changes nothing.
 func (g *stepper) inquires(a int) {
-	r, n := int(g.w.cells[a].lock.run)-1, g.node(a)
+	r := int(g.w.cells[a].lock.run) - 1
+	n := g.node(a)
 	if r < 0 || g.w.runs[r].heard.has(n) {
 		return
 	}
@@ -74,7 +76,8 @@ func (g *stepper) followsWait(r, waiter, a, victim, victimCall, hops int) {
 	if hops == 0 || e.admits(waiter) {
 		return
 	}
-	holder, call := int(e.run)-1, int(e.call)
+	holder := int(e.run) - 1
+	call := int(e.call)
 	if holder < 0 {
 		holder = int(e.lock.run) - 1
 	}
@@ -90,7 +93,8 @@ func (g *stepper) followsWait(r, waiter, a, victim, victimCall, hops int) {
 		return
 	}
 	if victim < 0 && w.runs[holder].frames[call].phase == handled {
-		victim, victimCall = holder, call
+		victim = holder
+		victimCall = call
 	}
 	for next := range actors {
 		if g.awaited(w, holder, call).has(next) {

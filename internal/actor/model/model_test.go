@@ -206,7 +206,8 @@ func parse(calls string) (plans []plan) {
 		}
 		for _, c := range strings.Split(strings.TrimLeft(text, "*>"), ",") {
 			a := int(c[len(c)-1] - '0')
-			if p.actors.add(a); strings.Contains(c, "!") {
+			p.actors.add(a)
+			if strings.Contains(c, "!") {
 				p.busy = len(p.calls)
 			}
 			p.calls = append(p.calls, call{a, strings.Contains(c, "r"), strings.Contains(c, "k"), strings.Contains(c, "d")})
@@ -276,7 +277,7 @@ func (m *model) wrong(s *state) string {
 		stored := s.store[p.root()][t] > 0
 		for a := range actors {
 			n := s.store[a][t]
-			if want := p.changesOf(a); !m.keyed(a) && (stored && n != want || !stored && n != 0) {
+			if want := p.changesOf(a); !m.keyed(a) && ((stored && n != want) || (!stored && n != 0)) {
 				return storedPartly
 			}
 		}
@@ -330,7 +331,8 @@ func (m *model) usesKeyWrongly(s *state) bool {
 		if !m.keyed(a) {
 			continue
 		}
-		n, want := uint8(0), uint8(0)
+		n := uint8(0)
+		want := uint8(0)
 		for t := range m.plans {
 			n += s.store[a][t]
 			if p := &m.plans[t]; p.changesOf(a) > 0 && s.store[p.root()][t] > 0 {
@@ -369,7 +371,7 @@ func (m *model) isSerializable(s *state) bool {
 	for k := range transactions {
 		for i := range transactions {
 			for j := range transactions {
-				before[i][j] = before[i][j] || before[i][k] && before[k][j]
+				before[i][j] = before[i][j] || (before[i][k] && before[k][j])
 			}
 		}
 	}

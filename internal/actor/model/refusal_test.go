@@ -14,7 +14,8 @@ func (m *model) cut(s *state, n, w, refused int) {
 	if x.refusedSaw.meets(dropped) { // a transaction that was refused before has seen one of these, so it runs again
 		x.refusedSaw = 0
 	}
-	if x.refusedSaw |= saw; m.omits(refusalsWait) {
+	x.refusedSaw |= saw
+	if m.omits(refusalsWait) {
 		m.tellRefusal(s, saw)
 	}
 	for t := range m.plans {
@@ -66,6 +67,6 @@ func (m *model) dependents(x *write, t int) set {
 // tellRefusal answers the caller of a refused transaction, which has seen these others.
 func (m *model) tellRefusal(s *state, saw set) {
 	for t := range m.plans {
-		s.misjudged = s.misjudged || saw.has(t) && s.store[m.plans[t].root()][t] == 0
+		s.misjudged = s.misjudged || (saw.has(t) && s.store[m.plans[t].root()][t] == 0)
 	}
 }

@@ -43,7 +43,8 @@ func (p space[S]) explore(max int) (problem string, trace []string, states int) 
 	known := map[[2]uint64]int32{f.keys[0]: 0}
 	for level, later := []S{p.first}, []S(nil); len(level) > 0; level, later = later, level[:0] {
 		for n := range level {
-			s, i := &level[n], int32(len(f.complete))
+			s := &level[n]
+			i := int32(len(f.complete))
 			if problem = p.wrong(s); problem != "" {
 				return problem, p.trace(f.way(i), key), len(f.keys)
 			}
@@ -93,7 +94,8 @@ func (f *search) way(i int32) (keys [][2]uint64) {
 func (p space[S]) trace(way [][2]uint64, key func(s *S) [2]uint64) (events []string) {
 	s := p.first
 	for _, k := range way {
-		from, found := s, false
+		from := s
+		found := false
 		p.next(&from, true, func(event string, u *S, _ bool) {
 			if !found && key(u) == k {
 				events, s, found = append(events, event), *u, true

@@ -6,7 +6,7 @@ import "slices"
 
 // isOutdated reports whether the store refuses a commit with the fence and the version of an actor in memory.
 func (m *model) isOutdated(e *memory) bool {
-	return !e.fence && !m.omits(commitsCompareFence) || !e.version && !m.omits(commitsCompareVersion)
+	return (!e.fence && !m.omits(commitsCompareFence)) || (!e.version && !m.omits(commitsCompareVersion))
 }
 
 // outdate makes all references to the fence or to the version of an actor old, except those of the write w.
@@ -15,10 +15,11 @@ func (m *model) outdate(s *state, a int, fence bool, w int) {
 		if e := &s.memory[n][a]; fence {
 			e.fence = false
 		} else {
-			e.version, e.won = false, false
+			e.version = false
+			e.won = false
 		}
 	}
-	if fence && m.omits(commitsCompareFence) || !fence && m.omits(commitsCompareVersion) {
+	if (fence && m.omits(commitsCompareFence)) || (!fence && m.omits(commitsCompareVersion)) {
 		return
 	}
 	for i := range s.writes {
@@ -27,7 +28,7 @@ func (m *model) outdate(s *state, a int, fence bool, w int) {
 		for t := range transactions {
 			refers |= x.remote[t]
 		}
-		x.refuse = x.refuse || i != w && refers.has(a)
+		x.refuse = x.refuse || (i != w && refers.has(a))
 	}
 	for t := range s.attempts {
 		x := &s.attempts[t]
@@ -61,7 +62,9 @@ func (s *state) newGroup(n int) uint8 {
 // stage adds the changes of a transaction to the unstored turns of its actors, links these to a group, and frees the
 // actors.
 func (m *model) stage(s *state, t, n int) {
-	p, x, g := &m.plans[t], &s.attempts[t], s.newGroup(n)
+	p := &m.plans[t]
+	x := &s.attempts[t]
+	g := s.newGroup(n)
 	for a := range actors {
 		if !p.actors.has(a) || x.remote.has(a) {
 			continue
@@ -87,12 +90,15 @@ func (m *model) stage(s *state, t, n int) {
 			x.refused = x.refused || m.isOutdated(e)
 			continue
 		}
-		if x.reads.remove(a); e.group > 0 && !m.omits(groupsAreLinked) {
+		x.reads.remove(a)
+		if e.group > 0 && !m.omits(groupsAreLinked) {
 			s.link(n, e.group, g)
 		}
 		e.group = g
 	}
-	if x.phase, x.group = staged, g; m.omits(repliesWait) {
+	x.phase = staged
+	x.group = g
+	if m.omits(repliesWait) {
 		x.phase = answered
 	}
 }
@@ -134,12 +140,14 @@ func (m *model) flush(s *state, n int, g uint8, w int) {
 			x.actors.add(a)
 			x.changes[a] = e.changes
 			x.refuse = x.refuse || m.isOutdated(e)
-			e.write, e.group, e.won = uint8(w+1), 0, false
+			e.write = uint8(w + 1)
+			e.group = 0
+			e.won = false
 		}
 	}
 	for t := range s.attempts {
 		y := &s.attempts[t]
-		if (y.phase == staged || m.omits(repliesWait) && y.phase == answered) && int(y.node) == n && y.group == g {
+		if (y.phase == staged || (m.omits(repliesWait) && y.phase == answered)) && int(y.node) == n && y.group == g {
 			x.transactions.add(t)
 			x.reads |= y.reads &^ x.actors
 			x.remote[t], x.saw[t], x.before[t], x.refuse = y.remote, y.saw, y.before, x.refuse || y.refused
@@ -147,7 +155,7 @@ func (m *model) flush(s *state, n int, g uint8, w int) {
 		}
 	}
 	for t := range transactions { // one transaction writes an actor that another one has read
-		x.refuse = x.refuse || (x.reads|x.actors).meets(x.remote[t]) && !m.omits(actorsAppearOnce)
+		x.refuse = x.refuse || ((x.reads | x.actors).meets(x.remote[t]) && !m.omits(actorsAppearOnce))
 	}
 	if r := &s.reader; r.waits && int(r.node) == n && r.group == g {
 		r.group, r.write = 0, uint8(w+1)
@@ -213,17 +221,20 @@ func (m *model) abandon(s *state, n, w int, unknown bool) {
 // apply is the store's decision about a write.
 func (m *model) apply(s *state, w int) {
 	x := s.writes[w]
-	if s.writes[w].underway = false; x.refuse {
+	s.writes[w].underway = false
+	if x.refuse {
 		return
 	}
 	for a := range actors {
-		c, changed := s.store[a], x.actors.has(a)
+		c := s.store[a]
+		changed := x.actors.has(a)
 		if changed {
 			c = x.changes[a]
 		}
 		for t := range m.plans {
 			if x.remote[t].has(a) {
-				if changed = true; m.omits(othersSeeStored) {
+				changed = true
+				if m.omits(othersSeeStored) {
 					for n := range nodes { // the part contains all that the memory had
 						if e := &s.memory[n][a]; e.atStorer && int(e.lock) == t+1 {
 							c = e.changes
@@ -241,7 +252,7 @@ func (m *model) apply(s *state, w int) {
 		s.store[a] = c
 		for n := range nodes {
 			e := before[n][a]
-			waits := int(e.write) == w+1 || e.atStorer && e.lock > 0 && x.remote[e.lock-1].has(a)
+			waits := int(e.write) == w+1 || (e.atStorer && e.lock > 0 && x.remote[e.lock-1].has(a))
 			s.memory[n][a].won = e.version && waits
 		}
 	}
@@ -269,7 +280,8 @@ func (m *model) end(s *state, n, w int, stored, unknown bool) {
 		case e.failed:
 			m.load(s, n, a)
 		case stored && e.won:
-			e.version, e.won = true, false
+			e.version = true
+			e.won = false
 		case m.omits(failedActorsReload) && !stored:
 			e.version = true // it continues with what was not stored
 		default:
@@ -278,7 +290,7 @@ func (m *model) end(s *state, n, w int, stored, unknown bool) {
 	}
 	for t := range m.plans {
 		y := &s.attempts[t]
-		if !x.transactions.has(t) || y.phase != staged && y.phase != answered {
+		if !x.transactions.has(t) || (y.phase != staged && y.phase != answered) {
 			continue
 		}
 		m.tell(s, t, stored, unknown)
@@ -321,9 +333,13 @@ func (m *model) decide(s *state, n, a int, won bool) {
 	e := &s.memory[n][a]
 	if won {
 		s.age(n, a, -1)
-		e.changes, e.version = s.store[a], true
+		e.changes = s.store[a]
+		e.version = true
 	}
-	e.lock, e.atStorer, e.orphan, e.won = 0, false, false, false
+	e.lock = 0
+	e.atStorer = false
+	e.orphan = false
+	e.won = false
 }
 
 // settle ends such a lock without a decision. The node writes the old state of the actor under the version that the
@@ -347,7 +363,8 @@ func (m *model) settle(s *state, n, a int) {
 func (m *model) fail(s *state, n, a int) {
 	e := &s.memory[n][a]
 	g := e.group
-	if e.group = 0; e.write > 0 && !m.omits(loadsAwaitWrites) {
+	e.group = 0
+	if e.write > 0 && !m.omits(loadsAwaitWrites) {
 		m.lose(s, n, a)
 		e.failed = true
 	} else {

@@ -126,7 +126,8 @@ func (r *Registry[Root, Lock]) Decide(id transaction.ID, d transaction.Decision)
 	if m.decision != nil {
 		return nil, nil
 	}
-	locks, called = m.locks, m.called
+	locks = m.locks
+	called = m.called
 	*m = membership[Root, Lock]{decision: &d}
 	return locks, called
 }

@@ -33,7 +33,8 @@ func (r *Registry[Root, Lock]) DeltaFor(c *transaction.CallData, to string, isRe
 	}
 	r.mu.Lock()
 	r.lastList++
-	e, next := r.get(c.ID).with(to), transaction.Sent{Number: r.lastList, List: c.Relies}
+	e := r.get(c.ID).with(to)
+	next := transaction.Sent{Number: r.lastList, List: c.Relies}
 	known := e.sent
 	e.sent = next
 	r.mu.Unlock()
@@ -54,7 +55,9 @@ func (r *Registry[Root, Lock]) Complete(c *transaction.CallData, from string) bo
 	e := r.get(c.ID).with(from)
 	next, ok := e.received.Apply(c.Delta)
 	if ok {
-		e.received, c.Relies, c.Delta = next, next.List, nil
+		e.received = next
+		c.Relies = next.List
+		c.Delta = nil
 	}
 	return ok
 }

@@ -92,7 +92,8 @@ func (n *network) handle(c *transaction.CallData, node int, want versions, depth
 	view := transaction.NewView(c.Relies)
 	for ; calls > 0 && n.steps > 0 && depth < 5; calls-- {
 		n.steps--
-		next, to := transaction.CallData{Info: c.Info, Relies: view.Versions()}, (node+1+n.IntN(2))%3
+		next := transaction.CallData{Info: c.Info, Relies: view.Versions()}
+		to := (node + 1 + n.IntN(2)) % 3
 		f := n.send(next, node, to, want, false)
 		if n.disturb(f) {
 			continue
@@ -139,7 +140,8 @@ func (n *network) disturb(f frame) (isGivenUp bool) {
 // TestDeltaIsOnlyAnEncoding checks that a call is refused, or has exactly the versions of its caller, whatever has happened to the
 // calls before it.
 func TestDeltaIsOnlyAnEncoding(t *testing.T) {
-	shortened, refused := 0, 0
+	shortened := 0
+	refused := 0
 	for seed := range seed.Range(t, 10) {
 		n := &network{T: t, Rand: rand.New(rand.NewPCG(seed, 0))}
 		for turn := range 4 {
@@ -147,9 +149,11 @@ func TestDeltaIsOnlyAnEncoding(t *testing.T) {
 			id := transaction.ID{Session: "0", Number: uint64(turn % 2)}
 			n.handle(&transaction.CallData{Info: transaction.Info{ID: id}}, 0, versions{}, 0, n.steps)
 		}
-		shortened, refused = shortened+n.shortened, refused+n.refused
+		shortened = shortened + n.shortened
+		refused = refused + n.refused
 	}
-	if t.Logf("%d calls were shortened, and %d refused", shortened, refused); refused < 100 || shortened < 2*refused {
+	t.Logf("%d calls were shortened, and %d refused", shortened, refused)
+	if refused < 100 || shortened < 2*refused {
 		t.Error("too few calls were shortened or refused")
 	}
 }

@@ -18,7 +18,8 @@ func (j *job) Run() { j.run() }
 // WaitGroup.
 func TestJobsBeginDuringWait(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		p, release := new(Pool), make(chan struct{})
+		p := new(Pool)
+		release := make(chan struct{})
 		p.Close()
 		for range 1000 {
 			done := make(chan struct{})
@@ -28,10 +29,12 @@ func TestJobsBeginDuringWait(t *testing.T) {
 		}
 		p.Run(&job{run: func() { <-release }})
 		ended, cancel := context.WithCancel(t.Context())
-		if cancel(); p.Wait(ended) {
+		cancel()
+		if p.Wait(ended) {
 			t.Error("Wait has not waited for a job")
 		}
-		if close(release); !p.Wait(t.Context()) {
+		close(release)
+		if !p.Wait(t.Context()) {
 			t.Error("Wait fails after the last job")
 		}
 	})

@@ -63,7 +63,8 @@ func Path(m protoreflect.MessageDescriptor, name string) (path []protoreflect.Fi
 		if f == nil || !IsShown(f) {
 			return nil
 		}
-		if path, m = append(path, f), f.Message(); f.Cardinality() == protoreflect.Repeated {
+		path, m = append(path, f), f.Message()
+		if f.Cardinality() == protoreflect.Repeated {
 			m = nil
 		}
 	}
@@ -98,5 +99,5 @@ func Wrapped(f protoreflect.FieldDescriptor) protoreflect.FieldDescriptor {
 // IsJSON reports whether a field has several values, which its column shows as JSON.
 func IsJSON(f protoreflect.FieldDescriptor) bool {
 	name := MessageName(f)
-	return f.Cardinality() == protoreflect.Repeated || name != "" && name != Timestamp && name != Duration && Wrapped(f) == nil
+	return f.Cardinality() == protoreflect.Repeated || (name != "" && name != Timestamp && name != Duration && Wrapped(f) == nil)
 }

@@ -12,11 +12,11 @@ func LosesDigits(text string) bool {
 	number, hasPlus := strings.CutPrefix(strings.TrimLeft(text, "'"), "+")
 	number, exponent, hasExponent := cutAny(strings.TrimPrefix(number, "-"), "eE")
 	whole, fraction, hasFraction := cutAny(number, ".,")
-	if !isDigits(whole) || hasFraction && !isDigits(fraction) || hasExponent && !isDigits(strings.TrimLeft(exponent, "+-")) {
+	if !isDigits(whole) || (hasFraction && !isDigits(fraction)) || (hasExponent && !isDigits(strings.TrimLeft(exponent, "+-"))) {
 		return false
 	}
 
-	losesZeros := len(whole) > 1 && whole[0] == '0' || strings.HasSuffix(fraction, "0")
+	losesZeros := (len(whole) > 1 && whole[0] == '0') || strings.HasSuffix(fraction, "0")
 	return hasPlus || hasExponent || losesZeros || len(whole)+len(fraction) > keptDigits
 }
 

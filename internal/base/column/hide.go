@@ -77,8 +77,10 @@ func (h *hider) noteNames(m protoreflect.Message) {
 
 // hideInAny reports whether the Any keeps what readers may see.
 func (h *hider) hideInAny(m protoreflect.Message, anys int) (isKept bool) {
-	url, value := m.Descriptor().Fields().ByNumber(1), m.Descriptor().Fields().ByNumber(2)
-	name, encoded := m.Get(url).String(), m.Get(value).Bytes()
+	url := m.Descriptor().Fields().ByNumber(1)
+	value := m.Descriptor().Fields().ByNumber(2)
+	name := m.Get(url).String()
+	encoded := m.Get(value).Bytes()
 	m.Clear(value)
 	t, err := h.types.FindMessageByURL(name)
 	if err != nil || anys == 0 {

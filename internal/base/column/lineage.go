@@ -112,7 +112,8 @@ type versions struct {
 func newVersions(state, rows protoreflect.MessageDescriptor, ofState, ofRows []*statev1.StateSchema) *versions {
 	v := &versions{joined: make(map[protoreflect.FullName]protoreflect.FullName), fields: make(map[protoreflect.FullName][]declaration)}
 	addRoot := func(name protoreflect.FullName, now protoreflect.MessageDescriptor, schemas []*statev1.StateSchema) {
-		if v.addPresent(now); now != nil {
+		v.addPresent(now)
+		if now != nil {
 			v.join(name, now.FullName())
 		}
 		for _, s := range schemas {
@@ -219,11 +220,11 @@ func (v *versions) hiddenWithin(d declaration) (hidden []declaration) {
 // isUnreadable applies the rule of Lineage to a field and the present version of its message, which may be nil.
 func (v *versions) isUnreadable(old declaration, now protoreflect.MessageDescriptor) bool {
 	f := old.fieldIn(now)
-	if old.present != nil || f != nil && (f.Name() == old.name || IsHidden(f)) {
+	if old.present != nil || (f != nil && (f.Name() == old.name || IsHidden(f))) {
 		return false
 	}
 	isAmbiguous := slices.ContainsFunc(v.fieldsOf(old.in), func(other declaration) bool { return other.name == old.name && other.number != old.number })
-	return v.wasHidden(old) || (f == nil || isAmbiguous) && len(v.hiddenWithin(old)) > 0
+	return v.wasHidden(old) || ((f == nil || isAmbiguous) && len(v.hiddenWithin(old)) > 0)
 }
 
 // Extensions returns the extensions of a message that the program has, ordered by number.

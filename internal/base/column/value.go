@@ -104,7 +104,8 @@ func Get(m protoreflect.Message, path []protoreflect.FieldDescriptor) any {
 		return int64(value)
 	case protoreflect.Message:
 		fields := f.Message().Fields()
-		seconds, nanos := value.Get(fields.ByNumber(1)).Int(), value.Get(fields.ByNumber(2)).Int()
+		seconds := value.Get(fields.ByNumber(1)).Int()
+		nanos := value.Get(fields.ByNumber(2)).Int()
 		if MessageName(f) == Duration {
 			return (&durationpb.Duration{Seconds: seconds, Nanos: int32(nanos)}).AsDuration()
 		}

@@ -50,7 +50,8 @@ func eachPage(ctx context.Context, page func(token string) (next string, err err
 		case err == nil && next == "":
 			return nil
 		case err == nil:
-			token, attempt = next, 0
+			token = next
+			attempt = 0
 		case !mayPass(err, attempt) || !backoff.Wait(ctx, attempt):
 			return sleep.KeepReason(ctx, err, earlier)
 		}
@@ -83,7 +84,8 @@ func (h Home) report(p Progress) {
 
 // Show returns the sum of all pages of GetHome.
 func (h Home) Show(ctx context.Context) (*adminv1.GetHomeResponse, error) {
-	all, done := new(adminv1.GetHomeResponse), Progress{}
+	all := new(adminv1.GetHomeResponse)
+	done := Progress{}
 	err := eachPage(ctx, func(token string) (string, error) {
 		page, err := h.Service.GetHome(ctx, &adminv1.GetHomeRequest{Option: h.Option, Name: h.Name, PageToken: token})
 		if err != nil {

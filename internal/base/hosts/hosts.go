@@ -33,5 +33,5 @@ func Allows(host string, names ...string) bool {
 // IsLoopback reports whether only this machine can reach a listener on the host.
 func IsLoopback(host string) bool {
 	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.Unmap().IsLoopback()
+	return host == "localhost" || (err == nil && ip.Unmap().IsLoopback())
 }

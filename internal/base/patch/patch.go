@@ -51,7 +51,9 @@ func New(p *statev1.Patch, m protoreflect.MessageDescriptor) (*Patch, error) {
 			if column.IsHidden(f) && !p.GetHasHidden() {
 				return nil, fmt.Errorf("the field %s has debug_redact, so it needs --hidden", f.FullName())
 			}
-			if path, in = append(path, f), nil; isSingleMessage(f) {
+			path = append(path, f)
+			in = nil
+			if isSingleMessage(f) {
 				in = f.Message()
 			}
 		}
@@ -143,10 +145,12 @@ func (p *Patch) judge(before, after protoreflect.Message, expected []byte) (stat
 func (p *Patch) named(m protoreflect.Message) protoreflect.Message {
 	result := p.message.New()
 	for _, path := range p.paths {
-		from, last := m, len(path)-1
+		from := m
+		last := len(path) - 1
 		for i, f := range path {
 			if o := f.ContainingOneof(); o != nil && from.WhichOneof(o) != nil && from.WhichOneof(o) != f {
-				f, last = from.WhichOneof(o), i
+				f = from.WhichOneof(o)
+				last = i
 			}
 			if !from.Has(f) {
 				break
@@ -219,7 +223,8 @@ func (p *Patch) write(to, from protoreflect.Message, path []protoreflect.FieldDe
 	shown := visible(present, p.hasHidden && (column.IsHidden(f) || !from.Has(f) || hasHidden(only(from, f))))
 	switch {
 	case proto.Equal(present.Interface(), shown.Interface()):
-		if to.Clear(f); from.Has(f) {
+		to.Clear(f)
+		if from.Has(f) {
 			to.Set(f, from.Get(f))
 		}
 		return nil

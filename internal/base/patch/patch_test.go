@@ -53,7 +53,8 @@ func (c customers) patch(mode statev1.Patch_Mode, fields string) (*patch.Patch, 
 			p.HasHidden = true
 			continue
 		}
-		path, in := new(statev1.FieldPath), c.MessageDescriptor
+		path := new(statev1.FieldPath)
+		in := c.MessageDescriptor
 		for part := range strings.SplitSeq(name, ".") {
 			f := in.Fields().ByName(protoreflect.Name(part))
 			path.Numbers, in = append(path.Numbers, int32(f.Number())), f.Message()
@@ -106,7 +107,8 @@ func TestApply(t *testing.T) {
 			expected, _ := p.Values(c.encode(test.shown))
 			after, outcome, err = p.Apply(c.encode(test.stored), test.stored != "", &statev1.ImportedRow{Value: c.encode(test.value), Expected: expected})
 		}
-		got, isRight := dynamicpb.NewMessage(c.MessageDescriptor), false
+		got := dynamicpb.NewMessage(c.MessageDescriptor)
+		isRight := false
 		switch part, isError := strings.CutPrefix(test.want, "!"); {
 		case err != nil || isError:
 			isRight = err != nil && isError && strings.Contains(err.Error(), part)

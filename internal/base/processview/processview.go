@@ -9,7 +9,7 @@ const NoticeMethod = "(ended)"
 // StatusOf returns the status of a step of p, as far as the step itself tells it.
 func StatusOf(s *adminv1.ProcessStep, p *adminv1.Process) adminv1.ProcessStep_Status {
 	isAttempted := s.GetType() == adminv1.ProcessStep_TYPE_STEP || s.GetType() == adminv1.ProcessStep_TYPE_TURN ||
-		s.GetType() == adminv1.ProcessStep_TYPE_UNSPECIFIED && s.GetDue() == nil
+		(s.GetType() == adminv1.ProcessStep_TYPE_UNSPECIFIED && s.GetDue() == nil)
 	switch {
 	case s.GetError() != "":
 		return adminv1.ProcessStep_STATUS_FAILED

@@ -109,7 +109,8 @@ func (s *Spec) addToKey(name string) error {
 }
 
 func (s *Spec) readTTL(options *cajunv1.Rows) error {
-	ttl, name := options.GetTtl(), options.GetTime()
+	ttl := options.GetTtl()
+	name := options.GetTime()
 	s.TTL, s.Time = ttl.AsDuration(), s.Row.Fields().ByName(protoreflect.Name(name))
 	switch {
 	case ttl == nil && name == "":

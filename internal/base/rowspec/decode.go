@@ -26,13 +26,15 @@ func (s *Spec) Decode(key string) (values []any, isBehind bool) {
 		}
 		text, rest, isWhole := strings.Cut(key, "\x00")
 		if !isWhole { // the end of a prefix has 01 in place of the 00
-			text, isBehind = strings.TrimSuffix(text, "\x01"), true
+			text = strings.TrimSuffix(text, "\x01")
+			isBehind = true
 		}
 		var value any = strings.NewReplacer("\x01\x01", "\x00", "\x01\x02", "\x01").Replace(text)
 		if f.Kind() == protoreflect.BytesKind {
 			value = []byte(value.(string))
 		}
-		values, key = append(values, value), rest
+		values = append(values, value)
+		key = rest
 	}
 	return values, isBehind || key != ""
 }

@@ -45,7 +45,8 @@ func (s *Spec) Split(key string) (fields []string) {
 			n = 12
 		}
 		n = min(n, len(key))
-		fields, key = append(fields, key[:n]), key[n:]
+		fields = append(fields, key[:n])
+		key = key[n:]
 	}
 	return fields
 }

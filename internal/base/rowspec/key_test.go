@@ -95,13 +95,18 @@ func compareValues(a, b protoreflect.Value) int {
 
 // TestKeysHaveTheOrderOfTheirFields compares random rows with random keys.
 func TestKeysHaveTheOrderOfTheirFields(t *testing.T) {
-	row, r := everyType(t), rand.New(rand.NewPCG(1, 2))
+	row := everyType(t)
+	r := rand.New(rand.NewPCG(1, 2))
 	for range 10_000 {
-		s, a, b, want := &Spec{Row: row}, dynamicpb.NewMessage(row), dynamicpb.NewMessage(row), 0
+		s := &Spec{Row: row}
+		a := dynamicpb.NewMessage(row)
+		b := dynamicpb.NewMessage(row)
+		want := 0
 		var fields []string
 		for _, i := range r.Perm(row.Fields().Len())[:1+r.IntN(3)] {
 			f := row.Fields().Get(i)
-			x, y := randomValue(r, f), randomValue(r, f)
+			x := randomValue(r, f)
+			y := randomValue(r, f)
 			a.Set(f, x)
 			b.Set(f, y)
 			s.Key, fields, want = append(s.Key, f), append(fields, EncodeField(f, x)), cmp.Or(want, compareValues(x, y))
@@ -121,7 +126,8 @@ func TestEncodeAlike(t *testing.T) {
 	fields := row.Descriptor().Fields()
 	for i := range fields.Len() {
 		for j := range fields.Len() {
-			a, b := fields.Get(i), fields.Get(j)
+			a := fields.Get(i)
+			b := fields.Get(j)
 			if want := EncodeField(a, row.Get(a)) == EncodeField(b, row.Get(b)); EncodeAlike(a.Kind(), b.Kind()) != want {
 				t.Errorf("EncodeAlike(%v, %v) is not %v", a.Kind(), b.Kind(), want)
 			}

@@ -33,7 +33,7 @@ func TestSortedEqualsSlice(t *testing.T) {
 			if found {
 				upTo = want[:i+1]
 			}
-			if floor, ok := s.Floor(at); ok != (len(upTo) > 0) || ok && floor != upTo[len(upTo)-1] {
+			if floor, ok := s.Floor(at); ok != (len(upTo) > 0) || (ok && floor != upTo[len(upTo)-1]) {
 				t.Fatalf("round %d: the floor of %d is %v, %t in %v", round, at.key, floor, ok, want)
 			}
 			below := slices.Collect(s.Below(at))
@@ -42,7 +42,7 @@ func TestSortedEqualsSlice(t *testing.T) {
 				t.Fatalf("round %d, at %d: got %v and %v, want %v", round, at.key, below, from, want)
 			}
 		}
-		if puts && len(s.pages) < keys/maxPage || !puts && len(s.pages) > 0 {
+		if (puts && len(s.pages) < keys/maxPage) || (!puts && len(s.pages) > 0) {
 			t.Errorf("round %d: %d items are on %d pages", round, len(want), len(s.pages))
 		}
 	}

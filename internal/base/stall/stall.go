@@ -75,7 +75,7 @@ type failures struct {
 func (f failures) isOver(now time.Time) bool { return f.expires && now.Sub(f.latest) > repeatGap }
 
 func (f failures) isListed(now time.Time) bool {
-	return !f.expires || !f.isOver(now) && f.latest.Sub(f.first) >= minSeries
+	return !f.expires || (!f.isOver(now) && f.latest.Sub(f.first) >= minSeries)
 }
 
 // Note records the result of an attempt. After an error, the task is stalled until Note gets nil. So whoever gives a task up must note nil.

@@ -11,7 +11,8 @@ import (
 func TestPartsShareALine(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		var b Board
-		first, second := Task{Timers, "kind", 1}, Task{Timers, "kind", 2}
+		first := Task{Timers, "kind", 1}
+		second := Task{Timers, "kind", 2}
 		wantAge := func(want time.Duration) {
 			t.Helper()
 			if all := b.List(); len(all) != 1 || time.Since(all[0].Since) != want {

@@ -88,7 +88,8 @@ func (r *actorReader) readCollection(ctx context.Context, h collection.Header) e
 				_ = proto.Unmarshal(row.Value, element) // the writer reports that
 				err = r.checkValues(ctx, element)
 			}
-			if span.From = state.KeySpan(row.Name).To; err == nil {
+			span.From = state.KeySpan(row.Name).To
+			if err == nil {
 				err = r.emit(len(row.Name)+len(row.Value), func() error { return r.file.Row(row) })
 			}
 		}
@@ -134,8 +135,9 @@ func (r *actorReader) readTasks(ctx context.Context, sort journal.TaskSort) erro
 
 // task passes a task on, and a process together with its steps. The owner of an actor holds these in memory, too.
 func (r *actorReader) task(ctx context.Context, t journal.Task) error {
-	all, bytes := []journal.Task{t}, 0
-	if t.Sort == journal.Process || t.Sort == journal.DeadLetter && t.GetStartedNanos() != 0 {
+	all := []journal.Task{t}
+	bytes := 0
+	if t.Sort == journal.Process || (t.Sort == journal.DeadLetter && t.GetStartedNanos() != 0) {
 		for step, err := range r.Steps(ctx, t.Number) {
 			if err != nil {
 				return err
@@ -192,7 +194,7 @@ func (r *actorReader) readKeys(ctx context.Context) error {
 			err = r.checkValue(ctx, key.Reply.GetPayload())
 		}
 		// A large reply is removed some time after its key has expired, and the row of the key may stay longer.
-		if errors.Is(err, collection.ErrNoValue) || err == nil && key.Method == exportfile.TaskMethod {
+		if errors.Is(err, collection.ErrNoValue) || (err == nil && key.Method == exportfile.TaskMethod) {
 			continue
 		}
 		if err == nil {

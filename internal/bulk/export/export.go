@@ -149,7 +149,7 @@ func (e *exporter) actor(ctx context.Context, a Actor) error {
 	}
 	for began, isBusy := time.Now(), false; ; isBusy = true {
 		err := e.writeSmall(ctx, a)
-		if errors.Is(err, errLarge) || errors.Is(err, errChanged) && isBusy {
+		if errors.Is(err, errLarge) || (errors.Is(err, errChanged) && isBusy) {
 			switch inMoment := e.writeInMoment(ctx, a.ID); {
 			case !errors.Is(inMoment, state.ErrNoMoments):
 				err = inMoment
@@ -157,7 +157,7 @@ func (e *exporter) actor(ctx context.Context, a Actor) error {
 				return e.writeUnprotected(ctx, a.ID)
 			}
 		}
-		if !errors.Is(err, errChanged) && !errors.Is(err, errUnpacking) || time.Since(began) > patience {
+		if (!errors.Is(err, errChanged) && !errors.Is(err, errUnpacking)) || time.Since(began) > patience {
 			return withAdvice(err)
 		}
 		if isBusy && !sleep.For(ctx, pause) {
@@ -184,7 +184,8 @@ func (e *exporter) stream(ctx context.Context, from *reading, a Actor) error {
 // writeSmall writes an actor after it has read all of it. It has written nothing after errLarge, errChanged and errUnpacking.
 func (e *exporter) writeSmall(ctx context.Context, a Actor) error {
 	var parts []func() error
-	size, reads := 0, e.from.reads.Load()
+	size := 0
+	reads := e.from.reads.Load()
 	err := e.read(ctx, e.from, a, func(bytes int, write func() error) error {
 		if parts, size = append(parts, write), size+bytes+partBytes; size > smallBytes {
 			return errLarge

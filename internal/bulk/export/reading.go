@@ -38,7 +38,8 @@ func (r *reading) Commit(context.Context, []state.Commit) error {
 
 // Load implements state.Store.
 func (r *reading) Load(ctx context.Context, a state.Actor, fence state.Fence) (state.Snapshot, error) {
-	if r.reads.Add(1); r.moment != nil {
+	r.reads.Add(1)
+	if r.moment != nil {
 		return r.moment.Load(ctx, a, fence)
 	}
 	return r.Store.Load(ctx, a, fence)
@@ -57,7 +58,8 @@ func (r *reading) AllowsRows(state.Store) bool { return state.HasCollections(r.S
 
 // Rows implements state.RowStore.
 func (r *reading) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	if r.reads.Add(1); r.moment != nil {
+	r.reads.Add(1)
+	if r.moment != nil {
 		return r.moment.Rows(ctx, q)
 	}
 	return state.RowsOf(ctx, r.Store, q)
@@ -67,7 +69,8 @@ func (r *reading) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, er
 func (r *reading) peek(ctx context.Context, id state.Actor) (Actor, error) {
 	fence := r.fences[id.Shard]
 	snapshot, err := state.Peek(journal.WithFirstRows(ctx, r), r, id, &fence)
-	if r.fences[id.Shard] = fence; errors.As(err, new(*state.FencedError)) && fence == (state.Fence{}) { // the shard never had an actor
+	r.fences[id.Shard] = fence
+	if errors.As(err, new(*state.FencedError)) && fence == (state.Fence{}) { // the shard never had an actor
 		return Actor{ID: id}, nil
 	}
 	return Actor{id, snapshot}, err

@@ -36,7 +36,8 @@ func (r *actorReader) readDeadLetters(ctx context.Context) (retried []journal.Ta
 		if !t.GetInbox() && t.GetRetry() != nil {
 			t.Retry.Maybe = false
 		}
-		if t.IsHeld = false; err == nil && !isHandled {
+		t.IsHeld = false
+		if err == nil && !isHandled {
 			err = r.task(ctx, t)
 		}
 		if err != nil {
@@ -83,7 +84,7 @@ func (r *actorReader) send(ctx context.Context, m *statev1.Message) error {
 func (r *actorReader) isHandled(ctx context.Context, t journal.Task, key string) (bool, error) {
 	m := t.GetMessage()
 	kind := r.kinds[cmp.Or(m.GetKind(), r.ID.Shard.Kind)]
-	if t.GetIsHeld() || kind == nil || !journal.IsBroadcast(m) && guarantee.Level(m.GetLevel()) != guarantee.ExactlyOnce {
+	if t.GetIsHeld() || kind == nil || (!journal.IsBroadcast(m) && guarantee.Level(m.GetLevel()) != guarantee.ExactlyOnce) {
 		return false, nil
 	}
 	id := state.Actor{Shard: state.Shard{Kind: kind.Identity, Number: kind.ShardOf(key)}, Key: key}
@@ -106,14 +107,17 @@ func (r *actorReader) readBroadcast(ctx context.Context, t journal.Task) error {
 	const audienceBytes, keyBytes = 32, 3 // what the encoding adds at most
 	template := proto.CloneOf(t.GetMessage())
 	template.Audience = nil
-	room, size := journal.MaxItem-proto.Size(template)-audienceBytes, 0
+	room := journal.MaxItem - proto.Size(template) - audienceBytes
+	size := 0
 	var keys []string
 	flush := func() error {
 		if len(keys) == 0 {
 			return nil
 		}
 		m := proto.CloneOf(template)
-		m.Audience, keys, size = &statev1.Audience{Keys: keys, Collection: t.GetMessage().GetAudience().GetCollection()}, nil, 0
+		m.Audience = &statev1.Audience{Keys: keys, Collection: t.GetMessage().GetAudience().GetCollection()}
+		keys = nil
+		size = 0
 		return r.send(ctx, m)
 	}
 	err := r.eachReceiver(ctx, t.GetMessage().GetAudience(), func(key string) error {
@@ -136,7 +140,8 @@ func (r *actorReader) readBroadcast(ctx context.Context, t journal.Task) error {
 // eachReceiver calls f once for each receiver, because one that is in two broadcasts would get the message twice. The rows of one receiver
 // follow each other.
 func (r *actorReader) eachReceiver(ctx context.Context, to *statev1.Audience, f func(key string) error) (err error) {
-	isListed, previous := make(map[string]bool, len(to.GetKeys())), ""
+	isListed := make(map[string]bool, len(to.GetKeys()))
+	previous := ""
 	for _, key := range to.GetKeys() {
 		isListed[key] = true
 	}

@@ -59,7 +59,8 @@ func selectKinds(kinds []placement.KindInfo, of *adminv1.Selection) ([]placement
 		return nil, fmt.Errorf("%w: %w", ErrSelection, err)
 	}
 	if of.GetOption() == "" {
-		named, isSelected := byName(kinds), make(map[string]bool)
+		named := byName(kinds)
+		isSelected := make(map[string]bool)
 		for _, name := range of.GetKinds() {
 			if named[name] == nil {
 				return nil, fmt.Errorf("%w: the store has no kind %q", ErrSelection, name)
@@ -82,7 +83,8 @@ func selectKinds(kinds []placement.KindInfo, of *adminv1.Selection) ([]placement
 func (r *reading) list(ctx context.Context, kinds []placement.KindInfo, of *adminv1.Selection, after state.Actor) iter.Seq2[Actor, error] {
 	return func(yield func(Actor, error) bool) {
 		for _, k := range kinds {
-			first, end := uint32(0), uint32(k.Shards)
+			first := uint32(0)
+			end := uint32(k.Shards)
 			if key := of.GetKey() + of.GetName(); key != "" {
 				first, end = k.ShardOf(key), k.ShardOf(key)+1
 			}
@@ -90,7 +92,7 @@ func (r *reading) list(ctx context.Context, kinds []placement.KindInfo, of *admi
 				from := state.Actor{Shard: state.Shard{Kind: k.Identity, Number: number}}
 				if from.Shard == after.Shard {
 					from.Key = after.Key
-				} else if k.Identity < after.Shard.Kind || k.Identity == after.Shard.Kind && number < after.Shard.Number {
+				} else if k.Identity < after.Shard.Kind || (k.Identity == after.Shard.Kind && number < after.Shard.Number) {
 					continue
 				}
 				if !r.listShard(ctx, from, of, yield) {
@@ -118,7 +120,7 @@ func (r *reading) listShard(ctx context.Context, after state.Actor, of *adminv1.
 			continue
 		}
 		after.Key = key
-		if a, err := r.peek(ctx, after); (err != nil || a.Version > 0) && !yield(a, err) || err != nil {
+		if a, err := r.peek(ctx, after); ((err != nil || a.Version > 0) && !yield(a, err)) || err != nil {
 			return false
 		}
 	}
@@ -129,7 +131,8 @@ func (r *reading) listShard(ctx context.Context, after state.Actor, of *adminv1.
 			return false
 		}
 		for _, s := range page {
-			if after.Key = s.Key; home != "" && state.HomeOf(s.Key) != home {
+			after.Key = s.Key
+			if home != "" && state.HomeOf(s.Key) != home {
 				return true
 			}
 			if !yield(Actor{after, s.Snapshot}, nil) {

@@ -150,7 +150,8 @@ func (b *builder) isKnown(name string) bool {
 // message returns the message with a name. It adds that and the messages around it if they are new.
 func (b *builder) message(name protoreflect.FullName) *descriptorpb.DescriptorProto {
 	if b.messages[name] == nil {
-		m, parent := &descriptorpb.DescriptorProto{Name: proto.String(string(name.Name()))}, b.message(name.Parent())
+		m := &descriptorpb.DescriptorProto{Name: proto.String(string(name.Name()))}
+		parent := b.message(name.Parent())
 		b.messages[name], parent.NestedType = m, append(parent.NestedType, m)
 	}
 	return b.messages[name]
@@ -217,7 +218,8 @@ func entryName(field string) string {
 }
 
 func (b *builder) addEnum(e *statev1.SchemaEnum) {
-	name, values := protoreflect.FullName(e.GetName()), e.GetValues()
+	name := protoreflect.FullName(e.GetName())
+	values := e.GetValues()
 	if len(values) == 0 { // a reset of the schemas has removed them
 		values = map[string]int32{string(name.Name()) + "_0": 0}
 	}

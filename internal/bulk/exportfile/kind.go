@@ -84,7 +84,7 @@ func specIn(specs []*rowspec.Spec, number uint32) *rowspec.Spec {
 
 // hidesKeys reports whether the keys of a collection may have hidden values. spec may be nil.
 func hidesKeys(spec *rowspec.Spec) bool {
-	return spec == nil || spec.Field != nil && column.IsHidden(spec.Field) || slices.ContainsFunc(spec.Key, column.IsHidden)
+	return spec == nil || (spec.Field != nil && column.IsHidden(spec.Field)) || slices.ContainsFunc(spec.Key, column.IsHidden)
 }
 
 // service returns the service of the latest program that has stored one, or nil.

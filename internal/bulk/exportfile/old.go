@@ -39,7 +39,8 @@ func (r *Reader) readOldHeader(text []byte) error {
 		return cmp.Or(p.err, fmt.Errorf("the file has a home, and %s has no option home in the cluster", p.Identity))
 	}
 	r.header = Header{Selection: &adminv1.Selection{Option: p.Home, Name: state.HomeOf(l.Key)}, IsOld: true}
-	r.selection, r.isUnread = &adminv1.Selection{Option: p.Home, Name: state.HomeOf(l.Key)}, true
+	r.selection = &adminv1.Selection{Option: p.Home, Name: state.HomeOf(l.Key)}
+	r.isUnread = true
 	r.noteLacks([]string{"an end mark, because it is from cajun home export"})
 	return nil
 }
@@ -83,7 +84,8 @@ func (r *Reader) readOldActor(l *homeclient.Line) error {
 		return err
 	}
 	var encoded []byte
-	switch r.actor.isLeftOut = l.Error != "" || l.IsOnlyInMemory; {
+	r.actor.isLeftOut = l.Error != "" || l.IsOnlyInMemory
+	switch {
 	case l.Error != "":
 		r.leaveOut("actors whose state the export could not read, with all their lines")
 		return nil
@@ -116,7 +118,7 @@ func (r *Reader) oldValue(l *homeclient.Line, d protoreflect.MessageDescriptor) 
 func (r *Reader) readOldRow(l *homeclient.Line) error {
 	a := &r.actor
 	i := slices.IndexFunc(a.Collections, func(s *rowspec.Spec) bool {
-		return s.Field == nil && l.Type == historyLine || s.Field != nil && l.Type == rowLine && s.Name == l.Name
+		return (s.Field == nil && l.Type == historyLine) || (s.Field != nil && l.Type == rowLine && s.Name == l.Name)
 	})
 	switch {
 	case i < 0 && l.Type == historyLine:
@@ -134,7 +136,9 @@ func (r *Reader) readOldRow(l *homeclient.Line) error {
 	}
 	if spec.Number > a.collection {
 		r.endOldCollection()
-		a.collection, a.row, a.last = spec.Number, "", 0
+		a.collection = spec.Number
+		a.row = ""
+		a.last = 0
 	}
 	m, err := r.oldValue(l, spec.Row)
 	if err != nil {

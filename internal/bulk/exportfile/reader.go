@@ -278,7 +278,8 @@ func (r *Reader) readActor(l *line) error {
 		return fmt.Errorf("no earlier line describes the kind %s", l.Kind)
 	}
 	if r.isDropped(p) {
-		r.actor, r.noKind = actor{pair: p, kind: l.Kind, key: l.Key, isLeftOut: true}, p.err
+		r.actor = actor{pair: p, kind: l.Kind, key: l.Key, isLeftOut: true}
+		r.noKind = p.err
 		r.actors++
 		return r.omit(fmt.Sprintf("actors of %s, because the cluster has no such kind", p.from.Name()))
 	}
@@ -325,7 +326,7 @@ func (r *Reader) beginActor(p *pair, kind, key string) error {
 	if p.from != nil {
 		order = cmp.Or(cmp.Compare(p.from.ShardOf(r.actor.key), p.from.ShardOf(key)), order)
 	}
-	if isSameKind := p == r.actor.pair; isSameKind && order >= 0 || !isSameKind && r.passed[p.Identity] {
+	if isSameKind := p == r.actor.pair; (isSameKind && order >= 0) || (!isSameKind && r.passed[p.Identity]) {
 		return errors.New("the actor appears twice, or is not at its place: keep the keys and the order of the actors")
 	}
 	r.passed[p.Identity], r.actor = true, actor{pair: p, kind: kind, key: key}
@@ -334,7 +335,7 @@ func (r *Reader) beginActor(p *pair, kind, key string) error {
 }
 
 func checkKey(home, key string) error {
-	if key == "" || len(key) > state.MaxKeyBytes || !utf8.ValidString(key) || home != "" && state.HomeOf(key) == "" {
+	if key == "" || len(key) > state.MaxKeyBytes || !utf8.ValidString(key) || (home != "" && state.HomeOf(key) == "") {
 		return fmt.Errorf("the key of an actor needs 1 to %d bytes of UTF-8, and with the option home it must not begin with a slash", state.MaxKeyBytes)
 	}
 	return nil
@@ -342,7 +343,8 @@ func checkKey(home, key string) error {
 
 // isInside reports whether an actor with a key of the file belongs to the selection of the file.
 func (r *Reader) isInside(p *pair, key string) bool {
-	of, home := r.header.Selection, p.Home
+	of := r.header.Selection
+	home := p.Home
 	if p.from != nil {
 		home = p.from.Home
 	}

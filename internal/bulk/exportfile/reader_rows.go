@@ -43,7 +43,10 @@ func (r *Reader) readCollection(l *line) error {
 	if l.Number <= uint64(a.collection) || l.Number > math.MaxInt32 || a.beside != "" {
 		return errOrder
 	}
-	a.collection, a.row, a.last, a.skips = uint32(l.Number), "", l.Last, false
+	a.collection = uint32(l.Number)
+	a.row = ""
+	a.last = l.Last
+	a.skips = false
 	written, spec := a.specs()
 	switch {
 	case l.Last < 0:
@@ -51,7 +54,7 @@ func (r *Reader) readCollection(l *line) error {
 	case a.collection >= collection.ValuesNumber:
 	case a.collection > rowspec.HistoryNumber:
 		return errors.New("no collection can have this number")
-	case len(l.Lacks) > 0 || !r.header.HasHidden && written != nil && hidesKeys(written), spec == nil && a.RowsMessage() == nil:
+	case len(l.Lacks) > 0 || (!r.header.HasHidden && written != nil && hidesKeys(written)), spec == nil && a.RowsMessage() == nil:
 		a.skips = true
 	case spec == nil || spec.Field != nil: // the comparison refuses a collection that has only got another number
 		a.skips = spec == nil
@@ -82,7 +85,7 @@ func (r *Reader) readRow(l *line) error {
 	a := &r.actor
 	written, spec := a.specs()
 	switch {
-	case a.collection == 0 || a.beside != "" || l.Type != typeOfRows(a.collection) || written != nil && l.Name != written.Name:
+	case a.collection == 0 || a.beside != "" || l.Type != typeOfRows(a.collection) || (written != nil && l.Name != written.Name):
 		return errors.New("it does not follow the line of its collection")
 	case a.skips && spec == nil && written != nil:
 		return r.omitRow(written.Name)

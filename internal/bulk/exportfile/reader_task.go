@@ -43,7 +43,9 @@ func (r *Reader) task(l *line) (*statev1.StoredTask, error) {
 	if err := valueOf(l, t); err != nil {
 		return nil, err
 	}
-	isStep, isQueue, to := l.Type == stepLine, l.Type == "queue", t.GetMessage().GetAudience()
+	isStep := l.Type == stepLine
+	isQueue := l.Type == "queue"
+	to := t.GetMessage().GetAudience()
 	switch {
 	case isStep != (t.GetStep() != nil), isQueue != (t.GetQueue() != nil), (l.Type == "ended_process") != (t.GetPast() != nil),
 		!isStep && !isQueue && t.GetMessage() == nil, t.GetHold() != nil, t.GetIsHeld(), to != nil && l.Type != "sent":
@@ -62,7 +64,9 @@ func (r *Reader) passBeside(name string) error {
 	if name <= r.actor.beside {
 		return errOrder
 	}
-	r.actor.beside, r.actor.step, r.actor.process = name, "", 0
+	r.actor.beside = name
+	r.actor.step = ""
+	r.actor.process = 0
 	return nil
 }
 
@@ -85,7 +89,7 @@ func (r *Reader) readTask(l *line) error {
 	if err != nil {
 		return err
 	}
-	if of.isNamed() != (l.Number == 0) || !of.isNamed() && l.Name != "" {
+	if of.isNamed() != (l.Number == 0) || (!of.isNamed() && l.Name != "") {
 		return errors.New("timers and queues have a name, and other work has a number above 0")
 	}
 	if err := r.passBeside(journal.RowOfTask(of.stored, l.Number, l.Name, nil)); err != nil {
@@ -93,7 +97,8 @@ func (r *Reader) readTask(l *line) error {
 	}
 	isLeftOut := len(l.Lacks) > 0 && of.stored != journal.EndedProcess
 	if of.stored == journal.Process || of.stored == journal.DeadLetter {
-		r.actor.process, r.actor.skipsSteps = l.Number, isLeftOut
+		r.actor.process = l.Number
+		r.actor.skipsSteps = isLeftOut
 	}
 	if isLeftOut {
 		r.leaveOut(of.plural + thatLack)
@@ -127,7 +132,10 @@ func (r *Reader) closeGaps(method string, q *statev1.Queue) error {
 	case gaps > 0 && len(q.GetRemovedTimers()) > 0:
 		return errors.New("the queue drops the calls of a timer by their positions, and the file lacks some elements: export with --hidden")
 	case gaps > 0:
-		q.Added, q.LastTick, q.TicksKnown, q.TickFilter = q.GetAdded()-gaps, 0, 0, 0
+		q.Added = q.GetAdded() - gaps
+		q.LastTick = 0
+		q.TicksKnown = 0
+		q.TickFilter = 0
 	}
 	return nil
 }
@@ -149,7 +157,8 @@ func (r *Reader) readStep(l *line) error {
 	case len(l.Lacks) > 0 && !a.skipsSteps:
 		return errors.New("the step lacks something, and the line of its process does not say so")
 	}
-	if a.step = name; a.skipsSteps {
+	a.step = name
+	if a.skipsSteps {
 		return nil
 	}
 	encoded, err := r.complete(l, t, false)
@@ -228,7 +237,8 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 		return nil
 	}
 	if l.Request != nil {
-		request, isGuarded = nil, l.IsGuarded
+		request = nil
+		isGuarded = l.IsGuarded
 	}
 	request, decoded, err := convert(l.Request, request, receiver.message(part), to)
 	if r.as != nil && decoded == nil && !isEngines && r.as.isIn(request) {
@@ -240,14 +250,16 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 	if err == nil && r.as != nil && decoded != nil {
 		request, err = r.renameInRequest(request, decoded, receiver)
 	}
-	if m.Payload = request; isGuarded {
+	m.Payload = request
+	if isGuarded {
 		m.Payload = append([]byte{0}, request...)
 	}
 	return err
 }
 
 func (r *Reader) readKey(l *line) error {
-	reply, name := new(statev1.Reply), journal.RowOfKey(l.Method, l.Name)
+	reply := new(statev1.Reply)
+	name := journal.RowOfKey(l.Method, l.Name)
 	if err := valueOf(l, reply); err != nil {
 		return err
 	}

@@ -46,7 +46,8 @@ func (r *Reader) rename(as *adminv1.Selection) error {
 	case as.GetKey() == "" || slices.ContainsFunc(as.GetKinds(), func(k string) bool { return r.kinds.target(k).Identity != of.GetKinds()[0] }):
 		return fmt.Errorf("the file has an actor, so --as needs another one of its kind, such as %s/copy", of.GetKinds()[0])
 	}
-	from, to := cmp.Or(of.GetName(), of.GetKey()), as.GetKey()
+	from := cmp.Or(of.GetName(), of.GetKey())
+	to := as.GetKey()
 	if of.GetOption() != "" {
 		to, of.Name = as.GetName(), as.GetName()
 	} else {
@@ -102,7 +103,8 @@ func (r *Reader) renameInRequest(encoded []byte, request protoreflect.Message, r
 		key = strconv.Itoa(int(old.Enum()))
 	}
 	request.Clear(f)
-	if r.findOldKeys(request); !r.isInside(receiver, key) {
+	r.findOldKeys(request)
+	if !r.isInside(receiver, key) {
 		return encoded, nil
 	}
 	value, ok := keyValue(f, r.newKey(key))
@@ -117,7 +119,8 @@ func (r *Reader) renameInRequest(encoded []byte, request protoreflect.Message, r
 func (as *renaming) keyField(request protoreflect.MessageDescriptor) protoreflect.FieldDescriptor {
 	found, isKnown := as.keyFields[request]
 	for i := 0; !isKnown && i < request.Fields().Len(); i++ {
-		f, options := request.Fields().Get(i), new(descriptorpb.FieldOptions)
+		f := request.Fields().Get(i)
+		options := new(descriptorpb.FieldOptions)
 		encoded, _ := encode(f.Options()) // they may be dynamic, and GetExtension needs generated ones
 		if proto.Unmarshal(encoded, options) == nil && proto.GetExtension(options, cajunv1.E_Key).(bool) {
 			found = f
@@ -196,7 +199,7 @@ func hasEncoded(encoded, from []byte) bool {
 		}
 		rest = rest[at:]
 		behind := rest[len(from):]
-		if before := len(encoded) - len(rest); len(behind) == 0 || behind[0] == '/' || behind[0] == '"' || before > 0 && int(encoded[before-1]) == len(from) {
+		if before := len(encoded) - len(rest); len(behind) == 0 || behind[0] == '/' || behind[0] == '"' || (before > 0 && int(encoded[before-1]) == len(from)) {
 			return true
 		}
 	}

@@ -11,7 +11,9 @@ import (
 
 // CheckSelection returns an error unless a selection is some kinds, an actor of one kind, or a home. It does not look up the names.
 func CheckSelection(of *adminv1.Selection) error {
-	key, kinds, isHome := of.GetKey()+of.GetName(), len(of.GetKinds()), of.GetOption() != ""
+	key := of.GetKey() + of.GetName()
+	kinds := len(of.GetKinds())
+	isHome := of.GetOption() != ""
 	switch {
 	case isHome != (of.GetName() != ""), isHome == (kinds > 0), of.GetKey() != "" && kinds != 1, isHome && state.HomeOf(key) != key:
 		return errors.New("name some kinds, an actor of one kind, or a home without a slash")

@@ -67,7 +67,7 @@ func (k *kinds) addSource(l *line) error {
 		return err
 	}
 	for _, name := range append([]string{s.Identity}, s.Names...) {
-		if other := k.sources[name]; other != nil && other != s || k.pairs[name] != nil {
+		if other := k.sources[name]; (other != nil && other != s) || k.pairs[name] != nil {
 			return fmt.Errorf("the kind %s is described twice, or after its first use", name)
 		}
 		k.sources[name] = s
@@ -100,11 +100,13 @@ func (k *kinds) pair(name string) *pair {
 	if len(k.pairs) >= maxKinds {
 		return &pair{target: &target{err: fmt.Errorf("the file has more than %d names of kinds", maxKinds)}}
 	}
-	p, names := &pair{from: k.sources[name], compared: make(map[declared.Part]error)}, []string{name}
+	p := &pair{from: k.sources[name], compared: make(map[declared.Part]error)}
+	names := []string{name}
 	if p.from != nil {
 		names = []string{p.from.Name(), p.from.Identity}
 	}
-	if p.target = k.target(names[0]); errors.Is(p.err, ErrNoKind) {
+	p.target = k.target(names[0])
+	if errors.Is(p.err, ErrNoKind) {
 		p.target = k.target(names[len(names)-1])
 	}
 	k.pairs[name] = p

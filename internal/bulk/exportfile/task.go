@@ -125,8 +125,9 @@ func (visit reference) inTask(t *statev1.StoredTask) error {
 
 func (visit reference) inHeaders(m *statev1.Message) error {
 	a := headerAwaiter(m)
-	kind, key := a.GetKind(), a.GetKey()
-	if err := visit.inAwaiter(a); err != nil || a.GetKind() == kind && a.GetKey() == key {
+	kind := a.GetKind()
+	key := a.GetKey()
+	if err := visit.inAwaiter(a); err != nil || (a.GetKind() == kind && a.GetKey() == key) {
 		return err
 	}
 	encoded, err := encode(a)
@@ -136,7 +137,9 @@ func (visit reference) inHeaders(m *statev1.Message) error {
 
 // inNotice passes the actors in a message between a step and its child. A large answer has them only in the headers.
 func (visit reference) inNotice(m *statev1.Message) (err error) {
-	outer, answer, request := new(statev1.Message), new(statev1.Answer), new(statev1.ChildRequest)
+	outer := new(statev1.Message)
+	answer := new(statev1.Answer)
+	request := new(statev1.ChildRequest)
 	if m.GetMethod() != TaskMethod || len(m.GetPayload()) == 0 || decode(m.GetPayload(), outer) != nil {
 		return nil
 	}

@@ -80,7 +80,8 @@ func (w *Writer) write(l any) error {
 
 // add writes a line of the present actor.
 func (w *Writer) add(l *line) error {
-	l.Kind, l.Key = w.kind.Identity, w.key
+	l.Kind = w.kind.Identity
+	l.Key = w.key
 	if !utf8.ValidString(l.Name) {
 		l.Name, l.RawName = "", []byte(l.Name)
 	}
@@ -166,7 +167,8 @@ func (w *Writer) hide(l *line, m protoreflect.Message) {
 		return
 	}
 	hidden, hasLost := column.HideAndTell(m, noTypes())
-	if l.Lacks = append(l.Lacks, hidden...); hasLost {
+	l.Lacks = append(l.Lacks, hidden...)
+	if hasLost {
 		l.Lacks = append(l.Lacks, string(column.Any))
 	}
 }
@@ -174,13 +176,14 @@ func (w *Writer) hide(l *line, m protoreflect.Message) {
 // shows reports whether the rows of a collection of the present actor get lines.
 func (w *Writer) shows(number uint32) bool {
 	spec := specIn(w.kind.specs, number)
-	return w.hasHidden || number == rowspec.HistoryNumber || number > collection.ValuesNumber || spec != nil && !column.IsHidden(spec.Field)
+	return w.hasHidden || number == rowspec.HistoryNumber || number > collection.ValuesNumber || (spec != nil && !column.IsHidden(spec.Field))
 }
 
 // Collection begins a collection of the present actor. last is the highest number that one of its rows has had.
 func (w *Writer) Collection(number uint32, last int64) error {
 	w.collection, w.skips = number, !w.shows(number)
-	l, spec := &line{Type: collectionLine, Number: uint64(number), Last: last}, specIn(w.kind.specs, number)
+	l := &line{Type: collectionLine, Number: uint64(number), Last: last}
+	spec := specIn(w.kind.specs, number)
 	switch {
 	case spec != nil:
 		l.Name = spec.Name
@@ -215,7 +218,8 @@ func (w *Writer) Row(row state.Row) (err error) {
 	l := &line{Type: rowLine}
 	var d protoreflect.MessageDescriptor
 	if spec := specIn(w.kind.specs, w.collection); spec != nil {
-		l.Name, d = spec.Name, spec.Row
+		l.Name = spec.Name
+		d = spec.Row
 	}
 	if l.Value, l.Encoded, err = w.value(l, d, row.Value, "a row"); err != nil {
 		return err
@@ -224,7 +228,8 @@ func (w *Writer) Row(row state.Row) (err error) {
 }
 
 func (w *Writer) entry(stored []byte) (err error) {
-	l, e := &line{Type: historyLine}, new(historyv1.Entry)
+	l := &line{Type: historyLine}
+	e := new(historyv1.Entry)
 	if err := decode(stored, e); err != nil {
 		return fmt.Errorf("%w: an entry of the history cannot be read", journal.ErrCorrupt)
 	}
@@ -234,7 +239,8 @@ func (w *Writer) entry(stored []byte) (err error) {
 		}
 		w.hide(l, e.ProtoReflect())
 		before := proto.CloneOf(e)
-		if w.hiders[k].Hide(e); !proto.Equal(e, before) {
+		w.hiders[k].Hide(e)
+		if !proto.Equal(e, before) {
 			l.Lacks = append(l.Lacks, "values in the history")
 		}
 	}

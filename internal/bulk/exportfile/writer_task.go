@@ -117,7 +117,8 @@ func (w *Writer) setRequest(l *line, m *statev1.Message) (err error) {
 	}
 	request, isGuarded := bytes.CutPrefix(m.GetPayload(), []byte{0})
 	if _, isApart := collection.ValueIn(m.GetPayload()); isApart {
-		request, isGuarded = m.GetPayload(), false
+		request = m.GetPayload()
+		isGuarded = false
 	}
 	if l.Request, m.Payload, err = w.payload(l, d, request, "the request"); isGuarded && l.Request == nil {
 		m.Payload = append([]byte{0}, m.GetPayload()...)
@@ -165,7 +166,8 @@ func (w *Writer) hideInTask(l *line, t *statev1.StoredTask) {
 	}
 	for _, s := range append([]*statev1.Step{t.GetStep()}, t.GetPast().GetSteps()...) {
 		isEngines := slices.Contains([]statev1.Step_Kind{statev1.Step_KIND_FIRST, statev1.Step_KIND_ALL, statev1.Step_KIND_MARK}, s.GetKind())
-		if hideInFailure(l, s.GetFailure()); len(s.GetValue()) > 0 && !isEngines {
+		hideInFailure(l, s.GetFailure())
+		if len(s.GetValue()) > 0 && !isEngines {
 			s.Value, l.Lacks = nil, append(l.Lacks, lacksResults)
 		}
 	}
@@ -193,7 +195,8 @@ func (w *Writer) Key(method, key string, reply *statev1.Reply) (err error) {
 			return err
 		}
 	}
-	if w.hide(l, reply.ProtoReflect()); !w.hasHidden {
+	w.hide(l, reply.ProtoReflect())
+	if !w.hasHidden {
 		hideInFailure(l, reply.GetFailure())
 		if len(reply.GetRequestHash()) > 0 && w.kind.hidesRequest(method) {
 			reply.RequestHash, l.Lacks = nil, append(l.Lacks, lacksHash)

@@ -44,11 +44,13 @@ func (m *Import) Apply(ctx context.Context) (Result, error) {
 	result.LeftOut = m.head.Preview.LeftOut
 	result.add(o.retried)
 	result.add(Result{Failed: m.head.Preview.Outdated, Problems: m.head.Preview.OutdatedLines})
-	if result.Notes = m.log.notes; o.opened > 0 {
+	result.Notes = m.log.notes
+	if o.opened > 0 {
 		result.add(Result{Failed: o.opened, Problems: []Problem{{0, o.firstOpened.kind, o.firstOpened.key,
 			"it is no longer closed for this import, which therefore needs --again"}}})
 	}
-	if sortProblems(result.Problems); err != nil {
+	sortProblems(result.Problems)
+	if err != nil {
 		result.IsPartial = true
 		return result, m.stopped(o, err)
 	} else if err := m.unrestored(ctx, o, result); err != nil {
@@ -84,7 +86,7 @@ func (m *Import) begin() error {
 // end lets Close remove the plan. The log of calls stays without its data, because a second import would repeat them. So does that of
 // a continued import, which may have ended on another database than it began.
 func (m *Import) end() error {
-	if err := m.log.close(); err != nil || m.head.Method == "" && !m.head.Preview.Continues {
+	if err := m.log.close(); err != nil || (m.head.Method == "" && !m.head.Preview.Continues) {
 		return cmp.Or(err, m.folder.remove(logFile))
 	}
 	m.log.isComplete = true
@@ -96,12 +98,15 @@ func (m *Import) eachBatch(ctx context.Context, actors iter.Seq2[*planned, error
 	group, inner := errgroup.WithContext(ctx)
 	group.SetLimit(inFlight)
 	var batch []*planned
-	rows, size := 0, 0
+	rows := 0
+	size := 0
 	flush := func() {
 		if full := batch; len(full) > 0 {
 			group.Go(func() error { return f(inner, full) })
 		}
-		batch, rows, size = nil, 0, 0
+		batch = nil
+		rows = 0
+		size = 0
 	}
 	for a, err := range actors {
 		if err != nil || inner.Err() != nil {
@@ -111,7 +116,10 @@ func (m *Import) eachBatch(ctx context.Context, actors iter.Seq2[*planned, error
 		if len(batch) == batchActors || a.step.GetStaged() > 0 || rows+further > batchRows || size+a.size > batchBytes {
 			flush()
 		}
-		if batch, rows, size = append(batch, a), rows+further, size+a.size+batchOverhead; a.step.GetStaged() > 0 {
+		batch = append(batch, a)
+		rows = rows + further
+		size = size + a.size + batchOverhead
+		if a.step.GetStaged() > 0 {
 			flush()
 		}
 	}
@@ -147,7 +155,8 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 			o, err := m.write(ctx, batch, isRetry, mayRetry)
 			mu.Lock()
 			defer mu.Unlock()
-			if all.add(o); err != nil {
+			all.add(o)
+			if err != nil {
 				return err
 			}
 			err = m.log.add(entry{Actors: all.finished, IsKnown: o.isKnown && !isRetry})
@@ -204,7 +213,8 @@ func (m *Import) write(ctx context.Context, batch []*planned, isRetry, mayRetry 
 }
 
 func (m *Import) sendLast(ctx context.Context, batch []*planned) ([]answer, error) {
-	steps, callKey := make([]*adminv1.ActorSteps, len(batch)), fmt.Sprintf("import-%016x", m.head.Run)
+	steps := make([]*adminv1.ActorSteps, len(batch))
+	callKey := fmt.Sprintf("import-%016x", m.head.Run)
 	for i, a := range batch {
 		a.step.Run, a.step.NeedsClosed = m.head.Run, m.head.Restores != nil && m.head.Restores.GetKey() == ""
 		// An insertion needs the key, too, because its repeat would bring back what a handler has deleted.
@@ -224,7 +234,7 @@ func (m *Import) writeLarge(ctx context.Context, a *planned) ([]answer, error) {
 			return answers, err
 		}
 		got, err := m.stage(ctx, a)
-		if err != nil || got.GetOutcome() != statev1.ImportResult_OUTCOME_DONE && got.GetOutcome() != statev1.ImportResult_OUTCOME_UNSTAGED {
+		if err != nil || (got.GetOutcome() != statev1.ImportResult_OUTCOME_DONE && got.GetOutcome() != statev1.ImportResult_OUTCOME_UNSTAGED) {
 			return []answer{got}, err
 		}
 	}
@@ -253,7 +263,7 @@ func (m *Import) stage(ctx context.Context, a *planned) (last answer, _ error) {
 // reasonOf says why a step has not succeeded, or returns "".
 func reasonOf(a *planned, got answer) string {
 	others := ""
-	if len(a.lines) > 1 || a.step.GetStaged() > 0 && len(a.lines) > 0 {
+	if len(a.lines) > 1 || (a.step.GetStaged() > 0 && len(a.lines) > 0) {
 		others = ", nor any other line of this actor"
 	}
 	switch outcome := got.GetOutcome(); {

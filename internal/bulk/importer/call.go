@@ -68,7 +68,8 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *outcome)
 		var stuck error
 		isOverloaded := false
 		for i, got := range results {
-			c, failure := open[i], got.GetFailure()
+			c := open[i]
+			failure := got.GetFailure()
 			c.mayHaveRun = c.mayHaveRun || got.GetMayHaveRun()
 			if !failure.GetIsTransient() {
 				if err := m.countCall(result, c, got); err != nil {
@@ -76,7 +77,8 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *outcome)
 				}
 				continue
 			}
-			if again = append(again, c); stuck == nil {
+			again = append(again, c)
+			if stuck == nil {
 				stuck = fmt.Errorf("line %d: %w. Remove the reason. If that is the line itself, such as one that needs more than 45 s, add "+
 					"--skip-line %[1]d", c.line, notAnswered(actor{m.head.Kind, c.GetKey()}, failure, patience))
 			}
@@ -86,7 +88,8 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *outcome)
 		case err != nil || len(again) == 0:
 			return err
 		case len(again) < len(open):
-			progressed, attempt = time.Now(), 0
+			progressed = time.Now()
+			attempt = 0
 		case time.Since(progressed) > patience:
 			return stuck
 		}

@@ -154,10 +154,12 @@ type answer struct {
 
 // send brings one step to each actor. It repeats those that fail for now, and those that are busy until busyFor is over.
 func (c *client) send(ctx context.Context, actors []*adminv1.ActorSteps, busyFor time.Duration) ([]answer, error) {
-	answers, open := make([]answer, len(actors)), make([]int, len(actors))
+	answers := make([]answer, len(actors))
+	open := make([]int, len(actors))
 	var extra time.Duration
 	for i, a := range actors {
-		if open[i] = i; a.GetCallKey() != "" { // only last steps have one
+		open[i] = i
+		if a.GetCallKey() != "" { // only last steps have one
 			extra = max(extra, min(time.Duration(a.GetSteps()[0].GetStaged())*partTime, maxPartsTime))
 		}
 	}
@@ -181,9 +183,11 @@ func (c *client) send(ctx context.Context, actors []*adminv1.ActorSteps, busyFor
 		var stuck error
 		isOverloaded := false
 		for n, got := range reply.GetActors() {
-			i, failure := open[n], got.GetFailure()
-			switch answers[i] = (answer{got.GetResult(), failure, got.GetAfterRepeat(), requests > 1, ""}); {
-			case failure.GetIsTransient() || failure == nil && got.GetAnswered() == 0:
+			i := open[n]
+			failure := got.GetFailure()
+			answers[i] = (answer{got.GetResult(), failure, got.GetAfterRepeat(), requests > 1, ""})
+			switch {
+			case failure.GetIsTransient() || (failure == nil && got.GetAnswered() == 0):
 				again, stuck = append(again, i), notAnswered(actor{actors[i].GetKind(), actors[i].GetKey()}, failure, patience+extra)
 				isOverloaded = isOverloaded || connect.Code(failure.GetCode()) == connect.CodeResourceExhausted
 			case got.GetResult().GetOutcome() == statev1.ImportResult_OUTCOME_BUSY && time.Since(began) < busyFor:

@@ -99,7 +99,8 @@ func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) e
 			e.due.Add(item.Kind, item.Key, operator.DueOf(item.Kind, item.Stored, item.Task, e.now))
 		}
 		key = appendName(key[:0], item.Kind, item.Key)
-		switch value = binary.AppendUvarint(append(value[:0], byte(item.Sort)), uint64(item.Line)); item.Sort {
+		value = binary.AppendUvarint(append(value[:0], byte(item.Sort)), uint64(item.Line))
+		switch item.Sort {
 		case exportfile.Actor:
 			value = append(value, item.State...)
 		case exportfile.Collection:
@@ -277,9 +278,11 @@ func workOf(s *adminv1.StoredActor) uint64 {
 
 // judge counts an actor, and plans it.
 func (e *exported) judge(p *planner, a *wholeActor, checked *adminv1.CheckedActor) error {
-	stored, preview := checked.GetStored(), p.preview
+	stored := checked.GetStored()
+	preview := p.preview
 	exists := stored != nil
-	action, count := "create", &preview.Created
+	action := "create"
+	count := &preview.Created
 	switch {
 	case exists && !e.options.Replace:
 		preview.refuse(a.line, a.actor, "the actor exists: add --replace to overwrite it, or import under another name with --as")
@@ -290,22 +293,26 @@ func (e *exported) judge(p *planner, a *wholeActor, checked *adminv1.CheckedActo
 	case a.line == 0 && e.lacks != "":
 		return nil
 	case a.line == 0:
-		action, count = "delete", &preview.Deleted
+		action = "delete"
+		count = &preview.Deleted
 	case exists:
-		action, count = "replace", &preview.Changed
+		action = "replace"
+		count = &preview.Changed
 	}
 	*count++
 	err := p.show(*count, Change{a.line, a.kind, a.key, action, nil})
 	if err != nil {
 		return err
 	}
-	if e.dropped += workOf(stored); stored.GetHeldNanos() != 0 {
+	e.dropped += workOf(stored)
+	if stored.GetHeldNanos() != 0 {
 		e.heldBefore++
 	}
 	if a.hasWork {
 		preview.Held++
 	}
-	if p.judgeRefusal(a.actor, a.line, checked); a.line > 0 {
+	p.judgeRefusal(a.actor, a.line, checked)
+	if a.line > 0 {
 		if err := p.addValues(e.kinds[a.kind], a.actor, a.line, a.step.GetState(), nil); err != nil {
 			return err
 		}

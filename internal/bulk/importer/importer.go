@@ -78,11 +78,13 @@ func (o Options) keepsAgain() bool { return o.Again && o.Kind != "" }
 
 // hash returns an element of head.Flags.
 func (o Options) hash() string {
-	if o.Again = o.keepsAgain(); o.Call != "" {
+	o.Again = o.keepsAgain()
+	if o.Call != "" {
 		o.Table.SkipLines = nil // see head.Skipped
 	}
 	if o.Table.Null == "" && len(o.Table.Nulls) == 1 { // v0.5.0 has put the only --null there
-		o.Table.Null, o.Table.Nulls = o.Table.Nulls[0], nil
+		o.Table.Null = o.Table.Nulls[0]
+		o.Table.Nulls = nil
 	}
 	flags, _ := json.Marshal(o) // it has only texts and numbers
 	return fmt.Sprintf("%x", sha256.Sum256(flags))
@@ -186,7 +188,8 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 			return orNil(m, unread)
 		}
 	}
-	if m.head.Flags, m.head.Again = []string{o.hash()}, o.keepsAgain(); o.Call != "" {
+	m.head.Flags, m.head.Again = []string{o.hash()}, o.keepsAgain()
+	if o.Call != "" {
 		m.head.Skipped = o.Table.SkipLines
 	}
 	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)
@@ -233,7 +236,9 @@ func (m *Import) Selection() string { return m.head.Selection }
 // Close removes the plan, unless Apply was interrupted and can go on. It may be called again.
 func (m *Import) Close() error {
 	f := m.folder
-	if m.folder, m.isUsed = nil, true; f == nil {
+	m.folder = nil
+	m.isUsed = true
+	if f == nil {
 		return nil
 	}
 	return errors.Join(m.log.close(), f.close())

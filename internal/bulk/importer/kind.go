@@ -81,7 +81,8 @@ func readKind(described *adminv1.ImportKind) (*kind, error) {
 			names = append(names, name)
 		}
 	}
-	if slices.Sort(names); names != nil {
+	slices.Sort(names)
+	if names != nil {
 		k.uniques, err = index.Entries(names...)
 	}
 	return k, err
@@ -104,7 +105,8 @@ const maxShown = 60
 
 // describe returns the named fields whose values differ between two encoded messages.
 func (k *kind) describe(of protoreflect.MessageDescriptor, paths []*statev1.FieldPath, before, after []byte, isHidden bool) (all []FieldChange, _ error) {
-	from, to := dynamicpb.NewMessage(of), dynamicpb.NewMessage(of)
+	from := dynamicpb.NewMessage(of)
+	to := dynamicpb.NewMessage(of)
 	options := proto.UnmarshalOptions{AllowPartial: true}
 	err := errors.Join(options.Unmarshal(before, from), options.Unmarshal(after, to))
 	if err != nil {

@@ -117,7 +117,8 @@ func readLog(path string) (*log, error) {
 
 func (l *log) note(e entry) {
 	l.began, l.latest, l.address = cmp.Or(l.began, e.At), e.At, cmp.Or(e.Address, l.address)
-	l.actors, l.late = max(l.actors, e.Actors), l.late+e.Late
+	l.actors = max(l.actors, e.Actors)
+	l.late = l.late + e.Late
 	l.replaces, l.isOver, l.isComplete, l.notes = l.replaces || e.Replaces, e.IsOver, e.IsComplete, append(l.notes, e.Notes...)
 	if e.Head != nil {
 		l.head, l.began = *e.Head, cmp.Or(e.Head.Repeats, l.began)
@@ -129,7 +130,8 @@ func (l *log) note(e entry) {
 		l.givenUp[line] = true
 	}
 	if e.Continues {
-		l.wasUnknown, l.isUnknown = l.mayHaveMoved(), true
+		l.wasUnknown = l.mayHaveMoved()
+		l.isUnknown = true
 		if !slices.Contains(l.head.Flags, e.Flags) {
 			l.head.Flags = append(l.head.Flags, e.Flags)
 		}
@@ -188,7 +190,8 @@ func (l *log) write(e entry) error {
 		return err
 	}
 	l.size += int64(len(line)) + 1
-	if l.note(e); e.Head != nil || e.Replaces || e.Continues { // no repeat makes up for their loss
+	l.note(e)
+	if e.Head != nil || e.Replaces || e.Continues { // no repeat makes up for their loss
 		return l.file.Sync()
 	}
 	return nil

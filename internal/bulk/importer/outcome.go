@@ -39,18 +39,23 @@ func (o *outcome) add(more outcome) {
 	if o.opened == 0 {
 		o.firstOpened = more.firstOpened
 	}
-	o.finished, o.opened, o.released = o.finished+more.finished, o.opened+more.opened, o.released+more.released
-	o.later, o.lost, o.unsure = append(o.later, more.later...), o.lost+more.lost, o.unsure+more.unsure
+	o.finished = o.finished + more.finished
+	o.opened = o.opened + more.opened
+	o.released = o.released + more.released
+	o.later = append(o.later, more.later...)
+	o.lost = o.lost + more.lost
+	o.unsure = o.unsure + more.unsure
 	o.haveNewValues += more.haveNewValues
 }
 
 // count adds the answer to a last step. mayRetry is false if too many actors wait for another attempt.
 func (m *Import) count(o *outcome, a *planned, got answer, mayRetry bool) {
-	reason, now := reasonOf(a, got), got.afterRepeat
+	reason := reasonOf(a, got)
+	now := got.afterRepeat
 	if !m.head.Preview.Continues { // this command has made the step
 		now = nil
 	}
-	o.isKnown = o.isKnown || now != nil && !got.isResent
+	o.isKnown = o.isKnown || (now != nil && !got.isResent)
 	switch {
 	case got.GetOutcome() == statev1.ImportResult_OUTCOME_OPEN:
 		o.add(outcome{opened: 1, firstOpened: a.actor})
@@ -85,7 +90,8 @@ func (o *outcome) countDone(a *planned, wasHeld bool, now *adminv1.StoredActor) 
 	case !wasHeld:
 		o.Written++
 	case now != nil && now.GetHeldNanos() == 0:
-		o.Written, o.released = o.Written+1, o.released+1
+		o.Written = o.Written + 1
+		o.released = o.released + 1
 	default:
 		o.Result.add(Result{Written: 1, Held: 1, HeldActors: []string{a.String()}})
 	}
@@ -102,7 +108,8 @@ func bringsData(step *statev1.ImportStep) bool {
 
 // stopped returns the error of an import that has not sent all steps.
 func (m *Import) stopped(o outcome, reason error) error {
-	same, advice := "the same file", ""
+	same := "the same file"
+	advice := ""
 	if m.options.Again && m.options.Kind == "" {
 		same += ", but without --again,"
 	}
@@ -138,7 +145,8 @@ func (m *Import) unrestored(ctx context.Context, o outcome, r Result) error {
 	default:
 		return nil
 	}
-	closed, held := 0, 0
+	closed := 0
+	held := 0
 	err := m.listHeld(ctx, m.head.Restores, func(a *adminv1.StoredActor) error {
 		if a.GetIsClosed() {
 			closed++

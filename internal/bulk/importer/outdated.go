@@ -43,7 +43,8 @@ func (t *table) whyOutdated(fields *tablefile.Fields, row *statev1.ImportedRow, 
 
 	var texts []string
 	for _, c := range shortened(changes) {
-		before, now := cmp.Or(c.Old, "(none)"), cmp.Or(c.New, "(none)")
+		before := cmp.Or(c.Old, "(none)")
+		now := cmp.Or(c.New, "(none)")
 		if slices.ContainsFunc(unwritten, func(u FieldChange) bool { return u.Name == c.Name }) {
 			texts = append(texts, fmt.Sprintf("%s was %s, and is %s now", c.Name, before, now))
 		} else {

@@ -110,7 +110,8 @@ type numbers struct {
 
 func (n *numbers) next() int64 {
 	value, size := binary.Uvarint(n.rest)
-	n.rest, n.isDamaged = n.rest[max(size, 0):], n.isDamaged || size <= 0
+	n.rest = n.rest[max(size, 0):]
+	n.isDamaged = n.isDamaged || size <= 0
 	return int64(value)
 }
 
@@ -124,7 +125,8 @@ func (f *folder) steps(file string, from int64) iter.Seq2[*planned, error] {
 		for err == nil {
 			var p *planned
 			if p, err = readPlanned(r); err == nil {
-				if p.at.IsLate = file == lateFile; !yield(p, nil) {
+				p.at.IsLate = file == lateFile
+				if !yield(p, nil) {
 					return
 				}
 			}

@@ -79,7 +79,7 @@ func (p *planner) close() {
 // ask checks a step. It calls then later, in the order of the steps and in the goroutine of the planner.
 func (p *planner) ask(ctx context.Context, a actor, step *statev1.ImportStep, size int, then func(*adminv1.CheckedActor) error) error {
 	size += len(a.kind) + len(a.key) + rowOverhead
-	if c := p.next; len(c.then) == batchActors || len(c.then) > 0 && (c.rows+len(step.GetRows()) > 4*p.stepRows || c.bytes+size > p.stepBytes) {
+	if c := p.next; len(c.then) == batchActors || (len(c.then) > 0 && (c.rows+len(step.GetRows()) > 4*p.stepRows || c.bytes+size > p.stepBytes)) {
 		if err := p.flush(ctx, checksInFlight); err != nil {
 			return err
 		}
@@ -101,7 +101,8 @@ func (p *planner) flush(ctx context.Context, left int) error {
 		c := p.sent[0]
 		<-c.ended
 		c.cancel()
-		if p.sent = slices.Delete(p.sent, 0, 1); c.err != nil {
+		p.sent = slices.Delete(p.sent, 0, 1)
+		if c.err != nil {
 			return c.err
 		}
 		for i, then := range c.then {
@@ -120,7 +121,8 @@ func (c *check) run(ctx context.Context, through *client) {
 		if n := len(reply.GetActors()); err == nil && (n == 0 || n > len(rest)) {
 			err = errBadAnswer
 		}
-		if c.err = err; err != nil {
+		c.err = err
+		if err != nil {
 			return
 		}
 		c.answers = append(c.answers, reply.GetActors()...)
@@ -145,7 +147,9 @@ func (p *planner) addPart(last *planned) error {
 	}
 	part := planned{actor: last.actor, lines: last.lines, size: last.size, step: &statev1.ImportStep{Rows: last.step.GetRows()}}
 	last.step.Staged++
-	last.step.Rows, last.lines, last.size = nil, nil, 0
+	last.step.Rows = nil
+	last.lines = nil
+	last.size = 0
 	return part.writeTo(p.parts)
 }
 
@@ -211,7 +215,8 @@ func (p *planner) finish(ctx context.Context) error {
 	err := eachSorted(p.values, func(key, value []byte) error {
 		in := numbers{rest: value}
 		if line := in.next(); !bytes.Equal(key, previous) {
-			previous, first = append(previous[:0], key...), line
+			previous = append(previous[:0], key...)
+			first = line
 		} else {
 			name, _ := splitName(key)
 			index := actorOf(name)

@@ -144,8 +144,12 @@ func (r *Result) fail(line int64, of actor, reason string) {
 }
 
 func (r *Result) add(more Result) {
-	r.Written, r.Deleted, r.Unchanged = r.Written+more.Written, r.Deleted+more.Deleted, r.Unchanged+more.Unchanged
-	r.Calls, r.Held, r.Failed = r.Calls+more.Calls, r.Held+more.Held, r.Failed+more.Failed
+	r.Written = r.Written + more.Written
+	r.Deleted = r.Deleted + more.Deleted
+	r.Unchanged = r.Unchanged + more.Unchanged
+	r.Calls = r.Calls + more.Calls
+	r.Held = r.Held + more.Held
+	r.Failed = r.Failed + more.Failed
 	r.HeldActors = append(r.HeldActors, more.HeldActors[:min(len(more.HeldActors), maxExamples-len(r.HeldActors))]...)
 	r.Problems = append(r.Problems, more.Problems[:min(len(more.Problems), maxProblems-len(r.Problems))]...)
 	r.Earlier += more.Earlier

@@ -144,7 +144,8 @@ func (m *Import) closeAll(ctx context.Context, mark *entry) error {
 	}
 	for range maxRounds {
 		all, found, err := m.findLate(ctx)
-		if mark.Late = all; err != nil || found == 0 {
+		mark.Late = all
+		if err != nil || found == 0 {
 			return err
 		}
 		if err := m.putAll(ctx, statev1.ImportStep_ACTION_CLOSE, closedBusyTimeout, lateFile); err != nil {
@@ -250,7 +251,8 @@ func (m *Import) findLate(ctx context.Context) (all, found int64, err error) {
 		if isPlanned, err := plan.has(name); isPlanned || err != nil || bytes.Equal(name, previous) {
 			return err
 		}
-		previous, all = append(previous[:0], name...), all+1
+		previous = append(previous[:0], name...)
+		all = all + 1
 		return (&planned{actor: actorOf(name), step: &statev1.ImportStep{Action: statev1.ImportStep_ACTION_DELETE}}).writeTo(w)
 	})
 	if err := errors.Join(err, w.Close()); err != nil {
@@ -285,7 +287,8 @@ func (m *Import) undoHolds(ctx context.Context) (staysClosed bool, _ error) {
 	actors := m.bareSteps([]string{actorsFile, lateFile}, func(before earlierHold) *statev1.ImportStep {
 		step := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_RELEASE, NeedsClosed: true, NeedsHold: true}
 		if before == closedHold {
-			step.Action, staysClosed = statev1.ImportStep_ACTION_CLOSE, true
+			step.Action = statev1.ImportStep_ACTION_CLOSE
+			staysClosed = true
 		} else if before != noHold {
 			step.Action = statev1.ImportStep_ACTION_HOLD
 		}

@@ -37,7 +37,8 @@ func (m *Import) resume() (bool, error) {
 				m.givenUp = append(m.givenUp, int64(line))
 			}
 		}
-		m.log, m.head = earlier, earlier.head
+		m.log = earlier
+		m.head = earlier.head
 		m.head.Preview.Continues = true
 		m.head.Preview.Notes = slices.DeleteFunc(m.head.Preview.Notes, func(note string) bool { return note == noteAnew })
 		m.head.Preview.note("The interrupted import has run %s. This one sends all again, and the actors leave out what they have got from it.%s",
@@ -93,8 +94,8 @@ func (m *Import) wayAnew(earlier head) string {
 // rename of a field.
 func (h head) matches(earlier head) bool {
 	isDropped := func(line int) bool { return !slices.Contains(h.Skipped, line) }
-	return slices.Contains(earlier.Flags, h.Flags[0]) && !slices.ContainsFunc(earlier.Skipped, isDropped) ||
-		h.Requests != "" && h.Requests == earlier.Requests
+	return (slices.Contains(earlier.Flags, h.Flags[0]) && !slices.ContainsFunc(earlier.Skipped, isDropped)) ||
+		(h.Requests != "" && h.Requests == earlier.Requests)
 }
 
 // follow prepares an import behind a complete one. That may have ended on a copy of the database, so this cluster can have all, some or

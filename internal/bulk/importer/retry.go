@@ -53,7 +53,8 @@ func (m *Import) retryPass(ctx context.Context, all *outcome, write func(context
 		hasFailed := make(map[actor]bool)
 		var freed []waiter
 		for _, w := range all.later {
-			if hasFailed[w.actor] = true; w.isTaken && w.holder.key == "" && len(all.later) < len(round) {
+			hasFailed[w.actor] = true
+			if w.isTaken && w.holder.key == "" && len(all.later) < len(round) {
 				freed = append(freed, w)
 			} else {
 				byHolder[w.holder] = append(byHolder[w.holder], w)

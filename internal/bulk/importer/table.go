@@ -59,7 +59,8 @@ func (t *table) identify(ctx context.Context) (_ string, err error) {
 	method := t.options.Call
 	for _, m := range t.kind.declared.Methods {
 		if len(m.Aliases) > 0 && (m.Name == t.options.Call || slices.Contains(m.Aliases, t.options.Call)) {
-			method, t.options.Call = m.Aliases[0], m.Name
+			method = m.Aliases[0]
+			t.options.Call = m.Name
 		}
 	}
 	method = cmp.Or(t.kind.MethodIdentities[t.options.Call], method) // the youngest host may still lack the new name
@@ -77,12 +78,17 @@ func (t *table) findTarget() error {
 		if method == nil || method.IsStreamingServer() || method.IsStreamingClient() {
 			return fmt.Errorf("%s has no method %q that takes one request: cajun call KIND/KEY lists the methods", o.Kind, o.Call)
 		}
-		t.target.Message, t.target.Overwrites, t.head.Kind, t.head.Method = method.Input(), true, t.kind.Identity, o.Call
+		t.target.Message = method.Input()
+		t.target.Overwrites = true
+		t.head.Kind = t.kind.Identity
+		t.head.Method = o.Call
 	case o.Rows != "":
 		for _, spec := range t.kind.declared.Collections {
 			if spec.Number != rowspec.HistoryNumber {
-				if names = append(names, spec.Name); spec.Name == o.Rows {
-					t.target.Message, t.target.Rows = spec.Row, spec
+				names = append(names, spec.Name)
+				if spec.Name == o.Rows {
+					t.target.Message = spec.Row
+					t.target.Rows = spec
 				}
 			}
 		}
@@ -119,7 +125,8 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 	for t.head.Preview.Refused < maxRefusals {
 		record, err := r.Next()
 		if errors.Is(err, io.EOF) {
-			if t.head.Preview.Notes = append(t.head.Preview.Notes, r.Notes()...); t.lines == 0 && t.options.Actor != "" && t.target.Rows == nil {
+			t.head.Preview.Notes = append(t.head.Preview.Notes, r.Notes()...)
+			if t.lines == 0 && t.options.Actor != "" && t.target.Rows == nil {
 				t.head.Preview.refuse(0, actor{}, "the file has no line with a value: to clear fields, add a column with the key, and name only the kind")
 			}
 			if t.options.Call != "" && t.head.Preview.Refused == 0 {
@@ -198,7 +205,8 @@ func (t *table) fieldSet(r *tablefile.Record) (int, error) {
 		if !t.options.Update {
 			return 0, fmt.Errorf("line %d has the old value of %s, which only --update compares: add that flag", r.Line, old.Names[0])
 		}
-		name.old, t.head.HasOld = string(old.Encoded), true
+		name.old = string(old.Encoded)
+		t.head.HasOld = true
 	}
 
 	set, isKnown := t.setOf[name]
@@ -284,7 +292,8 @@ func (t *table) plan(ctx context.Context, lines *spool.Sorter, p *planner) error
 				"name the same fields in both, or import them from two files", a.last.line)
 			return nil
 		}
-		previous, previousLine = append(previous[:0], key...), line
+		previous = append(previous[:0], key...)
+		previousLine = line
 		a.unchecked.add(row, line)
 		return nil
 	})
@@ -371,9 +380,12 @@ func (t *tally) note(p *Preview, text string) {
 
 // judge counts a line, and plans it if it changes something.
 func (t *table) judge(p *planner, a *tableActor, row *statev1.ImportedRow, line int64, checked *adminv1.CheckedRow) error {
-	preview, of, what := p.preview, a.last.actor, "the actor"
+	preview := p.preview
+	of := a.last.actor
+	what := "the actor"
 	if t.target.Rows != nil {
-		preview.Rows, what = preview.Rows+1, "the row"
+		preview.Rows = preview.Rows + 1
+		what = "the row"
 	}
 	outdated, err := t.whyOutdated(a.fields, row, checked)
 	if err != nil {
@@ -400,9 +412,12 @@ func (t *table) judge(p *planner, a *tableActor, row *statev1.ImportedRow, line 
 }
 
 func (t *table) planChange(p *planner, a *tableActor, row *statev1.ImportedRow, line int64, checked *adminv1.CheckedRow) error {
-	of, action, count := a.last.actor, "create", &p.preview.Created
+	of := a.last.actor
+	action := "create"
+	count := &p.preview.Created
 	if checked.GetExists() {
-		action, count = "change", &p.preview.Changed
+		action = "change"
+		count = &p.preview.Changed
 	}
 	*count++
 	err := t.show(p, *count, Change{line, of.kind, of.key, action, nil}, a.fields, checked.GetValues(), row.GetValue())
@@ -410,7 +425,8 @@ func (t *table) planChange(p *planner, a *tableActor, row *statev1.ImportedRow, 
 		return err
 	}
 
-	if a.written += int(checked.GetSize()); t.options.Update {
+	a.written += int(checked.GetSize())
+	if t.options.Update {
 		row.Expected = checked.GetValues()
 	}
 	if t.target.Rows == nil {
@@ -454,7 +470,9 @@ func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) 
 					return err
 				}
 			}
-			last, calls, p.preview.Actors = &planned{actor: of, line: line, step: new(statev1.ImportStep)}, 0, p.preview.Actors+1
+			last = &planned{actor: of, line: line, step: new(statev1.ImportStep)}
+			calls = 0
+			p.preview.Actors = p.preview.Actors + 1
 		}
 		if calls++; t.actorKeys > 0 && calls == t.actorKeys+1 {
 			p.preview.refuse(line, of, "in a store without collections, an actor takes only %d calls with idempotency keys in a day: "+

@@ -75,15 +75,19 @@ func (d *Due) Warning() []string {
 		"NEW keys for its steps, so a provider does not recognize a repeated payment:"}
 	all := slices.SortedFunc(maps.Keys(d.lines), func(a, b dueMethod) int { return cmp.Or(cmp.Compare(a.sort, b.sort), cmp.Compare(a.name, b.name)) })
 	for i, m := range all {
-		what, advice := "messages", "No command removes one message. If it is in the file, remove its line, and import that."
+		what := "messages"
+		advice := "No command removes one message. If it is in the file, remove its line, and import that."
 		switch m.sort {
 		case adminv1.DueWork_SORT_TIMER:
-			what, advice = "due timers", "Before the release, leave out their calls with: cajun timers skip OPTION/NAME|KIND[/KEY] [TIMER]"
+			what = "due timers"
+			advice = "Before the release, leave out their calls with: cajun timers skip OPTION/NAME|KIND[/KEY] [TIMER]"
 		case adminv1.DueWork_SORT_QUEUED:
-			what, advice = "elements of queues", "Stop their senders before the import, because this removes all elements, also new ones: "+
+			what = "elements of queues"
+			advice = "Stop their senders before the import, because this removes all elements, also new ones: " +
 				"cajun queues clear KIND/KEY METHOD"
 		case adminv1.DueWork_SORT_PROCESS:
-			what, advice = "processes", "These keep their own keys, unless --as has moved them, or a deployment has replaced a step. "+
+			what = "processes"
+			advice = "These keep their own keys, unless --as has moved them, or a deployment has replaced a step. " +
 				"Stop one that must not go on with: cajun processes cancel KIND/KEY METHOD"
 		}
 		lines = append(lines, fmt.Sprintf("  %s for %s: %d, such as in %s", what, m.name, d.lines[m].count, d.lines[m].first))

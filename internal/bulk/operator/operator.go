@@ -43,7 +43,8 @@ func Held(ctx context.Context, c Client, of *adminv1.Selection) iter.Seq2[*admin
 					return
 				}
 			}
-			if request.PageToken = page.GetNextPageToken(); request.GetPageToken() == "" {
+			request.PageToken = page.GetNextPageToken()
+			if request.GetPageToken() == "" {
 				return
 			}
 		}
@@ -138,7 +139,8 @@ func EraseHistory(ctx context.Context, c Client, kind, key string, fields []stri
 			return all, err
 		}
 		all.Erased, all.StillSet = all.GetErased()+page.GetErased(), page.GetStillSet()
-		if request.After = page.GetNext(); request.GetAfter() == 0 {
+		request.After = page.GetNext()
+		if request.GetAfter() == 0 {
 			return all, nil
 		}
 	}

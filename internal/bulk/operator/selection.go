@@ -19,9 +19,13 @@ import (
 // A kind may be the end of its name, an earlier name, or have another letter case. An option home comes before a kind, whose full name
 // always means the kind.
 func ParseSelection(text string, kinds []*adminv1.Kind) (*adminv1.Selection, error) {
-	name, key, hasKey := text, "", false
+	name := text
+	key := ""
+	hasKey := false
 	if end := strings.IndexAny(text, "/:"); end >= 0 {
-		name, key, hasKey = text[:end], text[end+1:], true
+		name = text[:end]
+		key = text[end+1:]
+		hasKey = true
 		if text[end] == ':' {
 			var err error
 			if key, err = url.PathUnescape(key); err != nil {
@@ -29,7 +33,7 @@ func ParseSelection(text string, kinds []*adminv1.Kind) (*adminv1.Selection, err
 			}
 		}
 	}
-	if name == "" || hasKey && key == "" || !utf8.ValidString(key) {
+	if name == "" || (hasKey && key == "") || !utf8.ValidString(key) {
 		return nil, fmt.Errorf("%q selects nothing: write a home such as tenant/acme, a kind such as Account, or an actor such as Account/alice", text)
 	}
 	isHome := slices.ContainsFunc(kinds, func(k *adminv1.Kind) bool { return k.GetHome() == name })
@@ -74,7 +78,7 @@ func MatchKinds(text string, kinds []*adminv1.Kind) (best []string) {
 	}{{isSame, false}, {isSame, true}, {ends, false}, {resembles, false}, {ends, true}, {resembles, true}} {
 		var found []string
 		for _, k := range kinds {
-			if rule.fits(k.GetName()) || rule.wasEarlier && slices.ContainsFunc(k.GetNames(), rule.fits) {
+			if rule.fits(k.GetName()) || (rule.wasEarlier && slices.ContainsFunc(k.GetNames(), rule.fits)) {
 				found = append(found, k.GetName())
 			}
 		}

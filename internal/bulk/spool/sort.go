@@ -107,7 +107,8 @@ func (s *Sorter) Sort(ctx context.Context) (err error) {
 	if err := s.spill(); err != nil {
 		return err
 	}
-	s.data, s.entries = nil, nil
+	s.data = nil
+	s.entries = nil
 	for s.runs.count() > s.fanIn {
 		if err := s.reduce(ctx); err != nil {
 			return err

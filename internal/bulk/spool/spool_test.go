@@ -88,7 +88,8 @@ func TestFileIsReadFromEachOffset(t *testing.T) {
 	must(t, os.WriteFile(path, []byte("earlier"), 0o644))
 	w, err := Create(path)
 	must(t, err)
-	want, offsets := [][2]string{{"a", "1"}, {"", ""}, {"b", strings.Repeat("x", 3*bufferSize)}, {"c", "3"}}, []int64{0}
+	want := [][2]string{{"a", "1"}, {"", ""}, {"b", strings.Repeat("x", 3*bufferSize)}, {"c", "3"}}
+	offsets := []int64{0}
 	for _, record := range want {
 		must(t, w.Add([]byte(record[0]), []byte(record[1])))
 		offsets = append(offsets, w.Offset())
@@ -101,7 +102,8 @@ func TestFileIsReadFromEachOffset(t *testing.T) {
 		r, err := Open(path, offset)
 		must(t, err)
 		got, err := readAll(r.Next)
-		if must(t, errors.Join(err, r.Close())); !slices.Equal(got, want[i:]) || r.Offset() != w.Offset() {
+		must(t, errors.Join(err, r.Close()))
+		if !slices.Equal(got, want[i:]) || r.Offset() != w.Offset() {
 			t.Errorf("from %d: %d records up to %d", offset, len(got), r.Offset())
 		}
 	}

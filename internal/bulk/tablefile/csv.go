@@ -24,7 +24,8 @@ type csvFile struct {
 
 // nextRow reads one record, or a line without one.
 func (r *Reader) nextRow() (isRecord bool, _ *Error) {
-	c, line := r.csv, r.line
+	c := r.csv
+	line := r.line
 	text := r.takeRecord(c.split)
 	if text == "" {
 		return false, nil
@@ -35,7 +36,7 @@ func (r *Reader) nextRow() (isRecord bool, _ *Error) {
 		}
 		return false, r.cellFault(len(c.cells), "", errors.New(c.reason))
 	}
-	if len(c.cells) == 1 && c.cells[0] == (cell{`\.`, bare}) || !slices.ContainsFunc(c.cells, func(c cell) bool { return !isBlank(c.text) }) && !r.hasEmptyKey() {
+	if (len(c.cells) == 1 && c.cells[0] == (cell{`\.`, bare})) || (!slices.ContainsFunc(c.cells, func(c cell) bool { return !isBlank(c.text) }) && !r.hasEmptyKey()) {
 		return false, nil
 	}
 	isFirst := c.width == 0
@@ -88,7 +89,8 @@ func (r *Reader) cellFault(at int, value string, reason error) *Error {
 // checkWidth allows empty cells behind the last column only if all rows have them. Otherwise a delimiter in a value may have moved the rest.
 func (r *Reader) checkWidth(line int) *Error {
 	c := r.csv
-	got, header := len(c.cells), len(c.layout.columns)
+	got := len(c.cells)
+	header := len(c.layout.columns)
 	hint := "put values with a delimiter into quotes"
 	if got < c.named || got < c.width {
 		hint = "if the file is not cut off, add the missing ones"
@@ -97,7 +99,8 @@ func (r *Reader) checkWidth(line int) *Error {
 	case got < c.named, got > header && filled(c.cells[header:]) > 0, c.width == header && got != header:
 		return fault(line, "the line has %d cells, and the header %d: %s, or add --skip-line %d", got, header, hint, line)
 	case c.width == 0:
-		c.width, c.widthLine = got, line
+		c.width = got
+		c.widthLine = line
 	case got != c.width:
 		e := fault(line, "the line has %d cells, and line %d has %d: give all rows the same number, and put values with a delimiter into quotes", got, c.widthLine, c.width)
 		if got == header {
@@ -131,7 +134,7 @@ func (r *Reader) settle(at int, v *cell) error {
 	if c.delimiter == '\t' && r.options.Format == "" && strings.Contains(v.text, "\t") && strings.ContainsAny(v.text, "\r\n") {
 		return errors.New("the quotes may be parts of texts in different rows: add --format psql if the file puts no values into quotes, or else --format csv")
 	}
-	if at >= len(c.layout.columns) || c.layout.columns[at].isIgnored && c.layout.columns[at].keyPart == 0 {
+	if at >= len(c.layout.columns) || (c.layout.columns[at].isIgnored && c.layout.columns[at].keyPart == 0) {
 		return nil
 	}
 	switch b := c.layout.columns[at]; {
@@ -142,7 +145,8 @@ func (r *Reader) settle(at int, v *cell) error {
 	case !c.hasQuotes && v.text == `\N`:
 		v.form = null
 	case !c.hasQuotes:
-		if v.form = quoted; strings.Contains(v.text, `\`) {
+		v.form = quoted
+		if strings.Contains(v.text, `\`) {
 			text, isValid := unescape(v.text)
 			if !isValid {
 				return errors.New("psql writes no such backslash: if it is a part of the text, add --format csv")
@@ -178,8 +182,10 @@ func (r *Reader) differsInPsql(b *binding, v cell) bool {
 
 // checkIsData refuses a header among the rows, and notes a row that looks like a total.
 func (r *Reader) checkIsData(line int, isFirst bool) *Error {
-	c, at := r.csv, 0
-	if c.total = nil; r.options.Exact {
+	c := r.csv
+	at := 0
+	c.total = nil
+	if r.options.Exact {
 		return nil
 	}
 	if len(c.layout.key) > 0 {

@@ -15,7 +15,8 @@ func TestSkippedLineWithAnOpenQuoteKeepsTheNextOnes(t *testing.T) {
 	row := "a," + strings.Repeat("n", 1000) + "\n"
 	before := (sampleSize + chunkSize*3/2) / len(row)
 	for _, after := range []int{100, MaxLine/len(row) + 100} {
-		file, records := "key,name\n"+strings.Repeat(row, before)+"b,\"open\n"+strings.Repeat(row, after), 0
+		file := "key,name\n" + strings.Repeat(row, before) + "b,\"open\n" + strings.Repeat(row, after)
+		records := 0
 		r, err := Open(strings.NewReader(file), customers(t), Options{SkipLines: []int{before + 2}})
 		for err == nil {
 			if _, err = r.Next(); err == nil {

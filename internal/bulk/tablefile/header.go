@@ -38,7 +38,8 @@ func (r *Reader) readHeader() error {
 		return err
 	}
 	size := c.split(r.text, true)
-	header, unnamed := r.take(size), slices.Repeat([]bool{true}, len(r.names.mapped))
+	header := r.take(size)
+	unnamed := slices.Repeat([]bool{true}, len(r.names.mapped))
 	if reason := r.checkText(header); reason != "" {
 		return fault(best.line, "%s", reason)
 	}
@@ -46,7 +47,8 @@ func (r *Reader) readHeader() error {
 	var faults []*Error
 	for i, name := range c.cells {
 		b, err := r.names.bind(name.text, i+1)
-		if columns = append(columns, b); err != nil {
+		columns = append(columns, b)
+		if err != nil {
 			faults = append(faults, b.fault("", err))
 		}
 		if b.name != "" || b.isUsed() {
@@ -94,11 +96,12 @@ func (r *Reader) findHeader(delimiters string) (best candidate) {
 			c.named = filled(c.cells)
 			for i, name := range c.cells {
 				// A line with another delimiter is one name, which could fit a nested field.
-				if isBlank(name.text) || len(c.cells) == 1 && name.form == bare && strings.ContainsAny(name.text, delimiters) {
+				if isBlank(name.text) || (len(c.cells) == 1 && name.form == bare && strings.ContainsAny(name.text, delimiters)) {
 					continue
 				}
 				if b, _ := r.names.bind(name.text, i+1); b.isUsed() {
-					c.known, c.hasKey = c.known+1, c.hasKey || b.keyPart > 0 || r.target.Actor != ""
+					c.known = c.known + 1
+					c.hasKey = c.hasKey || b.keyPart > 0 || r.target.Actor != ""
 				}
 			}
 			if c.known > best.known {
@@ -151,13 +154,16 @@ func (r *Reader) learnStyle(header string, line int) {
 			if value == `\N` {
 				isPsql = true
 			} else if _, isValid := unescape(value); !isValid && value != `\.` {
-				isPsql, c.mayBePsql = false, false
+				isPsql = false
+				c.mayBePsql = false
 				break
 			}
 		}
 	}
 	if isPsql {
-		c.hasQuotes, c.mayBePsql, c.isPadded = false, false, false
+		c.hasQuotes = false
+		c.mayBePsql = false
+		c.isPadded = false
 	}
 	c.mayBePsql = c.mayBePsql && !r.showsCSV()
 }
@@ -174,7 +180,7 @@ func (r *Reader) showsCSV() bool {
 			if len(c.cells) != len(c.layout.columns) {
 				break
 			}
-			if v := c.cells[at]; strings.Contains(v.text, "\n") || v == (cell{}) && b.path != nil && !r.fieldOf(b.path[len(b.path)-1]).mayBeText() {
+			if v := c.cells[at]; strings.Contains(v.text, "\n") || (v == (cell{}) && b.path != nil && !r.fieldOf(b.path[len(b.path)-1]).mayBeText()) {
 				return true
 			}
 		}

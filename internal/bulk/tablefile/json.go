@@ -193,7 +193,8 @@ func (e *encoder) appendList(out []byte, f *field, items []cell) (_ []byte, err 
 	if len(items) == 0 {
 		return out, nil
 	}
-	isPacked, start := f.IsPacked(), 0
+	isPacked := f.IsPacked()
+	start := 0
 	if isPacked {
 		out = protowire.AppendTag(out, f.number, protowire.BytesType)
 		start = len(out)
@@ -303,11 +304,13 @@ func (e *encoder) appendMembers(out []byte, m protoreflect.MessageDescriptor, ob
 		} else if len(paths) != 1 {
 			return nil, fmt.Errorf("%s has no field %.60q: use one of %s, or add --ignore %.60[2]q", m.Name(), name, fieldList(m))
 		}
-		f, before := e.fieldOf(paths[0][0]), len(out)
+		f := e.fieldOf(paths[0][0])
+		before := len(out)
 		if slices.Contains(named, f) {
 			return nil, fmt.Errorf("the object has the field %s twice: remove one", f.Name())
 		}
-		if named = append(named, f); column.IsHidden(f.FieldDescriptor) {
+		named = append(named, f)
+		if column.IsHidden(f.FieldDescriptor) {
 			e.hidden = f.FullName()
 		}
 		if out, err = e.appendField(out, f, cell{value, asJSON}); err != nil {

@@ -26,13 +26,15 @@ func (r *Reader) beginJSON() error {
 		return errors.New("the file is JSON Lines: remove --delimiter")
 	}
 	r.lines = &jsonFile{bindings: make(map[string]*binding), layouts: make(map[string]*layout)}
-	r.trustsPoint, r.isJSONLines = true, true
+	r.trustsPoint = true
+	r.isJSONLines = true
 	return nil
 }
 
 // nextObject reads one record, or a line without one.
 func (r *Reader) nextObject() (isRecord bool, problem *Error) {
-	j, line := r.lines, r.line
+	j := r.lines
+	line := r.line
 	text := strings.TrimSpace(strings.TrimPrefix(r.takeRecord(lineSize), bom))
 	if isBlank(text) {
 		return false, nil
@@ -55,7 +57,9 @@ func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 		return false, fault(line, "the line is not one whole JSON object%s: if the file is not cut off, write an object in each line, for example with jq -c",
 			whereInvalid(j.copied))
 	}
-	j.columns, j.cells, j.signature = j.columns[:0], j.cells[:0], j.signature[:0]
+	j.columns = j.columns[:0]
+	j.cells = j.cells[:0]
+	j.signature = j.signature[:0]
 	if problem = r.flatten("", text); problem != nil {
 		problem.Line = line
 		return false, problem

@@ -58,7 +58,9 @@ func findPaths(m protoreflect.MessageDescriptor, name string) []path {
 		if f == nil {
 			return findFolded(m, fold(name))
 		}
-		if exact, in = append(exact, f), nil; hasParts(f) {
+		exact = append(exact, f)
+		in = nil
+		if hasParts(f) {
 			in = f.Message()
 		}
 	}
@@ -105,7 +107,9 @@ func (b *binding) isUsed() bool { return b.path != nil || b.keyPart > 0 || b.isH
 
 func (b *binding) fault(value string, reason error) *Error {
 	e := fault(0, "%v", reason)
-	if e.Column, e.Name = b.number, b.name; b.isQuotable {
+	e.Column = b.number
+	e.Name = b.name
+	if b.isQuotable {
 		e.Value = fmt.Sprintf("%.60s", value)
 	}
 	return e
@@ -172,7 +176,7 @@ func (n *names) is(b *binding, name string) bool {
 	case fields.ByName(protoreflect.Name(own)) != nil && fields.ByName(protoreflect.Name(asked)) != nil:
 		return asked == own
 	}
-	return asked == own || fold(asked) != "" && fold(asked) == fold(own)
+	return asked == own || (fold(asked) != "" && fold(asked) == fold(own))
 }
 
 // bind returns the binding of a column, also together with an error.
@@ -194,7 +198,7 @@ func (n *names) bind(name string, number int) (*binding, error) {
 	}
 	switch b.isIgnored = slices.ContainsFunc(n.ignored, means); {
 	case b.isIgnored:
-		if !n.hasOwnKey || slices.Contains(n.ignored, fmt.Sprint("#", number)) && !slices.Contains(n.key, fmt.Sprint("#", number)) {
+		if !n.hasOwnKey || (slices.Contains(n.ignored, fmt.Sprint("#", number)) && !slices.Contains(n.key, fmt.Sprint("#", number))) {
 			b.keyPart = 0
 		}
 	case len(paths) > 1 && b.isOld:
@@ -227,7 +231,7 @@ func (n *names) isQuotable(b *binding) bool {
 	if b.path == nil {
 		return b.isUsed()
 	}
-	if rows := n.target.Rows; b.hidden != "" || rows != nil && rows.Field != nil && column.IsHidden(rows.Field) {
+	if rows := n.target.Rows; b.hidden != "" || (rows != nil && rows.Field != nil && column.IsHidden(rows.Field)) {
 		return false
 	}
 	f := b.path[len(b.path)-1]
@@ -296,7 +300,8 @@ func (r *Reader) newLayout(columns []*binding) (l *layout, faults []*Error) {
 	if r.target.Rows != nil {
 		for _, f := range r.target.Rows.Key {
 			at := slices.IndexFunc(columns, func(b *binding) bool { return len(b.path) == 1 && !b.isOld && b.path[0].Number() == f.Number() })
-			if l.rowKey = append(l.rowKey, at); at < 0 {
+			l.rowKey = append(l.rowKey, at)
+			if at < 0 {
 				faults = append(faults, fault(0, "there is no column for %s, which is in the key of a row: add it, or name it with --column COLUMN=%[1]s", f.Name()))
 			}
 		}
@@ -324,7 +329,8 @@ func (r *Reader) addNode(nodes *[]*node, p path, b *binding, at int) (other *bin
 
 func (l *layout) describe(nodes []*node) {
 	for _, n := range nodes {
-		if l.describe(n.children); n.children != nil || n.column.isEmptyObject {
+		l.describe(n.children)
+		if n.children != nil || n.column.isEmptyObject {
 			continue
 		}
 		numbers := new(statev1.FieldPath)

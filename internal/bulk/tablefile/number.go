@@ -44,12 +44,14 @@ func (e *encoder) parseNumber(kind protoreflect.Kind, text string, isLiteral boo
 			return 0, err
 		}
 	}
-	size, isSigned := 64, true
+	size := 64
+	isSigned := true
 	switch kind {
 	case protoreflect.Int32Kind, protoreflect.Sint32Kind, protoreflect.Sfixed32Kind:
 		size = 32
 	case protoreflect.Uint32Kind, protoreflect.Fixed32Kind:
-		size, isSigned = 32, false
+		size = 32
+		isSigned = false
 	case protoreflect.Uint64Kind, protoreflect.Fixed64Kind:
 		isSigned = false
 	}
@@ -65,10 +67,12 @@ func (e *encoder) parseNumber(kind protoreflect.Kind, text string, isLiteral boo
 
 // integer returns the digits of a whole number. Unless isExact, an exponent must not add zeros, which may stand for lost digits.
 func (n number) integer(isExact bool) (string, error) {
-	digits, point := n.whole+n.fraction, len(n.whole)
+	digits := n.whole + n.fraction
+	point := len(n.whole)
 	if n.exponent != "" {
 		shift, err := strconv.ParseInt(n.exponent, 10, 8)
-		if point += int(shift); err != nil {
+		point += int(shift)
+		if err != nil {
 			return "", errors.New("the exponent of a whole number must be from -128 to 127: correct it")
 		}
 		if point > len(digits) && !isExact {
@@ -133,7 +137,8 @@ func (e *encoder) splitNumber(text string, isLiteral, isFloat bool) (n number, e
 		return n, nil
 	}
 	withComma := n
-	isPoint, isComma := n.read(rest, '.') == nil, withComma.read(rest, ',') == nil
+	isPoint := n.read(rest, '.') == nil
+	isComma := withComma.read(rest, ',') == nil
 	m := &e.column.marks
 	switch {
 	case !isPoint && !isComma:
@@ -191,7 +196,7 @@ func ungroup(text string) string {
 		}
 		for found {
 			var group string
-			if group, rest, found = strings.Cut(rest, mark); !isDigits(group) || len(group) != 3 && (len(group) != 2 || !found || mark != ",") {
+			if group, rest, found = strings.Cut(rest, mark); !isDigits(group) || (len(group) != 3 && (len(group) != 2 || !found || mark != ",")) {
 				return ""
 			}
 		}

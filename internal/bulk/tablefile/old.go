@@ -20,7 +20,7 @@ const oldPrefix = "old:"
 func (n *names) looksOld(name string) bool {
 	before, _, hasColon := strings.Cut(name, ":")
 	field, hasOld := strings.CutPrefix(fold(name), "old")
-	return hasColon && fold(before) == "old" || hasOld && len(findFolded(n.target.Message, field)) > 0
+	return (hasColon && fold(before) == "old") || (hasOld && len(findFolded(n.target.Message, field)) > 0)
 }
 
 // addOld adds the columns with old values to a layout that has all other ones. It returns the faults of these columns.

@@ -74,7 +74,8 @@ func (r *Reader) Next() (*Record, error) {
 	for r.stop == nil {
 		var isRecord bool
 		var problem *Error
-		switch r.record.Line = r.line; {
+		r.record.Line = r.line
+		switch {
 		case r.text == "" && r.isEnd:
 			r.stop, r.late = io.EOF, r.lateFaults()
 		case r.csv != nil:
@@ -99,7 +100,7 @@ func (r *Reader) Next() (*Record, error) {
 // lateFaults returns the faults that only the end of the file shows.
 func (r *Reader) lateFaults() (faults []*Error) {
 	for _, m := range r.doubtful {
-		if m.hasComma || !m.hasPoint && !r.trustsPoint {
+		if m.hasComma || (!m.hasPoint && !r.trustsPoint) {
 			faults = append(faults, m.doubt)
 		}
 	}
@@ -138,7 +139,9 @@ func (r *Reader) takeRecord(sizeOf func(text string, isEnd bool) int) string {
 }
 
 // isTooLong reports whether the next record has more than MaxLine. Its size is -1 if more text has to follow.
-func (r *Reader) isTooLong(size int) bool { return size > MaxLine || size < 0 && len(r.text) > MaxLine }
+func (r *Reader) isTooLong(size int) bool {
+	return size > MaxLine || (size < 0 && len(r.text) > MaxLine)
+}
 
 // skip passes a record, and notes its lines.
 func (r *Reader) skip(size int) {
@@ -158,7 +161,9 @@ func (r *Reader) skip(size int) {
 // build makes the record of the cells of a line.
 func (r *Reader) build(l *layout, cells []cell) *Error {
 	record := &r.record
-	r.lineNumber, r.hidden, record.Fields = record.Line, l.hidden, l.fields
+	r.lineNumber = record.Line
+	r.hidden = l.hidden
+	record.Fields = l.fields
 	problem := r.buildKey(l, cells)
 	if problem == nil {
 		record.Value, problem = r.appendNodes(record.Value[:0], l.nodes, cells)
@@ -172,7 +177,8 @@ func (r *Reader) build(l *layout, cells []cell) *Error {
 	if problem == nil && r.target.MaxSize > 0 && len(record.Value) > r.target.MaxSize {
 		problem = fault(0, "the values have %d bytes together, and the limit is %d: shorten them", len(record.Value), r.target.MaxSize)
 	}
-	if record.Hidden = r.hidden; problem != nil {
+	record.Hidden = r.hidden
+	if problem != nil {
 		problem.Line = record.Line
 	}
 	return problem
@@ -200,7 +206,8 @@ func (r *Reader) buildKey(l *layout, cells []cell) *Error {
 	} else if r.target.Actor != "" && string(key) != r.target.Actor {
 		return l.columns[at].fault(cells[at].text, fmt.Errorf("the command names the actor %.60q: remove this line, or name only the kind", r.target.Actor))
 	}
-	if r.record.Key = key; l.home >= 0 {
+	r.record.Key = key
+	if l.home >= 0 {
 		home, err := r.keyText(cells[l.home])
 		if before, _, _ := strings.Cut(string(key), "/"); err != nil || home != before {
 			return l.columns[l.home].fault(cells[l.home].text, fmt.Errorf("the key does not begin with this home: join both with --key %s,%s",

@@ -59,7 +59,8 @@ func newSource(file io.Reader, name string) (*source, error) {
 		}
 	}
 	for strings.HasPrefix(s.text, bom) {
-		s.text, s.hasMark = s.text[len(bom):], true
+		s.text = s.text[len(bom):]
+		s.hasMark = true
 	}
 	return s, nil
 }
@@ -83,7 +84,7 @@ func encodingOf(start []byte, name string) (encoding.Encoding, error) {
 	switch many := min(len(start), 256) / 8; {
 	case IsPacked(start):
 		return nil, fault(1, "the file is a workbook, an archive or another binary file: unpack it, or save it as CSV")
-	case has("\xff\xfe\x00\x00") || zeros[0] > many && zeros[1] > many:
+	case has("\xff\xfe\x00\x00") || (zeros[0] > many && zeros[1] > many):
 		return nil, fault(1, "the file is UTF-32 or no text: save it as UTF-8")
 	case has("\xff\xfe") || zeros[1] > many:
 		found = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
@@ -134,7 +135,8 @@ func (s *source) fill() error {
 
 // take returns the next bytes, and moves behind them.
 func (s *source) take(size int) (taken string) {
-	taken, s.text = s.text[:size], s.text[size:]
+	taken = s.text[:size]
+	s.text = s.text[size:]
 	s.line += strings.Count(taken, "\n")
 	if strings.IndexByte(taken, '\r') >= 0 {
 		s.line += strings.Count(taken, "\r") - strings.Count(taken, "\r\n")

@@ -35,7 +35,8 @@ type splitter struct {
 
 // split reads the first record, and returns its size, or -1 if more text has to follow.
 func (s *splitter) split(text string, isEnd bool) int {
-	s.cells, s.reason = s.cells[:0], ""
+	s.cells = s.cells[:0]
+	s.reason = ""
 	for at := 0; ; at++ {
 		for s.isPadded && at < len(text) && text[at] == ' ' {
 			at++
@@ -54,7 +55,8 @@ func (s *splitter) split(text string, isEnd bool) int {
 			case behind < len(text) && !s.ends(text[behind]):
 				return s.refuse(text, behind, isEnd, "text follows the closing quote: put the whole value into quotes, and double each quote in it")
 			}
-			s.cells, at = append(s.cells, cell{value, quoted}), behind
+			s.cells = append(s.cells, cell{value, quoted})
+			at = behind
 		} else {
 			start := at
 			for at < len(text) && !s.ends(text[at]) {
@@ -77,7 +79,8 @@ func (s *splitter) ends(c byte) bool { return c == s.delimiter || c == '\n' || c
 // refuse ends a record with its line.
 func (s *splitter) refuse(text string, at int, isEnd bool, reason string) int {
 	size := lineSize(text[at:], isEnd)
-	if s.reason = reason; size < 0 {
+	s.reason = reason
+	if size < 0 {
 		return -1
 	}
 	return at + size
@@ -95,7 +98,8 @@ func unquote(text string, start int) (value string, behind int) {
 			hasDoubled = true
 			continue
 		}
-		if value = text[start+1 : at-1]; hasDoubled {
+		value = text[start+1 : at-1]
+		if hasDoubled {
 			value = strings.ReplaceAll(value, `""`, `"`)
 		}
 		return value, len(text) - len(strings.TrimLeft(text[at:], " "))
@@ -114,7 +118,7 @@ func filled(cells []cell) (n int) {
 
 // isBlank is also true for the mark with which DOS ends a file.
 func isBlank(text string) bool {
-	return text == "" || (text[0] <= ' ' || text[0] > '~') && (strings.TrimSpace(text) == "" || text == "\x1a")
+	return text == "" || ((text[0] <= ' ' || text[0] > '~') && (strings.TrimSpace(text) == "" || text == "\x1a"))
 }
 
 // unescape returns a value of the text format of psql. isValid is false if psql writes no such text.
@@ -122,7 +126,8 @@ func unescape(text string) (value string, isValid bool) {
 	var b strings.Builder
 	for {
 		before, rest, found := strings.Cut(text, `\`)
-		if b.WriteString(before); !found {
+		b.WriteString(before)
+		if !found {
 			return b.String(), true
 		}
 		if rest == "" || strings.IndexByte(`\bfnrtv`, rest[0]) < 0 {

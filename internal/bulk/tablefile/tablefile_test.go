@@ -43,7 +43,8 @@ func read(t testing.TB, file string, target Target, flags string, describe func(
 	t.Helper()
 	var options Options
 	set := pflag.NewFlagSet("", pflag.ContinueOnError)
-	if options.Bind(set); set.Parse(strings.Fields(flags)) != nil || options.IsZero() != (flags == "") {
+	options.Bind(set)
+	if set.Parse(strings.Fields(flags)) != nil || options.IsZero() != (flags == "") {
 		t.Fatalf("the flags %q are wrong", flags)
 	}
 	r, err := Open(strings.NewReader(file), target, options)
@@ -65,7 +66,8 @@ func read(t testing.TB, file string, target Target, flags string, describe func(
 		if target.Rows != nil && string(record.RowKey) != target.Rows.KeyOf(m) {
 			t.Errorf("%s has the key %q", &compact, record.RowKey)
 		}
-		if all = append(all, string(record.Key)+" "+compact.String()); describe != nil {
+		all = append(all, string(record.Key)+" "+compact.String())
+		if describe != nil {
 			all[len(all)-1] = describe(record)
 		}
 	}
@@ -165,7 +167,8 @@ func TestRecordsNameTheirFields(t *testing.T) {
 }
 
 func TestErrorsHaveNoHiddenValues(t *testing.T) {
-	states, rows := customers(t), customers(t)
+	states := customers(t)
+	rows := customers(t)
 	fields := rows.Message.Fields()
 	rows.Rows = &rowspec.Spec{Field: fields.ByName("pin"), Key: []protoreflect.FieldDescriptor{fields.ByName("cents")}}
 	for _, c := range []struct {
@@ -215,12 +218,15 @@ func TestBrokenFileHasNoEnd(t *testing.T) {
 
 // TestChangedFilesGiveMessagesOrErrors mixes the documented files. read checks each record.
 func TestChangedFilesGiveMessagesOrErrors(t *testing.T) {
-	target, forms, random := customers(t), documentedForms(t), seed.For(t)
+	target := customers(t)
+	forms := documentedForms(t)
+	random := seed.For(t)
 	for range 800 {
 		f := forms[random.IntN(len(forms))]
 		for range 1 + random.IntN(3) {
 			other := forms[random.IntN(len(forms))].file
-			at, from := len(f.file)-random.IntN(1+len(f.file)*2/3), random.IntN(len(other))
+			at := len(f.file) - random.IntN(1+len(f.file)*2/3)
+			from := random.IntN(len(other))
 			f.file = f.file[:at] + other[from:min(len(other), from+random.IntN(4))] + f.file[min(len(f.file), at+random.IntN(3)):]
 		}
 		if _, err := read(t, f.file, target, f.flags, nil); err != nil && !strings.HasPrefix(err.Error(), "line ") && !strings.Contains(f.flags, "--delimiter") {
@@ -262,7 +268,8 @@ func TestLongFileNeedsNoMemory(t *testing.T) {
 		}
 	}
 	runtime.GC()
-	if runtime.ReadMemStats(&after); after.HeapAlloc > before.HeapAlloc+2<<20 {
+	runtime.ReadMemStats(&after)
+	if after.HeapAlloc > before.HeapAlloc+2<<20 {
 		t.Errorf("the heap has grown from %d to %d bytes", before.HeapAlloc, after.HeapAlloc)
 	}
 	runtime.KeepAlive(r)

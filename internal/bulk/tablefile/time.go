@@ -27,7 +27,8 @@ func (s *scanner) number(least, most int) (n int64) {
 	for _, c := range []byte(s.rest[:size]) {
 		n = n*10 + int64(c-'0')
 	}
-	s.rest, s.isBroken = s.rest[size:], s.isBroken || size < least
+	s.rest = s.rest[size:]
+	s.isBroken = s.isBroken || size < least
 	return n
 }
 
@@ -116,7 +117,8 @@ func (s *scanner) clock() (seconds, nanos int64) {
 	_ = s.has(" ") || s.has("\u202f")
 	if isLate := s.has("PM"); isLate || s.has("AM") {
 		s.isBroken = s.isBroken || hour == 0 || hour > 12
-		if hour %= 12; isLate {
+		hour %= 12
+		if isLate {
 			hour += 12
 		}
 	}
@@ -135,10 +137,12 @@ func parseOffset(text string) (seconds int, ok bool) {
 	for _, unit := range [...]int64{3600, 60, 1} {
 		if unit == 3600 || s.has(":") || countDigits(s.rest) > 0 {
 			n := s.number(2, 2)
-			seconds, s.isBroken = seconds+int(n*unit), s.isBroken || n > 59 || n*unit > 18*3600
+			seconds = seconds + int(n*unit)
+			s.isBroken = s.isBroken || n > 59 || n*unit > 18*3600
 		}
 	}
-	if s.has(" UTC"); isWest {
+	s.has(" UTC")
+	if isWest {
 		seconds = -seconds
 	}
 	return seconds, !s.isBroken && s.rest == ""
@@ -161,10 +165,12 @@ func (e *encoder) parseUnix(text string, isNegative bool, whole, fraction string
 	seconds, err := strconv.ParseInt(digits[:point], 10, 64)
 	nanos, _ := strconv.ParseInt(digits[point:], 10, 64) // nine digits always fit
 	if isNegative {
-		seconds, nanos = -seconds, -nanos
+		seconds = -seconds
+		nanos = -nanos
 	}
 	if nanos < 0 {
-		seconds, nanos = seconds-1, nanos+1e9
+		seconds = seconds - 1
+		nanos = nanos + 1e9
 	}
 
 	// A time in a larger unit ends up in 1970, and so do 20261224 and the day number of a spreadsheet.
@@ -198,7 +204,7 @@ func (e *encoder) parseTime(text string) (scalar, error) {
 	date := time.Date(int(year), time.Month(month), int(day), 0, 0, 0, 0, time.UTC)
 	seconds := date.Unix() + clock - int64(offset)
 	switch {
-	case s.isBroken || s.rest != "" && !hasOffset:
+	case s.isBroken || (s.rest != "" && !hasOffset):
 		return scalar{}, errors.New(noTime)
 	case month < 1 || month > 12 || date.Day() != int(day):
 		return scalar{}, errors.New("there is no such day: correct it, or check the order of day and month")
@@ -222,8 +228,10 @@ func inZone(shown int64, zone *time.Location, hasClock bool) (int64, error) {
 		return int64(offset)
 	}
 	const day = 24 * 3600
-	early, late := shown-offsetAt(shown-day), shown-offsetAt(shown+day)
-	isEarly, isLate := early+offsetAt(early) == shown, late+offsetAt(late) == shown
+	early := shown - offsetAt(shown-day)
+	late := shown - offsetAt(shown+day)
+	isEarly := early+offsetAt(early) == shown
+	isLate := late+offsetAt(late) == shown
 	switch {
 	case isLate && !isEarly:
 		return late, nil
@@ -244,9 +252,11 @@ func parseDuration(text string, isSeconds bool) (scalar, error) {
 	}
 	switch seconds, nanos = seconds+nanos/1e9, nanos%1e9; {
 	case seconds > 0 && nanos < 0:
-		seconds, nanos = seconds-1, nanos+1e9
+		seconds = seconds - 1
+		nanos = nanos + 1e9
 	case seconds < 0 && nanos > 0:
-		seconds, nanos = seconds+1, nanos-1e9
+		seconds = seconds + 1
+		nanos = nanos - 1e9
 	}
 	if ok && max(seconds, -seconds) > longestDuration {
 		return scalar{}, errors.New("the duration is longer than 10000 years: correct it")
@@ -286,7 +296,8 @@ func parseInterval(text string) (seconds, nanos int64, ok bool) {
 		n := s.number(1, 12)
 		switch {
 		case isFirst && (s.has(" days") || s.has(" day")):
-			if seconds = sign * n * 24 * 3600; s.has(" ") {
+			seconds = sign * n * 24 * 3600
+			if s.has(" ") {
 				continue
 			}
 		case s.has(":"):

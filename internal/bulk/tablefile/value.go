@@ -118,7 +118,8 @@ func (e *encoder) fieldOf(d protoreflect.FieldDescriptor) *field {
 	if f := e.fields[d]; f != nil {
 		return f
 	}
-	name, inner := column.MessageName(d), column.Wrapped(d)
+	name := column.MessageName(d)
+	inner := column.Wrapped(d)
 	f := &field{FieldDescriptor: d, number: d.Number(), isList: d.IsList(), isWrapped: inner != nil, isTime: name == column.Timestamp,
 		keepsZero: d.HasPresence(), oneof: d.ContainingOneof()}
 	if name == "" || f.isTime || name == column.Duration || f.isWrapped {
@@ -137,11 +138,15 @@ func (e *encoder) appendNodes(out []byte, nodes []*node, cells []cell) (_ []byte
 	set := make([]*field, 0, 8)
 	for _, n := range nodes {
 		var err error
-		before, wasHidden := len(out), e.hidden
+		before := len(out)
+		wasHidden := e.hidden
 		if n.children == nil {
-			e.column, e.depth, e.hidden = n.column, 0, ""
+			e.column = n.column
+			e.depth = 0
+			e.hidden = ""
 			out, err = e.appendField(out, n.field, cells[n.at])
-			e.hidden, n.column.value = cmp.Or(wasHidden, e.hidden), n.latest
+			e.hidden = cmp.Or(wasHidden, e.hidden)
+			n.column.value = n.latest
 		} else {
 			out = n.open(out)
 			start := len(out)
@@ -154,7 +159,8 @@ func (e *encoder) appendNodes(out []byte, nodes []*node, cells []cell) (_ []byte
 				out = n.close(out, start)
 			}
 		}
-		if n.isSet = len(out) > before || n.children == nil && n.latest.isSet; err == nil && n.oneof != nil && len(out) > before {
+		n.isSet = len(out) > before || (n.children == nil && n.latest.isSet)
+		if err == nil && n.oneof != nil && len(out) > before {
 			set, err = choose(set, n.field)
 		}
 		if err != nil && n.children != nil {
@@ -203,7 +209,7 @@ func (e *encoder) appendScalar(out []byte, f *field, c cell, keepsZero bool) ([]
 		f.latest = v
 	}
 	isZero := v.bits == 0 && v.text == ""
-	if err != nil || !v.isSet || isZero && !keepsZero {
+	if err != nil || !v.isSet || (isZero && !keepsZero) {
 		return out, err
 	}
 	if !f.isWrapped && f.kind != protoreflect.MessageKind {
@@ -324,7 +330,7 @@ const lostDigits = "a spreadsheet writes a long number like this, and loses digi
 
 // unguard removes the apostrophes that keep a spreadsheet from running or changing a text. Nothing in a file tells them from those of the text itself.
 func (e *encoder) unguard(text string) (string, error) {
-	if strings.IndexByte(text, '\'') < 0 || e.isJSONLines || e.options.Exact && !e.options.Unescape {
+	if strings.IndexByte(text, '\'') < 0 || e.isJSONLines || (e.options.Exact && !e.options.Unescape) {
 		return text, nil
 	}
 
@@ -345,7 +351,7 @@ func (e *encoder) keyText(c cell) (string, error) {
 	text, _, err := e.textOf(c)
 	switch {
 	case err != nil:
-	case text == "" || e.options.isNull(text) && c.form == asJSON:
+	case text == "" || (e.options.isNull(text) && c.form == asJSON):
 		err = errors.New("the key is empty: fill it, or add --skip-line with this line if it is a total or a note")
 	case c.form == bare && !e.options.Exact && strings.TrimSpace(text) != text:
 		err = errors.New("the key has spaces around it: remove them, or add --exact if they are a part of it")
@@ -373,7 +379,8 @@ func (r *Reader) buildRowKey(l *layout, cells []cell) *Error {
 			key = append(key, rowspec.Encode(int64(v.bits))...)
 		}
 	}
-	if r.record.RowKey = key; len(key) > MaxKey {
+	r.record.RowKey = key
+	if len(key) > MaxKey {
 		return fault(0, "the key of the row has more than %d bytes: take a hash of long texts", MaxKey)
 	}
 	return nil

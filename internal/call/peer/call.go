@@ -53,7 +53,10 @@ func Call(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader) rpc.
 func Attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, late **LateReply) rpc.Result {
 	r := p.requests.Get().(*request)
 	defer p.requests.Put(r)
-	r.peer, r.call, r.events, r.late = p, c, events, late
+	r.peer = p
+	r.call = c
+	r.events = events
+	r.late = late
 	now := c.Now()
 	if fail := r.encode(now); fail != nil {
 		return rpc.Failed(fail)
@@ -83,7 +86,8 @@ func Attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, l
 
 // encode describes the call for the link.
 func (r *request) encode(now time.Time) *rpc.Failure {
-	c, frame := r.call, &r.frame
+	c := r.call
+	frame := &r.frame
 	*frame = link.Request{
 		Kind: c.Kind, Key: c.Key, Method: c.MethodName(), Shard: c.Shard, Epoch: c.Epoch, Envelope: c.Envelope,
 		OneWay: c.IsOneWay(), Repeat: c.Repeat, Stream: c.Method.Streams, Watermark: c.Watermark, Timeout: c.Deadline.Sub(now),
@@ -102,15 +106,18 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", c.Method.Path(), err)
 	}
 	r.buffer = payload
-	if r.task = c.Task; c.Transaction != nil {
-		if r.task = (link.Task{Kind: link.TaskJoin}); c.Transaction.IsPreview() {
+	r.task = c.Task
+	if c.Transaction != nil {
+		r.task = (link.Task{Kind: link.TaskJoin})
+		if c.Transaction.IsPreview() {
 			r.task.Kind = link.TaskShow
 		}
 		if payload, err = transaction.EncodeCall(c.Transaction, payload); err != nil {
 			return rpc.Unreadable(err)
 		}
 	}
-	if frame.Payload = payload; r.task.Kind != link.TaskCall {
+	frame.Payload = payload
+	if r.task.Kind != link.TaskCall {
 		frame.Task = &r.task
 	}
 	switch limit := r.peer.MaxMessage; {
@@ -126,7 +133,8 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 // peer, it returns a timeout for the wait instead.
 func (r *request) setDeadline(now time.Time) (timeout time.Duration) {
 	c := r.call
-	r.deadline, r.resends = time.Time{}, false
+	r.deadline = time.Time{}
+	r.resends = false
 	if c.Resend == 0 && !c.OwnDeadline {
 		return rpc.NoTimeout // the caller's context has the call's deadline
 	}
@@ -143,8 +151,10 @@ func (r *request) setDeadline(now time.Time) (timeout time.Duration) {
 
 // send passes the request to the link. A failure means that the request was not sent.
 func (r *request) send(ctx context.Context) *rpc.Failure {
-	p, c := r.peer, r.call
-	if r.sending = (deadline.Context{Context: ctx, MaxWait: connectWait, IsUnlimited: p.isConnected}); c.OwnDeadline {
+	p := r.peer
+	c := r.call
+	r.sending = (deadline.Context{Context: ctx, MaxWait: connectWait, IsUnlimited: p.isConnected})
+	if c.OwnDeadline {
 		r.sending.At = c.Deadline
 	}
 	err := p.Endpoint.Send(&r.sending, p.linkPeer(), link.Frame{Request: &r.frame, Number: r})
@@ -204,7 +214,9 @@ func (r *request) resultOf(response *link.Response) rpc.Result {
 		if err != nil {
 			return rpc.Failed(rpc.UnreadableReply(err))
 		}
-		if result.Changes, result.Payload = &changes, payload; changes.Retry {
+		result.Changes = &changes
+		result.Payload = payload
+		if changes.Retry {
 			result.Fail = rpc.FailureOf(response)
 			result.Fail.RetryTransaction = true
 		}

@@ -62,7 +62,8 @@ type foundMember struct {
 
 // Member returns the member with the peer's session, or nil if the view of this node has none.
 func (p *Peer) Member() *member.Member {
-	members, found := p.View.Changed(), p.member.Load()
+	members := p.View.Changed()
+	found := p.member.Load()
 	if found == nil || found.members != members {
 		found = &foundMember{p.View.Find(p.session), members}
 		p.member.Store(found)

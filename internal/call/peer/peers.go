@@ -93,7 +93,8 @@ func (ps *Peers) Streams() (reading, sending int) {
 	defer ps.mu.RUnlock()
 	for _, p := range ps.bySession {
 		r, s := p.streams.Len()
-		reading, sending = reading+r, sending+s
+		reading = reading + r
+		sending = sending + s
 	}
 	return reading, sending
 }
@@ -178,7 +179,8 @@ func (ps *Peers) dropDeparted(left map[string]time.Time) (waiting bool) {
 		if !seen {
 			since, left[session] = now, now
 		}
-		connected, parting := ps.Endpoint().Connected(session), now.Sub(since) < departureGrace
+		connected := ps.Endpoint().Connected(session)
+		parting := now.Sub(since) < departureGrace
 		waiting = waiting || parting
 		if connected && parting {
 			continue

@@ -99,7 +99,8 @@ func (p *pending) watchDeadlines() {
 func (p *pending) failOverdue() {
 	var over []*request
 	p.mu.Lock()
-	now, next := time.Now(), overdueScan
+	now := time.Now()
+	next := overdueScan
 	p.timerSet = false
 	for id, r := range p.requests {
 		switch left := r.deadline.Sub(now); {

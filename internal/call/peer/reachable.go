@@ -87,7 +87,8 @@ func (ps *Peers) AwaitWatchers(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		waiting, reached := 0, 0
+		waiting := 0
+		reached := 0
 		for _, session := range ps.View.WatchersOf(ps.Session.ID()) {
 			m, _ := ps.View.Get(session)
 			switch {

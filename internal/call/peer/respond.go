@@ -65,7 +65,9 @@ func replaceUnsendable(frame *link.Response, why error) *link.Response {
 	what := "reply"
 	if frame.Code != 0 {
 		what = "error"
-		instead.Code, instead.Outcome, instead.Final = frame.Code, frame.Outcome, frame.Final
+		instead.Code = frame.Code
+		instead.Outcome = frame.Outcome
+		instead.Final = frame.Final
 	}
 	instead.Message = strings.ToValidUTF8(fmt.Sprintf("the actor's %s cannot be sent: %v", what, why), "?")
 	return instead
@@ -73,7 +75,8 @@ func replaceUnsendable(frame *link.Response, why error) *link.Response {
 
 // fillResponse encodes a result into a response.
 func fillResponse(frame *link.Response, r rpc.Result) (err error) {
-	switch frame.Replayed = r.Replayed; {
+	frame.Replayed = r.Replayed
+	switch {
 	case r.Fail != nil:
 		rpc.FillFailure(frame, r.Fail)
 	case r.Message != nil:
@@ -150,7 +153,8 @@ func (p *Peer) sendQueued() {
 	for p.shared.Session.UntilActive(p.Context) {
 		p.queue.mu.Lock()
 		if len(p.queue.responses) == 0 {
-			p.queue.responses, p.queue.sending = nil, false
+			p.queue.responses = nil
+			p.queue.sending = false
 			p.queue.mu.Unlock()
 			return
 		}

@@ -43,7 +43,7 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 		Queue:         queuespec.Of(options.GetQueue()),
 		Process:       options.GetProcess() && !spec.OneWay,
 	}
-	if options.GetProcess() || options.GetQueue() != nil && spec.Declared(guarantee.Unspecified) < guarantee.AtLeastOnce {
+	if options.GetProcess() || (options.GetQueue() != nil && spec.Declared(guarantee.Unspecified) < guarantee.AtLeastOnce) {
 		spec.Options.Delivery = guarantee.ExactlyOnce
 	}
 	if field := KeyFieldOf(method.Input()); field != nil {
@@ -104,7 +104,7 @@ func KeyIn(field protoreflect.FieldDescriptor, req proto.Message) (string, bool)
 		}
 		b = b[n+size:]
 	}
-	if !found.IsValid() || !field.HasPresence() && found.Equal(field.Default()) {
+	if !found.IsValid() || (!field.HasPresence() && found.Equal(field.Default())) {
 		return "", false
 	}
 	return keyText(field, found), true

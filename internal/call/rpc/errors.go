@@ -114,14 +114,15 @@ func Refuse(code connect.Code, format string, args ...any) *Failure {
 // becomes the stored reply, because another attempt of the handler would have the same result.
 func Unstorable(code connect.Code, format string, args ...any) *Failure {
 	f := Refuse(code, format, args...)
-	f.Outcome, f.Final = guarantee.NotCommitted, true
+	f.Outcome = guarantee.NotCommitted
+	f.Final = true
 	return f
 }
 
 // IsAnswer reports whether the failure is the final reply to the call: the handler has returned an
 // error, or a result that cannot be stored.
 func (f *Failure) IsAnswer() bool {
-	return f.Outcome == guarantee.Answered || f.Final && f.Outcome != guarantee.NotExecuted
+	return f.Outcome == guarantee.Answered || (f.Final && f.Outcome != guarantee.NotExecuted)
 }
 
 // FailedPrecondition is Refuse with the code FailedPrecondition, for calls that are not allowed
@@ -140,7 +141,8 @@ func Unavailable(format string, args ...any) *Failure {
 // has to act first.
 func LeaseRefused(full error) *Failure {
 	f := Unavailable("the call was not executed, because the node cannot renew its lease: %v", full)
-	f.Code, f.Retryable = connect.CodeResourceExhausted, false
+	f.Code = connect.CodeResourceExhausted
+	f.Retryable = false
 	return f
 }
 
@@ -216,8 +218,8 @@ func HandlerError(err error) *Failure {
 // outside the cluster. This is true for ordinary Go errors, and for errors of the runtime about
 // calls that a handler has made.
 func isInternalText(s *cajunv1.CallStatus) bool {
-	return s.GetInternalText() || s.GetOutcome() != cajunv1.Outcome_OUTCOME_UNSPECIFIED &&
-		s.GetOutcome() != cajunv1.Outcome_OUTCOME_ANSWERED
+	return s.GetInternalText() || (s.GetOutcome() != cajunv1.Outcome_OUTCOME_UNSPECIFIED &&
+		s.GetOutcome() != cajunv1.Outcome_OUTCOME_ANSWERED)
 }
 
 // Interrupted returns the failure of a call whose caller has stopped waiting because of cause.
@@ -226,11 +228,14 @@ func Interrupted(cause error, outcome guarantee.Outcome, doing string) *Failure 
 	f := &Failure{Outcome: outcome, Interrupted: true, Cause: cause}
 	switch {
 	case errors.Is(cause, context.DeadlineExceeded):
-		f.Code, f.Message = connect.CodeDeadlineExceeded, "the deadline passed "+doing
+		f.Code = connect.CodeDeadlineExceeded
+		f.Message = "the deadline passed " + doing
 	case errors.Is(cause, ErrClosed):
-		f.Code, f.Message = connect.CodeUnavailable, "the node was closed "+doing
+		f.Code = connect.CodeUnavailable
+		f.Message = "the node was closed " + doing
 	default:
-		f.Code, f.Message = connect.CodeCanceled, "the caller cancelled the call "+doing
+		f.Code = connect.CodeCanceled
+		f.Message = "the caller cancelled the call " + doing
 	}
 	return f
 }
@@ -238,7 +243,8 @@ func Interrupted(cause error, outcome guarantee.Outcome, doing string) *Failure 
 // CauseOf returns why ctx has ended, for Interrupted. The error matches both ctx.Err() and the
 // context's cause.
 func CauseOf(ctx context.Context) error {
-	err, cause := ctx.Err(), context.Cause(ctx)
+	err := ctx.Err()
+	cause := context.Cause(ctx)
 	if err == nil || errors.Is(cause, err) || errors.Is(cause, ErrClosed) {
 		return cause
 	}

@@ -12,7 +12,8 @@ import (
 
 func TestLimitFitsAmongManyDetails(t *testing.T) {
 	f := &Failure{Code: connect.CodeResourceExhausted, Details: slices.Repeat([]*connect.ErrorDetail{{Type: "shop.v1.Reason"}}, link.MaxDetails)}
-	if f.Exceeds(cajunv1.Limit_LIMIT_MEMORY); len(f.Details) > link.MaxDetails || !f.IsMemoryFull() {
+	f.Exceeds(cajunv1.Limit_LIMIT_MEMORY)
+	if len(f.Details) > link.MaxDetails || !f.IsMemoryFull() {
 		t.Errorf("the failure has %d details, and IsMemoryFull is %v", len(f.Details), f.IsMemoryFull())
 	}
 }

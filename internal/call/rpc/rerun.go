@@ -30,11 +30,14 @@ func Because(r Rerun, format string, args ...any) *Failure {
 	case Conflict:
 		f.RetryTransaction = true
 	case NoPreview:
-		f.Code, f.RetryTransaction = connect.CodeFailedPrecondition, true
+		f.Code = connect.CodeFailedPrecondition
+		f.RetryTransaction = true
 	case NoRoom:
-		f.Code, f.Retryable = connect.CodeResourceExhausted, true
+		f.Code = connect.CodeResourceExhausted
+		f.Retryable = true
 	case FirstInLine:
-		f.Code, f.Retryable = connect.CodeAlreadyExists, true
+		f.Code = connect.CodeAlreadyExists
+		f.Retryable = true
 	default:
 		panic("rpc: this version has no failure for the reason")
 	}
@@ -63,5 +66,5 @@ func (f *Failure) IsTransient() bool {
 	noRoom := f.Code == connect.CodeResourceExhausted && !f.Final
 	mayNotHaveRun := f.Outcome == guarantee.NotExecuted || f.Outcome == guarantee.MaybeExecuted
 	// A handler may also return that an actor which it has called got no room in memory.
-	return f.Retryable || f.RetryTransaction || f.IsMemoryFull() || mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom)
+	return f.Retryable || f.RetryTransaction || f.IsMemoryFull() || (mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom))
 }

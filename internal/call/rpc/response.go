@@ -12,8 +12,13 @@ import (
 
 // FillFailure writes a failure into a response.
 func FillFailure(to *link.Response, f *Failure) {
-	to.Code, to.Message, to.Outcome = uint32(f.Code), f.Message, f.Outcome
-	to.Retryable, to.Final, to.InternalText, to.Redirect = f.Retryable, f.Final, f.InternalText, f.Redirect
+	to.Code = uint32(f.Code)
+	to.Message = f.Message
+	to.Outcome = f.Outcome
+	to.Retryable = f.Retryable
+	to.Final = f.Final
+	to.InternalText = f.InternalText
+	to.Redirect = f.Redirect
 	for _, d := range f.Details {
 		to.Details = append(to.Details, link.Detail{Type: d.Type, Value: d.Value})
 	}

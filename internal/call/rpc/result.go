@@ -44,7 +44,8 @@ func (r *Result) Decode(m *Method) {
 		r.Fail = UnreadableReply(err)
 		return
 	}
-	r.Message, r.Payload = reply, nil
+	r.Message = reply
+	r.Payload = nil
 }
 
 // DecodeStored decodes a stored message of the program. It returns an error if another program has written a value that this one
@@ -85,7 +86,8 @@ func (w *Waiter) Deliver(r Result) {
 
 // Take returns the result, and forgets it.
 func (w *Waiter) Take() (r Result) {
-	r, w.Result = w.Result, Result{}
+	r = w.Result
+	w.Result = Result{}
 	return r
 }
 

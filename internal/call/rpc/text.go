@@ -47,7 +47,8 @@ func CutText(s string, n int) string {
 // other calls. It also leaves out details that are too many or too large to be stored, and mentions
 // that in the text.
 func (f *Failure) addDetails(details []*connect.ErrorDetail) {
-	size, left := 0, 0
+	size := 0
+	left := 0
 	for _, d := range details {
 		if d == nil || d.Type == statusType || d.Type == limitType {
 			continue

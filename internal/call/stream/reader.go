@@ -190,8 +190,10 @@ func (r *Reader) Close() {
 		return
 	}
 	r.closed = true
-	r.queue, r.outOfOrder = nil, nil
-	leave, unwatch := r.onClose, r.unwatch
+	r.queue = nil
+	r.outOfOrder = nil
+	leave := r.onClose
+	unwatch := r.unwatch
 	r.mu.Unlock()
 	if unwatch != nil {
 		unwatch()
@@ -206,7 +208,7 @@ func (r *Reader) Close() {
 // of the window. So an event must not be blocked while less than half of the window is used,
 // because no confirmation would follow.
 func hasRoom(events, bytes, size int) bool {
-	return events == 0 || events < streamWindow && (bytes < streamWindowBytes/2 || bytes+size <= streamWindowBytes)
+	return events == 0 || (events < streamWindow && (bytes < streamWindowBytes/2 || bytes+size <= streamWindowBytes))
 }
 
 // accept adds the next part, and the later parts that have arrived before it. The caller holds

@@ -82,7 +82,8 @@ func (s *remoteSink) begin() {
 // add adds a response of size bytes as the next part. The caller holds s.mu.
 func (s *remoteSink) add(frame *link.Response, size int) *link.Response {
 	s.sent++
-	frame.ID, frame.Part = s.id, s.sent
+	frame.ID = s.id
+	frame.Part = s.sent
 	s.kept = append(s.kept, frame)
 	if s.sent > s.consumed {
 		s.sizes = append(s.sizes, size)
@@ -129,7 +130,8 @@ func (s *remoteSink) end(f *rpc.Failure) {
 		s.mu.Unlock()
 		return
 	}
-	s.ended, s.fruitless = true, 0
+	s.ended = true
+	s.fruitless = 0
 	s.add(frame, 0)
 	s.timer.Reset(firstProbe)
 	s.mu.Unlock()

@@ -32,7 +32,9 @@ type localSink struct {
 
 func (s *localSink) open() {
 	s.r.mu.Lock()
-	s.r.open, s.r.received, s.r.consumed = true, 1, 1
+	s.r.open = true
+	s.r.received = 1
+	s.r.consumed = 1
 	s.r.mu.Unlock()
 	s.r.watch()
 }
@@ -55,7 +57,8 @@ func (s *localSink) put(ctx context.Context, message proto.Message, size int) *r
 	}
 	for {
 		s.r.mu.Lock()
-		closed, fits := s.r.closed, hasRoom(len(s.r.queue), s.r.bytes, size)
+		closed := s.r.closed
+		fits := hasRoom(len(s.r.queue), s.r.bytes, size)
 		if fits && !closed {
 			s.r.accept(event{message: message, size: size})
 		}

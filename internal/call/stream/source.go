@@ -32,7 +32,9 @@ func (r *Reader) connect(set *Set, id uint64) {
 	s := &remoteSource{r: r, set: set, id: id, lastHeard: time.Now()}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.source, r.open, r.consumed = s, true, 1
+	r.source = s
+	r.open = true
+	r.consumed = 1
 	s.timer = time.AfterFunc(streamTimeout, s.checkTimeout)
 }
 
@@ -67,7 +69,8 @@ func (s *remoteSource) Acknowledge(size int) {
 	due := s.r.consumed-s.acknowledged >= streamWindow/2 || s.size >= streamWindowBytes/2
 	p := s.progress(0)
 	if due {
-		s.acknowledged, s.size = s.r.consumed, 0
+		s.acknowledged = s.r.consumed
+		s.size = 0
 	}
 	s.r.mu.Unlock()
 	if due {
@@ -88,7 +91,8 @@ func (s *remoteSource) sendProgress(p link.Progress) {
 
 // Receive handles a part of the stream that has arrived.
 func (s *remoteSource) Receive(f *link.Response) {
-	r, e := s.r, s.decode(f)
+	r := s.r
+	e := s.decode(f)
 	r.mu.Lock()
 	s.lastHeard = time.Now()
 	switch {

@@ -36,7 +36,8 @@ func (e *exporter) observe(metrics []*Metric, s Source) {
 	instruments := make(map[*Metric]metric.Float64Observable)
 	var all []metric.Observable
 	for _, m := range metrics {
-		description, unit := metric.WithDescription(m.Help), metric.WithUnit(m.Unit)
+		description := metric.WithDescription(m.Help)
+		unit := metric.WithUnit(m.Unit)
 		var i metric.Float64Observable
 		var err error
 		switch m.Type {

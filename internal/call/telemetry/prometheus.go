@@ -67,7 +67,8 @@ func (s *Sample) write(w *bufio.Writer, name string) {
 		writeSample(w, name, labels, s.Value)
 		return
 	}
-	d, total := s.Distribution, uint64(0)
+	d := s.Distribution
+	total := uint64(0)
 	for i, n := range d.Counts {
 		limit := "+Inf"
 		if i < len(d.Limits) {

@@ -98,7 +98,8 @@ func IsUnsampled(ctx context.Context) bool {
 func (t *Tracer) StartCall(ctx context.Context, s Subject, headers map[string]string, byHandler bool) (
 	context.Context, map[string]string, *Span,
 ) {
-	inner, parent := ctx, trace.SpanContextFromContext(ctx)
+	inner := ctx
+	parent := trace.SpanContextFromContext(ctx)
 	var foreign []trace.SpanStartOption
 	if !parent.IsValid() && headers[traceparent] != "" {
 		inner = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier(headers))
@@ -108,12 +109,14 @@ func (t *Tracer) StartCall(ctx context.Context, s Subject, headers map[string]st
 		}
 		parent = trace.SpanContextFromContext(inner)
 	}
-	if parent.IsValid() && !parent.IsSampled() || !parent.IsValid() && byHandler {
+	if (parent.IsValid() && !parent.IsSampled()) || (!parent.IsValid() && byHandler) {
 		return ctx, nil, nil
 	}
-	name, options := s.Kind+"/"+s.Method, t.client
+	name := s.Kind + "/" + s.Method
+	options := t.client
 	if s.OneWay {
-		name, options = "send "+name, t.producer
+		name = "send " + name
+		options = t.producer
 	}
 	if foreign != nil {
 		options = append(foreign, options...)
@@ -163,10 +166,12 @@ func (t *Tracer) StartTurn(ctx context.Context, s Subject, headers map[string]st
 		return ctx, nil
 	}
 	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier(headers))
-	name, kind := s.Kind+"/"+s.Method, trace.SpanKindServer
+	name := s.Kind + "/" + s.Method
+	kind := trace.SpanKindServer
 	var options []trace.SpanStartOption
 	if s.OneWay {
-		name, kind = "process "+name, trace.SpanKindConsumer
+		name = "process " + name
+		kind = trace.SpanKindConsumer
 	}
 	if isStored {
 		options = append(options, trace.WithLinks(trace.LinkFromContext(ctx)))

@@ -18,7 +18,9 @@ func (c *Clock) AdvanceTo(ctx context.Context, at int64) error {
 			return err
 		}
 		c.mu.Lock()
-		next, revision, behind := proto.CloneOf(c.record), c.revision, c.now() < at
+		next := proto.CloneOf(c.record)
+		revision := c.revision
+		behind := c.now() < at
 		c.mu.Unlock()
 		if !behind {
 			break

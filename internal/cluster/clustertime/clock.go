@@ -151,7 +151,7 @@ func (c *Clock) keep(ctx context.Context) {
 	ahead := c.aheadOfTimers()
 	// If a member joins, only the oldest keeper has to write the record.
 	changed, cancel := c.cfg.View.Subscribe(func(before, after *member.Member) bool {
-		return after == nil || before == nil && c.isOldest.Load()
+		return after == nil || (before == nil && c.isOldest.Load())
 	})
 	defer cancel()
 	for {
@@ -184,7 +184,8 @@ func (c *Clock) aheadOfTimers() time.Duration {
 // record at the same time.
 func (c *Clock) writeIfDue(ctx context.Context) (done bool, err error) {
 	c.mu.Lock()
-	next, revision := c.next(), c.revision
+	next := c.next()
+	revision := c.revision
 	c.mu.Unlock()
 	if next == nil {
 		return true, nil
@@ -244,7 +245,7 @@ func (c *Clock) receive(e metadata.Entry) {
 		record = c.record
 	}
 	// Only nodes with a confirmed time change an existing record. After a loss, the store gives the same record a new revision.
-	c.confirmed = c.confirmed || c.record != nil && c.revision != e.Modified && (err != nil || !proto.Equal(record, c.record))
+	c.confirmed = c.confirmed || (c.record != nil && c.revision != e.Modified && (err != nil || !proto.Equal(record, c.record)))
 	if c.accept(record, e.Modified) {
 		c.advanced.Ring()
 	}

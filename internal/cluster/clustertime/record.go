@@ -14,7 +14,8 @@ const maxRank = 9
 
 // next returns the record that this node must write now, or nil. The caller holds c.mu.
 func (c *Clock) next() *statev1.ClusterTime {
-	now, wall := c.now(), int64(c.machine.clock.At(time.Now()).Wall)
+	now := c.now()
+	wall := int64(c.machine.clock.At(time.Now()).Wall)
 	members := c.cfg.View.Snapshot()
 	rank, oldest := c.rank(members)
 	c.isOldest.Store(rank == 0)
@@ -68,7 +69,8 @@ func youngestKeeper(members *member.Snapshot) *member.Member {
 // or late, but no data is deleted too early: see Elapsed.
 func (c *Clock) afterOutage(others bool, now, wall int64) *statev1.ClusterTime {
 	next := proto.CloneOf(c.record)
-	next.NowNanos, next.WallNanos = now, wall
+	next.NowNanos = now
+	next.WallNanos = wall
 	if _, known := c.age(c.record); !known {
 		idle := max(0, c.record.GetNowNanos()+wall-c.record.GetWallNanos()-now)
 		next.NowNanos += idle
@@ -103,7 +105,8 @@ func (c *Clock) renewed(members *member.Snapshot, rank int, now, wall int64) *st
 		return nil
 	}
 	next := proto.CloneOf(c.record)
-	next.NowNanos, next.WallNanos = now, recorded
+	next.NowNanos = now
+	next.WallNanos = recorded
 	if agrees || old {
 		next.WallNanos = wall
 	}

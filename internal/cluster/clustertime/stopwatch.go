@@ -37,7 +37,8 @@ func (s *stopwatch) read() time.Duration {
 		if slept := (boot - s.boot) - (after.Mono - s.last.Mono); slept > tolerance {
 			s.slept += slept
 		}
-		s.last, s.boot = now, boot
+		s.last = now
+		s.boot = boot
 	}
 	return now.Mono + s.slept
 }

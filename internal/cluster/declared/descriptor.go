@@ -110,7 +110,8 @@ func indexesOf(message protoreflect.MessageDescriptor, options *cajunv1.Actor) m
 	for i := 0; i < min(len(places), maxIndexPaths); i++ {
 		at := places[i]
 		for _, f := range column.AllFields(at.messages[len(at.messages)-1]) {
-			marks, path := optionsOf(f, new(descriptorpb.FieldOptions)), at.path+string(f.Name())
+			marks := optionsOf(f, new(descriptorpb.FieldOptions))
+			path := at.path + string(f.Name())
 			if proto.GetExtension(marks, cajunv1.E_Index).(bool) {
 				add(path, false)
 			}

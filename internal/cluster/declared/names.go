@@ -56,7 +56,8 @@ func inheritNames(methods []*statev1.SchemaMethod, earlier []*statev1.ServiceSch
 			names := slices.DeleteFunc(slices.Clone(NamesOf(old)), func(name string) bool { return settled[name] })
 			heir := heirOf(old, names, owners)
 			for _, name := range names {
-				if settled[name] = true; heir != nil && owners[name] == nil {
+				settled[name] = true
+				if heir != nil && owners[name] == nil {
 					owners[name], heir.Names = heir, append(heir.Names, name)
 				}
 			}
@@ -75,7 +76,8 @@ func inheritNames(methods []*statev1.SchemaMethod, earlier []*statev1.ServiceSch
 		if at := slices.Index(m.Names, identities[m]); at > 0 {
 			m.Names[0], m.Names[at] = m.Names[at], m.Names[0]
 		}
-		if slices.Sort(m.Names[1:]); len(m.Names) == 1 {
+		slices.Sort(m.Names[1:])
+		if len(m.Names) == 1 {
 			m.Names = nil
 		}
 	}
@@ -107,7 +109,8 @@ func givenAway(s *statev1.ServiceSchema, m *statev1.SchemaMethod, own string, ea
 // Published returns a service for the record of a member, without the methods of which the record's list of names says everything.
 func Published(s *statev1.ServiceSchema) *statev1.ServiceSchema {
 	s = proto.CloneOf(s)
-	s.HiddenFields, s.HiddenRequests = nil, nil
+	s.HiddenFields = nil
+	s.HiddenRequests = nil
 	clearOptions(s)
 	s.Methods = slices.DeleteFunc(s.Methods, func(m *statev1.SchemaMethod) bool { return !m.OneWay && m.Names == nil })
 	for _, m := range s.Methods {

@@ -65,9 +65,12 @@ func WithoutOptions(s *statev1.StateSchema) *statev1.StateSchema {
 
 // clearOptions is the reverse of recordOptions.
 func clearOptions(s *statev1.ServiceSchema) {
-	s.HasOptions, s.Options = false, nil
+	s.HasOptions = false
+	s.Options = nil
 	for _, m := range s.Methods {
-		m.Options, m.HiddenInRequest, m.HiddenInReply = nil, nil, nil
+		m.Options = nil
+		m.HiddenInRequest = nil
+		m.HiddenInReply = nil
 	}
 	for _, c := range s.Collections {
 		c.Options = nil

@@ -106,16 +106,16 @@ func Served(services ...*statev1.ServiceSchema) (all []Part) {
 func Serves(s *statev1.ServiceSchema, p Part) bool {
 	if name := p.Method(); name != "" {
 		m := MethodIn(s, name)
-		return p == Requests(name) && m.GetOneWay() || p == Processes(name) && m.GetProcess()
+		return (p == Requests(name) && m.GetOneWay()) || (p == Processes(name) && m.GetProcess())
 	}
-	return p == State && s.GetHasState() || CollectionIn(s, p.Collection()) != nil
+	return (p == State && s.GetHasState()) || CollectionIn(s, p.Collection()) != nil
 }
 
 // Missing returns the parts that earlier programs have served, and for which isServed is false. It leaves out the processes of a method
 // whose requests are missing, because these contain them.
 func (h Lineage) Missing(isServed func(Part) bool) []Part {
 	return slices.DeleteFunc(Served(h.Services()...), func(p Part) bool {
-		return isServed(p) || p == Processes(p.Method()) && !isServed(Requests(p.Method()))
+		return isServed(p) || (p == Processes(p.Method()) && !isServed(Requests(p.Method())))
 	})
 }
 

@@ -170,7 +170,8 @@ func (c *cluster) closeStreams(n *node) {
 // cut closes the streams between two nodes. Both nodes notice it.
 func (c *cluster) cut(a, b *node) {
 	c.mu.Lock()
-	x, y := [2]string{a.session.ID(), b.session.ID()}, [2]string{b.session.ID(), a.session.ID()}
+	x := [2]string{a.session.ID(), b.session.ID()}
+	y := [2]string{b.session.ID(), a.session.ID()}
 	had := c.streams[x] || c.streams[y]
 	delete(c.streams, x)
 	delete(c.streams, y)
@@ -205,7 +206,8 @@ func (c *cluster) unreachable() []int {
 	c.t.Helper()
 	found := []int{}
 	for i, n := range c.nodes {
-		votes, voters := 0, 0
+		votes := 0
+		voters := 0
 		for _, by := range c.nodes {
 			if by.stopped {
 				continue
@@ -254,7 +256,8 @@ func pass(d time.Duration) {
 type prober struct{ n *node }
 
 func (p prober) Connected(session string) bool {
-	c, me := p.n.c, p.n.session.ID()
+	c := p.n.c
+	me := p.n.session.ID()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.streams[[2]string{me, session}] || c.streams[[2]string{session, me}]

@@ -225,7 +225,8 @@ func (d *Detector) write(ctx context.Context) {
 			err = d.commit(ctx, op)
 		}
 		if err == nil {
-			stored, failures = value, 0
+			stored = value
+			failures = 0
 			continue
 		}
 		if errors.Is(err, metadata.ErrLeaseGone) || errors.Is(err, metadata.ErrClosed) || ctx.Err() != nil {

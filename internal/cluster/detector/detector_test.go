@@ -74,7 +74,10 @@ func TestOfTwoNodesTheLeaseDecides(t *testing.T) {
 		c.within(dead.session.TTL(), "end of the lease", func() bool { return !c.isMember(dead) })
 
 		c.add(nil)
-		c.add(func(m *member.Member) { m.ClientOnly, m.Address = true, "" })
+		c.add(func(m *member.Member) {
+			m.ClientOnly = true
+			m.Address = ""
+		})
 		pass(3 * time.Second)
 		dead = c.nodes[1]
 		c.kill(dead)
@@ -158,7 +161,8 @@ func TestALiveNodeObjectsToItsRemoval(t *testing.T) {
 // TestOneRefusingLink checks that a fault between only two nodes has no effect on members and shards.
 func TestOneRefusingLink(t *testing.T) {
 	run(t, 3, func(t *testing.T, c *cluster) {
-		a, b := c.nodes[0], c.nodes[1]
+		a := c.nodes[0]
+		b := c.nodes[1]
 		c.fail(refuses, []*node{a}, b)
 		c.fail(refuses, []*node{b}, a)
 		c.cut(a, b)
@@ -219,7 +223,8 @@ func TestASplitInHalves(t *testing.T) {
 func TestAFlappingNode(t *testing.T) {
 	run(t, 3, func(t *testing.T, c *cluster) {
 		n := c.nodes[2]
-		changes, was := 0, false
+		changes := 0
+		was := false
 		for range 60 {
 			c.split([]*node{n}, c.nodes[:2])
 			for range 2 {
@@ -247,7 +252,10 @@ func TestAFlappingNode(t *testing.T) {
 // others.
 func TestWhoWatchesWhom(t *testing.T) {
 	run(t, 40, func(t *testing.T, c *cluster) {
-		client := c.add(func(m *member.Member) { m.ClientOnly, m.Address = true, "" })
+		client := c.add(func(m *member.Member) {
+			m.ClientOnly = true
+			m.Address = ""
+		})
 		pass(10 * time.Second)
 		c.mu.Lock()
 		defer c.mu.Unlock()

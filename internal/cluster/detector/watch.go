@@ -98,7 +98,8 @@ func (w *watch) run(ctx, removal context.Context) {
 			return
 		}
 		pause := checkInterval + rand.N(checkInterval)
-		if w.updateReport(began, refused, err); err == nil {
+		w.updateReport(began, refused, err)
+		if err == nil {
 			failures = 0
 		} else {
 			failures++
@@ -128,7 +129,8 @@ func (w *watch) wait(ctx, removal context.Context, pause time.Duration) bool {
 		case <-reports:
 			continue
 		case <-w.suspected:
-			w.trustedUntil, w.attempts = time.Time{}, maxProbes
+			w.trustedUntil = time.Time{}
+			w.attempts = maxProbes
 			if w.failingSince.IsZero() {
 				w.failingSince = time.Now().Add(-silentBefore)
 			}
@@ -205,7 +207,8 @@ func (w *watch) updateReport(began time.Time, refused bool, err error) {
 			w.reachableSince = now
 		}
 		if w.reported != nil && now.Sub(w.reachableSince) >= stableBackoff.Pause(w.flaps) {
-			w.reported, w.withdrawn = nil, now
+			w.reported = nil
+			w.withdrawn = now
 			w.d.set(w, nil)
 		}
 		return

@@ -85,7 +85,8 @@ func (k Kind) Drop(ctx context.Context, erased func(actors int)) error {
 				return errors.New(err.Error())
 			}
 			n, last, err := journal.Erase(ctx, k.State, s, after)
-			if after = last; err != nil || n == 0 {
+			after = last
+			if err != nil || n == 0 {
 				return err
 			}
 			erased(n)
@@ -142,7 +143,8 @@ func (k Kind) fences(ctx context.Context) (all []state.Seal, err error) {
 	for after := (state.Shard{}); ; {
 		page, err := k.State.Fences(ctx, after, sealsAtOnce)
 		for _, f := range page {
-			if after = f.Shard; f.Shard.Kind == k.Identity {
+			after = f.Shard
+			if f.Shard.Kind == k.Identity {
 				all = append(all, f)
 			}
 		}

@@ -58,8 +58,12 @@ func (d *decoder) decode(session string, e metadata.Entry) (*Member, error) {
 	m := &Member{Session: session, Created: e.Created, Modified: e.Modified, Lease: e.Lease}
 	usual := d.scan(m, e.Value)
 	if same := d.hosted[string(d.common)]; usual && same != nil && !(m.ClientOnly && len(same.Kinds) > 0) {
-		m.Kinds, m.Schemas, m.Features, m.Services = same.Kinds, same.Schemas, same.Features, same.Services
-		m.Internal, m.Version = same.Internal, same.Version
+		m.Kinds = same.Kinds
+		m.Schemas = same.Schemas
+		m.Features = same.Features
+		m.Services = same.Services
+		m.Internal = same.Internal
+		m.Version = same.Version
 		text := string(d.text)
 		for _, p := range d.parts {
 			*p.to, text = text[:p.n], text[p.n:]
@@ -84,7 +88,9 @@ func (d *decoder) decode(session string, e metadata.Entry) (*Member, error) {
 // scan splits a record into d.common, d.text and the numeric fields of m. It returns false if Decode must decode the
 // record.
 func (d *decoder) scan(m *Member, record []byte) bool {
-	d.common, d.text, d.parts = d.common[:0], d.text[:0], d.parts[:0]
+	d.common = d.common[:0]
+	d.text = d.text[:0]
+	d.parts = d.parts[:0]
 	required := 1<<fieldSession | 1<<fieldPhase
 	for len(record) > 0 {
 		number, kind, tag := protowire.ConsumeTag(record)
@@ -96,7 +102,8 @@ func (d *decoder) scan(m *Member, record []byte) bool {
 			return false
 		}
 		field := record[:tag+size]
-		if record = record[len(field):]; !d.take(m, number, kind, field, field[tag:]) {
+		record = record[len(field):]
+		if !d.take(m, number, kind, field, field[tag:]) {
 			return false
 		}
 		required &^= 1 << number
@@ -124,8 +131,8 @@ func (d *decoder) take(m *Member, number protowire.Number, kind protowire.Type, 
 	case fieldPhase:
 		v, _ := protowire.ConsumeVarint(value)
 		phase := statev1.MemberPhase(v)
-		m.Draining, m.Joining = phase == statev1.MemberPhase_MEMBER_PHASE_DRAINING,
-			phase == statev1.MemberPhase_MEMBER_PHASE_JOINING
+		m.Draining = phase == statev1.MemberPhase_MEMBER_PHASE_DRAINING
+		m.Joining = phase == statev1.MemberPhase_MEMBER_PHASE_JOINING
 		return kind == protowire.VarintType && (m.Draining || m.Joining || phase == statev1.MemberPhase_MEMBER_PHASE_UP)
 	case fieldWeight:
 		v, _ := protowire.ConsumeFixed64(value)

@@ -37,16 +37,25 @@ func TestDecoderAgreesWithDecode(t *testing.T) {
 		changed(func(m *statev1.Member) { m.Session = "other" }),
 		changed(func(m *statev1.Member) { m.Session = "" }),
 		changed(func(m *statev1.Member) { m.ClientOnly = true }),
-		changed(func(m *statev1.Member) { m.ClientOnly, m.Kinds = true, nil }),
+		changed(func(m *statev1.Member) {
+			m.ClientOnly = true
+			m.Kinds = nil
+		}),
 		changed(func(m *statev1.Member) { m.Kinds = append(m.Kinds, kinds[0]) }),
 		changed(func(m *statev1.Member) { m.Internal = nil }),
 		changed(func(m *statev1.Member) { m.Protocol = 7 }),
 		changed(func(m *statev1.Member) { m.Paused = true }),
 		changed(func(m *statev1.Member) { m.Databases = 3 }),
 		changed(func(m *statev1.Member) {
-			m.Kinds, m.Internal, m.Process = []*statev1.HostedKind{{Identity: "k"}}, nil, ""
+			m.Kinds = []*statev1.HostedKind{{Identity: "k"}}
+			m.Internal = nil
+			m.Process = ""
 		}),
-		changed(func(m *statev1.Member) { m.Name, m.Gateway, m.Process = "", "", "other" }),
+		changed(func(m *statev1.Member) {
+			m.Name = ""
+			m.Gateway = ""
+			m.Process = "other"
+		}),
 	} {
 		record, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
 		if err != nil {
@@ -63,7 +72,7 @@ func TestDecoderAgreesWithDecode(t *testing.T) {
 			e := metadata.Entry{Value: record, Created: 1, Modified: 2, Lease: 3}
 			want, wantErr := Decode("s", e)
 			got, err := d.decode("s", e)
-			if (err == nil) != (wantErr == nil) || err == nil && !reflect.DeepEqual(*got, want) {
+			if (err == nil) != (wantErr == nil) || (err == nil && !reflect.DeepEqual(*got, want)) {
 				t.Errorf("record %d: %+v, %v, want %+v, %v", i, got, err, want, wantErr)
 			}
 		}

@@ -80,7 +80,8 @@ func (o ages) after(changes []change, members *table) ages {
 			continue
 		}
 		if !own {
-			o.all, own = slices.Clone(o.all), true
+			o.all = slices.Clone(o.all)
+			own = true
 		}
 		o.all = slices.Insert(o.all, i, ageOf(c.after))
 	}

@@ -112,7 +112,8 @@ func (w *faultyStore) Revoke(ctx context.Context, id metadata.LeaseID) error {
 }
 
 func (w *faultyStore) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	in, out := w.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
+	in := w.Store.Watch(ctx, prefix, after)
+	out := make(chan metadata.Batch)
 	go func() {
 		defer close(out)
 		for b := range in {

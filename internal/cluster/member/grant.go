@@ -26,7 +26,8 @@ func newGrant(c Clock, allow time.Duration) grant {
 // slept or the wall clock was set, and Boot distinguishes these cases.
 func (g *grant) left(c Clock, now time.Time) time.Duration {
 	at := c.At(now)
-	mono, wall := at.Mono-g.sent.Mono, at.Wall-g.sent.Wall
+	mono := at.Mono - g.sent.Mono
+	wall := at.Wall - g.sent.Wall
 	elapsed := max(mono, wall)
 	if apart := wall - mono; apart > tolerance || apart < -tolerance {
 		elapsed = max(mono, c.Boot()-g.boot)

@@ -41,7 +41,7 @@ func hasEnded(process string) bool {
 		return false
 	}
 	now, zombie, err := readProcess(pid)
-	return errors.Is(err, fs.ErrNotExist) || err == nil && (now != started || zombie)
+	return errors.Is(err, fs.ErrNotExist) || (err == nil && (now != started || zombie))
 }
 
 // thisMachine returns the boot ID and the namespace of process IDs. Neither changes while a process runs.

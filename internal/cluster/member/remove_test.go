@@ -47,7 +47,9 @@ func report(t *testing.T, w *faultyStore, watcher *Session, r Report) int64 {
 func TestRemoveDead(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newFaultyStore(t)
-		a, b, dead := join(t, w, nil), join(t, w, nil), join(t, w, nil)
+		a := join(t, w, nil)
+		b := join(t, w, nil)
+		dead := join(t, w, nil)
 		m, found := reportRefused(t, w, dead, a, b)
 		dead.Abandon()
 		begin := time.Now()
@@ -105,7 +107,9 @@ func TestRemovalIsRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				w := newFaultyStore(t)
-				a, b, suspect := join(t, w, nil), join(t, w, nil), join(t, w, nil)
+				a := join(t, w, nil)
+				b := join(t, w, nil)
+				suspect := join(t, w, nil)
 				m, found := reportRefused(t, w, suspect, a, b)
 				c.change(t, w, a, b, suspect)
 				if err := RemoveDead(t.Context(), w, testSpace(t), m, found); !errors.Is(err, c.want) {
@@ -121,7 +125,8 @@ func TestRemovalIsRefused(t *testing.T) {
 func TestOneReporterRemovesNobody(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newFaultyStore(t)
-		a, suspect := join(t, w, nil), join(t, w, nil)
+		a := join(t, w, nil)
+		suspect := join(t, w, nil)
 		m, found := reportRefused(t, w, suspect, a)
 		if err := RemoveDead(t.Context(), w, testSpace(t), m, found); err == nil || IsDead(found) {
 			t.Errorf("RemoveDead: %v", err)
@@ -135,7 +140,9 @@ func TestOneReporterRemovesNobody(t *testing.T) {
 func TestRemovalAfterAnUnclearCommit(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newFaultyStore(t)
-		a, b, dead := join(t, w, nil), join(t, w, nil), join(t, w, nil)
+		a := join(t, w, nil)
+		b := join(t, w, nil)
+		dead := join(t, w, nil)
 		m, found := reportRefused(t, w, dead, a, b)
 		dead.Abandon()
 		w.set(func() { w.onCommit = func(metadata.Txn, metadata.Result, error) error { return errCut } })
@@ -152,7 +159,9 @@ func TestRemovalAfterAnUnclearCommit(t *testing.T) {
 func TestTheRemovedLearnOfIt(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newFaultyStore(t)
-		a, b, suspect := join(t, w, nil), join(t, w, nil), join(t, w, nil)
+		a := join(t, w, nil)
+		b := join(t, w, nil)
+		suspect := join(t, w, nil)
 		m, found := reportRefused(t, w, suspect, a, b)
 		if err := RemoveDead(t.Context(), w, testSpace(t), m, found); err != nil {
 			t.Fatal(err)

@@ -11,7 +11,8 @@ import (
 
 // keepAlive renews the lease until ctx ends or the session is lost.
 func (s *Session) keepAlive(ctx context.Context) {
-	every, retry := s.lease.TTL/renewShare, s.lease.TTL/retryShare
+	every := s.lease.TTL / renewShare
+	retry := s.lease.TTL / retryShare
 	defer s.revokeLost(ctx)
 	pause := every // the grant of Join counts as the first renewal
 	for s.wake.Sleep(ctx, pause) {

@@ -225,7 +225,8 @@ func (r ring) arcsOf(session string) arcs {
 		return a
 	}
 	for n := range r.orders {
-		at, first := placeInOrder(r.orders[0][i], n), placeInOrder(r.orders[0][r.neighbour(n, i, -n-1)], n)
+		at := placeInOrder(r.orders[0][i], n)
+		first := placeInOrder(r.orders[0][r.neighbour(n, i, -n-1)], n)
 		a[n].from, a[n].length = first, at-first // modulo 2^64, because the orders wrap around
 	}
 	return a

@@ -129,7 +129,8 @@ func Join(ctx context.Context, cfg Config) (*Session, error) {
 		defer cancel()
 		return nil, errors.Join(fmt.Errorf("member: cannot write the member key: %w", err), cfg.Store.Revoke(ctx, lease.ID))
 	}
-	self.Modified, self.Lease = self.Created, lease.ID
+	self.Modified = self.Created
+	self.Lease = lease.ID
 	return startSession(ctx, cfg, self, lease, sent), nil
 }
 
@@ -223,7 +224,9 @@ func (s *Session) Update(ctx context.Context, change func(*Member)) error {
 			return err
 		}
 		change(&m)
-		m.Session, m.Created, m.Lease = s.id, s.created, s.lease.ID
+		m.Session = s.id
+		m.Created = s.created
+		m.Lease = s.lease.ID
 		value, err := m.Encode()
 		if err != nil {
 			return err

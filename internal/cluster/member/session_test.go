@@ -149,7 +149,8 @@ func TestLostWhenTheWatchFindsAnotherKey(t *testing.T) {
 			synctest.Wait()
 			tell(onekey.Follower{Key: s.key, Observe: s.observeOwnKey}, metadata.Entry{Key: s.Key(), Created: s.Created(), Modified: s.Created() + 1})
 			tell(onekey.Follower{Key: s.key, Observe: s.observeOwnKey}, metadata.Entry{Key: s.Key(), Created: s.Created()})
-			if wantCheck(t, s, nil); t.Failed() {
+			wantCheck(t, s, nil)
+			if t.Failed() {
 				t.Fatalf("%s: lost to its own key", name)
 			}
 			tell(onekey.Follower{Key: s.key, Observe: s.observeOwnKey}, metadata.Entry{Key: s.Key(), Created: s.Created() + 1})
@@ -291,8 +292,10 @@ func TestUpdateComparesItsKey(t *testing.T) {
 			t.Errorf("%d calls, %+v, %v", calls, m, err)
 		}
 		old := s.Member()
-		old.Name, old.Modified = "old", old.Modified-1
-		if s.remember(&old); s.Member().Name != "other" {
+		old.Name = "old"
+		old.Modified = old.Modified - 1
+		s.remember(&old)
+		if s.Member().Name != "other" {
 			t.Error("an earlier record replaced a later one")
 		}
 	})

@@ -152,7 +152,8 @@ func TestWakingUpWithAnAnswerUnderWay(t *testing.T) {
 		w := newFaultyStore(t)
 		clock := newJumpClock()
 		s := join(t, w, func(c *Config) { c.Clock = clock })
-		arrived, release := make(chan struct{}), make(chan struct{})
+		arrived := make(chan struct{})
+		release := make(chan struct{})
 		w.set(func() {
 			w.beforeAck = func() { close(arrived); <-release }
 			w.onGet = func() error { return errCut }

@@ -74,7 +74,8 @@ func stoppedProcess(t *testing.T) {
 	for {
 		w := newFaultyStore(t)
 		s := join(t, w, func(c *Config) { c.TTL = MinTTL })
-		last, verdict := time.Now(), ""
+		last := time.Now()
+		verdict := ""
 		fmt.Println("ready")
 		for verdict == "" {
 			before := time.Now()

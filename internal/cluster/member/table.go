@@ -83,7 +83,8 @@ func (t *table) set(session string, m *Member) {
 	if found {
 		t.count--
 	}
-	if *head = rest; m != nil {
+	*head = rest
+	if m != nil {
 		*head = &entry{hash: hash, member: m, next: rest}
 		t.count++
 	}

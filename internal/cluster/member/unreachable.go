@@ -113,26 +113,30 @@ func (j *evaluation) add(watcher string, report Report) {
 // failures returns the number of reports against a host among members that are not excluded. It returns 0 if they are
 // too few to exclude the host.
 func (j *evaluation) failures(i int) int {
-	watchers, failing := 0, 0
+	watchers := 0
+	failing := 0
 	for n, w := range j.ring.watchers(i) {
 		if !j.excluded[w] {
 			watchers++
-			if link := j.links[i*watchersPerMember+n]; link == cannotTalk || j.dials && link == cannotDial {
+			if link := j.links[i*watchersPerMember+n]; link == cannotTalk || (j.dials && link == cannotDial) {
 				failing++
 			}
 		}
 	}
-	watched, apart, last := 0, 0, 0
+	watched := 0
+	apart := 0
+	last := 0
 	for m, n := range j.ring.watched(i) {
 		if !j.excluded[m] {
-			watched, last = watched+1, m
+			watched = watched + 1
+			last = m
 			if j.links[m*watchersPerMember+n] == cannotTalk {
 				apart++
 			}
 		}
 	}
 	// If a host watches only one member, and no watcher can dial that one, the fault is not the host's.
-	if 2*failing > watchers || apart == watched && (watched > 1 || watched == 1 && !j.isUndialable(last)) {
+	if 2*failing > watchers || (apart == watched && (watched > 1 || (watched == 1 && !j.isUndialable(last)))) {
 		return failing + apart
 	}
 	return 0
@@ -210,7 +214,8 @@ func (g group) beats(other group) bool {
 func (j *evaluation) exclude() {
 	failures := make([]int, j.ring.hosts())
 	count := func(i int) {
-		if failures[i] = 0; !j.excluded[i] {
+		failures[i] = 0
+		if !j.excluded[i] {
 			failures[i] = j.failures(i)
 		}
 	}
@@ -220,7 +225,7 @@ func (j *evaluation) exclude() {
 	for j.left > 1 {
 		worst := j.suspects[0]
 		for _, i := range j.suspects {
-			if failures[i] > failures[worst] || failures[i] == failures[worst] && j.created[i] > j.created[worst] {
+			if failures[i] > failures[worst] || (failures[i] == failures[worst] && j.created[i] > j.created[worst]) {
 				worst = i
 			}
 		}
@@ -250,10 +255,13 @@ func (j *evaluation) exclude() {
 // If this would leave no more than half of the hosts, they probably have a common fault, such as certificates that have
 // all expired. Then no host is excluded, and they continue with their existing connections.
 func (j *evaluation) excludeUndialable() {
-	out, left := slices.Clone(j.excluded), j.left
+	out := slices.Clone(j.excluded)
+	left := j.left
 	j.dials = true
-	if j.exclude(); 2*j.left <= left {
-		j.excluded, j.left = out, left
+	j.exclude()
+	if 2*j.left <= left {
+		j.excluded = out
+		j.left = left
 	}
 }
 

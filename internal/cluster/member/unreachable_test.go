@@ -111,7 +111,9 @@ func TestEveryHostIsWatched(t *testing.T) {
 // TestArcsHoldWhatMatters checks that a joining host usually changes the watched members of another host only if it is
 // in the arcs of that host.
 func TestArcsHoldWhatMatters(t *testing.T) {
-	changed, missed, mattered := 0, 0, 0
+	changed := 0
+	missed := 0
+	mattered := 0
 	all(t, 300, 0, func(_ *testing.T, s *testMembers) {
 		joined := &Member{Session: "joined" + s.hosts[0]}
 		before := make(map[string][]string)
@@ -196,8 +198,9 @@ func TestANodeThatCanDialNobody(t *testing.T) {
 func TestOneBrokenLinkChangesNothing(t *testing.T) {
 	for _, hosts := range []int{3, 4, 9} {
 		all(t, hosts, 0, func(t *testing.T, s *testMembers) {
-			a, b := s.hosts[0], s.hosts[1]
-			s.fails = func(from, to string) bool { return from == a && to == b || from == b && to == a }
+			a := s.hosts[0]
+			b := s.hosts[1]
+			s.fails = func(from, to string) bool { return (from == a && to == b) || (from == b && to == a) }
 			if got := s.unreachable(); len(got) != 0 {
 				t.Fatalf("%d hosts: unreachable are %v", hosts, got)
 			}
@@ -284,7 +287,8 @@ func TestViewEvaluatesReports(t *testing.T) {
 		nodes := []*Session{join(t, w, nil), join(t, w, nil), join(t, w, nil), join(t, w, nil)}
 		v := newView(t, w)
 		synctest.Wait()
-		generation, cut := v.Generation(), nodes[2]
+		generation := v.Generation()
+		cut := nodes[2]
 		for _, n := range nodes {
 			if n != cut {
 				report(t, w, n, Report{cut.ID(): {Reason: "no answer"}})
@@ -367,7 +371,8 @@ func TestRingDependsOnlyOnTheMembers(t *testing.T) {
 	var changed ring
 	for step := range 1000 {
 		m := &Member{Session: fmt.Sprint("s", random.IntN(30)), Created: int64(step), ClientOnly: random.IntN(4) == 0}
-		if d.changes = nil; random.IntN(3) == 0 {
+		d.changes = nil
+		if random.IntN(3) == 0 {
 			d.remove(m.Session)
 		} else {
 			d.set(change{d.members.get(m.Session), m})

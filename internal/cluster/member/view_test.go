@@ -43,7 +43,8 @@ func TestViewFollowsTheMembers(t *testing.T) {
 			t.Fatalf("loaded %v", got)
 		}
 		synctest.Wait() // the watch has started
-		before, changed := v.Snapshot(), v.Changed()
+		before := v.Snapshot()
+		changed := v.Changed()
 		b := join(t, w, nil)
 		<-changed
 		if got := sessions(live(v)); !slices.Equal(got, []string{a.ID(), b.ID()}) {

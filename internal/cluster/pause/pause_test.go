@@ -8,7 +8,8 @@ import (
 )
 
 func TestPause(t *testing.T) {
-	store, ctx := memstate.New(), t.Context()
+	store := memstate.New()
+	ctx := t.Context()
 	defer store.Close()
 	want := func(want pause.Status) {
 		t.Helper()

@@ -75,7 +75,7 @@ func compare(a, b *adminv1.StoredWork) int {
 }
 
 // isWork reports whether a part can have messages, timers or processes.
-func isWork(p declared.Part) bool { return p == declared.Whole || p.Method() != "" && !p.IsReplies() }
+func isWork(p declared.Part) bool { return p == declared.Whole || (p.Method() != "" && !p.IsReplies()) }
 
 // counter is one call of Count.
 type counter struct {
@@ -116,7 +116,7 @@ func (c *counter) countWork(ctx context.Context, kind string) error {
 	loads.SetLimit(loadsAtOnce)
 	err := state.Agendas(ctx, c.store, kind, state.Actor{}, func(a state.Actor, agenda state.Agenda) bool {
 		c.silence.Reset(patience)
-		if agenda.Dead > 0 || agenda.Due == journal.AtOnce || wantsWork && agenda.Due != 0 && !journal.IsUpkeep(agenda) {
+		if agenda.Dead > 0 || agenda.Due == journal.AtOnce || (wantsWork && agenda.Due != 0 && !journal.IsUpkeep(agenda)) {
 			loads.Go(func() error { return c.countActor(ctx, a) })
 		}
 		return ctx.Err() == nil
@@ -170,7 +170,8 @@ func (c *counter) countReplies(ctx context.Context, a state.Actor) error {
 			continue
 		}
 		for n, err := range journal.KeptReplies(ctx, c.store, a, stored, part.Method()) {
-			if c.silence.Reset(patience); err != nil {
+			c.silence.Reset(patience)
+			if err != nil {
 				return err
 			} else if n > 0 {
 				c.add(Target{kind, part}, func(w *adminv1.StoredWork) { w.Replies += n })
@@ -182,7 +183,8 @@ func (c *counter) countReplies(ctx context.Context, a state.Actor) error {
 
 // countTask counts a task that an actor of a kind has stored.
 func (c *counter) countTask(kind string, task journal.Task) {
-	to, method := cmp.Or(task.GetMessage().GetKind(), kind), task.GetMessage().GetMethod()
+	to := cmp.Or(task.GetMessage().GetKind(), kind)
+	method := task.GetMessage().GetMethod()
 	if info, isKnown := c.table.Kind(to); isKnown { // a sender may know the kind by an alias
 		to = info.Identity
 	}
@@ -230,7 +232,8 @@ func (c *counter) scan(ctx context.Context, kind placement.KindInfo) error {
 		shard := state.Shard{Kind: kind.Identity, Number: number}
 		for after := ""; ; {
 			page, err := c.store.Scan(ctx, shard, after, actorsPage)
-			if c.silence.Reset(patience); err != nil {
+			c.silence.Reset(patience)
+			if err != nil {
 				return err
 			} else if len(page) == 0 {
 				break
@@ -244,7 +247,8 @@ func (c *counter) scan(ctx context.Context, kind placement.KindInfo) error {
 			var loads errgroup.Group
 			loads.SetLimit(loadsAtOnce)
 			for _, stored := range page {
-				if c.countHeaders(kind.Identity, stored.Snapshot); wantsReplies && journal.HasKeys(stored.Rows) {
+				c.countHeaders(kind.Identity, stored.Snapshot)
+				if wantsReplies && journal.HasKeys(stored.Rows) {
 					loads.Go(func() error { return c.countReplies(ctx, state.Actor{Shard: shard, Key: stored.Key}) })
 				}
 			}
@@ -262,11 +266,12 @@ func (c *counter) scan(ctx context.Context, kind placement.KindInfo) error {
 func (c *counter) countHeaders(kind string, stored state.Snapshot) {
 	headers, _ := journal.HeadersIn(stored) // calls and passes report damaged actors
 	for _, h := range headers {
-		part, isHistory := declared.Collection(h.Number()), h.Number() == rowspec.HistoryNumber
-		if h.IsDropped || h.IsBacklog() || isHistory && h.TTL > 0 && h.Due == 0 { // the latest search has left no entry
+		part := declared.Collection(h.Number())
+		isHistory := h.Number() == rowspec.HistoryNumber
+		if h.IsDropped || h.IsBacklog() || (isHistory && h.TTL > 0 && h.Due == 0) { // the latest search has left no entry
 			continue
 		}
-		if c.wants(kind, declared.Rows) || c.wants(kind, part) && (!isHistory || h.TTL == 0 && h.HasValues) {
+		if c.wants(kind, declared.Rows) || (c.wants(kind, part) && (!isHistory || (h.TTL == 0 && h.HasValues))) {
 			c.add(Target{kind, part}, func(w *adminv1.StoredWork) { w.Actors++ })
 		}
 	}

@@ -22,7 +22,8 @@ func Hosts(members iter.Seq[*member.Member], t Target) (names []string) {
 }
 
 func serves(m *member.Member, t Target) bool {
-	service, method := m.Services[t.Kind], t.Part.Method()
+	service := m.Services[t.Kind]
+	method := t.Part.Method()
 	switch {
 	case !m.Hosts(t.Kind):
 		return false

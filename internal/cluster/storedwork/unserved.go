@@ -42,7 +42,8 @@ type Unserved struct {
 
 // Found returns the result of the latest count, without what has got a host or was dropped since. The caller must not modify the elements.
 func (u *Unserved) Found() []*adminv1.StoredWork {
-	found, members := u.found.Load(), u.View.Snapshot()
+	found := u.found.Load()
+	members := u.View.Snapshot()
 	if found == nil {
 		return nil
 	}
@@ -83,10 +84,12 @@ func (t *term) run(ctx context.Context) {
 	task := stall.Task{Work: stall.Unserved}
 	defer t.Stalled.Note(task, nil)
 	for rest := time.Duration(0); await(ctx, t.ended, time.After(max(grace, rest))); {
-		began, recent := time.Now(), hosts.Take()
+		began := time.Now()
+		recent := hosts.Take()
 		err := t.look(ctx, recent)
 		t.Stalled.Note(task, err)
-		if rest = restFactor * time.Since(began); err != nil && ctx.Err() == nil {
+		rest = restFactor * time.Since(began)
+		if err != nil && ctx.Err() == nil {
 			t.empty = nil // the next look does not know these hosts
 			t.Logger.Info("the search for work that no node can serve has failed, and is repeated", "error", err)
 		}
@@ -94,7 +97,8 @@ func (t *term) run(ctx context.Context) {
 		if err != nil || hasLeft || len(t.Found()) > 0 {
 			continue
 		}
-		if rest = 0; !await(ctx, t.ended, news) {
+		rest = 0
+		if !await(ctx, t.ended, news) {
 			return
 		}
 	}
@@ -121,7 +125,8 @@ func (t *term) look(ctx context.Context, recent []*member.Member) error {
 	}
 	limited, cancel := context.WithTimeout(ctx, patience)
 	known, err := declared.LoadServices(limited, t.State, kinds)
-	if cancel(); err != nil {
+	cancel()
+	if err != nil {
 		return err
 	}
 	lineages := declared.ByKind(known)

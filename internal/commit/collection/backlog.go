@@ -33,7 +33,8 @@ func BacklogKey(position uint64) string { return string(binary.BigEndian.AppendU
 
 // Push stores an element of a backlog, and keeps its value. It reads nothing.
 func (t *Turn) Push(number uint32, position uint64, value []byte) error {
-	h, key := t.Header(number), BacklogKey(position)
+	h := t.Header(number)
+	key := BacklogKey(position)
 	if err := t.room(1, len(key)+len(value), h); err != nil {
 		return err
 	}
@@ -48,7 +49,8 @@ type Step struct{ Elements, Bytes, Ahead int }
 // Take removes the first elements behind a position and up to another one from a backlog, and returns them with the position of the
 // last one. Nobody may modify them.
 func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, step Step) (values [][]byte, last uint64, err error) {
-	most, bytes := step.Elements, step.Bytes
+	most := step.Elements
+	bytes := step.Bytes
 	all := state.Span{From: BacklogKey(after + 1), To: BacklogKey(upTo + 1)}
 	for q := (Query{Span: all, want: most, ahead: step.Ahead}); len(values) == 0 && !q.IsEmpty(); {
 		p, err := t.page(ctx, number, q)

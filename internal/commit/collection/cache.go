@@ -58,7 +58,8 @@ func (s *share) lock() {
 // unlock ends a use of the facts, and keeps the cache below its limit.
 func (s *share) unlock() {
 	c := s.cache
-	hasGrown, isMisplaced := s.count() > 0, (s.counted > 0) != (s.position > 0)
+	hasGrown := s.count() > 0
+	isMisplaced := (s.counted > 0) != (s.position > 0)
 	s.mu.Unlock()
 	if !isMisplaced && (!hasGrown || c.bytes.Load() <= c.limit) {
 		return

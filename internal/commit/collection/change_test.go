@@ -31,13 +31,15 @@ func TestEncodeKeepsSize(t *testing.T) {
 
 // checkEncoded stores a row for each key, and then one commit with the ops. It checks the size of that commit, and the rows after it.
 func checkEncoded(t *testing.T, keys []string, ops ...op) {
-	o, want := newOwner(t, 1, 100), map[string]string{}
+	o := newOwner(t, 1, 100)
+	want := map[string]string{}
 	h := o.begin().Header(1)
 	commit := func(ops []op, value string) {
 		changes := newChanges(o.headers)
 		for i, next := range ops {
 			next.id = h.ID
-			if maps.DeleteFunc(want, func(key, _ string) bool { return next.span.Contains(key) }); next.kind == put {
+			maps.DeleteFunc(want, func(key, _ string) bool { return next.span.Contains(key) })
+			if next.kind == put {
 				next.value = fmt.Append(nil, value, i)
 				want[next.span.From] = string(next.value)
 			}

@@ -38,7 +38,8 @@ func TestLoopThatChangesEachRowReadsItOnce(t *testing.T) {
 	const n = 6000
 	for _, ahead := range []int{0, 1} {
 		o := cold(t, n, 1)
-		turn, spec := o.begin(), testSpec()
+		turn := o.begin()
+		spec := testSpec()
 		all(t, turn, everything(), func(r state.Row) {
 			if err := turn.Put(spec, keyOf(min(n-1, int(spec.NumberIn(r.Name))+ahead)), []byte("new"), time.Time{}); err != nil {
 				t.Fatal(err)
@@ -86,7 +87,8 @@ func TestPagesAreBoundedByBytes(t *testing.T) {
 	o.land()
 	c := everything()
 	c.Limit = 1
-	if all(t, o.begin(), c, func(state.Row) {}); o.read*MaxRowBytes > state.PageBytes {
+	all(t, o.begin(), c, func(state.Row) {})
+	if o.read*MaxRowBytes > state.PageBytes {
 		t.Errorf("the first row has cost %d rows", o.read)
 	}
 	found, err := o.begin().Get(t.Context(), 1, keys[10:], func() []string { return keys[:10] })
@@ -121,7 +123,8 @@ func TestCacheEndsWithAnUnknownCommit(t *testing.T) {
 	o.stage(turn.Changes())
 	o.send()
 	o.rows = cached
-	if o.load(); all(t, o.begin(), everything(), func(state.Row) {}) != 9 {
+	o.load()
+	if all(t, o.begin(), everything(), func(state.Row) {}) != 9 {
 		t.Error("the cache still has the deleted row")
 	}
 }
@@ -199,7 +202,8 @@ func BenchmarkTurn(b *testing.B) {
 	for _, n := range []int{2000, 20_000} {
 		for name, key := range map[string]func(i int) int{"ascending": func(i int) int { return i }, "descending": func(i int) int { return -i }} {
 			b.Run(fmt.Sprint(name, "/", n), func(b *testing.B) {
-				o, spec := newOwner(b, 1, 20_000), testSpec()
+				o := newOwner(b, 1, 20_000)
+				spec := testSpec()
 				for b.Loop() {
 					turn := o.begin()
 					for i := range n {

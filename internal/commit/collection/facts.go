@@ -60,13 +60,15 @@ type facts struct {
 
 func newFacts() *facts {
 	fs := &facts{set: sorted.New(compareEntries)}
-	fs.ring.newer, fs.ring.older = &fs.ring, &fs.ring
+	fs.ring.newer = &fs.ring
+	fs.ring.older = &fs.ring
 	return fs
 }
 
 // at returns the argument for a search. It is valid until the next call.
 func (fs *facts) at(id uint64, key string) entry {
-	fs.ring.id, fs.ring.From = id, key
+	fs.ring.id = id
+	fs.ring.From = key
 	return entryOf(&fs.ring)
 }
 
@@ -81,10 +83,14 @@ func (fs *facts) about(id uint64, key string) *fact {
 // use makes a fact the newest one.
 func (fs *facts) use(f *fact) {
 	if f.newer != nil {
-		f.newer.older, f.older.newer = f.older, f.newer
+		f.newer.older = f.older
+		f.older.newer = f.newer
 	}
-	f.newer, f.older, f.used = &fs.ring, fs.ring.older, fs.now
-	f.newer.older, f.older.newer = f, f
+	f.newer = &fs.ring
+	f.older = fs.ring.older
+	f.used = fs.now
+	f.newer.older = f
+	f.older.newer = f
 }
 
 // oldest returns the fact that was not used for the longest time, or nil.
@@ -109,7 +115,8 @@ func (fs *facts) changed(f *fact) {
 
 func (fs *facts) forget(f *fact) {
 	fs.set.Delete(entryOf(f))
-	f.newer.older, f.older.newer = f.older, f.newer
+	f.newer.older = f.older
+	f.older.newer = f.newer
 	fs.bytes -= int(f.bytes)
 }
 
@@ -143,7 +150,8 @@ func (fs *facts) learn(id uint64, span state.Span, rows []state.Row) {
 	end := span.To // no other rows follow until here
 	for f := range fs.set.From(fs.at(id, span.To)) {
 		if f.id == id && f.From == span.To && !f.hasRow {
-			replaced, end = append(replaced, f.fact), f.To
+			replaced = append(replaced, f.fact)
+			end = f.To
 		}
 		break
 	}
@@ -151,7 +159,8 @@ func (fs *facts) learn(id uint64, span state.Span, rows []state.Row) {
 		if f.id != id || f.To < span.From {
 			break
 		}
-		if end = max(end, f.To); f.From < span.From {
+		end = max(end, f.To)
+		if f.From < span.From {
 			left = f.fact
 			break
 		}
@@ -183,7 +192,8 @@ func (fs *facts) apply(o *op) {
 	}
 	switch f, key := fs.about(o.id, o.span.From), o.span.From; { // the first two cases only save searches
 	case f != nil && f.From == key:
-		f.value, f.hasRow = o.value, true
+		f.value = o.value
+		f.hasRow = true
 		fs.changed(f)
 	case f != nil:
 		fs.add(&fact{id: o.id, Span: state.Span{From: key, To: f.To}, hasRow: true, value: o.value})
@@ -216,10 +226,11 @@ func (fs *facts) get(id uint64, key string) (value []byte, exists, isKnown bool)
 func (fs *facts) page(id uint64, q Query) (p page) {
 	left := q.Span
 	fs.each(id, q, func(f *fact) bool {
-		if q.Descending && f.To < left.To || !q.Descending && f.From > left.From {
+		if (q.Descending && f.To < left.To) || (!q.Descending && f.From > left.From) {
 			return false // nothing is known about the keys before it
 		}
-		if fs.use(f); f.hasRow && q.Contains(f.From) {
+		fs.use(f)
+		if f.hasRow && q.Contains(f.From) {
 			if p.rows == nil {
 				p.rows = make([]state.Row, 0, min(q.want, 64))
 			}
@@ -228,7 +239,8 @@ func (fs *facts) page(id uint64, q Query) (p page) {
 		left = q.behind(f.Span)
 		return len(p.rows) < q.want
 	})
-	if p.covered = (state.Span{From: q.From, To: min(left.From, q.To)}); q.Descending {
+	p.covered = (state.Span{From: q.From, To: min(left.From, q.To)})
+	if q.Descending {
 		p.covered = state.Span{From: max(left.To, q.From), To: q.To}
 	}
 	return p
@@ -240,19 +252,23 @@ func (fs *facts) over(id uint64, q Query, base page) (p page, isChanged bool) {
 	if fs == nil || base.covered.IsEmpty() {
 		return base, false
 	}
-	q, p.covered = q.within(base.covered), base.covered
-	rest, want := base.rows, max(q.want, len(base.rows))
+	q = q.within(base.covered)
+	p.covered = base.covered
+	rest := base.rows
+	want := max(q.want, len(base.rows))
 	fs.each(id, q, func(f *fact) bool {
 		for ; len(rest) > 0 && !q.behind(f.Span).Contains(rest[0].Name); rest = rest[1:] {
 			if !f.Contains(rest[0].Name) {
 				p.rows = append(p.rows, rest[0])
 			}
 		}
-		if isChanged = true; !f.hasRow || !q.Contains(f.From) {
+		isChanged = true
+		if !f.hasRow || !q.Contains(f.From) {
 			return true
 		}
 		if p.rows = append(p.rows, state.Row{Name: f.From, Value: f.value}); len(p.rows) >= want {
-			p.covered, rest = q.through(f.From), nil
+			p.covered = q.through(f.From)
+			rest = nil
 		}
 		return len(p.rows) < want
 	})

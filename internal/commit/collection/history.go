@@ -77,9 +77,10 @@ func (c *Changes) WithEntry(hs Headers, s *rowspec.Spec, sort EntrySort, now tim
 		h.Gaps = []state.Span{{To: key}}
 		c.add(op{kind: hide, id: h.ID, span: h.Gaps[0]})
 	}
-	h.HasValues = sort == WithValues || sort == WithoutValues && h.HasValues
+	h.HasValues = sort == WithValues || (sort == WithoutValues && h.HasValues)
 	if h.Due == 0 && s.TTL > 0 {
-		h.Due, h.TTL = nextSearch(s, now), s.TTL
+		h.Due = nextSearch(s, now)
+		h.TTL = s.TTL
 	}
 	c.add(op{kind: put, id: h.ID, span: state.KeySpan(key), value: encode(h.Last)})
 	c.set(h)

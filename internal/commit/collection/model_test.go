@@ -66,7 +66,9 @@ func (o *owner) load() {
 		o.t.Fatal(err)
 	}
 	old := o.rows
-	o.rows, o.staged, o.sent = New(o.source, o.limits, o.cache, o.headers, o.commitID()), nil, 0
+	o.rows = New(o.source, o.limits, o.cache, o.headers, o.commitID())
+	o.staged = nil
+	o.sent = 0
 	if old != nil {
 		o.rows.Inherit(old)
 	}
@@ -75,7 +77,8 @@ func (o *owner) load() {
 func (o *owner) commitID() []byte { return fmt.Append(nil, o.version) }
 
 func (o *owner) source(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	q.Actor, q.Fence = testActor, testFence
+	q.Actor = testActor
+	q.Fence = testFence
 	p, err := o.store.Rows(ctx, q)
 	o.reads, o.read = o.reads+1, o.read+len(p.Rows)
 	return p, err
@@ -98,7 +101,8 @@ func (o *owner) stage(turns ...*Changes) {
 
 // send confirms the previous commit, checks the size of the next one, and stores it. It has the staged turns.
 func (o *owner) send() {
-	if o.land(); len(o.staged) == 0 {
+	o.land()
+	if len(o.staged) == 0 {
 		return
 	}
 	c := state.Commit{Actor: testActor, Fence: testFence, Version: o.version}
@@ -168,7 +172,8 @@ type model struct {
 }
 
 func (m *model) run() {
-	visible, stored := map[string]string{}, map[string]string{}
+	visible := map[string]string{}
+	stored := map[string]string{}
 	for range 150 {
 		switch n := m.rnd.IntN(20); {
 		case n < 4 || len(m.staged) > 8:
@@ -191,7 +196,8 @@ func (m *model) run() {
 	if got := m.store.CollectionRows(); got != len(visible) {
 		m.t.Fatalf("seed %d: the store has %d rows, want %d", m.seed, got, len(visible))
 	}
-	if m.rows.Release(); m.cache.Bytes() != 0 || len(m.cache.shares) != 0 {
+	m.rows.Release()
+	if m.cache.Bytes() != 0 || len(m.cache.shares) != 0 {
 		m.t.Fatalf("seed %d: the cache keeps %d bytes", m.seed, m.cache.Bytes())
 	}
 }
@@ -200,12 +206,14 @@ func (m *model) run() {
 func (m *model) transaction(rows map[string]string) map[string]string {
 	var prepared []*Changes
 	for range 1 + m.rnd.IntN(3) {
-		turn, want := m.begin(prepared...), maps.Clone(rows)
+		turn := m.begin(prepared...)
+		want := maps.Clone(rows)
 		for range m.rnd.IntN(10) {
 			m.step(turn, want)
 		}
 		if c := turn.Changes(); c != nil && m.rnd.IntN(5) > 0 {
-			prepared, rows = append(prepared, c), want
+			prepared = append(prepared, c)
+			rows = want
 		}
 	}
 	m.stage(prepared...)
@@ -242,7 +250,8 @@ func (m *model) step(turn *Turn, want map[string]string) {
 		keys := []string{m.key(), m.key(), m.key()}
 		found, err := turn.Get(m.t.Context(), 1, keys, func() []string { return []string{m.key(), m.key()} })
 		for _, key := range keys {
-			if m.succeeds(err); string(found[key]) != want[key] {
+			m.succeeds(err)
+			if string(found[key]) != want[key] {
 				m.t.Fatalf("seed %d: the row %x is %q, want %q", m.seed, key, found[key], want[key])
 			}
 		}
@@ -280,13 +289,15 @@ func (m *model) loop(turn *Turn, want map[string]string) {
 			slices.Reverse(left)
 		}
 		row, ok, err := turn.Next(m.t.Context(), c)
-		if m.succeeds(err); ok != (len(left) > 0 && n < c.Limit) || ok && (row.Name != left[0] || string(row.Value) != want[left[0]]) {
+		m.succeeds(err)
+		if ok != (len(left) > 0 && n < c.Limit) || (ok && (row.Name != left[0] || string(row.Value) != want[left[0]])) {
 			m.t.Fatalf("seed %d: row %d of a loop is %x (%v), and left are %x", m.seed, n, row.Name, ok, left)
 		}
 		if !ok {
 			return
 		}
-		if q = q.After(row.Name); changes && m.rnd.IntN(3) == 0 {
+		q = q.After(row.Name)
+		if changes && m.rnd.IntN(3) == 0 {
 			m.change(turn, want)
 		}
 	}

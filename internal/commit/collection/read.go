@@ -37,7 +37,8 @@ func (t *Turn) changed() *facts {
 
 // Get returns the rows that exist of some keys. Nobody may modify them. guess returns keys that the next turns may need.
 func (t *Turn) Get(ctx context.Context, number uint32, keys []string, guess func() []string) (map[string][]byte, error) {
-	id, found := t.Header(number).ID, make(map[string][]byte, len(keys))
+	id := t.Header(number).ID
+	found := make(map[string][]byte, len(keys))
 	if changed := t.changed(); changed != nil {
 		keys = slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
 			value, exists, isKnown := changed.get(id, key)
@@ -53,7 +54,8 @@ func (t *Turn) Get(ctx context.Context, number uint32, keys []string, guess func
 // WillBeStored reports whether the store would have a row after the commit of the turn. A deleted row in a gap counts, because a broadcast
 // reads it.
 func (t *Turn) WillBeStored(ctx context.Context, number uint32, key string) (bool, error) {
-	h, span := t.Header(number), state.KeySpan(key)
+	h := t.Header(number)
+	span := state.KeySpan(key)
 	if !isInGap(h.Gaps, key) {
 		found, err := t.Get(ctx, number, []string{key}, func() []string { return nil })
 		return len(found) > 0, err
@@ -80,7 +82,8 @@ func (t *Turn) unstoredTurns() []*Changes {
 
 // page returns the beginning of a query, whose span is not empty. It covers something.
 func (t *Turn) page(ctx context.Context, number uint32, q Query) (page, error) {
-	id, changed := t.Header(number).ID, t.changed()
+	id := t.Header(number).ID
+	changed := t.changed()
 	if changed != nil {
 		if p := changed.page(id, q); !p.covered.IsEmpty() {
 			return p, nil
@@ -127,9 +130,12 @@ func (t *Turn) Next(ctx context.Context, c *Cursor) (row state.Row, ok bool, err
 	}
 	for c.rows < c.Limit && !c.IsEmpty() {
 		if len(c.ahead.rows) > 0 {
-			row, c.ahead.rows = c.ahead.rows[0], c.ahead.rows[1:]
-			if c.rows, c.bytes = c.rows+1, c.bytes+len(row.Value); c.Descending {
-				c.To, c.ahead.covered.To = row.Name, row.Name
+			row = c.ahead.rows[0]
+			c.ahead.rows = c.ahead.rows[1:]
+			c.rows, c.bytes = c.rows+1, c.bytes+len(row.Value)
+			if c.Descending {
+				c.To = row.Name
+				c.ahead.covered.To = row.Name
 			} else {
 				c.From = row.Name + "\x00"
 				c.ahead.covered.From = c.From
@@ -137,10 +143,12 @@ func (t *Turn) Next(ctx context.Context, c *Cursor) (row state.Row, ok bool, err
 			return row, true, nil
 		}
 		if !c.ahead.covered.IsEmpty() {
-			c.Span, c.ahead = c.behind(c.ahead.covered), page{}
+			c.Span = c.behind(c.ahead.covered)
+			c.ahead = page{}
 			continue
 		}
-		c.want, c.skipsCache = min(c.Limit-c.rows, max(c.rows, firstPage), longPage), c.rows >= longPage || c.bytes >= longBytes
+		c.want = min(c.Limit-c.rows, max(c.rows, firstPage), longPage)
+		c.skipsCache = c.rows >= longPage || c.bytes >= longBytes
 		c.keysOnly, c.id = c.KeysOnly && c.skipsCache, t.Header(c.Number).ID
 		if c.ahead, err = t.page(ctx, c.Number, c.Query); err != nil {
 			return row, false, err
@@ -152,7 +160,8 @@ func (t *Turn) Next(ctx context.Context, c *Cursor) (row state.Row, ok bool, err
 // update applies the latest changes of the turn to the rows that a cursor has read ahead.
 func (t *Turn) update(c *Cursor) {
 	latest := t.own.ops[c.ops:]
-	switch c.ops = len(t.own.ops); {
+	c.ops = len(t.own.ops)
+	switch {
 	case c.ahead.covered.IsEmpty():
 	case t.Header(c.Number).ID != c.id:
 		c.ahead = page{}

@@ -127,7 +127,8 @@ func (s *Staging) Raise(number uint32, last int64) {
 // Pack stages a packed row. isWork is true if the actor has to be held for it.
 func (s *Staging) Pack(value []byte, isWork bool) {
 	last := s.Generation(packedNumber).Last + 1
-	if s.Put(packedNumber, rowspec.Encode(last), value, last); isWork {
+	s.Put(packedNumber, rowspec.Encode(last), value, last)
+	if isWork {
 		s.noteValues(packedNumber)
 	}
 }
@@ -194,7 +195,8 @@ func shown(staged Header, before Headers, spec *rowspec.Spec, now time.Time, beg
 		h.Last = max(h.Last, old.Last)
 	}
 	if spec != nil && spec.TTL > 0 {
-		h.Due, h.TTL = nextSearch(spec, now), spec.TTL
+		h.Due = nextSearch(spec, now)
+		h.TTL = spec.TTL
 	}
 	return h
 }

@@ -14,7 +14,8 @@ func Read(ctx context.Context, store state.Store, h Header, q state.RowQuery) (p
 		if n := min(len(spans), state.MaxSpans); q.Descending {
 			q.Spans, spans = spans[len(spans)-n:], spans[:len(spans)-n]
 		} else {
-			q.Spans, spans = spans[:n], spans[n:]
+			q.Spans = spans[:n]
+			spans = spans[n:]
 		}
 		if page, err = state.RowsOf(ctx, store, q); err != nil {
 			return page, err

@@ -116,7 +116,8 @@ func (t *Turn) sweep(ctx context.Context) error {
 // Sweep makes a step of the sweep in the turn of a handler, whose change has failed with ErrGaps. Rows that are put into a deleted range
 // leave many gaps with few rows or none, faster than the background removes them.
 func (t *Turn) Sweep(ctx context.Context, number uint32) error {
-	h, b := t.Header(number), t.sweepBudget()
+	h := t.Header(number)
+	b := t.sweepBudget()
 	if len(h.Gaps) == 0 {
 		return nil
 	}
@@ -185,7 +186,8 @@ func (t *Turn) search(ctx context.Context, s *rowspec.Spec, now time.Time) error
 	c := &Cursor{Query: Query{Span: state.Span{From: h.Cursor, To: state.EndOfKeys}}, Number: s.Number, Limit: longPage + searchedRows,
 		rows: longPage} // as in a long loop, which skips the cache
 	var old []state.Span
-	isRun, isEmpty := false, h.Cursor == ""
+	isRun := false
+	isEmpty := h.Cursor == ""
 	for len(old) < max(t.rows.limits.CollectionRows/2, 1) && c.bytes < state.PageBytes {
 		row, ok, err := t.Next(ctx, c)
 		if err != nil {
@@ -197,21 +199,26 @@ func (t *Turn) search(ctx context.Context, s *rowspec.Spec, now time.Time) error
 		span := state.KeySpan(row.Name)
 		switch n := len(old); {
 		case !s.IsOld(row.Value, now):
-			isRun, isEmpty = false, false
+			isRun = false
+			isEmpty = false
 		case isRun && len(h.Visible(state.Span{From: old[n-1].From, To: span.To})) == 1:
 			old[n-1].To = span.To
 		default:
-			old, isRun = append(old, span), true
+			old = append(old, span)
+			isRun = true
 		}
 	}
 	for _, span := range old {
 		t.own.add(op{kind: purge, id: h.ID, span: span})
 	}
-	switch h.Cursor = c.From; {
+	h.Cursor = c.From
+	switch {
 	case c.IsEmpty() && isEmpty:
-		h.Due, h.Cursor = 0, "" // the next Put plans a search
+		h.Due = 0
+		h.Cursor = "" // the next Put plans a search
 	case c.IsEmpty():
-		h.Due, h.Cursor = nextSearch(s, now), ""
+		h.Due = nextSearch(s, now)
+		h.Cursor = ""
 	}
 	t.own.set(h)
 	return nil

@@ -189,7 +189,8 @@ func WithoutPieces(hs Headers, ids []ValueID) *Changes {
 
 // PutValue adds all pieces of a value to the turn, or none.
 func (t *Turn) PutValue(v Value, data []byte) error {
-	h, pieces := t.Header(ValuesNumber), v.Pieces(data)
+	h := t.Header(ValuesNumber)
+	pieces := v.Pieces(data)
 	if err := t.room(len(pieces), len(data)+len(pieces)*len(pieces[0].Name), h); err != nil {
 		return err
 	}

@@ -79,10 +79,12 @@ func TestRequestedPassWaitsForOneSchema(t *testing.T) {
 	if !r.Request(false) || r.Request(false) || !r.Request(true) {
 		t.Error("a request does not start exactly one refresh")
 	}
-	if r.Plan([]string{modelIndex}, ""); len(r.Pass.GetFeatures()) > 0 {
+	r.Plan([]string{modelIndex}, "")
+	if len(r.Pass.GetFeatures()) > 0 {
 		t.Error("the refresh begins although the hosts have different schemas")
 	}
-	if r.Plan([]string{modelIndex}, modelSchema); !slices.Equal(r.Pass.GetFeatures(), []string{modelIndex, modelSchema}) {
+	r.Plan([]string{modelIndex}, modelSchema)
+	if !slices.Equal(r.Pass.GetFeatures(), []string{modelIndex, modelSchema}) {
 		t.Errorf("the refresh gives the features %v", r.Pass.GetFeatures())
 	}
 	r.Apply(Report{Pass: r.Pass.GetNumber(), Done: []uint32{0}}, 2)

@@ -67,8 +67,10 @@ func (m *model) step() {
 	if len(m.hosts) == 0 {
 		return
 	}
-	i, n := m.IntN(len(m.hosts)), uint32(m.IntN(len(m.shards)))
-	h, shard := m.hosts[i], &m.shards[n]
+	i := m.IntN(len(m.hosts))
+	n := uint32(m.IntN(len(m.shards)))
+	h := m.hosts[i]
+	shard := &m.shards[n]
 	switch m.IntN(20) {
 	case 0: // the node ends, and its last commit may be late
 		if m.IntN(3) > 0 && h.hasIndex() {
@@ -87,10 +89,11 @@ func (m *model) step() {
 		h.joined = true
 	case 2:
 		if h.joined && (shard.owner == nil || m.IntN(4) == 0) { // the second one is a planned move
-			shard.owner, shard.late = h, false
+			shard.owner = h
+			shard.late = false
 		}
 	case 3:
-		shard.misses = shard.misses || shard.late || shard.owner != nil && !shard.owner.hasIndex()
+		shard.misses = shard.misses || shard.late || (shard.owner != nil && !shard.owner.hasIndex())
 	case 4:
 		h.known = slices.Clone(m.hosts)
 	default:
@@ -105,7 +108,8 @@ func (m *model) work(h *modelHost, shard *modelShard, n uint32) {
 	switch m.IntN(5) {
 	case 0:
 		if len(h.done) == 0 {
-			h.read, h.verified = m.record.Pass.GetNumber(), false
+			h.read = m.record.Pass.GetNumber()
+			h.verified = false
 		}
 	case 1:
 		if m.without != hostsRule {
@@ -117,7 +121,7 @@ func (m *model) work(h *modelHost, shard *modelShard, n uint32) {
 			m.record.Plan([]string{modelIndex}, modelSchema)
 		}
 	case 3:
-		if h.verified && h.read > 0 && (shard.owner == h || m.without == ownerRule && shard.owner == nil) {
+		if h.verified && h.read > 0 && (shard.owner == h || (m.without == ownerRule && shard.owner == nil)) {
 			shard.misses = false
 			h.done = append(h.done, n)
 		}

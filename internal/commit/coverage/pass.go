@@ -60,7 +60,8 @@ func (r Record) begin(features []string) {
 	old := r.Pass
 	r.Pass = &statev1.RefreshPass{Number: old.GetNumber() + 1, Features: features, BeganMillis: time.Now().UnixMilli()}
 	if old != nil && old.GetEndedMillis() == 0 {
-		r.Pass.Activates, r.Pass.BeganMillis = old.Activates, old.BeganMillis
+		r.Pass.Activates = old.Activates
+		r.Pass.BeganMillis = old.BeganMillis
 	}
 }
 
@@ -97,7 +98,7 @@ func (r Record) Plan(indexes []string, schema string) (changed bool) {
 	}
 	obsolete := len(without(bound, append([]string{schema}, indexes...))) > 0
 	switch {
-	case len(without(wanted, bound)) > 0 || obsolete && len(wanted) > 0:
+	case len(without(wanted, bound)) > 0 || (obsolete && len(wanted) > 0):
 		slices.Sort(wanted)
 		r.begin(wanted)
 	case obsolete && r.Pass.GetActivates():
@@ -141,7 +142,8 @@ func (r Record) Apply(report Report, shards int) bool {
 	if len(p.Done) == 0 {
 		p.Done = make([]byte, (shards+7)/8)
 	}
-	p.Checked, p.Stored = p.Checked+report.Checked, p.Stored+report.Stored
+	p.Checked = p.Checked + report.Checked
+	p.Stored = p.Stored + report.Stored
 	for _, n := range report.Done {
 		p.Done[n/8] |= 1 << (n % 8)
 	}
@@ -166,7 +168,9 @@ func (r Record) end() {
 		}
 	}
 	if p.GetTidies() {
-		r.HasLeftovers, r.Drops = false, nil
+		r.HasLeftovers = false
+		r.Drops = nil
 	}
-	p.EndedMillis, p.Done = max(time.Now().UnixMilli(), 1), nil
+	p.EndedMillis = max(time.Now().UnixMilli(), 1)
+	p.Done = nil
 }

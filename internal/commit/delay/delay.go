@@ -79,7 +79,8 @@ func (m *Meter) End(r Request, actors int, succeeded bool) {
 	defer m.mu.Unlock()
 	m.advance(now)
 	if longest := max(memory, 2*took); m.busy > longest {
-		m.ended, m.busy = m.ended*float64(longest)/float64(m.busy), longest
+		m.ended = m.ended * float64(longest) / float64(m.busy)
+		m.busy = longest
 	}
 	m.count--
 	m.sum -= r.began.Sub(m.origin)
@@ -90,9 +91,11 @@ func (m *Meter) End(r Request, actors int, succeeded bool) {
 	if now.Sub(m.lastEnd) > max(m.latest, memory/4) {
 		m.latest = took
 	}
-	m.latest, m.lastEnd = m.latest+(took-m.latest)/8, now
-	if m.relearns || took < m.fastest || actors <= fewActors && (r.isAlone || m.fastest == 0) {
-		m.fastest, m.relearns = took, false
+	m.latest = m.latest + (took-m.latest)/8
+	m.lastEnd = now
+	if m.relearns || took < m.fastest || (actors <= fewActors && (r.isAlone || m.fastest == 0)) {
+		m.fastest = took
+		m.relearns = false
 	}
 }
 

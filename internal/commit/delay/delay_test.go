@@ -41,14 +41,16 @@ func TestDurations(t *testing.T) {
 
 		began = m.Begin()
 		sleep.For(t.Context(), time.Second)
-		if m.End(began, 1, true); m.Durations().Fastest != time.Second {
+		m.End(began, 1, true)
+		if m.Durations().Fastest != time.Second {
 			t.Errorf("a request that was alone has not replaced the fastest one: %+v", m.Durations())
 		}
 
 		m.Hold(time.Minute)
 		began = m.Begin()
 		sleep.For(t.Context(), 2*time.Second)
-		if m.End(began, 1, true); m.Durations().Fastest != time.Second {
+		m.End(began, 1, true)
+		if m.Durations().Fastest != time.Second {
 			t.Errorf("a request has replaced the fastest one despite Hold: %+v", m.Durations())
 		}
 	})

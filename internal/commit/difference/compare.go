@@ -26,7 +26,9 @@ func (c *Comparison) Messages(path string, before, after protoreflect.Message) {
 		c.IsIncomplete = true
 	}
 	for _, f := range setFields(before, after) {
-		name, b, a := path+f.TextName(), before.Get(f), after.Get(f)
+		name := path + f.TextName()
+		b := before.Get(f)
+		a := after.Get(f)
 		switch {
 		case before.Has(f) == after.Has(f) && b.Equal(a):
 		case column.IsHidden(f) && c.Hides:
@@ -74,12 +76,15 @@ func (c *Comparison) Values(name string, f protoreflect.FieldDescriptor, before,
 // lists adds the elements between the common beginning and the common end of two lists. A new last element has no position, because
 // others may add to the list while a person reads.
 func (c *Comparison) lists(name string, f protoreflect.FieldDescriptor, before, after protoreflect.List) {
-	first, b, a := 0, before.Len(), after.Len()
+	first := 0
+	b := before.Len()
+	a := after.Len()
 	for first < min(b, a) && before.Get(first).Equal(after.Get(first)) {
 		first++
 	}
 	for first < min(b, a) && before.Get(b-1).Equal(after.Get(a-1)) {
-		b, a = b-1, a-1
+		b = b - 1
+		a = a - 1
 	}
 	at := func(i int) string { return fmt.Sprintf("%s[%d]", name, i) }
 	if oldest := countDropped(before, after); oldest > 0 && first < min(b, a) {

@@ -96,7 +96,7 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 			end = ValueEnd(rest)
 		}
 		before := name[:len(name)-len(rest)+end]
-		if rest == name && h.isUnreadable(before, "") || rest != name && in != nil && h.isUnreadable(rest[:end], in.FullName()) {
+		if (rest == name && h.isUnreadable(before, "")) || (rest != name && in != nil && h.isUnreadable(rest[:end], in.FullName())) {
 			return before, nil, true
 		}
 		if f = h.find(rest[:end], in); f == nil {
@@ -116,7 +116,8 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 			return before, f, true
 		}
 		if strings.HasPrefix(rest, "[") {
-			if rest = rest[ValueEnd(rest):]; f.IsMap() {
+			rest = rest[ValueEnd(rest):]
+			if f.IsMap() {
 				f = f.MapValue()
 			}
 		}
@@ -129,7 +130,7 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 // hideKeys returns a text of keys without their hidden fields.
 func hideKeys(text string, s *rowspec.Spec) string {
 	return ReplaceKeys(text, func(i int, value string) string {
-		if column.IsHidden(s.Field) || i < len(s.Key) && column.IsHidden(s.Key[i]) {
+		if column.IsHidden(s.Field) || (i < len(s.Key) && column.IsHidden(s.Key[i])) {
 			return Hidden
 		}
 		return value
@@ -162,7 +163,7 @@ func ReplaceKeys(text string, replace func(i int, value string) string) string {
 // value returns the first value in a text without hidden parts, and the rest of the text. f is nil if the program lacks its field.
 func (h *Hider) value(text string, f protoreflect.FieldDescriptor) (shown, rest string) {
 	switch {
-	case f == nil || f.Message() == nil || text == "" || text[0] != '[' && text[0] != '{':
+	case f == nil || f.Message() == nil || text == "" || (text[0] != '[' && text[0] != '{'):
 		n := ValueEnd(text)
 		return text[:n], text[n:]
 	case text[0] == '[':
@@ -210,7 +211,8 @@ func Items(text string, next func(item string) (shown, rest string)) (shown, res
 			return all.String() + "…", ""
 		}
 		all.WriteByte(mark)
-		if rest = rest[1:]; mark == ']' || mark == '}' {
+		rest = rest[1:]
+		if mark == ']' || mark == '}' {
 			break
 		}
 		if rest != "" && rest[0] != ']' && rest[0] != '}' {
@@ -223,7 +225,8 @@ func Items(text string, next func(item string) (shown, rest string)) (shown, res
 
 // ValueEnd returns the length of the first value in a text.
 func ValueEnd(text string) int {
-	depth, isQuoted := 0, false
+	depth := 0
+	isQuoted := false
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
 		case isQuoted && c == '\\':

@@ -58,7 +58,8 @@ func End(s *rowspec.Spec, span state.Span) (values []any, isBehind bool) {
 func (w *Writer) key(s *rowspec.Spec, values []any) string {
 	texts := make([]string, len(values))
 	for i, value := range values {
-		if texts[i] = Hidden; !w.Hides || !column.IsHidden(s.Key[i]) && !column.IsHidden(s.Field) {
+		texts[i] = Hidden
+		if !w.Hides || (!column.IsHidden(s.Key[i]) && !column.IsHidden(s.Field)) {
 			texts[i] = w.keyField(s.Key[i], value)
 		}
 	}

@@ -133,7 +133,7 @@ func (w *Writer) packed(url string, encoded []byte) string {
 			content = w.Message(m)
 		}
 	}
-	w.IsIncomplete = w.IsIncomplete || content == "(unknown)" && len(encoded) > 0
+	w.IsIncomplete = w.IsIncomplete || (content == "(unknown)" && len(encoded) > 0)
 	return `{"@type":` + strconv.Quote(url) + `,"value":` + content + "}"
 }
 

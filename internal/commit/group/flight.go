@@ -98,7 +98,8 @@ func (f *flight) run() {
 	for _, m := range f.participants {
 		g := m.lock()
 		if g.next != nil {
-			if g.next.timer.Reset(maxGathering); g.isClosed() {
+			g.next.timer.Reset(maxGathering)
+			if g.isClosed() {
 				g.launch()
 			}
 		}

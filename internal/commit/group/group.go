@@ -30,7 +30,7 @@ func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *fl
 			groups, more = append(groups, g), more.Plus(g.next.size)
 		}
 	}
-	if len(groups) == 0 || hasRoom && joined[0].Journal.Fits(more) {
+	if len(groups) == 0 || (hasRoom && joined[0].Journal.Fits(more)) {
 		return nil
 	}
 	for _, g := range groups {
@@ -112,7 +112,8 @@ func (g *group) endGathering() {
 // waitsForHandler reports whether the commit waits for a running handler that shares it. It must not wait while it locks
 // actors of other nodes for another transaction, because the handler may call them.
 func (g *group) waitsForHandler() bool {
-	roots, isShared := 0, false
+	roots := 0
+	isShared := false
 	for _, m := range g.next.participants {
 		if m.owner.LocksOthers() {
 			roots, isShared = roots+1, m.owner.IsShared()

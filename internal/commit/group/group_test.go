@@ -21,15 +21,20 @@ import (
 // commit, and others do not.
 func TestActorsGoOn(t *testing.T) {
 	inWorld(t, func(w *world) {
-		a, b, c, d := w.actor("a"), w.actor("b"), w.actor("c"), w.actor("d")
+		a := w.actor("a")
+		b := w.actor("b")
+		c := w.actor("c")
+		d := w.actor("d")
 		first := a.stage("1", b.becomes("1"))
 		b.Close()
-		if synctest.Wait(); len(w.store.arrived) > 0 {
+		synctest.Wait()
+		if len(w.store.arrived) > 0 {
 			t.Error("the commit began before all its actors were closed")
 		}
 		a.Close()
 		flight := w.next("ab")
-		second, other := c.stage("2", b.becomes("2")), d.stage("2")
+		second := c.stage("2", b.becomes("2"))
+		other := d.stage("2")
 		for _, x := range []*actor{b, c, d} {
 			x.Close()
 		}
@@ -48,7 +53,8 @@ func TestActorsGoOn(t *testing.T) {
 // so the reader has to be stored first.
 func TestSettleStoresReaders(t *testing.T) {
 	inWorld(t, func(w *world) {
-		root, read := w.actor("a"), w.actor("b")
+		root := w.actor("a")
+		read := w.actor("b")
 		root.stage("1")
 		root.Close()
 		earlier := w.next("a")
@@ -57,7 +63,8 @@ func TestSettleStoresReaders(t *testing.T) {
 		result := root.stage("2", locked)
 		settled := make(chan error, 1)
 		go func() { settled <- read.Settle() }()
-		if synctest.Wait(); len(settled) > 0 {
+		synctest.Wait()
+		if len(settled) > 0 {
 			t.Error("the actor is settled, although its reader is not stored")
 		}
 		earlier.deliver()
@@ -70,7 +77,9 @@ func TestSettleStoresReaders(t *testing.T) {
 // the actor has given the lock up.
 func TestLockedReadIsCompared(t *testing.T) {
 	inWorld(t, func(w *world) {
-		root, read, other := w.actor("a"), w.actor("b"), w.actor("c")
+		root := w.actor("a")
+		read := w.actor("b")
+		other := w.actor("c")
 		root.stage("1")
 		root.Close()
 		earlier := w.next("a")
@@ -89,7 +98,8 @@ func TestLockedReadIsCompared(t *testing.T) {
 		read.Unlock()
 		earlier.deliver()
 		root.Close()
-		if synctest.Wait(); len(w.store.arrived) > 0 {
+		synctest.Wait()
+		if len(w.store.arrived) > 0 {
 			w.next("ab?").deliver()
 		}
 		w.wantResult(result, "outdated")
@@ -113,8 +123,13 @@ func TestSlowHandlerDelaysNoFlight(t *testing.T) {
 // left memory.
 func TestOutdatedReads(t *testing.T) {
 	inWorld(t, func(w *world) {
-		a, b, c, d := w.actor("a"), w.actor("b"), w.actor("c"), w.actor("d")
-		read, changed, gone := b.sees(), c.becomes("lost"), d.becomes("lost")
+		a := w.actor("a")
+		b := w.actor("b")
+		c := w.actor("c")
+		d := w.actor("d")
+		read := b.sees()
+		changed := c.becomes("lost")
+		gone := d.becomes("lost")
 		b.stage("1")
 		c.Lock()
 		c.Journal.End(nil) // the lock has ended without the transaction
@@ -137,7 +152,9 @@ func TestReadsAreChecked(t *testing.T) {
 	for _, moved := range []string{"", "B", "C"} {
 		t.Run("moved "+moved, func(t *testing.T) {
 			inWorld(t, func(w *world) {
-				a, b, c := w.actor("a"), w.actor("b"), w.actor("c")
+				a := w.actor("a")
+				b := w.actor("b")
+				c := w.actor("c")
 				switch moved {
 				case "B":
 					b = w.actor("B")
@@ -170,10 +187,14 @@ func TestReadsAreChecked(t *testing.T) {
 // TestRefusedGroup checks a refused commit. The transactions that have seen its changes are undone, too, and no others.
 func TestRefusedGroup(t *testing.T) {
 	inWorld(t, func(w *world) {
-		a, b, c, other := w.actor("a"), w.actor("B"), w.actor("c"), w.actor("d")
+		a := w.actor("a")
+		b := w.actor("B")
+		c := w.actor("c")
+		other := w.actor("d")
 		first := a.stage("1", b.becomes("1"))
 		flight := w.next("Ba")
-		onTop, separate := c.stage("2", a.sees()), other.stage("2")
+		onTop := c.stage("2", a.sees())
+		separate := other.stage("2")
 		w.next("d").deliver()
 		w.seal(1, state.Fence{Epoch: 2, Session: "you"}) // of b
 		flight.deliver()
@@ -197,7 +218,8 @@ func TestRefusedGroup(t *testing.T) {
 // before the result of this commit is known.
 func TestLoadAfterFlight(t *testing.T) {
 	inWorld(t, func(w *world) {
-		a, b := w.actor("A"), w.actor("b")
+		a := w.actor("A")
+		b := w.actor("b")
 		first := b.stage("1")
 		flight := w.next("b")
 		second := a.stage("1")
@@ -209,7 +231,8 @@ func TestLoadAfterFlight(t *testing.T) {
 		w.wantResult(onTop, "outdated")
 		settled := make(chan error, 1)
 		go func() { settled <- b.Settle() }()
-		if synctest.Wait(); len(settled) > 0 {
+		synctest.Wait()
+		if len(settled) > 0 {
 			t.Error("the actor can be loaded during its commit")
 		}
 		flight.deliver()
@@ -244,7 +267,8 @@ func TestRepliesWait(t *testing.T) {
 		if got := <-replies; got != "first" {
 			t.Errorf("got the %s reply", got)
 		}
-		if w.idle(); a.IsPending() || a.Hold(nil) {
+		w.idle()
+		if a.IsPending() || a.Hold(nil) {
 			t.Error("a reply would wait although everything is stored")
 		}
 	})
@@ -253,8 +277,11 @@ func TestRepliesWait(t *testing.T) {
 // TestLeave checks that an actor leaves memory only after its turns are stored. A transaction that has read it before runs again.
 func TestLeave(t *testing.T) {
 	inWorld(t, func(w *world) {
-		a, b := w.actor("a"), w.actor("b")
-		result, read, left := a.stage("1"), a.sees(), make(chan struct{})
+		a := w.actor("a")
+		b := w.actor("b")
+		result := a.stage("1")
+		read := a.sees()
+		left := make(chan struct{})
 		go func() { a.Leave(); close(left) }()
 		commit := w.next("a")
 		synctest.Wait()
@@ -278,7 +305,8 @@ func TestLostWrite(t *testing.T) {
 	for _, moves := range []bool{false, true} {
 		t.Run(fmt.Sprint("moves ", moves), func(t *testing.T) {
 			inWorld(t, func(w *world) {
-				a, b := w.actor("A"), w.actor("b")
+				a := w.actor("A")
+				b := w.actor("b")
 				result := a.stage("1", b.becomes("1"))
 				flight := w.next("Ab")
 				b.stage("2")
@@ -313,7 +341,8 @@ func TestLostWrite(t *testing.T) {
 // TestFullCommit checks that a transaction waits for the earlier ones if one commit has no room for all.
 func TestFullCommit(t *testing.T) {
 	inWorld(t, func(w *world) {
-		shop, most := w.actor("s"), memstate.New().Limits().Commits
+		shop := w.actor("s")
+		most := memstate.New().Limits().Commits
 		stop := make(chan struct{})
 		defer close(stop)
 		go func() {
@@ -344,7 +373,8 @@ func TestFullCommit(t *testing.T) {
 // run. The outbox notes in them which messages the actor may not have sent, and looks for these when the actor is loaded.
 func TestLostTurnsAreToldFirst(t *testing.T) {
 	inWorld(t, func(w *world) {
-		a, b := w.actor("a"), w.actor("b")
+		a := w.actor("a")
+		b := w.actor("b")
 		var told sync.Map
 		slowly := func(turn string) func(error) {
 			return func(error) {

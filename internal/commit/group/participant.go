@@ -75,7 +75,8 @@ type HeldReply struct {
 // Send calls f with the result of the commit: at once if it is known, and otherwise later.
 func (r *HeldReply) Send(f func(CommitResult)) {
 	r.mu.Lock()
-	result, isKnown := r.result, r.isKnown
+	result := r.result
+	isKnown := r.isKnown
 	r.send = f
 	r.mu.Unlock()
 	if isKnown {
@@ -87,7 +88,8 @@ func (r *HeldReply) Send(f func(CommitResult)) {
 func (r *HeldReply) tell(result CommitResult) {
 	r.mu.Lock()
 	send := r.send
-	r.result, r.isKnown = result, true
+	r.result = result
+	r.isKnown = true
 	r.mu.Unlock()
 	if send != nil {
 		send(result)
@@ -225,7 +227,8 @@ func (m *Participant) After(f func(error)) bool {
 func (m *Participant) Close() (store func()) {
 	g := m.lock()
 	defer g.mu.Unlock()
-	if m.isOpen.Store(false); g.isClosed() {
+	m.isOpen.Store(false)
+	if g.isClosed() {
 		if f, isNew := g.board(); isNew {
 			return f.run
 		}
@@ -239,7 +242,8 @@ func (m *Participant) Close() (store func()) {
 func (m *Participant) Settle() error {
 	for {
 		g := m.lock()
-		ahead, failed := m.flight, m.failed
+		ahead := m.flight
+		failed := m.failed
 		if failed == nil && g.next != nil {
 			ahead = g.launch()
 		}

@@ -51,7 +51,8 @@ func (w *waiting) takeFrom(at mark) *waiting {
 		return nil
 	}
 	rest := &waiting{after: w.after[at.after:], replies: w.replies[at.replies:]}
-	w.after, w.replies = w.after[:at.after], w.replies[:at.replies]
+	w.after = w.after[:at.after]
+	w.replies = w.replies[:at.replies]
 	return rest
 }
 
@@ -151,7 +152,8 @@ func (f *flight) stepOf(refused *state.StatementError) int {
 // mailboxes again when the rest is stored.
 func (f *flight) cut(c *cuts, at int, refused *state.StatementError) {
 	var lost []*waiting
-	first, root := f.cutSteps(c, at), f.steps[at].changed[0].of
+	first := f.cutSteps(c, at)
+	root := f.steps[at].changed[0].of
 	for i, m := range f.participants {
 		ch, has := first[m]
 		if !has {

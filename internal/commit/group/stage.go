@@ -77,7 +77,8 @@ func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joine
 			joined = append(joined, p.Participant)
 		default:
 			// The version is compared also under a lock, which the actor may have given up for a change that another node stores.
-			if t.Reads = append(t.Reads, p.Journal.Check()); p.IsLocked {
+			t.Reads = append(t.Reads, p.Journal.Check())
+			if p.IsLocked {
 				joined = append(joined, p.Participant) // so that the next turns of the actor do not outdate the read
 			}
 		}
@@ -112,10 +113,12 @@ func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joine
 	if shared != nil {
 		shared.Staged()
 	}
-	if m.staged(after); reply != nil {
+	m.staged(after)
+	if reply != nil {
 		m.addReply(reply.tell)
 	}
-	if mergeGroups(joined, size); mayBeCut {
+	mergeGroups(joined, size)
+	if mayBeCut {
 		f := m.in.Load().next
 		s.end = m.waiting.mark()
 		f.steps = append(f.steps, s)

@@ -229,7 +229,7 @@ func TestOrder(t *testing.T) {
 		order := 0
 		for i := range want[0] {
 			switch a, b := want[0][i], want[1][i]; {
-			case order != 0 || a == nil && b == nil:
+			case order != 0 || (a == nil && b == nil):
 			case a == nil || b == nil:
 				order = map[bool]int{true: -1, false: 1}[a == nil]
 			default:
@@ -255,7 +255,8 @@ func FuzzTexts(f *testing.F) {
 	one, _ := index.ValuesOf("1:bytes")
 	two, _ := index.ValuesOf("1:bytes,2:bytes")
 	f.Fuzz(func(t *testing.T, a, b, c, d string) {
-		x, y := one.Prefix(a), one.Prefix(b)
+		x := one.Prefix(a)
+		y := one.Prefix(b)
 		if len(x) > state.MaxValueBytes || len(two.Prefix(a, b)) > state.MaxValueBytes {
 			t.Errorf("the entry has %d and %d bytes", len(x), len(two.Prefix(a, b)))
 		}
@@ -268,7 +269,7 @@ func FuzzTexts(f *testing.F) {
 		if len(x) < 470 && len(y) < 470 && strings.Compare(x, y) != strings.Compare(a, b) {
 			t.Errorf("%q and %q have another order: %x, %x", a, b, x, y)
 		}
-		if end := index.After(x); end <= x || a < b && len(x) < 470 && end > y {
+		if end := index.After(x); end <= x || (a < b && len(x) < 470 && end > y) {
 			t.Errorf("the end %x is not between %x and %x", end, x, y)
 		}
 	})
@@ -332,14 +333,16 @@ func TestUniqueNames(t *testing.T) {
 
 func TestHomeIn(t *testing.T) {
 	values, _ := index.ValuesOf("0:bytes")
-	a, odd, long := values.Prefix("a"), values.Prefix("\x01\x00\x01\x02"), values.Prefix(strings.Repeat("x", 500))
+	a := values.Prefix("a")
+	odd := values.Prefix("\x01\x00\x01\x02")
+	long := values.Prefix(strings.Repeat("x", 500))
 	for _, c := range []struct{ index, from, to, want string }{
 		{"0:bytes", a, a + "\x00", "a"}, {"!0:bytes,1:int", a + "5", index.After(a), "a"}, {"0:bytes", odd, odd + "\x00", "\x01\x00\x01\x02"},
 		{"1:bytes", a, a + "\x00", ""}, {"0:bytes", a, "", ""}, {"0:bytes", "a", "b", ""}, {"0:bytes", "a", index.After(a), ""},
 		{"0:bytes", a, values.Prefix("a\x00") + "\x00", ""}, {"0:bytes", long, long + "\x00", ""}, {"0:bytes", "", a, ""},
 	} {
 		home, ok := index.HomeIn(state.Range{Index: c.index, From: state.Position{Value: c.from}, To: state.Position{Value: c.to}})
-		if ok != (c.want != "") || ok && home != c.want {
+		if ok != (c.want != "") || (ok && home != c.want) {
 			t.Errorf("%q: got %q, %v", c, home, ok)
 		}
 	}

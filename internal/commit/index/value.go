@@ -19,7 +19,7 @@ type value struct {
 }
 
 // isEmpty reports whether a field is absent, or an empty text. Protobuf does not encode a number that is 0 without presence.
-func (c *column) isEmpty(v value) bool { return !v.present || c.encoding == text && len(v.text) == 0 }
+func (c *column) isEmpty(v value) bool { return !v.present || (c.encoding == text && len(v.text) == 0) }
 
 // valueOf returns the value of a field with a Go type that generated code uses.
 func valueOf(v any) value {

@@ -144,7 +144,7 @@ func (a *Actor) doubtAgenda() {
 	if a.withJobs(a.storedAgenda) != a.storedAgenda {
 		a.ReplaceAgenda()
 	}
-	if work := a.items.agenda(); a.shard.TTL > 0 && work == (state.Agenda{}) || a.HasPast() && (work.Due == 0 || a.hasArchive) {
+	if work := a.items.agenda(); (a.shard.TTL > 0 && work == (state.Agenda{})) || (a.HasPast() && (work.Due == 0 || a.hasArchive)) {
 		a.ReplaceAgenda()
 	}
 }

@@ -11,7 +11,8 @@ import (
 // TestAgendaListsEachJob gives actors a job that the journal does not know. It is due while the state is "work".
 func TestAgendaListsEachJob(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		b, at := newFixture(t), time.Now().Add(time.Hour)
+		b := newFixture(t)
+		at := time.Now().Add(time.Hour)
 		job := func(a *journal.Actor) int64 {
 			if string(a.Latest()) != "work" {
 				return 0
@@ -22,7 +23,8 @@ func TestAgendaListsEachJob(t *testing.T) {
 			t.Helper()
 			a := b.load(key, mine)
 			a.WakeFor(job)
-			if b.commit(a, journal.Delta{State: []byte(state)}); b.due(key).Due != want {
+			b.commit(a, journal.Delta{State: []byte(state)})
+			if b.due(key).Due != want {
 				t.Errorf("actor %s with the state %q is due at %d, want %d", key, state, b.due(key).Due, want)
 			}
 		}

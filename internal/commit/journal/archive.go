@@ -57,11 +57,13 @@ func (r *archive) file(c Change) Change {
 	switch prefix := c.name[:2]; {
 	case c.row == nil:
 	case prefix == deadRow && !isHeld(c.row):
-		r.archived, c.row = r.archived+1, nil
+		r.archived = r.archived + 1
+		c.row = nil
 	case prefix == pastRow:
 		r.ends.add(endOf(c.row))
 		r.search.kept.add(endOf(c.row))
-		r.pastSeen, c.row = r.pastSeen+1, nil
+		r.pastSeen = r.pastSeen + 1
+		c.row = nil
 	}
 	return c
 }
@@ -75,14 +77,17 @@ type ArchiveSize struct {
 // MeasureArchive returns a function that counts the rows of the archive until they are more than most. That function may read the store,
 // and may be called beside the other methods. It is nil if the archive is certainly smaller.
 func (a *Actor) MeasureArchive(most int) func(context.Context) (ArchiveSize, error) {
-	size, hasSteps, hasPast := ArchiveSize{Dead: a.archived}, a.MayHaveArchivedProcesses(), a.pastSeen >= FirstRows && a.HasPast()
+	size := ArchiveSize{Dead: a.archived}
+	hasSteps := a.MayHaveArchivedProcesses()
+	hasPast := a.pastSeen >= FirstRows && a.HasPast()
 	if !hasSteps && !hasPast && size.Dead+FirstRows <= most {
 		return nil
 	}
 	count := func(ctx context.Context, prefix string, n *int) error {
 		q := state.RowQuery{Spans: []state.Span{state.PrefixSpan(prefix)}, Limit: countedPage, KeysOnly: true}
 		for page, err := range source(a.ReadRows).pages(ctx, q) {
-			if *n += len(page.Rows); err != nil || size.Dead+size.Past > most {
+			*n += len(page.Rows)
+			if err != nil || size.Dead+size.Past > most {
 				return err
 			}
 		}
@@ -191,7 +196,8 @@ func sourceOf(store state.Store, a state.Actor) source {
 	return func(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 		ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 		defer cancel()
-		if q.Actor = a; state.HasCollections(store) {
+		q.Actor = a
+		if state.HasCollections(store) {
 			return state.RowsOf(ctx, store, q)
 		}
 		all, err := state.Peek(ctx, store, a, new(state.Fence))
@@ -233,7 +239,8 @@ func (read source) numbered(ctx context.Context, prefix string, numbers []uint64
 		if err != nil {
 			return nil, err
 		}
-		if rows = append(rows, page.Rows...); page.More {
+		rows = append(rows, page.Rows...)
+		if page.More {
 			done = sort.Search(done, func(i int) bool { return spans[i].From > rows[len(rows)-1].Name })
 		}
 		spans = spans[done:]
@@ -248,7 +255,8 @@ func (read source) numbered(ctx context.Context, prefix string, numbers []uint64
 // them again while their handler still fails.
 func ReadDeadLetters(ctx context.Context, store state.Store, a state.Actor, after uint64) iter.Seq2[*statev1.StoredTask, error] {
 	return func(yield func(*statev1.StoredTask, error) bool) {
-		read, last := sourceOf(store, a), uint64(math.MaxUint64)
+		read := sourceOf(store, a)
+		last := uint64(math.MaxUint64)
 		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{numbersAfter(deadRow, after)}, Limit: archivePage}) {
 			if err == nil && page.More && last == math.MaxUint64 {
 				last, err = LastDeadLetter(ctx, store, a)

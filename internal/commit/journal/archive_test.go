@@ -101,10 +101,12 @@ func (f *archiveFixture) fill(a *journal.Actor, n int, change func(number uint64
 // writeAsBefore writes the record of an actor again without the fields that release v0.3.0 does not know.
 func (f *archiveFixture) writeAsBefore(key string) {
 	f.Helper()
-	id, record := state.Actor{Shard: shard, Key: key}, new(statev1.ActorRecord)
+	id := state.Actor{Shard: shard, Key: key}
+	record := new(statev1.ActorRecord)
 	s, err := f.store.Load(f.Context(), id, mine)
 	f.must(errors.Join(err, proto.Unmarshal(s.Record, record)))
-	record.Dead, record.Past = nil, nil
+	record.Dead = nil
+	record.Past = nil
 	encoded, err := proto.Marshal(record)
 	f.must(errors.Join(err, f.store.Commit(f.Context(), []state.Commit{{Actor: id, Fence: mine, Version: s.Version, Record: encoded}})))
 }
@@ -122,7 +124,8 @@ func heldLetter(sort int) *statev1.StoredTask {
 	case 1:
 		row.Retry.RetryNanos = math.MaxInt64 / 2
 	default:
-		row.StartedNanos, row.Inbox = 1, true
+		row.StartedNanos = 1
+		row.Inbox = true
 	}
 	return row
 }
@@ -130,10 +133,14 @@ func heldLetter(sort int) *statev1.StoredTask {
 // TestArchiveOfDeadLetters compares an actor with a map, while turns are stored, prepared and undone, and while release v0.3.0 writes it.
 func TestArchiveOfDeadLetters(t *testing.T) {
 	t.Parallel()
-	f, random := newArchive(t, withRows), rand.New(rand.NewPCG(1, 2))
-	a, isHeld, last := f.load("a"), make(map[uint64]bool), uint64(0)
+	f := newArchive(t, withRows)
+	random := rand.New(rand.NewPCG(1, 2))
+	a := f.load("a")
+	isHeld := make(map[uint64]bool)
+	last := uint64(0)
 	for step := range 300 {
-		turn, next := journal.Delta{State: []byte("x"), Clear: step%100 == 70 || step%10 == 3}, maps.Clone(isHeld)
+		turn := journal.Delta{State: []byte("x"), Clear: step%100 == 70 || step%10 == 3}
+		next := maps.Clone(isHeld)
 		if turn.Clear {
 			clear(next)
 		}
@@ -181,7 +188,8 @@ func (f *archiveFixture) wantDead(a *journal.Actor, isHeld map[uint64]bool) {
 		f.Fatalf("the actor holds %v, want %v", got, held)
 	}
 	agendas, err := f.store.Agenda(f.Context(), shard, "", 1)
-	if f.must(err); a.Counts().Dead != len(all) || int(agendas[0].Agenda.Dead) != len(all) {
+	f.must(err)
+	if a.Counts().Dead != len(all) || int(agendas[0].Agenda.Dead) != len(all) {
 		f.Fatalf("the actor counts %d dead letters and its agenda %d, want %d", a.Counts().Dead, agendas[0].Agenda.Dead, len(all))
 	}
 	var listed []uint64
@@ -248,7 +256,9 @@ func TestReceiverStaysForDeadLetterBehindTheArchive(t *testing.T) {
 		t.Run(how, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				f := newArchive(t, withRows)
-				sender, receiver, letter := f.load("sender"), f.load("receiver"), heldLetter(0)
+				sender := f.load("sender")
+				receiver := f.load("receiver")
+				letter := heldLetter(0)
 				f.fill(sender, 300, func(n uint64) journal.Change { return journal.PutDead(n, givenUp("receiver")) })
 				change := func(c ...journal.Change) error {
 					return sender.Commit(t.Context(), journal.Delta{State: []byte("x"), Changes: c})
@@ -298,7 +308,8 @@ func TestOldPastLeavesBehindLongProcesses(t *testing.T) {
 	for _, isOfBefore := range []bool{false, true} {
 		t.Run(fmt.Sprint("written by v0.3.0: ", isOfBefore), func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				f, began := newArchive(t, withRows), time.Now()
+				f := newArchive(t, withRows)
+				began := time.Now()
 				a := f.load("a")
 				f.fill(a, 300, func(n uint64) journal.Change { return journal.PutPast(100+n, endedAt(began, began)) })
 				time.Sleep(12 * time.Hour)

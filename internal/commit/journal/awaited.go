@@ -78,7 +78,8 @@ func (ts *tickets) take(id state.Actor) *ticket {
 		if len(ts.all) >= maxTickets {
 			return nil
 		}
-		if t = (&ticket{number: rand.Uint64() | 1, stored: make(chan struct{})}); ts.all == nil {
+		t = (&ticket{number: rand.Uint64() | 1, stored: make(chan struct{})})
+		if ts.all == nil {
 			ts.all = make(map[state.Actor]*ticket)
 		}
 		ts.all[id] = t

@@ -74,7 +74,8 @@ func BenchmarkIndex(b *testing.B) {
 			b.ReportAllocs()
 			for n := uint64(1); b.Loop(); n++ {
 				t := turn(n, "")
-				t.State, t.Watermark = protowire.AppendVarint([]byte{1 << 3}, n), n
+				t.State = protowire.AppendVarint([]byte{1 << 3}, n)
+				t.Watermark = n
 				if err := a.Commit(b.Context(), t); err != nil {
 					b.Fatal(err)
 				}

@@ -9,12 +9,14 @@ import (
 )
 
 func TestBirth(t *testing.T) {
-	f, data := newArchive(t, withRows), journal.Delta{State: []byte("x")}
-	a, known := f.load("a"), map[uint32]bool{journal.NoBirth: true, journal.UnknownBirth: true}
+	f := newArchive(t, withRows)
+	data := journal.Delta{State: []byte("x")}
+	a := f.load("a")
+	known := map[uint32]bool{journal.NoBirth: true, journal.UnknownBirth: true}
 	check := func(after string, isNew bool, want uint32) uint32 {
 		t.Helper()
 		got := a.Birth()
-		if stored := f.load("a").Birth(); stored != got || isNew && known[got] || !isNew && got != want {
+		if stored := f.load("a").Birth(); stored != got || (isNew && known[got]) || (!isNew && got != want) {
 			t.Errorf("after %s, the birth is %d, and %d in the store", after, got, stored)
 		}
 		known[got] = true

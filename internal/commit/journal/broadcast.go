@@ -59,7 +59,8 @@ func isBroadcastCaller(session string) bool {
 // The actor must have no prepared turns.
 func (a *Actor) HasReceived(call guarantee.CallID, sender []byte, watermark uint64) bool {
 	w := a.window(call.Session)
-	if w.Advance(watermark); call.Sequence < w.Watermark() {
+	w.Advance(watermark)
+	if call.Sequence < w.Watermark() {
 		return true
 	}
 	var receipts []uint64

@@ -47,13 +47,14 @@ func (a *Actor) window(session string) *guarantee.Window[[]byte] {
 
 // mayRecord reports whether the record has room for a new caller. The senders of messages get none, because they would never leave it.
 func (a *Actor) mayRecord(session string) bool {
-	isShard, others := guarantee.IsShardCaller(session), 0
+	isShard := guarantee.IsShardCaller(session)
+	others := 0
 	for i := range a.sessions {
 		if x := &a.sessions[i]; x.isRecorded && guarantee.IsShardCaller(x.session) == isShard {
 			others++
 		}
 	}
-	return others < maxRecorded && (isBroadcastCaller(session) || !isShard && a.shard.Journal.recordsNodes)
+	return others < maxRecorded && (isBroadcastCaller(session) || (!isShard && a.shard.Journal.recordsNodes))
 }
 
 // outgrowsRecord reports whether the replies to a node are too large for the record after a write.
@@ -172,7 +173,8 @@ func (a *Actor) withStoredCallers(ctx context.Context, probe []byte) ([]byte, er
 	for n := 1; ; n++ {
 		loading, cancel := context.WithTimeout(ctx, writeTimeout)
 		snapshot, err := j.store.Load(WithFirstRows(loading, j.store), a.id(), a.shard.Fence)
-		if cancel(); err == nil {
+		cancel()
+		if err == nil {
 			stored := new(statev1.ActorRecord)
 			if err := proto.Unmarshal(snapshot.Record, stored); err != nil {
 				return nil, a.corrupt("record", err)

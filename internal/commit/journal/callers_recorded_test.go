@@ -80,8 +80,10 @@ func TestRepliesSurviveTheirMoves(t *testing.T) {
 	t.Parallel()
 	for number := range seed.Range(t, 200) {
 		bubble.Test(t, func(t *testing.T) {
-			b, chance := newRoomyFixture(t), seed.New(number, 0)
-			a, wants := b.load("a", mine), make(map[guarantee.CallID]guarantee.Verdict)
+			b := newRoomyFixture(t)
+			chance := seed.New(number, 0)
+			a := b.load("a", mine)
+			wants := make(map[guarantee.CallID]guarantee.Verdict)
 			for n := uint64(1); n <= 20; n++ {
 				turn := of(fmt.Sprint(chance.IntN(5)), n, 1)
 				turn.Reply.Payload = make([]byte, chance.IntN(400))
@@ -109,7 +111,8 @@ func TestRepliesSurviveTheirMoves(t *testing.T) {
 // storeSomehow stores or undoes a turn, and returns the verdict that its call must have then. It may call meanwhile for a prepared turn.
 func (b *fixture) storeSomehow(a *journal.Actor, turn journal.Delta, meanwhile func(), chance seed.Random) guarantee.Verdict {
 	check := func(err error) {
-		if b.t.Helper(); err != nil {
+		b.t.Helper()
+		if err != nil {
 			b.t.Fatal(err)
 		}
 	}
@@ -120,7 +123,8 @@ func (b *fixture) storeSomehow(a *journal.Actor, turn journal.Delta, meanwhile f
 		return guarantee.Known
 	}
 	p, err := a.Prepare(turn)
-	if check(err); chance.IntN(2) == 0 {
+	check(err)
+	if chance.IntN(2) == 0 {
 		_, err := a.Prepare(journal.Delta{State: []byte("undone")})
 		check(err)
 		meanwhile()

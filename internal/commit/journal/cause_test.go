@@ -11,7 +11,8 @@ import (
 func TestOnlyHandlersCreateActors(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
-		missing, stored := b.load("missing", mine), b.load("stored", mine)
+		missing := b.load("missing", mine)
+		stored := b.load("stored", mine)
 		b.commit(stored, journal.Delta{State: []byte("old")})
 		for cause := journal.ByUpkeep; cause <= journal.ByOperator; cause++ {
 			w := journal.Write{Cause: cause}

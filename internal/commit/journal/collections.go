@@ -75,7 +75,8 @@ func (a *Actor) openCollections(hs collection.Headers) *collections {
 // ReadRows reads stored rows of the actor under its fence. It may be called at any time, beside the other methods.
 func (a *Actor) ReadRows(ctx context.Context, q state.RowQuery) (page state.RowPage, err error) {
 	j := a.shard.Journal
-	q.Actor, q.Fence = a.id(), a.shard.Fence
+	q.Actor = a.id()
+	q.Fence = a.shard.Fence
 	j.rowReads.Add(1)
 	err = j.read(ctx, q.Actor.Shard, func(ctx context.Context) (err error) {
 		page, err = state.RowsOf(ctx, j.store, q)

@@ -90,13 +90,15 @@ func Backlogs(stored state.Snapshot) map[string]uint64 {
 // count, because no declaration changes how they are read.
 func KeptReplies(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot, method string) iter.Seq2[uint64, error] {
 	return func(yield func(uint64, error) bool) {
-		rows, span := rowsWith(stored.Rows, keyRow), state.PrefixSpan(keyRow+keyName(method, ""))
+		rows := rowsWith(stored.Rows, keyRow)
+		span := state.PrefixSpan(keyRow + keyName(method, ""))
 		read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
 		if len(rows) >= FirstRows && state.HasCollections(store) {
 			read = sourceOf(store, a)
 		}
 		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{span}, Limit: archivePage}) {
-			n, key := uint64(0), new(statev1.KeyRow)
+			n := uint64(0)
+			key := new(statev1.KeyRow)
 			for _, row := range page.Rows {
 				if span.Contains(row.Name) && proto.Unmarshal(row.Value, key) == nil && len(key.GetReply().GetPayload()) > 0 {
 					n++
@@ -161,7 +163,8 @@ type Task struct {
 func ReadTasks(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot, from string) iter.Seq2[Task, error] {
 	return func(yield func(Task, error) bool) {
 		for _, sort := range []TaskSort{DeadLetter, EndedProcess, Received, Sent, Process, Step, Timer, Queued} {
-			rows, span := rowsWith(stored.Rows, string(sort)), state.PrefixSpan(string(sort))
+			rows := rowsWith(stored.Rows, string(sort))
+			span := state.PrefixSpan(string(sort))
 			read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
 			if len(rows) >= FirstRows && isInArchive(string(sort)) && state.HasCollections(store) {
 				read = sourceOf(store, a)

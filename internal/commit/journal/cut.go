@@ -70,7 +70,8 @@ func (l *Launched) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
 	l.commits = slices.Clone(l.commits[:len(l.actors)])
 	var with, reads []state.Commit
 	for i := range l.actors {
-		c, b := &l.commits[i], &l.before[i]
+		c := &l.commits[i]
+		b := &l.before[i]
 		switch p, isCut := back[i]; {
 		case !isCut:
 		case p == nil:

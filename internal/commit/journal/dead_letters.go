@@ -18,7 +18,7 @@ import (
 // may have been handled. Any other dead letter gets a new number, so neither its sender nor its receiver has to remember the old one.
 func KeepsNumber(row *statev1.StoredTask) bool {
 	return row != nil && !row.GetInbox() && (isRetried(row) ||
-		row.GetRetry().GetMaybe() && guarantee.Level(row.GetMessage().GetLevel()) == guarantee.ExactlyOnce)
+		(row.GetRetry().GetMaybe() && guarantee.Level(row.GetMessage().GetLevel()) == guarantee.ExactlyOnce))
 }
 
 func isRetried(row *statev1.StoredTask) bool { return row.GetRetry().GetRetryNanos() != 0 }

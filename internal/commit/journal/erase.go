@@ -29,7 +29,10 @@ func Erase(ctx context.Context, store state.Store, of state.Seal, after string) 
 		return 0, "", err
 	}
 	var batch []state.Commit
-	limits, commits, rows, bytes := store.Limits(), 0, 0, 0
+	limits := store.Limits()
+	commits := 0
+	rows := 0
+	bytes := 0
 	for _, stored := range page {
 		c := state.Commit{Actor: state.Actor{Shard: of.Shard, Key: stored.Key}, Fence: of.Fence, Version: stored.Version, Record: stored.Record}
 		if c.Version, err = eraseCollections(ctx, store, c, stored.Rows); err != nil {
@@ -90,7 +93,8 @@ func removeWithClaims(ctx context.Context, store state.Store, commits []state.Co
 		for _, c := range claims {
 			all = append(all, c.Commit)
 		}
-		err, conflict := store.Commit(ctx, all), new(state.ConflictError)
+		err := store.Commit(ctx, all)
+		conflict := new(state.ConflictError)
 		if !errors.As(err, &conflict) {
 			return err
 		}

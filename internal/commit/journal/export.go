@@ -107,9 +107,11 @@ func (u Unowned) tasks(ctx context.Context, sort TaskSort, prefix string) iter.S
 			case err != nil:
 			case sort == QueueState:
 				t = taskIn(Timer, row) // it has a name, too
-				t.Sort, err = sort, t.Damage
+				t.Sort = sort
+				err = t.Damage
 			default:
-				if t = taskIn(sort, row); sort == Sent {
+				t = taskIn(sort, row)
+				if sort == Sent {
 					t.Name = ""
 				}
 				err = t.Damage
@@ -172,7 +174,7 @@ func HasHandled(stored state.Snapshot, from state.Shard, number uint64, sender [
 	w := &c.sessions[i]
 	if sender == nil {
 		reply, verdict := w.Look(number)
-		return verdict == guarantee.Forgotten || verdict == guarantee.Known && decodeReply(reply).GetFailure() == nil, nil
+		return verdict == guarantee.Forgotten || (verdict == guarantee.Known && decodeReply(reply).GetFailure() == nil), nil
 	}
 	for encoded := range w.Answers {
 		if r := decodeReply(encoded); r.GetSequence() >= number && bytes.Equal(r.GetRequestHash(), sender) {

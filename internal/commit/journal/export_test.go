@@ -31,7 +31,8 @@ func (t Delta) Write() Write {
 	w := Write{Cause: ByHandler, Call: t.Call, Method: t.Method, Watermark: t.Watermark, Open: t.Open, Reply: t.Reply, With: t.With,
 		Others: t.Others, Reads: t.Reads, Changes: t.Changes, Sweep: t.Sweep, UseReserve: t.UseReserve, Alone: t.Alone,
 		Statements: t.Statements, clears: t.Clear, deletes: t.Deletes}
-	if w.SetState(t.State); t.Unused {
+	w.SetState(t.State)
+	if t.Unused {
 		w.Cause = ByRefresh
 	}
 	return w

@@ -18,7 +18,7 @@ type fullStore struct {
 	hasStored bool
 }
 
-func (f *fullStore) isOver() bool { return f == nil || f.hasStored && time.Since(f.at) >= fullFor }
+func (f *fullStore) isOver() bool { return f == nil || (f.hasStored && time.Since(f.at) >= fullFor) }
 
 // noteRoom takes the result of a transaction. A full store can still check and remove actors.
 func (j *Journal) noteRoom(commits []state.Commit, err error) {

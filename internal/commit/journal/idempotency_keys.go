@@ -60,7 +60,8 @@ func (k *keys) remember(name string, row *statev1.KeyRow) {
 	}
 	k.bytes += keySize(name, row) - keySize(name, k.rows[name])
 	k.rows[name] = row
-	if delete(k.absent, name); !k.isPartial {
+	delete(k.absent, name)
+	if !k.isPartial {
 		k.aging = append(k.aging, aged{name, row.GetExpires()})
 	}
 }
@@ -90,7 +91,8 @@ func (a *Actor) openKeys(stored *statev1.KeySweep) {
 	if len(a.keys.rows) == 0 && stored == nil {
 		return
 	}
-	j, k := a.shard.Journal, &a.own().keys
+	j := a.shard.Journal
+	k := &a.own().keys
 	k.plan = sweepPlan{due: cmp.Or(stored.GetDueMillis(), sweepNow), firstExpiry: stored.GetFirstExpiry(), from: string(stored.GetFrom())}
 	k.mustSweep = stored != nil
 	if j.hasCollections && len(k.rows) >= FirstRows {
@@ -112,7 +114,8 @@ func (a *Actor) lookKey(name string) (*statev1.Reply, guarantee.Verdict) {
 		isRead = true
 	}
 	a.discard(a.keys.expire(j.clock)...)
-	switch a.trimKeys(); {
+	a.trimKeys()
+	switch {
 	case !isRead:
 		return nil, Unread
 	case !j.hasCollections && (len(a.keys.rows) >= MaxKeys || a.keys.bytes >= MaxKeyBytes):

@@ -25,7 +25,8 @@ type extras struct {
 func (a *Actor) own() *extras {
 	if a.extras == &a.shard.Journal.noExtras {
 		a.extras = new(extras)
-		a.keepsPast, a.hasArchive = a.shard.KeepsPast, a.shard.Journal.hasCollections
+		a.keepsPast = a.shard.KeepsPast
+		a.hasArchive = a.shard.Journal.hasCollections
 	}
 	return a.extras
 }
@@ -60,7 +61,8 @@ func (a *Actor) openWith(index indexed) {
 		a.draft = new(draft)
 	}
 	a.index = index
-	a.index.by, a.index.key = a.shard.Index, a.key
+	a.index.by = a.shard.Index
+	a.index.key = a.key
 }
 
 // storedIndex returns the index entries that the store has.
@@ -76,7 +78,7 @@ func (a *Actor) storedIndex() []state.IndexEntry {
 
 // shrink drops the parts that the actor does not need now.
 func (a *Actor) shrink() {
-	if a.Waiting() > 0 || a.draft != nil && a.prepared.before != nil {
+	if a.Waiting() > 0 || (a.draft != nil && a.prepared.before != nil) {
 		return
 	}
 	j := a.shard.Journal

@@ -38,15 +38,18 @@ func TestActorShrinks(t *testing.T) {
 func TestCallerRow(t *testing.T) {
 	b := newFixture(t)
 	a := b.load("a", mine)
-	first, second := turn(3, "one"), turn(300, "two")
-	second.Watermark, second.Open = 300, []uint64{3, 200}
+	first := turn(3, "one")
+	second := turn(300, "two")
+	second.Watermark = 300
+	second.Open = []uint64{3, 200}
 	b.commit(a, first)
 	b.commit(a, second)
 	stored, err := b.real.Load(t.Context(), state.Actor{Shard: shard, Key: "a"}, mine)
 	if err != nil || len(stored.Rows) != 1 {
 		t.Fatalf("rows %v, error %v", stored.Rows, err)
 	}
-	got, want := new(statev1.CallerRow), &statev1.CallerRow{Watermark: 300, Open: second.Open, Replies: []*statev1.Reply{first.Reply, second.Reply}}
+	got := new(statev1.CallerRow)
+	want := &statev1.CallerRow{Watermark: 300, Open: second.Open, Replies: []*statev1.Reply{first.Reply, second.Reply}}
 	if err := proto.Unmarshal(stored.Rows[0].Value, got); err != nil || !proto.Equal(got, want) {
 		t.Errorf("the row is %v, want %v; error %v", got, want, err)
 	}

@@ -153,7 +153,8 @@ func (a *Actor) addImport(s *stage, t *Write) {
 		x := a.own()
 		x.items = items{archive: archive{hasArchive: x.hasArchive}, processes: processes{keepsPast: x.keepsPast}}
 		x.keys, x.obsolete = keys{}, slices.DeleteFunc(x.obsolete, isKeyRow)
-		s.cleared, s.replaced = a.version > 0, a.version > 0
+		s.cleared = a.version > 0
+		s.replaced = a.version > 0
 	}
 	if t.imported != nil {
 		a.trimKeys()

@@ -79,7 +79,7 @@ func (it *items) firstUnhandled(counts func(sender string) bool) uint64 {
 // HasFailed reports whether calls have stopped waiting for a message with this record. The first crash that counts as an attempt
 // does not have this effect, because two ordinary crashes must not change the order.
 func HasFailed(t *statev1.RetryState) bool {
-	return t.GetAttempts() > 1 || t.GetAttempts() == 1 && t.GetCrashes() != 2
+	return t.GetAttempts() > 1 || (t.GetAttempts() == 1 && t.GetCrashes() != 2)
 }
 
 // InboxRow returns the accepted message with this sequence, or nil.

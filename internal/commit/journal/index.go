@@ -41,7 +41,8 @@ func (x *indexed) entries(encoded []byte) []state.IndexEntry {
 	}
 	same := len(encoded) == len(x.latestOf) && (len(encoded) == 0 || &encoded[0] == &x.latestOf[0])
 	if !same || x.latestOf == nil {
-		x.latest, x.latestOf = x.claimed(x.by(x.key, encoded)), encoded
+		x.latest = x.claimed(x.by(x.key, encoded))
+		x.latestOf = encoded
 	}
 	return x.latest
 }
@@ -109,5 +110,6 @@ func (x *indexed) hold(encoded []byte) {
 			x.unclaimed = append(x.unclaimed, e)
 		}
 	}
-	x.latest, x.latestOf = x.claimed(entries), encoded
+	x.latest = x.claimed(entries)
+	x.latestOf = encoded
 }

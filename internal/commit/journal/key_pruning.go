@@ -28,16 +28,18 @@ type KeyPruning struct {
 
 // PruneKeys makes the next step, if one is due. It reports whether the pass needs more steps.
 func (s *Shard) PruneKeys(ctx context.Context, p *KeyPruning) (more bool, err error) {
-	j, first := s.Journal, p.firstExpiry
+	j := s.Journal
+	first := p.firstExpiry
 	if p.from == (state.RowPosition{}) {
-		if j.pruner == nil || first != 0 && keyAge(j.clock, first) < KeyRetention+sweepDelay {
+		if j.pruner == nil || (first != 0 && keyAge(j.clock, first) < KeyRetention+sweepDelay) {
 			return false, nil
 		}
 		first = keyExpiry(j.clock)
 	}
 	ctx, cancel := context.WithTimeout(ctx, pruneTimeout)
 	defer cancel()
-	row, now := new(statev1.KeyRow), j.clock.Elapsed()/int64(time.Second)
+	row := new(statev1.KeyRow)
+	now := j.clock.Elapsed() / int64(time.Second)
 	next, err := j.pruner.Prune(ctx, state.Pruning{Shard: s.ID, Fence: s.Fence, From: p.from, Prefix: keyRow, IsOld: func(value []byte) bool {
 		if proto.Unmarshal(value, row) != nil {
 			return false

@@ -40,7 +40,8 @@ func TestPruningBesideActor(t *testing.T) {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			withKeys(t, 0, "", func(t *testing.T, b *fixture, _ *journal.Actor) {
 				b.use(b.real)
-				a, p := b.load("a", mine), new(journal.KeyPruning)
+				a := b.load("a", mine)
+				p := new(journal.KeyPruning)
 				b.prune(p, 0)
 				b.addKeys(a, "k", n, "s")
 				b.wantAgendas(0)
@@ -53,7 +54,8 @@ func TestPruningBesideActor(t *testing.T) {
 				b.addKeys(a, "later", 1, "s")
 				for _, a := range []*journal.Actor{a, b.load("a", mine)} {
 					b.wantKey(a, "k0", guarantee.Known)
-					if b.wantKey(a, "k1", guarantee.New); isSweepDue(a) {
+					b.wantKey(a, "k1", guarantee.New)
+					if isSweepDue(a) {
 						t.Error("the actor sweeps, too")
 					}
 				}
@@ -75,7 +77,8 @@ func TestKeysChangeTheirStore(t *testing.T) {
 		b.wantKey(b.sweep(), "later0", guarantee.Known)
 		b.wantAgendas(1)
 		time.Sleep(20 * time.Hour)
-		if b.sweep(); b.storedKeys() != 0 {
+		b.sweep()
+		if b.storedKeys() != 0 {
 			t.Error("the key stays")
 		}
 	})
@@ -111,7 +114,8 @@ func (c *countedPruner) Prune(ctx context.Context, p state.Pruning) (state.RowPo
 
 func TestPruningWaitsForExpiry(t *testing.T) {
 	withKeys(t, 1, "s", func(t *testing.T, b *fixture, _ *journal.Actor) {
-		store, p := &countedPruner{Store: b.real}, new(journal.KeyPruning)
+		store := &countedPruner{Store: b.real}
+		p := new(journal.KeyPruning)
 		b.use(store)
 		time.Sleep(10 * time.Hour)
 		for hour := 10; hour < 50; hour++ {

@@ -58,7 +58,8 @@ func (a *Actor) LearnKeys(q state.RowQuery, page state.RowPage) (err error) {
 		}
 	}
 	for _, row := range page.Rows {
-		name, stored := row.Name[len(keyRow):], new(statev1.KeyRow)
+		name := row.Name[len(keyRow):]
+		stored := new(statev1.KeyRow)
 		delete(k.absent, name)
 		if failure := proto.Unmarshal(row.Value, stored); failure != nil {
 			err = a.corrupt("row of an idempotency key", failure)
@@ -71,16 +72,18 @@ func (a *Actor) LearnKeys(q state.RowQuery, page state.RowPage) (err error) {
 
 // trimKeys drops the stored keys from memory if there are too many.
 func (a *Actor) trimKeys() {
-	if len(a.keys.rows) <= maxHeldKeys && a.keys.bytes <= maxHeldKeyBytes || !a.shard.Journal.hasCollections {
+	if (len(a.keys.rows) <= maxHeldKeys && a.keys.bytes <= maxHeldKeyBytes) || !a.shard.Journal.hasCollections {
 		return
 	}
 	k := &a.own().keys
-	old, unstored := k.rows, slices.Clone(k.launched)
+	old := k.rows
+	unstored := slices.Clone(k.launched)
 	if a.draft != nil {
 		unstored = slices.Concat(unstored, a.staged.keys, a.prepared.stage.keys)
 	}
 	a.leaveKeysToStore()
-	k.rows, k.bytes = nil, 0
+	k.rows = nil
+	k.bytes = 0
 	for _, name := range unstored {
 		if row := old[name]; row != nil {
 			k.remember(name, row)

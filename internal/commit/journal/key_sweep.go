@@ -136,7 +136,8 @@ func (a *Actor) NextSweep(page state.RowPage) *Sweep {
 	if a.keys.isPartial {
 		return a.sweepPage(page)
 	}
-	j, s := a.shard.Journal, new(Sweep)
+	j := a.shard.Journal
+	s := new(Sweep)
 	a.discard(a.keys.expire(j.clock)...)
 	for len(a.obsolete) > 0 && (a.keys.holds(a.obsolete[0]) || s.add(a.obsolete[0], j.store.Limits())) {
 		a.obsolete = a.obsolete[1:]
@@ -152,7 +153,8 @@ func (a *Actor) NextSweep(page state.RowPage) *Sweep {
 
 // sweepPage returns the step that deletes the expired keys of a page.
 func (a *Actor) sweepPage(page state.RowPage) *Sweep {
-	j, k := a.shard.Journal, &a.keys
+	j := a.shard.Journal
+	k := &a.keys
 	s := &Sweep{plan: sweepPlan{due: sweepNow, firstExpiry: k.plan.firstExpiry}}
 	if k.plan.from == "" {
 		s.plan.firstExpiry = 0

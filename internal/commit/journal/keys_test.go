@@ -92,7 +92,7 @@ func (b *fixture) wantKey(a *journal.Actor, key string, want guarantee.Verdict) 
 		}
 		r, v = a.Look(guarantee.CallID{Key: key}, "M", 0)
 	}
-	if v != want || v == guarantee.Known && !strings.HasPrefix(string(r.GetPayload()), key) {
+	if v != want || (v == guarantee.Known && !strings.HasPrefix(string(r.GetPayload()), key)) {
 		b.t.Fatalf("the verdict about %s is %v with the reply %.20q, want %v", key, v, r.GetPayload(), want)
 	}
 }
@@ -115,7 +115,8 @@ func (b *fixture) sweep() *journal.Actor {
 	b.t.Helper()
 	for {
 		a := b.load("a", mine)
-		if a.Lifetime(); !isSweepDue(a) {
+		a.Lifetime()
+		if !isSweepDue(a) {
 			return a
 		}
 		b.commit(a, b.step(a))
@@ -224,7 +225,9 @@ func TestCorruptKey(t *testing.T) {
 	withKeys(t, 200, "x", func(t *testing.T, b *fixture, a *journal.Actor) {
 		c := a.Check()
 		stored, err := b.real.Load(t.Context(), c.Actor, mine)
-		c.Check, c.Record, c.Put = false, stored.Record, []state.Row{{Name: "k/M\x00z", Value: []byte{0xff}}}
+		c.Check = false
+		c.Record = stored.Record
+		c.Put = []state.Row{{Name: "k/M\x00z", Value: []byte{0xff}}}
 		if err := errors.Join(err, b.real.Commit(t.Context(), []state.Commit{c})); err != nil {
 			t.Fatal(err)
 		}
@@ -244,7 +247,8 @@ func TestSweepDeletesOnlyExpiredKeys(t *testing.T) {
 				time.Sleep(2*time.Hour + time.Minute)
 				b.addKeys(a, "k1-", n, "x")
 				time.Sleep(journal.KeyRetention - time.Second)
-				if a = b.sweep(); b.storedKeys() != n {
+				a = b.sweep()
+				if b.storedKeys() != n {
 					t.Fatalf("%d keys are left, want %d", b.storedKeys(), n)
 				}
 				b.wantKey(a, "k1-9", guarantee.Known)
@@ -340,14 +344,17 @@ func TestKeysOfOlderRelease(t *testing.T) {
 		}
 		a = b.load("a", mine)
 		b.wantKey(a, "k999", guarantee.Known)
-		if b.commit(a, b.step(a)); !journal.IsUpkeep(b.due("a")) {
+		b.commit(a, b.step(a))
+		if !journal.IsUpkeep(b.due("a")) {
 			t.Errorf("after a crash, nothing would continue the sweep: %v", b.due("a"))
 		}
-		if b.sweep(); b.storedKeys() != 1000 {
+		b.sweep()
+		if b.storedKeys() != 1000 {
 			t.Errorf("%d keys are left", b.storedKeys())
 		}
 		time.Sleep(time.Until(time.UnixMilli(b.due("a").Due)))
-		if b.sweep(); b.storedKeys() != 0 {
+		b.sweep()
+		if b.storedKeys() != 0 {
 			t.Errorf("%d keys are left", b.storedKeys())
 		}
 	})

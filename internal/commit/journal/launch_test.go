@@ -25,7 +25,8 @@ func store(t *testing.T, actors ...*journal.Actor) []error {
 	}
 	errs := make([]error, len(actors))
 	for i, a := range actors {
-		if errs[i] = a.Failure(err); err == nil {
+		errs[i] = a.Failure(err)
+		if err == nil {
 			l.Land(i)
 		}
 	}
@@ -43,7 +44,8 @@ func TestLaunchTogether(t *testing.T) {
 				t.Run(fmt.Sprint(first, second, third), func(t *testing.T) {
 					bubble.Test(t, func(t *testing.T) {
 						f := newFixture(t)
-						a, b := f.load("a", mine), f.load("b", mine)
+						a := f.load("a", mine)
+						b := f.load("b", mine)
 						for n := uint64(1); n <= 3; n++ {
 							content := fmt.Sprint("state ", n)
 							a.Add(turn(n, content))
@@ -96,7 +98,7 @@ func TestLaunchWithoutPrepared(t *testing.T) {
 				t.Fatal(err)
 			}
 			want("own", "own")
-			if agenda, err := f.real.Agenda(t.Context(), shard, "", 1); err != nil || len(agenda) > 0 && agenda[0].Agenda.Due == journal.AtOnce {
+			if agenda, err := f.real.Agenda(t.Context(), shard, "", 1); err != nil || (len(agenda) > 0 && agenda[0].Agenda.Due == journal.AtOnce) {
 				t.Errorf("the agenda %v has the message of the transaction (error %v)", agenda, err)
 			}
 			if got := timers(a); !slices.Equal(got, []string{"kept", "undone"}) {
@@ -112,7 +114,8 @@ func TestLaunchWithoutPrepared(t *testing.T) {
 			if _, ok := a.Restore(p.ID); !ok {
 				t.Fatal("the prepared turn is gone")
 			}
-			if a.Adopt(); a.Position() == before {
+			a.Adopt()
+			if a.Position() == before {
 				t.Error("an adopted turn does not count as a turn of the actor")
 			}
 			if err := store(t, a)[0]; err != nil {
@@ -145,12 +148,14 @@ func TestActorOncePerLaunch(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
-			a, b, other := f.load("a", mine), f.load("b", mine), f.load("c", mine)
+			a := f.load("a", mine)
+			b := f.load("b", mine)
+			other := f.load("c", mine)
 			a.Add(c.turn(f, b, other))
 			b.Add(journal.Delta{State: []byte("new")})
 			for _, err := range store(t, a, b) {
 				refused := new(journal.Error)
-				if c.stored && err != nil || !c.stored && (!errors.As(err, &refused) || !refused.Outdated) {
+				if (c.stored && err != nil) || (!c.stored && (!errors.As(err, &refused) || !refused.Outdated)) {
 					t.Errorf("the error is %v", err)
 				}
 			}
@@ -163,11 +168,13 @@ func TestActorOncePerLaunch(t *testing.T) {
 func TestUnstorableTurnOfAnotherActor(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	a, b := f.load("a", mine), f.load("b", mine)
+	a := f.load("a", mine)
+	b := f.load("b", mine)
 	a.Add(journal.Delta{State: []byte("new")})
 	b.Add(journal.Delta{State: make([]byte, journal.MaxTurn+1)})
 	errs := store(t, a, b)
-	innocent, guilty := new(journal.Error), new(journal.Error)
+	innocent := new(journal.Error)
+	guilty := new(journal.Error)
 	if !errors.As(errs[0], &innocent) || !innocent.Outdated || !errors.As(errs[1], &guilty) || guilty.Outdated {
 		t.Errorf("the errors are %v", errs)
 	}

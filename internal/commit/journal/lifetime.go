@@ -49,7 +49,7 @@ type lifetime struct {
 
 // life returns the lifetime of the actor.
 func (a *Actor) life() lifetime {
-	keepsValues := a.collections != nil && a.Headers().KeepValues() || a.KeepsLimits()
+	keepsValues := (a.collections != nil && a.Headers().KeepValues()) || a.KeepsLimits()
 	return lifetime{ttl: a.shard.TTL, used: a.used, clock: a.shard.Journal.clock, keepsValues: keepsValues}
 }
 

@@ -114,7 +114,8 @@ func TestRemoveWithFaults(t *testing.T) {
 						b.store.Flush()
 						b.store.SetPlan(statetest.CommitScript(first, second))
 						removed = b.remove(a)
-						first, second = statetest.Deliver, statetest.Deliver
+						first = statetest.Deliver
+						second = statetest.Deliver
 						b.store.SetPlan(nil)
 						if !removed && a.Lifetime() != journal.Lives {
 							t.Error("the actor can be removed again, although the first removal may still arrive")
@@ -142,7 +143,8 @@ func TestLifetimeWithTTL(t *testing.T) {
 		a := b.load("a", mine)
 		b.commit(a, turn(1, "x"))
 		a = b.load("a", mine)
-		if a.ExpireAfter(ttl); a.IsIndexed() {
+		a.ExpireAfter(ttl)
+		if a.IsIndexed() {
 			t.Error("the next commit would not store the time of use")
 		}
 		b.commit(a, journal.Delta{State: a.State(), Unused: true})

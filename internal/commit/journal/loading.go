@@ -35,7 +35,8 @@ func newLoading(partitions int) *loading {
 // read calls load when the partition of a shard has room for a load. If ctx ends before, the store is not asked.
 func (j *Journal) read(ctx context.Context, shard state.Shard, load func(context.Context) error) (err error) {
 	partition := j.store.Limits().Partition(shard)
-	slots, waiting := j.loading.slots[partition], &j.loading.delays[partition]
+	slots := j.loading.slots[partition]
+	waiting := &j.loading.delays[partition]
 	request := waiting.Begin()
 	defer func() { waiting.End(request, 1, err == nil) }()
 	select {

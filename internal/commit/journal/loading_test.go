@@ -33,7 +33,8 @@ func (s *slowLoads) Load(ctx context.Context, _ state.Actor, _ state.Fence) (sta
 // TestLoadsAreBounded checks that each partition gets a limited number of loads, and that the others wait without a timeout.
 func TestLoadsAreBounded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		busy, other := &slowLoads{Store: memstate.New()}, &slowLoads{Store: memstate.New()}
+		busy := &slowLoads{Store: memstate.New()}
+		other := &slowLoads{Store: memstate.New()}
 		j := journal.New(spread.New(busy, other), new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
 		defer j.Close()
 		var all sync.WaitGroup

@@ -49,7 +49,8 @@ func (p *processes) lineUp(sequence uint64, old, row *statev1.StoredTask) {
 		if l.ofTimer[timerOf(m)]--; l.ofTimer[timerOf(m)] == 0 {
 			delete(l.ofTimer, timerOf(m))
 		}
-		if l.set(sequence, row != nil && row.GetMessage().GetMethod() == m.GetMethod()); len(l.sequences) == 0 {
+		l.set(sequence, row != nil && row.GetMessage().GetMethod() == m.GetMethod())
+		if len(l.sequences) == 0 {
 			delete(p.lines, m.GetMethod())
 		}
 	}
@@ -100,7 +101,7 @@ func (p *processes) WaitsForTurn(method, timer string) bool {
 		return false
 	}
 	started := l.ofTimer[timer]
-	return started > 1 || started == 1 && timerOf(p.bySequence[l.sequences[0]].GetMessage()) != timer
+	return started > 1 || (started == 1 && timerOf(p.bySequence[l.sequences[0]].GetMessage()) != timer)
 }
 
 // reorder updates the lists before a change is applied.

@@ -11,7 +11,8 @@ import (
 
 // TestOrder compares the lists of order.go with searches of all items, after random changes.
 func TestOrder(t *testing.T) {
-	random, it := rand.New(rand.NewPCG(1, 2)), new(items)
+	random := rand.New(rand.NewPCG(1, 2))
+	it := new(items)
 	for step := range 3000 {
 		var row *statev1.StoredTask
 		if random.IntN(2) == 0 {
@@ -22,7 +23,9 @@ func TestOrder(t *testing.T) {
 
 		var received, firsts []uint64
 		var failing []*statev1.StoredTask
-		stopped, started, waiting := 0, make(map[string]bool), make(map[[2]string]bool)
+		stopped := 0
+		started := make(map[string]bool)
+		waiting := make(map[[2]string]bool)
 		note := func(row *statev1.StoredTask) bool {
 			if row.GetRetry().GetAttempts() > 0 {
 				failing = append(failing, row)
@@ -54,7 +57,8 @@ func TestOrder(t *testing.T) {
 
 // crowded returns n processes, messages and timers.
 func crowded(n uint64) *items {
-	it, row := new(items), &statev1.StoredTask{Message: &statev1.Message{Method: "Run"}, DueNanos: 1}
+	it := new(items)
+	row := &statev1.StoredTask{Message: &statev1.Message{Method: "Run"}, DueNanos: 1}
 	for i := range n {
 		it.apply(PutProcess(i+1, row))
 		it.apply(PutInbox(i+1, row))
@@ -75,7 +79,8 @@ func lookAround(it *items) {
 
 // TestTurnsDoNotSort checks that a turn makes no list of all items.
 func TestTurnsDoNotSort(t *testing.T) {
-	few, many := crowded(1), crowded(1000)
+	few := crowded(1)
+	many := crowded(1000)
 	if a, b := testing.AllocsPerRun(10, func() { lookAround(few) }), testing.AllocsPerRun(10, func() { lookAround(many) }); b > a {
 		t.Errorf("a turn allocates %v times with 3 items, and %v times with 3,000", a, b)
 	}

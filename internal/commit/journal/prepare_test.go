@@ -62,7 +62,9 @@ func TestStoredTogether(t *testing.T) {
 				t.Run(fmt.Sprint(first, second, third), func(t *testing.T) {
 					bubble.Test(t, func(t *testing.T) {
 						b := newFixture(t)
-						root, other, reader := b.load("a", mine), b.load("b", mine), b.load("c", mine)
+						root := b.load("a", mine)
+						other := b.load("b", mine)
+						reader := b.load("c", mine)
 						for n := uint64(1); n <= 3; n++ {
 							content := fmt.Sprint("state ", n)
 							p := prepare(t, other, content)
@@ -104,7 +106,8 @@ func TestResolve(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
 				b := newFixture(t)
-				root, other := b.load("a", mine), b.load("b", mine)
+				root := b.load("a", mine)
+				other := b.load("b", mine)
 				ps := []journal.Prepared{prepare(t, other, "undone")}
 				if got, ok := other.Restore(nil); !ok || len(got) != 0 {
 					t.Fatalf("restored is %q, %v", got, ok)
@@ -124,7 +127,7 @@ func TestResolve(t *testing.T) {
 				}
 				b.store.SetPlan(statetest.CommitScript(statetest.Lose, statetest.Hide))
 				id, err := other.Resolve(t.Context(), ps[0].ID, ps[1].ID, ps[2].ID)
-				if err != nil || (id != nil) != c.stored || c.stored && !slices.Equal(id, ps[c.listed].ID) {
+				if err != nil || (id != nil) != c.stored || (c.stored && !slices.Equal(id, ps[c.listed].ID)) {
 					t.Fatalf("Resolve = %x, %v", id, err)
 				}
 				want := [2]string{}
@@ -184,7 +187,8 @@ func TestRefusedTogether(t *testing.T) {
 			if err := errors.Join(b.store.Seal(t.Context(), []state.Seal{{Shard: away, Fence: mine}})...); err != nil {
 				t.Fatal(err)
 			}
-			root, reader := b.load("a", mine), b.load("c", mine)
+			root := b.load("a", mine)
+			reader := b.load("c", mine)
 			other, err := b.Load(t.Context(), state.Actor{Shard: away, Key: "b"}, mine, nil)
 			if err != nil {
 				t.Fatal(err)
@@ -215,7 +219,8 @@ func TestActorOncePerGroup(t *testing.T) {
 		j := journal.New(store, new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
 		defer j.Close()
 		const n = 40
-		actors, results := make([]*journal.Actor, 3*n), make([]error, 3*n)
+		actors := make([]*journal.Actor, 3*n)
+		results := make([]error, 3*n)
 		for i := range actors {
 			var err error
 			if actors[i], err = j.Load(t.Context(), state.Actor{Shard: shard, Key: fmt.Sprint("a", i)}, mine, nil); err != nil {
@@ -224,7 +229,8 @@ func TestActorOncePerGroup(t *testing.T) {
 		}
 		turns := make([]journal.Delta, len(actors))
 		for i := range turns { // before any commit changes a version
-			if turns[i] = turn(1, "x"); i < 2*n {
+			turns[i] = turn(1, "x")
+			if i < 2*n {
 				turns[i].With = []state.Commit{actors[i^1].Check()}
 			}
 		}
@@ -244,7 +250,8 @@ func TestActorOncePerGroup(t *testing.T) {
 			t.Errorf("another turn failed too: %v", err)
 		}
 		for _, keys := range store.seen {
-			if slices.Sort(keys); len(slices.Compact(slices.Clone(keys))) != len(keys) {
+			slices.Sort(keys)
+			if len(slices.Compact(slices.Clone(keys))) != len(keys) {
 				t.Errorf("an actor is twice in the group %v", keys)
 			}
 		}
@@ -281,7 +288,8 @@ func TestRestore(t *testing.T) {
 		name, _, due := a.Timer(1)
 		return view{string(state), name, due, a.Counts()}
 	}
-	views, ids := []view{see(a, a.State())}, [][]byte{nil}
+	views := []view{see(a, a.State())}
+	ids := [][]byte{nil}
 	for i, changes := range steps {
 		p := prepare(t, a, fmt.Sprint("step ", i), changes...)
 		views, ids = append(views, see(a, fmt.Append(nil, "step ", i))), append(ids, p.ID)
@@ -333,7 +341,7 @@ func TestLimitsTogether(t *testing.T) {
 		"too many bytes":  {with(1, strings.Repeat("x", 300<<10), large), false},
 		"alone it is all": {with(1, strings.Repeat("x", 300<<10)), true},
 	} {
-		if err := root.CheckSize(c.turn.Write()); (err == nil) != c.fits || err != nil && !errors.Is(err, state.ErrTooLarge) {
+		if err := root.CheckSize(c.turn.Write()); (err == nil) != c.fits || (err != nil && !errors.Is(err, state.ErrTooLarge)) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -354,8 +362,10 @@ func TestRandomTransfers(t *testing.T) {
 	const actors, each = 4, 100
 	for seed := range seed.Range(t, 30) {
 		bubble.Test(t, func(t *testing.T) {
-			b, r := newFixture(t), rand.New(rand.NewPCG(seed, 1))
-			as, balances := make([]*journal.Actor, actors), make([]int, actors)
+			b := newFixture(t)
+			r := rand.New(rand.NewPCG(seed, 1))
+			as := make([]*journal.Actor, actors)
+			balances := make([]int, actors)
 			key := func(i int) string { return fmt.Sprint("a", i) }
 			for i := range as {
 				as[i], balances[i] = b.load(key(i), mine), each
@@ -363,7 +373,10 @@ func TestRandomTransfers(t *testing.T) {
 			b.store.SetPlan(statetest.Random(seed, 0.5))
 			for n := uint64(1); n <= 60; n++ {
 				order := r.Perm(actors)
-				from, to, seen, amount := order[0], order[1], order[2], r.IntN(9)
+				from := order[0]
+				to := order[1]
+				seen := order[2]
+				amount := r.IntN(9)
 				p := prepare(t, as[to], strconv.Itoa(balances[to]+amount))
 				err := as[from].Commit(t.Context(), with(n, strconv.Itoa(balances[from]-amount), p.Commit, as[seen].Check()))
 				e := new(journal.Error)

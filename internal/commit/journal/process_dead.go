@@ -31,7 +31,8 @@ func isHeldProcess(row *statev1.StoredTask) bool {
 
 // ArchiveProcesses returns the changes of a turn that moves the oldest dead processes to the archive, or nil if all may stay.
 func (it *items) ArchiveProcesses() (changes []Change) {
-	excess, bytes := it.stopped-HeldDeadProcesses, 0
+	excess := it.stopped - HeldDeadProcesses
+	bytes := 0
 	if it.bytes > heldDeadBytes {
 		excess = it.stopped
 	}
@@ -43,7 +44,8 @@ func (it *items) ArchiveProcesses() (changes []Change) {
 			continue
 		}
 		row := proto.CloneOf(it.dead[number])
-		if row.IsArchived = true; isHeld(row) { // it blocks a queue
+		row.IsArchived = true
+		if isHeld(row) { // it blocks a queue
 			continue
 		}
 		changes, bytes = append(changes, PutDead(number, row)), bytes+proto.Size(row)
@@ -57,8 +59,10 @@ func (it *items) ArchiveProcesses() (changes []Change) {
 // FetchProcess returns the change that brings a process from ReadArchived back into memory as a dead letter, and the size of its rows. It
 // may be called beside the other methods.
 func (a *Actor) FetchProcess(ctx context.Context, archived *statev1.StoredTask) (c Change, bytes int, err error) {
-	number, row := archived.GetSequence(), proto.CloneOf(archived)
-	row.Sequence, row.IsArchived = 0, false
+	number := archived.GetSequence()
+	row := proto.CloneOf(archived)
+	row.Sequence = 0
+	row.IsArchived = false
 	var fetched items
 	if err := a.readSteps(ctx, []state.Span{stepsOf(number)}, &fetched); err != nil {
 		return c, 0, err
@@ -96,7 +100,8 @@ func (a *Actor) ReadArchivedProcesses(ctx context.Context, after uint64) (found 
 // ReplaceArchived changes a process from ReadArchivedProcesses, which stays in the archive. It modifies the row.
 func ReplaceArchived(row *statev1.StoredTask) Change {
 	c := PutDead(row.GetSequence(), row)
-	row.Sequence, c.wasArchived = 0, true
+	row.Sequence = 0
+	c.wasArchived = true
 	return c
 }
 
@@ -120,9 +125,11 @@ func (a *Actor) loadSteps(ctx context.Context, first []state.Row) error {
 		return nil
 	}
 	rest := state.Span{From: state.KeySpan(first[len(first)-1].Name).To, To: state.PrefixSpan(stepRow).To}
-	wanted, unread := first, []state.Span{rest}
+	wanted := first
+	unread := []state.Span{rest}
 	if a.mayHaveProcesses {
-		wanted, unread = nil, nil
+		wanted = nil
+		unread = nil
 		numbers := slices.AppendSeq(slices.Clone([]uint64(a.held)), maps.Keys(a.bySequence))
 		slices.Sort(numbers)
 		for _, number := range numbers {
@@ -161,7 +168,8 @@ func (a *Actor) readSteps(ctx context.Context, spans []state.Span, to *items) er
 // spansFrom returns the parts of some spans from a name on.
 func spansFrom(spans []state.Span, name string) (rest []state.Span) {
 	for _, s := range spans {
-		if s.From = max(s.From, name); !s.IsEmpty() {
+		s.From = max(s.From, name)
+		if !s.IsEmpty() {
 			rest = append(rest, s)
 		}
 	}

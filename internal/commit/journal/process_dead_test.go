@@ -16,7 +16,8 @@ import (
 // rewrite changes the stored record of an actor.
 func (f *archiveFixture) rewrite(key string, change func(*statev1.ActorRecord)) {
 	f.Helper()
-	id, record := state.Actor{Shard: shard, Key: key}, new(statev1.ActorRecord)
+	id := state.Actor{Shard: shard, Key: key}
+	record := new(statev1.ActorRecord)
 	s, err := f.store.Load(f.Context(), id, mine)
 	f.must(errors.Join(err, proto.Unmarshal(s.Record, record)))
 	change(record)
@@ -51,7 +52,8 @@ func TestArchiveOfProcesses(t *testing.T) {
 		if r.GetDead() != nil {
 			t.Error("release v0.4.0 would not find the archived processes")
 		}
-		r.Dead, r.DeadWithProcesses = new(statev1.DeadSummary), nil
+		r.Dead = new(statev1.DeadSummary)
+		r.DeadWithProcesses = nil
 		for range dead {
 			r.Dead.Held = append(r.Dead.Held, 1)
 		}

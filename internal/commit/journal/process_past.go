@@ -73,7 +73,7 @@ func (a *Actor) IsForgotten(row *statev1.StoredTask, now int64) bool {
 func (a *Actor) ForgetPast(now int64, most int) (changes []Change) {
 	left := len(a.past)
 	for _, sequence := range slices.Sorted(maps.Keys(a.past)) {
-		if len(changes) == most || left < MaxPast && !a.IsForgotten(a.past[sequence], now) {
+		if len(changes) == most || (left < MaxPast && !a.IsForgotten(a.past[sequence], now)) {
 			break
 		}
 		left--
@@ -108,11 +108,13 @@ func (a *Actor) ForgetArchived(page state.RowPage, now int64) (changes []Change)
 	}
 	for _, stored := range page.Rows {
 		row, err := decodeNumbered(stored)
-		if it.search.after = max(it.search.after, row.GetSequence()); err != nil || a.IsForgotten(row, now) {
+		it.search.after = max(it.search.after, row.GetSequence())
+		if err != nil || a.IsForgotten(row, now) {
 			changes = append(changes, Change{name: stored.Name})
 			continue
 		}
-		if it.search.kept.add(endOf(row)); nanos.Add(row.GetStartedNanos(), it.keepsPast) > now {
+		it.search.kept.add(endOf(row))
+		if nanos.Add(row.GetStartedNanos(), it.keepsPast) > now {
 			it.search.kept.add(row.GetStartedNanos()) // the following processes have ended after this start
 			page.More = false
 			break
@@ -135,7 +137,7 @@ func (a *Actor) ForgetArchived(page state.RowPage, now int64) (changes []Change)
 // PastWake returns when an actor that waits for timers, retries or processes has to remove its archived records at the latest, or 0.
 // Other actors do that in their upkeep, see pastDue.
 func (it *items) PastWake() int64 {
-	if it.ends.last == 0 || len(it.bySequence) == 0 && it.planned() == [4]int64{} {
+	if it.ends.last == 0 || (len(it.bySequence) == 0 && it.planned() == [4]int64{}) {
 		return 0
 	}
 	return nanos.Add(it.ends.last, it.keepsPast)

@@ -58,7 +58,8 @@ func TestProcessesLikeModel(t *testing.T) {
 		a := b.load("a", mine)
 		model := make(map[string]bool) // "process", or "process/step"
 		for range 30 {
-			prepared, stored := random.IntN(3) == 0, random.IntN(3) > 0
+			prepared := random.IntN(3) == 0
+			stored := random.IntN(3) > 0
 			before := maps.Clone(model)
 			var last journal.Prepared
 			for range 1 + random.IntN(4) {
@@ -96,8 +97,10 @@ func TestProcessesLikeModel(t *testing.T) {
 }
 
 func randomChange(random *rand.Rand, model map[string]bool) journal.Delta {
-	n, name := 1+random.Uint64N(3), fmt.Sprint("step ", random.IntN(4))
-	row, rows := fmt.Sprint(n), fmt.Sprint(n, "/")
+	n := 1 + random.Uint64N(3)
+	name := fmt.Sprint("step ", random.IntN(4))
+	row := fmt.Sprint(n)
+	rows := fmt.Sprint(n, "/")
 	removeSteps := func() {
 		maps.DeleteFunc(model, func(k string, _ bool) bool { return len(k) > len(rows) && k[:len(rows)] == rows })
 	}
@@ -167,7 +170,8 @@ func TestStepsDoNotWriteState(t *testing.T) {
 		written = w.Commits[0].Size()
 		return statetest.Deliver
 	})
-	a, content := b.load("a", mine), []byte(strings.Repeat("x", 50_000))
+	a := b.load("a", mine)
+	content := []byte(strings.Repeat("x", 50_000))
 	for i, changes := range [][]journal.Change{{journal.PutProcess(1, process("M"))}, {journal.PutStep(1, "a", step("ok"))},
 		{journal.PutStep(1, "b", step("ok"))}, {journal.RemoveProcess(1), journal.RemoveSteps(1)}, nil} {
 		if err := a.Commit(t.Context(), journal.Delta{State: content, Changes: changes}); err != nil {
@@ -185,7 +189,8 @@ func TestStateBesideProcesses(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 2))
 			b := newFixture(t)
-			a, content := b.load("a", mine), ""
+			a := b.load("a", mine)
+			content := ""
 			for n := range 30 {
 				var changes []journal.Change
 				switch random.IntN(5) {
@@ -219,8 +224,10 @@ func TestLastTimes(t *testing.T) {
 	b := newFixture(t)
 	a := b.load("a", mine)
 	a.KeepPast(math.MaxInt64)
-	waits, ended := process("A"), process("A")
-	waits.WaitsNanos, ended.Past = nanos.Never, &statev1.PastProcess{EndedNanos: 5}
+	waits := process("A")
+	ended := process("A")
+	waits.WaitsNanos = nanos.Never
+	ended.Past = &statev1.PastProcess{EndedNanos: 5}
 	for _, changes := range [][]journal.Change{{journal.PutProcess(1, waits)}, {journal.RemoveProcess(1), journal.PutPast(1, ended)}} {
 		b.commit(a, journal.Delta{Changes: changes})
 		var all []journal.Work

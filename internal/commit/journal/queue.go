@@ -136,7 +136,8 @@ func (qs *queues) update(method string, change func(*Queue)) {
 		qs.byMethod = slices.Insert(qs.byMethod, i, &Queue{Method: method})
 	}
 	q := qs.byMethod[i]
-	if change(q); q.Queue == nil && len(q.front)+len(q.blocking) == 0 {
+	change(q)
+	if q.Queue == nil && len(q.front)+len(q.blocking) == 0 {
 		qs.byMethod = slices.Delete(qs.byMethod, i, i+1)
 	}
 }
@@ -212,7 +213,7 @@ const (
 
 // HasRoom reports whether the front takes further elements. q may be nil.
 func (q *Queue) HasRoom() bool {
-	return q == nil || len(q.front)-q.passed <= FrontStep && q.bytes <= FrontStepBytes+min(q.passed*MaxItem, maxFrontBytes) && len(q.front) < maxFront
+	return q == nil || (len(q.front)-q.passed <= FrontStep && q.bytes <= FrontStepBytes+min(q.passed*MaxItem, maxFrontBytes) && len(q.front) < maxFront)
 }
 
 // Wants returns how many elements the front takes from the backlog now. It reaches ahead if it is asked to, and behind elements that have
@@ -324,7 +325,7 @@ func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1
 		return 0, nil, 0
 	}
 	opens := q.Opens()
-	if opens == UntilResumed || q.GetRules().GetIsProcess() && (len(it.Line(q.Method)) >= q.AtOnce() || it.LacksRoomForProcess()) {
+	if opens == UntilResumed || (q.GetRules().GetIsProcess() && (len(it.Line(q.Method)) >= q.AtOnce() || it.LacksRoomForProcess())) {
 		return 0, nil, 0
 	}
 	var blocked map[string]bool // senders
@@ -338,7 +339,8 @@ func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1
 		if max(retry, opens) <= now {
 			return sequence, row, 0
 		}
-		if wait = min(wait, max(retry, opens)); retry <= opens || q.GetRules().GetStrictOrder() {
+		wait = min(wait, max(retry, opens))
+		if retry <= opens || q.GetRules().GetStrictOrder() {
 			break
 		}
 		if !isPassed(row) {

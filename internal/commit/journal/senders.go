@@ -59,7 +59,7 @@ func (s *senders) mayRepeat(ctx context.Context, key string, callers []caller, u
 		shard := state.Shard{Kind: kind, Number: number}
 		r := s.shards[shard]
 		lastUse := used*int64(time.Second) + int64(retentionStep)
-		if r == nil || r.at <= lastUse || r.has(key, c.session) && s.clock.Since(r.at) > sendersAge {
+		if r == nil || r.at <= lastUse || (r.has(key, c.session) && s.clock.Since(r.at) > sendersAge) {
 			ctx, cancel := context.WithTimeout(ctx, sendersTimeout)
 			var err error
 			r, err = s.read(ctx, shard)
@@ -81,13 +81,14 @@ func (s *senders) mayRepeat(ctx context.Context, key string, callers []caller, u
 
 func (r *receivers) has(key, caller string) bool {
 	_, found := r.keys[key]
-	return found || r.tooMany || r.hasBroadcasts && isBroadcastCaller(caller)
+	return found || r.tooMany || (r.hasBroadcasts && isBroadcastCaller(caller))
 }
 
 // read reads the receivers of the messages that a shard has stored.
 func (s *senders) read(ctx context.Context, shard state.Shard) (*receivers, error) {
 	r := &receivers{at: s.clock.Elapsed(), keys: make(map[string]struct{})}
-	fence, read := state.Fence{}, 0
+	fence := state.Fence{}
+	read := 0
 	for after := ""; ; {
 		page, err := s.store.Agenda(ctx, shard, after, sendingPage)
 		if err != nil {

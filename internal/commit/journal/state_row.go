@@ -34,7 +34,8 @@ func (a *Actor) stateRows() int { return min(len(a.bySequence)+len(a.Headers()),
 // withoutState returns a record without its state, if that is in a row.
 func withoutState(r *statev1.ActorRecord, apart bool) *statev1.ActorRecord {
 	if apart {
-		r.State, r.Apart = nil, true
+		r.State = nil
+		r.Apart = true
 	}
 	return r
 }

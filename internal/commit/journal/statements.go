@@ -15,7 +15,8 @@ const aloneAfterClash = time.Second
 
 // statementLane returns the lane for an entry with statements, and decides whether it is written alone. The caller holds j.mu.
 func (j *Journal) statementLane(e *entry) *lane {
-	l, limits := &j.lanes[len(j.lanes)-1], j.store.Limits()
+	l := &j.lanes[len(j.lanes)-1]
+	limits := j.store.Limits()
 	e.alone = !limits.SharesStatements || limits.Partitions > 1 || time.Now().Before(l.aloneUntil)
 	return l
 }

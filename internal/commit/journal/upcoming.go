@@ -100,7 +100,8 @@ func (c *Copy) Follow(commit *state.Commit) bool {
 func (c *Copy) Work(idle int64) Work {
 	w := Work{Actor: c.actor, Due: math.MaxInt64, Latest: math.MaxInt64}
 	c.items.eachPlanned(func(at int64, row *statev1.StoredTask) {
-		if w.Due = min(w.Due, at); at != 0 && at == row.GetRetry().GetRetryNanos() && !IsPaused(row) {
+		w.Due = min(w.Due, at)
+		if at != 0 && at == row.GetRetry().GetRetryNanos() && !IsPaused(row) {
 			w.Retries++
 			at = nanos.Add(at, retryLateness(row, idle))
 		}
@@ -108,7 +109,8 @@ func (c *Copy) Work(idle int64) Work {
 	})
 	for _, hs := range c.headers {
 		if at := hs.Due() * int64(time.Millisecond); hs.HaveGaps() {
-			w.Due, w.Latest = 0, 0
+			w.Due = 0
+			w.Latest = 0
 		} else if at != 0 {
 			w.Due, w.Latest = min(w.Due, at), min(w.Latest, at)
 		}

@@ -51,7 +51,8 @@ func (v *values) keep(id collection.ValueID) {
 
 // doubt notes a value, unless an item refers to it. number is that of the only dead letter that can do so, or 0 if it is unknown.
 func (v *values) doubt(id collection.ValueID, number uint64) {
-	switch v.keep(id); {
+	v.keep(id)
+	switch {
 	case v.references[id] > 0:
 	case number == 0:
 		v.requests[id] = true
@@ -65,7 +66,8 @@ func (v *values) open() int { return len(v.doubts) + len(v.requests) + len(v.sou
 
 // relist lets the search begin again with all values.
 func (v *values) relist() {
-	v.isListed, v.listFrom = false, ""
+	v.isListed = false
+	v.listFrom = ""
 	clear(v.sought)
 }
 

@@ -54,7 +54,8 @@ func (a *Actor) SearchValues() *ValueSearch {
 		lists: !v.isListed, listFrom: v.listFrom, mayBeLast: len(v.references) == 0 && v.open() <= maxRemovedValues}
 	s.header, _ = a.Headers().Live(collection.ValuesNumber)
 	for id, number := range v.doubts {
-		if s.checked[id] = number; number&forCallers == 0 && a.dead[number] == nil && a.bySequence[number] == nil {
+		s.checked[id] = number
+		if number&forCallers == 0 && a.dead[number] == nil && a.bySequence[number] == nil {
 			s.absent = append(s.absent, number)
 		}
 		if len(s.checked) == maxCheckedValues {
@@ -127,7 +128,8 @@ func (s *ValueSearch) readPlace(ctx context.Context) error {
 
 // EndSearch returns the changes of rows that remove unused values, or nil. The caller must submit a write, because the agenda changes.
 func (a *Actor) EndSearch(s *ValueSearch) *collection.Changes {
-	v, hs := a.values, a.Headers()
+	v := a.values
+	hs := a.Headers()
 	v.endWalk(s)
 	v.endList(s)
 	v.endChecks(s, a.shard.Journal.clock)
@@ -174,7 +176,8 @@ func (v *values) endList(s *ValueSearch) {
 			v.doubt(id, id.Process)
 		}
 	}
-	v.isListed, v.listFrom = s.listFrom == "", s.listFrom
+	v.isListed = s.listFrom == ""
+	v.listFrom = s.listFrom
 }
 
 // endChecks keeps the values of archived dead letters, and the replies that callers may still ask for.

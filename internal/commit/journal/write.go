@@ -69,11 +69,17 @@ type Author interface {
 
 // SetState offers the encoded state that the actor has in memory. The Cause decides whether it is stored. Otherwise, and without
 // SetState, the latest state stays.
-func (w *Write) SetState(encoded []byte) { w.state, w.hasState = encoded, true }
+func (w *Write) SetState(encoded []byte) {
+	w.state = encoded
+	w.hasState = true
+}
 
 // DeleteActor makes the write store no state, and end the actor's Birth. If clears is true, it also removes the timers, dead letters
 // and processes, before Changes are applied. Messages stay.
-func (w *Write) DeleteActor(clears bool) { w.deletes, w.clears = true, clears }
+func (w *Write) DeleteActor(clears bool) {
+	w.deletes = true
+	w.clears = clears
+}
 
 // Deletes reports whether DeleteActor was called.
 func (w *Write) Deletes() bool { return w.deletes }

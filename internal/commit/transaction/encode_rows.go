@@ -15,7 +15,8 @@ func encodeCollections(c *state.Commit, m *linkv1.TransactionPart) {
 	if len(c.Collections) == 0 {
 		return
 	}
-	m.Version, m.Actor.Version = c.Version, versionWithRows
+	m.Version = c.Version
+	m.Actor.Version = versionWithRows
 	for _, of := range c.Collections {
 		out := &linkv1.CollectionChange{Collection: of.Collection, Purge: collection.EncodeSpans(of.Purge), SetsGaps: of.SetsGaps,
 			Gaps: collection.EncodeSpans(of.Gaps), Remove: of.Remove}

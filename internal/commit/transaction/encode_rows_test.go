@@ -16,7 +16,8 @@ func TestPartWithoutItsRows(t *testing.T) {
 	if received.Version < 1<<62 {
 		t.Errorf("without its rows, the part has the version %d, which an actor can have", received.Version)
 	}
-	if decodeCollections(m, &received); received.Version != sent.Version || len(received.Collections) != 1 {
+	decodeCollections(m, &received)
+	if received.Version != sent.Version || len(received.Collections) != 1 {
 		t.Errorf("with its rows, the part is %+v", received)
 	}
 }

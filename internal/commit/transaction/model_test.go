@@ -117,12 +117,15 @@ func (m *setting) older(s *modelState, actor int, of uint8) bool {
 // end ends the waiting of an actor. If ask is true, the node reads the result from the store: it tries to write the
 // actor's old state under the version that the transaction also needs. Otherwise it has received the decision.
 func (m *setting) end(s *modelState, mem *modelMemory, actor int, ask bool) {
-	isRoot, result := mem.phase == committing, frameUndone
+	isRoot := mem.phase == committing
+	result := frameUndone
 	switch {
-	case ask && (isRoot && m.without == resolveCommit || !isRoot && m.without == resolveLock):
+	case ask && ((isRoot && m.without == resolveCommit) || (!isRoot && m.without == resolveLock)):
 		// The protection is disabled: the actor returns to its old state.
 	case mem.won:
-		mem.effects, mem.version, result = s.store[actor], true, frameStored
+		mem.effects = s.store[actor]
+		mem.version = true
+		result = frameStored
 	case !mem.fence || !mem.version:
 		*mem = modelMemory{} // the new owner has the current state, or this node must load it again
 		return
@@ -131,7 +134,8 @@ func (m *setting) end(s *modelState, mem *modelMemory, actor int, ask bool) {
 		m.outdate(s, actor, false)
 		mem.version = true
 	}
-	if mem.phase = free; isRoot {
+	mem.phase = free
+	if isRoot {
 		m.tell(&s.attempts[mem.attempt], result)
 	}
 }
@@ -142,12 +146,14 @@ func (m *setting) tell(x *modelAttempt, result int) { x.frames[result] = 1<<len(
 // apply applies the writes of attempts in one store transaction. All comparisons come before the first write.
 func (m *setting) apply(s *modelState, attempts ...int) {
 	for _, t := range attempts {
-		if s.attempts[t].write = false; !m.allowed(s, t) {
+		s.attempts[t].write = false
+		if !m.allowed(s, t) {
 			return
 		}
 	}
 	for _, t := range attempts {
-		x, seen := s.attempts[t], [2]uint8{}
+		x := s.attempts[t]
+		seen := [2]uint8{}
 		for i, actor := range m.paths[x.of] {
 			if j := slices.Index(m.paths[1-x.of], actor); j >= 0 && m.reads[1-x.of]&(1<<j) == 0 {
 				seen[min(x.parts[i].effects[1-x.of], 1)] = 1
@@ -173,7 +179,7 @@ func (m *setting) allowed(s *modelState, t int) bool {
 		if m.without == compareReads && m.reads[x.of]>>i&1 == 1 {
 			continue
 		}
-		if !p.fence && m.without != compareFence || !p.version && m.without != compareVersion {
+		if (!p.fence && m.without != compareFence) || (!p.version && m.without != compareVersion) {
 			return false
 		}
 	}
@@ -200,7 +206,8 @@ type try func(forward bool, do func(t *modelState))
 
 // stepMemory generates the steps of an actor in the memory of a node.
 func (m *setting) stepMemory(s *modelState, i int, try try) {
-	mem, actor := s.memory[i], i%modelActors
+	mem := s.memory[i]
+	actor := i % modelActors
 	if mem.owned && !mem.fence {
 		try(true, func(t *modelState) { t.memory[i] = modelMemory{} }) // the node notices that it is not the owner
 	}
@@ -220,7 +227,8 @@ func (m *setting) stepMemory(s *modelState, i int, try try) {
 	owned := s.memory[actor].fence || s.memory[modelActors+actor].fence
 	if slices.Contains(slices.Concat(m.paths[0], m.paths[1]), actor) && !mem.fence && (!owned || s.take > 0) {
 		try(!owned, func(t *modelState) { // the node becomes the owner, increases the fence and loads the actor
-			if m.outdate(t, actor, true); owned {
+			m.outdate(t, actor, true)
+			if owned {
 				t.take--
 			}
 			t.memory[i] = modelMemory{owned: true, modelPart: modelPart{true, true, s.store[actor]}}
@@ -230,7 +238,8 @@ func (m *setting) stepMemory(s *modelState, i int, try try) {
 
 // stepWaiting generates the steps of an actor that waits.
 func (m *setting) stepWaiting(s *modelState, i int, try try) {
-	mem, actor := s.memory[i], i%modelActors
+	mem := s.memory[i]
+	actor := i % modelActors
 	x := &s.attempts[mem.attempt]
 	switch bit := uint8(1) << x.step; mem.phase {
 	case calling:
@@ -275,13 +284,15 @@ func (m *setting) stepWaiting(s *modelState, i int, try try) {
 func (m *setting) stepAttempt(s *modelState, id int, try try) {
 	x := &s.attempts[id]
 	for f := range len(x.frames) * modelActors {
-		frame, i, bit := f/modelActors, f%modelActors, uint8(1)<<(f%modelActors)
+		frame := f / modelActors
+		i := f % modelActors
+		bit := uint8(1) << (f % modelActors)
 		if x.frames[frame]&bit == 0 {
 			continue
 		}
 		try(x.step == 0, func(t *modelState) { t.attempts[id].frames[frame] &^= bit }) // the message is lost
 		for j := m.paths[x.of][i]; frame == frameCall && j < len(s.memory); j += modelActors {
-			if mem := s.memory[j]; mem.owned && (mem.phase == free || mem.phase == locked && int(mem.attempt) == id) {
+			if mem := s.memory[j]; mem.owned && (mem.phase == free || (mem.phase == locked && int(mem.attempt) == id)) {
 				try(x.step > 0, func(t *modelState) { m.serve(t, id, i, j) })
 			}
 		}
@@ -299,12 +310,16 @@ func (m *setting) stepAttempt(s *modelState, id int, try try) {
 
 // serve handles the call of an attempt at its i-th actor. j is the index of that actor in memory.
 func (m *setting) serve(t *modelState, id, i, j int) {
-	x, mem, bit := &t.attempts[id], &t.memory[j], uint8(1)<<i
+	x := &t.attempts[id]
+	mem := &t.memory[j]
+	bit := uint8(1) << i
 	part := mem.modelPart
 	if m.reads[x.of]&bit == 0 {
 		part.effects[x.of]++
-		if mem.phase, mem.attempt = locked, uint8(id); m.without == lockActors {
-			mem.phase, mem.effects = free, part.effects
+		mem.phase, mem.attempt = locked, uint8(id)
+		if m.without == lockActors {
+			mem.phase = free
+			mem.effects = part.effects
 		}
 	}
 	if int(x.step) == i {
@@ -315,20 +330,24 @@ func (m *setting) serve(t *modelState, id, i, j int) {
 // normalize gives equivalent states the same representation. It clears fields that can have no effect any more, and
 // sorts the attempts.
 func (m *setting) normalize(s *modelState) {
-	at, live := [modelAttempts]uint8{}, [modelAttempts]bool{}
+	at := [modelAttempts]uint8{}
+	live := [modelAttempts]bool{}
 	for i, mem := range s.memory {
 		s.memory[i].won = mem.won && mem.phase != free
 		at[mem.attempt] |= min(mem.phase, 1) << i
 		live[mem.attempt] = live[mem.attempt] || mem.phase == calling || mem.phase == committing
 	}
-	order, old := [modelAttempts]int{0, 1, 2}, s.attempts
+	order := [modelAttempts]int{0, 1, 2}
+	old := s.attempts
 	for t := range s.attempts {
 		x := &old[t]
-		if x.at = at[t]; x.write && !m.allowed(s, t) {
+		x.at = at[t]
+		if x.write && !m.allowed(s, t) {
 			x.parts = [modelActors]modelPart{}
 		}
 		if !live[t] {
-			if x.frames[frameReply], x.step = 0, 0; !x.write {
+			x.frames[frameReply], x.step = 0, 0
+			if !x.write {
 				x.parts = [modelActors]modelPart{}
 			}
 		}
@@ -350,13 +369,14 @@ func raw[T any](v *T) string { return unsafe.String((*byte)(unsafe.Pointer(v)), 
 // wrong returns a description of an invalid state, or "". quiet is true if both transactions are stored and no actor is
 // locked.
 func (m *setting) wrong(s *modelState) (what string, quiet bool) {
-	if quiet = true; s.saw[0]+s.saw[1] > 1 {
+	quiet = true
+	if s.saw[0]+s.saw[1] > 1 {
 		what = "not serializable: a transaction has seen half of the other one, or neither has seen the other"
 	}
 	for i, mem := range s.memory {
 		quiet = quiet && mem.phase == free
 		e := s.store[i%modelActors]
-		if mem.owned && mem.phase == free && (mem.fence && mem.effects != e || mem.effects[0] > e[0] || mem.effects[1] > e[1]) {
+		if mem.owned && mem.phase == free && ((mem.fence && mem.effects != e) || mem.effects[0] > e[0] || mem.effects[1] > e[1]) {
 			what = "readers see a change that is not stored, or miss one that is"
 		}
 	}
@@ -432,7 +452,8 @@ func TestModel(t *testing.T) {
 		m.crash = 1
 	}
 	problem, states := m.explore()
-	if t.Logf("%d states", states); problem != "" {
+	t.Logf("%d states", states)
+	if problem != "" {
 		t.Error(problem)
 	}
 }
@@ -449,7 +470,8 @@ func TestModelNeedsEachProtection(t *testing.T) {
 			}
 			m.without = p
 			problem, states := m.explore()
-			if t.Logf("%d states: %s", states, problem); problem == "" {
+			t.Logf("%d states: %s", states, problem)
+			if problem == "" {
 				t.Error("the model finds no problem")
 			}
 		})

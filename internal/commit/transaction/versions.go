@@ -44,7 +44,8 @@ func (l *Versions) Of(actor state.Actor) (v Version, known bool) {
 
 // All returns the entries that count, which is one for each actor.
 func (l *Versions) All() []Version {
-	all, seen := make([]Version, 0, l.Len()), make(map[state.Actor]bool)
+	all := make([]Version, 0, l.Len())
+	seen := make(map[state.Actor]bool)
 	for ; l != nil; l = l.earlier {
 		if !seen[l.last.Actor] {
 			all, seen[l.last.Actor] = append(all, l.last), true

@@ -76,7 +76,8 @@ func TestEncode(t *testing.T) {
 		t.Errorf("got %+v, %q, %v", got, payload, err)
 	}
 	full := wrote("a", 1)
-	full.Commit.Put, full.Commit.Delete = []state.Row{{Name: "\xff", Value: []byte("v")}}, []string{"\x00"}
+	full.Commit.Put = []state.Row{{Name: "\xff", Value: []byte("v")}}
+	full.Commit.Delete = []string{"\x00"}
 	full.Commit.Agenda = &state.Agenda{Due: 5, Dead: 6}
 	reply := Changes{Parts: []Part{full, read("b")}, Retry: true}
 	if b, err = EncodeReply(reply, nil); err != nil {

@@ -38,7 +38,8 @@ type Seen struct {
 // Add adds what a call has seen.
 func (s *Seen) Add(other Seen) {
 	s.Stamps, s.Lives = append(s.Stamps, other.Stamps...), append(s.Lives, other.Lives...)
-	s.IsPolled, s.IsPersonal = s.IsPolled || other.IsPolled, s.IsPersonal || other.IsPersonal
+	s.IsPolled = s.IsPolled || other.IsPolled
+	s.IsPersonal = s.IsPersonal || other.IsPersonal
 }
 
 func (w *Watch) message() *linkv1.WatchRun {

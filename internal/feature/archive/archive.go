@@ -30,7 +30,8 @@ func ForgetProcesses() feature.Job {
 	return feature.Job{Name: "removal of ended processes", Sort: feature.Lazy,
 		Due: func(j *journal.Actor) feature.Due { return feature.Due{From: j.PastSearchDue(), Latest: j.PastWake()} },
 		Step: func(a feature.Actor) error {
-			j, now := a.Journal(), a.Now()
+			j := a.Journal()
+			now := a.Now()
 			q, isDue := j.PastSearch(now)
 			if !isDue { // the clock was set back
 				return nil

@@ -59,13 +59,15 @@ func changeDead(a feature.Actor, c feature.Call, w *journal.Write, most int) *rp
 		if fail := fetchProcess(a, archived[numbers[0]], c.Kind); fail != nil {
 			return fail
 		}
-		numbers, archived = numbers[:1], nil
+		numbers = numbers[:1]
+		archived = nil
 	}
 	result, fail := a.Tasks().ChangeDeadLetters(c.Kind, numbers, archived)
 	if fail != nil {
 		return fail
 	}
-	w.Changes, w.UseReserve = result.Changes, true
+	w.Changes = result.Changes
+	w.UseReserve = true
 	w.Reply.Payload = storedtask.Reply(&statev1.DeadList{Found: new(result.Found > 0), Done: uint32(result.Done), Changed: uint32(result.Found)})
 	w.Then(result.After)
 	return nil
@@ -80,7 +82,8 @@ func changeProcess(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failu
 		return fail
 	}
 	changes, then, fail := a.Tasks().ChangeProcess(c.Task)
-	w.Changes, w.UseReserve = changes, true
+	w.Changes = changes
+	w.UseReserve = true
 	w.Then(then)
 	return fail
 }
@@ -122,7 +125,7 @@ func fetchProcess(a feature.Actor, row *statev1.StoredTask, kind link.TaskKind) 
 		return unread(err)
 	}
 	have := j.Counts()
-	isFull := have.Processes >= storedtask.MaxProcesses-2*journal.HeldDeadProcesses || have.Processes > 0 && have.Bytes+bytes > storedtask.MaxPending/4*3
+	isFull := have.Processes >= storedtask.MaxProcesses-2*journal.HeldDeadProcesses || (have.Processes > 0 && have.Bytes+bytes > storedtask.MaxPending/4*3)
 	if isFull && kind != link.TaskDiscard && kind != link.TaskCancelProcess && kind != link.TaskAnswer {
 		fail := rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES, "the process does not continue, because %s has %d other processes with %d bytes: "+
 			"try again when some have ended", a.Tasks().Kind, have.Processes, have.Bytes)

@@ -99,7 +99,8 @@ func (r *Request) Respond(id uint64, result rpc.Result) {
 		r.mu.Lock()
 		isFirst := r.failed[id] == nil
 		r.failed[id] = cmp.Or(r.failed[id], result.Fail)
-		if r.mu.Unlock(); isFirst {
+		r.mu.Unlock()
+		if isFirst {
 			r.begin(int(id), true, time.Now())
 			return
 		}

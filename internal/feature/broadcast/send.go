@@ -117,7 +117,8 @@ func (l Latest) Correct(ctx context.Context, rows *collection.Turn, number uint3
 		return nil, err
 	}
 	for _, b := range corrected {
-		if b.Row.Message = outbox.DespiteChange(b.Row.GetMessage(), key, isPut); proto.Size(b.Row.GetMessage()) > journal.MaxItem {
+		b.Row.Message = outbox.DespiteChange(b.Row.GetMessage(), key, isPut)
+		if proto.Size(b.Row.GetMessage()) > journal.MaxItem {
 			return nil, fmt.Errorf("%w, because the message of an earlier SendAll has no room for more keys that are added or deleted after it: "+
 				"change the rows before SendAll, or use DeleteAll", collection.ErrLimit)
 		}

@@ -104,7 +104,7 @@ func fieldsOf(encoded []byte) (all encodedFields, ok bool) {
 	all.values = make(map[protowire.Number][]byte)
 	for start, at, latest := 0, 0, protowire.Number(0); at < len(encoded); {
 		number, _, size := protowire.ConsumeField(encoded[at:])
-		if size < 0 || number != latest && all.values[number] != nil {
+		if size < 0 || (number != latest && all.values[number] != nil) {
 			return all, false
 		}
 		if number != latest {

@@ -111,7 +111,8 @@ func (g *group) keep(room int) int {
 		return g.size
 	}
 	const summary = 32 + changeOverhead
-	n, size := 0, len(g.name)+summary
+	n := 0
+	size := len(g.name) + summary
 	for ; size+sizeOf(g.changes[n:n+1], shortText) <= room; n++ {
 		size += sizeOf(g.changes[n:n+1], shortText)
 	}

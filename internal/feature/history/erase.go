@@ -40,7 +40,8 @@ func (r *Recorder) Requests() feature.Requests {
 
 // erase fills the write for one page. The first one also appends the entry of the erasure, so an interrupted one has it, too.
 func (r *Recorder) erase(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
-	request, reply := new(adminv1.HistoryErasure), new(adminv1.EraseHistoryResponse)
+	request := new(adminv1.HistoryErasure)
+	reply := new(adminv1.EraseHistoryResponse)
 	if err := proto.Unmarshal(c.Payload, request); err != nil {
 		return rpc.Unreadable(err)
 	}
@@ -61,10 +62,13 @@ func (r *Recorder) erase(a feature.Actor, c feature.Call, w *journal.Write) *rpc
 				return rpc.FailedPrecondition("the erasure is not complete: %v", err)
 			}
 		}
-		if w.Rows, w.IsRecorded = turn.Changes(), true; request.GetAfter() == 0 {
+		w.Rows = turn.Changes()
+		w.IsRecorded = true
+		if request.GetAfter() == 0 {
 			r.add(a, w, entry, collection.WithoutValues)
 		}
-		reply.Erased, reply.Next = uint64(len(p.rows)), p.next
+		reply.Erased = uint64(len(p.rows))
+		reply.Next = p.next
 	}
 	answer, _ := proto.Marshal(reply) // it has no text
 	w.Reply.Payload = storedtask.Reply(&statev1.DeadList{Answer: answer})
@@ -93,7 +97,8 @@ func (p *erasedPage) read(ctx context.Context, turn *collection.Turn, after int6
 		if p.damage = proto.Unmarshal(row.Value, e); p.damage != nil {
 			return nil
 		}
-		if p.next, read = e.GetNumber(), read+len(row.Value); !p.erase(e) {
+		p.next, read = e.GetNumber(), read+len(row.Value)
+		if !p.erase(e) {
 			continue
 		}
 		if value := p.encodeErased(e, row.Value); !bytes.Equal(value, row.Value) {

@@ -93,7 +93,9 @@ func pathIn(s *statev1.StateSchema, depth int, isNext func(level int, f *statev1
 		fields, p.Names, m = append(fields, f), append(p.Names, f.GetName()), typeOf(f)
 		if f.GetCardinality() == statev1.SchemaCardinality_SCHEMA_CARDINALITY_MAP && level < depth-1 {
 			entry := m.GetFields()
-			if p.Names, m = append(p.Names, anyKey), nil; len(entry) == 2 {
+			p.Names = append(p.Names, anyKey)
+			m = nil
+			if len(entry) == 2 {
 				m = typeOf(entry[1])
 			}
 		}

@@ -55,7 +55,8 @@ func (e *eraser) erase(entry *historyv1.Entry) (isChanged bool) {
 }
 
 func (e *eraser) eraseChange(c *historyv1.Change, path *adminv1.ErasedPath) {
-	parts, rest := partsOf(c.GetField()), path.GetNames()
+	parts := partsOf(c.GetField())
+	rest := path.GetNames()
 	isCut := strings.HasSuffix(c.GetField(), "…") // then the name may have led to any field behind that place
 	for i, p := range parts {
 		switch {
@@ -138,7 +139,8 @@ func partsOf(name string) (parts []part) {
 		if strings.HasPrefix(name, "[") {
 			end = difference.ValueEnd(name)
 		}
-		parts, name = append(parts, part{name[:end], isKey}), name[end:]
+		parts = append(parts, part{name[:end], isKey})
+		name = name[end:]
 		if name == "…" { // the name is cut behind a bracket
 			parts[len(parts)-1].text, name = parts[len(parts)-1].text+name, ""
 		}

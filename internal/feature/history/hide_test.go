@@ -23,7 +23,8 @@ func testHider(t *testing.T) *Hider {
 message State { string name = 1; string pin = 2 [debug_redact = true]; State in = 3; repeated State list = 4; map<string, State> more = 5;
   map<string, State> vault = 6 [debug_redact = true]; google.protobuf.Any any = 7; }
 message Rows { repeated State cards = 1; repeated State secrets = 2 [debug_redact = true]; }`).Messages()
-	state, rows := now.Get(0), now.Get(1).Fields()
+	state := now.Get(0)
+	rows := now.Get(1).Fields()
 	key := []protoreflect.FieldDescriptor{state.Fields().Get(0), state.Fields().Get(1)}
 	return NewHider(state, []*rowspec.Spec{{Field: rows.Get(0), Key: key}, {Field: rows.Get(1), Key: key[:1]}},
 		[]*statev1.StateSchema{stateschema.Describe(old.Get(0))}, nil)
@@ -38,7 +39,8 @@ func TestHideRemoved(t *testing.T) {
 	h := NewHider(now, nil, schemas(new(auditv1.AccountState)), schemas(new(auditv1.AccountRows)))
 	for field, want := range map[string]string{`by_token["§"]`: "by_token (hidden)", "address.door_code": "address (hidden)", "owner": "owner 1"} {
 		c := &historyv1.Change{Field: field, New: new("1")}
-		if h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}}); c.GetField()+" "+c.GetNew() != want {
+		h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}})
+		if c.GetField()+" "+c.GetNew() != want {
 			t.Errorf("%s becomes %v, want %s", field, c, want)
 		}
 	}
@@ -48,7 +50,8 @@ func TestHideRemovedAfterRenameOfPackage(t *testing.T) {
 	before := protosource.Compile(t, `syntax = "proto3"; package old; message State { Address gone = 99; } message Address { string door_code = 2; }`)
 	h := NewHider(new(auditv1.AccountState).ProtoReflect().Descriptor(), nil, []*statev1.StateSchema{stateschema.Describe(before.Messages().Get(0))}, nil)
 	c := &historyv1.Change{Field: "gone.door_code", New: new("1")}
-	if h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}}); c.GetNew() != "(hidden)" {
+	h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}})
+	if c.GetNew() != "(hidden)" {
 		t.Errorf("the change is %v", c)
 	}
 }
@@ -81,7 +84,8 @@ func TestHide(t *testing.T) {
 	h := testHider(t)
 	hide := func(field, value string) string {
 		c := &historyv1.Change{Field: field, Old: new(value), New: new(value)}
-		if h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}}); c.GetOld() != c.GetNew() {
+		h.Hide(&historyv1.Entry{Changes: []*historyv1.Change{c}})
+		if c.GetOld() != c.GetNew() {
 			t.Errorf("the old and the new value differ: %v", c)
 		}
 		return c.GetField() + " = " + c.GetNew()

@@ -39,7 +39,7 @@ func (r *Recorder) IsOn() bool { return r.spec != nil }
 
 // MayRecord reports whether Record may change a write.
 func (r *Recorder) MayRecord(w *journal.Write) bool {
-	return !w.IsRecorded && (w.Deletes() || r.IsOn() && w.Cause.Records() != journal.Nothing)
+	return !w.IsRecorded && (w.Deletes() || (r.IsOn() && w.Cause.Records() != journal.Nothing))
 }
 
 // Record adds the entries that the cause of a write asks for. before is the encoded state that its handler has found.
@@ -100,8 +100,10 @@ func (r *Recorder) compare(a feature.Actor, before, after []byte, rows *collecti
 }
 
 func (r *Recorder) add(a feature.Actor, w *journal.Write, entry *historyv1.Entry, sort collection.EntrySort) {
-	j, now := a.Journal(), time.Unix(0, a.Now())
-	headers, room := j.OpenRows(), roomFor(j.FreeBytes(*w))
+	j := a.Journal()
+	now := time.Unix(0, a.Now())
+	headers := j.OpenRows()
+	room := roomFor(j.FreeBytes(*w))
 	w.Rows = w.Rows.WithEntry(headers, r.spec, sort, now, func(number int64) []byte {
 		entry.Number, entry.At = number, timestamppb.New(now)
 		return encode(entry, room)

@@ -12,7 +12,8 @@ import (
 // other. An entry has only the texts of keys, which do not tell their order. So a deleted range and a hidden key concern all rows of their
 // collection.
 func Concerns(changed, wanted string) bool {
-	a, b := stepsOf(changed), stepsOf(wanted)
+	a := stepsOf(changed)
+	b := stepsOf(wanted)
 	for i := range min(len(a), len(b)) {
 		if i > 0 && standsForAny(a[i]) {
 			return true
@@ -27,7 +28,7 @@ func Concerns(changed, wanted string) bool {
 // standsForAny reports whether a field of a key begins a range, or is unknown.
 func standsForAny(step string) bool {
 	word, _, isRange := strings.Cut(step, " ")
-	return isRange && slices.Contains([]string{"[from", "[after", "[up", "[before"}, word) ||
+	return (isRange && slices.Contains([]string{"[from", "[after", "[up", "[before"}, word)) ||
 		step == "[all" || step == "["+difference.Hidden || step == "["+erasedKey || strings.HasSuffix(step, "…")
 }
 
@@ -44,11 +45,13 @@ func stepsOf(name string) (steps []string) {
 			if end < 0 {
 				end = len(name)
 			}
-			text, name = strings.TrimSpace(name[:end]), name[end:]
+			text = strings.TrimSpace(name[:end])
+			name = name[end:]
 		}
 		steps = append(steps, sort+text)
 		if name = strings.TrimLeft(name, "] "); name != "" {
-			if sort = "["; name[0] == '.' {
+			sort = "["
+			if name[0] == '.' {
 				sort = "."
 			}
 			name = name[1:]

@@ -139,7 +139,8 @@ func (m Import) readPacked(from string, most int) (rows []*statev1.ImportedRow, 
 		if err := proto.Unmarshal(stored.Value, row); err != nil {
 			return nil, "", err
 		}
-		if rows = append(rows, row); page.More {
+		rows = append(rows, row)
+		if page.More {
 			next = state.KeySpan(stored.Name).To
 		}
 	}
@@ -159,8 +160,10 @@ func (m Import) Unpack() (w journal.Write, err error) {
 	if err != nil {
 		return w, err
 	}
-	if progress.From = []byte(next); next == "" {
-		w.Rows, hold.Unpacking = w.Rows.WithoutStaged(m.Journal().Headers()), nil
+	progress.From = []byte(next)
+	if next == "" {
+		w.Rows = w.Rows.WithoutStaged(m.Journal().Headers())
+		hold.Unpacking = nil
 		if progress.GetEndsHold() {
 			hold = nil
 		}

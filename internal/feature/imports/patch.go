@@ -47,7 +47,7 @@ func (m Import) patchState(step *statev1.ImportStep, w *journal.Write) (*statev1
 		return nil, invalid("%v", err)
 	}
 	stored := m.Journal().Latest()
-	exists := len(stored) > 0 || step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE && m.Journal().Headers().AreLive()
+	exists := len(stored) > 0 || (step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE && m.Journal().Headers().AreLive())
 	after, outcome, err := p.Apply(stored, exists, step.GetRows()[0])
 	if err == nil {
 		after, err = m.canonicalState(after)

@@ -22,7 +22,9 @@ func (p *rowPatch) fewRows() (rows []state.Row, areFew bool, _ *rpc.Failure) {
 	if _, exists := p.Journal().Headers().Live(p.spec.Number); !exists {
 		return nil, true, nil
 	}
-	turn, most, bytes := p.Rows(), min(p.Limits.CollectionRows/4, state.MaxSpans), 0
+	turn := p.Rows()
+	most := min(p.Limits.CollectionRows/4, state.MaxSpans)
+	bytes := 0
 	if p.mode != statev1.Patch_MODE_INSERT {
 		most = 0
 	}
@@ -141,7 +143,8 @@ func (m Import) endStagedPatch(p *rowPatch, step *statev1.ImportStep, w *journal
 	if rows == nil || err != nil {
 		return Result(Unstaged), limitFailure(err)
 	}
-	w.Cause, w.Rows = journal.ByRestore, rows
+	w.Cause = journal.ByRestore
+	w.Rows = rows
 	w.Author = Named(w.Author, fmt.Sprintf("(import of many rows into %s)", p.spec.Name))
 	hold := m.Journal().Hold()
 	if !isWhole {
@@ -161,7 +164,8 @@ func (m Import) endStagedPatch(p *rowPatch, step *statev1.ImportStep, w *journal
 // checkPacked returns what the patch would do to the packed rows and to some more.
 func (p *rowPatch) checkPacked(more []*statev1.ImportedRow) (*statev1.ImportResult, *rpc.Failure) {
 	live, _ := p.Journal().Headers().Live(p.spec.Number)
-	changes, gaps := false, collection.CountGaps(live)
+	changes := false
+	gaps := collection.CountGaps(live)
 	note := func(key string, _ []byte) error {
 		changes = true
 		return gaps.Put(key)
@@ -174,7 +178,7 @@ func (p *rowPatch) checkPacked(more []*statev1.ImportedRow) (*statev1.ImportResu
 		if from, isLast = next, next == ""; isLast {
 			rows = append(rows, more...)
 		}
-		if result, fail := p.apply(p.Rows(), rows, note); fail != nil || result.GetOutcome() != Done && result.GetOutcome() != Unchanged {
+		if result, fail := p.apply(p.Rows(), rows, note); fail != nil || (result.GetOutcome() != Done && result.GetOutcome() != Unchanged) {
 			return result, fail
 		}
 	}
@@ -186,7 +190,8 @@ func (p *rowPatch) checkPacked(more []*statev1.ImportedRow) (*statev1.ImportResu
 
 // unpackPatches adds the next packed rows to a write, and returns the key of the packed row behind them.
 func (m Import) unpackPatches(w *journal.Write, hold *statev1.Hold) (next string, _ error) {
-	progress, of := hold.GetUnpacking(), new(statev1.Patch)
+	progress := hold.GetUnpacking()
+	of := new(statev1.Patch)
 	if err := proto.Unmarshal(progress.GetPatch(), of); err != nil {
 		return "", err
 	}
@@ -200,7 +205,8 @@ func (m Import) unpackPatches(w *journal.Write, hold *statev1.Hold) (next string
 		if err != nil {
 			return "", err
 		}
-		turn, bytes := m.Rows(), 0
+		turn := m.Rows()
+		bytes := 0
 		_, fail = p.apply(turn, rows, func(key string, value []byte) error {
 			if bytes += len(value); bytes > collection.MaxRowBytes {
 				return collection.ErrLimit

@@ -22,7 +22,8 @@ import (
 
 // HasData reports whether the import of a whole actor would overwrite anything.
 func HasData(j *journal.Actor) bool {
-	have, hs := j.Counts(), j.Headers()
+	have := j.Counts()
+	hs := j.Headers()
 	return len(j.Latest()) > 0 || hs.AreLive() || hs.KeepValues() || have.Outbox+have.Inbox > 0 || !j.IsClear() || j.KeepsLimits() ||
 		slices.ContainsFunc(j.Queues(), func(q *journal.Queue) bool { return !q.IsAtRest() })
 }
@@ -125,7 +126,10 @@ func (m Import) checkCollection(number uint32) error {
 
 // stageRow stages a row of a collection. types has the types of rows so far, and values returns the generation of large values.
 func (m Import) stageRow(s *collection.Staging, row *statev1.ImportedRow, types map[uint32]protoreflect.MessageType, values func() uint64) error {
-	number, key, value, last := row.GetCollection(), string(row.GetKey()), row.GetValue(), int64(0)
+	number := row.GetCollection()
+	key := string(row.GetKey())
+	value := row.GetValue()
+	last := int64(0)
 	err := m.checkCollection(number)
 	switch spec := m.Collections[number]; {
 	case err != nil:
@@ -137,7 +141,8 @@ func (m Import) stageRow(s *collection.Staging, row *statev1.ImportedRow, types 
 		if err = proto.Unmarshal(value, entry); err == nil && key != rowspec.Encode(entry.GetNumber()) {
 			err = errWrongKey
 		}
-		if last = entry.GetNumber(); len(entry.GetChanges()) > 0 {
+		last = entry.GetNumber()
+		if len(entry.GetChanges()) > 0 {
 			s.NoteHistoryValues()
 		}
 	case spec == nil: // a backlog

@@ -63,7 +63,8 @@ func searchArchive(a feature.Actor, row *statev1.StoredTask) (_ *statev1.StoredT
 		return nil, false, fail.Err()
 	}
 	row = proto.CloneOf(row)
-	j, q := a.Journal(), row.GetChildRequests()[0]
+	j := a.Journal()
+	q := row.GetChildRequests()[0]
 	var found []*statev1.StoredTask
 	var last uint64
 	if err := a.Read(func(ctx context.Context) (err error) {
@@ -73,7 +74,8 @@ func searchArchive(a feature.Actor, row *statev1.StoredTask) (_ *statev1.StoredT
 		return nil, false, err
 	}
 	w := journal.Write{Cause: journal.ByUpkeep}
-	if w.Changes, q.Searched = a.Tasks().CancelArchived(q, found, last); !w.ChangesItems() {
+	w.Changes, q.Searched = a.Tasks().CancelArchived(q, found, last)
+	if !w.ChangesItems() {
 		return row, true, nil
 	}
 	return row, true, a.Submit(w).Err()
@@ -82,7 +84,8 @@ func searchArchive(a feature.Actor, row *statev1.StoredTask) (_ *statev1.StoredT
 // sendSome returns the write that sends the first notices of a row. It has no changes if these have to wait.
 func sendSome(r storedtask.Rules, number uint64, row *statev1.StoredTask, replied Replied) journal.Write {
 	w := journal.Write{Cause: journal.ByUpkeep, Wakes: true}
-	answers, requests := row.GetAnswers(), row.GetChildRequests()
+	answers := row.GetAnswers()
+	requests := row.GetChildRequests()
 	switch {
 	case len(answers) > 0 && answers[0].GetAwaiter().GetCallKey() != "":
 		reply(&w, answers[0], replied)
@@ -117,7 +120,8 @@ func sendSome(r storedtask.Rules, number uint64, row *statev1.StoredTask, replie
 
 // reply lets a write store an answer as the reply to a call.
 func reply(w *journal.Write, a *statev1.Answer, replied Replied) {
-	to, stored := a.GetAwaiter(), &statev1.Reply{RequestHash: a.GetAwaiter().GetRequestHash(), Payload: a.GetPayload(), Failure: proto.CloneOf(a.GetFailure())}
+	to := a.GetAwaiter()
+	stored := &statev1.Reply{RequestHash: a.GetAwaiter().GetRequestHash(), Payload: a.GetPayload(), Failure: proto.CloneOf(a.GetFailure())}
 	if f := stored.GetFailure(); f != nil {
 		f.Causes, f.Outcome = nil, uint32(rpc.EncodeOutcome(guarantee.Answered))
 	}
@@ -170,7 +174,8 @@ func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure, put PutVa
 				}
 				answer.Payload = v.Encode()
 			}
-			w.Cause, w.UseReserve = journal.ByRequest, true
+			w.Cause = journal.ByRequest
+			w.UseReserve = true
 			a.Tasks().TakeAnswer(w, answer)
 			return nil
 		}},
@@ -179,7 +184,8 @@ func Requests(fetch func(a feature.Actor, number uint64) *rpc.Failure, put PutVa
 			if err := proto.Unmarshal(c.Payload, q); err != nil {
 				return rpc.Unreadable(err)
 			}
-			w.Cause, w.UseReserve = journal.ByRequest, true
+			w.Cause = journal.ByRequest
+			w.UseReserve = true
 			return a.Tasks().Cancel(w, q, false)
 		}},
 	}

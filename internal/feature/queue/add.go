@@ -109,7 +109,8 @@ func (r tasks) roomInQueue(changes journal.Pending, rules *statev1.QueueRules, m
 // push adds an element to the end of its queue, and modifies it.
 func (r tasks) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask) *rpc.Failure {
 	method := row.GetMessage().GetMethod()
-	row.AddedNanos, row.Message.Hops = r.Outbox.Clock.Now(), 0 // a queue ends a chain of messages, because it may feed itself for ever
+	row.AddedNanos = r.Outbox.Clock.Now()
+	row.Message.Hops = 0 // a queue ends a chain of messages, because it may feed itself for ever
 	q := r.Journal.Queue(method)
 	stored := t.Changes.Queue(method)
 	if stored == nil && q != nil {
@@ -154,7 +155,8 @@ func (r tasks) move(t *Turn, rules *statev1.QueueRules, method string, task stor
 		return nil
 	}
 	element := proto.CloneOf(row)
-	if element.Message.Method = method; task.Timer == "" {
+	element.Message.Method = method
+	if task.Timer == "" {
 		t.Changes = append(t.Changes, r.AfterMessage(task)...)
 		return r.push(t, rules, element)
 	}

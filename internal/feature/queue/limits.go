@@ -26,17 +26,19 @@ func (m *Method) SetLimits(a feature.Actor, changes journal.Pending, l queuespec
 	if fail := m.checkLimits(l); fail != nil {
 		return changes, nil, fail
 	}
-	r, own := a.Tasks(), &statev1.OwnLimits{AtOnce: uint32(l.AtOnce), RateCount: uint32(l.Rate), RatePerNanos: int64(l.Per)}
+	r := a.Tasks()
+	own := &statev1.OwnLimits{AtOnce: uint32(l.AtOnce), RateCount: uint32(l.Rate), RatePerNanos: int64(l.Per)}
 	for _, name := range m.Names {
 		next := r.EditQueue(changes, name)
 		isSame := limitsOf(next.GetOwnLimits()) == l
-		if isSame || next.GetRules() == nil && name != m.NameInUse(r.Journal) {
+		if isSame || (next.GetRules() == nil && name != m.NameInUse(r.Journal)) {
 			continue
 		}
 		// Limits without values stay in the row, because the processes that have started keep their places then, too.
 		next.OwnLimits = proto.CloneOf(own)
 		next.OwnLimits.LastPlaced = lastPlaced(r.Journal, name)
-		next.Rules, next.RatedNanos = m.rulesToStore(r.Journal, name, next.GetOwnLimits()), 0
+		next.Rules = m.rulesToStore(r.Journal, name, next.GetOwnLimits())
+		next.RatedNanos = 0
 		changes = changes.WithQueue(name, next)
 	}
 	return changes, m.rulesWith(own), nil

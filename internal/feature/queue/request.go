@@ -36,7 +36,9 @@ func Requests(of func(feature.Actor) *Queues) feature.Requests {
 
 // named returns the stored name and the rules of the queue that a request names.
 func (qs *Queues) named(method string) (string, *statev1.QueueRules, *rpc.Failure) {
-	j, m, name := qs.actor.Journal(), qs.kind.byName[method], method
+	j := qs.actor.Journal()
+	m := qs.kind.byName[method]
+	name := method
 	if m != nil {
 		name = m.NameInUse(j)
 	}
@@ -56,7 +58,8 @@ func (qs *Queues) read(method string) (proto.Message, *rpc.Failure) {
 	if fail != nil {
 		return nil, fail
 	}
-	r, now := tasks{qs.actor.Tasks()}, qs.actor.Now()
+	r := tasks{qs.actor.Tasks()}
+	now := qs.actor.Now()
 	status := qs.kind.statusOf(r.Journal, r.queueOrNew(name, rules), now)
 	status.RunsPerSecond = qs.board.runsPerSecond(r.Key, name, now)
 	return &statev1.DeadList{Queue: status}, nil
@@ -69,14 +72,15 @@ func (qs *Queues) change(task link.Task, w *journal.Write) *rpc.Failure {
 		return fail
 	}
 	// After a late alias, a method can have a queue under each name. A pause holds all of them, and other changes find the one that needs them.
-	r, names := tasks{qs.actor.Tasks()}, []string{name}
+	r := tasks{qs.actor.Tasks()}
+	names := []string{name}
 	if m := qs.kind.byName[name]; m != nil && task.Kind != link.TaskClearQueue {
 		names = append(names, slices.DeleteFunc(slices.Clone(m.Names), func(other string) bool { return other == name || !isInUse(r.Journal, other) })...)
 	}
 	w.UseReserve = true
 	for _, task.Name = range names {
 		fail = r.change(w, rules, task)
-		if isForAll := task.Kind == link.TaskPauseQueue || task.Kind == link.TaskResumeQueue; fail != nil || !isForAll && len(w.Changes) > 0 {
+		if isForAll := task.Kind == link.TaskPauseQueue || task.Kind == link.TaskResumeQueue; fail != nil || (!isForAll && len(w.Changes) > 0) {
 			break
 		}
 	}
@@ -152,7 +156,9 @@ func (r tasks) skip(w *journal.Write, number uint64, row *statev1.StoredTask) {
 		row.Retry = cmp.Or(row.GetRetry(), new(statev1.RetryState))
 		row.Retry.Reason = errSkipped.Error()
 	}
-	row.Retry.Blocks, row.Retry.RetryNanos, row.Retry.RunningEpoch = false, 0, 0
+	row.Retry.Blocks = false
+	row.Retry.RetryNanos = 0
+	row.Retry.RunningEpoch = 0
 	switch {
 	case r.Journal.Dead(number) != nil:
 		w.Change(journal.PutDead(number, row))

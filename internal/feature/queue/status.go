@@ -39,7 +39,8 @@ func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.
 			j.Counts().Processes, j.StoppedProcesses())
 	}
 	if !s.Blocked && j.LeftoverProcess(q) != 0 {
-		s.Blocked, s.Reason = true, leftoverReason
+		s.Blocked = true
+		s.Reason = leftoverReason
 	}
 	next := q.Opens()
 	if _, row, wait := j.NextInQueue(q, now); row == nil && len(line) == 0 {
@@ -56,7 +57,8 @@ func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.
 // Describe returns the status of the queues of a stored actor, and of the empty ones that its kind declares, ordered by method.
 func (k *Kind) Describe(key string, stored *journal.Actor, b *Board, now int64) (all []*statev1.QueueStatus) {
 	for _, q := range stored.Queues() {
-		status, m := k.statusOf(stored, q, now), k.byName[q.Method]
+		status := k.statusOf(stored, q, now)
+		m := k.byName[q.Method]
 		isDeclared := m != nil && m.IsDeclared
 		if q.IsAtRest() && (!isDeclared || m.NameInUse(stored) != q.Method) { // an earlier program has left it
 			continue
@@ -102,7 +104,8 @@ const rateSpan = 10 * time.Second
 func (b *Board) post(key string, s *statev1.QueueStatus, runs int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	id, now := queueID{key, s.GetMethod()}, s.GetNowNanos()
+	id := queueID{key, s.GetMethod()}
+	now := s.GetNowNanos()
 	if s.GetLength() == 0 && !s.GetPaused() && !s.GetBlocked() {
 		delete(b.queues, id)
 		return
@@ -116,9 +119,11 @@ func (b *Board) post(key string, s *statev1.QueueStatus, runs int) {
 		b.queues[id] = p
 	}
 	if now-p.latest.since > max(int64(rateSpan), s.GetRules().GetRatePerNanos()) {
-		p.before, p.latest = p.latest, span{since: now}
+		p.before = p.latest
+		p.latest = span{since: now}
 	}
-	p.status, p.latest.runs = s, p.latest.runs+runs
+	p.status = s
+	p.latest.runs = p.latest.runs + runs
 }
 
 // perSecond returns how many attempts have begun per second lately. p may be nil.

@@ -31,7 +31,7 @@ func Refill(of func(feature.Actor) *Queues) feature.Job {
 func (k *Kind) Upkeep() feature.Job {
 	return feature.Job{Name: "upkeep of queues", Sort: feature.Urgent,
 		Due: func(j *journal.Actor) feature.Due {
-			return feature.DueIf(len(j.Queues()) > 0 || k.IsDeclared() && j.Counts().Processes > 0)
+			return feature.DueIf(len(j.Queues()) > 0 || (k.IsDeclared() && j.Counts().Processes > 0))
 		},
 		Step: func(a feature.Actor) error {
 			k.adoptProcesses(a)
@@ -47,7 +47,8 @@ func (k *Kind) Upkeep() feature.Job {
 
 // refillAll makes one step for each queue that wants elements, until a read fails.
 func (qs *Queues) refillAll() (err error) {
-	a, j := qs.actor, qs.actor.Journal()
+	a := qs.actor
+	j := qs.actor.Journal()
 	for i := 0; i < len(j.Queues()) && err == nil; i++ {
 		q := j.Queues()[i]
 		if wanted := q.Wants(a.Tasks().Outbox.AfterCrash); wanted > 0 && !needsUpkeep(q, qs.kind.rulesToStore(j, q)) { // see isStored
@@ -60,7 +61,8 @@ func (qs *Queues) refillAll() (err error) {
 // adoptProcesses stores the queues of the methods that have got the option after their processes have started. So the rules apply to
 // these, too.
 func (k *Kind) adoptProcesses(a feature.Actor) {
-	j, w := a.Journal(), journal.Write{Cause: journal.ByUpkeep}
+	j := a.Journal()
+	w := journal.Write{Cause: journal.ByUpkeep}
 	for _, m := range k.declared {
 		for _, name := range m.Names {
 			if len(j.Line(name)) > 0 && j.Queue(name) == nil {
@@ -76,7 +78,9 @@ func (k *Kind) adoptProcesses(a feature.Actor) {
 // refill moves some elements from a backlog to the front.
 func (qs *Queues) refill(q *journal.Queue, elements int) error {
 	a := qs.actor
-	method, row, rows := q.Method, q.Edit(), a.Rows()
+	method := q.Method
+	row := q.Edit()
+	rows := a.Rows()
 	step := collection.Step{Elements: elements, Bytes: journal.FrontStepBytes, Ahead: min(max(qs.taken, journal.FrontStep), maxReadAhead)}
 	var changes []journal.Change
 	if err := a.Read(func(ctx context.Context) (err error) {
@@ -93,14 +97,15 @@ func (qs *Queues) refill(q *journal.Queue, elements int) error {
 // needsUpkeep reports whether keepUp has work. rules are those of Kind.rulesToStore.
 func needsUpkeep(q *journal.Queue, rules *statev1.QueueRules) bool {
 	return len(q.Dropped()) > 0 || q.HasRemovedTicks() || len(q.GetWoken()) > 0 || q.GetDroppedBelow() != 0 ||
-		rules != nil && q.GetRules() != rules && !proto.Equal(q.GetRules(), rules)
+		(rules != nil && q.GetRules() != rules && !proto.Equal(q.GetRules(), rules))
 }
 
 // keepUp returns the changes of the next step of the upkeep of a queue.
 func (r tasks) keepUp(q *journal.Queue, rules *statev1.QueueRules) (changes []journal.Change) {
 	next := q.Edit()
 	if rules != nil && !proto.Equal(q.GetRules(), rules) {
-		next.Rules, next.RatedNanos = rules, 0
+		next.Rules = rules
+		next.RatedNanos = 0
 		if len(q.Dropped()) > 0 || q.HasRemovedTicks() { // the rules come first, because an element may begin after each step
 			return []journal.Change{journal.PutQueue(q.Method, next)}
 		}

@@ -21,7 +21,8 @@ func Upkeep(specs collection.Specs) feature.Job {
 			return feature.Due{From: at, Latest: at}
 		},
 		Step: func(a feature.Actor) error {
-			w, rows := journal.Write{Cause: journal.ByRowUpkeep}, a.Rows()
+			w := journal.Write{Cause: journal.ByRowUpkeep}
+			rows := a.Rows()
 			err := a.Read(func(ctx context.Context) (err error) {
 				w.Rows, err = rows.KeepUp(ctx, specs, time.Unix(0, a.Now()))
 				return err

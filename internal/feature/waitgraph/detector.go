@@ -101,7 +101,9 @@ func (d *Detector) nextTime() (_ time.Time, ok bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if len(d.planned) == 0 {
-		d.planned, d.due, d.isRunning = nil, nil, false
+		d.planned = nil
+		d.due = nil
+		d.isRunning = false
 		return time.Time{}, false
 	}
 	return d.due[d.planned[0]], true

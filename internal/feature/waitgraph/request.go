@@ -55,8 +55,11 @@ func breakDeadlock(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failu
 		return rpc.Unreadable(err)
 	}
 
-	w.Cause, w.UseReserve = journal.ByRequest, true
-	r, wait, failure := a.Tasks(), victim.GetWait(), process.DeadlockFailure(victim)
+	w.Cause = journal.ByRequest
+	w.UseReserve = true
+	r := a.Tasks()
+	wait := victim.GetWait()
+	failure := process.DeadlockFailure(victim)
 	if wait.GetIsPostponed() {
 		r.FailPostponed(w, wait.GetAwaiter(), failure)
 		return nil

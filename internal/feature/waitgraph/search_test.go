@@ -51,7 +51,8 @@ func TestEdgesOfDifferentMomentsAreNoDeadlock(t *testing.T) {
 }
 
 func TestActorWithoutAnswerIsNoDeadlock(t *testing.T) {
-	g, refusal := graph{1: {2, 3}, 2: {1}, 3: {1}}, errors.New("the node does not know this task")
+	g := graph{1: {2, 3}, 2: {1}, 3: {1}}
+	refusal := errors.New("the node does not know this task")
 	read := func(ctx context.Context, wait *linkv1.ProcessWait) (*linkv1.BlockedProcess, error) {
 		if wait.GetProcess() == 3 {
 			return nil, refusal

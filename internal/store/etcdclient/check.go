@@ -34,6 +34,8 @@ func answered(err error) bool {
 
 // anonymous returns cfg without credentials.
 func anonymous(cfg clientv3.Config) clientv3.Config {
-	cfg.Username, cfg.Password, cfg.Token = "", "", ""
+	cfg.Username = ""
+	cfg.Password = ""
+	cfg.Token = ""
 	return cfg
 }

@@ -115,7 +115,8 @@ func Open(ctx context.Context, cfg clientv3.Config, log *slog.Logger) (*Client, 
 		if answered(err) {
 			return nil, fmt.Errorf("cannot open a client for etcd at %q: %w", cfg.Endpoints, err)
 		}
-		if reason = sleep.KeepReason(ctx, err, reason); !sleep.For(ctx, attemptPause) {
+		reason = sleep.KeepReason(ctx, err, reason)
+		if !sleep.For(ctx, attemptPause) {
 			return nil, fmt.Errorf("cannot log in to etcd at %q: %w: %w", cfg.Endpoints, ctx.Err(), reason)
 		}
 	}
@@ -137,7 +138,8 @@ func reach(ctx context.Context, cfg clientv3.Config) error {
 		if answered(err) {
 			return nil
 		}
-		if reason = sleep.KeepReason(ctx, err, reason); !sleep.For(ctx, attemptPause) {
+		reason = sleep.KeepReason(ctx, err, reason)
+		if !sleep.For(ctx, attemptPause) {
 			return fmt.Errorf("%w: %w", ctx.Err(), reason)
 		}
 	}
@@ -149,10 +151,12 @@ func withDefaults(cfg clientv3.Config) clientv3.Config {
 		cfg.Logger = zap.NewNop() // the client returns every failure as an error
 	}
 	if cfg.DialKeepAliveTime == 0 {
-		cfg.DialKeepAliveTime, cfg.DialKeepAliveTimeout = pingAfter, pingTimeout
+		cfg.DialKeepAliveTime = pingAfter
+		cfg.DialKeepAliveTimeout = pingTimeout
 	}
 	pauses := backoff.DefaultConfig
-	pauses.BaseDelay, pauses.MaxDelay = firstPause, longestPause
+	pauses.BaseDelay = firstPause
+	pauses.MaxDelay = longestPause
 	reconnect := grpc.WithConnectParams(grpc.ConnectParams{Backoff: pauses, MinConnectTimeout: connectTimeout})
 	cfg.DialOptions = append([]grpc.DialOption{reconnect}, cfg.DialOptions...) // later options have priority
 	return cfg

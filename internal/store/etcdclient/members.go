@@ -92,7 +92,8 @@ func newMembers(cfg clientv3.Config, log *slog.Logger) (*members, error) {
 	for _, endpoint := range cfg.Endpoints {
 		own := anonymous(cfg)
 		own.Endpoints = []string{endpoint}
-		own.Logger, own.LogConfig = zap.NewNop(), nil // the client would log every failed health check
+		own.Logger = zap.NewNop()
+		own.LogConfig = nil // the client would log every failed health check
 		own.DialOptions = append([]grpc.DialOption{grpc.WithContextDialer(m.connect)}, cfg.DialOptions...)
 		client, err := clientv3.New(own)
 		if err != nil {
@@ -231,7 +232,7 @@ func (m *members) answered(one *member, asked time.Time) {
 		}
 		other.missed[one]++
 		patience := max(minSilence, slower*now.Sub(asked))
-		if other.missed[one] < maxMissed || !other.last.IsZero() && now.Sub(other.asked) < patience {
+		if other.missed[one] < maxMissed || (!other.last.IsZero() && now.Sub(other.asked) < patience) {
 			continue
 		}
 		other.avoided = true
@@ -250,7 +251,8 @@ func (m *members) pause(one *member) time.Duration {
 	if one.avoided || !m.calm() {
 		return askEvery
 	}
-	turn, round := calmPause*time.Duration(1+slices.Index(m.all, one)), calmPause*time.Duration(len(m.all))
+	turn := calmPause * time.Duration(1+slices.Index(m.all, one))
+	round := calmPause * time.Duration(len(m.all))
 	return round - (time.Since(m.alarm)-turn+round)%round
 }
 

@@ -118,7 +118,8 @@ func TestMemberThatHangs(t *testing.T) {
 	bad := stubs[1]
 	bad.hangs.Store(true)
 	for err := error(nil); err == nil; { // every third request goes to the stub that hangs
-		if err = put(); ctx.Err() != nil {
+		err = put()
+		if ctx.Err() != nil {
 			t.Fatal("a request waits for a member that does not answer")
 		}
 	}
@@ -185,7 +186,8 @@ func TestFewChecks(t *testing.T) {
 	}
 	for range 5 {
 		<-time.After(time.Second) // after an alarm, the checks follow each other quickly
-		last, before := alarm(), count()
+		last := alarm()
+		before := count()
 		for range 4 {
 			<-time.After(1250 * time.Millisecond)
 			if _, err := client.Put(t.Context(), "k", "v"); err != nil {

@@ -41,14 +41,15 @@ func faultsOf(version string) (effects []string, install string) {
 		return nil, ""
 	}
 	newest := faults()[0]
-	if install = fmt.Sprintf("3.5.%d", newest.fixed35); minor == 6 {
+	install = fmt.Sprintf("3.5.%d", newest.fixed35)
+	if minor == 6 {
 		install = fmt.Sprintf("3.6.%d", newest.fixed36)
 	}
 	if minor < 5 {
 		return []string{"versions before 3.5 are not supported"}, install
 	}
 	for _, f := range faults() {
-		if minor == 5 && patch < f.fixed35 || minor == 6 && patch < f.fixed36 {
+		if (minor == 5 && patch < f.fixed35) || (minor == 6 && patch < f.fixed36) {
 			effects = append(effects, f.effect)
 		}
 	}

@@ -54,11 +54,13 @@ func (c Config) forEtcd(data string, logger *zap.Logger) *embed.Config {
 	cfg.Dir = data
 	cfg.TickMs = uint(c.Tick.Milliseconds())
 	cfg.ElectionMs = electionTicks * cfg.TickMs
-	cfg.ListenClientUrls, cfg.ListenPeerUrls = nil, nil
+	cfg.ListenClientUrls = nil
+	cfg.ListenPeerUrls = nil
 	cfg.AdvertiseClientUrls = []url.URL{{Scheme: "http", Host: cmp.Or(c.Address, "127.0.0.1:0")}}
 	cfg.AdvertisePeerUrls = []url.URL{{Scheme: "http", Host: "127.0.0.1:0"}} // it must be the same on every start
 	cfg.InitialCluster = cfg.InitialClusterFromName(cfg.Name)
-	cfg.SnapshotCount, cfg.SnapshotCatchUpEntries = Unsaved, 1
+	cfg.SnapshotCount = Unsaved
+	cfg.SnapshotCatchUpEntries = 1
 	leaveOldFiles(cfg)
 	cfg.BackendBatchInterval = max(c.Tick, 100*time.Millisecond)
 	cfg.AutoCompactionMode = embed.CompactorModePeriodic

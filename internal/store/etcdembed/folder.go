@@ -99,7 +99,8 @@ func prepare(ctx context.Context, c Config) error {
 // forever for a leader. So the data get their name only when they are complete.
 func ensureData(ctx context.Context, c Config) error {
 	dir := c.Dir
-	data, draft := filepath.Join(dir, dataFolder), filepath.Join(dir, draftFolder)
+	data := filepath.Join(dir, dataFolder)
+	draft := filepath.Join(dir, draftFolder)
 	if _, err := os.Lstat(data); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -12,7 +12,9 @@ import (
 
 func TestLockThatEndsSoon(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		dir, first, second := t.TempDir(), new(Server), new(Server)
+		dir := t.TempDir()
+		first := new(Server)
+		second := new(Server)
 		if err := first.lock(t.Context(), dir); err != nil {
 			t.Fatal(err)
 		}

@@ -60,7 +60,8 @@ func TestEarlyElection(t *testing.T) {
 	hook := &lastLine{out: &out, exit: func(int) { ended = true }}
 	logger := etcdserver.NewRaftLoggerZap(zap.New(newLogCore(slog.New(slog.NewTextHandler(&out, nil))), zap.WithPanicHook(hook)))
 
-	one, two := new(uint64(1)), new(uint64(2))
+	one := new(uint64(1))
+	two := new(uint64(2))
 	log := raft.NewMemoryStorage()
 	check(log.Append([]*raftpb.Entry{{Term: one, Index: one, Type: raftpb.EntryConfChange.Enum()}, {Term: one, Index: two}}))
 	check(log.SetHardState(&raftpb.HardState{Term: one, Commit: two}))

@@ -61,7 +61,7 @@ func readLog(dir string) (saved, last uint64, err error) {
 // readDatabase returns the number of the last entry of the log that the database has.
 func readDatabase(file string) (applied uint64, err error) {
 	info, err := os.Stat(file)
-	if errors.Is(err, os.ErrNotExist) || err == nil && info.Size() == 0 {
+	if errors.Is(err, os.ErrNotExist) || (err == nil && info.Size() == 0) {
 		return 0, errors.New("is missing or empty")
 	}
 	db, err := bbolt.Open(file, 0, &bbolt.Options{ReadOnly: true, Timeout: time.Second})

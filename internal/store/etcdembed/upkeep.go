@@ -96,7 +96,8 @@ func (u *upkeep) atStart(ctx context.Context) error {
 			full = append(full, a)
 		}
 	}
-	old, err := u.server.KV().Rev(), error(nil)
+	old := u.server.KV().Rev()
+	err := error(nil)
 	if u.retention > 0 && len(full) == 0 {
 		old, err = u.outdatedRevision()
 	}
@@ -138,7 +139,8 @@ func (u *upkeep) endLeases(ctx context.Context, all bool) error {
 // outdatedRevision returns a revision that is older than the retention, or 0. An earlier start has written it to a file, whose time tells
 // its age. If that file has done its job, the present revision replaces it.
 func (u *upkeep) outdatedRevision() (int64, error) {
-	name, now := filepath.Join(u.data(), "revision"), u.server.KV().Rev()
+	name := filepath.Join(u.data(), "revision")
+	now := u.server.KV().Rev()
 	if info, err := os.Stat(name); err == nil && time.Since(info.ModTime()) < u.retention {
 		return 0, nil
 	}
@@ -163,8 +165,11 @@ func (u *upkeep) run(ctx context.Context) {
 func (u *upkeep) shrink(ctx context.Context) {
 	db := u.server.Backend()
 	if u.compacted = min(u.compacted, db.SizeInUse()); db.SizeInUse() > 2*u.compacted+slack {
-		requested, revision, before := u.requested.Load(), u.server.KV().Rev(), db.SizeInUse()
-		if u.readsPast.Store(false); !sleep.For(ctx, readerGrace) || u.readsPast.Load() {
+		requested := u.requested.Load()
+		revision := u.server.KV().Rev()
+		before := db.SizeInUse()
+		u.readsPast.Store(false)
+		if !sleep.For(ctx, readerGrace) || u.readsPast.Load() {
 			return // etcd's own compaction follows within two minutes
 		}
 		younger := max(db.SizeInUse()-before, 0)

@@ -15,7 +15,8 @@ import (
 
 // TestLeasesEnd checks that a start does not wait for the lease of a node that was killed.
 func TestLeasesEnd(t *testing.T) {
-	dir, ctx := t.TempDir(), t.Context()
+	dir := t.TempDir()
+	ctx := t.Context()
 	f := mustOpen(t, dir)
 	lease, err := f.Client.Grant(ctx, 3600)
 	if err != nil {

@@ -66,7 +66,8 @@ func TestLongRun(t *testing.T) {
 	var memory runtime.MemStats
 	runtime.GC()
 	runtime.GC()
-	if runtime.ReadMemStats(&memory); memory.HeapAlloc > 40<<20 {
+	runtime.ReadMemStats(&memory)
+	if memory.HeapAlloc > 40<<20 {
 		t.Errorf("the heap has %d MiB", memory.HeapAlloc>>20)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)

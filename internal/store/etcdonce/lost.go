@@ -66,7 +66,8 @@ func (k *kv) awaitNewLeader(ctx context.Context, key []byte, before uint64) bool
 		cancel()
 		if err == nil {
 			term := resp.GetHeader().GetRaftTerm()
-			if k.learn(term); before != 0 && term > before {
+			k.learn(term)
+			if before != 0 && term > before {
 				return true
 			}
 			before = term
@@ -86,8 +87,8 @@ func (k *kv) learn(term uint64) {
 // writes reports whether the transaction may write.
 func writes(in *pb.TxnRequest) bool {
 	return slices.ContainsFunc(slices.Concat(in.GetSuccess(), in.GetFailure()), func(op *pb.RequestOp) bool {
-		return op.GetRequestPut() != nil || op.GetRequestDeleteRange() != nil || op.GetRequestTxn() != nil &&
-			writes(op.GetRequestTxn())
+		return op.GetRequestPut() != nil || op.GetRequestDeleteRange() != nil || (op.GetRequestTxn() != nil &&
+			writes(op.GetRequestTxn()))
 	})
 }
 

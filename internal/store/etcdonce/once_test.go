@@ -38,7 +38,8 @@ func (f *forgetful) Range(_ context.Context, in *pb.RangeRequest) (*pb.RangeResp
 	if string(in.GetKey()) != "/cajun/test/k" {
 		return nil, errors.New("permission denied")
 	}
-	if f.reads.Add(1); f.elects {
+	f.reads.Add(1)
+	if f.elects {
 		f.term.Store(8)
 	}
 	return &pb.RangeResponse{Header: &pb.ResponseHeader{RaftTerm: f.term.Load()}}, nil

@@ -120,7 +120,8 @@ func text(m *pgtype.Map, oid uint32, arg any) ([]byte, error) {
 // UnambiguousArgs returns the texts of values for parameters whose types are unknown. It refuses a value whose usual text would
 // have another meaning in some column.
 func UnambiguousArgs(args []any) ([][]byte, error) {
-	m, texts := pgtype.NewMap(), make([][]byte, len(args))
+	m := pgtype.NewMap()
+	texts := make([][]byte, len(args))
 	for i, arg := range args {
 		var err error
 		if texts[i], err = unambiguousText(m, arg); err != nil {

@@ -153,7 +153,7 @@ func checkURL(connString string) error {
 	for setting := range strings.SplitSeq(query, "&") {
 		name, value, _ := strings.Cut(setting, "=")
 		usual := slices.Contains([]string{"user", "password", "sslpassword", "application_name", "options"}, name)
-		if strings.Contains(name, "@") || strings.Contains(value, "@") && !usual {
+		if strings.Contains(name, "@") || (strings.Contains(value, "@") && !usual) {
 			return errNotEscaped
 		}
 	}
@@ -172,7 +172,7 @@ func hideSetting(cfg *pgx.ConnConfig, err error) error {
 		return err // the program has added the setting
 	}
 	const unknownObject, protocolViolation = "42704", "08P01" // the second one is PgBouncer's
-	if refusal.Code == unknownObject || refusal.Code == protocolViolation && strings.Contains(refusal.Message, "parameter") {
+	if refusal.Code == unknownObject || (refusal.Code == protocolViolation && strings.Contains(refusal.Message, "parameter")) {
 		return errUnknownSetting
 	}
 	return err

@@ -23,7 +23,7 @@ func TestDurability(t *testing.T) {
 		{"on", "panic", "standby"}:            "client_min_messages",
 	} {
 		err := now.check()
-		if (err == nil) != (wrong == "") || err != nil && !strings.Contains(err.Error(), wrong+" is") {
+		if (err == nil) != (wrong == "") || (err != nil && !strings.Contains(err.Error(), wrong+" is")) {
 			t.Errorf("%+v: %v", now, err)
 		}
 		params := make(map[string]string)

@@ -121,7 +121,7 @@ func (cs *Connections) answers(ctx context.Context, c *pgx.Conn) bool {
 func timedOut(err error) bool {
 	network := net.Error(nil)
 	return pgconn.Timeout(err) || errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) ||
-		errors.As(err, &network) && network.Timeout()
+		(errors.As(err, &network) && network.Timeout())
 }
 
 // abort closes a connection without a termination message. The message would not arrive, and pgx would wait for an

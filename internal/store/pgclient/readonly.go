@@ -70,7 +70,8 @@ func (p *readOnlyPhase) endedBy(check pgconn.ValidateConnectFunc) pgconn.Validat
 		}
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.first, p.latest = time.Time{}, time.Time{}
+		p.first = time.Time{}
+		p.latest = time.Time{}
 		return nil
 	}
 }

@@ -49,7 +49,8 @@ func TestOnlyALastingReadOnlyPhaseIsFull(t *testing.T) {
 			{time.Hour, "on", false},   // nothing is known about the time in between
 			{10 * time.Second, "on", true},
 		} {
-			now, setting = now.Add(step.after), step.setting
+			now = now.Add(step.after)
+			setting = step.setting
 			cs.Pool.Reset()
 			err := cs.Send(t.Context(), func(context.Context, *pgxpool.Conn) error { return nil })
 			if IsFull(err) != step.isFull || (err == nil) != (setting == "off") {

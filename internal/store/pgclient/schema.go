@@ -157,7 +157,7 @@ func (t Tables) version(ctx context.Context, q querier) (int, error) {
 	err = q.QueryRow(ctx, t.sql("select convert_from(value, 'UTF8') from {meta} where name = 'version'")).
 		Scan(&text)
 	refusal := new(pgconn.PgError)
-	if errors.Is(err, pgx.ErrNoRows) || errors.As(err, &refusal) && refusal.Code == undefinedTable {
+	if errors.Is(err, pgx.ErrNoRows) || (errors.As(err, &refusal) && refusal.Code == undefinedTable) {
 		return 0, fmt.Errorf("schema %q contains a table %s of another program: choose another schema", t.Schema, t.Meta)
 	}
 	if Code(err) == insufficientPrivilege {

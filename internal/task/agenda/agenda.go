@@ -136,7 +136,8 @@ func (g *Agenda) fire() {
 			pause = slotBackoff.Pause(g.refused)
 			break
 		}
-		if g.refused = 0; g.isLimited {
+		g.refused = 0
+		if g.isLimited {
 			g.working++
 		}
 		e := heap.Pop(&g.queue).(*entry)

@@ -129,7 +129,8 @@ func (r *Reader) ask(q *question) {
 		if err != nil {
 			return
 		}
-		if q.found = append(q.found, page...); len(page) < limit {
+		q.found = append(q.found, page...)
+		if len(page) < limit {
 			q.known = left[len(left)-1] + 1
 			return
 		}

@@ -49,7 +49,8 @@ func (s *slowStore) AgendaShards(ctx context.Context, kind string, from uint32, 
 }
 
 func (s *slowStore) addTimer(t *testing.T, number uint32) {
-	shard, fence := state.Shard{Kind: "k", Number: number}, state.Fence{Epoch: 1, Session: "s"}
+	shard := state.Shard{Kind: "k", Number: number}
+	fence := state.Fence{Epoch: 1, Session: "s"}
 	err := errors.Join(s.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: fence}})[0], s.Commit(t.Context(),
 		[]state.Commit{{Actor: state.Actor{Shard: shard, Key: "a"}, Fence: fence, Agenda: &state.Agenda{Due: 1}}}))
 	if err != nil {

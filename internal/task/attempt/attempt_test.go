@@ -7,7 +7,8 @@ import (
 )
 
 func TestVerdicts(t *testing.T) {
-	crash, move := Takeover{Epoch: 5, AfterCrash: true}, Takeover{Epoch: 5}
+	crash := Takeover{Epoch: 5, AfterCrash: true}
+	move := Takeover{Epoch: 5}
 	for name, c := range map[string]struct {
 		after      Takeover
 		record     *statev1.RetryState

@@ -96,7 +96,8 @@ func Alone() *statev1.RetryState { return &statev1.RetryState{Crashes: aloneCras
 // Marked returns a copy of the record with the mark of this owner. The record may be nil.
 func (o Takeover) Marked(t *statev1.RetryState) *statev1.RetryState {
 	next := Unmarked(t)
-	next.Crashes, next.RunningEpoch = max(1, t.GetCrashes()), o.Epoch
+	next.Crashes = max(1, t.GetCrashes())
+	next.RunningEpoch = o.Epoch
 	return next
 }
 

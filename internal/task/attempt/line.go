@@ -152,7 +152,8 @@ func (l *Line) advance() {
 	for l.clear(); l.front == nil && len(l.waiting) > 0; {
 		s := l.waiting[0]
 		l.waiting[0], l.waiting = nil, l.waiting[1:]
-		if delete(l.ids, s.ID); s.Context.Err() == nil {
+		delete(l.ids, s.ID)
+		if s.Context.Err() == nil {
 			l.lead(s, arriveTime, false)
 			time.AfterFunc(0, s.Wake) // without the locks of the callers
 		}

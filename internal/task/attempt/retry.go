@@ -117,11 +117,12 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failu
 	if due := t.GetRetryNanos(); due != 0 {
 		next.HeldNanos += int64(min(max(0, -clock.Until(due)), f.Timeout))
 	}
-	policy, left := RetryPolicy(m), RetryPeriod-clock.Since(max(next.GetFirstNanos(), f.Resumed))
+	policy := RetryPolicy(m)
+	left := RetryPeriod - clock.Since(max(next.GetFirstNanos(), f.Resumed))
 	hasPeriod := policy.MaxAttempts == 0 && !f.Blocks
-	isOver := f.IsFinal || policy.MaxAttempts > 0 && !policy.Allows(int(next.GetAttempts())+1) || hasPeriod && left <= 0
+	isOver := f.IsFinal || (policy.MaxAttempts > 0 && !policy.Allows(int(next.GetAttempts())+1)) || (hasPeriod && left <= 0)
 	if f.Crashed {
-		isOver = isOver && next.GetCrashes() >= MinCrashes || next.GetCrashes() >= MaxCrashes
+		isOver = (isOver && next.GetCrashes() >= MinCrashes) || next.GetCrashes() >= MaxCrashes
 	}
 	if isOver {
 		return next

@@ -135,7 +135,8 @@ func (c *Calendar) match(from, until time.Time) time.Time {
 	}
 	for from = from.UTC(); from.Before(until); {
 		year, month, day := from.Date()
-		hours, minutes := c.hours>>from.Hour(), c.minutes>>from.Minute() // the later ones
+		hours := c.hours >> from.Hour()
+		minutes := c.minutes >> from.Minute() // the later ones
 		switch {
 		case c.months&(1<<month) == 0:
 			from = time.Date(year, month+1, 1, 0, 0, 0, 0, time.UTC)
@@ -155,7 +156,8 @@ func (c *Calendar) match(from, until time.Time) time.Time {
 }
 
 func (c *Calendar) hasDate(t time.Time) bool {
-	day, weekday := c.days&(1<<t.Day()) != 0, c.weekdays&(1<<t.Weekday()) != 0
+	day := c.days&(1<<t.Day()) != 0
+	weekday := c.weekdays&(1<<t.Weekday()) != 0
 	if c.needsBoth {
 		return day && weekday
 	}

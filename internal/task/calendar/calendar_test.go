@@ -152,7 +152,8 @@ func TestSlowSearch(t *testing.T) {
 		"America/Havana", "Asia/Tehran", "Pacific/Apia", "Atlantic/Azores", "Africa/Cairo", "America/St_Johns", "Antarctica/Troll"}
 	random := seed.For(t).Rand
 	for range thorough.Rounds(100, 1000) {
-		zone, cron := zones[random.IntN(len(zones))], randomCron(random)
+		zone := zones[random.IntN(len(zones))]
+		cron := randomCron(random)
 		c, err := Parse(cron, zone)
 		if err != nil {
 			if strings.Contains(err.Error(), "never matches") {
@@ -207,7 +208,8 @@ func randomCron(random *rand.Rand) string {
 	var fields []string
 	for i, f := range fieldsOf() {
 		value := func() int { return f.min + random.IntN(f.max-f.min+1) }
-		a, b := value(), value()
+		a := value()
+		b := value()
 		switch random.IntN([]int{4, 5, 8, 8, 8}[i]) {
 		case 0:
 			fields = append(fields, fmt.Sprintf("%d-%d/%d", min(a, b), max(a, b), 1+random.IntN(5)))

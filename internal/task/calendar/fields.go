@@ -80,7 +80,10 @@ func (c *Calendar) setFields(fields []string) (string, error) {
 // without a step.
 func (f field) values(part string) (set uint64, stored string, err error) {
 	span, every, hasStep := strings.Cut(part, "/")
-	first, last, step, suffix := f.min, f.max, 1, part[len(span):]
+	first := f.min
+	last := f.max
+	step := 1
+	suffix := part[len(span):]
 	if hasStep {
 		if step, err = f.step(every); err != nil {
 			return 0, "", err
@@ -111,7 +114,8 @@ func (f field) values(part string) (set uint64, stored string, err error) {
 	case step > 1 && f.what == "day of the month":
 		return 0, "", errors.New("months differ in length, so a step cannot pass their end: write the days as a list, such as 28,30,1")
 	}
-	end, again := f.min+f.round-1, first // the range passes the end, and begins again
+	end := f.min + f.round - 1
+	again := first // the range passes the end, and begins again
 	for again <= end {
 		again += step
 	}

@@ -50,7 +50,8 @@ func split(cron, zone string, load func(string) (*time.Location, error)) (fields
 	}
 	if len(fields) == fieldCount+1 { // as Calendar.String writes it
 		if _, err := load(fields[fieldCount]); err == nil {
-			zones, fields = append(zones, fields[fieldCount]), fields[:fieldCount]
+			zones = append(zones, fields[fieldCount])
+			fields = fields[:fieldCount]
 		}
 	}
 	for _, own := range zones {
@@ -70,7 +71,7 @@ func words(cron string) (all []string) {
 		case word == "":
 		case word[0] == '#' && (len(word) == 1 || word[1] < '0' || word[1] > '9'): // #2 may belong to a weekday
 			return all
-		case last >= 0 && (word[0] == ',' || strings.HasSuffix(all[last], ",") && word[0] != '*'):
+		case last >= 0 && (word[0] == ',' || (strings.HasSuffix(all[last], ",") && word[0] != '*')):
 			all[last] += word
 		default:
 			all = append(all, word)
@@ -137,10 +138,12 @@ func wrongCount(fields []string) error {
 		return strconv.Quote(strings.Join(five, " "))
 	}
 	isYear := func(text string) bool {
-		return text == "*" || len(text) >= 4 && strings.Trim(text, "0123456789,-/") == ""
+		return text == "*" || (len(text) >= 4 && strings.Trim(text, "0123456789,-/") == "")
 	}
-	front, back, rest := fields[:fieldCount], fields[1:fieldCount+1], fields[fieldCount+1:]
-	hasSeconds := (len(rest) == 0 || len(rest) == 1 && isYear(rest[0])) && works(back)
+	front := fields[:fieldCount]
+	back := fields[1 : fieldCount+1]
+	rest := fields[fieldCount+1:]
+	hasSeconds := (len(rest) == 0 || (len(rest) == 1 && isYear(rest[0]))) && works(back)
 	if _, err := strconv.Atoi(fields[0]); hasSeconds && err == nil {
 		text += ". If the first field is the second, write " + form(back)
 	} else if hasSeconds {
@@ -164,7 +167,7 @@ func advise(position int, part string, err error) error {
 	switch n, _ := strconv.Atoi(nth); {
 	case part == "H" || part == "R" || strings.HasPrefix(part, "H/") || strings.HasPrefix(part, "H(") || strings.Contains(part, "~"):
 		return fmt.Errorf("a calendar chooses no random values: %w", err)
-	case position == dayField && (part == "LW" || noValue == nil && strings.HasSuffix(part, "W")):
+	case position == dayField && (part == "LW" || (noValue == nil && strings.HasSuffix(part, "W"))):
 		return errors.New("a calendar has no nearest working day: write * with the weekdays MON-FRI, and let the handler check the date")
 	case position == dayField && part == "L":
 		return errors.New("a calendar has no last day: write 28-31, and let the handler check that the next day is the 1st")

@@ -39,7 +39,8 @@ func TestStoredForm(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if again.zone = c.zone; *again != *c {
+		again.zone = c.zone
+		if *again != *c {
 			t.Errorf("%q is %+v, and is restored as %+v", cron, *c, *again)
 		}
 	}
@@ -66,7 +67,8 @@ func TestAllRanges(t *testing.T) {
 					if position == dayField && last < first && step > 1 {
 						continue
 					}
-					end, want := last, uint64(0)
+					end := last
+					want := uint64(0)
 					if last < first {
 						end += f.round
 					}
@@ -98,7 +100,8 @@ func inProtocol3(f field, list string) (set uint64) {
 			return 0
 		}
 		first, _, _ := f.value(m[1])
-		last, step := first, 1
+		last := first
+		step := 1
 		if m[2] != "" {
 			last, _, _ = f.value(m[2])
 			step, _ = strconv.Atoi(m[3])

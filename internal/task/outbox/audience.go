@@ -34,7 +34,8 @@ type page struct {
 
 // readPage returns the first receivers of a broadcast. It may have none, although more follow.
 func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
-	to, limit := m.GetAudience(), pageKeys
+	to := m.GetAudience()
+	limit := pageKeys
 	if to.GetPassed() == 0 {
 		limit = firstPageKeys
 	}
@@ -45,7 +46,8 @@ func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
 		if err != nil {
 			return nil, err
 		}
-		if p.rows, p.keys = stored.Rows, make([]string, len(stored.Rows)); !stored.More {
+		p.rows, p.keys = stored.Rows, make([]string, len(stored.Rows))
+		if !stored.More {
 			p.spans = len(spans)
 		}
 		for i, row := range p.rows {
@@ -55,7 +57,8 @@ func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
 	p.open = make([]int, 0, len(p.keys))
 	for i, bytes := 0, 0; i < len(p.keys); i++ {
 		if bytes += len(p.keys[i]); bytes > pageBytes {
-			p.keys, p.spans = p.keys[:i], 0
+			p.keys = p.keys[:i]
+			p.spans = 0
 			break
 		}
 		p.open = append(p.open, i)

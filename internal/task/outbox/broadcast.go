@@ -55,7 +55,8 @@ func (q *queue) isBroadcast() bool { return q.id.receiver.Key == Everybody }
 func (q *queue) broadcast(e *entry) {
 	o := q.outbox
 	o.mu.Lock()
-	letters, isEnded := e.letters, e.isEnded
+	letters := e.letters
+	isEnded := e.isEnded
 	o.mu.Unlock()
 	if isEnded {
 		q.finish(e, nil)
@@ -82,12 +83,16 @@ func (q *queue) broadcast(e *entry) {
 		return
 	}
 	rest := e.page.behind(len(e.page.keys))
-	if e.page, e.isInDoubt = nil, false; isEmpty(rest.GetAudience()) {
+	e.page = nil
+	e.isInDoubt = false
+	if isEmpty(rest.GetAudience()) {
 		q.finish(e, nil)
 		return
 	}
 	o.mu.Lock()
-	e.message, q.failures, q.reason = rest, 0, ""
+	e.message = rest
+	q.failures = 0
+	q.reason = ""
 	o.mu.Unlock()
 	o.Shard.Store(q.id.sender, progressTo(e.sequence, rest))
 	q.release(0)
@@ -115,7 +120,8 @@ func (o *Outbox) BroadcastSender(key string) string {
 // After a crash, the receivers only store the message, because its handler may be the cause. They then count the crashes, as for a
 // message from outside. The same holds after an attempt without a result, so that a handler which hangs does not stop the others.
 func (q *queue) sendPage(e *entry) (reason string) {
-	o, p := q.outbox, e.page
+	o := q.outbox
+	p := e.page
 	if len(p.open) == 0 {
 		return ""
 	}
@@ -123,7 +129,8 @@ func (q *queue) sendPage(e *entry) (reason string) {
 		CallSequence: e.sequence, Sender: senderHash(q.id.sender), Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
 		TimeoutNanos: int64(o.Shard.Timeout(p.of))}
 	o.mu.Lock()
-	r.Awaited, e.missed = q.isAwaited(), nil
+	r.Awaited = q.isAwaited()
+	e.missed = nil
 	o.mu.Unlock()
 	r.Watermark, _ = o.Sequencer.Watermark(q.id.receiver)
 	for i, at := range p.open {
@@ -141,7 +148,8 @@ func (q *queue) sendPage(e *entry) (reason string) {
 		}
 		p.refused[at] = f.GetReason()
 	}
-	if p.open = open; len(open) == 0 {
+	p.open = open
+	if len(open) == 0 {
 		return ""
 	}
 	o.mu.Lock()
@@ -155,7 +163,8 @@ func (q *queue) sendPage(e *entry) (reason string) {
 // single returns a broadcast as a message to one actor.
 func single(m *statev1.Message, key string) *statev1.Message {
 	m = proto.CloneOf(m)
-	m.Key, m.Audience = key, nil
+	m.Key = key
+	m.Audience = nil
 	return m
 }
 
@@ -179,7 +188,8 @@ const quietFailures = 8
 // storeRefused makes dead letters for the first receivers of a page that cannot get the message. They are stored together with the
 // position behind them, and the broadcast waits for that. So each is stored once.
 func (q *queue) storeRefused(e *entry) {
-	o, p := q.outbox, e.page
+	o := q.outbox
+	p := e.page
 	refused := slices.Sorted(maps.Keys(p.refused))
 	refused = refused[:min(len(refused), maxRefused, max(1, journal.MaxItem/(proto.Size(single(p.of, ""))+2*attempt.MaxReason)))]
 	u := progressTo(e.sequence, p.behind(refused[len(refused)-1]+1))
@@ -197,7 +207,8 @@ func (q *queue) storeRefused(e *entry) {
 		if isAwaited {
 			e.letters = nil
 		}
-		if o.mu.Unlock(); isAwaited {
+		o.mu.Unlock()
+		if isAwaited {
 			q.resume()
 		}
 	}
@@ -214,7 +225,8 @@ func (o *Outbox) EndBroadcast(sender string, sequence uint64, isStored bool) {
 	defer o.mu.Unlock()
 	for _, q := range o.broadcasting[sender] {
 		if e := q.stored[sequence]; e != nil {
-			e.isEnded, e.mayBeEnded = e.isEnded || isStored, true
+			e.isEnded = e.isEnded || isStored
+			e.mayBeEnded = true
 			q.schedule(0)
 		}
 	}

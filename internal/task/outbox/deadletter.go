@@ -18,7 +18,8 @@ const maxRetrying = 4
 
 // Retry sends a dead letter again, unless it is being sent.
 func (o *Outbox) Retry(sender string, sequence uint64, row *statev1.StoredTask) {
-	m, t := row.GetMessage(), row.GetRetry()
+	m := row.GetMessage()
+	t := row.GetRetry()
 	to, _ := o.Shard.Receiver(m)
 	e := &entry{sequence: sequence, message: m, retry: t, deadLetter: row, repeat: t.GetMaybe(),
 		mayHaveRun: o.MayHaveRun(sequence, t.GetRetryNanos())}
@@ -47,7 +48,8 @@ func (o *Outbox) CanRetry(sender string) bool {
 
 // finishRetry stores the result of an attempt to send a dead letter again.
 func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
-	o, sender := q.outbox, q.id.sender
+	o := q.outbox
+	sender := q.id.sender
 	o.mu.Lock()
 	delete(o.queues, q.id)
 	if o.retrying[sender]--; o.retrying[sender] == 0 {
@@ -105,7 +107,9 @@ func (o *Outbox) LogUnsent(letters []journal.Outgoing) {
 // logDeadLetter logs that the message with this call ID has become a dead letter, has failed again, or is given up. The
 // argument failures says how often this has happened to the dead letter.
 func (o *Outbox) logDeadLetter(row *statev1.StoredTask, callID string, failures int) {
-	m, t, level := row.GetMessage(), row.GetRetry(), logLevel(failures)
+	m := row.GetMessage()
+	t := row.GetRetry()
+	level := logLevel(failures)
 	if failures == 1 {
 		o.Metrics.Count(telemetry.DeadLetter)
 		if o.DeadLetter != nil {

@@ -51,7 +51,8 @@ func failingFirst(clock attempt.Clock, q *queue) (f Failing, fails bool) {
 	first := q.waiting[0]
 	f = FailingTask(clock, first.message, first.retry)
 	if f.Attempts == 0 { // no handler has run, because the message cannot be delivered
-		f.Reason, f.Since = q.reason, q.failedSince
+		f.Reason = q.reason
+		f.Since = q.failedSince
 	}
 	return f, f.Attempts > 0 || f.Reason != ""
 }

@@ -47,7 +47,7 @@ func (q *queue) holdsOtherMethod() bool {
 
 // holdsMany returns Delivery.HoldsMany for the first message.
 func (q *queue) holdsMany() bool {
-	return q.holdsBroadcast() || q.waits > 0 && q.holdsOtherMethod() || q.hasBefore(q.urgentBelow)
+	return q.holdsBroadcast() || (q.waits > 0 && q.holdsOtherMethod()) || q.hasBefore(q.urgentBelow)
 }
 
 // readsRows reports whether the receivers of a broadcast are rows.
@@ -137,7 +137,7 @@ func (q *queue) wakeHeld() {
 
 // isAwaited reports whether a call waits for the first message, also through a broadcast.
 func (q *queue) isAwaited() bool {
-	return q.waits > 0 || q.holdsBroadcast() && q.broadcasts().waits > 0
+	return q.waits > 0 || (q.holdsBroadcast() && q.broadcasts().waits > 0)
 }
 
 // Obstacle is what has to happen before a wait can go on: an actor has to handle a message, or a sender has to store its updates.
@@ -156,7 +156,8 @@ func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
 		return nil
 	}
 	seen[q] = true
-	o, first := q.outbox, q.waiting[0]
+	o := q.outbox
+	first := q.waiting[0]
 	switch holders := q.holders(); {
 	case len(holders) > 0:
 		for _, h := range holders {

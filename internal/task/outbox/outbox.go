@@ -260,7 +260,8 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		q := o.queues[id]
 		if q == nil {
 			q = &queue{outbox: o, id: id, stored: make(map[uint64]*entry)}
-			if o.queues[id] = q; q.isBroadcast() {
+			o.queues[id] = q
+			if q.isBroadcast() {
 				o.broadcasting[sender] = append(o.broadcasting[sender], q)
 			}
 		}
@@ -277,7 +278,8 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		q.waiting = append(q.waiting, e)
 		o.undelivered.Add(1)
 		o.Sequencer.track(to, m.Sequence)
-		if q.schedule(0); link.TaskKind(e.message.GetTask()) == link.TaskUnschedule {
+		q.schedule(0)
+		if link.TaskKind(e.message.GetTask()) == link.TaskUnschedule {
 			q.urge(m.Sequence)
 		}
 	}

@@ -103,7 +103,8 @@ func (q *queue) schedule(pause time.Duration) {
 	}
 	q.busy = true
 	if q.resumed {
-		q.resumed, pause = false, 0
+		q.resumed = false
+		pause = 0
 	}
 	if q.isAwaited() && !q.awaitsUpdate {
 		pause = min(pause, awaitedBackoff.Pause(q.failures))
@@ -135,7 +136,10 @@ func (q *queue) start() { q.outbox.Workers.add(q.deliver, q.failures > 0 || q.is
 func (q *queue) deliver() {
 	o := q.outbox
 	o.mu.Lock()
-	first, awaited, hasCalls, holdsMany := q.waiting[0], q.isAwaited(), q.waits > 0, q.holdsMany()
+	first := q.waiting[0]
+	awaited := q.isAwaited()
+	hasCalls := q.waits > 0
+	holdsMany := q.holdsMany()
 	q.awaitsUpdate = false
 	o.mu.Unlock()
 	if !o.Shard.Delivers(awaited) {
@@ -221,7 +225,8 @@ func (q *queue) failed(first *entry, reason string, skip bool) {
 	if q.reason == "" {
 		q.failedSince = time.Now()
 	}
-	q.reason, first.skipped = reason, skip
+	q.reason = reason
+	first.skipped = skip
 	q.wakeCalls()
 }
 
@@ -248,7 +253,7 @@ func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	if attempt.IsAlone(t) {
 		q.skipSuspects()
 	}
-	if fate := attempt.FateOf(t); fate == attempt.GiveUp || fate == attempt.StepAside && o.Sequencer.canExcept(q.id.receiver) {
+	if fate := attempt.FateOf(t); fate == attempt.GiveUp || (fate == attempt.StepAside && o.Sequencer.canExcept(q.id.receiver)) {
 		dead := NewDeadLetter(o.Clock, first.message, t)
 		o.logDeadLetter(dead, o.callID(first.sequence), 1)
 		q.finish(first, dead)
@@ -270,14 +275,18 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 		Stored:  q.leaveLine(first, func() { q.forget(first, deadLetter) }),
 	}
 	if deadLetter != nil {
-		removal.Changes, removal.Replaces = append(removal.Changes, journal.PutDead(first.sequence, deadLetter)), first.sequence
+		removal.Changes = append(removal.Changes, journal.PutDead(first.sequence, deadLetter))
+		removal.Replaces = first.sequence
 	}
 	o.mu.Lock()
-	if first.removal = removal; q.isBroadcast() {
+	first.removal = removal
+	if q.isBroadcast() {
 		removal.Changes[0] = journal.RemoveBroadcast(first.sequence)
 	}
 	q.waiting = q.waiting[1:]
-	q.failures, q.reason, q.deadlocks = 0, "", nil
+	q.failures = 0
+	q.reason = ""
+	q.deadlocks = nil
 	o.undelivered.Add(-1)
 	o.mu.Unlock()
 	o.Shard.Store(q.id.sender, *removal)
@@ -298,7 +307,8 @@ func (q *queue) forget(e *entry, deadLetter *statev1.StoredTask) {
 // finishNumber ends the use of a message's number. A dead letter may keep the number. The argument deadLetter is
 // nil for a message that was handled.
 func (q *queue) finishNumber(sequence uint64, deadLetter *statev1.StoredTask) {
-	s, to := &q.outbox.Sequencer, q.id.receiver
+	s := &q.outbox.Sequencer
+	to := q.id.receiver
 	if journal.KeepsNumber(deadLetter) {
 		s.except(to, sequence)
 	} else {
@@ -319,11 +329,13 @@ func (q *queue) release(pause time.Duration) {
 
 // removeIfEmpty removes a queue without messages from the outbox. o.mu is held.
 func (q *queue) removeIfEmpty() {
-	o, sender := q.outbox, q.id.sender
+	o := q.outbox
+	sender := q.id.sender
 	if len(q.stored) > 0 || q.busy || o.queues[q.id] != q {
 		return
 	}
-	if delete(o.queues, q.id); !q.isBroadcast() {
+	delete(o.queues, q.id)
+	if !q.isBroadcast() {
 		return
 	}
 	if o.broadcasting[sender] = slices.DeleteFunc(o.broadcasting[sender], func(b *queue) bool { return b == q }); len(o.broadcasting[sender]) == 0 {

@@ -80,7 +80,8 @@ func (q *queue) unmark(e *entry) {
 func (q *queue) storeRetry(e *entry, t *statev1.RetryState, stored func()) {
 	o := q.outbox
 	o.mu.Lock()
-	e.retry, e.ready = t, false
+	e.retry = t
+	e.ready = false
 	o.mu.Unlock()
 	change := journal.PutOutbox(e.sequence, &statev1.StoredTask{Message: e.message, Retry: t})
 	if e.deadLetter != nil {
@@ -96,7 +97,8 @@ func (q *queue) leaveLine(e *entry, then func()) func() {
 		return then
 	}
 	return func() {
-		if q.outbox.Line.Leave(q.suspectID(e)); then != nil {
+		q.outbox.Line.Leave(q.suspectID(e))
+		if then != nil {
 			then()
 		}
 	}

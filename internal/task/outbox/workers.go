@@ -54,9 +54,11 @@ func (w *Workers) next(hadFailed bool) (attempt func(), hasFailed bool) {
 	}
 	switch {
 	case len(w.ready) > 0:
-		attempt, w.ready = w.ready[0], w.ready[1:]
+		attempt = w.ready[0]
+		w.ready = w.ready[1:]
 	case len(w.failed) > 0 && w.onFailed < maxWorkers/2:
-		attempt, w.failed = w.failed[0], w.failed[1:]
+		attempt = w.failed[0]
+		w.failed = w.failed[1:]
 		w.onFailed++
 		hasFailed = true
 	default:

@@ -57,7 +57,8 @@ type ancestry struct {
 
 // update finds the ancestors of the goroutines in these records. It takes no trace if the last one has found all of them unrelated.
 func (a *ancestry) update(records map[string]bool) {
-	places, isKnown := make(map[string]bool), true
+	places := make(map[string]bool)
+	isKnown := true
 	for record := range records {
 		places[placeInProfile(record)], isKnown = true, isKnown && a.unrelated[record]
 	}
@@ -77,10 +78,12 @@ func (a *ancestry) update(records map[string]bool) {
 // ended, or that runs the function of a step, is the last one that it finds. hasRun is true if one of them is in the code of a process.
 func ancestorsAt(places map[string]bool) (ancestors map[uint64]bool, hasRun bool) {
 	traces := make([]byte, (runtime.NumGoroutine()+256)*traceBytes)
-	parents, isInRun := make(map[uint64]uint64), make(map[uint64]bool)
+	parents := make(map[uint64]uint64)
+	isInRun := make(map[uint64]bool)
 	var found []uint64
 	for trace := range bytes.SplitSeq(traces[:runtime.Stack(traces, true)], []byte("\n\n")) {
-		id, frames := goroutineid.In(trace), framesInTrace(trace)
+		id := goroutineid.In(trace)
+		frames := framesInTrace(trace)
 		if before, parent, ok := bytes.Cut(frames, []byte(parentMark)); ok && !bytes.HasSuffix(before, []byte(stepMark)) {
 			parent, _, _ = bytes.Cut(parent, []byte("\n"))
 			parents[id], isInRun[id] = goroutineid.In(parent), bytes.Contains(frames, []byte(runMark))

@@ -42,7 +42,8 @@ func TestUnrelatedLabelsAreTracedOnce(t *testing.T) {
 func TestLabelsAreNoFrames(t *testing.T) {
 	t.Setenv("GODEBUG", "tracebacklabels=1")
 	bubble.Test(t, func(t *testing.T) {
-		end, test := make(chan struct{}), goroutineid.Own()
+		end := make(chan struct{})
+		test := goroutineid.Own()
 		defer close(end)
 		go pprof.Do(context.Background(), pprof.Labels("text", runMark+parentMark+"1 "), func(context.Context) {
 			if _, parent := ownAndParent(); parent != test {

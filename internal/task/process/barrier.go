@@ -42,7 +42,7 @@ type entrant struct {
 
 // stops reports whether a function has to wait. b.mu is held.
 func (c *closing) stops(e entrant) bool {
-	return !e.isInner && (isClosed(c.empty) || c.hold != nil && c.hold.old == 0 && !e.mayBeAwaited)
+	return !e.isInner && (isClosed(c.empty) || (c.hold != nil && c.hold.old == 0 && !e.mayBeAwaited))
 }
 
 // enter waits until a function may run, and returns its number for leave. The number is 0 if ctx ends first.

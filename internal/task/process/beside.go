@@ -67,7 +67,8 @@ func (r *Run) mayBeRenamed(stored namedStep) bool {
 // raiseLaneFloor notes that the code has reached a stored step of a lane. r.mu is held.
 func (s *step) raiseLaneFloor() {
 	if b := s.run.beside[storedLane(s.row)]; b != nil && s.role.isOwn() {
-		if b.floor = max(b.floor, placeOf(s.row)); s.kind == statev1.Step_KIND_STEP {
+		b.floor = max(b.floor, placeOf(s.row))
+		if s.kind == statev1.Step_KIND_STEP {
 			b.floor = max(b.floor, s.row.GetEndedNanos())
 		}
 	}
@@ -90,15 +91,17 @@ func (r *Run) isBeside(stored namedStep) bool {
 // code can leave out such steps, as in a goroutine that the method cancels. So those of another goroutine must have the same site. r.mu is held.
 func (s *step) claimBeside() (names []string) {
 	r := s.run
-	b, mine := r.beside[s.ownLane().anyStrand()], r.strands[s.id]
+	b := r.beside[s.ownLane().anyStrand()]
+	mine := r.strands[s.id]
 	if b == nil {
 		return nil
 	}
 	b.steps = slices.DeleteFunc(b.steps, func(stored namedStep) bool { return !r.isBeside(stored) })
 	for _, stored := range b.steps {
-		mayBeMine := mine == stored.GetStrand() || mine == 0 && (stored.GetSite() == s.source || s.kind == statev1.Step_KIND_MARK)
+		mayBeMine := mine == stored.GetStrand() || (mine == 0 && (stored.GetSite() == s.source || s.kind == statev1.Step_KIND_MARK))
 		if mayBeMine && r.mayBeRenamed(stored) {
-			names, b.hasBlocked = append(names, stored.name), true
+			names = append(names, stored.name)
+			b.hasBlocked = true
 		}
 	}
 	return names
@@ -112,13 +115,15 @@ func (s *step) reachBeside() *beside {
 		return nil
 	}
 	b := r.beside[s.ownLane().anyStrand()]
-	if b == nil || b.isReached || s.row != nil && placeOf(s.row) < placeOf(b.latest.Step) {
+	if b == nil || b.isReached || (s.row != nil && placeOf(s.row) < placeOf(b.latest.Step)) {
 		return nil
 	}
-	if b.isReached = true; s.hasNoOrder() || !r.hasFixedOrder && r.firstOvertaken(b.own.steps) < len(b.own.steps) {
+	b.isReached = true
+	if s.hasNoOrder() || (!r.hasFixedOrder && r.firstOvertaken(b.own.steps) < len(b.own.steps)) {
 		return nil
 	}
-	if r.noteSpawned(); r.mayHaveSpawned && s.name == b.latest.name && s.row != nil && r.waitsBeside(b) {
+	r.noteSpawned()
+	if r.mayHaveSpawned && s.name == b.latest.name && s.row != nil && r.waitsBeside(b) {
 		return b
 	}
 	b.pass()
@@ -138,7 +143,8 @@ func (r *Run) waitsBeside(b *beside) bool {
 
 // pass ends the wait of the method. The steps that no goroutine has reached count as removed, unless an unknown one has come.
 func (b *beside) pass() {
-	if b.isPassed = true; !b.hasBlocked {
+	b.isPassed = true
+	if !b.hasBlocked {
 		b.steps = nil
 	}
 }

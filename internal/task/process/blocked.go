@@ -49,7 +49,8 @@ type sighting struct {
 func look(isWanted func(record string) bool, last *ancestry) sighting {
 	var profile strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&profile, 1) // a Builder does not fail
-	s, foreign := sighting{labels: make(map[string]bool), busy: make(map[string]bool)}, make(map[string]bool)
+	s := sighting{labels: make(map[string]bool), busy: make(map[string]bool)}
+	foreign := make(map[string]bool)
 	_, records, _ := strings.Cut(profile.String(), "\n") // the first line counts all goroutines
 	for record := range strings.SplitSeq(records, "\n\n") {
 		if _, rest, found := strings.Cut(record, `"`+runLabel+`":"`); found {
@@ -80,7 +81,7 @@ func (s sighting) has(r *Run) bool {
 // and does not look again at a place without any. r.mu is held.
 func (r *Run) lingers(site uint32) bool {
 	had, isKnown := r.process.lingering[site]
-	if !r.mayHaveSpawned || isKnown && !had {
+	if !r.mayHaveSpawned || (isKnown && !had) {
 		return false
 	}
 	isOther := func(record string) bool {

@@ -71,7 +71,8 @@ func causesOf(err error, shown string, room int) (causes []*statev1.Cause) {
 		}
 		// Values leave half of the room to the names of further causes.
 		if value, lacksErrors := c.value(); len(value) <= maxCauseValue && size+len(value)+fieldSize <= room-maxCauses/2 {
-			c.Value, c.LacksErrors = value, lacksErrors
+			c.Value = value
+			c.LacksErrors = lacksErrors
 		}
 		if key := [3]string{c.GetType(), c.GetText(), string(c.GetValue())}; !seen[key] {
 			seen[key], room, causes = true, room-proto.Size(c.Cause)-fieldSize, append(causes, c.Cause)

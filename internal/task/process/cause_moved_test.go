@@ -8,7 +8,8 @@ import (
 )
 
 func TestLookalikes(t *testing.T) {
-	asked, text := reflect.TypeFor[*APIError](), hashOf("api 7")
+	asked := reflect.TypeFor[*APIError]()
+	text := hashOf("api 7")
 	for _, c := range []struct {
 		stored, text, value string
 		want                bool

@@ -18,7 +18,8 @@ type causeReaders struct {
 
 // noteStored notes a step that was stored before the run.
 func (c *causeReaders) noteStored(s *statev1.Step) {
-	if c.noteEnded(s); !s.GetKnowsCauses() {
+	c.noteEnded(s)
+	if !s.GetKnowsCauses() {
 		c.lastUnaware = max(c.lastUnaware, s.GetBeganNanos())
 	}
 }

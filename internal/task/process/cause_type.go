@@ -49,7 +49,7 @@ func isRestored(t reflect.Type) bool {
 		return false
 	}
 	pkg := t.PkgPath()
-	return token.IsExported(t.Name()) || pkg != "errors" && pkg != "fmt" && !strings.HasPrefix(pkg, "github.com/cajun-go/cajun/internal/")
+	return token.IsExported(t.Name()) || (pkg != "errors" && pkg != "fmt" && !strings.HasPrefix(pkg, "github.com/cajun-go/cajun/internal/"))
 }
 
 // methodsOf returns the methods of a type besides Error, with their signatures. It knows only names that are common in errors, because

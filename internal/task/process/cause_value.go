@@ -26,7 +26,7 @@ func causeValue(err error, shown string) (value []byte, lacksErrors bool) {
 		return nil, false
 	}
 	eachString(flat, flat, true, func(s reflect.Value, text string, isExported bool) {
-		if !isExported && !strings.Contains(shown, text) || strings.HasPrefix(text, hashMark) {
+		if (!isExported && !strings.Contains(shown, text)) || strings.HasPrefix(text, hashMark) {
 			s.SetString(hashMark + hashOf(text))
 		}
 	})
@@ -42,8 +42,10 @@ type flattening struct {
 
 // copyOf returns the flat parts of an error, in a value of its type.
 func (f *flattening) copyOf(err error) reflect.Value {
-	from, to := reflect.New(reflect.TypeOf(err)).Elem(), reflect.New(reflect.TypeOf(err)).Elem()
-	if from.Set(reflect.ValueOf(err)); from.Kind() == reflect.Pointer && !from.IsNil() {
+	from := reflect.New(reflect.TypeOf(err)).Elem()
+	to := reflect.New(reflect.TypeOf(err)).Elem()
+	from.Set(reflect.ValueOf(err))
+	if from.Kind() == reflect.Pointer && !from.IsNil() {
 		to.Set(reflect.New(from.Type().Elem()))
 		f.copy(from.Elem(), to.Elem())
 	} else {

@@ -57,7 +57,9 @@ func (c *condition) look(a Actor, now int64) (*statev1.Step, error) {
 // ended returns the step of the wait with its result.
 func (c *condition) ended(now int64, value []byte, elapsed bool) *statev1.Step {
 	s := proto.CloneOf(c.row)
-	s.EndedNanos, s.Value, s.Elapsed = max(now, placeOf(s)), value, elapsed
+	s.EndedNanos = max(now, placeOf(s))
+	s.Value = value
+	s.Elapsed = elapsed
 	if !elapsed {
 		s.ResultMessages = c.step.resultMessages()
 	}
@@ -149,19 +151,21 @@ func (s *Processes) EndWaits(key string, a Actor, numbers []uint64, e *Ends) {
 		if e.isDone() {
 			return
 		}
-		row, isFull := a.Process(number), len(e.Changes) >= e.Room
+		row := a.Process(number)
+		isFull := len(e.Changes) >= e.Room
 		hasEnded, wakes := s.present(key, number, a).endWaits(a, now, e)
 		retries := hasEnded && row.GetRetry().GetRetryNanos() > now
 		if e.needsGuard {
 			row = guarded(row)
 		}
 		switch {
-		case !retries && !e.needsGuard && (row.GetWaitsNanos() == 0 || !hasEnded && !wakes): // it is awake, or goes on to wait
+		case !retries && !e.needsGuard && (row.GetWaitsNanos() == 0 || (!hasEnded && !wakes)): // it is awake, or goes on to wait
 		case isFull && s.hasQueue(row):
 			e.Woken = append(e.Woken, number)
 		default:
 			row = proto.CloneOf(row)
-			if row.WaitsNanos = 0; retries { // the wait is beside a step that fails
+			row.WaitsNanos = 0
+			if retries { // the wait is beside a step that fails
 				row.Retry.RetryNanos = now
 			}
 			e.Changes = append(e.Changes, journal.PutProcess(number, row))
@@ -172,7 +176,7 @@ func (s *Processes) EndWaits(key string, a Actor, numbers []uint64, e *Ends) {
 // hasQueue reports whether a process has come from a queue, or its method has got one since.
 func (s *Processes) hasQueue(row *statev1.StoredTask) bool {
 	m := s.Method(row.GetMessage().GetMethod())
-	return row.GetAddedNanos() != 0 || m != nil && m.Spec.Options.Queue != nil
+	return row.GetAddedNanos() != 0 || (m != nil && m.Spec.Options.Queue != nil)
 }
 
 // endWaits adds the results of the waits of the process to e. wakes is true if the process has to look at further ones.
@@ -195,19 +199,22 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 			continue
 		case ended == nil:
 			e.HasFailed = true
-		case len(e.Changes) >= e.Room || e.bytes > 0 && size > MaxResult || p.NeedsApart(a, nil, ended.GetValue(), size):
+		case len(e.Changes) >= e.Room || (e.bytes > 0 && size > MaxResult) || p.NeedsApart(a, nil, ended.GetValue(), size):
 			// The turn of a caller must not fail because of waits.
-			if e.IsPartial = true; e.Left != nil && !ended.GetElapsed() {
+			e.IsPartial = true
+			if e.Left != nil && !ended.GetElapsed() {
 				e.Left[WaitID{p.number, name}] = crc32.ChecksumIEEE(ended.GetValue())
 			}
 		case p.roomFor(a, e.bytes, ended) == nil:
 			e.Changes = append(e.Changes, journal.PutStep(p.number, name, &statev1.StoredTask{Step: ended}))
-			e.bytes, hasEnded = size, true
+			e.bytes = size
+			hasEnded = true
 			continue
 		default:
 			e.HasFailed = true
 		}
-		if wakes = p.markUnseen(name, ended.GetElapsed()) || wakes; e.isDone() {
+		wakes = p.markUnseen(name, ended.GetElapsed()) || wakes
+		if e.isDone() {
 			break
 		}
 	}
@@ -231,7 +238,8 @@ func (p *process) markUnseen(name string, isOver bool) bool {
 	defer p.mu.Unlock()
 	c := p.conditions[name]
 	if c != nil {
-		c.isUnseen, c.isOver = true, c.isOver || isOver
+		c.isUnseen = true
+		c.isOver = c.isOver || isOver
 	}
 	return c != nil
 }
@@ -261,7 +269,8 @@ func (p *process) check(name string, a Actor, now int64, isLate, maySearch bool)
 	for range maxSearches {
 		p.mu.Lock()
 		c := p.conditions[name]
-		isLost, isOver := c != nil && c.isLost, c != nil && c.isOver
+		isLost := c != nil && c.isLost
+		isOver := c != nil && c.isOver
 		p.mu.Unlock()
 		switch {
 		case c == nil, isCancelled(c.row, a.Process(p.number), func(name string) *statev1.Step { return a.Step(p.number, name) }):
@@ -296,7 +305,8 @@ func (c *condition) lookSafely(a Actor, now int64) (ended *statev1.Step, ok, isO
 	}
 	defer func() {
 		if recover() != nil {
-			ended, ok = nil, false
+			ended = nil
+			ok = false
 		}
 	}()
 	ended, err := c.look(a, now)
@@ -325,7 +335,8 @@ func (s *search) end() {
 // searchConditions runs the code of the process up to its waits, because their conditions exist only in the code. The turn that has
 // changed the state waits for it, since the next turn may take the change back. It returns false if it has given up because of the store.
 func (p *process) searchConditions(a Actor) bool {
-	row, steps := a.Process(p.number), a.Steps(p.number)
+	row := a.Process(p.number)
+	steps := a.Steps(p.number)
 	r := p.newRun(row, steps)
 	r.search = &search{missing: make(map[string]bool), done: make(chan struct{}), since: time.Now()}
 	var sought []*condition
@@ -399,7 +410,8 @@ func (r *Run) reportCondition(c *condition) {
 	p.mu.Unlock()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if delete(r.search.missing, c.name); len(r.search.missing) == 0 {
+	delete(r.search.missing, c.name)
+	if len(r.search.missing) == 0 {
 		r.search.end()
 	}
 }

@@ -125,7 +125,7 @@ func (r *Run) activeWaits(j *journal.Actor) []*linkv1.ProcessWait {
 	hasCall := false
 	for s := range r.active {
 		stored := j.Step(p.number, s.name)
-		missesCancellation := (s.isLost() || isProcessCancelled && !s.isCompensation) && !stored.GetIsCancelled()
+		missesCancellation := (s.isLost() || (isProcessCancelled && !s.isCompensation)) && !stored.GetIsCancelled()
 		switch {
 		case s.hasBranches():
 		case missesCancellation:
@@ -201,7 +201,8 @@ func BeginCall(ctx context.Context, to rpc.ActorID, method, callKey string) (end
 		return func() {}
 	}
 
-	r, goroutine := s.run, goroutineid.Own()
+	r := s.run
+	goroutine := goroutineid.Own()
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if s.hasTimeLimit() || !r.inner[goroutine] || ctx.Done() != s.calling.attemptEnds {
@@ -216,7 +217,8 @@ func BeginCall(ctx context.Context, to rpc.ActorID, method, callKey string) (end
 		BeganNanos: s.row.GetBeganNanos(),
 		Attempt:    attempt.id,
 	}
-	s.calling.wait, s.calling.hasWaited = wait, true
+	s.calling.wait = wait
+	s.calling.hasWaited = true
 	r.blockedCalls++
 	r.process.SearchDeadlock(r.process.key, r.process.number)
 	return func() {

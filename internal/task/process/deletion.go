@@ -27,7 +27,8 @@ func (b *Branch) compensating() *Compensating {
 	r := b.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isEnding, isLast := r.root.isLost(), b.runsLast && b.outer == r.root
+	isEnding := r.root.isLost()
+	isLast := b.runsLast && b.outer == r.root
 	return &Compensating{Process: r.process.number, IsEnding: isEnding, HasMore: !isLast && (isEnding || r.root.mayCompensate)}
 }
 

@@ -19,7 +19,8 @@ func (s *Processes) stopSteps() {
 // passBarrier waits until the function of the step may run, and returns what to call after it. It returns nil if the run has to end, or
 // if the context of the step ends first.
 func (s *step) passBarrier(timeout time.Duration) (leave func()) {
-	r, p := s.run, s.run.process
+	r := s.run
+	p := s.run.process
 	// The function of a step may have started this goroutine, or may have called this process or its parent.
 	e := entrant{timeout: timeout, isInner: s.role == inStep, mayBeAwaited: s.role.isOfProgram() || r.row.GetAwaiter() != nil}
 	number, wasHeld := p.Barrier.enter(s.ctx, e)
@@ -68,7 +69,8 @@ func (s *Processes) AwaitGap(ctx context.Context) bool {
 		case <-ctx.Done():
 			return false
 		}
-		if s.Barrier.release(c); hold == maxHold {
+		s.Barrier.release(c)
+		if hold == maxHold {
 			awaitSignal(ctx, c.empty, holdPause)
 		}
 	}
@@ -82,7 +84,8 @@ const lateTime = time.Second
 // Drain prepares the shard for its next owner. Steps may run for half of the time that ctx has left. Then it cancels them. New steps
 // begin only in the first half of that time, and only while a step from before the drain runs.
 func (s *Processes) Drain(ctx context.Context) {
-	began, limit := time.Now(), time.Second
+	began := time.Now()
+	limit := time.Second
 	if end, ok := ctx.Deadline(); ok {
 		limit = time.Until(end) / 2
 	}

@@ -31,7 +31,8 @@ func NewFinal(err error) error {
 	}
 	f := &Final{err: err}
 	if inner, ok := errors.AsType[*Final](err); ok {
-		f.step, f.mistake = inner.step, inner.mistake // a dead letter still continues at the step that has failed
+		f.step = inner.step
+		f.mistake = inner.mistake // a dead letter still continues at the step that has failed
 	}
 	return f
 }
@@ -85,7 +86,8 @@ func storedFailure(err error) *statev1.Failure {
 // failureOf returns the failure for an error with a Final in it. It has the whole text. The code is that of the outermost
 // connect error around or inside the Final. An error that is only joined with the Final gives its code if there is no other.
 func failureOf(err error) *rpc.Failure {
-	text, cause := fmt.Sprint(err), err
+	text := fmt.Sprint(err)
+	cause := err
 	if final, ok := errors.AsType[*Final](err); ok {
 		cause = final.err
 	}

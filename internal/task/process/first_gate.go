@@ -91,28 +91,35 @@ func (s *step) awaitRivals() bool {
 	defer r.mu.Unlock()
 	for began := time.Now(); ; {
 		s.arrive()
-		g, left, wake := s.closedGate(), never, r.changed
+		g := s.closedGate()
+		left := never
+		wake := r.changed
 		switch {
 		case r.process.isDraining() && s.role != inStep:
 			r.finishLocked(errStopped)
 		case g != nil:
-			left, wake = settleTime, g.open
+			left = settleTime
+			wake = g.open
 		case s.isLost():
 			return false
-		case !r.isEnding() || s.role == inStep || s.isAdmitted && r.onlyAsks():
+		case !r.isEnding() || s.role == inStep || (s.isAdmitted && r.onlyAsks()):
 			return true
 		}
 		s.setWorking(false)
-		s.isAtGate, r.atGates = true, r.atGates+1
+		s.isAtGate = true
+		r.atGates = r.atGates + 1
 		s.rest.set(r, true)
 		r.mu.Unlock()
 		s.sleep(left, wake)
 		r.mu.Lock()
 		s.rest.set(r, false)
-		if s.isAtGate, r.atGates = false, r.atGates-1; r.over != nil || s.ctx.Err() != nil {
+		s.isAtGate = false
+		r.atGates = r.atGates - 1
+		if r.over != nil || s.ctx.Err() != nil {
 			return false
 		}
-		if s.setWorking(true); g != nil && g.missing > 0 && r.waitedForCode(began) >= settleTime && time.Since(g.looked) >= settleTime {
+		s.setWorking(true)
+		if g != nil && g.missing > 0 && r.waitedForCode(began) >= settleTime && time.Since(g.looked) >= settleTime {
 			r.stopWaitingAt(g, r.waitedForCode(began) >= longHold)
 		}
 	}
@@ -122,7 +129,8 @@ func (s *step) awaitRivals() bool {
 // still wait or work, and if isLate is true, also those that stay outside of steps, for example at a channel. r.mu is held.
 func (r *Run) stopWaitingAt(g *gate, isLate bool) {
 	g.looked = time.Now()
-	mayEnd, rests := make(map[*Branch]bool), make(map[*Branch]bool)
+	mayEnd := make(map[*Branch]bool)
+	rests := make(map[*Branch]bool)
 	mark := func(set map[*Branch]bool, s *step) {
 		for b := s.Branch; b != nil; b = b.outer {
 			set[b] = true
@@ -132,7 +140,7 @@ func (r *Run) stopWaitingAt(g *gate, isLate bool) {
 		switch {
 		case s.expectsEnd, s.mayEnd:
 			mark(mayEnd, s)
-		case s.isWaiting || s.isFailing || s.isAtGate || s.isWorking && !s.hasBranches() && s.kind != statev1.Step_KIND_MARK:
+		case s.isWaiting || s.isFailing || s.isAtGate || (s.isWorking && !s.hasBranches() && s.kind != statev1.Step_KIND_MARK):
 			mark(rests, s)
 		}
 	}

@@ -21,7 +21,8 @@ type moments struct{ lastValue, lastCode uint64 }
 
 // noteCode notes that the code of the branch goes on with the result of a step. If that is nil, it has run until now. r.mu is held.
 func (b *Branch) noteCode(s *step) {
-	r, hasResult := b.run, s != nil && !s.hasBranches() && s.kind != statev1.Step_KIND_MARK
+	r := b.run
+	hasResult := s != nil && !s.hasBranches() && s.kind != statev1.Step_KIND_MARK
 	for r.moment++; b.outer != nil && !b.isShield(); b = b.outer {
 		if hasResult && s.read != nil && s.kind != statev1.Step_KIND_SLEEP {
 			b.lastValue = r.moment
@@ -48,7 +49,7 @@ func (l *lead) noteCode(b *Branch, hasResult bool) {
 	if l.returned == nil && b.hasReturned {
 		l.returned = b
 	}
-	if l.leader == b || l.leader != nil && hasResult {
+	if l.leader == b || (l.leader != nil && hasResult) {
 		close(l.passed)
 		l.leader = nil
 	}
@@ -105,8 +106,8 @@ func (s *step) needsNewRun(all []*Branch, chosen *Branch) bool {
 	defer r.mu.Unlock()
 	isAlone := s.role == inCode && len(r.active) == 1 && !r.hasForeign
 	return slices.ContainsFunc(all, func(b *Branch) bool {
-		hasLateValue := chosen.lastValue != 0 && b.lastValue != 0 && (b.lastValue > chosen.lastValue || b.hasReturned && b.lastCode > chosen.lastValue)
-		return b != chosen && (hasLateValue || isAlone && b.lastCode != 0)
+		hasLateValue := chosen.lastValue != 0 && b.lastValue != 0 && (b.lastValue > chosen.lastValue || (b.hasReturned && b.lastCode > chosen.lastValue))
+		return b != chosen && (hasLateValue || (isAlone && b.lastCode != 0))
 	})
 }
 

@@ -115,7 +115,8 @@ func (k *knownStacks) identify() caller {
 func findSource() uint32 {
 	var callers [32]uintptr
 	_, file, _, _ := runtime.Caller(0)
-	engine, hash := path.Dir(file), fnv.New32a()
+	engine := path.Dir(file)
+	hash := fnv.New32a()
 	module := strings.TrimSuffix(engine, "/internal/task/process")
 	for skip, n := 2, len(callers); n == len(callers); skip += n {
 		n = runtime.Callers(skip, callers[:])
@@ -252,7 +253,8 @@ func (g *goroutines) noteCaller(c caller) {
 	}
 	g.strands[c.id] += 0
 	g.mayHaveSpawned = true
-	g.hasForeign, g.hasPlain = g.hasForeign || c.role.isOfProgram(), g.hasPlain || c.role == inPlain
+	g.hasForeign = g.hasForeign || c.role.isOfProgram()
+	g.hasPlain = g.hasPlain || c.role == inPlain
 }
 
 // enterStep adds the goroutine of a step's function to inner, until its result is called.

@@ -42,7 +42,7 @@ func (s *step) storeGuards() error {
 	r := s.run
 	hasFailed := !r.isFailureStored.Load() && s.undoesProcess()
 	beginsUndo := r.undoesMethod.Load() && !r.isUndoStored.Load() && s.undoesProcess()
-	if !hasFailed && !beginsUndo && (!r.needsGuard.Load() || r.isGuarded.Load()) || r.search != nil {
+	if (!hasFailed && !beginsUndo && (!r.needsGuard.Load() || r.isGuarded.Load())) || r.search != nil {
 		return nil
 	}
 	err := r.commit(func(_ context.Context, _ Actor, row *statev1.StoredTask) ([]journal.Change, error) {
@@ -76,7 +76,7 @@ func (b *Branch) undoesProcess() bool {
 
 // followsResult reports whether the branch is within a First or All whose stored result stands. r.mu is held.
 func (b *Branch) followsResult() bool {
-	for b != nil && (len(b.run.steps[b.first].GetValue()) == 0 || b.isReopened && !b.hasReturned) {
+	for b != nil && (len(b.run.steps[b.first].GetValue()) == 0 || (b.isReopened && !b.hasReturned)) {
 		b = b.outer
 	}
 	return b != nil

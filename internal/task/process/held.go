@@ -32,7 +32,8 @@ func (s *step) hold(value []byte) bool {
 	if s.role != inCode { // it gets the time of its end in its commit
 		return false
 	}
-	r, row := s.run, s.ended(value, nil)
+	r := s.run
+	row := s.ended(value, nil)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch {
@@ -69,12 +70,14 @@ func (r *Run) storeHeld() error {
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if h.err = err; err == nil {
+	h.err = err
+	if err == nil {
 		r.held, r.steps[h.name] = nil, stored
 	} else {
 		r.finishLocked(err)
 	}
-	if r.working, r.since = r.working-1, time.Now(); r.mayHaveSpawned || r.over != nil || r.result != nil {
+	r.working, r.since = r.working-1, time.Now()
+	if r.mayHaveSpawned || r.over != nil || r.result != nil {
 		r.nudge()
 	}
 	close(h.done)

@@ -59,7 +59,8 @@ func (s *Processes) EndAll(key string, j *journal.Actor, cause error) (begun [][
 			r.cancel(cause)
 		}
 		r.mu.Unlock()
-		begun, isRunning = slices.AppendSeq(begun, slices.Chunk(changes, maxUnsaved)), true
+		begun = slices.AppendSeq(begun, slices.Chunk(changes, maxUnsaved))
+		isRunning = true
 	}
 	return begun, isRunning
 }
@@ -102,7 +103,9 @@ type processID struct {
 // noteStray is called for a function that ignores the end of its run. The next run waits until it has returned, or its step has timed out, and
 // so does a move for balance, until leave is called. Places.steps bounds such functions.
 func (r *Run) noteStray(returned <-chan outcome, deadline time.Time, leave func()) {
-	s, id, ended := r.process.Processes, processID{r.process.key, r.process.number}, make(chan struct{})
+	s := r.process.Processes
+	id := processID{r.process.key, r.process.number}
+	ended := make(chan struct{})
 	s.mu.Lock()
 	s.strays[id]++
 	r.strays = append(r.strays, ended)
@@ -120,7 +123,8 @@ func (r *Run) noteStray(returned <-chan outcome, deadline time.Time, leave func(
 			delete(s.strays, id)
 		}
 		s.mu.Unlock()
-		if close(ended); s.Context.Err() == nil && !s.isDraining() {
+		close(ended)
+		if s.Context.Err() == nil && !s.isDraining() {
 			s.Wake(id.key)
 		}
 	})

@@ -67,7 +67,7 @@ type Space interface {
 // NeedsApart reports whether a result is stored apart. Its step would have this size with it. row is that of its process, or nil.
 func (s *Processes) NeedsApart(a Space, row *statev1.StoredTask, result []byte, size int) bool {
 	return s.HasCollections && len(result) > minApart &&
-		(len(result) > MaxResult || a.Room(size) != nil || isGuarded(row) && a.Bytes() >= crowdedBytes)
+		(len(result) > MaxResult || a.Room(size) != nil || (isGuarded(row) && a.Bytes() >= crowdedBytes))
 }
 
 // FitsReserve reports whether an actor without room, whose items have so many bytes, still takes a step of this size.

@@ -60,8 +60,8 @@ func (l *lines) miss(stored *statev1.Step) {
 // joinLine gives a step a place in the line of its branch, if that has goroutines of the program. r.mu is held.
 func (s *step) joinLine(until int64) {
 	r := s.run
-	belongs := s.isInGoroutineOfCode() || s.role.isOwn() && s.needsLine() && s.hasOtherStrands()
-	if !belongs || s.kind == statev1.Step_KIND_MARK || until == nanos.Never && !s.needsLine() {
+	belongs := s.isInGoroutineOfCode() || (s.role.isOwn() && s.needsLine() && s.hasOtherStrands())
+	if !belongs || s.kind == statev1.Step_KIND_MARK || (until == nanos.Never && !s.needsLine()) {
 		return
 	}
 	if s.line == nil {
@@ -75,7 +75,8 @@ func (s *step) joinLine(until int64) {
 
 // hasOtherStrands reports whether the branch has stored steps that may not be those of its own goroutine. r.mu is held.
 func (b *Branch) hasOtherStrands() bool {
-	l, id := &b.run.lanes, b.ownLane()
+	l := &b.run.lanes
+	id := b.ownLane()
 	return !b.isSilent && len(l.trails[id].inOrder()) < len(l.ofBranches[id.anyStrand()])
 }
 
@@ -118,7 +119,9 @@ func (s *step) awaitLine() bool {
 
 // passLine is awaitLine. r.mu is held, and released meanwhile.
 func (s *step) passLine() {
-	r, l, t := s.run, s.line, s.ticket
+	r := s.run
+	l := s.line
+	t := s.ticket
 	if t == nil {
 		return
 	}
@@ -144,8 +147,11 @@ func (s *step) passLine() {
 	}
 	i := slices.Index(l.waiting, t)
 	copy(l.waiting[1:], l.waiting[:i]) // it is the first one, unless the run has ended
-	if l.waiting, s.ticket = l.waiting[1:], nil; t.opensGroup {
-		l.groups, l.hasGroups = append(l.groups, openGroup{step: s, row: s.row}), true
+	l.waiting = l.waiting[1:]
+	s.ticket = nil
+	if t.opensGroup {
+		l.groups = append(l.groups, openGroup{step: s, row: s.row})
+		l.hasGroups = true
 	} else if t.until != nanos.Never {
 		l.noteResult(s, t.until)
 	}
@@ -156,7 +162,9 @@ func (s *step) passLine() {
 // advanceLine passes the stored steps that the first step of a line need not wait for any more. It returns how long that step has yet to wait,
 // unless the code reaches another one. r.mu is held.
 func (s *step) advanceLine(began time.Time) time.Duration {
-	r, l, patience := s.run, s.line, shortHold
+	r := s.run
+	l := s.line
+	patience := shortHold
 	if !s.needsLine() && !l.hasGroups {
 		return 0
 	}
@@ -186,7 +194,8 @@ func (s *step) advanceLine(began time.Time) time.Duration {
 	}
 	if left := gap - quiet; left > 0 && (s.ticket.hasGap || r.lines.gaps < maxGaps*(1+r.doubts)) {
 		if !s.ticket.hasGap {
-			s.ticket.hasGap, r.lines.gaps = true, r.lines.gaps+1
+			s.ticket.hasGap = true
+			r.lines.gaps = r.lines.gaps + 1
 		}
 		return left
 	}

@@ -89,7 +89,8 @@ func (s *step) returnInOrder() {
 	s.run.mu.Lock()
 	defer s.run.mu.Unlock()
 	if s.leaveGroups() {
-		if s.joinLine(s.resultTime()); s.ticket != nil {
+		s.joinLine(s.resultTime())
+		if s.ticket != nil {
 			s.ticket.isSettled = s.row.GetSettledNanos() != 0
 		}
 		s.passLine()

@@ -44,7 +44,7 @@ func (m misses) with(b *Branch) misses {
 	if m.cuts[id] == "" {
 		m.cuts[id] = b.cutAt
 	}
-	m.varies = m.varies || b.run.survey.runs > 0 || b.cutAt != "" && b.cutAt != m.cuts[id]
+	m.varies = m.varies || b.run.survey.runs > 0 || (b.cutAt != "" && b.cutAt != m.cuts[id])
 	return m
 }
 
@@ -54,7 +54,8 @@ func (b *Branch) checkCompensations() {
 	if b.isPast || r.search != nil || r.over != nil {
 		return
 	}
-	if b.checkMissedSteps(); b.dropsCompensations() {
+	b.checkMissedSteps()
+	if b.dropsCompensations() {
 		b.stopFor(fmt.Errorf("%s, because it has begun to undo its work, but its code now returns an error before that Compensate "+
 			"or defer. Deploy the earlier code. If the code is unchanged, a select may have chosen otherwise: use First. %s", stoppedUndo, undoYourself))
 	}
@@ -98,12 +99,15 @@ func (b *Branch) mayDecide() bool {
 // and all runs end at the same step. r.mu is held.
 func (b *Branch) checkMissedSteps() {
 	r := b.run
-	missed, id := b.missedSteps(), b.ownLane().anyStrand()
+	missed := b.missedSteps()
+	id := b.ownLane().anyStrand()
 	if len(missed) == 0 {
 		r.misses.varies = r.misses.varies || r.misses.hasMissed[id]
 		return
 	}
-	sites, isOpen, varies := make(map[uint32]bool), false, r.misses.varies
+	sites := make(map[uint32]bool)
+	isOpen := false
+	varies := r.misses.varies
 	for _, m := range missed {
 		site := r.steps[m.name].GetSite()
 		sites[site], isOpen, varies = true, isOpen || r.misses.ofSites[site] < maxIdleRuns, varies || r.knows(m.name)

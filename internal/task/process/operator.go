@@ -45,7 +45,8 @@ func (s *Processes) Cancel(key string, number uint64, row *statev1.StoredTask, j
 // Compensate returns the changes that cancel a process or its dead letter, so that its compensations run. The caller calls
 // NoteCancelled after their commit.
 func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journal.Actor) (changes []journal.Change) {
-	isDead, now := j.Dead(number) != nil, s.Clock.Now()
+	isDead := j.Dead(number) != nil
+	now := s.Clock.Now()
 	if row.GetMessage().GetCancelledNanos() != 0 && !isDead {
 		return nil
 	}
@@ -53,7 +54,8 @@ func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journa
 		row, changes = restartedRow(row, row.GetAllowedNanos(), latestFailure(number, j)), []journal.Change{journal.RemoveDead(number)}
 	}
 	next := Cancelled(row, now)
-	if next.WaitsNanos = 0; next.GetRetry().GetRetryNanos() > now {
+	next.WaitsNanos = 0
+	if next.GetRetry().GetRetryNanos() > now {
 		next.Retry.RetryNanos = now
 	}
 	return append(changes, journal.PutProcess(number, next))
@@ -165,8 +167,10 @@ func (s *Processes) SkipWait(number uint64, row *statev1.StoredTask, j *journal.
 	}
 	for name, step := range j.Steps(number) {
 		if step.GetEndedNanos() == 0 && step.GetDueNanos() == row.GetWaitsNanos() {
-			next, over := proto.CloneOf(row), proto.CloneOf(step)
-			next.WaitsNanos, over.DueNanos = 0, now
+			next := proto.CloneOf(row)
+			over := proto.CloneOf(step)
+			next.WaitsNanos = 0
+			over.DueNanos = now
 			return []journal.Change{journal.PutProcess(number, next), journal.PutStep(number, name, &statev1.StoredTask{Step: over})}, nil
 		}
 	}

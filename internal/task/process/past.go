@@ -20,15 +20,19 @@ func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int6
 		return cmp.Or(cmp.Compare(steps[x].GetBeganNanos(), steps[y].GetBeganNanos()), cmp.Compare(x, y))
 	}) {
 		s := proto.CloneOf(steps[name])
-		s.Name, s.Value, s.Retry = name, nil, nil
-		s.ResultMessages, s.DistinctErrors = nil, nil
+		s.Name = name
+		s.Value = nil
+		s.Retry = nil
+		s.ResultMessages = nil
+		s.DistinctErrors = nil
 		if s.Failure != nil {
 			s.Failure = &statev1.Failure{Code: s.GetFailure().GetCode()}
 		}
 		past.Steps = append(past.Steps, s)
 	}
 	if more := len(past.Steps) - maxPastSteps; more > 0 {
-		past.Omitted, past.Steps = uint32(more), past.Steps[more:]
+		past.Omitted = uint32(more)
+		past.Steps = past.Steps[more:]
 	}
 	return &statev1.StoredTask{Message: &statev1.Message{Method: row.GetMessage().GetMethod(), Continuations: row.GetMessage().GetContinuations()},
 		StartedNanos: row.GetStartedNanos(), Past: past}

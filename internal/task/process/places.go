@@ -52,7 +52,8 @@ func (p *Places) end() {
 	p.runs--
 	var free func()
 	if len(p.waiting) > 0 {
-		free, p.waiting = p.waiting[0], p.waiting[1:]
+		free = p.waiting[0]
+		p.waiting = p.waiting[1:]
 	}
 	p.mu.Unlock()
 	if free != nil {

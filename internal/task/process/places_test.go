@@ -4,7 +4,8 @@ import "testing"
 
 // TestPlaces checks that a process without a place gets one after the end of another.
 func TestPlaces(t *testing.T) {
-	p, freed := NewPlaces(), 0
+	p := NewPlaces()
+	freed := 0
 	free := func() { freed++ }
 	for range MaxSteps {
 		if !p.run(free) {
@@ -16,7 +17,8 @@ func TestPlaces(t *testing.T) {
 			t.Error("more processes run than may")
 		}
 	}
-	if p.end(); freed != 1 || !p.run(free) || p.run(free) {
+	p.end()
+	if freed != 1 || !p.run(free) || p.run(free) {
 		t.Errorf("after one end, %d processes are woken", freed)
 	}
 }

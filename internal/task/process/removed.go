@@ -34,17 +34,17 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 		}
 		for i := from; i < to; i++ {
 			isOwn := steps[i].GetStrand() == strand
-			mayBeOwn := isOwn || b.isOfFirst() && !r.hasForeign // a new first step gives a branch of First another strand
-			lacks := lacks || mayBeOwn && b.mayLack(steps[:from], steps[i], steps[to-1:])
+			mayBeOwn := isOwn || (b.isOfFirst() && !r.hasForeign) // a new first step gives a branch of First another strand
+			lacks := lacks || (mayBeOwn && b.mayLack(steps[:from], steps[i], steps[to-1:]))
 			if !isOwn && isNewSide(steps[i].Step) {
 				newSides[steps[i].GetStrand()] = steps[i].GetCompensations()
 			} else if before, found := newSides[steps[i].GetStrand()]; found && steps[i].GetCompensations() > before {
 				lacks = true // after a rollback, other goroutines may have filled up the sum
 			}
 			switch {
-			case (isOwn || mayBeOwn && b.ownBegan == 0) && b.failsBeforeCut(steps[i]): // after a step of its own, the branch knows its strand
+			case (isOwn || (mayBeOwn && b.ownBegan == 0)) && b.failsBeforeCut(steps[i]): // after a step of its own, the branch knows its strand
 				missed = append(missed, missedStep{steps[i].name, true})
-			case r.mayNeedUndo(steps[i]) && (lacks || isOwn && mayCompensate):
+			case r.mayNeedUndo(steps[i]) && (lacks || (isOwn && mayCompensate)):
 				missed = append(missed, missedStep{steps[i].name, lacks})
 			case b.failsBefore(steps[i]):
 				missed = append(missed, missedStep{steps[i].name, true})
@@ -101,7 +101,8 @@ func (r *Run) isAllWaived() bool {
 // storedSteps returns the stored steps of the branch's own goroutine, and its strand. The list also has the unreached steps of the branch's
 // other goroutines, and is ordered by the begins. r.mu is held.
 func (b *Branch) storedSteps() (steps []namedStep, strand int64) {
-	r, id := b.run, b.ownLane()
+	r := b.run
+	id := b.ownLane()
 	if b.isOfFirst() && b.cutAt != "" && r.lanes.trails[id] == nil { // no stored step has told the strand
 		id.strand = r.lanes.ordered[id.anyStrand()].GetStrand()
 	}
@@ -140,7 +141,9 @@ func (b *Branch) hasFewer(steps []namedStep) bool {
 // addsFewer reports whether the run has added fewer compensations around steps[from:to] than these have stored. It has reached the steps before
 // and behind them, if there are any. r.mu is held.
 func (b *Branch) addsFewer(steps []namedStep, from, to int) bool {
-	r, then, now := b.run, 0, len(b.compensations)
+	r := b.run
+	then := 0
+	now := len(b.compensations)
 	if to < len(steps) {
 		then, now = int(steps[to].GetCompensations()), r.used[steps[to].name].compensations
 		if to > from && isRepairable(steps[to-1].Step) && steps[to-1].GetStrand() == steps[to].GetStrand() {
@@ -159,10 +162,11 @@ func (b *Branch) addsFewer(steps []namedStep, from, to int) bool {
 // mayLack reports whether a missed step had a compensation that counting cannot confirm. Behind the latest steps and around a failing one, the
 // count may include the compensation of a new step. rest begins with the last of the missed steps. r.mu is held.
 func (b *Branch) mayLack(before []namedStep, s namedStep, rest []namedStep) bool {
-	r, earlier := b.run, namedStep{}
-	isUnclear := len(rest) == 1 && b.hasFailed() || len(rest) > 1 && rest[0].GetEndedNanos() == 0
+	r := b.run
+	earlier := namedStep{}
+	isUnclear := (len(rest) == 1 && b.hasFailed()) || (len(rest) > 1 && rest[0].GetEndedNanos() == 0)
 	for _, other := range slices.Backward(before) {
-		if isRepairable(other.Step) || isAttempted(other.GetKind()) && other.GetEndedNanos() > s.GetBeganNanos() { // s was added before it
+		if isRepairable(other.Step) || (isAttempted(other.GetKind()) && other.GetEndedNanos() > s.GetBeganNanos()) { // s was added before it
 			isUnclear = true
 		} else if r.hasUsed(other.name) {
 			earlier = other
@@ -232,7 +236,7 @@ func (s *step) checkBranches(n int) bool {
 	removed := r.missedIn(namedStep{s.row, s.name}, n, func(s namedStep) bool {
 		return s.GetCompensations() > 0 && !r.isWaived(s)
 	})
-	if len(removed) == 0 || r.search != nil || s.isPast || s.row.GetEndedNanos() != 0 && !s.row.GetIsCompensating() {
+	if len(removed) == 0 || r.search != nil || s.isPast || (s.row.GetEndedNanos() != 0 && !s.row.GetIsCompensating()) {
 		s.missedInside = append(s.missedInside, removed...)
 		return true
 	}

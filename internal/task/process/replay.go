@@ -66,7 +66,8 @@ func hasOrder(s *statev1.Step) bool { return !isOldSide(s) }
 
 // strandOf returns the strand of the goroutine whose step begins. r.mu is held.
 func (s *step) strandOf() int64 {
-	r, isApart := s.run, s.isApart()
+	r := s.run
+	isApart := s.isApart()
 	switch {
 	case isApart && s.role.isOwn() && s.first != "":
 		return laneStrand
@@ -122,7 +123,8 @@ func (r *Run) reach(s *step, isApart bool) {
 		if r.floors == nil {
 			r.floors = make(map[int64]int64)
 		}
-		if r.floors[strand] = max(r.floors[strand], place); s.role != inCode {
+		r.floors[strand] = max(r.floors[strand], place)
+		if s.role != inCode {
 			r.strands[s.id] = strand
 		}
 	case s.role == inCode && s.kind == statev1.Step_KIND_STEP: // its function may have had steps
@@ -188,7 +190,7 @@ func (r *Run) order(s *step) {
 // queuesCode reports whether a stored result of the method's goroutine waits for the earlier ones of other goroutines. That takes time,
 // so it is only done for beside, and after a run has missed stored steps. A select then finds the same channels ready as at first. r.mu is held.
 func (r *Run) queuesCode(s *step) bool {
-	return s.row.GetEndedNanos() != 0 && r.mayHaveSpawned && (s.beside != nil || r.doubts > 0 || HasStopped(r.row) && !r.isRoutine())
+	return s.row.GetEndedNanos() != 0 && r.mayHaveSpawned && (s.beside != nil || r.doubts > 0 || (HasStopped(r.row) && !r.isRoutine()))
 }
 
 // enqueue lets a step wait until the code has reached the stored steps that began before this time. r.mu is held.
@@ -237,7 +239,7 @@ func (r *Run) awaitsCommit() bool {
 func (r *Run) dequeue() time.Duration {
 	for len(r.queue) > 0 {
 		s := r.queue[0]
-		if s.isReading || r.awaitsCommit() || s.until > r.frontier() && (s.row == nil || !r.isUnordered) || r.waitsBeside(s.beside) || len(s.outerBlockers()) > 0 {
+		if s.isReading || r.awaitsCommit() || (s.until > r.frontier() && (s.row == nil || !r.isUnordered)) || r.waitsBeside(s.beside) || len(s.outerBlockers()) > 0 {
 			return 0
 		}
 		if left := max(time.Until(r.next), r.pace.hold(s, s.until)); left > 0 {
@@ -245,10 +247,12 @@ func (r *Run) dequeue() time.Duration {
 		}
 		r.queue, r.since = r.queue[1:], time.Now()
 		r.advanced = r.since
-		if s.letGoOn(); s.row == nil {
+		s.letGoOn()
+		if s.row == nil {
 			continue
 		}
-		if r.pace.noteResult(s, s.until); r.hasGaps() {
+		r.pace.noteResult(s, s.until)
+		if r.hasGaps() {
 			r.gaps, r.next = r.gaps+1, r.since.Add(gap)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 
 // noteRead notes that the step has to read or decode its result. Meanwhile the run is not idle, and later results wait. r.mu is held.
 func (s *step) noteRead() {
-	if _, isApart := collection.ValueIn(s.row.GetValue()); (isApart && s.read != nil || s.isForChannel()) && !s.isReading {
+	if _, isApart := collection.ValueIn(s.row.GetValue()); ((isApart && s.read != nil) || s.isForChannel()) && !s.isReading {
 		s.isReading = true
 		s.run.reading++
 	}

@@ -65,7 +65,8 @@ func plansOf(row *statev1.StoredTask, steps map[string]*statev1.Step) (plans map
 	}
 	plans = make(map[string]*statev1.StepRetry)
 	for name, s := range steps {
-		plan, isOpen := s.GetRetry(), s.GetEndedNanos() == 0 && steps[s.GetFirst()].GetEndedNanos() == 0
+		plan := s.GetRetry()
+		isOpen := s.GetEndedNanos() == 0 && steps[s.GetFirst()].GetEndedNanos() == 0
 		if isOpen && plan.GetFailedNanos() > row.GetRestartedNanos() && plan.GetFailures() == s.GetFailures() && !isCancelled(s, row, in(steps)) {
 			plans[name] = plan
 		}
@@ -79,7 +80,7 @@ func retriesOf(row *statev1.StoredTask, steps map[string]*statev1.Step, latest i
 	for name, s := range steps {
 		// The process may still repeat the plan of a step that is cancelled.
 		isRepeated := s.GetRetry() != nil && s.GetRetry().GetFailedNanos() > row.GetRestartedNanos() && s.GetRetry().GetState().GetReason() == row.GetRetry().GetReason()
-		if len(t.counted) < 2 && (t.plans[name] != nil || isRepeated && isCancelled(s, row, in(steps))) {
+		if len(t.counted) < 2 && (t.plans[name] != nil || (isRepeated && isCancelled(s, row, in(steps)))) {
 			t.counted = append(t.counted, name)
 		}
 	}
@@ -101,7 +102,8 @@ func (s *step) attempts(try func() bool) bool {
 		s.earlier = s.earlierFailures()
 		s.countAttempt(1)
 		hasResult := try()
-		if s.countAttempt(-1); hasResult || s.row.GetFailures() == failures || s.role == inStep {
+		s.countAttempt(-1)
+		if hasResult || s.row.GetFailures() == failures || s.role == inStep {
 			return hasResult
 		}
 	}
@@ -115,8 +117,11 @@ func (s *step) countAttempt(n int) {
 	defer r.mu.Unlock()
 	s.isAttempting = n > 0
 	s.rest.set(r, n > 0)
-	if r.attempting, r.hasAttempted = r.attempting+n, true; n < 0 {
-		if r.attemptEnded = time.Now(); r.attemptEnds != nil {
+	r.attempting = r.attempting + n
+	r.hasAttempted = true
+	if n < 0 {
+		r.attemptEnded = time.Now()
+		if r.attemptEnds != nil {
 			close(r.attemptEnds)
 			r.attemptEnds = nil
 		}
@@ -132,7 +137,8 @@ func (s *step) countAttempt(n int) {
 // fail stores that an attempt of the step has failed, with the plan for the next one. At the end of its retries, that may be its result.
 func (s *step) fail(err error) {
 	r := s.run
-	cause, row := fmt.Errorf("%s: %w", s.name, err), proto.CloneOf(s.row)
+	cause := fmt.Errorf("%s: %w", s.name, err)
+	row := proto.CloneOf(s.row)
 	row.Failures++
 	if s.role == inStep { // the next attempt needs one of the step around it, so that step gets the failure
 		s.save(row)
@@ -151,7 +157,8 @@ func (s *step) fail(err error) {
 			more, err := r.progressChanges(a, process, s.name, stored)
 			return append(changes, more...), err
 		}
-		state.Crashes, state.Outlasted = 0, 0 // they belong to the process
+		state.Crashes = 0
+		state.Outlasted = 0 // they belong to the process
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		stored = proto.CloneOf(row)
@@ -194,7 +201,8 @@ func (s *step) earlierFailures() *statev1.RetryState {
 	r := s.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	own, all := r.plans[s.name].GetState(), r.row.GetRetry()
+	own := r.plans[s.name].GetState()
+	all := r.row.GetRetry()
 	isAlone := len(r.counted) == 0 || slices.Equal(r.counted, []string{s.name})
 	if isAlone && !r.hasProgressed && !s.isCompensation && all.GetAttempts() > own.GetAttempts() {
 		return all
@@ -232,7 +240,7 @@ func (s *step) awaitRetry(isRetry bool) bool {
 	plan := r.plans[s.name]
 	hasQueue := r.method.Spec.Options.Queue != nil
 	needsQueue := hasQueue && plan.GetFailedNanos() > r.admitted // its rate counts each retry
-	if plan == nil || !isRetry && !needsQueue && r.untilDue(plan) == 0 {
+	if plan == nil || (!isRetry && !needsQueue && r.untilDue(plan) == 0) {
 		return true
 	}
 	r.hasWaited.Store(true)
@@ -243,9 +251,12 @@ func (s *step) awaitRetry(isRetry bool) bool {
 	defer s.rest.set(r, false)
 	defer s.setOverdue(false)
 	for r.over == nil && s.ctx.Err() == nil {
-		left, wake, isNewQuestion := r.untilDue(plan), r.changed, false
+		left := r.untilDue(plan)
+		wake := r.changed
+		isNewQuestion := false
 		s.asks = false
-		switch r.nudge(); {
+		r.nudge()
+		switch {
 		case left > 0 && left != never:
 		case left == never, isRetry && (len(r.ofSteps) > 0 || r.method.hasInnerSteps.Load()):
 			left = never
@@ -253,18 +264,21 @@ func (s *step) awaitRetry(isRetry bool) bool {
 			if r.attemptBegan == nil {
 				r.attemptBegan = make(chan struct{})
 			}
-			left, wake = never, r.attemptBegan
+			left = never
+			wake = r.attemptBegan
 		case hasQueue && !r.admission.take():
 			left, s.asks, isNewQuestion = never, true, r.admission.ask()
 		default:
-			r.failing, s.isFailing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s }), false
+			r.failing = slices.DeleteFunc(r.failing, func(other *step) bool { return other == s })
+			s.isFailing = false
 			r.since, r.hasRetried, s.began = time.Now(), r.hasRetried || isRetry, r.nextTime()
 			s.isAdmitted = hasQueue
 			s.setWorking(true)
 			return true
 		}
 		s.setOverdue(left == never)
-		if r.mu.Unlock(); isNewQuestion {
+		r.mu.Unlock()
+		if isNewQuestion {
 			r.process.Wake(r.process.key)
 		}
 		s.sleep(left, wake)

@@ -11,7 +11,8 @@ func TestPlansBesideOlderNodes(t *testing.T) {
 	planned := func(failures uint32, due int64) *statev1.Step {
 		return &statev1.Step{Failures: failures, Retry: &statev1.StepRetry{Failures: 2, FailedNanos: 5, State: &statev1.RetryState{RetryNanos: due}}}
 	}
-	failing, resent := &statev1.StoredTask{Retry: &statev1.RetryState{Attempts: 2, Reason: "503"}}, new(statev1.StoredTask)
+	failing := &statev1.StoredTask{Retry: &statev1.RetryState{Attempts: 2, Reason: "503"}}
+	resent := new(statev1.StoredTask)
 	for name, c := range map[string]struct {
 		process *statev1.StoredTask
 		step    *statev1.Step

@@ -17,7 +17,8 @@ import (
 func (s *step) settle(g *group) bool {
 	r := s.run
 	r.mu.Lock()
-	if s.depart(); !s.row.GetIsCompensating() || s.isPast {
+	s.depart()
+	if !s.row.GetIsCompensating() || s.isPast {
 		r.mu.Unlock()
 		return true
 	}
@@ -61,7 +62,7 @@ func (r *Run) hasUnsavedProgress() bool {
 	known := func(name string) *statev1.Step { return cmp.Or(r.unsaved[name], r.steps[name]) }
 	for _, s := range r.unsaved {
 		isCutWait := s.GetIsCancelled() && s.GetElapsed() // it ends its branch also without this row
-		if (s.GetEndedNanos() != 0 && !isCutWait || hasBranches(s.GetKind())) && isCancelled(s, nil, known) {
+		if ((s.GetEndedNanos() != 0 && !isCutWait) || hasBranches(s.GetKind())) && isCancelled(s, nil, known) {
 			return true
 		}
 	}
@@ -82,6 +83,7 @@ func (s *step) storeSettled() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s.setWorking(false)
-	r.since, r.isAsleep = time.Now(), false
+	r.since = time.Now()
+	r.isAsleep = false
 	return isStored
 }

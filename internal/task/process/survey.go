@@ -46,13 +46,15 @@ func (v *survey) add(u *unknownStep, known int) {
 	v.varies = v.varies || !slices.Equal(v.first[u.lane], u.all)
 	v.hasBlockers, v.hasSkipped = v.hasBlockers || len(u.blockers) > 0, v.hasSkipped || len(u.skipped) > 0
 	if names := known + len(v.unknown); v.varies && names > v.names {
-		v.names, v.idle = names, 0
+		v.names = names
+		v.idle = 0
 	}
 }
 
 // surveys adds a run that has ended to the survey in next. It returns false if no further run can help. r.mu is held.
 func (r *Run) surveys(u *unknownStep, next *lessons) bool {
-	missed, v := slices.AppendSeq(slices.Clone(u.skipped), maps.Keys(u.blockers)), &next.survey
+	missed := slices.AppendSeq(slices.Clone(u.skipped), maps.Keys(u.blockers))
+	v := &next.survey
 	if v.runs == 0 && u.lane == (laneID{}) && !r.mayBeLoop(u, missed) {
 		return false
 	}
@@ -62,7 +64,8 @@ func (r *Run) surveys(u *unknownStep, next *lessons) bool {
 		for _, name := range missed {
 			r.noteKnown(name, r.known[name])
 		}
-		if next.survey = (survey{}); u.lane == (laneID{}) {
+		next.survey = (survey{})
+		if u.lane == (laneID{}) {
 			next.isAllowed = true
 		} else if len(u.blockers) > 0 {
 			next.allowedLanes = append(slices.Clip(r.allowedLanes), u.lane)
@@ -70,7 +73,8 @@ func (r *Run) surveys(u *unknownStep, next *lessons) bool {
 	case v.idle <= r.idleRuns(u, v) && v.runs < maxSurveyRuns:
 		next.isPatient = r.isPatient && !v.varies // or each of many runs would take seconds
 	case !v.varies && !v.hasBlockers && !u.hasNoOrder():
-		next.survey, next.hasFixedOrder = survey{}, true
+		next.survey = survey{}
+		next.hasFixedOrder = true
 	default:
 		return false
 	}
@@ -157,8 +161,9 @@ func (r *Run) knownOf(steps map[string]*statev1.Step) map[string]uint32 {
 // skipped returns the stored steps of the goroutine that the run has passed without reaching them, from the first loop on that it takes in another
 // order. Elsewhere such steps count as removed, but here they may still come, perhaps with new names. r.mu is held.
 func (s *step) skipped() []string {
-	r, reached := s.run, len(s.run.used)-s.run.added
-	if reached >= r.stored || r.hasFixedOrder && !s.hasNoOrder() || s.isLost() {
+	r := s.run
+	reached := len(s.run.used) - s.run.added
+	if reached >= r.stored || (r.hasFixedOrder && !s.hasNoOrder()) || s.isLost() {
 		return nil
 	}
 	t := r.lanes.trails[s.laneID()]
@@ -173,7 +178,8 @@ func (s *step) skipped() []string {
 		if !s.hasNoOrder() {
 			steps = steps[r.firstOvertaken(steps):]
 		}
-		t.skipped, t.reached = nil, reached
+		t.skipped = nil
+		t.reached = reached
 		for _, stored := range steps {
 			if !r.hasUsed(stored.name) && placeOf(stored.Step) > r.row.GetAllowedNanos() && hasEffects(stored.GetKind()) && !s.mayReplace(stored.Step) {
 				t.skipped = append(t.skipped, stored.name)
@@ -185,7 +191,8 @@ func (s *step) skipped() []string {
 
 // firstOvertaken returns the index of the first step before which the run has reached a later one of the same site, or len(steps). r.mu is held.
 func (r *Run) firstOvertaken(steps []namedStep) int {
-	first, later := len(steps), make(map[uint32]int) // the lowest use.index of each site
+	first := len(steps)
+	later := make(map[uint32]int) // the lowest use.index of each site
 	for i, stored := range slices.Backward(steps) {
 		index := math.MaxInt
 		if use, found := r.used[stored.name]; found {
@@ -203,13 +210,14 @@ func (r *Run) firstOvertaken(steps []namedStep) int {
 // isAllowed reports whether the runs before have let unknown steps come before stored ones in the order of this step. r.mu is held.
 func (s *step) isAllowed() bool {
 	r := s.run
-	return r.isAllowed && !s.isApart() || len(r.allowedLanes) > 0 && slices.Contains(r.allowedLanes, s.laneID())
+	return (r.isAllowed && !s.isApart()) || (len(r.allowedLanes) > 0 && slices.Contains(r.allowedLanes, s.laneID()))
 }
 
 // stopForSurvey ends the run if an unknown step that nothing has stopped may be a skipped one with a new name. IsNew needs a survey only where its answer
 // can be true: with a fixed order, or in a loop that has always asked. r.mu is held.
 func (s *step) stopForSurvey() {
-	r, isMark := s.run, s.kind == statev1.Step_KIND_MARK
+	r := s.run
+	isMark := s.kind == statev1.Step_KIND_MARK
 	switch {
 	case s.isAllowed(), isMark && r.hasSurveyedMark:
 	case !isMark || !s.isPassed():

@@ -46,7 +46,8 @@ func (r *Run) unwind() bool {
 	isGradual := r.hasForeign
 	r.mu.Unlock()
 	for i, s := range steps {
-		if close(s.released); isGradual && i&(i+1) == 0 { // after 1, 2, 4, ... of them
+		close(s.released)
+		if isGradual && i&(i+1) == 0 { // after 1, 2, 4, ... of them
 			r.await(releaseTime, s.isLeftBehind)
 		}
 	}
@@ -128,7 +129,8 @@ func (s *step) leave() (*statev1.Step, error) {
 		<-s.released
 		r.mu.Lock()
 	}
-	if s.rest.set(r, false); s.isLost() && r.over == nil {
+	s.rest.set(r, false)
+	if s.isLost() && r.over == nil {
 		return nil, s.cut()
 	}
 	if r.over == nil {

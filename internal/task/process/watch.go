@@ -41,7 +41,8 @@ func (r *Run) watch() {
 				continue
 			}
 		}
-		if timer.Stop(); pause > 0 {
+		timer.Stop()
+		if pause > 0 {
 			timer.Reset(pause)
 		}
 		select {
@@ -72,7 +73,8 @@ func (r *Run) byGoroutines(alone, unsure, parallel time.Duration) time.Duration 
 // decide ends the run if its time has come. Otherwise it returns when it has to look again, or 0. If act is not nil, the
 // caller runs it without the lock, and it returns that time. r.mu is held.
 func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
-	if r.endForNewRun(); r.over != nil {
+	r.endForNewRun()
+	if r.over != nil {
 		return 0, nil
 	}
 	pause = r.dequeue()
@@ -84,7 +86,7 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		}
 		return left <= 0
 	}
-	isSlow := r.reading > 0 || r.awaitsCommit() || len(r.active) > 0 && r.isBetweenSteps() && !hasPassed(stuckTime, r.since)
+	isSlow := r.reading > 0 || r.awaitsCommit() || (len(r.active) > 0 && r.isBetweenSteps() && !hasPassed(stuckTime, r.since))
 	isIdle := r.working+r.atGates == 0 && len(r.queue) == 0 && len(r.active) > 0 && !isSlow
 	switch {
 	case r.result != nil && r.result != errDone:
@@ -97,17 +99,17 @@ func (r *Run) decide() (pause time.Duration, act func() time.Duration) {
 		}
 	case r.working == 0 && len(r.active) > 0 && r.process.isDraining() && r.search == nil:
 		r.finishLocked(errStopped)
-	case len(r.failing) > 0 && r.choosing.Load() == 0 && (isIdle && hasPassed(r.idleBeforePause(), r.since) ||
-		r.overdue > 0 && r.attempting == 0 && hasPassed(shortHold, r.afterGaps(r.overdueAt)) && hasPassed(shortHold, r.attemptEnded)):
+	case len(r.failing) > 0 && r.choosing.Load() == 0 && ((isIdle && hasPassed(r.idleBeforePause(), r.since)) ||
+		(r.overdue > 0 && r.attempting == 0 && hasPassed(shortHold, r.afterGaps(r.overdueAt)) && hasPassed(shortHold, r.attemptEnded))):
 		r.finishLocked(r.pause())
 	case len(r.queue) > 0 && !isDequeuing && !isSlow && hasPassed(shortHold, r.lines.heldUntil) && (hasPassed(r.patience(), r.since) ||
-		r.queue[0].row != nil && hasPassed(stuckTime, r.afterGaps(r.advanced))): // new steps do not hold back a result without end
+		(r.queue[0].row != nil && hasPassed(stuckTime, r.afterGaps(r.advanced)))): // new steps do not hold back a result without end
 		r.unstall()
 		r.since = time.Now()
 		r.advanced = r.since
 		r.nudge()
 	case r.search != nil:
-		if r.search.isDone || isIdle && hasPassed(r.byGoroutines(0, shortHold, shortHold), r.since) {
+		if r.search.isDone || (isIdle && hasPassed(r.byGoroutines(0, shortHold, shortHold), r.since)) {
 			r.search.end()
 			if !r.hasForeign || hasPassed(longHold, r.since) { // its end would outdate the conditions
 				r.finishLocked(errWaits)
@@ -140,7 +142,7 @@ func (r *Run) patience() time.Duration {
 	switch {
 	case r.isPatient:
 		return longHold
-	case (r.survey.varies || r.isRoutine() && HasStopped(r.row)) && (len(r.queue) == 0 || r.queue[0].row == nil):
+	case (r.survey.varies || (r.isRoutine() && HasStopped(r.row))) && (len(r.queue) == 0 || r.queue[0].row == nil):
 		return startTime
 	}
 	return shortHold
@@ -161,7 +163,8 @@ func (r *Run) hasForgotten() bool {
 func (r *Run) fallAsleep() time.Duration {
 	err := r.commit(func(_ context.Context, a Actor, row *statev1.StoredTask) ([]journal.Change, error) {
 		r.mu.Lock()
-		isAsleep, isIdle := r.isAsleep, r.isSurelyIdle()
+		isAsleep := r.isAsleep
+		isIdle := r.isSurelyIdle()
 		r.mu.Unlock()
 		if !isAsleep { // a step has begun meanwhile
 			return nil, nil
@@ -179,7 +182,7 @@ func (r *Run) fallAsleep() time.Duration {
 
 // isSurelyIdle reports whether no goroutine of a run that only waits will begin another step. r.mu is held.
 func (r *Run) isSurelyIdle() bool {
-	return r.over != nil || !r.mayHaveSpawned || r.isExact() && !r.isBetweenSteps() || r.stays.Equal(r.since)
+	return r.over != nil || !r.mayHaveSpawned || (r.isExact() && !r.isBetweenSteps()) || r.stays.Equal(r.since)
 }
 
 // endIdle ends a run that has only waited since a time, unless it has to stay. It returns the time until it can tell, or 0.
@@ -201,9 +204,11 @@ func (r *Run) endIdle(since time.Time) (wait time.Duration) {
 		return longHold
 	}
 	r.mu.Lock()
-	isIdle, stays := r.since.Equal(since) && r.working+r.atGates == 0, blocked.has(r)
+	isIdle := r.since.Equal(since) && r.working+r.atGates == 0
+	stays := blocked.has(r)
 	if isIdle && stays {
-		r.stays, r.isAsleep = since, true
+		r.stays = since
+		r.isAsleep = true
 	} else if isIdle {
 		r.finishLocked(errWaits)
 	}

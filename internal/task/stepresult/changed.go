@@ -75,10 +75,12 @@ func (s *structs) findRenamed(stored any, t reflect.Type) *refusal {
 func (s *structs) findRenamedField(stored map[string]any, t reflect.Type) *refusal {
 	fields := make(map[string]jsonField)
 	s.addJSONFields(fields, t, map[reflect.Type]bool{})
-	missing, lost := maps.Clone(fields), []string(nil)
+	missing := maps.Clone(fields)
+	lost := []string(nil)
 	for key, value := range stored {
 		f, isKnown := fields[strings.ToLower(key)]
-		if delete(missing, strings.ToLower(key)); isKnown {
+		delete(missing, strings.ToLower(key))
+		if isKnown {
 			if refused := s.findRenamed(value, f.of); refused != nil {
 				return refused.in(".%.40s", key)
 			}
@@ -149,12 +151,14 @@ func findLost(stored, read any) *refusal {
 		for key := range read {
 			folded[strings.ToLower(key)] = true
 		}
-		lost, common := "", false
+		lost := ""
+		common := false
 		for key, value := range stored {
 			if refused := findLost(value, read[key]); refused != nil {
 				return refused.in(".%.40s", key)
 			}
-			if common = common || folded[strings.ToLower(key)]; value != nil && !reflect.ValueOf(value).IsZero() {
+			common = common || folded[strings.ToLower(key)]
+			if value != nil && !reflect.ValueOf(value).IsZero() {
 				lost = max(lost, key)
 			}
 		}

@@ -56,7 +56,7 @@ func (n node) isZero() bool {
 	case kindInteger, kindFloat:
 		return n.text == "0"
 	}
-	return n.kind == kindNil || n.kind == kindString && n.text == ""
+	return n.kind == kindNil || (n.kind == kindString && n.text == "")
 }
 
 func (n node) append(b []byte) []byte {
@@ -77,7 +77,8 @@ func parseNode(b []byte, depth int) (n node, rest []byte, ok bool) {
 	if size <= 0 || length > uint64(len(b)-1-size) {
 		return n, nil, false
 	}
-	if b = b[1+size:]; !n.kind.hasParts() {
+	b = b[1+size:]
+	if !n.kind.hasParts() {
 		return leaf(n.kind, string(b[:length])), b[length:], true
 	}
 	for range length {

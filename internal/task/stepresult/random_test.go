@@ -74,7 +74,7 @@ func (m *maker) fill(v reflect.Value, depth int) {
 		m.unstorable = true
 	case len(fitting) > 0:
 		v.Set(reflect.ValueOf(pick(m, fitting...)))
-		m.unstorable = m.unstorable || k == reflect.Interface && v.Elem().Type() == reflect.TypeFor[point]()
+		m.unstorable = m.unstorable || (k == reflect.Interface && v.Elem().Type() == reflect.TypeFor[point]())
 	case k == reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
 		m.fill(v.Elem(), depth)
@@ -85,7 +85,8 @@ func (m *maker) fill(v reflect.Value, depth int) {
 	case k == reflect.Map:
 		v.Set(reflect.MakeMap(v.Type()))
 		for range m.IntN(3) {
-			key, value := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
+			key := reflect.New(v.Type().Key()).Elem()
+			value := reflect.New(v.Type().Elem()).Elem()
 			m.fill(key, depth)
 			m.fill(value, depth)
 			v.SetMapIndex(key, value)
@@ -108,7 +109,8 @@ func TestRandomResults(t *testing.T) {
 		json.RawMessage(`{"a":1}`), json.RawMessage(`[ 1 ]`), json.Number("12345678901234567890"), time.Second,
 		time.Unix(1e9, 5).UTC(), time.Unix(1e12, 0).UTC(), time.Unix(1e9, 0).In(berlin(t)), time.Unix(0, 0).In(time.FixedZone("X", 61)),
 		wrapperspb.Int64(math.MaxInt64), new(wrapperspb.Int64Value), (*wrapperspb.Int64Value)(nil), structpb.NewStringValue("a"), withUnknown()}
-	counts, escape := make(map[string]int), regexp.MustCompile(`\\+u003c`)
+	counts := make(map[string]int)
+	escape := regexp.MustCompile(`\\+u003c`)
 	for seed := range seed.Range(t, 10_000) {
 		m := &maker{Rand: rand.New(rand.NewPCG(seed, 0)), samples: samples}
 		v := reflect.New(m.newType(3)).Elem()
@@ -129,7 +131,7 @@ func TestRandomResults(t *testing.T) {
 			t.Fatalf("seed %d: %v\n%s comes back as\n%s: %v", seed, v.Type(), want, dump(back), err)
 		}
 		oldBack, err = oldDecode(v.Type(), b)
-		if wasRight && (!bytes.Equal(b, escape.ReplaceAll(old, []byte("<"))) || err != nil || dump(oldBack) != want) || !wasRight && err == nil {
+		if (wasRight && (!bytes.Equal(b, escape.ReplaceAll(old, []byte("<"))) || err != nil || dump(oldBack) != want)) || (!wasRight && err == nil) {
 			t.Fatalf("seed %d: %s has the bytes %q, and had %q", seed, want, b, old)
 		}
 		counts[fmt.Sprint("plain: ", wasRight)]++

@@ -27,7 +27,8 @@ func misfit(v reflect.Value) *refusal {
 
 // read sets an addressable zero value.
 func (r *reader) read(n node, v reflect.Value) *refusal {
-	t, k := v.Type(), v.Kind()
+	t := v.Type()
+	k := v.Kind()
 	switch {
 	case n.kind == kindNil && slices.Contains([]reflect.Kind{reflect.Pointer, reflect.Interface, reflect.Slice, reflect.Map,
 		reflect.Func, reflect.Chan, reflect.UnsafePointer}, k):
@@ -49,7 +50,7 @@ func (r *reader) read(n node, v reflect.Value) *refusal {
 		return nil
 	case n.kind == kindTyped && k == reflect.Interface && len(n.parts) == 2:
 		return r.readTyped(n, v)
-	case n.kind == kindList && (k == reflect.Slice || k == reflect.Array && v.Len() == len(n.parts)):
+	case n.kind == kindList && (k == reflect.Slice || (k == reflect.Array && v.Len() == len(n.parts))):
 		return r.readList(n, v)
 	case n.kind == kindMap && k == reflect.Map && len(n.parts)%2 == 0:
 		return r.readMap(n, v)
@@ -120,7 +121,8 @@ func (r *reader) readList(n node, v reflect.Value) *refusal {
 func (r *reader) readMap(n node, v reflect.Value) *refusal {
 	v.Set(reflect.MakeMap(v.Type()))
 	for pair := range slices.Chunk(n.parts, 2) {
-		key, value := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
+		key := reflect.New(v.Type().Key()).Elem()
+		value := reflect.New(v.Type().Elem()).Elem()
 		if r.read(pair[0], key) != nil || !key.Comparable() {
 			return misfit(v)
 		}
@@ -201,7 +203,7 @@ func (r *reader) readTime(n node, v reflect.Value) *refusal {
 	var seconds, nanos, offset int64
 	integer := func(i int, to *int64) bool { return readScalar(n.parts[i], reflect.ValueOf(to).Elem()) }
 	fixed := len(n.parts) == 4
-	if n.kind != kindTime || len(n.parts) < 3 || !integer(0, &seconds) || !integer(1, &nanos) || fixed && !integer(3, &offset) {
+	if n.kind != kindTime || len(n.parts) < 3 || !integer(0, &seconds) || !integer(1, &nanos) || (fixed && !integer(3, &offset)) {
 		return misfit(v)
 	}
 	name := n.parts[2].text

@@ -55,7 +55,8 @@ func encode(v reflect.Value) ([]byte, error) {
 	if refused != nil {
 		return nil, refused
 	}
-	exact, fromExact := tree.append([]byte(exactPrefix)), reflect.New(v.Type()).Elem()
+	exact := tree.append([]byte(exactPrefix))
+	fromExact := reflect.New(v.Type()).Elem()
 	if err := decode(exact, fromExact); err != nil {
 		return nil, err
 	}

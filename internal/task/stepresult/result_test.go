@@ -274,7 +274,7 @@ func changed[New, Old any](t *testing.T, value Old, want string) New {
 	t.Helper()
 	_, b := through(t, value)
 	got, err := Decode[New](b)
-	if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+	if (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 		t.Errorf("%T as %T: want %q, got %v", value, got, want, err)
 	}
 	return got

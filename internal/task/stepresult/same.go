@@ -103,10 +103,10 @@ func (c *comparison) sameStruct(was, back reflect.Value, trusted bool) bool {
 	case isMessage(t):
 		return proto.Equal(messageOf(was), messageOf(back))
 	}
-	trusted = trusted || encodesItself(t) && saysEqual(was, back)
+	trusted = trusted || (encodesItself(t) && saysEqual(was, back))
 	for _, f := range c.fields(t) {
 		// A dropped field counts only if the methods of the type carry it.
-		if (f.hidden || f.dropped) && trusted || f.dropped && (!encodesItself(t) || f.of(back).IsZero()) {
+		if ((f.hidden || f.dropped) && trusted) || (f.dropped && (!encodesItself(t) || f.of(back).IsZero())) {
 			continue
 		}
 		if !c.same(f.of(was), f.of(back), trusted) {
@@ -117,7 +117,7 @@ func (c *comparison) sameStruct(was, back reflect.Value, trusted bool) bool {
 }
 
 func sameFloat(a, b float64) bool {
-	return math.Float64bits(a) == math.Float64bits(b) || math.IsNaN(a) && math.IsNaN(b)
+	return math.Float64bits(a) == math.Float64bits(b) || (math.IsNaN(a) && math.IsNaN(b))
 }
 
 // sameTime compares the moment and the zone. The local zone is not the same on all nodes, so only its offset counts.

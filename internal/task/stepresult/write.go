@@ -128,7 +128,7 @@ func (w *writer) writeContent(v reflect.Value) (node, *refusal) {
 func hasMutex(t reflect.Type) bool {
 	if t.Kind() == reflect.Struct && !isMessage(t) && !isMutex(t) {
 		for f := range t.Fields() {
-			if isMutex(f.Type) || f.Type.Kind() == reflect.Pointer && isMutex(f.Type.Elem()) {
+			if isMutex(f.Type) || (f.Type.Kind() == reflect.Pointer && isMutex(f.Type.Elem())) {
 				return true
 			}
 		}
@@ -154,7 +154,7 @@ func (w *writer) writeList(v reflect.Value) (node, *refusal) {
 func (w *writer) writeMap(v reflect.Value) (node, *refusal) {
 	n := branch(kindMap)
 	for key, value := range v.Seq2() {
-		if key.Kind() == reflect.Pointer || key.Kind() == reflect.Interface && key.Elem().Kind() == reflect.Pointer {
+		if key.Kind() == reflect.Pointer || (key.Kind() == reflect.Interface && key.Elem().Kind() == reflect.Pointer) {
 			return n, refuse("has pointers as keys, which would point elsewhere in the next run: use values as keys")
 		}
 		k, refused := w.write(addressable(key))
@@ -176,7 +176,8 @@ func isHandle(pkg string) bool {
 }
 
 func (w *writer) writeStruct(v, back reflect.Value) (node, *refusal) {
-	n, t := branch(kindStruct), v.Type()
+	n := branch(kindStruct)
+	t := v.Type()
 	if isMutex(t) {
 		return n, nil
 	}
@@ -195,7 +196,8 @@ func (w *writer) writeStruct(v, back reflect.Value) (node, *refusal) {
 			w.hidden++
 		}
 		part, refused := w.write(f.of(v))
-		if w.hidden = before; refused != nil {
+		w.hidden = before
+		if refused != nil {
 			return n, refused.in(".%s", f.name)
 		}
 		if !f.optional || !part.isZero() || !f.of(v).IsZero() {

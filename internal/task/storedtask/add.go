@@ -38,7 +38,8 @@ func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none
 	if fail := r.RoomInInbox(from.Pending); fail != nil {
 		return none, fail
 	}
-	number, row := r.NextNumber(), &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
+	number := r.NextNumber()
+	row := &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
 	if from.CallID == "" {
 		row.Sender, row.CallId = r.OwnSender(), guarantee.CallID{Session: r.Outbox.Caller, Sequence: number}.String()
 	}

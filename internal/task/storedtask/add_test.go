@@ -25,7 +25,9 @@ func (stillWorld) Over(string) bool          { return false }
 
 // newRules returns the rules of an actor without tasks, and its writer.
 func newRules(t *testing.T) (Rules, journal.Writer) {
-	store, shard, fence := memstate.New(), state.Shard{Kind: "test.v1.Kind"}, state.Fence{Epoch: 1, Session: "me"}
+	store := memstate.New()
+	shard := state.Shard{Kind: "test.v1.Kind"}
+	fence := state.Fence{Epoch: 1, Session: "me"}
 	j := journal.New(store, stillWorld{}, stillWorld{}, slog.New(slog.DiscardHandler))
 	t.Cleanup(j.Close)
 	if err := store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: fence}})[0]; err != nil {

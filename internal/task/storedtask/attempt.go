@@ -82,13 +82,16 @@ func (r Rules) AfterTick(task Attempt) []journal.Change {
 // timeout gets that of the task.
 func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Change {
 	j := r.Journal
-	dead, inbox, tick := j.Dead(task.Inbox), j.InboxRow(task.Inbox), j.TimerNamed(task.Timer)
+	dead := j.Dead(task.Inbox)
+	inbox := j.InboxRow(task.Inbox)
+	tick := j.TimerNamed(task.Timer)
 	front := j.Front(task.Inbox)
 	row := cmp.Or(dead, inbox, front, tick)
-	if row == nil || row == tick && row.GetDueNanos() != task.Due {
+	if row == nil || (row == tick && row.GetDueNanos() != task.Due) {
 		return nil
 	}
-	m, hasRoom := row.GetMessage(), j.Counts().DeadInInbox < MaxInbox
+	m := row.GetMessage()
+	hasRoom := j.Counts().DeadInInbox < MaxInbox
 	fail.Timeout = cmp.Or(fail.Timeout, Timeout(m, r.CallTimeout))
 	if row == front {
 		return r.afterFailureInFront(task.Inbox, row, fail)
@@ -102,12 +105,12 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		}
 		return []journal.Change{journal.PutDead(task.Inbox, next)}
 	case inbox:
-		if fate == attempt.StepAside && hasRoom || fate == attempt.GiveUp {
+		if (fate == attempt.StepAside && hasRoom) || fate == attempt.GiveUp {
 			return []journal.Change{journal.RemoveInbox(task.Inbox), r.NewDeadLetter(task.Inbox, next)}
 		}
 		return []journal.Change{journal.PutInbox(task.Inbox, next)}
 	}
-	hasRoom = j.HasArchive() || hasRoom && r.RoomFor(proto.Size(tick)) == nil
+	hasRoom = j.HasArchive() || (hasRoom && r.RoomFor(proto.Size(tick)) == nil)
 	putTimer := func(row *statev1.StoredTask) journal.Change {
 		if fail.PausesTimer {
 			timer.Pause(row)
@@ -130,7 +133,8 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 
 // NewDeadLetter logs a task as a dead letter of this actor, and returns the change that stores it.
 func (r Rules) NewDeadLetter(number uint64, row *statev1.StoredTask) journal.Change {
-	row.Since, row.Inbox = r.now()/1e6, true
+	row.Since = r.now() / 1e6
+	row.Inbox = true
 	r.Outbox.LogDeadLetter(row, 1)
 	return journal.PutDead(number, row)
 }

@@ -35,13 +35,16 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	for number, row := range r.Journal.NextProcesses {
 		mayHaveBegun[number] = !r.Processes.KnowsAllRuns(number, row)
 	}
-	count, bytes, found, hasRest := 0, 0, false, false
+	count := 0
+	bytes := 0
+	found := false
+	hasRest := false
 	for number, row := range r.named(q) {
 		found = found || q.GetAwaiter() == nil || row.GetMessage().GetFormerAwaiter() == nil // it never answers a former awaiter
 		if !q.GetCancels() || row.GetMessage().GetCancelledNanos() != 0 {
 			continue
 		}
-		if count, bytes = count+1, bytes+proto.Size(row); isLater || count > maxCancelled || count > 1 && bytes > journal.MaxItem {
+		if count, bytes = count+1, bytes+proto.Size(row); isLater || count > maxCancelled || (count > 1 && bytes > journal.MaxItem) {
 			hasRest, marked = true, append(marked, number) // its run must not wait for the notice
 			continue
 		}
@@ -63,7 +66,7 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	if hasRest {
 		q.Searched = 0 // the rest may move to the archive meanwhile
 	}
-	if hasRest || r.SearchesArchive(q) || isLater && !found { // the write may add a start
+	if hasRest || r.SearchesArchive(q) || (isLater && !found) { // the write may add a start
 		n.Requests = append(n.Requests, q)
 	}
 	if !found && q.GetMethod() != "" && r.Processes.Method(q.GetMethod()) == nil {
@@ -82,7 +85,8 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 // the actor to itself, because the actor has sent that before it cancels.
 func (r Rules) SpareLaterStarts(q *statev1.ChildRequest, handled Attempt) {
 	if handled.Sender != r.OwnSender() {
-		q.Handled, q.HandledSender = handled.Inbox, handled.Sender
+		q.Handled = handled.Inbox
+		q.HandledSender = handled.Sender
 	}
 }
 
@@ -107,7 +111,7 @@ func isRetriedMessage(row *statev1.StoredTask) bool {
 func (r Rules) willCancel(changes []journal.Change, number uint64, row *statev1.StoredTask) bool {
 	names := func(q *statev1.ChildRequest) bool { return journal.CancelsOwn(q) && r.namedBy(q)(number, row) }
 	return process.HasCancelNotice(r.Journal, names) || slices.ContainsFunc(changes, func(c journal.Change) bool {
-		return c.CancelsProcess() && c.IsAboutSame(journal.RemoveProcess(number)) || slices.ContainsFunc(c.ChildRequests(), names)
+		return (c.CancelsProcess() && c.IsAboutSame(journal.RemoveProcess(number))) || slices.ContainsFunc(c.ChildRequests(), names)
 	})
 }
 
@@ -134,7 +138,8 @@ func (r Rules) SearchesArchive(q *statev1.ChildRequest) bool {
 // CancelArchived returns the changes that cancel the first of some dead letters from the archive, as many as fit into a write. These are all
 // up to the number last. searched is how far the changes come.
 func (r Rules) CancelArchived(q *statev1.ChildRequest, rows []*statev1.StoredTask, last uint64) (changes []journal.Change, searched uint64) {
-	isNamed, bytes := r.namedBy(q), 0
+	isNamed := r.namedBy(q)
+	bytes := 0
 	for _, row := range rows {
 		if !isNamed(row.GetSequence(), row) || row.GetMessage().GetCancelledNanos() != 0 {
 			continue
@@ -154,7 +159,8 @@ func (r Rules) namedBy(q *statev1.ChildRequest) func(number uint64, row *statev1
 		step = process.EncodeAwaiter(q.GetAwaiter())
 	}
 	return func(number uint64, row *statev1.StoredTask) bool {
-		m, have := row.GetMessage(), cmp.Or(row.GetAwaiter(), row.GetMessage().GetFormerAwaiter())
+		m := row.GetMessage()
+		have := cmp.Or(row.GetAwaiter(), row.GetMessage().GetFormerAwaiter())
 		switch {
 		case step != "" && row.GetStartedNanos() == 0:
 			return link.TaskKind(m.GetTask()) == link.TaskDeliver && m.GetHeaders()[process.AwaiterHeader] == step
@@ -182,7 +188,7 @@ func (r Rules) named(q *statev1.ChildRequest) iter.Seq2[uint64, *statev1.StoredT
 			}
 		}
 		for number, row := range r.Journal.DeadLetters {
-			if (row.GetStartedNanos() != 0 || isRetriedMessage(row) && !startsChild(row)) && isNamed(number, row) && !yield(number, row) {
+			if (row.GetStartedNanos() != 0 || (isRetriedMessage(row) && !startsChild(row))) && isNamed(number, row) && !yield(number, row) {
 				return
 			}
 		}
@@ -277,10 +283,13 @@ func (r Rules) openAwait(to *statev1.Awaiter) *statev1.Step {
 
 // storeAnswer lets a write store an answer in the step of its awaiter. It modifies step.
 func (r Rules) storeAnswer(w *journal.Write, a *statev1.Answer, step *statev1.Step) {
-	to, now := a.GetAwaiter(), r.now()
+	to := a.GetAwaiter()
+	now := r.now()
 	if a.GetIsPostponed() {
 		pause := int64(min(max(time.Duration(now-step.GetBeganNanos())/4, time.Second), time.Minute).Round(time.Second))
-		step.Child.IsPostponed, step.IsCancelled, step.DueNanos = true, false, now-now%pause+2*pause // so that many steps share a run
+		step.Child.IsPostponed = true
+		step.IsCancelled = false
+		step.DueNanos = now - now%pause + 2*pause // so that many steps share a run
 	} else {
 		step.Value, step.Failure, step.EndedNanos = a.GetPayload(), a.GetFailure(), max(now, step.GetChild().GetStartedNanos()+1)
 		if fail := r.RoomFor(proto.Size(step)); fail != nil && !r.Processes.FitsReserve(r.Journal.Counts().Bytes, proto.Size(step)) {

@@ -43,7 +43,8 @@ func (r Rules) ChangeDeadLetters(kind link.TaskKind, numbers []uint64, archived 
 	d := new(DeadChanges)
 	for _, number := range numbers {
 		row := cmp.Or(archived[number], r.Journal.Dead(number))
-		isProcess, size := row.GetStartedNanos() != 0, 0
+		isProcess := row.GetStartedNanos() != 0
+		size := 0
 		if kind == link.TaskResend {
 			size = proto.Size(row.GetMessage())
 		}
@@ -56,7 +57,8 @@ func (r Rules) ChangeDeadLetters(kind link.TaskKind, numbers []uint64, archived 
 			} else if fail != nil {
 				break
 			}
-			d.Found, d.bytes = d.Found+1, d.bytes+size
+			d.Found = d.Found + 1
+			d.bytes = d.bytes + size
 		} else if kind == link.TaskDiscard {
 			r.endBroadcast(d, number)
 		}
@@ -73,7 +75,8 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 		row = proto.CloneOf(row)
 		row.Message.Hops = 0 // a resend begins a new chain of messages, because a person has decided that it goes on
 	}
-	out, m := r.Outbox, row.GetMessage()
+	out := r.Outbox
+	m := row.GetMessage()
 	to, known := out.Shard.Receiver(m)
 	if kind == link.TaskResend && !row.GetInbox() && !known {
 		return rpc.Unavailable("no node of the cluster has hosted the kind %s", m.GetKind())
@@ -144,8 +147,11 @@ func (r Rules) sendAgain(d *DeadChanges, number uint64, row *statev1.StoredTask)
 // roomToResend refuses to bring a dead letter of the archive back. These leave half of the room to new messages, because an operator may
 // resend millions at once. The request is repeated while the actor has messages that it works off.
 func (r Rules) roomToResend(d *DeadChanges, row *statev1.StoredTask) *rpc.Failure {
-	have, size := r.Journal.Counts(), d.bytes+proto.Size(row.GetMessage())
-	waiting, most, fail := have.Outbox, MaxOutbox, r.RoomInOutbox(d.Found)
+	have := r.Journal.Counts()
+	size := d.bytes + proto.Size(row.GetMessage())
+	waiting := have.Outbox
+	most := MaxOutbox
+	fail := r.RoomInOutbox(d.Found)
 	if row.GetInbox() {
 		waiting, most, fail = have.Inbox, MaxInbox, r.RoomInInbox(d.Found)
 	}
@@ -163,7 +169,8 @@ func (r Rules) roomToResend(d *DeadChanges, row *statev1.StoredTask) *rpc.Failur
 // endBroadcast adds the end of the broadcast with this number to d, if the actor has one.
 func (r Rules) endBroadcast(d *DeadChanges, number uint64) {
 	if journal.IsBroadcast(r.Journal.Sending(number).GetMessage()) {
-		d.Changes, d.Found = append(d.Changes, journal.RemoveBroadcast(number)), d.Found+1
+		d.Changes = append(d.Changes, journal.RemoveBroadcast(number))
+		d.Found = d.Found + 1
 		d.after = append(d.after, func(err error) { r.Outbox.EndBroadcast(r.Key, number, err == nil) })
 	}
 }

@@ -16,7 +16,7 @@ type budget struct{ rows, bytes int }
 // take reports whether the write has room for one more row.
 func (b *budget) take(row proto.Message) bool {
 	b.rows, b.bytes = b.rows+1, b.bytes+proto.Size(row)
-	return b.rows == 1 || b.rows <= MaxSends/2 && b.bytes <= journal.MaxItem
+	return b.rows == 1 || (b.rows <= MaxSends/2 && b.bytes <= journal.MaxItem)
 }
 
 // ReleaseMessages adds the next held messages to a write, with numbers for their receivers. It reports whether there were any.

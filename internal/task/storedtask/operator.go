@@ -31,7 +31,8 @@ func ifStored(do func()) func(error) {
 
 // ChangeTimer pauses, resumes, skips or runs a timer. callID is that of the request.
 func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rpc.Failure) {
-	row, now := r.Journal.TimerNamed(task.Name), r.now()
+	row := r.Journal.TimerNamed(task.Name)
+	now := r.now()
 	if row == nil {
 		return nil, nil
 	}
@@ -57,8 +58,10 @@ func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rp
 
 // ChangeProcess cancels or retries a process, allows its steps, or ends its wait.
 func (r Rules) ChangeProcess(task link.Task) (changes []journal.Change, then func(error), fail *rpc.Failure) {
-	j, number := r.Journal, task.Sequence
-	row, dead := j.Process(number), j.Dead(number)
+	j := r.Journal
+	number := task.Sequence
+	row := j.Process(number)
+	dead := j.Dead(number)
 	switch {
 	case row == nil && dead.GetStartedNanos() == 0, row.GetMessage().GetMethod() == process.NoticeMethod:
 	case task.Kind == link.TaskAllowSteps:

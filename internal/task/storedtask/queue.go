@@ -27,7 +27,7 @@ func (r Rules) AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next 
 	method := row.GetMessage().GetMethod()
 	if q := r.Journal.Queue(method); q != nil {
 		fail.Blocks, fail.Resumed = q.GetRules().GetStrictOrder(), q.GetResumedNanos()
-		fail.Waits = fail.Waits || fail.PausesQueue && !fail.IsFinal // the element is not the reason
+		fail.Waits = fail.Waits || (fail.PausesQueue && !fail.IsFinal) // the element is not the reason
 		if until := r.now() + int64(fail.Pause); fail.PausesQueue && until > q.GetHeldNanos() {
 			held := q.Edit()
 			held.HeldNanos = until
@@ -42,7 +42,8 @@ func (r Rules) AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next 
 // Further ones stay in the front.
 func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail *attempt.Failure) []journal.Change {
 	next, changes := r.AddFailure(row, fail)
-	t, have := next.GetRetry(), r.Journal.Counts()
+	t := next.GetRetry()
+	have := r.Journal.Counts()
 	switch fate, isPassed := attempt.FateOf(t), row.GetSince() != 0; {
 	case fate == attempt.Retry:
 		next.Since = 0
@@ -76,10 +77,11 @@ func (r Rules) Wake(changes journal.Pending, processes []uint64) journal.Pending
 func (r Rules) DropQueues(turn *journal.Write, change func(method string, row *statev1.Queue) bool) {
 	changes := journal.Pending(turn.Changes)
 	for _, method := range r.queuesWith(changes) {
-		q, next := r.Journal.Queue(method), r.EditQueue(changes, method)
+		q := r.Journal.Queue(method)
+		next := r.EditQueue(changes, method)
 		front, _ := changes.Count(method)
 		before := proto.CloneOf(next)
-		if !change(method, next) || q.Waiting() == 0 && front == 0 && next.GetAdded() == next.GetTaken() && proto.Equal(next, before) {
+		if !change(method, next) || (q.Waiting() == 0 && front == 0 && next.GetAdded() == next.GetTaken() && proto.Equal(next, before)) {
 			continue
 		}
 		next.Taken, next.DroppedBelow = next.GetAdded(), r.NextNumber()

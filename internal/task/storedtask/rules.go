@@ -44,7 +44,7 @@ func (r Rules) UnreadableTimer(name string, err error) *rpc.Failure {
 // Earliest returns the first of the times that are not 0. It returns 0 if all are 0.
 func Earliest(times ...int64) (first int64) {
 	for _, t := range times {
-		if first == 0 || t != 0 && t < first {
+		if first == 0 || (t != 0 && t < first) {
 			first = t
 		}
 	}
@@ -53,5 +53,5 @@ func Earliest(times ...int64) (first int64) {
 
 // IsSameMethod reports whether two stored names belong to one method.
 func (r Rules) IsSameMethod(a, b string) bool {
-	return a == b || r.Identities[a] != "" && r.Identities[a] == r.Identities[b]
+	return a == b || (r.Identities[a] != "" && r.Identities[a] == r.Identities[b])
 }

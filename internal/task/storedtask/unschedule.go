@@ -64,17 +64,18 @@ func (r Rules) cancelTicks(changes journal.Pending, hash uint64, timer *statev1.
 		removed := &statev1.RemovedTimer{Hash: hash, Below: r.NextNumber()}
 		last, filter := ticksIn(q.Queue)
 		isElsewhere := filter == anyTimer && timer != nil && !r.IsSameMethod(timer.GetMessage().GetMethod(), q.Method)
-		if hash == allTimers || filter&bitsOf(hash) == bitsOf(hash) && !isElsewhere {
+		if hash == allTimers || (filter&bitsOf(hash) == bitsOf(hash) && !isElsewhere) {
 			removed.Position = last
 		}
 		if r.dropTicks(q, removed) == nil {
-			if removed.Below = 0; removed.GetPosition() <= q.GetTaken() {
+			removed.Below = 0
+			if removed.GetPosition() <= q.GetTaken() {
 				continue
 			}
 		}
 		next := r.EditQueue(changes, q.Method)
 		next.RemovedTimers = slices.DeleteFunc(next.RemovedTimers, func(t *statev1.RemovedTimer) bool {
-			return hash == allTimers || hash == t.GetHash() && t.GetPosition() <= removed.GetPosition() || isPast(t, next)
+			return hash == allTimers || (hash == t.GetHash() && t.GetPosition() <= removed.GetPosition()) || isPast(t, next)
 		})
 		if len(next.RemovedTimers) >= MaxRemovedTimers {
 			return nil, rpc.Exceeded(cajunv1.Limit_LIMIT_TIMERS, "the timer is not removed, because the queue for %s of %s has yet to drop "+
@@ -94,8 +95,10 @@ func bitsOf(hash uint64) uint64 { return 1<<(hash>>8%64) | 1<<(hash>>16%64) | 1<
 
 // ticksIn returns the position behind which a backlog has no call of a timer, and a Bloom filter of the timers before it.
 func ticksIn(q *statev1.Queue) (last, filter uint64) {
-	if last, filter = q.GetLastTick(), q.GetTickFilter(); q.GetTicksKnown() < q.GetAdded() {
-		last, filter = q.GetAdded(), anyTimer
+	last, filter = q.GetLastTick(), q.GetTickFilter()
+	if q.GetTicksKnown() < q.GetAdded() {
+		last = q.GetAdded()
+		filter = anyTimer
 	}
 	if last <= q.GetTaken() {
 		return 0, 0
@@ -107,7 +110,8 @@ func ticksIn(q *statev1.Queue) (last, filter uint64) {
 func AddToBacklog(q *statev1.Queue, element *statev1.StoredTask) {
 	q.LastTick, q.TickFilter = ticksIn(q)
 	q.Added++
-	if q.TicksKnown = q.Added; isOfTimer(element, allTimers) {
+	q.TicksKnown = q.Added
+	if isOfTimer(element, allTimers) {
 		q.LastTick, q.TickFilter = q.Added, q.TickFilter|bitsOf(hashOfTimer(element.GetMessage().GetTimer()))
 	}
 }

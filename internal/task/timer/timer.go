@@ -25,7 +25,8 @@ const (
 // Describe writes the name and the due times of a timer into the message that sets it.
 func Describe(m *statev1.Message, task link.Task, now int64) {
 	m.Timer, m.EveryNanos, m.Calendar = task.Name, int64(task.Every), task.Calendar
-	if m.DueNanos = task.Due; task.Due == 0 && task.Calendar == "" {
+	m.DueNanos = task.Due
+	if task.Due == 0 && task.Calendar == "" {
 		m.DueNanos = nanos.Add(now, task.After)
 	}
 }
@@ -67,7 +68,8 @@ func setDue(row *statev1.StoredTask, c *calendar.Calendar, at time.Time) {
 // Ticks returns the number of due times of a timer up to now, for which it makes one call, and the next due time. That is 0
 // if the timer ends.
 func Ticks(row *statev1.StoredTask, now int64) (n, next int64, err error) {
-	due, every := row.GetDueNanos(), row.GetEveryNanos()
+	due := row.GetDueNanos()
+	every := row.GetEveryNanos()
 	switch text := row.GetMessage().GetCalendar(); {
 	case text != "":
 		c, err := calendar.Restore(text)
@@ -97,7 +99,9 @@ func After(row *statev1.StoredTask, next int64, sequence uint64) *statev1.Stored
 		return nil
 	}
 	row = proto.CloneOf(row)
-	row.Retry, row.Sequence, row.DueNanos = nil, sequence, next
+	row.Retry = nil
+	row.Sequence = sequence
+	row.DueNanos = next
 	if text := row.GetMessage().GetCalendar(); text != "" {
 		if c, err := calendar.Restore(text); err == nil { // otherwise next would be unknown
 			setDue(row, c, time.Unix(0, next))

@@ -38,7 +38,9 @@ func TestEachDueTimeCounts(t *testing.T) {
 		{Kind: link.TaskScheduleCalendar, Name: "t", Calendar: c.String()},
 		{Kind: link.TaskSchedule, Name: "t", Due: begin.UnixNano() + 1, Every: 7 * time.Minute},
 	} {
-		row, now, total := set(t, task, nil, begin.UnixNano(), 1), begin, int64(0)
+		row := set(t, task, nil, begin.UnixNano(), 1)
+		now := begin
+		total := int64(0)
 		for i := range uint64(3000) {
 			now = now.Add(time.Duration(random.Int64N(int64(2 * time.Hour))))
 			if random.IntN(3) == 0 {
@@ -51,7 +53,8 @@ func TestEachDueTimeCounts(t *testing.T) {
 			if err != nil || next <= now.UnixNano() {
 				t.Fatalf("the next due time after %v is %v, %v", now, time.Unix(0, next), err)
 			}
-			row, total = timer.After(row, next, i+2), total+n
+			row = timer.After(row, next, i+2)
+			total = total + n
 		}
 		want := int64(0)
 		if task.Every > 0 {
@@ -72,7 +75,8 @@ func TestSetAgain(t *testing.T) {
 	day := int64(24 * time.Hour)
 	berlin := link.Task{Name: "t", Calendar: "0 2 * * * Europe/Berlin"}
 	paris := link.Task{Name: "t", Calendar: "0 2 * * * Europe/Paris"}
-	fixed, moved := link.Task{Name: "t", Due: day, Every: time.Hour}, link.Task{Name: "t", Due: 2 * day, Every: time.Hour}
+	fixed := link.Task{Name: "t", Due: day, Every: time.Hour}
+	moved := link.Task{Name: "t", Due: 2 * day, Every: time.Hour}
 	relative := link.Task{Name: "t", After: time.Hour, Every: time.Hour}
 	for _, c := range []struct {
 		name          string
@@ -97,7 +101,7 @@ func TestSetAgain(t *testing.T) {
 			}
 			old.Message.Payload = []byte("other")
 			if other := set(t, c.second, old, 9*day, 2); other.GetSequence() != 2 || other.GetRetry() != nil ||
-				other.GetDueNanos() != again.GetDueNanos() && c.stays {
+				(other.GetDueNanos() != again.GetDueNanos() && c.stays) {
 				t.Errorf("another request has the timer %v", other)
 			}
 			paused, err := timer.Change(old, link.TaskPauseTimer, day, 3)
@@ -127,7 +131,7 @@ func TestLastDueTimes(t *testing.T) {
 	const now = nanos.Never - int64(time.Hour)
 	for _, task := range []link.Task{{After: 2 * time.Hour}, {Every: 2 * time.Hour}, {Calendar: "0 0 1 1 * UTC"}} {
 		row := set(t, task, nil, now, 1)
-		if _, next, err := timer.Ticks(row, now); err != nil || row.GetDueNanos() < now || next != 0 && next != nanos.Never {
+		if _, next, err := timer.Ticks(row, now); err != nil || row.GetDueNanos() < now || (next != 0 && next != nanos.Never) {
 			t.Errorf("%+v is due at %d, and then at %d, %v", task, row.GetDueNanos(), next, err)
 		}
 	}

@@ -59,7 +59,8 @@ func New() *Service {
 
 // Handler serves the API over Connect.
 func (s *Service) Handler() http.Handler {
-	mux, server := http.NewServeMux(), connect.NewServer()
+	mux := http.NewServeMux()
+	server := connect.NewServer()
 	adminv1connect.RegisterAdminServiceHandler(server, s)
 	adminv1connect.RegisterProcessServiceHandler(server, s)
 	connecthttp.Mount(mux, server)
@@ -149,7 +150,8 @@ func (s *Service) actor(kind string, i int) *adminv1.Actor {
 	if i == 3 {
 		a.Running, a.RunningSince = "Transfer", timestamppb.New(time.Now().Add(-40*time.Second))
 		a.Queued, a.WaitingSince = 17, timestamppb.New(time.Now().Add(-39*time.Second))
-		a.Blocks, a.BlocksSince = 12, a.WaitingSince
+		a.Blocks = 12
+		a.BlocksSince = a.WaitingSince
 		a.LastError = &adminv1.ActorError{Method: "Transfer", Text: "not enough money", Time: s.at(30 * time.Minute)}
 	}
 	return a
@@ -160,7 +162,8 @@ func (s *Service) ListActors(_ context.Context, r *adminv1.ListActorsRequest) (*
 	if r.GetKind() != "" && r.GetKind() != Account && r.GetKind() != Auction {
 		return nil, connect.Errorf(connect.CodeNotFound, "no node of cluster shop has ever hosted the kind %s", r.GetKind())
 	}
-	list, size := new(adminv1.ListActorsResponse), int(r.GetPageSize())
+	list := new(adminv1.ListActorsResponse)
+	size := int(r.GetPageSize())
 	if size == 0 {
 		size = 100
 	}
@@ -197,7 +200,8 @@ func (s *Service) GetActor(_ context.Context, r *adminv1.GetActorRequest) (*admi
 			Waited: durationpb.New(2 * time.Millisecond), Took: durationpb.New(7 * time.Millisecond), Code: "ok",
 			Caller: nodes[i%3], CallId: fmt.Sprint("call-", i)}
 		if i == 3 {
-			call.Code, call.Error = "failed_precondition", "not enough money"
+			call.Code = "failed_precondition"
+			call.Error = "not enough money"
 		}
 		reply.RecentCalls = append(reply.RecentCalls, call)
 	}
@@ -365,7 +369,8 @@ func (s *Service) DrainNode(_ context.Context, r *adminv1.DrainNodeRequest) (*ad
 	if !slices.Contains(nodes, strings.TrimPrefix(r.GetNode(), "session-")) {
 		return nil, connect.Errorf(connect.CodeNotFound, "the cluster has no node %q", r.GetNode())
 	}
-	change, others := "drain "+r.GetNode(), uint32(len(nodes)-1)
+	change := "drain " + r.GetNode()
+	others := uint32(len(nodes) - 1)
 	drains := slices.Contains(s.Changes(), change)
 	s.change("%s", change)
 	return &adminv1.DrainNodeResponse{WasDraining: &drains, OtherHosts: &others}, nil

@@ -14,8 +14,9 @@ import (
 func (s *Service) ListProcesses(_ context.Context, r *adminv1.ListProcessesRequest) (*adminv1.ListProcessesResponse, error) {
 	reply := new(adminv1.ListProcessesResponse)
 	for _, p := range s.processes() {
-		if len(r.GetStatuses()) == 0 && p.GetEnded() == nil || slices.Contains(r.GetStatuses(), p.GetStatus()) {
-			p.Kind, p.Key = r.GetKind(), "acc-001"
+		if (len(r.GetStatuses()) == 0 && p.GetEnded() == nil) || slices.Contains(r.GetStatuses(), p.GetStatus()) {
+			p.Kind = r.GetKind()
+			p.Key = "acc-001"
 			p.Steps = slices.DeleteFunc(p.Steps, func(step *adminv1.ProcessStep) bool { return step.GetEnded() != nil })
 			reply.Processes = append(reply.Processes, p)
 		}

@@ -22,10 +22,12 @@ func (s *Service) ReadTable(_ context.Context, r *adminv1.ReadTableRequest) (*ad
 			reply.Rows = append(reply.Rows, &adminv1.TableRow{Key: key, Cells: []string{key, fmt.Sprint(120 * i), owner}})
 		}
 	}
-	if reply.Total = uint64(len(reply.Rows)); r.GetDescending() {
+	reply.Total = uint64(len(reply.Rows))
+	if r.GetDescending() {
 		slices.Reverse(reply.Rows)
 	}
-	if reply.Rows = reply.Rows[:min(len(reply.Rows), int(r.GetLimit()))]; r.GetCsv() {
+	reply.Rows = reply.Rows[:min(len(reply.Rows), int(r.GetLimit()))]
+	if r.GetCsv() {
 		reply.Csv = "key,cents,owner\n"
 		for _, row := range reply.Rows {
 			reply.Csv += strings.Join(row.GetCells(), ",") + "\n"

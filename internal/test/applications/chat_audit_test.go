@@ -19,7 +19,8 @@ import (
 func TestChat(t *testing.T) {
 	const users, posts, keep = 6, 150, 700
 	bubble.Test(t, func(t *testing.T) {
-		ctx, store := t.Context(), newSlow(t)
+		ctx := t.Context()
+		store := newSlow(t)
 		c := start(t, store, hostChat())
 		room := roomv1cajun.NewRoomPid(c.Client(), "go")
 		for user := range users {
@@ -54,7 +55,8 @@ func TestChat(t *testing.T) {
 
 		must(room.Close(ctx, &emptypb.Empty{}))
 		c.Kill(c.Owner(room)) // The next owner has to remove the rows.
-		if time.Sleep(time.Minute); store.CollectionRows() != 0 {
+		time.Sleep(time.Minute)
+		if store.CollectionRows() != 0 {
 			t.Errorf("the store has %d rows of a closed room", store.CollectionRows())
 		}
 		if _, err := room.History(ctx, &roomv1.HistoryRequest{User: "0"}); connect.CodeOf(err) != connect.CodePermissionDenied {

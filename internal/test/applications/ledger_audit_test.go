@@ -22,11 +22,14 @@ func second(n int) *timestamppb.Timestamp { return &timestamppb.Timestamp{Second
 func TestLedger(t *testing.T) {
 	const pairs, rounds = 3, 50
 	bubble.Test(t, func(t *testing.T) {
-		ctx, store := t.Context(), newSlow(t)
+		ctx := t.Context()
+		store := newSlow(t)
 		c := start(t, store, hostLedger())
-		alice, bob := ledgerv1cajun.NewAccountPid(c.Client(), "alice"), ledgerv1cajun.NewAccountPid(c.Client(), "bob")
+		alice := ledgerv1cajun.NewAccountPid(c.Client(), "alice")
+		bob := ledgerv1cajun.NewAccountPid(c.Client(), "bob")
 		whileNodesDie(t, c, func() int { return c.Owner(alice) }, 2*pairs, rounds, func(client, i int) {
-			id, at := fmt.Sprint(client/2, "-", i), second(rounds-i) // Later events have earlier times.
+			id := fmt.Sprint(client/2, "-", i)
+			at := second(rounds - i) // Later events have earlier times.
 			must(alice.Book(ctx, &ledgerv1.BookRequest{Event: "in " + id, Cents: 5, At: at}))
 			must(alice.Transfer(ctx, &ledgerv1.TransferRequest{Event: "out " + id, To: "bob", Cents: 2, At: at}))
 			_, err := alice.Transfer(ctx, &ledgerv1.TransferRequest{Event: "much " + id, To: "bob", Cents: 1e6, At: at})
@@ -34,7 +37,8 @@ func TestLedger(t *testing.T) {
 				t.Errorf("a transfer of too much money returns %v", err)
 			}
 		})
-		ofAlice, ofBob := map[string]int64{}, map[string]int64{}
+		ofAlice := map[string]int64{}
+		ofBob := map[string]int64{}
 		for i := range pairs * rounds {
 			id := fmt.Sprint(i/rounds, "-", i%rounds)
 			ofAlice["in "+id], ofAlice["out "+id], ofBob["out "+id] = 5, -2, 2
@@ -46,7 +50,8 @@ func TestLedger(t *testing.T) {
 		c.Kill(c.Owner(alice))
 		for day := 1; day <= 104; day++ {
 			c.Advance(24 * time.Hour)
-			if time.Sleep(time.Second); day < 90 && store.CollectionRows() != 3*entries {
+			time.Sleep(time.Second)
+			if day < 90 && store.CollectionRows() != 3*entries {
 				t.Fatalf("the store has %d rows after %d days, want %d", store.CollectionRows(), day, 3*entries)
 			}
 		}
@@ -63,13 +68,15 @@ func auditAccount(t *testing.T, account ledgerv1cajun.AccountPid, want map[strin
 	var entries []*ledgerv1.Entry
 	for page, more := "", true; more; more = page != "" {
 		s := must(account.Statement(t.Context(), &ledgerv1.StatementRequest{From: second(0), Before: second(1000), Page: page}))
-		entries, page = append(entries, s.Entries...), s.NextPage
+		entries = append(entries, s.Entries...)
+		page = s.NextPage
 	}
 	if !slices.IsSortedFunc(entries, func(a, b *ledgerv1.Entry) int { return cmp.Compare(a.At.Seconds, b.At.Seconds) }) {
 		t.Errorf("the statement of %s is not in the order of the times: %v", account.Key(), entries)
 	}
 	slices.SortFunc(entries, func(a, b *ledgerv1.Entry) int { return cmp.Compare(a.Number, b.Number) })
-	got, balance := map[string]int64{}, int64(0)
+	got := map[string]int64{}
+	balance := int64(0)
 	for i, e := range entries {
 		got[e.Event] += e.Cents
 		if balance += e.Cents; e.Number != int64(i+1) || e.Balance != balance {

@@ -43,7 +43,9 @@ func districtPid(node *cajun.Node, i int) tpccv1cajun.DistrictPid {
 
 // sell fills a warehouse, and runs the transactions while nodes are killed. Their turns change only rows, and no state.
 func sell(t *testing.T, c *cajuntest.Cluster, client *cajun.Node, rounds int) *sales {
-	s, fill, warehouse := &sales{random: seed.For(t)}, new(tpccv1.FillRequest), tpccv1cajun.NewWarehousePid(client, "w")
+	s := &sales{random: seed.For(t)}
+	fill := new(tpccv1.FillRequest)
+	warehouse := tpccv1cajun.NewWarehousePid(client, "w")
 	for item := range int32(items) {
 		fill.Stock = append(fill.Stock, &tpccv1.Stock{Item: item, Quantity: stocked, Price: int64(item)})
 	}
@@ -67,7 +69,9 @@ func sell(t *testing.T, c *cajuntest.Cluster, client *cajun.Node, rounds int) *s
 
 // order makes an order. Some have an item that does not exist.
 func (s *sales) order(t *testing.T, d tpccv1cajun.DistrictPid, district int) {
-	req, cents, isValid := &tpccv1.NewOrderRequest{Customer: s.random.Int32N(customers)}, int64(0), true
+	req := &tpccv1.NewOrderRequest{Customer: s.random.Int32N(customers)}
+	cents := int64(0)
+	isValid := true
 	for range 5 + s.random.IntN(11) {
 		line := &tpccv1.Line{Item: s.random.Int32N(items + 2), Quantity: 1 + s.random.Int32N(9)}
 		req.Lines, cents, isValid = append(req.Lines, line), cents+int64(line.Item*line.Quantity), isValid && line.Item < items
@@ -81,7 +85,7 @@ func (s *sales) order(t *testing.T, d tpccv1cajun.DistrictPid, district int) {
 		return
 	}
 	status := must(d.OrderStatus(t.Context(), &tpccv1.OrderStatusRequest{Customer: req.Customer}))
-	if status.Order.GetId() < order.Id || status.Order.Id == order.Id && len(status.Lines) != len(req.Lines) {
+	if status.Order.GetId() < order.Id || (status.Order.Id == order.Id && len(status.Lines) != len(req.Lines)) {
 		t.Errorf("the status after order %d is %v", order.Id, status)
 	}
 	s.mu.Lock()
@@ -117,7 +121,8 @@ func TestTPCC(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := start(t, newSlow(t), hostTPCC())
 		client := c.Client()
-		s, numbered := sell(t, c, client, 40), 0
+		s := sell(t, c, client, 40)
+		numbered := 0
 		for i, orders := range s.orders {
 			for s.deliver(t, districtPid(client, i), i) {
 			}
@@ -149,7 +154,8 @@ func TestTPCCInSQL(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { store.Close() })
-	c, db := start(t, store, hostTPCC()), pgtest.Connect(t, server.Conn)
+	c := start(t, store, hostTPCC())
+	db := pgtest.Connect(t, server.Conn)
 	s := sell(t, c, c.Client(), 50)
 	pgtest.Until(t, "the views exist", func() bool {
 		return db.Number("select count(*) from pg_views where viewname in ('district_customers', 'warehouse_stock')") == 2

@@ -25,9 +25,14 @@ func TestCalls(t *testing.T) {
 	inBank(t, 1, func(b *bank) {
 		var id string
 		b.change("a", b.Do(func(ctx context.Context, a *audit.Actor) error {
-			a.Cents, a.Owner, a.Pin, a.Tags, a.Budgets = 5, "Ann\x00", "4711", []string{"new"}, map[string]int64{"food": 3}
+			a.Cents = 5
+			a.Owner = "Ann\x00"
+			a.Pin = "4711"
+			a.Tags = []string{"new"}
+			a.Budgets = map[string]int64{"food": 3}
 			call, _ := cajun.CallFrom(ctx)
-			a.Address, id = &auditv1.Address{City: "Ulm", DoorCode: "4712"}, call.ID
+			a.Address = &auditv1.Address{City: "Ulm", DoorCode: "4712"}
+			id = call.ID
 			return nil
 		}))
 		b.change("a", &auditv1.Request{Set: &auditv1.AccountState{Pin: "4713", Address: &auditv1.Address{City: "Bonn", DoorCode: "4714"}}})
@@ -114,7 +119,8 @@ func TestTransactions(t *testing.T) {
 		_, _ = b.account("a").Change(b.ann, pay(9, errors.New("no")))
 		b.must(cajun.Atomically(b.ann, b.client, func(ctx context.Context) error { return callAll(ctx, 2) }))
 		effect, err := cajun.Preview(b.ann, b.client, "try", func(ctx context.Context) error { return callAll(ctx, 3) })
-		if b.must(err); strings.Contains(effect.GetText(), "history") {
+		b.must(err)
+		if strings.Contains(effect.GetText(), "history") {
 			b.Errorf("the preview is\n%s", effect.GetText())
 		}
 		b.change("b", cents(2)) // no change, but it waits for the locks
@@ -209,7 +215,8 @@ func TestLargeChanges(t *testing.T) {
 	inBank(t, 1, func(b *bank) {
 		for _, letter := range []string{"ä", "ö"} {
 			b.change("a", b.Do(func(_ context.Context, a *audit.Actor) error {
-				a.Owner, a.Limit = strings.Repeat(letter, 350_000), a.Limit+1
+				a.Owner = strings.Repeat(letter, 350_000)
+				a.Limit = a.Limit + 1
 				return nil
 			}))
 		}
@@ -219,7 +226,8 @@ func TestLargeChanges(t *testing.T) {
 		}
 		rows := 0
 		b.change("b", b.Do(func(ctx context.Context, a *audit.Actor) error {
-			a.Tags, a.Budgets = slices.Repeat([]string{"tag"}, 20_000), map[string]int64{"food": 1}
+			a.Tags = slices.Repeat([]string{"tag"}, 20_000)
+			a.Budgets = map[string]int64{"food": 1}
 			for rows = 0; a.Bookings.Append(ctx, &auditv1.Booking{Text: strings.Repeat("x", 3000)}) == nil; {
 				rows++
 			}

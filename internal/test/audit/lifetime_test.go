@@ -127,7 +127,8 @@ func TestReadOfDeletedActor(t *testing.T) {
 			return a.Self.Delete(ctx)
 		}))
 		b.Advance(time.Minute)
-		if b.want(account, "a", "3 ann Change deletes"); len(b.listed()) > 0 {
+		b.want(account, "a", "3 ann Change deletes")
+		if len(b.listed()) > 0 {
 			b.Error("the actor exists again")
 		}
 	})

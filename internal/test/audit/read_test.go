@@ -25,7 +25,8 @@ func (b *bank) pages(r *adminv1.ReadHistoryRequest) (text string) {
 				text += ":" + c.GetField()
 			}
 		}
-		if r.PageToken = page.GetNextPageToken(); r.GetPageToken() == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.GetPageToken() == "" {
 			return strings.TrimSpace(text)
 		}
 		text += " |"

@@ -61,8 +61,10 @@ func (b *bank) callAtRandom(r *rand.Rand) {
 	for range 60 {
 		time.Sleep(time.Duration(r.IntN(3)) * 40 * time.Millisecond)
 		ctx, cancel := context.WithTimeout(b.ann, 3*time.Second)
-		pid, request := b.account(strconv.Itoa(r.IntN(accounts))), b.randomRequest(r, 2)
-		other, second := b.account(strconv.Itoa(r.IntN(accounts))), b.randomRequest(r, 0)
+		pid := b.account(strconv.Itoa(r.IntN(accounts)))
+		request := b.randomRequest(r, 2)
+		other := b.account(strconv.Itoa(r.IntN(accounts)))
+		second := b.randomRequest(r, 0)
 		both := func(ctx context.Context) error {
 			return errors.Join(errorOf(pid.Change(ctx, request)), errorOf(other.Change(ctx, second)))
 		}
@@ -84,7 +86,8 @@ func (b *bank) callAtRandom(r *rand.Rand) {
 
 // randomRequest returns a request whose handler changes something. Unless depth is 0, it may also call others, and fail.
 func (b *bank) randomRequest(r *rand.Rand, depth int) *auditv1.Request {
-	seed, fails := r.Uint64(), depth > 0 && r.IntN(8) == 0
+	seed := r.Uint64()
+	fails := depth > 0 && r.IntN(8) == 0
 	var calls []*auditv1.Request
 	for depth > 0 && r.IntN(2) == 0 {
 		calls = append(calls, b.randomRequest(r, depth-1))
@@ -110,7 +113,8 @@ func (b *bank) randomRequest(r *rand.Rand, depth int) *auditv1.Request {
 }
 
 func changeAtRandom(r *rand.Rand, s *auditv1.AccountState) {
-	word, at := string(rune('a'+r.IntN(4))), r.IntN(len(s.GetTags())+1)
+	word := string(rune('a' + r.IntN(4)))
+	at := r.IntN(len(s.GetTags()) + 1)
 	switch r.IntN(9) {
 	case 0:
 		s.Cents += r.Int64N(100)
@@ -135,23 +139,27 @@ func (b *bank) checkReplay(key string) {
 	b.change(key, new(auditv1.Request)) // stores what the constructor has changed
 	want, err := b.account(key).Get(b.ann, new(emptypb.Empty))
 	b.must(err)
-	got, entries := new(auditv1.AccountState), b.entries(account, key)
+	got := new(auditv1.AccountState)
+	entries := b.entries(account, key)
 	for i, e := range entries {
-		if first := entries[0]; e.GetNumber() != first.GetNumber()+int64(i) || first.GetNumber() != 1 && !first.GetIsDeletion() {
+		if first := entries[0]; e.GetNumber() != first.GetNumber()+int64(i) || (first.GetNumber() != 1 && !first.GetIsDeletion()) {
 			b.Fatalf("the entry %d is at position %d, and the first one is %v", e.GetNumber(), i, first)
 		}
 		if err := replay(got, e); err != nil {
 			b.Fatalf("%v does not fit %v: %v", e, got, err)
 		}
 	}
-	if b.Logf("%s has %d entries", key, len(entries)); !proto.Equal(got, want) {
+	b.Logf("%s has %d entries", key, len(entries))
+	if !proto.Equal(got, want) {
 		b.Errorf("the history of %s leads to %v, but its state is %v", key, got, want)
 	}
 }
 
 // replay applies an entry to a state.
 func replay(s *auditv1.AccountState, e *historyv1.Entry) (err error) {
-	element, tags, removed := regexp.MustCompile(`^(\w+)\["?(\w+)"?]$`), slices.Clone(s.GetTags()), 0
+	element := regexp.MustCompile(`^(\w+)\["?(\w+)"?]$`)
+	tags := slices.Clone(s.GetTags())
+	removed := 0
 	for _, c := range e.GetChanges() {
 		value, _ := strconv.Unquote(c.GetNew())
 		old := ""
@@ -159,14 +167,16 @@ func replay(s *auditv1.AccountState, e *historyv1.Entry) (err error) {
 		case c.GetField() == "tags":
 			s.Tags = append(s.Tags, value)
 		case c.GetField() == "address.city":
-			old, s.Address.City = strconv.Quote(s.GetAddress().GetCity()), value
+			old = strconv.Quote(s.GetAddress().GetCity())
+			s.Address.City = value
 		case m == nil:
 			old = replayField(s.ProtoReflect(), c)
 		case m[1] == "budgets":
 			if n, exists := s.GetBudgets()[m[2]]; exists {
 				old = fmt.Sprint(n)
 			}
-			if delete(s.Budgets, m[2]); c.New != nil {
+			delete(s.Budgets, m[2])
+			if c.New != nil {
 				n, _ := strconv.ParseInt(c.GetNew(), 10, 64)
 				proto.Merge(s, &auditv1.AccountState{Budgets: map[string]int64{m[2]: n}})
 			}
@@ -201,7 +211,8 @@ func replayField(m protoreflect.Message, c *historyv1.Change) (old string) {
 		}
 	}
 	set := new(auditv1.AccountState)
-	if m.Clear(f); c.New != nil && protojson.Unmarshal(fmt.Appendf(nil, "{%q:%s}", c.GetField(), c.GetNew()), set) == nil {
+	m.Clear(f)
+	if c.New != nil && protojson.Unmarshal(fmt.Appendf(nil, "{%q:%s}", c.GetField(), c.GetNew()), set) == nil {
 		proto.Merge(m.Interface(), set)
 	}
 	return old

@@ -54,7 +54,8 @@ func (b *bank) account(key string) auditv1cajun.AccountPid {
 }
 
 func (b *bank) must(err error) {
-	if b.Helper(); err != nil {
+	b.Helper()
+	if err != nil {
 		b.Fatal(err)
 	}
 }

@@ -114,7 +114,8 @@ func TestScale(t *testing.T) {
 	}
 	// The limit is below the usual figure, because the sessions of the nodes and so their homes are random.
 	factor := ordersPerSecond(t, nodes) / ordersPerSecond(t, 1)
-	if t.Logf("%d nodes make %.1f times the orders of one", nodes, factor); factor < 0.85*float64(nodes) {
+	t.Logf("%d nodes make %.1f times the orders of one", nodes, factor)
+	if factor < 0.85*float64(nodes) {
 		t.Error("that is too few")
 	}
 }

@@ -34,7 +34,7 @@ func owners(n *cajun.Node) map[uint32]string {
 	all := make(map[uint32]string)
 	for _, s := range n.Cluster().Shards {
 		_, isLive := n.Member(s.Owner)
-		if first, known := all[s.Number]; !isLive || s.Target != "" || known && first != s.Owner {
+		if first, known := all[s.Number]; !isLive || s.Target != "" || (known && first != s.Owner) {
 			s.Owner = ""
 		}
 		all[s.Number] = s.Owner
@@ -83,7 +83,8 @@ func TestTogether(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			c := cajuntest.Start(t, 1, office.Host())
 			c.Faults(link.Faults{Delay: 500 * time.Microsecond})
-			client, added := c.Client(), make([]int64, homes)
+			client := c.Client()
+			added := make([]int64, homes)
 			stop := repeat(t, homes, func(ctx context.Context, home int) error {
 				sleep.For(ctx, time.Duration(5*homes+home)*time.Millisecond)
 				added[home]++

@@ -24,7 +24,8 @@ import (
 
 // callHomes calls the offices and desks of homes in each second. Each home gets its part of the calls. It first calls each home once.
 func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond float64) (stop func()) {
-	made, sum := make([]int, len(parts)), 0.0
+	made := make([]int, len(parts))
+	sum := 0.0
 	call := func(ctx context.Context, home int) (err error) {
 		if made[home]++; made[home]%2 == 0 {
 			_, err = officev1cajun.NewDeskPid(from, tenant(home)+"/desk").Get(ctx, new(emptypb.Empty))
@@ -34,7 +35,8 @@ func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond float
 		return err
 	}
 	for home, part := range parts {
-		if sum += part; call(t.Context(), home) != nil {
+		sum += part
+		if call(t.Context(), home) != nil {
 			t.Fatalf("home %d does not answer", home)
 		}
 	}
@@ -56,7 +58,9 @@ func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond float
 // busiest returns the calls of the busiest node, as a multiple of the larger of the mean and the largest home.
 func busiest(t *testing.T, n *cajun.Node, nodes int, parts []float64) float64 {
 	t.Helper()
-	all, calls, sum := owners(n), make(map[string]float64), 0.0
+	all := owners(n)
+	calls := make(map[string]float64)
+	sum := 0.0
 	for home, part := range parts {
 		calls[all[placement.ShardOf(tenant(home), cajun.DefaultShards)]] += part
 		sum += part
@@ -69,9 +73,13 @@ func busiest(t *testing.T, n *cajun.Node, nodes int, parts []float64) float64 {
 
 // TestUnevenHomes lets homes have calls of 1/rank. The leader must even them out. Then they must stay, also with the next leader.
 func TestUnevenHomes(t *testing.T) {
-	nodes, homes, perSecond := 4, 12, 20.0
+	nodes := 4
+	homes := 12
+	perSecond := 20.0
 	if thorough.On() {
-		nodes, homes, perSecond = 12, 1000, 100
+		nodes = 12
+		homes = 1000
+		perSecond = 100
 	}
 	parts := make([]float64, homes)
 	for home := range parts {
@@ -88,12 +96,15 @@ func TestUnevenHomes(t *testing.T) {
 		sleep.For(t.Context(), time.Minute)
 		before := busiest(t, client, nodes, parts)
 		sleep.For(t.Context(), 4*time.Minute)
-		after, shards := busiest(t, client, nodes, parts), owners(client)
-		if t.Logf("the busiest of %d nodes has %.2f times the ideal before, and %.2f after", nodes, before, after); after > 1.15 {
+		after := busiest(t, client, nodes, parts)
+		shards := owners(client)
+		t.Logf("the busiest of %d nodes has %.2f times the ideal before, and %.2f after", nodes, before, after)
+		if after > 1.15 {
 			t.Error("the homes are still uneven")
 		}
 		c.Kill(first)
-		if sleep.For(t.Context(), 4*time.Minute); !maps.Equal(shards, owners(client)) {
+		sleep.For(t.Context(), 4*time.Minute)
+		if !maps.Equal(shards, owners(client)) {
 			t.Error("the homes have moved again")
 		}
 	})
@@ -127,7 +138,8 @@ func TestBusiestHomes(t *testing.T) {
 			}
 		}
 		stop()
-		if sleep.For(t.Context(), time.Minute); len(list()) > 0 {
+		sleep.For(t.Context(), time.Minute)
+		if len(list()) > 0 {
 			t.Errorf("after a minute without calls, the homes are %v", list())
 		}
 	})

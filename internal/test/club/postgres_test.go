@@ -24,7 +24,8 @@ func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
 // TestPersonInRows follows docs/data.md: its query finds a person in rows, and finds nothing after their deletion.
 func TestPersonInRows(t *testing.T) {
 	const person = "eve@example.com"
-	schema, db := pgtest.Schema(t), pgtest.Connect(t, pgtest.Server(t))
+	schema := pgtest.Schema(t)
+	db := pgtest.Connect(t, pgtest.Server(t))
 	store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(schema))
 	if err != nil {
 		t.Fatal(err)

@@ -43,7 +43,9 @@ func (l *tenancy) desk(tenant, n int) officev1cajun.DeskPid {
 func (l *tenancy) change(tenant, n int) (err error) {
 	ctx, cancel := context.WithTimeout(l.c.t.Context(), process.Limit(callTimeout))
 	defer cancel()
-	desk, office, r := l.desk(tenant, n), tenant, &officev1.AddRequest{N: 1 + l.random.Int64N(1<<32)}
+	desk := l.desk(tenant, n)
+	office := tenant
+	r := &officev1.AddRequest{N: 1 + l.random.Int64N(1<<32)}
 	switch other := l.random.IntN(tenants); l.random.IntN(10) {
 	case 0:
 		office, r.Other = other, l.office(other).Key()
@@ -106,7 +108,8 @@ func (l *tenancy) audit() {
 
 // areTogether reports whether each home is on one live node and stays there, and whether this number of nodes have homes.
 func (l *tenancy) areTogether(nodes int) bool {
-	cluster, owners := l.c.caller.Cluster(), make(map[string]bool)
+	cluster := l.c.caller.Cluster()
+	owners := make(map[string]bool)
 	for tenant := range tenants {
 		office, _ := cluster.Owner(l.office(tenant))
 		desk, ok := cluster.Owner(l.desk(tenant, 0))
@@ -132,7 +135,8 @@ func TestHomes(t *testing.T) {
 		c.eventually("the homes are together", func() bool { return l.areTogether(nodes) })
 		for i := range thorough.Rounds(1, 2) {
 			l.goOn()
-			session, began := c.session(i%nodes), time.Now() // the first one is the leader
+			session := c.session(i % nodes)
+			began := time.Now() // the first one is the leader
 			c.nodes[i%nodes].Kill()
 			c.eventually("the homes are together after a kill", func() bool { return !c.isMember(session) && l.areTogether(nodes-1) })
 			afterKill := time.Since(began)

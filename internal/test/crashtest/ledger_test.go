@@ -77,7 +77,8 @@ func (l *ledger) made() int64 { return l.next.Load() }
 func (l *ledger) call(ctx context.Context, n int) {
 	level := levels[n%len(levels)]
 	n /= len(levels)
-	actor, digit := n%l.width, n/l.width
+	actor := n % l.width
+	digit := n / l.width
 	key := fmt.Sprintf("%v-%d-%d", level, digit/callsPerActor, actor)
 	digit %= callsPerActor
 	_, err := l.c.greet(ctx, level, key, strconv.FormatUint(1<<(digit*digitBits), 10))

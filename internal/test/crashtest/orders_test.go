@@ -113,7 +113,8 @@ type outside struct {
 }
 
 func (s *outside) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	step, key := r.FormValue("order")+r.URL.Path, r.FormValue("key")
+	step := r.FormValue("order") + r.URL.Path
+	key := r.FormValue("key")
 	s.mu.Lock()
 	if s.keys[step] == nil {
 		s.keys[step] = make(map[string]int)

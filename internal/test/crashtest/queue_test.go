@@ -66,7 +66,8 @@ func TestPoisonInBacklog(t *testing.T) {
 	c.hasQueues = true
 	c.add()
 	c.add()
-	ctx, pid := t.Context(), cajun.NewPid(c.caller, importers, "i")
+	ctx := t.Context()
+	pid := cajun.NewPid(c.caller, importers, "i")
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -81,7 +82,8 @@ func TestPoisonInBacklog(t *testing.T) {
 	}
 	resumed := make(chan error, 1) // the node may end before it answers
 	go func() { resumed <- queue.Resume(ctx) }()
-	crashes, began := 0, time.Now()
+	crashes := 0
+	began := time.Now()
 	c.eventually("the queue is empty", func() bool {
 		for i, node := range c.nodes {
 			select {
@@ -98,7 +100,8 @@ func TestPoisonInBacklog(t *testing.T) {
 	})
 	must(<-resumed)
 	sum, err := importMany.Call(ctx, pid, new(number))
-	if must(err); sum.GetValue() != backlog*(backlog+1)/2-poisoned || crashes < 4 || crashes > 8 {
+	must(err)
+	if sum.GetValue() != backlog*(backlog+1)/2-poisoned || crashes < 4 || crashes > 8 {
 		t.Errorf("after %d crashes, the sum is %d", crashes, sum.GetValue())
 	}
 	var letters []cajun.DeadLetter

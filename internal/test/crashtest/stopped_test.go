@@ -24,7 +24,10 @@ func testStoppedOwner(t *testing.T, m machine) {
 	const stopped = 1
 	node := c.nodes[stopped]
 	keys := c.place(stopped, 8)
-	remote, local, read, other := keys[0], keys[1], keys[2], keys[3:]
+	remote := keys[0]
+	local := keys[1]
+	read := keys[2]
+	other := keys[3:]
 	ctx := t.Context()
 
 	type reply struct {

@@ -92,7 +92,8 @@ func (f *fan) Hear(ctx context.Context, s *crowdv1.Song) error {
 	f.crowd.mu.Lock()
 	hook := f.crowd.onHear
 	f.crowd.mu.Unlock()
-	if f.state.Heard = append(f.state.Heard, s.GetNumber()); hook == nil {
+	f.state.Heard = append(f.state.Heard, s.GetNumber())
+	if hook == nil {
 		return nil
 	}
 	return hook(ctx, f, s.GetNumber())

@@ -46,7 +46,7 @@ func (s *receiptStore) Commit(ctx context.Context, commits []state.Commit) error
 	err := s.Store.Commit(ctx, commits)
 	for _, c := range commits {
 		if record := new(statev1.ActorRecord); err == nil && !c.Check && c.Actor.Shard.Kind == crowdv1cajun.FanKind && proto.Unmarshal(c.Record, record) == nil {
-			s.isDropped = s.isDropped || s.hasReceipts[c.Actor] && len(record.GetCallers()) == 0
+			s.isDropped = s.isDropped || (s.hasReceipts[c.Actor] && len(record.GetCallers()) == 0)
 			s.hasReceipts[c.Actor] = len(record.GetCallers()) > 0
 		}
 	}
@@ -133,7 +133,8 @@ func singThroughFaults(t *testing.T, number uint64) {
 		for i := range int64(stages) {
 			var want []int64
 			for _, song := range upTo(songs) {
-				if want = append(want, i*perStage+song); n == 0 {
+				want = append(want, i*perStage+song)
+				if n == 0 {
 					want = append(want, -i*perStage-song)
 				}
 			}
@@ -154,7 +155,8 @@ func bySign(a, b int64) int { return cmp.Compare(a, 0) - cmp.Compare(b, 0) }
 // TestHandlerThatKills has a fan whose handler takes its node down each time. That must end, as for any other message.
 func TestHandlerThatKills(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, kills := start(t, 1), make(chan struct{})
+		c := start(t, 1)
+		kills := make(chan struct{})
 		c.sell("a", 3)
 		c.whenHeard(func(ctx context.Context, f *fan, _ int64) error {
 			if f.self.Key() != fanKey(2) {
@@ -169,7 +171,8 @@ func TestHandlerThatKills(t *testing.T) {
 		for n := 1; ; n++ {
 			select {
 			case <-kills:
-				if c.Kill(0); n > 8 {
+				c.Kill(0)
+				if n > 8 {
 					t.Fatalf("the handler has killed %d nodes", n)
 				}
 				c.Restart(0)

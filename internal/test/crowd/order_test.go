@@ -98,7 +98,8 @@ func (c *crowd) callBehind(send function, limit time.Duration, caller func(i int
 		})
 	}
 	c.run("room", steps(rest(10), send, tell("bob", note(1))))
-	if all.Wait(); time.Since(began) > limit {
+	all.Wait()
+	if time.Since(began) > limit {
 		c.t.Errorf("the calls have taken %v", time.Since(began))
 	}
 }
@@ -121,7 +122,8 @@ func TestCallsGiveWay(t *testing.T) {
 
 // TestOlderTransactionsGiveWay has transactions that wait for a message, and are older than the one of its slow handler.
 func TestOlderTransactionsGiveWay(t *testing.T) {
-	send, callBob := tell("bob", rest(5), call("room", call("dan")), rest(50)), call("bob", has(1))
+	send := tell("bob", rest(5), call("room", call("dan")), rest(50))
+	callBob := call("bob", has(1))
 	onNodes(t, "handlers", func(_ *testing.T, c *crowd) {
 		c.callBehind(send, 3*time.Second, func(i int) error { return c.try(fmt.Sprint("root", i), call("room", callBob)) })
 	})
@@ -150,7 +152,8 @@ func TestDrainBehindSendAll(t *testing.T) {
 			}
 		})
 		began := time.Now()
-		if c.run("room", call("bob", has(1))); time.Since(began) > 2*time.Second {
+		c.run("room", call("bob", has(1)))
+		if time.Since(began) > 2*time.Second {
 			t.Errorf("the call has taken %v", time.Since(began))
 		}
 	})
@@ -212,7 +215,8 @@ func TestHookBehindMessage(t *testing.T) {
 				} else if c.try("root", steps(call("room", remove), refuse)) != nil {
 					c.run("room", has(7))
 				}
-				if c.run("bob", has(1)); time.Since(began) > time.Second {
+				c.run("bob", has(1))
+				if time.Since(began) > time.Second {
 					t.Errorf("the hook has taken %v", time.Since(began))
 				}
 			})
@@ -294,7 +298,8 @@ func TestWatchesInADeadlock(t *testing.T) {
 		}
 		for slow := time.Duration(105); slow < 700; slow += 10 {
 			var both sync.WaitGroup
-			a, b := fmt.Sprint("a", slow), fmt.Sprint("b", slow)
+			a := fmt.Sprint("a", slow)
+			b := fmt.Sprint("b", slow)
 			both.Go(func() { watch(a, b, 10) })
 			both.Go(func() { watch(b, a, slow) })
 			both.Wait()

@@ -38,7 +38,8 @@ func TestRowsChangedAfterSendAll(t *testing.T) {
 		} {
 			onNodes(t, name+"/"+way, func(_ *testing.T, c *crowd) {
 				c.run("room", join("ann"))
-				if c.run("root", f); way == "next owner" {
+				c.run("root", f)
+				if way == "next owner" {
 					owner := c.Owner(crowdv1cajun.NewStagePid(c.Client(), "room"))
 					c.Kill(owner)
 					c.Restart(owner)
@@ -89,9 +90,11 @@ func TestFullReceiver(t *testing.T) {
 // TestOperatorEndsSendAll ends one that is in its first page, and one that waits behind it.
 func TestOperatorEndsSendAll(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, last := start(t, 2), fanKey(twoPages-1)
+		c := start(t, 2)
+		last := fanKey(twoPages - 1)
 		c.sell("a", twoPages)
-		g, admin := c.hold(fanKey(0), 1), c.Node(0).Runtime().Admin()
+		g := c.hold(fanKey(0), 1)
+		admin := c.Node(0).Runtime().Admin()
 		c.run("a", steps(singToAll, singToAll, func(ctx context.Context, s *stage) error {
 			return errors.Join(s.sing(ctx, cajun.Keys{last}), crowdv1cajun.NewFanPid(s.self, last).Hear(ctx, s.next()))
 		}))

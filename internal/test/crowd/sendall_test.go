@@ -51,7 +51,9 @@ func notifyAll(p crowdv1cajun.FanPid, ctx context.Context, s *crowdv1.Song) erro
 
 func TestRefusals(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, song, ann := start(t, 1), new(crowdv1.Song), cajun.Keys{"ann"}
+		c := start(t, 1)
+		song := new(crowdv1.Song)
+		ann := cajun.Keys{"ann"}
 		var many cajun.Keys
 		for i := range 20_000 {
 			many = append(many, fanKey(i))
@@ -91,7 +93,8 @@ func TestRefusals(t *testing.T) {
 // TestUndo sends from a handler that fails, from a called one whose caller fails, and from a preview.
 func TestUndo(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, refused := start(t, 2), errors.New("refused")
+		c := start(t, 2)
+		refused := errors.New("refused")
 		c.sell("a", 3)
 		sing := c.request(singToAll)
 		if c.try("a", func(ctx context.Context, s *stage) error { return errors.Join(singToAll(ctx, s), refused) }) == nil {
@@ -127,7 +130,8 @@ func TestUndo(t *testing.T) {
 // TestOrder puts ordinary messages and a call before and behind messages to many.
 func TestOrder(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, last := start(t, 2), fanKey(twoPages-1)
+		c := start(t, 2)
+		last := fanKey(twoPages - 1)
 		c.sell("a", twoPages)
 		c.whenHeard(func(_ context.Context, f *fan, song int64) error {
 			if f.self.Key() == fanKey(0) || song == 1 {
@@ -275,7 +279,8 @@ func TestDeadLetters(t *testing.T) {
 			t.Errorf("the stage has the dead letters %v", letters)
 		}
 		letters := c.deadLetters(crowdv1cajun.FanKind)
-		if c.whenHeard(nil); len(letters) != 1 {
+		c.whenHeard(nil)
+		if len(letters) != 1 {
 			t.Fatalf("the fans have the dead letters %v", letters)
 		}
 		if err := c.Node(0).Resend(t.Context(), letters[0]); err != nil {
@@ -289,7 +294,8 @@ func TestDeadLetters(t *testing.T) {
 // TestHandlerThatHangs has a fan whose handler never ends in time. An operator sees one message with its progress meanwhile.
 func TestHandlerThatHangs(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, last := start(t, 2), fanKey(twoPages-1)
+		c := start(t, 2)
+		last := fanKey(twoPages - 1)
 		c.sell("a", twoPages)
 		g := c.hold(last, 1)
 		c.run("a", singToAll)

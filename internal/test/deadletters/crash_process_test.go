@@ -40,9 +40,14 @@ func TestFinishedStepResetsCrashes(t *testing.T) {
 func TestInnocentSteps(t *testing.T) {
 	const slowStep = "slow step"
 	forEach(t, []string{step, slowStep, timer, message}, func(t *testing.T, sort string) {
-		maxAttempts, delay, crashes := 1, time.Duration(0), attempt.MinCrashes
+		maxAttempts := 1
+		delay := time.Duration(0)
+		crashes := attempt.MinCrashes
 		if sort == slowStep {
-			sort, maxAttempts, delay, crashes = step, 0, 5*time.Second, 0
+			sort = step
+			maxAttempts = 0
+			delay = 5 * time.Second
+			crashes = 0
 		}
 		w := newWorld(t, 0, maxAttempts)
 		over := make(chan struct{})

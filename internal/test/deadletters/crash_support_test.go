@@ -119,7 +119,8 @@ func (w *world) hostWorkers() cajun.Option {
 
 // hostSenders hosts actors that send to the worker in the request "worker name".
 func (w *world) hostSenders(k *cajun.Kind) cajun.Option {
-	tell, ask := cajun.NewMethod[*text, *text](k, "Tell", cajun.MethodOptions{}), cajun.NewMethod[*text, *text](k, "Ask", cajun.MethodOptions{})
+	tell := cajun.NewMethod[*text, *text](k, "Tell", cajun.MethodOptions{})
+	ask := cajun.NewMethod[*text, *text](k, "Ask", cajun.MethodOptions{})
 	w.tell[k], w.relay[k] = tell, ask
 	to := func(a *actor, r *text) (cajun.Pid, *text) {
 		var key, name string
@@ -240,7 +241,9 @@ func (w *world) letters() (all []cajun.DeadLetter) {
 // begin stores work with a name for the worker with this key. The number from selects the sender of a message.
 func (w *world) begin(sort, key, name string, from int) {
 	w.t.Helper()
-	ctx, pid, r := w.t.Context(), cajun.NewPid(w.Client(), w.workers, key), wrapperspb.String(name)
+	ctx := w.t.Context()
+	pid := cajun.NewPid(w.Client(), w.workers, key)
+	r := wrapperspb.String(name)
 	var err error
 	switch sort {
 	case timer:

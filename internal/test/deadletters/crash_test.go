@@ -94,14 +94,16 @@ func testOrdinaryCrashes(t *testing.T, sort string) {
 	}
 	w.begin(sort, "a", "innocent", 0)
 	for run := range runs {
-		if w.untilBegun("innocent", run+1); run%4 == 0 {
+		w.untilBegun("innocent", run+1)
+		if run%4 == 0 {
 			w.crash()
 		} else {
 			w.Node(0).Close()
 			w.Restart(0)
 		}
 	}
-	if w.untilDone("innocent"); len(w.letters()) > 0 {
+	w.untilDone("innocent")
+	if len(w.letters()) > 0 {
 		t.Errorf("the dead letters are %+v", w.letters())
 	}
 }
@@ -186,7 +188,8 @@ func TestManyDueTimers(t *testing.T) {
 			}
 		}
 		w.until("all timers have run", func() bool { return w.count(&w.done, "innocent") >= timers })
-		if wantGivenUp(w, attempt.MinCrashes); time.Since(due) > timers*each/4 {
+		wantGivenUp(w, attempt.MinCrashes)
+		if time.Since(due) > timers*each/4 {
 			t.Errorf("the timers took %v", time.Since(due))
 		}
 	})
@@ -313,7 +316,8 @@ func testHealthyWorkPaysNoCommit(t *testing.T, sort string) {
 	}
 	marks := store.marks.Load()
 	commits("new", func() {})
-	if w.untilDone("later"); store.marks.Load() != marks {
+	w.untilDone("later")
+	if store.marks.Load() != marks {
 		t.Error("work that was not due at the crash has stored a mark")
 	}
 }

@@ -142,7 +142,8 @@ func (p *post) fail(n int) error {
 func (p *post) await(what string, want int, get func() int) {
 	p.t.Helper()
 	for pause := time.Millisecond; get() != want; pause *= 2 {
-		if <-time.After(pause); pause > time.Minute {
+		<-time.After(pause)
+		if pause > time.Minute {
 			p.t.Fatalf("%s: got %d, want %d", what, get(), want)
 		}
 	}
@@ -181,7 +182,8 @@ func TestManyDeadLetters(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				p, n := startPost(t, to, withRows), 5000
+				p := startPost(t, to, withRows)
+				n := 5000
 				if thorough.On() && !bubble.RaceDetector && to == "a" {
 					n = 100_000
 				}
@@ -199,7 +201,8 @@ func TestManyDeadLetters(t *testing.T) {
 				p.store.loses.Store(true)
 				listed := 0
 				for l, err := range p.Client().DeadLetters(t.Context(), offices.Name) {
-					if p.must(err); listed%100 == 0 {
+					p.must(err)
+					if listed%100 == 0 {
 						p.must(errors.Join(p.Client().Resend(t.Context(), l), p.Client().Resend(t.Context(), l)))
 					}
 					if listed++; listed == 1001 {
@@ -207,7 +210,8 @@ func TestManyDeadLetters(t *testing.T) {
 					}
 				}
 				r, err := p.Client().Runtime().Admin().ResendDeadLetters(t.Context(), new(adminv1.ResendDeadLettersRequest))
-				if p.must(err); listed != n || int(r.GetResent()) != n-n/100 {
+				p.must(err)
+				if listed != n || int(r.GetResent()) != n-n/100 {
 					t.Errorf("%d dead letters were listed and %d resent, want %d and %d", listed, r.GetResent(), n, n-n/100)
 				}
 				p.wantSum((n + perSend) * (n + perSend + 1) / 2)
@@ -226,14 +230,17 @@ func TestOperatorsWithManyDeadLetters(t *testing.T) {
 		p.must(p.fail(n))
 		admin := p.Client().Runtime().Admin()
 		shown, err := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: offices.Name, Key: "a"})
-		if p.must(err); shown.GetDeadLetterCount() != n || len(shown.GetDeadLetters()) != 1024 {
+		p.must(err)
+		if shown.GetDeadLetterCount() != n || len(shown.GetDeadLetters()) != 1024 {
 			t.Errorf("the actor is shown with %d of %d dead letters", len(shown.GetDeadLetters()), shown.GetDeadLetterCount())
 		}
 		for _, key := range []string{"", "a"} {
-			r, seen := &adminv1.ListDeadLettersRequest{Kind: offices.Name, Key: key, PageSize: 300, Count: true}, make(map[uint64]bool)
+			r := &adminv1.ListDeadLettersRequest{Kind: offices.Name, Key: key, PageSize: 300, Count: true}
+			seen := make(map[uint64]bool)
 			for range 4 {
 				page, err := admin.ListDeadLetters(t.Context(), r)
-				if p.must(err); page.GetTotal() != n || len(page.GetDeadLetters()) > 300 {
+				p.must(err)
+				if page.GetTotal() != n || len(page.GetDeadLetters()) > 300 {
 					t.Fatalf("a page has %d of %d dead letters", len(page.GetDeadLetters()), page.GetTotal())
 				}
 				for _, l := range page.GetDeadLetters() {
@@ -248,29 +255,34 @@ func TestOperatorsWithManyDeadLetters(t *testing.T) {
 
 		// The handler still fails, so each dead letter comes back. Lost reads make the request slow enough for several pages.
 		p.store.loses.Store(true)
-		resend, resent := &adminv1.ResendDeadLettersRequest{InPages: true}, 0
+		resend := &adminv1.ResendDeadLettersRequest{InPages: true}
+		resent := 0
 		for more := true; more; more = resend.PageToken != "" {
 			page, err := admin.ResendDeadLetters(t.Context(), resend)
 			p.must(err)
 			resend.PageToken, resent = page.GetNextPageToken(), resent+int(page.GetResent())
 		}
-		if p.wantDead(n); resent != n {
+		p.wantDead(n)
+		if resent != n {
 			t.Errorf("%d dead letters were resent, want %d", resent, n)
 		}
 		listed := 0
 		for l, err := range p.Client().DeadLetters(t.Context(), offices.Name) {
-			if p.must(err); listed%10 == 0 {
+			p.must(err)
+			if listed%10 == 0 {
 				p.must(p.Client().Resend(t.Context(), l))
 			}
 			listed++
 		}
-		if p.wantDead(n); listed != n {
+		p.wantDead(n)
+		if listed != n {
 			t.Errorf("a loop that resends has got %d dead letters, want %d", listed, n)
 		}
 
 		discarded, err := admin.DiscardDeadLetters(t.Context(), &adminv1.DiscardDeadLettersRequest{
 			Selection: &adminv1.DeadLetterSelection{Kind: offices.Name, Key: "a", Method: "Receive"}})
-		if p.must(err); discarded.GetDiscarded() != n {
+		p.must(err)
+		if discarded.GetDiscarded() != n {
 			t.Errorf("%d dead letters were discarded, want %d", discarded.GetDiscarded(), n)
 		}
 		p.wantDead(0)

@@ -148,7 +148,8 @@ func startNodes(t *testing.T, f *usermodule.Folder, script string) (stop func())
 	t.Cleanup(cancel)
 	var output strings.Builder
 	cmd := f.Command(ctx, script+"\nwait")
-	cmd.Stdout, cmd.Stderr = &output, &output
+	cmd.Stdout = &output
+	cmd.Stderr = &output
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)

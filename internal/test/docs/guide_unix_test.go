@@ -32,11 +32,15 @@ const (
 // A block with the mark "serve" runs until the block with the mark "stopped". The block with the mark "postgres" gets a database.
 func TestGuide(t *testing.T) {
 	thorough.Only(t, "compiling a new program and its tools takes long")
-	f, console := usermodule.NewWithRepository(t), testserver.FreeAddress(t)
+	f := usermodule.NewWithRepository(t)
+	console := testserver.FreeAddress(t)
 	f.WithBuf()
 	f.Set("CAJUN_ADDR", console)
 	f.Set("CAJUN_TOKEN", "")
-	printed, typed, written, stop := "", 0, 0, func() {}
+	printed := ""
+	typed := 0
+	written := 0
+	stop := func() {}
 	for _, b := range blocks(t, strings.ReplaceAll(read(t, "guide.md"), guideConsole, console)) {
 		switch b.mark {
 		case "stopped":
@@ -103,7 +107,8 @@ func serve(t *testing.T, f *usermodule.Folder, script string) (printed string, s
 	output := bufio.NewReader(pipe)
 	for !strings.Contains(printed, "Ctrl-C") {
 		line, err := output.ReadString('\n')
-		if printed += line; err != nil {
+		printed += line
+		if err != nil {
 			t.Fatalf("%v, after\n%s\n%s", err, script, printed)
 		}
 	}

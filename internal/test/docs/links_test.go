@@ -103,7 +103,8 @@ func TestIndex(t *testing.T) {
 
 // TestMentions checks that the pages exist that code and settings mention, for example in errors.
 func TestMentions(t *testing.T) {
-	root, found := filepath.Join("..", "..", ".."), 0
+	root := filepath.Join("..", "..", "..")
+	found := 0
 	mention := regexp.MustCompile(`(?:^|[^/\w.])docs/([\w-]+\.md)(?:#([\w-]+))?|cajun/blob/main/docs/([\w-]+\.md)(?:#([\w-]+))?`)
 	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
@@ -121,7 +122,8 @@ func TestMentions(t *testing.T) {
 		}
 		for _, match := range mention.FindAllStringSubmatch(string(text), -1) {
 			found++
-			page, anchor := match[1]+match[3], match[2]+match[4]
+			page := match[1] + match[3]
+			anchor := match[2] + match[4]
 			if target, err := os.ReadFile(filepath.Join(root, "docs", page)); err != nil {
 				t.Errorf("%s mentions docs/%s: %v", path, page, err)
 			} else if anchor != "" && !slices.Contains(anchors(t, string(target)), anchor) {

@@ -83,9 +83,11 @@ func TestSnippets(t *testing.T) {
 				continue
 			}
 			compiled++
-			folder, file := fmt.Sprintf("%s_%d", name, b.line), "snippet.go"
+			folder := fmt.Sprintf("%s_%d", name, b.line)
+			file := "snippet.go"
 			if strings.HasSuffix(b.mark, ".go") {
-				folder, file = name, b.mark
+				folder = name
+				file = b.mark
 			}
 			f.Write(folder+"/"+file, program(t, page, b))
 		}

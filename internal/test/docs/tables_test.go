@@ -126,7 +126,9 @@ func main() {
 func TestQueries(t *testing.T) {
 	thorough.Only(t, "compiling a new program and its tools takes long")
 	f, checkout := bankModule(t)
-	server, gateway, console := pgtest.New(t, "").Conn, testserver.FreeAddress(t), testserver.FreeAddress(t)
+	server := pgtest.New(t, "").Conn
+	gateway := testserver.FreeAddress(t)
+	console := testserver.FreeAddress(t)
 	var statements []string
 	for _, b := range blocks(t, read(t, "queries.md")) {
 		switch b.language {

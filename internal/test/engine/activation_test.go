@@ -76,7 +76,8 @@ func TestCallsAtIdleTimeout(t *testing.T) {
 			last[self.Key()] = time.Now()
 			return nil
 		})
-		left, early := 0, 0
+		left := 0
+		early := 0
 		w.leaving = func(key string) {
 			mu.Lock()
 			defer mu.Unlock()
@@ -112,7 +113,8 @@ func TestSelfPassivate(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		s := newStage()
-		leaving, leave := make(chan struct{}, 1), make(chan struct{})
+		leaving := make(chan struct{}, 1)
+		leave := make(chan struct{})
 		c := cajuntest.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
 			s.note("+")
 			return &fragile{
@@ -127,7 +129,8 @@ func TestSelfPassivate(t *testing.T) {
 			}, nil
 		}))
 		pid := probev1cajun.NewEchoPid(c.Node(0), "a")
-		entered, proceed := make(chan struct{}), make(chan struct{})
+		entered := make(chan struct{})
+		proceed := make(chan struct{})
 		s.on("leave", func(_ context.Context, self *cajun.Self) error {
 			self.Passivate()
 			self.Passivate()

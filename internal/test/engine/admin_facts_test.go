@@ -18,7 +18,9 @@ func TestAdminTellsWhatItFound(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
 		admin := w.Node(0).Runtime().Admin()
-		changed, timer, read := w.counterOn(0, owner, "changed"), w.counterOn(0, owner, "timer"), w.counterOn(0, owner, "read")
+		changed := w.counterOn(0, owner, "changed")
+		timer := w.counterOn(0, owner, "timer")
+		read := w.counterOn(0, owner, "read")
 		if _, err := changed.Add(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 			t.Fatal(err)
 		}
@@ -54,13 +56,16 @@ func TestAdminNamesFailingMessages(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
 		admin := w.Node(0).Runtime().Admin()
-		accepted, sender, receiver, timer := w.counterOn(0, 1+owner, "accepted"), w.counterOn(0, 0, "sender"),
-			w.counterOn(0, 2, "receiver"), w.counterOn(0, 2, "timer")
+		accepted := w.counterOn(0, 1+owner, "accepted")
+		sender := w.counterOn(0, 0, "sender")
+		receiver := w.counterOn(0, 2, "receiver")
+		timer := w.counterOn(0, 2, "timer")
 		// A pause is random, so it can be over before the first list.
 		runs := map[string]*atomic.Int64{key(accepted): {}, key(receiver): {}, key(timer): {}}
 		refuse := true
 		w.on("refuse", func(_ context.Context, self *cajun.Self) error {
-			if runs[self.Key()].Add(1); refuse {
+			runs[self.Key()].Add(1)
+			if refuse {
 				return errRehearsed
 			}
 			return nil

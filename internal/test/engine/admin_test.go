@@ -74,7 +74,8 @@ func TestAdminListsActors(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		seen, last := 0, ""
+		seen := 0
+		last := ""
 		for token := ""; ; {
 			page, err := admin.ListActors(ctx, &adminv1.ListActorsRequest{Kind: probev1cajun.CounterKind, KeyPrefix: "page-",
 				PageSize: 7, PageToken: token})
@@ -148,7 +149,9 @@ func TestAdminListsStoredActors(t *testing.T) {
 			t.Fatal(err)
 		}
 		for kind, want := range map[string]int{"": 41, probev1cajun.CounterKind: 40} {
-			all, inMemory, last := 0, 0, ""
+			all := 0
+			inMemory := 0
+			last := ""
 			for token := ""; ; {
 				page, err := admin.ListActors(ctx, &adminv1.ListActorsRequest{Kind: kind, KeyPrefix: "page-", PageSize: 7, PageToken: token})
 				if err != nil || page.GetNotStored() != "" {

@@ -46,7 +46,9 @@ func (s *ledgerStore) Commit(ctx context.Context, commits []state.Commit) error 
 func (s *ledgerStore) watch(key string, refuse bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.key, s.count, s.refuse = key, 0, refuse
+	s.key = key
+	s.count = 0
+	s.refuse = refuse
 }
 
 func (s *ledgerStore) commits() int {

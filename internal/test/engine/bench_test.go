@@ -11,7 +11,8 @@ import (
 
 // BenchmarkPingPong measures the minimum cost of passing a message to another goroutine and back, with two channels.
 func BenchmarkPingPong(b *testing.B) {
-	there, back := make(chan *probev1.EchoRequest), make(chan *probev1.EchoRequest)
+	there := make(chan *probev1.EchoRequest)
+	back := make(chan *probev1.EchoRequest)
 	go func() {
 		for r := range there {
 			back <- r
@@ -31,7 +32,8 @@ func BenchmarkLocalCall(b *testing.B) {
 	pid := probev1cajun.NewEchoPid(c.Node(0), "bench")
 	req := &probev1.EchoRequest{Text: "hello"}
 	// The context plain has neither deadline nor cancellation, bounded has both.
-	plain, bounded := context.Background(), b.Context()
+	plain := context.Background()
+	bounded := b.Context()
 	for name, call := range map[string]func() error{
 		"copied":      func() error { _, err := pid.Echo(plain, req); return err },
 		"immutable":   func() error { _, err := pid.EchoShared(plain, req); return err },

@@ -76,7 +76,8 @@ func TestNodeOfBusyActorIsStorer(t *testing.T) {
 		p := newPayers(t)
 		const n = 20
 		took := p.pay(t, n)
-		if t.Logf("%d payments in %v", n*len(p.all), took); took > time.Duration(n*len(p.all))*5*time.Millisecond {
+		t.Logf("%d payments in %v", n*len(p.all), took)
+		if took > time.Duration(n*len(p.all))*5*time.Millisecond {
 			t.Errorf("%d payments took %v, although a commit takes 10ms", n*len(p.all), took)
 		}
 		p.sumOf(t, p.shop, int64(n*len(p.all)))
@@ -120,7 +121,8 @@ func TestBusyActorOfAnyTransaction(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				p, logs := newPayers(t), make(map[string]string)
+				p := newPayers(t)
+				logs := make(map[string]string)
 				for _, payer := range p.all {
 					logs[key(payer)] = key(p.counterOn(0, 0, "log of "+key(payer)))
 				}
@@ -134,7 +136,8 @@ func TestBusyActorOfAnyTransaction(t *testing.T) {
 				p.on("delete", func(ctx context.Context, self *cajun.Self) error { return self.Delete(ctx) })
 				p.chain("pay and delete", step{p.shop, &probev1.AddRequest{Amount: 1, Script: "delete"}})
 				took := p.each(t, n, func(payer probev1cajun.CounterPid) error { return c.pay(testContext(t), p, key(payer)) })
-				if t.Logf("%d payments in %v", n*len(p.all), took); took > time.Duration(n*len(p.all))*5*time.Millisecond {
+				t.Logf("%d payments in %v", n*len(p.all), took)
+				if took > time.Duration(n*len(p.all))*5*time.Millisecond {
 					t.Errorf("%d payments took %v, although a commit takes 10ms", n*len(p.all), took)
 				}
 				p.sumOf(t, p.shop, c.sum)
@@ -155,7 +158,9 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
 				w := newWorld(t, 1, cajun.WithState(&slowStore{memstate.New(), time.Second}))
-				ctx, shop, told := testContext(t), w.counterOn(0, 0, "shop"), make(chan struct{}, 10)
+				ctx := testContext(t)
+				shop := w.counterOn(0, 0, "shop")
+				told := make(chan struct{}, 10)
 				w.on("listen", func(context.Context, *cajun.Self) error { told <- struct{}{}; return nil })
 				change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 7}) })
 				synctest.Wait() // the change is on its way to the store
@@ -175,8 +180,8 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 				if len(change)+len(done)+len(told) > 0 {
 					t.Error("somebody has learned about the change before it was stored")
 				}
-				if got := receive(t, "the end", done).err; way == "call" && got != nil ||
-					way == "error" && (got == nil || got.Error() != "the sum is 8, <nil>") || runs != 2 {
+				if got := receive(t, "the end", done).err; (way == "call" && got != nil) ||
+					(way == "error" && (got == nil || got.Error() != "the sum is 8, <nil>")) || runs != 2 {
 					t.Errorf("after %d runs, the result is %v", runs, got)
 				}
 			})
@@ -234,7 +239,9 @@ func drawBusy(rnd *rand.Rand, pause time.Duration) program {
 		p.Calls = append([]program{draw(rnd, []int{root}, true, pause)}, p.Calls...)
 	}
 	if rnd.IntN(3) == 0 { // a program makes the same calls
-		p.Actor, p.Writes, p.Level = atomically, false, guarantee.ExactlyOnce
+		p.Actor = atomically
+		p.Writes = false
+		p.Level = guarantee.ExactlyOnce
 	}
 	return p
 }

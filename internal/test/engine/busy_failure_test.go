@@ -23,7 +23,8 @@ func TestReadOfRefusedChange(t *testing.T) {
 		store := &fullStore{Store: memstate.New()}
 		w := newWorld(t, 1, cajun.WithState(&slowStore{store, commit}))
 		ctx := testContext(t)
-		shop, reader := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "reader")
+		shop := w.counterOn(0, 0, "shop")
+		reader := w.counterOn(0, 0, "reader")
 		var seen []int64
 		w.on("hold", func(context.Context, *cajun.Self) error { during(2 * commit); return nil })
 		w.on("look", func(ctx context.Context, self *cajun.Self) error {
@@ -54,7 +55,9 @@ func TestMessageOfRefusedTransaction(t *testing.T) {
 		store := &fullStore{Store: memstate.New()}
 		w := newWorld(t, 1, cajun.WithState(&slowStore{store, 100 * time.Millisecond}))
 		ctx := testContext(t)
-		shop, payer, witness := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "payer"), w.counterOn(0, 0, "witness")
+		shop := w.counterOn(0, 0, "shop")
+		payer := w.counterOn(0, 0, "payer")
+		witness := w.counterOn(0, 0, "witness")
 		w.on("sell", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(witness)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})
@@ -78,7 +81,9 @@ func TestMessageOfRepeatedTurn(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithState(memstate.New()))
 		ctx := testContext(t)
-		shop, sender, receiver := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "sender"), w.counterOn(0, 0, "receiver")
+		shop := w.counterOn(0, 0, "shop")
+		sender := w.counterOn(0, 0, "sender")
+		receiver := w.counterOn(0, 0, "receiver")
 		runs := 0
 		w.on("note", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(receiver)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
@@ -118,7 +123,9 @@ func TestMessageOfForgottenActor(t *testing.T) {
 		store := &fullStore{Store: memstate.New()}
 		w := newWorld(t, 1, cajun.WithState(&slowStore{store, commit}))
 		ctx := testContext(t)
-		shop, payer, witness := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "payer"), w.counterOn(0, 0, "witness")
+		shop := w.counterOn(0, 0, "shop")
+		payer := w.counterOn(0, 0, "payer")
+		witness := w.counterOn(0, 0, "witness")
 		w.on("sell", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(witness)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})

@@ -46,7 +46,8 @@ func TestUnstoredStateStaysOnNode(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
 				ctx := testContext(t)
-				root, shop := w.counterOn(0, 0, "root"), w.counterOn(0, 1, "shop")
+				root := w.counterOn(0, 0, "root")
+				shop := w.counterOn(0, 1, "shop")
 				w.on("call", func(ctx context.Context, self *cajun.Self) error { return call(ctx, self, key(shop)) })
 				w.on("pass on", func(ctx context.Context, self *cajun.Self) error {
 					_, err := counterFrom(self, "agent").AddOnce(ctx, &probev1.AddRequest{Script: "tell"})
@@ -98,20 +99,26 @@ func TestRefusedChangeOfBothWays(t *testing.T) {
 				store := &fullStore{Store: memstate.New()}
 				w := newWorld(t, 2, cajun.WithState(&slowStore{store, commit}))
 				ctx := testContext(t)
-				shop, root, far := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "root"), w.counterOn(0, 1, "far")
-				before, after := int64(-1), int64(-1) // what the latest run has seen
+				shop := w.counterOn(0, 0, "shop")
+				root := w.counterOn(0, 0, "root")
+				far := w.counterOn(0, 1, "far")
+				before := int64(-1)
+				after := int64(-1) // what the latest run has seen
 				w.on("undone", func(ctx context.Context, self *cajun.Self) error {
 					r, err := counterFrom(self, key(shop)).AddOnce(ctx, &probev1.AddRequest{})
-					if before = r.GetSum(); err != nil {
+					before = r.GetSum()
+					if err != nil {
 						return err
 					}
 					return errRehearsed
 				})
 				w.on("both", func(ctx context.Context, self *cajun.Self) error {
-					before, after = -1, -1
+					before = -1
+					after = -1
 					if first == "read" {
 						r, err := counterFrom(self, key(shop)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{})
-						if before = r.GetSum(); err != nil {
+						before = r.GetSum()
+						if err != nil {
 							return err
 						}
 					} else if _, err := counterFrom(self, "agent").AddOnce(ctx, &probev1.AddRequest{Script: "undone"}); err == nil {
@@ -124,7 +131,8 @@ func TestRefusedChangeOfBothWays(t *testing.T) {
 				w.on("through", func(ctx context.Context, self *cajun.Self) error {
 					for range 2 { // the first call may find the actor with the refused change
 						r, err := counterFrom(self, key(shop)).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
-						if after = r.GetSum() - 1; err == nil {
+						after = r.GetSum() - 1
+						if err == nil {
 							return nil
 						}
 					}
@@ -175,7 +183,8 @@ func TestLateStorer(t *testing.T) {
 		store := &lateStore{Store: memstate.New()}
 		w := newWorld(t, 2, cajun.WithState(store))
 		ctx := testContext(t)
-		root, shop := w.counterOn(0, 0, "root"), w.counterOn(0, 1, "shop")
+		root := w.counterOn(0, 0, "root")
+		shop := w.counterOn(0, 1, "shop")
 		w.chain("pay", step{shop, &probev1.AddRequest{Amount: 1}})
 		store.pause.Store(int64(3 * time.Second))
 		change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 10}) })
@@ -217,7 +226,8 @@ func TestUnknownCommitOfRoot(t *testing.T) {
 		store := &deafStore{Store: memstate.New()}
 		w := newWorld(t, 2, cajun.WithState(store))
 		ctx := testContext(t)
-		root, shop := w.counterOn(0, 0, "root"), w.counterOn(0, 1, "shop")
+		root := w.counterOn(0, 0, "root")
+		shop := w.counterOn(0, 1, "shop")
 		w.chain("pay", step{shop, &probev1.AddRequest{Amount: 1}})
 		moving := key(root)
 		store.key.Store(&moving)
@@ -255,7 +265,9 @@ func TestRepeatOfAtomicallyBehindRefusal(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		store := &fickleStore{Store: memstate.New()}
 		w := newWorld(t, 2, cajun.WithState(store))
-		ctx, shop, runs := testContext(t), w.counterOn(0, 1, "shop"), 0
+		ctx := testContext(t)
+		shop := w.counterOn(0, 1, "shop")
+		runs := 0
 		store.begin()
 		later := async(func() (*probev1.AddReply, error) {
 			during(100 * time.Millisecond)
@@ -282,7 +294,9 @@ func TestBusyRootLetsOlderPass(t *testing.T) {
 		w := newWorld(t, 2, cajun.WithState(memstate.New()))
 		w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 		ctx := testContext(t)
-		shop, older, ledger := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "older"), w.counterOn(0, 1, "ledger")
+		shop := w.counterOn(0, 0, "shop")
+		older := w.counterOn(0, 0, "older")
+		ledger := w.counterOn(0, 1, "ledger")
 		book := func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, key(ledger)).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
 			return err

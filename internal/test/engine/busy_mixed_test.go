@@ -43,7 +43,9 @@ func TestBusyActorBesideUnstoredOne(t *testing.T) {
 				w := newWorld(t, 2, cajun.WithState(store))
 				w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 				ctx := testContext(t)
-				root, near, busy := w.counterOn(0, 0, "root"), w.counterOn(0, 0, "near"), w.counterOn(0, 1, "busy")
+				root := w.counterOn(0, 0, "root")
+				near := w.counterOn(0, 0, "near")
+				busy := w.counterOn(0, 1, "busy")
 				add := func(amount int64) *probev1.AddRequest { return &probev1.AddRequest{Amount: amount} }
 				steps := []step{{busy, add(1)}, {near, add(1)}}
 				if order == "unstored first" {

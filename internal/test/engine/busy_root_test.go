@@ -23,7 +23,8 @@ func TestBusyRootOfRemoteActor(t *testing.T) {
 		const commit, callers, n = 10 * time.Millisecond, 4, 10
 		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), commit}))
 		w.Faults(link.Faults{Delay: 100 * time.Microsecond})
-		shop, ledger := w.counterOn(0, 0, "shop"), w.counterOn(0, 1, "ledger")
+		shop := w.counterOn(0, 0, "shop")
+		ledger := w.counterOn(0, 1, "ledger")
 		w.chain("book", step{ledger, &probev1.AddRequest{Amount: 1}})
 		began := time.Now()
 		var all sync.WaitGroup
@@ -51,7 +52,9 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
 		ctx := testContext(t)
-		root, ledger, shop := w.counterOn(0, 0, "root"), w.counterOn(0, 1, "ledger"), w.counterOn(0, 1, "shop")
+		root := w.counterOn(0, 0, "root")
+		ledger := w.counterOn(0, 1, "ledger")
+		shop := w.counterOn(0, 1, "shop")
 		w.chain("book", step{ledger, &probev1.AddRequest{Amount: 1}})
 		runs := 0
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
@@ -75,7 +78,8 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 		add(root, "")
 		add(root, "book")
 		add(root, "pay")
-		if all.Wait(); runs != 1 {
+		all.Wait()
+		if runs != 1 {
 			t.Errorf("the turn has run %d times", runs)
 		}
 		w.sumOf(t, root, 3)
@@ -90,8 +94,10 @@ func TestTwoRootsInOneCommit(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
-		first, second := w.counterOn(0, 0, "first"), w.counterOn(0, 0, "second")
-		ledger, locked := w.counterOn(0, 1, "ledger"), w.counterOn(0, 1, "locked")
+		first := w.counterOn(0, 0, "first")
+		second := w.counterOn(0, 0, "second")
+		ledger := w.counterOn(0, 1, "ledger")
+		locked := w.counterOn(0, 1, "locked")
 		one := &probev1.AddRequest{Amount: 1}
 		w.chain("lock", step{locked, one})
 		w.chain("merge", step{ledger, one}, step{first, one})
@@ -110,7 +116,8 @@ func TestTwoRootsInOneCommit(t *testing.T) {
 			})
 			synctest.Wait()
 		}
-		if all.Wait(); time.Since(began) > 3100*time.Millisecond {
+		all.Wait()
+		if time.Since(began) > 3100*time.Millisecond {
 			t.Errorf("three commits of a second each took %v", time.Since(began))
 		}
 		w.sumOf(t, locked, 2)

@@ -78,8 +78,11 @@ func TestUnstoredStateStaysInside(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithState(&slowStore{memstate.New(), time.Second}))
 		ctx := testContext(t)
-		shop, a, b := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "a"), w.counterOn(0, 0, "b")
-		seen, told := make(chan int64, 10), make(chan struct{}, 10)
+		shop := w.counterOn(0, 0, "shop")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, 0, "b")
+		seen := make(chan int64, 10)
+		told := make(chan struct{}, 10)
 		w.on("look", func(ctx context.Context, self *cajun.Self) error {
 			r, err := counterFrom(self, key(shop)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{})
 			seen <- r.GetSum()
@@ -125,7 +128,9 @@ func TestActorOfBothWays(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), 50 * time.Millisecond}))
 				ctx := testContext(t)
-				shop, root, far := w.counterOn(0, 0, "shop"), w.counterOn(0, 0, "root"), w.counterOn(0, 1, "far")
+				shop := w.counterOn(0, 0, "shop")
+				root := w.counterOn(0, 0, "root")
+				far := w.counterOn(0, 1, "far")
 				add := func(ctx context.Context, self *cajun.Self, script string) error {
 					_, err := counterFrom(self, key(shop)).AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: script})
 					return err

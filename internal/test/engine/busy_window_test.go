@@ -66,11 +66,13 @@ func TestManyCallsWaitForTransaction(t *testing.T) {
 					st, _ := prices.Load(shop)
 					return st.(*probev1.AuctionState).GetPrice()
 				}
-				before, began := handled(), time.Now()
+				before := handled()
+				began := time.Now()
 				var all sync.WaitGroup
 				for i := range payers + others {
 					all.Go(func() {
-						ctx, err := testContext(t), error(nil)
+						ctx := testContext(t)
+						err := error(nil)
 						if i >= others {
 							err = pay(ctx, w.Node(0), fmt.Sprint("payer ", i), shop)
 						} else {

@@ -118,7 +118,8 @@ func TestCalendarAfterOutage(t *testing.T) {
 // TestCalendarSetByItsCall checks a handler that sets the timer of its own call again, with the same and with other due times.
 func TestCalendarSetByItsCall(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 1-owner, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 1-owner, "b")
 		request := &probev1.AddRequest{Amount: 1, Script: "again"}
 		w.on("again", func(ctx context.Context, self *cajun.Self) error {
 			if err := cajun.Schedule(ctx, counterFrom(self, key(b)).NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {
@@ -368,7 +369,8 @@ func TestRunTimerBeforeACall(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithState(&slowAlone{Store: memstate.New()}))
-		ctx, a := testContext(t), w.counterOn(0, 0, "a")
+		ctx := testContext(t)
+		a := w.counterOn(0, 0, "a")
 		if err := cajun.Schedule(ctx, a.NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {
 			t.Fatal(err)
 		}

@@ -319,7 +319,8 @@ func TestFramesAndEpochs(t *testing.T) {
 	w := newWorld(t, 2, cajun.WithTransport(wire))
 	ctx := testContext(t)
 	pid := w.echoOn(0, 1, "a")
-	from, to := w.Node(0).ID(), w.Node(1).ID()
+	from := w.Node(0).ID()
+	to := w.Node(1).ID()
 
 	requests := make(chan link.Request, 100)
 	wire.watchSent(func(_ string, f link.Frame) {
@@ -350,7 +351,10 @@ func TestFramesAndEpochs(t *testing.T) {
 		func(r *link.Request) { r.Kind = "probe.v1.Nobody" },
 		func(r *link.Request) { r.Key = "" },
 		func(r *link.Request) { r.Payload = []byte{0xff} },
-		func(r *link.Request) { r.Level, r.CallID = guarantee.ExactlyOnce, guarantee.CallID{} },
+		func(r *link.Request) {
+			r.Level = guarantee.ExactlyOnce
+			r.CallID = guarantee.CallID{}
+		},
 	} {
 		forged := again
 		forged.ID += uint64(1000 + i)

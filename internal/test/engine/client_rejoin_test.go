@@ -44,7 +44,8 @@ func withClient(t *testing.T, test func(t *testing.T, w *clientWorld)) {
 		w := &clientWorld{world: newWorld(t, 0, cajun.WithMetadata(store)), store: store}
 		w.Add()
 		w.machine = w.Add(cajun.WithRuntimeConfig(func(c *engine.Config) error {
-			c.Hosts, c.ClientOnly = nil, true
+			c.Hosts = nil
+			c.ClientOnly = true
 			return nil
 		}))
 		w.client = w.Node(w.machine)
@@ -173,7 +174,8 @@ func TestClientInterceptorCannotRepeatAcrossSessions(t *testing.T) {
 			}
 		}
 		w.machine = w.Add(cajun.WithOutbound(twice), cajun.WithRuntimeConfig(func(c *engine.Config) error {
-			c.Hosts, c.ClientOnly = nil, true
+			c.Hosts = nil
+			c.ClientOnly = true
 			return nil
 		}))
 		w.client = w.Node(w.machine)

@@ -113,9 +113,10 @@ func (c *chains) checkRhythm() {
 		if p.Do != "every" {
 			continue
 		}
-		ticks, due := after["did/"+id]-before["did/"+id], int64(span/p.Every)
+		ticks := after["did/"+id] - before["did/"+id]
+		due := int64(span / p.Every)
 		set := c.told["set/"+id]+after["set/"+id] > 0
-		if ticks > 0 && c.stopped[id] != 0 || ticks > due+1 || ticks < due-1 && (ticks > 0 || set) && !c.stops[id] {
+		if (ticks > 0 && c.stopped[id] != 0) || ticks > due+1 || (ticks < due-1 && (ticks > 0 || set) && !c.stops[id]) {
 			c.t.Errorf("timer %s of %s called %d times in %v, with period %v; was set: %v, may have been removed: %v",
 				id, p.To, ticks, span, p.Every, set, c.stops[id])
 		}
@@ -132,7 +133,7 @@ func (c *chains) clearDeadLetters(rnd *rand.Rand, found map[string]bool, maybe b
 	c.t.Helper()
 	letters := slices.Concat(c.deadLetters(probev1cajun.CounterKind), c.deadLetters(probev1cajun.EchoKind))
 	for _, l := range letters {
-		if maybe && !l.MaybeExecuted || !l.NextAttempt.IsZero() {
+		if (maybe && !l.MaybeExecuted) || !l.NextAttempt.IsZero() {
 			continue
 		}
 		var r probev1.AddRequest
@@ -143,7 +144,7 @@ func (c *chains) clearDeadLetters(rnd *rand.Rand, found map[string]bool, maybe b
 		if err := json.Unmarshal([]byte(r.GetScript()), &d); err != nil {
 			c.t.Error(err)
 		}
-		if _, twice := found[d.ID]; twice && !c.often(d.ID) || !c.plans[d.ID].dead() || !strings.Contains(l.Reason, errRehearsed.Error()) {
+		if _, twice := found[d.ID]; (twice && !c.often(d.ID)) || !c.plans[d.ID].dead() || !strings.Contains(l.Reason, errRehearsed.Error()) {
 			c.t.Errorf("unexpected dead letter (found before: %v) of %+v: %+v", twice, c.plans[d.ID], l)
 		}
 		// Calls of the handler would come too late for the audit, so only a message without tasks is resent.
@@ -164,7 +165,8 @@ func (c *chains) repeatKeyed() {
 		if p.Do != "keyed" || !p.isOutside() || c.told["no/"+id] > 0 {
 			continue
 		}
-		first, h := c.replies[id], &hand{c: c, from: c.client, marks: c.told}
+		first := c.replies[id]
+		h := &hand{c: c, from: c.client, marks: c.told}
 		var err error
 		for range 300 { // the first run may still be needed, and may wait for others in a deadlock
 			ctx, cancel := context.WithTimeout(c.t.Context(), 30*time.Second)
@@ -388,7 +390,8 @@ func (b *books) checkEcho(id string, p plan) {
 func (b *books) checkOrder() {
 	for from, marks := range b.states {
 		for _, to := range b.counters {
-			sent, arrived := marks["to/"+to], b.states[to]["from/"+from]
+			sent := marks["to/"+to]
+			arrived := b.states[to]["from/"+from]
 			if sent != arrived {
 				b.t.Errorf("%s has sent %d messages to %s, but the last one that arrived is number %d", from, sent, to, arrived)
 			}

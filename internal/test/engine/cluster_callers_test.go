@@ -138,7 +138,8 @@ type blind struct {
 }
 
 func (b blind) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	in, out := b.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
+	in := b.Store.Watch(ctx, prefix, after)
+	out := make(chan metadata.Batch)
 	go func() {
 		defer close(out)
 		for batch := range in {
@@ -162,7 +163,8 @@ type late struct {
 }
 
 func (l late) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	in, out := l.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
+	in := l.Store.Watch(ctx, prefix, after)
+	out := make(chan metadata.Batch)
 	go func() {
 		defer close(out)
 		for batch := range in {

@@ -106,7 +106,8 @@ func (h *hand) call(ctx context.Context, t task) error {
 		h.add(noted)
 		return nil
 	}
-	pid, r := counterFrom(h.from, t.To), &probev1.AddRequest{Script: script(t.Deed)}
+	pid := counterFrom(h.from, t.To)
+	r := &probev1.AddRequest{Script: script(t.Deed)}
 	switch t.Do {
 	case "sure":
 		_, err := pid.AddSure(ctx, r)
@@ -127,7 +128,8 @@ func (h *hand) call(ctx context.Context, t task) error {
 // send sends a message, or sets or removes a timer. EXACTLY_ONCE messages are numbered for each receiver, except
 // messages that become dead letters.
 func (h *hand) send(ctx context.Context, t task) error {
-	pid, r := counterFrom(h.from, t.To), &probev1.AddRequest{Script: script(t.Deed)}
+	pid := counterFrom(h.from, t.To)
+	r := &probev1.AddRequest{Script: script(t.Deed)}
 	switch t.Do {
 	case "stop":
 		return cajun.Unschedule(ctx, pid, t.Deed.ID)
@@ -194,7 +196,8 @@ func (h *hand) perform(ctx context.Context, d deed) error {
 		}
 	}
 	h.c.mu.Lock()
-	mended, again := h.c.mended, h.c.panicked[d.ID]
+	mended := h.c.mended
+	again := h.c.panicked[d.ID]
 	h.c.panicked[d.ID] = true
 	h.c.mu.Unlock()
 	switch {
@@ -241,7 +244,7 @@ func (a *chainCounter) Add(ctx context.Context, r *probev1.AddRequest) (*probev1
 	for sender, n := range r.GetLabels() {
 		last := marks["from/"+sender]
 		// Messages from outside may get lost, so their numbers may have gaps.
-		if n <= last || n > last+1 && !strings.HasPrefix(sender, "out") {
+		if n <= last || (n > last+1 && !strings.HasPrefix(sender, "out")) {
 			marks[fmt.Sprintf("disorder/%s: %d after %d", sender, n, last)]++
 		}
 		marks["from/"+sender] = n

@@ -144,7 +144,8 @@ func (c *chains) plot(rnd *rand.Rand, id, from string, depth int) task {
 		return t
 	case t.Do == "stop" && len(c.timers[from]) > 0:
 		t = c.timers[from][rnd.IntN(len(c.timers[from]))]
-		t.Do, t.Deed = "stop", deed{ID: t.Deed.ID}
+		t.Do = "stop"
+		t.Deed = deed{ID: t.Deed.ID}
 		c.stops[t.Deed.ID] = true
 		return t
 	case t.Do == "stop":

@@ -32,7 +32,8 @@ func TestClusterPausedOwner(t *testing.T) {
 		idleKey := clusterKey(t, c, 1, "idle", func(key string) cajun.Target { return probev1cajun.NewEchoPid(c.Node(0), key) })
 		otherKey := clusterKey(t, c, 1, "other", func(key string) cajun.Target { return probev1cajun.NewCounterPid(c.Node(0), key) })
 		paused := c.Node(1)
-		localCounter, localEcho := probev1cajun.NewCounterPid(paused, counterKey), probev1cajun.NewEchoPid(paused, echoKey)
+		localCounter := probev1cajun.NewCounterPid(paused, counterKey)
+		localEcho := probev1cajun.NewEchoPid(paused, echoKey)
 		short := func() context.Context {
 			bounded, cancel := context.WithTimeout(ctx, 20*time.Second)
 			t.Cleanup(cancel)

@@ -71,7 +71,8 @@ func (m *model) calls(rnd *rand.Rand, caller, through int, stop <-chan struct{})
 		case <-time.After(time.Duration(rnd.IntN(40)) * time.Millisecond):
 		}
 		level := []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce}[rnd.IntN(3)]
-		actor, label := fmt.Sprint("a", rnd.IntN(m.actors)), fmt.Sprint(caller, "-", n)
+		actor := fmt.Sprint("a", rnd.IntN(m.actors))
+		label := fmt.Sprint(caller, "-", n)
 		patience := time.Minute
 		if level == guarantee.AtMostOnce {
 			patience = 2 * time.Second // the request or the reply may be lost

@@ -151,7 +151,10 @@ func (s behind) Watch(ctx context.Context, prefix string, after int64) <-chan me
 func TestRetriesToLaggingNodeHavePauses(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		wire, stage, meta, records := newTap(), newStage(), memmeta.New(), memstate.New()
+		wire := newTap()
+		stage := newStage()
+		meta := memmeta.New()
+		records := memstate.New()
 		start := func(meta metadata.Store, opts ...cajun.Option) *cajun.Node {
 			n, err := cajun.Start(t.Context(), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithTransport(wire),
 				cajun.WithLogger(slog.New(slog.DiscardHandler)))...)

@@ -65,7 +65,10 @@ func (s *spy) ask(t *testing.T, to link.Peer, r link.Request) []link.Response {
 // only once. Both kinds of frames may have been delayed for a long time.
 func TestClusterReceiverChecks(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		stage, network, meta, records := newStage(), memlink.NewNetwork(), memmeta.New(), memstate.New()
+		stage := newStage()
+		network := memlink.NewNetwork()
+		meta := memmeta.New()
+		records := memstate.New()
 		node, err := cajun.Start(t.Context(), stage.options(), cajun.WithMetadata(meta), cajun.WithState(records),
 			cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 		if err != nil {

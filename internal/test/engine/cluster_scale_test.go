@@ -61,7 +61,8 @@ func (k *manyKinds) call(ctx context.Context, from cajun.Caller, random seed.Ran
 func TestManyNodesLoseTheirLeader(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	nodes := rounds(50, 150)
-	kinds, random := newManyKinds(), seed.For(t)
+	kinds := newManyKinds()
+	random := seed.For(t)
 	c := cajuntest.Start(t, 5, kinds.host(), cajun.WithLeaseTTL(time.Hour)) // so many nodes keep a slow machine from renewing
 	callers := []*cajun.Node{c.Client(), c.Node(1), c.Node(2), c.Node(3), c.Node(4)}
 
@@ -101,7 +102,7 @@ func TestManyNodesLoseTheirLeader(t *testing.T) {
 	killed := calls.Load()
 	await(t, func() bool {
 		now := c.Node(1).Cluster().Leader
-		return now != "" && now != leader && calls.Load() > killed+1000 || t.Failed()
+		return (now != "" && now != leader && calls.Load() > killed+1000) || t.Failed()
 	})
 }
 

@@ -56,7 +56,8 @@ func newStorm(t *testing.T, rnd *rand.Rand, nodes int, host cajun.Option) *storm
 func (s *storm) start(i int) {
 	s.t.Helper()
 	for {
-		d, own := s.stores.Connect(), s.host
+		d := s.stores.Connect()
+		own := s.host
 		if i < 0 {
 			own = cajun.WithClientOnly()
 		}
@@ -162,7 +163,8 @@ func (b *bookings) add(s *storm, actor int, limit time.Duration) error {
 // successful call took effect once, and no move of a shard is stuck.
 func TestClusterStorm(t *testing.T) {
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
-		s, b := newStorm(t, rnd, 3, newStage().options()), new(bookings)
+		s := newStorm(t, rnd, 3, newStage().options())
+		b := new(bookings)
 		defer s.close()
 		s.stores.SetTrouble(faults.Storm())
 		over := make(chan struct{})

@@ -121,7 +121,8 @@ func (s *streams) follow(ctx context.Context, cancel func(), rnd *rand.Rand, act
 		s.end(actor, "not opened", err)
 		return
 	}
-	patience, left := time.Duration(0), -1
+	patience := time.Duration(0)
+	left := -1
 	switch rnd.IntN(4) {
 	case 0:
 		patience = time.Duration(rnd.IntN(300)) * time.Millisecond
@@ -140,7 +141,8 @@ func (s *streams) follow(ctx context.Context, cancel func(), rnd *rand.Rand, act
 		delete(s.last, me)
 		s.mu.Unlock()
 	}()
-	first, last := true, int64(0)
+	first := true
+	last := int64(0)
 	for e, err := range events {
 		if err != nil {
 			s.end(actor, "ended", err)
@@ -194,7 +196,8 @@ func newStreams(t *testing.T, on *stage, nodes int, node func(i int) *cajun.Node
 // run writes and reads while disturb runs. After calm has returned, it compares the last events with the states of
 // the actors.
 func (s *streams) run(rnd *rand.Rand, disturb, calm func()) {
-	stop, away := make(chan struct{}), make(chan struct{})
+	stop := make(chan struct{})
+	away := make(chan struct{})
 	var writers, readers sync.WaitGroup
 	for range 10 {
 		own := rand.New(rand.NewPCG(rnd.Uint64(), 0))

@@ -113,8 +113,10 @@ func (l *logBuffer) lines(texts ...string) (found []string) {
 func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
 	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
-	good, other := newAuthority(t, "good"), newAuthority(t, "other")
-	valid, expired := time.Now().Add(time.Hour), time.Now().Add(-time.Minute)
+	good := newAuthority(t, "good")
+	other := newAuthority(t, "other")
+	valid := time.Now().Add(time.Hour)
+	expired := time.Now().Add(-time.Minute)
 	for name, c := range map[string]struct {
 		bad     func(clients tls.ClientAuthType) *tls.Config
 		clients tls.ClientAuthType
@@ -128,9 +130,11 @@ func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			meta, records := memmeta.New(), memstate.New()
+			meta := memmeta.New()
+			records := memstate.New()
 			t.Cleanup(func() { meta.Close(); records.Close() })
-			s, log := newStage(), new(logBuffer)
+			s := newStage()
+			log := new(logBuffer)
 			start := func(config *tls.Config, opts ...cajun.Option) *cajun.Node {
 				t.Helper()
 				n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithTLS(config),
@@ -195,10 +199,13 @@ func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
 func TestFirstNodeWithBadCertificate(t *testing.T) {
 	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
-	good, other := newAuthority(t, "good"), newAuthority(t, "other")
-	meta, records := memmeta.New(), memstate.New()
+	good := newAuthority(t, "good")
+	other := newAuthority(t, "other")
+	meta := memmeta.New()
+	records := memstate.New()
 	t.Cleanup(func() { meta.Close(); records.Close() })
-	s, valid := newStage(), time.Now().Add(time.Hour)
+	s := newStage()
+	valid := time.Now().Add(time.Hour)
 	start := func(a *authority, opts ...cajun.Option) *cajun.Node {
 		t.Helper()
 		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithCallTimeout(time.Minute),
@@ -220,7 +227,8 @@ func TestFirstNodeWithBadCertificate(t *testing.T) {
 		call(bad, key)
 	}
 	client := start(good, cajun.WithClientOnly())
-	a, b := start(good, s.options()), start(good, s.options())
+	a := start(good, s.options())
+	b := start(good, s.options())
 	began := time.Now()
 	for key := range 40 {
 		for _, n := range []*cajun.Node{client, a, b} {
@@ -238,7 +246,8 @@ func TestFirstNodeWithBadCertificate(t *testing.T) {
 func TestErrorExplainsFailedConnection(t *testing.T) {
 	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
-	good, other := newAuthority(t, "good"), newAuthority(t, "other")
+	good := newAuthority(t, "good")
+	other := newAuthority(t, "other")
 	meta := memmeta.New()
 	t.Cleanup(func() { meta.Close() })
 	s := newStage()
@@ -269,8 +278,12 @@ func TestErrorExplainsFailedConnection(t *testing.T) {
 func TestErrorsNameRefusedCertificate(t *testing.T) {
 	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
-	good, other := newAuthority(t, "good"), newAuthority(t, "other")
-	meta, log, s, valid := memmeta.New(), new(logBuffer), newStage(), time.Now().Add(time.Hour)
+	good := newAuthority(t, "good")
+	other := newAuthority(t, "other")
+	meta := memmeta.New()
+	log := new(logBuffer)
+	s := newStage()
+	valid := time.Now().Add(time.Hour)
 	t.Cleanup(func() { meta.Close() })
 	start := func(config *tls.Config, opts ...cajun.Option) *cajun.Node {
 		t.Helper()
@@ -287,7 +300,7 @@ func TestErrorsNameRefusedCertificate(t *testing.T) {
 	named := false
 	for i := range 20 {
 		_, err := probev1cajun.NewEchoPid(client, "a").Echo(t.Context(), &probev1.EchoRequest{})
-		if err == nil || named && !strings.Contains(err.Error(), refused) {
+		if err == nil || (named && !strings.Contains(err.Error(), refused)) {
 			t.Errorf("the error of call %d does not contain the reason: %v", i, err)
 		}
 		named = named || strings.Contains(err.Error(), refused)

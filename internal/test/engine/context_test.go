@@ -55,7 +55,8 @@ func TestSenderLeavesDuringHandler(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				wire := newTap()
 				w := newWorld(t, 3, cajun.WithTransport(wire))
-				p, target := w.pays(3*time.Second), w.counterOn(2, test.receiver, "target")
+				p := w.pays(3 * time.Second)
+				target := w.counterOn(2, test.receiver, "target")
 				w.sendPayment(t, w.counterOn(2, 0, "sender"), target)
 				receive(t, "the handler of the message", p.entered)
 				wire.watch(func(_ string, f link.Frame) bool {
@@ -95,7 +96,9 @@ func (w *world) sendPayment(t *testing.T, sender, target probev1cajun.CounterPid
 // time of its handler, which is 10 seconds.
 func TestMessageThatWaitsGetsItsWholeTime(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		p, target, door := w.pays(8*time.Second), w.counterOn(0, owner, "target"), w.hold("busy")
+		p := w.pays(8 * time.Second)
+		target := w.counterOn(0, owner, "target")
+		door := w.hold("busy")
 		busy := async(func() (*probev1.AddReply, error) {
 			return target.Add(testContext(t), &probev1.AddRequest{Script: "busy"})
 		})
@@ -129,7 +132,8 @@ func TestHandlersEndBeforeTheirNode(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
 				w := newWorld(t, 2)
-				p, target := w.pays(test.handler), w.counterOn(0, 1, "target")
+				p := w.pays(test.handler)
+				target := w.counterOn(0, 1, "target")
 				call := async(func() (*probev1.AddReply, error) {
 					return target.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1, Script: "pay"})
 				})
@@ -159,7 +163,8 @@ func TestStuckHandlerDelaysDrain(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2)
-		target, door := w.counterOn(0, 1, "target"), w.hold("stuck")
+		target := w.counterOn(0, 1, "target")
+		door := w.hold("stuck")
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 		defer cancel()
 		if _, err := target.Add(ctx, &probev1.AddRequest{Script: "stuck"}); err == nil {

@@ -61,7 +61,8 @@ func TestDeadLetters(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 				ctx := testContext(t)
-				sender, target := w.counterOn(0, 1+owner, "sender"), w.counterOn(0, 2-owner, "target")
+				sender := w.counterOn(0, 1+owner, "sender")
+				target := w.counterOn(0, 2-owner, "target")
 				refuse := true
 				w.on("poison", func(context.Context, *cajun.Self) error {
 					if refuse {
@@ -152,7 +153,8 @@ func TestFailedTimerCallBecomesDeadLetter(t *testing.T) {
 func TestEndlessMessageLoopBecomesDeadLetter(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 0, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 0, "b")
 		w.on("loop", func(ctx context.Context, self *cajun.Self) error {
 			to := key(a)
 			if self.Key() == to {

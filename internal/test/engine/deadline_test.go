@@ -69,7 +69,8 @@ func TestTimeoutDoesNotLeak(t *testing.T) {
 			return ctx.Err()
 		})
 		stuck := w.hold("stuck")
-		quick, slow := w.echoOn(0, owner, "quick"), w.echoOn(0, owner, "slow")
+		quick := w.echoOn(0, owner, "quick")
+		slow := w.echoOn(0, owner, "slow")
 		for i := range 3 {
 			quick = w.echoOn(0, owner, fmt.Sprint("quick", i))
 			_, err := quick.EchoQuick(t.Context(), &probev1.EchoRequest{Text: "stuck"})
@@ -90,7 +91,8 @@ func TestTimeoutDoesNotLeak(t *testing.T) {
 // error.
 func TestHandlerContextEndsWithCaller(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		entered, saw := make(chan struct{}, 10), make(chan error, 10)
+		entered := make(chan struct{}, 10)
+		saw := make(chan error, 10)
 		w.on("wait", func(ctx context.Context, _ *cajun.Self) error {
 			entered <- struct{}{}
 			derived, cancel := context.WithCancel(ctx)
@@ -135,7 +137,8 @@ func TestHandlerContextEndsWithCaller(t *testing.T) {
 // end.
 func TestCancelAfterResend(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		entered, left := make(chan struct{}, 10), make(chan struct{}, 10)
+		entered := make(chan struct{}, 10)
+		left := make(chan struct{}, 10)
 		w.on("wait", func(ctx context.Context, _ *cajun.Self) error {
 			entered <- struct{}{}
 			<-ctx.Done()
@@ -216,7 +219,8 @@ func TestExpiredCallsAreNotSent(t *testing.T) {
 // before the error of the deadlock, see TestDeadlockWithoutTransactions.
 func TestDeadlineEndsDeadlock(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		alice, bob := w.echoOn(0, 0, "alice"), w.echoOn(0, owner, "bob")
+		alice := w.echoOn(0, 0, "alice")
+		bob := w.echoOn(0, owner, "bob")
 		var both = make(chan struct{}, 2)
 		meet := func(other interface {
 			Echo(context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error)

@@ -42,7 +42,8 @@ func TestDeadlockOfTransactions(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-				a, b := s.at(1, "a"), s.at(2, "b")
+				a := s.at(1, "a")
+				b := s.at(2, "b")
 				crosswise := func(write, read string) func() error {
 					return func() error {
 						return transact(func(ctx context.Context, from cajun.Caller) error {
@@ -112,14 +113,16 @@ func TestDeadlockOfOneTransaction(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-				x, y := s.at(1, "x"), s.at(2, "y")
+				x := s.at(1, "x")
+				y := s.at(2, "y")
 				next := needs(s, x, y)
 				errs, took := together(func() error {
 					return transact(func(ctx context.Context, from cajun.Caller) error {
 						return errors.Join(s.add(ctx, from, x, 1, takes(time.Millisecond)), next(ctx, from))
 					})
 				})
-				if wantDeadlock(t, errs[0], x, "which has locked it"); took > time.Second {
+				wantDeadlock(t, errs[0], x, "which has locked it")
+				if took > time.Second {
 					t.Errorf("the error has come after %v", took)
 				}
 				s.wantSum(x, 0)
@@ -131,7 +134,9 @@ func TestDeadlockOfOneTransaction(t *testing.T) {
 // TestDeadlockEndsByItself lets a goroutine's call wait for the lock of its own transaction, which does not wait for the goroutine.
 func TestDeadlockEndsByItself(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		x, y, result := s.at(1, "x"), s.at(2, "y"), make(chan error, 1)
+		x := s.at(1, "x")
+		y := s.at(2, "y")
+		result := make(chan error, 1)
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				err := s.add(ctx, from, x, 1, takes(time.Millisecond))
@@ -161,7 +166,9 @@ func TestUnneededLockEnds(t *testing.T) {
 	})
 	t.Run("read", func(t *testing.T) {
 		inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-			x, y, z := s.at(1, "x"), s.at(2, "y"), s.at(2, "z")
+			x := s.at(1, "x")
+			y := s.at(2, "y")
+			z := s.at(2, "z")
 			runs := 0
 			s.allSucceed(300*time.Millisecond, func() error {
 				return transact(func(ctx context.Context, from cajun.Caller) error {
@@ -171,7 +178,8 @@ func TestUnneededLockEnds(t *testing.T) {
 					return errors.Join(err, s.addOutside(ctx, from, y, 0, readingOutside(x)), s.add(ctx, from, z, sum, nil))
 				})
 			}, s.addAfter(5*time.Millisecond, x, 3))
-			if s.wantSum(z, 3); runs != 2 {
+			s.wantSum(z, 3)
+			if runs != 2 {
 				t.Errorf("the transaction has run %d times, want 2", runs)
 			}
 		})
@@ -182,7 +190,10 @@ func TestUnneededLockEnds(t *testing.T) {
 // wrong, so it runs again in a transaction of its own.
 func TestDeadlockThroughEarlierTurn(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
-		root, x, y, z := s.at(0, "root"), s.at(1, "x"), s.at(2, "y"), s.at(2, "z")
+		root := s.at(0, "root")
+		x := s.at(1, "x")
+		y := s.at(2, "y")
+		z := s.at(2, "z")
 		call := func(b body) func() error { return func() error { return s.add(testContext(t), s.Node(0), root, 1, b) } }
 		s.allSucceed(300*time.Millisecond, call(detached(time.Millisecond, s.adding(x, 1))), call(func(ctx context.Context, from cajun.Caller) error {
 			return errors.Join(s.add(ctx, from, z, 1, nil), s.addOutside(ctx, from, y, 0, readingOutside(x)))
@@ -194,7 +205,9 @@ func TestDeadlockThroughEarlierTurn(t *testing.T) {
 // TestDeadlockThroughSharedCommit makes the reply to y wait for a commit that waits for the root's next turn, which needs y.
 func TestDeadlockThroughSharedCommit(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
-		root, x, y := s.at(0, "root"), s.at(1, "x"), s.at(2, "y")
+		root := s.at(0, "root")
+		x := s.at(1, "x")
+		y := s.at(2, "y")
 		s.allSucceed(time.Second, func() error {
 			return s.add(testContext(t), s.Node(0), y, 1, func(ctx context.Context, from cajun.Caller) error {
 				return s.addOutside(ctx, from, root, 1, detached(time.Millisecond, s.adding(x, 1)))
@@ -209,7 +222,8 @@ func TestDeadlockThroughSharedCommit(t *testing.T) {
 // and runs an older transaction that needs the second actor.
 func TestDeadlockAfterPartition(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
-		a, b := s.at(1, "a"), s.at(2, "b")
+		a := s.at(1, "a")
+		b := s.at(2, "b")
 		s.allSucceed(6*time.Second, func() error {
 			return s.atomically(2, func(ctx context.Context, from cajun.Caller) error {
 				during(50 * time.Millisecond)
@@ -235,7 +249,8 @@ func TestDeadlockAfterPartition(t *testing.T) {
 // TestDrainAdmitsAtomically drains a node whose running handler waits for a lock of Atomically, which needs that node next.
 func TestDrainAdmitsAtomically(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
-		leaving, locked := s.at(1, "leaving"), s.at(2, "locked")
+		leaving := s.at(1, "leaving")
+		locked := s.at(2, "locked")
 		s.allSucceed(3*time.Second, func() error {
 			return s.atomically(0, func(ctx context.Context, from cajun.Caller) error {
 				err := s.add(ctx, from, locked, 1, nil)
@@ -283,7 +298,8 @@ func TestDrainEndsUnderLoad(t *testing.T) {
 func TestCallEndsWithItsNode(t *testing.T) {
 	wire := newTap()
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		x, sender := s.at(1, "x"), s.Node(0)
+		x := s.at(1, "x")
+		sender := s.Node(0)
 		wire.watch(func(_ string, f link.Frame) bool {
 			if f.Request == nil || f.Request.Key != x {
 				return true
@@ -294,7 +310,8 @@ func TestCallEndsWithItsNode(t *testing.T) {
 			return false
 		})
 		errs, took := together(func() error { return s.addOutside(testContext(t), sender, x, 1, nil) })
-		if wantOutcome(t, errs[0], guarantee.MaybeExecuted, "closed"); took > 10*time.Second {
+		wantOutcome(t, errs[0], guarantee.MaybeExecuted, "closed")
+		if took > 10*time.Second {
 			t.Errorf("the call has returned after %v", took)
 		}
 	}, cajun.WithTransport(wire))
@@ -303,7 +320,9 @@ func TestCallEndsWithItsNode(t *testing.T) {
 // TestDeadlockWithSeveralCalls lets a transaction wait for itself through two calls at once. Another run would not help.
 func TestDeadlockWithSeveralCalls(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		x, y, z := s.at(1, "x"), s.at(2, "y"), s.at(0, "z")
+		x := s.at(1, "x")
+		y := s.at(2, "y")
+		z := s.at(0, "z")
 		runs := 0
 		errs, took := together(func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
@@ -316,7 +335,8 @@ func TestDeadlockWithSeveralCalls(t *testing.T) {
 				return errors.Join(err, errs[0], errs[1])
 			})
 		})
-		if wantDeadlock(t, errs[0], x); took > time.Second || runs != 1 {
+		wantDeadlock(t, errs[0], x)
+		if took > time.Second || runs != 1 {
 			t.Errorf("the error has come after %v and %d runs", took, runs)
 		}
 	})
@@ -328,7 +348,9 @@ func TestDeadlockThroughBroker(t *testing.T) {
 	for name, mayRunAgain := range map[string]bool{"handlers": false, "transactions": true} {
 		t.Run(name, func(t *testing.T) {
 			inScene(t, 3, func(t *testing.T, s *scene) {
-				alice, bob, broker := s.at(0, "alice"), s.at(1, "bob"), s.at(2, "broker")
+				alice := s.at(0, "alice")
+				bob := s.at(1, "bob")
+				broker := s.at(2, "broker")
 				ask := func(own, other string) func() error {
 					return func() error {
 						return s.add(testContext(t), s.Node(0), own, 1, func(ctx context.Context, from cajun.Caller) (err error) {
@@ -341,7 +363,7 @@ func TestDeadlockThroughBroker(t *testing.T) {
 					}
 				}
 				errs, took := together(ask(alice, bob), ask(bob, alice))
-				if err := errors.Join(errs...); took > time.Second || mayRunAgain && err != nil {
+				if err := errors.Join(errs...); took > time.Second || (mayRunAgain && err != nil) {
 					t.Errorf("the calls have returned %v after %v", errs, took)
 				} else if !mayRunAgain {
 					wantDeadlock(t, err, broker)
@@ -355,7 +377,8 @@ func TestDeadlockThroughBroker(t *testing.T) {
 // through the shop, and that call waits for the message.
 func TestDeadlockThroughMessage(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		stock, shop := s.at(1, "stock"), s.at(2, "shop")
+		stock := s.at(1, "stock")
+		shop := s.at(2, "shop")
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				err := s.add(ctx, from, stock, 1, nil)

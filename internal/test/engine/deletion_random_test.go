@@ -24,11 +24,13 @@ import (
 func TestRandomDeletions(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w, random := newWorld(t, 3), seed.For(t)
+		w := newWorld(t, 3)
+		random := seed.For(t)
 		keys := []string{"a", "b", "c", "d"}
 		const safe = "safe"
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
-			amount, to := random.Int64N(100), keys[random.IntN(len(keys))]
+			amount := random.Int64N(100)
+			to := keys[random.IntN(len(keys))]
 			if err := counterFrom(self, self.Key()).NoteOnce(ctx, &probev1.AddRequest{Amount: -amount}); err != nil {
 				return err
 			}
@@ -53,7 +55,8 @@ func TestRandomDeletions(t *testing.T) {
 		w.Faults(faults.BadLink(rand.New(rand.NewPCG(1+seed.First(t), 2))))
 		var all sync.WaitGroup
 		var mu sync.Mutex
-		given, taken := int64(0), int64(0)
+		given := int64(0)
+		taken := int64(0)
 		for range 4 {
 			all.Go(func() {
 				for range 60 {
@@ -106,7 +109,8 @@ func TestRandomDeletions(t *testing.T) {
 			}
 			sum += r.GetSum()
 		}
-		if t.Logf("%d given, %d taken", given, taken); sum != given-taken {
+		t.Logf("%d given, %d taken", given, taken)
+		if sum != given-taken {
 			t.Errorf("the accounts have %d, want %d", sum, given-taken)
 		}
 	})

@@ -102,7 +102,8 @@ func count(texts []string, prefix string) (n int) {
 func TestDelete(t *testing.T) {
 	withDeletions(t, func(t *testing.T, w deletions, owner int) {
 		ctx := t.Context()
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 2, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 2, "b")
 		w.on("delete, send", func(ctx context.Context, self *cajun.Self) error {
 			if err := counterFrom(self, key(b)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
@@ -156,7 +157,8 @@ func TestDeleteIsUndone(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	withDeletions(t, func(t *testing.T, w deletions, owner int) {
 		ctx := t.Context()
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 2, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 2, "b")
 		if _, err := a.AddOnce(ctx, &probev1.AddRequest{Amount: 5}); err != nil {
 			t.Fatal(err)
 		}
@@ -269,7 +271,9 @@ const tombstoneTime = journal.Retention + 3*time.Hour
 func TestDaysUntilTombstoneIsRemoved(t *testing.T) {
 	overDays(t, func(t *testing.T, w deletions) {
 		ctx := t.Context()
-		a, b, e := w.counterOn(0, 1, "a"), w.counterOn(0, 0, "b"), w.echoOn(0, 0, "e")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 0, "b")
+		e := w.echoOn(0, 0, "e")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(a)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})
@@ -311,7 +315,8 @@ func errorOf[T any](_ T, err error) error { return err }
 func TestDaysOfUnconfirmedMessage(t *testing.T) {
 	link := newTap()
 	overDays(t, func(t *testing.T, w deletions) {
-		a, b := w.counterOn(1, 1, "a"), w.counterOn(0, 0, "b")
+		a := w.counterOn(1, 1, "a")
+		b := w.counterOn(0, 0, "b")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(a)).NoteOnce(ctx, &probev1.AddRequest{Amount: 7})
 		})
@@ -345,11 +350,13 @@ func TestDaysOldTransactionIsNotStored(t *testing.T) {
 	overDays(t, func(t *testing.T, w deletions) {
 		ctx, cancel := context.WithTimeout(t.Context(), 10*tombstoneTime)
 		defer cancel()
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 0, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 0, "b")
 		if _, err := a.Add(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 			t.Fatal(err)
 		}
-		read, runs := make(chan struct{}), 0
+		read := make(chan struct{})
+		runs := 0
 		w.on("read, wait, copy", func(ctx context.Context, self *cajun.Self) error {
 			r, err := counterFrom(self, key(a)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{})
 			if err != nil {
@@ -426,14 +433,16 @@ func TestLateMessageOfFormerMember(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		wire := newTap()
 		w := newWorld(t, 3, cajun.WithTransport(wire))
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 0, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 0, "b")
 		var late *framework.Request
 		wire.watch(func(_ string, f framework.Frame) bool {
 			if f.Request == nil || f.Request.Method != "NoteOnce" {
 				return true
 			}
 			copied := *f.Request
-			copied.Payload, copied.ID = bytes.Clone(f.Request.Payload), 1000
+			copied.Payload = bytes.Clone(f.Request.Payload)
+			copied.ID = 1000
 			late = &copied
 			return false
 		})

@@ -48,7 +48,8 @@ func TestEditsAreRefusedOrHarmless(t *testing.T) {
 				return
 			}
 			waiting := s.check()
-			arrived, reported = arrived+len(s.want)-waiting, reported+waiting
+			arrived = arrived + len(s.want) - waiting
+			reported = reported + waiting
 			if t.Failed() {
 				t.Fatalf("history %d, with the edits %q:\n%s", i, s.log, s.draft)
 			}
@@ -126,7 +127,8 @@ func (s *storage) data(ctx context.Context, a *instance, row protoreflect.Messag
 		return a.rows.Put(ctx, "", row.Interface())
 	}
 	found, err := a.firstRow(ctx, row)
-	if s.hasState = found; found {
+	s.hasState = found
+	if found {
 		s.got["State"], s.got["Row"] = []meaning{s.draft.read("State", a.state)}, []meaning{s.draft.read("Row", row)}
 	}
 	return err
@@ -134,7 +136,8 @@ func (s *storage) data(ctx context.Context, a *instance, row protoreflect.Messag
 
 // store lets the first program store each sort of data, in an actor with the name of that sort.
 func (s *storage) store() {
-	r, ctx := s.release(s.draft), s.t.Context()
+	r := s.release(s.draft)
+	ctx := s.t.Context()
 	node := s.v.mustStart(r.host)
 	defer node.Close()
 	s.must(r.call(ctx, node, "State", "Data", nil))
@@ -169,7 +172,7 @@ func (s *storage) deploy() (name string, isRefused bool) {
 				s.t.Errorf("%s is refused after the edits %q: %v\n%s", name, s.log, err, next)
 			}
 			// The cluster keeps the aliases of a refused program. So the one before it, which lacked them, may now be refused, too.
-			s.hasLostProgram = s.hasLostProgram || name == "forgotten aliases are added" && s.mayWait("", false)
+			s.hasLostProgram = s.hasLostProgram || (name == "forgotten aliases are added" && s.mayWait("", false))
 			return name, true
 		}
 		s.draft, s.log = next, append(s.log, name)
@@ -198,7 +201,8 @@ func (s *storage) mustAccept(edit string, next *draft, refusal error) bool {
 // check lets the last program finish all work. It returns how many sorts of data wait.
 func (s *storage) check() (waiting int) {
 	s.isLast = true
-	r, ctx := s.release(s.draft), s.t.Context()
+	r := s.release(s.draft)
+	ctx := s.t.Context()
 	node := s.v.mustStart(r.host)
 	defer node.Close()
 	s.must(r.call(ctx, node, "State", "Data", nil))
@@ -221,7 +225,7 @@ func (s *storage) check() (waiting int) {
 	defer s.mu.Unlock()
 	for sort, want := range s.want {
 		isReported := slices.ContainsFunc(list.GetUnserved(), func(w *adminv1.StoredWork) bool {
-			return w.GetKind() == "p0.Bill" && (w.GetMethod() == "Do"+sort || !isFound && w.GetActors() > 0)
+			return w.GetKind() == "p0.Bill" && (w.GetMethod() == "Do"+sort || (!isFound && w.GetActors() > 0))
 		})
 		switch got := s.got[sort]; {
 		case len(got) == 0 && isReported && s.mayWait(sort, isFound):
@@ -241,7 +245,7 @@ func (s *storage) mayWait(sort string, hasKind bool) bool {
 		return !slices.Contains(s.draft.aliases, "p0.Bill") && len(s.draft.names) > 1
 	}
 	m := s.draft.method(sort)
-	lacksName := m.isRemoved || m.name != m.names[0] && !slices.Contains(m.aliases, m.names[0])
+	lacksName := m.isRemoved || (m.name != m.names[0] && !slices.Contains(m.aliases, m.names[0]))
 	mayBeProcess := sort == "Process" || slices.Contains(s.processes, sort)
-	return lacksName || m.options == "" || mayBeProcess && !strings.Contains(m.options, "process")
+	return lacksName || m.options == "" || (mayBeProcess && !strings.Contains(m.options, "process"))
 }

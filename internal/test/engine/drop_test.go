@@ -89,7 +89,8 @@ func TestDropLeavesNothing(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
 		shop := s.release(shopSource("a", everything, ""))
 		s.fill(shop)
-		operator, host := s.mustStart(cells[number]()), s.mustStart(shop.host, cajun.WithName("host"))
+		operator := s.mustStart(cells[number]())
+		host := s.mustStart(shop.host, cajun.WithName("host"))
 		if _, err := dropKind(t.Context(), operator, "a.Shop", false); connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.HasSuffix(err.Error(), "host a.Shop: host") {
 			t.Errorf("with a host, the error is %v", err)
 		}
@@ -100,7 +101,8 @@ func TestDropLeavesNothing(t *testing.T) {
 		if want := "[collection entries = 1: 3 actors history: 3 actors : 3 actors Book: 150 elements of queues Collect: 1 process]"; fmt.Sprint(plan) != want || err != nil {
 			t.Errorf("the plan is %v, and the error %v", plan, err)
 		}
-		if time.Sleep(time.Second); unservedOf(t, operator) != nil {
+		time.Sleep(time.Second)
+		if unservedOf(t, operator) != nil {
 			t.Errorf("these are still reported: %v", unservedOf(t, operator))
 		}
 		keys, err := s.metadata.List(t.Context(), "/cajun/")
@@ -154,7 +156,8 @@ func TestMessagesForDroppedKindBecomeDeadLetters(t *testing.T) {
 			s.mustStart(shop.host)
 			time.Sleep(time.Minute)
 			actor, err := node.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "b.Shop", Key: "s"})
-			if s.wantWork("k"); err != nil || len(actor.GetDeadLetters()) != 1 || !strings.Contains(actor.String(), "does not have the kind a.Shop any more") {
+			s.wantWork("k")
+			if err != nil || len(actor.GetDeadLetters()) != 1 || !strings.Contains(actor.String(), "does not have the kind a.Shop any more") {
 				t.Errorf("after a restart: %t, the sender is %v, %v", restarts, actor, err)
 			}
 		})
@@ -221,7 +224,8 @@ func TestSlowDropSparesNextKind(t *testing.T) {
 // TestKindIsDroppedBeforeHostJoins drops a kind when a node has registered it, and is no member yet.
 func TestKindIsDroppedBeforeHostJoins(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
-		shop, operator := s.release(shopSource("a", "", "")), s.mustStart()
+		shop := s.release(shopSource("a", "", ""))
+		operator := s.mustStart()
 		s.fill(shop)
 		synctest.Wait() // until the operator's node has seen the host leave
 		_, err := s.start(shop.host, cajun.WithMetadata(heldMetadata{s.metadata, sync.OnceFunc(func() { s.check(dropKind(t.Context(), operator, "a.Shop", false)) })}))
@@ -233,9 +237,12 @@ func TestKindIsDroppedBeforeHostJoins(t *testing.T) {
 
 func TestLateAliasOfKind(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
-		first, forgot, mended := s.release(shopSource("a", "", "")), s.release(shopSource("b", "", "")), s.release(shopSource("b", `aliases: "a.Shop"`, ""))
+		first := s.release(shopSource("a", "", ""))
+		forgot := s.release(shopSource("b", "", ""))
+		mended := s.release(shopSource("b", `aliases: "a.Shop"`, ""))
 		s.fill(first)
-		client, node := s.mustStart(cajun.WithClientOnly()), s.mustStart(forgot.host, cajun.WithName("forgetful"))
+		client := s.mustStart(cajun.WithClientOnly())
+		node := s.mustStart(forgot.host, cajun.WithName("forgetful"))
 		if _, err := s.start(mended.host); !strings.Contains(fmt.Sprint(err), "these nodes host b.Shop: forgetful") {
 			t.Errorf("beside a host, the error is %v", err)
 		}
@@ -261,7 +268,8 @@ func TestRemovedOptionsLeaveNoData(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
 		full := s.release(shopSource("a", everything, ""))
 		s.fill(full)
-		old, node := s.mustStart(full.host), s.mustStart(s.release(shopSource("a", "", "")).host)
+		old := s.mustStart(full.host)
+		node := s.mustStart(s.release(shopSource("a", "", "")).host)
 		if plan, _ := dropKind(t.Context(), node, "a.Shop", true); plan != nil {
 			t.Errorf("beside a host that declares everything, the plan is %v", plan)
 		}
@@ -296,10 +304,12 @@ func TestHistoryKeepsItsTTLWithoutOption(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
 		s.fill(s.release(shopSource("a", "history: true history_ttl: {seconds: 120}", "")))
 		node := s.mustStart(s.release(shopSource("a", "", "")).host)
-		if time.Sleep(time.Minute); s.rowsOf("k2", rowspec.HistoryNumber) != 1 || unservedOf(t, node) != nil {
+		time.Sleep(time.Minute)
+		if s.rowsOf("k2", rowspec.HistoryNumber) != 1 || unservedOf(t, node) != nil {
 			t.Errorf("a young entry is gone, or these are reported: %v", unservedOf(t, node))
 		}
-		if time.Sleep(2 * time.Minute); s.rowsOf("k2", rowspec.HistoryNumber) != 0 {
+		time.Sleep(2 * time.Minute)
+		if s.rowsOf("k2", rowspec.HistoryNumber) != 0 {
 			t.Error("an old entry is left")
 		}
 	})

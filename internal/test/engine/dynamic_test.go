@@ -289,7 +289,8 @@ func TestConcurrentRepeatIsReplayed(t *testing.T) {
 	<-gate.entered
 	go call()
 	gate.release()
-	a, b := <-replies, <-replies
+	a := <-replies
+	b := <-replies
 	if a.Replayed == b.Replayed {
 		t.Errorf("Replayed is %v and %v, want true for exactly one of the calls", a.Replayed, b.Replayed)
 	}
@@ -341,8 +342,10 @@ func (b *schemaless) Get(ctx context.Context, key string) (metadata.Entry, bool,
 // leave.
 func TestKindsStayKnownWhileStoreFails(t *testing.T) {
 	const name = "generation.v1.Grown"
-	older, newer := newGeneration(name, nil).withSchema(t), newGeneration(name, nil, "More").withSchema(t)
-	store, network := memmeta.New(), memlink.NewNetwork()
+	older := newGeneration(name, nil).withSchema(t)
+	newer := newGeneration(name, nil, "More").withSchema(t)
+	store := memmeta.New()
+	network := memlink.NewNetwork()
 	defer store.Close()
 	start := func(s metadata.Store, opts ...cajun.Option) *cajun.Node {
 		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(s), cajun.WithState(memstate.New()), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
@@ -382,7 +385,9 @@ func TestKindsStayKnownWhileStoreFails(t *testing.T) {
 // wait once for each host of the kind.
 func TestHangingStoreDelaysFirstCallOnce(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store, network, hosts := memmeta.New(), memlink.NewNetwork(), newStage().options()
+		store := memmeta.New()
+		network := memlink.NewNetwork()
+		hosts := newStage().options()
 		defer store.Close()
 		start := func(s metadata.Store, opts ...cajun.Option) *cajun.Node {
 			n, err := cajun.Start(t.Context(), append(opts, cajun.WithMetadata(s), cajun.WithState(memstate.New()), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
@@ -437,7 +442,8 @@ func (g *generation) withSchema(t *testing.T) *generation {
 
 // TestOlderNodesHideNoMethods checks that callers still find a new method when a node without this method starts.
 func TestOlderNodesHideNoMethods(t *testing.T) {
-	older, newer := newGeneration("generation.v1.Grown", nil).withSchema(t), newGeneration("generation.v1.Grown", nil, "More").withSchema(t)
+	older := newGeneration("generation.v1.Grown", nil).withSchema(t)
+	newer := newGeneration("generation.v1.Grown", nil, "More").withSchema(t)
 	c := cajuntest.Start(t, 0)
 	client := c.Node(c.Add(cajun.WithClientOnly()))
 	knows := func() bool {

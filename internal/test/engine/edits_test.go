@@ -111,9 +111,11 @@ func aliasesText(all []string) (text string) {
 // String returns the file. Its method Data writes and reads the state and the row.
 func (d *draft) String() string {
 	var b strings.Builder
-	syntax, label := "proto3", ""
+	syntax := "proto3"
+	label := ""
 	if d.isProto2 {
-		syntax, label = "proto2", "optional"
+		syntax = "proto2"
+		label = "optional"
 	}
 	fmt.Fprintf(&b, `syntax = %q; package %s; import "cajun/v1/options.proto"; import "google/protobuf/empty.proto";
 service %s {
@@ -121,7 +123,8 @@ option (cajun.v1.actor) = {state: "%[2]s.%[4]s" rows: "%[2]s.$Rows" undo: UNDO_R
 rpc Data(None) returns (None);
 `, syntax, d.pkg, d.service, d.messages["State"].name, aliasesText(d.aliases))
 	for _, m := range d.methods {
-		request, reply := d.messages[m.sort].name, "google.protobuf.Empty"
+		request := d.messages[m.sort].name
+		reply := "google.protobuf.Empty"
 		if m.sort == "Reply" {
 			request, reply = reply, request
 		}
@@ -181,7 +184,8 @@ func fieldEdits() map[string]edit {
 		"FIELD_NO_DELETE_UNLESS_NUMBER_RESERVED": func(r *rand.Rand, d *draft, _ *draftMessage, _ *draftField) bool {
 			for _, sort := range messageSorts {
 				if m := d.messages[sort]; len(m.removed) > 0 {
-					m.fields, m.removed = append(m.fields, d.newField(m.removed[0], pick(r, scalars))), m.removed[1:]
+					m.fields = append(m.fields, d.newField(m.removed[0], pick(r, scalars)))
+					m.removed = m.removed[1:]
 					return true
 				}
 			}
@@ -189,7 +193,8 @@ func fieldEdits() map[string]edit {
 		},
 		"FIELD_NO_DELETE_UNLESS_NAME_RESERVED": func(r *rand.Rand, d *draft, m *draftMessage, f *draftField) bool {
 			added := d.newField(f.number, f.kind)
-			if f.number = d.meanings; r.IntN(2) == 0 {
+			f.number = d.meanings
+			if r.IntN(2) == 0 {
 				m.fields = append(m.fields, added)
 			}
 			return true
@@ -207,9 +212,11 @@ func fieldEdits() map[string]edit {
 			return isPlain(f)
 		},
 		"FIELD_SAME_CARDINALITY": func(r *rand.Rand, _ *draft, _ *draftMessage, f *draftField) bool {
-			fits, before := isPlain(f), f.label
+			fits := isPlain(f)
+			before := f.label
 			if f.label = pick(r, []string{"", "optional", "repeated", "map"}); f.label == "map" {
-				f.label, f.kind = "", "map<int32, "+f.kind+">"
+				f.label = ""
+				f.kind = "map<int32, " + f.kind + ">"
 			}
 			return fits && (f.label != before || !isPlain(f))
 		},
@@ -393,7 +400,8 @@ func (d *draft) read(sort string, m protoreflect.Message) meaning {
 
 func (d *draft) readInto(all meaning, path, sort string, m protoreflect.Message) {
 	for _, f := range d.messages[sort].fields {
-		field, at := m.Descriptor().Fields().ByNumber(protoreflect.FieldNumber(f.number)), fmt.Sprint(path, "/", f.meaning)
+		field := m.Descriptor().Fields().ByNumber(protoreflect.FieldNumber(f.number))
+		at := fmt.Sprint(path, "/", f.meaning)
 		var values []protoreflect.Value
 		switch v := m.Get(field); {
 		case field.IsMap():
@@ -430,7 +438,7 @@ func (d *draft) readInto(all meaning, path, sort string, m protoreflect.Message)
 // differsFrom returns the first thing that both messages have a field for, and that differs. A new field must be empty.
 func (got meaning) differsFrom(want meaning) string {
 	for at, value := range got {
-		if stored, had := want[at]; had && stored != value || !had && strings.HasSuffix(at, " count") && value != "0" {
+		if stored, had := want[at]; (had && stored != value) || (!had && strings.HasSuffix(at, " count") && value != "0") {
 			return fmt.Sprintf("%s is %q, and was %q", at, value, stored)
 		}
 	}

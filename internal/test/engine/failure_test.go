@@ -62,7 +62,8 @@ func TestPanics(t *testing.T) {
 		w.on("panic", func(context.Context, *cajun.Self) error { panic("ouch") })
 		w.on("goexit", func(context.Context, *cajun.Self) error { runtime.Goexit(); return nil })
 		ctx := testContext(t)
-		stateful, stateless := w.counterOn(0, owner, "c"), w.echoOn(0, owner, "e")
+		stateful := w.counterOn(0, owner, "c")
+		stateless := w.echoOn(0, owner, "e")
 		if _, err := stateful.Add(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 			t.Fatal(err)
 		}
@@ -192,7 +193,8 @@ func TestFailingHooks(t *testing.T) {
 func TestCallCyclesAreRefused(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.echoOn(0, owner, "a"), w.echoOn(0, 1-owner, "b")
+		a := w.echoOn(0, owner, "a")
+		b := w.echoOn(0, 1-owner, "b")
 		var aAgain, bAgain probev1cajun.EchoPid
 		w.on("self", func(ctx context.Context, self *cajun.Self) error {
 			_, err := probev1cajun.NewEchoPid(self, self.Key()).Echo(ctx, &probev1.EchoRequest{})
@@ -249,7 +251,8 @@ func TestContextEndsWithItsTurn(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		kept := make(chan context.Context, 1)
 		w.on("keep", func(ctx context.Context, _ *cajun.Self) error { kept <- ctx; return nil })
-		pid, other := w.echoOn(0, owner, "a"), w.echoOn(0, owner, "b")
+		pid := w.echoOn(0, owner, "a")
+		other := w.echoOn(0, owner, "b")
 		if _, err := pid.Echo(testContext(t), &probev1.EchoRequest{Text: "keep"}); err != nil {
 			t.Fatal(err)
 		}

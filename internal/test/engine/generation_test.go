@@ -61,7 +61,8 @@ func TestNewMethodsRunOnUpgradedNodes(t *testing.T) {
 
 func testNewMethodsRunOnUpgradedNodes(t *testing.T) {
 	ctx := testContext(t)
-	older, newer := newGeneration("probe.v1.Grown", nil), newGeneration("probe.v1.Grown", nil, "More")
+	older := newGeneration("probe.v1.Grown", nil)
+	newer := newGeneration("probe.v1.Grown", nil, "More")
 	wire := newTap()
 	var sent atomic.Int64
 	c := cajuntest.Start(t, 0, cajun.WithTransport(wire))
@@ -129,14 +130,16 @@ func TestNewActorsStartWhereMethodExists(t *testing.T) {
 
 func testNewActorsStartWhereMethodExists(t *testing.T) {
 	ctx := testContext(t)
-	older, newer := newGeneration("probe.v1.Grown", nil), newGeneration("probe.v1.Grown", nil, "More")
+	older := newGeneration("probe.v1.Grown", nil)
+	newer := newGeneration("probe.v1.Grown", nil, "More")
 	c := cajuntest.Start(t, 0)
 	c.Add(older.host())
 	c.Add(newer.host())
 	for _, key := range []string{"a", "b", "c", "d", "e", "f", "g", "h"} {
 		brief, cancel := context.WithTimeout(ctx, 5*time.Second)
 		_, err := newer.more[0].Call(brief, newer.pid(c.Client(), key), new(probev1.EchoRequest))
-		if cancel(); err != nil {
+		cancel()
+		if err != nil {
 			t.Errorf("the call of key %s failed: %v", key, err)
 		}
 	}
@@ -147,7 +150,8 @@ func testNewActorsStartWhereMethodExists(t *testing.T) {
 func TestCallersWithNewKindName(t *testing.T) {
 	t.Parallel()
 	ctx := testContext(t)
-	older, newer := newGeneration("probe.v0.Grown", nil), newGeneration("probe.v1.Grown", []string{"probe.v0.Grown"}, "More")
+	older := newGeneration("probe.v0.Grown", nil)
+	newer := newGeneration("probe.v1.Grown", []string{"probe.v0.Grown"}, "More")
 	c := cajuntest.Start(t, 1, older.host())
 	r, err := newer.say.Call(ctx, newer.pid(c.Client(), "a"), new(probev1.EchoRequest))
 	if err != nil || r.GetText() != "said" {

@@ -303,7 +303,9 @@ func (h *history) transact(ctx context.Context, from *cajun.Node, p program) err
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.time++
-	c.answer, c.err, c.returned = answer, err, h.time
+	c.answer = answer
+	c.err = err
+	c.returned = h.time
 	if answer != nil {
 		return nil
 	}

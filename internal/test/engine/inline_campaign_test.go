@@ -114,7 +114,9 @@ func (c *turnsCampaign) handle(ctx context.Context, self *cajun.Self) (err error
 // call makes a call and checks that it returns at its deadline at the latest.
 func (c *turnsCampaign) call(t *testing.T, rnd *rand.Rand) {
 	from := []cajun.Caller{c.Node(0), c.Node(0), c.client}[rnd.IntN(3)]
-	a, method, limit := rnd.IntN(campaignActors), rnd.IntN(5), time.Duration(5+rnd.IntN(60))*time.Millisecond
+	a := rnd.IntN(campaignActors)
+	method := rnd.IntN(5)
+	limit := time.Duration(5+rnd.IntN(60)) * time.Millisecond
 	ctx, cancel := context.WithTimeout(t.Context(), limit)
 	defer cancel()
 	if rnd.IntN(20) == 0 {
@@ -122,7 +124,8 @@ func (c *turnsCampaign) call(t *testing.T, rnd *rand.Rand) {
 		time.AfterFunc(limit, cancel)
 	}
 	ctx = cajun.WithHeader(cajun.WithHeader(ctx, "what", fmt.Sprint(rnd.IntN(1e9))), "outermost", "yes")
-	began, done := time.Now(), make(chan struct{})
+	began := time.Now()
+	done := make(chan struct{})
 	go func() { // a handler may end this goroutine
 		defer close(done)
 		switch e, n := c.echo(from, a), counterFrom(from, fmt.Sprint(a)); method {

@@ -138,7 +138,8 @@ func TestInlineCallsKeepTheirOrder(t *testing.T) {
 	next := map[string]int{}
 	w.on("count", func(ctx context.Context, _ *cajun.Self) error {
 		call, _ := cajun.CallFrom(ctx)
-		caller, number := call.Header("caller"), call.Header("number")
+		caller := call.Header("caller")
+		number := call.Header("number")
 		mu.Lock()
 		defer mu.Unlock()
 		if want := fmt.Sprint(next[caller]); number != want {
@@ -274,7 +275,8 @@ func BenchmarkNestedCall(b *testing.B) {
 			}
 			return m.Call(ctx, cajun.NewPid(self, kind, "inner"), r)
 		})))
-	ctx, outer := testContext(b), cajun.NewPid(w.Node(0), kind, "outer")
+	ctx := testContext(b)
+	outer := cajun.NewPid(w.Node(0), kind, "outer")
 	b.ReportAllocs()
 	for b.Loop() {
 		if _, err := m.Call(ctx, outer, &probev1.EchoRequest{}); err != nil {

@@ -36,14 +36,16 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 		before := version()
 		w.Kill(1)
 		during(time.Minute)
-		if w.Advance(4 * time.Hour); w.keysLeft() != 1 {
+		w.Advance(4 * time.Hour)
+		if w.keysLeft() != 1 {
 			t.Errorf("%d keys are left, want the second one", w.keysLeft())
 		}
 		clock := engine.PartsOf(w.Node(0).Runtime()).Actors().Clock
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(22*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		if during(16 * time.Minute); w.keysLeft() != 0 || version() != before {
+		during(16 * time.Minute)
+		if w.keysLeft() != 0 || version() != before {
 			t.Errorf("%d keys are left after %d commits", w.keysLeft(), version()-before)
 		}
 	})
@@ -60,7 +62,8 @@ func TestYoungNodesPruneKeys(t *testing.T) {
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(27*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		if during(2 * time.Minute); w.keysLeft() != 0 {
+		during(2 * time.Minute)
+		if w.keysLeft() != 0 {
 			t.Errorf("%d keys are left", w.keysLeft())
 		}
 	})

@@ -82,7 +82,8 @@ func (w *keyedWorld) keysLeft() (n int) {
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		if n += len(page.Rows); !page.More {
+		n += len(page.Rows)
+		if !page.More {
 			return n
 		}
 		q.Spans[0].From = page.Rows[len(page.Rows)-1].Name + "\x00"
@@ -112,12 +113,14 @@ func findStored(t testing.TB, store state.Store, kind, key string) state.Actor {
 // of the sweep.
 func copyKey(t testing.TB, store state.Store, kind, key string, n int) {
 	t.Helper()
-	c, record := state.Commit{Actor: findStored(t, store, kind, key)}, new(statev1.ActorRecord)
+	c := state.Commit{Actor: findStored(t, store, kind, key)}
+	record := new(statev1.ActorRecord)
 	stored, err := state.Peek(t.Context(), store, c.Actor, &c.Fence)
 	if err == nil {
 		err = proto.Unmarshal(stored.Record, record)
 	}
-	if record.KeySweep = nil; err == nil {
+	record.KeySweep = nil
+	if err == nil {
 		c.Record, err = proto.Marshal(record)
 	}
 	if len(record.GetState()) > 0 {
@@ -156,7 +159,8 @@ func TestManyKeys(t *testing.T) {
 		if left := w.keysLeft(); left != n+51 {
 			t.Fatalf("%d of %d keys are left before their time", left, n+51)
 		}
-		owner, steps := w.Owner(w.a), new(atomic.Int64)
+		owner := w.Owner(w.a)
+		steps := new(atomic.Int64)
 		w.faults.SetReadPlan(func(_ context.Context, _ state.RowQuery, isAnswer bool) error {
 			if isAnswer && steps.Add(1) > 20 {
 				return statetest.ErrReadLost
@@ -207,7 +211,8 @@ func TestKeysOfMailboxShareARead(t *testing.T) {
 func TestKeysWithFaults(t *testing.T) {
 	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
 		w.seed(1000)
-		random, chance := statetest.Random(1+seed.First(t), 0.05), seed.For(t)
+		random := statetest.Random(1+seed.First(t), 0.05)
+		chance := seed.For(t)
 		w.faults.SetPlan(func(write statetest.Write) statetest.Fate {
 			if len(write.Commits) == 0 || write.Commits[0].Actor.Shard.Kind != probev1cajun.CounterKind {
 				return statetest.Deliver // a node must be able to start
@@ -215,7 +220,8 @@ func TestKeysWithFaults(t *testing.T) {
 			return random(write)
 		})
 		w.faults.SetReadPlan(func(context.Context, state.RowQuery, bool) error {
-			if time.Sleep(chance.Below(3 * time.Millisecond)); chance.IntN(8) == 0 {
+			time.Sleep(chance.Below(3 * time.Millisecond))
+			if chance.IntN(8) == 0 {
 				return statetest.ErrReadLost
 			}
 			return nil
@@ -297,7 +303,8 @@ func TestLostReadIsNoReply(t *testing.T) {
 
 func TestFewKeysLeaveWithoutCalls(t *testing.T) {
 	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
-		if w.Advance(27 * time.Hour); w.keysLeft() != 0 {
+		w.Advance(27 * time.Hour)
+		if w.keysLeft() != 0 {
 			t.Error("the key of an actor without other work stays")
 		}
 		w.on("set", func(ctx context.Context, self *cajun.Self) error {
@@ -308,10 +315,12 @@ func TestFewKeysLeaveWithoutCalls(t *testing.T) {
 		}
 		synctest.Wait()
 		for sum := range int64(2) {
-			if w.add("first", 2+sum); sum == 1 {
+			w.add("first", 2+sum)
+			if sum == 1 {
 				w.Kill(w.Owner(w.a))
 			}
-			if w.Advance(27 * time.Hour); w.keysLeft() != 0 {
+			w.Advance(27 * time.Hour)
+			if w.keysLeft() != 0 {
 				t.Error("the key of an actor with a timer stays")
 			}
 		}
@@ -332,7 +341,8 @@ func TestDeletedActorWithManyKeys(t *testing.T) {
 			t.Fatal(err)
 		}
 		for hour := 1; hour <= 27; hour++ {
-			if w.skip(time.Hour - time.Minute); hour == 23 && w.keysLeft() != 1 {
+			w.skip(time.Hour - time.Minute)
+			if hour == 23 && w.keysLeft() != 1 {
 				t.Errorf("%d keys are left, want the last one", w.keysLeft())
 			}
 		}
@@ -411,7 +421,8 @@ func (n keyedNote) EditOnce(context.Context, *probev1.NoteRequest) (*probev1.Not
 func benchmarkKeys(b *testing.B, store state.Store, n int) {
 	host := probev1cajun.HostNote(func(_ *cajun.Self, s *probev1.NoteState) (keyedNote, error) { return keyedNote{state: s}, nil })
 	node := cajuntest.Start(b, 1, host, cajun.WithState(store)).Node(0)
-	pid, next := probev1cajun.NewNotePid(node, "bench"), new(atomic.Int64)
+	pid := probev1cajun.NewNotePid(node, "bench")
+	next := new(atomic.Int64)
 	call := func(key string) {
 		if _, err := pid.EditOnce(cajun.WithIdempotencyKey(b.Context(), key), new(probev1.NoteRequest)); err != nil {
 			b.Error(err)
@@ -420,7 +431,8 @@ func benchmarkKeys(b *testing.B, store state.Store, n int) {
 	call("first")
 	copyKey(b, store, probev1cajun.NoteKind, "bench", n)
 	call("second")
-	id, actors := findStored(b, store, probev1cajun.NoteKind, "bench"), engine.PartsOf(node.Runtime()).Actors()
+	id := findStored(b, store, probev1cajun.NoteKind, "bench")
+	actors := engine.PartsOf(node.Runtime()).Actors()
 	b.Run("load", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {

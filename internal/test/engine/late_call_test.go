@@ -154,7 +154,8 @@ func (s *scene) wantSum(key string, want int64) {
 // must not take the lock as a proof that x is unchanged.
 func TestLateCallHidesNoChange(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		y, x := s.at(1, "y"), s.at(2, "x")
+		y := s.at(1, "y")
+		x := s.at(2, "x")
 		first := true
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
@@ -178,7 +179,9 @@ func TestLateCallHidesNoChange(t *testing.T) {
 // store the transaction, because it would also store the waiting turns of the local actor, which then run again.
 func TestLateCallKeepsNothing(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		root, local, x := s.at(0, "root"), s.at(0, "local"), s.at(1, "x")
+		root := s.at(0, "root")
+		local := s.at(0, "local")
+		x := s.at(1, "x")
 		s.allSucceed(time.Second, s.addAfter(0, x, 1), func() error {
 			during(time.Millisecond)
 			return s.add(testContext(t), s.Node(0), root, 0, func(ctx context.Context, from cajun.Caller) error {
@@ -219,7 +222,8 @@ func TestLateCallShowsNothingUnstored(t *testing.T) {
 // the first one has to succeed.
 func TestLateCallUndoesNothing(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		y, x := s.at(1, "y"), s.at(2, "x")
+		y := s.at(1, "y")
+		x := s.at(2, "x")
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 20*time.Millisecond, y, 0, detached(60*time.Millisecond, s.adding(x, 1000)))
@@ -236,7 +240,8 @@ func TestLateCallUndoesNothing(t *testing.T) {
 // TestLateHandlerIsInterrupted makes a late handler and a later one of the same transaction call each other.
 func TestLateHandlerIsInterrupted(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		y, x := s.at(1, "y"), s.at(2, "x")
+		y := s.at(1, "y")
+		x := s.at(2, "x")
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 20*time.Millisecond, y, 1000, detached(30*time.Millisecond, s.adding(x, 1000)))
@@ -278,14 +283,17 @@ func TestLateChangeEndsAfterReload(t *testing.T) {
 // TestReadIsKnownThroughAnotherNode reads a local actor whose changes are not stored, and reaches it again through another node.
 func TestReadIsKnownThroughAnotherNode(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		root, x, y := s.at(0, "root"), s.at(0, "x"), s.at(1, "y")
+		root := s.at(0, "root")
+		x := s.at(0, "x")
+		y := s.at(1, "y")
 		s.allSucceed(time.Second, s.addAfter(0, x, 5), func() error {
 			return s.add(testContext(t), s.Node(0), root, 0, func(ctx context.Context, from cajun.Caller) error {
 				sum, err := s.read(ctx, from, x, nil)
 				return errors.Join(err, s.add(ctx, from, y, 0, s.adding(x, sum)))
 			})
 		})
-		if s.wantSum(x, 10); s.runsOf(root) != 1 {
+		s.wantSum(x, 10)
+		if s.runsOf(root) != 1 {
 			t.Errorf("the root has run %d times, although nothing was in its way", s.runsOf(root))
 		}
 	})
@@ -294,7 +302,8 @@ func TestReadIsKnownThroughAnotherNode(t *testing.T) {
 // TestAbandonedCallFails returns from a transaction while a goroutine's call runs. That call is not stored, and must say so.
 func TestAbandonedCallFails(t *testing.T) {
 	inBothWays(t, 2, func(t *testing.T, s *scene, transact func(body) error) {
-		x, result := s.at(1, "x"), make(chan error, 1)
+		x := s.at(1, "x")
+		result := make(chan error, 1)
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				go func() { result <- s.add(context.WithoutCancel(ctx), from, x, 1, takes(5*time.Millisecond)) }()
@@ -320,12 +329,14 @@ func newTableStore(actors int) *tableStore {
 
 func (s *tableStore) Limits() state.Limits {
 	limits := s.slowStore.Limits()
-	limits.Statements, limits.Commits = 1000, s.actors
+	limits.Statements = 1000
+	limits.Commits = s.actors
 	return limits
 }
 
 func (s *tableStore) Commit(ctx context.Context, commits []state.Commit) error {
-	plain, n := append([]state.Commit(nil), commits...), 0
+	plain := append([]state.Commit(nil), commits...)
+	n := 0
 	for i := range plain {
 		n, plain[i].Statements = n+len(plain[i].Statements), nil
 	}

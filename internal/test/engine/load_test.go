@@ -31,7 +31,8 @@ func (s *slowReads) wait(ctx context.Context, count *atomic.Int64) {
 	if !s.isSlow.Load() {
 		return
 	}
-	if count.Add(1); !sleep.For(ctx, time.Second) {
+	count.Add(1)
+	if !sleep.For(ctx, time.Second) {
 		s.cancelled.Add(1)
 	}
 }
@@ -58,7 +59,8 @@ func TestLoadsEndWithCallers(t *testing.T) {
 	const short, long = 300 * time.Millisecond, time.Minute
 	for owner, name := range []string{"local", "remote"} {
 		t.Run(name, func(t *testing.T) {
-			store, log := &slowReads{Store: memstate.New()}, new(logBuffer)
+			store := &slowReads{Store: memstate.New()}
+			log := new(logBuffer)
 			fakeTimeOnce(t, func(t *testing.T, w *world) {
 				a := w.counterOn(0, owner, "a")
 				call := func(patience time.Duration, cancels bool) {
@@ -71,7 +73,7 @@ func TestLoadsEndWithCallers(t *testing.T) {
 					defer cancel()
 					_, err := a.Add(ctx, &probev1.AddRequest{Amount: 1})
 					// The node of a remote caller cannot know the outcome.
-					if (err == nil) != (patience == long) || err != nil && owner == 0 && cajun.OutcomeOf(err) != guarantee.NotExecuted {
+					if (err == nil) != (patience == long) || (err != nil && owner == 0 && cajun.OutcomeOf(err) != guarantee.NotExecuted) {
 						t.Errorf("a caller with %v got %v", patience, err)
 					}
 				}
@@ -112,7 +114,8 @@ func TestLoadsEndWithCallers(t *testing.T) {
 // TestTakeOverReadsFewAgendas lets a node with a slow store take over many shards, of which three have a timer.
 func TestTakeOverReadsFewAgendas(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store, log := &slowReads{Store: memstate.New()}, new(logBuffer)
+		store := &slowReads{Store: memstate.New()}
+		log := new(logBuffer)
 		w := newWorld(t, 1, cajun.WithState(store), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 		for i := range 300 {
 			if _, err := counterFrom(w.Node(0), fmt.Sprint(i)).Get(testContext(t), &probev1.GetRequest{}); err != nil {

@@ -23,7 +23,8 @@ var year9999 = time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
 // TestLongestTimeouts makes slow calls of each sort, with the longest timeout and with a deadline in the last year.
 func TestLongestTimeouts(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, slow := w.counterOn(0, owner, "a"), &probev1.AddRequest{Amount: 1, Script: "slow"}
+		a := w.counterOn(0, owner, "a")
+		slow := &probev1.AddRequest{Amount: 1, Script: "slow"}
 		w.on("slow", func(ctx context.Context, self *cajun.Self) error {
 			during(2 * time.Second)
 			if _, err := counterFrom(self, "b").AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {

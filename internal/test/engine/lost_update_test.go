@@ -32,7 +32,8 @@ func (w *world) sending(target string, n int) {
 func TestLostRemoval(t *testing.T) {
 	losing(t, func(t *testing.T, w *world, lose func(string)) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 0, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 0, "b")
 		other := counterFrom(w.Node(0), sameShard(key(a), 1)[0])
 		w.sending(key(b), 1)
 		lose("o/")
@@ -51,7 +52,8 @@ func TestLostRemoval(t *testing.T) {
 // TestLostResend checks that a resent dead letter does not block later messages if the first commits of Resend fail.
 func TestLostResend(t *testing.T) {
 	losing(t, func(t *testing.T, w *world, lose func(string)) {
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 0, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 0, "b")
 		refuse := true
 		w.on("poison", func(context.Context, *cajun.Self) error {
 			if refuse {
@@ -84,7 +86,8 @@ func TestHandledMessageIsNoDeadLetter(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		tap := newTap()
 		w := newWorld(t, 3, cajun.WithTransport(tap))
-		sender, target := w.counterOn(0, 2, "sender"), w.counterOn(0, 1, "target")
+		sender := w.counterOn(0, 2, "sender")
+		target := w.counterOn(0, 1, "target")
 		one := w.Node(1).ID()
 		handled := make(chan struct{}, 1)
 		w.on("note", func(context.Context, *cajun.Self) error { handled <- struct{}{}; return nil })

@@ -19,7 +19,8 @@ import (
 // TestMessageToBusyActor checks that a message waits for a busy actor, and does not become a dead letter.
 func TestMessageToBusyActor(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, owner, "b")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, owner, "b")
 		w.on("busy", func(context.Context, *cajun.Self) error { time.Sleep(10600 * time.Millisecond); return nil })
 		over := make(chan struct{})
 		go func() {
@@ -48,7 +49,8 @@ func TestAttemptsOfMessagesToStatelessActors(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 				ctx := testContext(t)
-				a, e := w.counterOn(0, 0, "a"), w.echoOn(0, owner, "e")
+				a := w.counterOn(0, 0, "a")
+				e := w.echoOn(0, owner, "e")
 				w.on("slow", func(ctx context.Context, _ *cajun.Self) error { <-ctx.Done(); return ctx.Err() })
 				r := &probev1.EchoRequest{Text: "slow"}
 				w.on("send", func(ctx context.Context, self *cajun.Self) error {

@@ -83,7 +83,8 @@ func TestRetriesDuringLongOutage(t *testing.T) {
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
-				sender, target := w.counterOn(0, 1+owner, "sender"), w.counterOn(0, 2-owner, "target")
+				sender := w.counterOn(0, 1+owner, "sender")
+				target := w.counterOn(0, 2-owner, "target")
 				o := w.outage()
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "database"})
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 10})
@@ -123,7 +124,8 @@ func TestMessagesWaitForActivation(t *testing.T) {
 		for way, send := range storedBy {
 			t.Run(name+" "+way, func(t *testing.T) {
 				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-					sender, target := w.counterOn(0, 0, "sender"), w.counterOn(0, owner, "target")
+					sender := w.counterOn(0, 0, "sender")
+					target := w.counterOn(0, owner, "target")
 					var mu sync.Mutex
 					away := true
 					mu.Lock()
@@ -163,7 +165,8 @@ func TestRetriesEndAfterADay(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
 				w := newWorld(t, 1)
-				sender, target := counterFrom(w.Node(0), "sender"), counterFrom(w.Node(0), "target")
+				sender := counterFrom(w.Node(0), "sender")
+				target := counterFrom(w.Node(0), "target")
 				o := w.outage()
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "database"})
 				w.Advance(cajun.RetryPeriod - time.Minute)
@@ -220,7 +223,8 @@ func TestRetryOptionsOfOneWayMethods(t *testing.T) {
 				t.Fatal(err)
 			}
 			w.Advance(2 * time.Hour)
-			runs, longest := o.times(), time.Duration(0)
+			runs := o.times()
+			longest := time.Duration(0)
 			for i := range runs[1:] {
 				pause := runs[i+1].Sub(runs[i])
 				longest = max(longest, pause)
@@ -312,7 +316,8 @@ func TestResendAndDiscardDuringRetries(t *testing.T) {
 			for _, what := range []string{"resend", "discard"} {
 				t.Run(fmt.Sprintf("%s of a message from %s, during an attempt %v", what, way, busy), func(t *testing.T) {
 					fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-						sender, target := w.counterOn(0, 0, "sender"), w.counterOn(0, owner, "target")
+						sender := w.counterOn(0, 0, "sender")
+						target := w.counterOn(0, owner, "target")
 						o := w.outage()
 						storedBy[way](t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "database"})
 						w.Advance(20 * time.Minute)
@@ -327,9 +332,11 @@ func TestResendAndDiscardDuringRetries(t *testing.T) {
 						} else {
 							o.end()
 						}
-						action, want := w.Node(0).Resend, int64(1)
+						action := w.Node(0).Resend
+						want := int64(1)
 						if what == "discard" {
-							action, want = w.Node(0).Discard, 0
+							action = w.Node(0).Discard
+							want = 0
 							if busy {
 								want = 1 // the running attempt still takes effect
 							}
@@ -376,7 +383,9 @@ func TestMessageIsRetriedAfterFailedCall(t *testing.T) {
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-				sender, target, b := w.counterOn(0, 0, "sender"), w.counterOn(0, owner, "target"), w.counterOn(0, 1, "b")
+				sender := w.counterOn(0, 0, "sender")
+				target := w.counterOn(0, owner, "target")
+				b := w.counterOn(0, 1, "b")
 				o := w.outage()
 				w.on("call", func(ctx context.Context, self *cajun.Self) error {
 					_, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "database"})
@@ -402,7 +411,9 @@ func TestMessageIsRetriedAfterFailedCall(t *testing.T) {
 func TestOrderAfterBusyReceiver(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b"), w.counterOn(0, 0, "c")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 1+owner, "b")
+		c := w.counterOn(0, 0, "c")
 		var mu sync.Mutex
 		var runs []string
 		failed := make(chan struct{})

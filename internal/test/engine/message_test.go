@@ -75,7 +75,8 @@ func TestMessagesOfHandlers(t *testing.T) {
 func TestMessagesOfFailedTurns(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		target, sender := w.counterOn(0, 0, "target"), w.counterOn(0, owner, "sender")
+		target := w.counterOn(0, 0, "target")
+		sender := w.counterOn(0, owner, "sender")
 		fail := true
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			if err := counterFrom(self, key(target)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -128,7 +129,8 @@ func TestMessagesFromOutside(t *testing.T) {
 func TestMessagesOutliveTheirSender(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		target, sender := w.counterOn(0, owner, "target"), w.counterOn(0, 2, "sender")
+		target := w.counterOn(0, owner, "target")
+		sender := w.counterOn(0, 2, "sender")
 		gate := w.hold("wait")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			for range 5 {
@@ -193,7 +195,8 @@ func TestMessageOfInlineTurn(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1)
-		pid, target := w.echoOn(0, 0, "a"), w.counterOn(0, 0, "target")
+		pid := w.echoOn(0, 0, "a")
+		target := w.counterOn(0, 0, "target")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(target)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})

@@ -42,9 +42,11 @@ func (s *stage) hostMoving() cajun.Option {
 func TestUndoneCallKeepsMovedState(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		ctx, s := testContext(t), newStage()
+		ctx := testContext(t)
+		s := newStage()
 		w := &world{Cluster: cajuntest.Start(t, 2, s.hostMoving()), stage: s, t: t}
-		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 1, "b")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, 1, "b")
 		fails := func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 100})
 			if err == nil {
@@ -86,9 +88,11 @@ func TestUndoneCallKeepsMovedState(t *testing.T) {
 func TestRetriedTurnKeepsMovedState(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		ctx, s := testContext(t), newStage()
+		ctx := testContext(t)
+		s := newStage()
 		w := &world{Cluster: cajuntest.Start(t, 2, s.hostMoving()), stage: s, t: t}
-		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 1, "b")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, 1, "b")
 		runs := 0
 		w.on("reads a", func(ctx context.Context, self *cajun.Self) error {
 			if _, err := counterFrom(self, key(a)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{}); err != nil {
@@ -134,7 +138,8 @@ func (p *population) storedWith(label string) (actors int, versions uint64) {
 			for _, stored := range page {
 				after = stored.Key
 				versions += stored.Version
-				record, counter := new(statev1.ActorRecord), new(probev1.CounterState)
+				record := new(statev1.ActorRecord)
+				counter := new(probev1.CounterState)
 				if err := errors.Join(proto.Unmarshal(stored.Record, record), proto.Unmarshal(record.GetState(), counter)); err != nil {
 					p.t.Fatal(err)
 				}
@@ -170,7 +175,8 @@ func TestRefreshMovesValuesOfAllActors(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		const actors = 2000
-		ctx, p := testContext(t), populate(t)
+		ctx := testContext(t)
+		p := populate(t)
 		p.Add(p.options())
 		p.Add(p.options())
 		for i := range actors {
@@ -210,7 +216,8 @@ func TestRefreshMovesValuesOfAllActors(t *testing.T) {
 func TestRefreshNamesActorsThatFail(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		ctx, p := testContext(t), populate(t)
+		ctx := testContext(t)
+		p := populate(t)
 		p.Add(p.hostMoving())
 		for i := range 200 {
 			pid := counterFrom(p.Client(), fmt.Sprint(i))

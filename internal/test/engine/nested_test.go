@@ -96,8 +96,10 @@ func TestReadOnlyHandlersMayRead(t *testing.T) {
 // The call is stored with the handler's turn or not at all. Both actors answer later calls.
 func TestCallThatOutlivesItsHandler(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 0, "b")
-		done, arrived := make(chan error, 10), make(chan struct{}, 10)
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 0, "b")
+		done := make(chan error, 10)
+		arrived := make(chan struct{}, 10)
 		w.on("arrive", func(context.Context, *cajun.Self) error { arrived <- struct{}{}; return nil })
 		w.on("leaves", func(ctx context.Context, self *cajun.Self) error {
 			go func() {
@@ -158,7 +160,8 @@ func TestManyCallsOfOneTurn(t *testing.T) {
 func TestGoroutinesOfHandlers(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		x, b := w.echoOn(0, 1, "x"), w.counterOn(0, owner, "b")
+		x := w.echoOn(0, 1, "x")
+		b := w.counterOn(0, owner, "b")
 		var stray sync.WaitGroup
 		w.on("chain", func(ctx context.Context, self *cajun.Self) error {
 			for range 4 {

@@ -75,7 +75,8 @@ func TestRepeatAfterPassivation(t *testing.T) {
 		wire := newTap()
 		w := newWorld(t, 2, cajun.WithTransport(wire))
 		w.on("leave", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
-		stateful, stateless := w.counterOn(0, 1, "a"), w.echoOn(0, 1, "b")
+		stateful := w.counterOn(0, 1, "a")
+		stateless := w.echoOn(0, 1, "b")
 		for name, run := range map[string]func(context.Context) error{
 			"stateful": func(ctx context.Context) error {
 				_, err := stateful.AddOnce(ctx, &probev1.AddRequest{Script: "leave"})
@@ -86,7 +87,8 @@ func TestRepeatAfterPassivation(t *testing.T) {
 				return err
 			},
 		} {
-			before, swallowed := len(w.calls()), 0
+			before := len(w.calls())
+			swallowed := 0
 			wire.watch(func(_ string, f link.Frame) bool {
 				if f.Response == nil || swallowed > 2 || len(w.calls()) == before {
 					return true
@@ -285,7 +287,8 @@ func TestLateFrameOfAbandonedCall(t *testing.T) {
 			return true
 		})
 		// The frame arrives from node 2, because the receiver would drop a repeated frame of node 0.
-		stale.CallID.Session, stale.ID = w.Node(0).ID(), 1000
+		stale.CallID.Session = w.Node(0).ID()
+		stale.ID = 1000
 		wire.inject(w.Node(1).ID(), w.Node(2).ID(), link.Frame{Request: stale})
 		synctest.Wait()
 		if refusal == nil || refusal.Outcome != guarantee.NotExecuted || !strings.Contains(refusal.Message, "is deleted") {
@@ -303,7 +306,8 @@ func TestLimitOfUnfinishedCalls(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		wire := newTap()
 		w := newWorld(t, 2, cajun.WithTransport(wire))
-		pid, other := w.echoOn(0, 1, "a"), w.echoOn(0, 1, "b")
+		pid := w.echoOn(0, 1, "a")
+		other := w.echoOn(0, 1, "b")
 		sent := map[uint64]bool{}
 		wire.watch(func(_ string, f link.Frame) bool {
 			if f.Request == nil || f.Request.Key != key(pid) {

@@ -25,7 +25,8 @@ import (
 
 // stores returns the stores and the transport that each node needs.
 func stores(t testing.TB) cajun.Option {
-	m, s := memmeta.New(), memstate.New()
+	m := memmeta.New()
+	s := memstate.New()
 	t.Cleanup(func() { m.Close(); s.Close() })
 	return cajun.Options(cajun.WithMetadata(m), cajun.WithState(s), cajun.WithTransport(memlink.NewNetwork().Transport()),
 		cajun.WithLogger(slog.New(slog.DiscardHandler)))
@@ -200,7 +201,8 @@ func TestServices(t *testing.T) {
 func TestClientOnly(t *testing.T) {
 	t.Parallel()
 	s := newStage()
-	m, network := memmeta.New(), memlink.NewNetwork()
+	m := memmeta.New()
+	network := memlink.NewNetwork()
 	t.Cleanup(func() { m.Close() })
 	shared := cajun.Options(cajun.WithMetadata(m), cajun.WithTransport(network.Transport()))
 	var nodes [2]*cajun.Node

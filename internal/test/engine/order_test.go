@@ -74,7 +74,8 @@ func TestProgramOrderOfActors(t *testing.T) {
 				w := newWorld(t, 3)
 				w.slowly()
 				client := w.Client()
-				auction, account := counterFrom(client, "auction"), counterFrom(client, "account")
+				auction := counterFrom(client, "auction")
+				account := counterFrom(client, "account")
 				w.on("refund", func(ctx context.Context, self *cajun.Self) error {
 					for range 3 {
 						if err := counterFrom(self, "account").NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "slow"}); err != nil {
@@ -134,7 +135,8 @@ func TestProgramOrderOfCallers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 				w.slowly()
-				ctx, pid := testContext(t), w.counterOn(0, owner, "target")
+				ctx := testContext(t)
+				pid := w.counterOn(0, owner, "target")
 				var want int64
 				for round := range 4 {
 					var all sync.WaitGroup
@@ -163,7 +165,8 @@ func TestProgramOrderOfCallers(t *testing.T) {
 func TestProgramOrderOfDynamicCalls(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		w.slowly()
-		ctx, pid := testContext(t), w.counterOn(0, owner, "target")
+		ctx := testContext(t)
+		pid := w.counterOn(0, owner, "target")
 		call := func(method string, req proto.Message) *probev1.AddReply {
 			t.Helper()
 			kind, err := w.Node(0).Runtime().Kind(ctx, probev1cajun.CounterKind)
@@ -195,7 +198,8 @@ func TestProgramOrderOfDynamicCalls(t *testing.T) {
 func TestCallsPassFailingMessages(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 2, "a"), w.counterOn(0, owner, "b")
+		a := w.counterOn(0, 2, "a")
+		b := w.counterOn(0, owner, "b")
 		w.on("fail", func(context.Context, *cajun.Self) error { return errRehearsed })
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			for range 3 {
@@ -234,7 +238,8 @@ func TestErrorOfCallBehindBlockedMessage(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 3)
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 2, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 2, "b")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(b)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})
@@ -275,7 +280,8 @@ func TestMessageHandlerCallsSender(t *testing.T) {
 		for level, call := range map[string]func(probev1cajun.CounterPid, context.Context, *probev1.AddRequest) (*probev1.AddReply, error){
 			"once": probev1cajun.CounterPid.AddOnce, "sure": probev1cajun.CounterPid.AddSure, "most": probev1cajun.CounterPid.Add,
 		} {
-			a, b := w.counterOn(0, 1+owner, level+"-a"), w.counterOn(0, 1, level+"-b")
+			a := w.counterOn(0, 1+owner, level+"-a")
+			b := w.counterOn(0, 1, level+"-b")
 			w.on("send", func(ctx context.Context, self *cajun.Self) error {
 				return counterFrom(self, key(b)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "back"})
 			})
@@ -375,7 +381,8 @@ func TestCallBehindManyMessages(t *testing.T) {
 func TestMessageHandlerWithSlowCall(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		b, c := w.counterOn(0, owner, "b"), w.counterOn(0, 2, "c")
+		b := w.counterOn(0, owner, "b")
+		c := w.counterOn(0, 2, "c")
 		w.on("call", func(ctx context.Context, self *cajun.Self) error {
 			ctx, cancel := context.WithTimeout(ctx, 100*time.Millisecond)
 			defer cancel()
@@ -403,7 +410,8 @@ func TestMessageHandlersCallEachOther(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		pids, c := []probev1cajun.CounterPid{w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b")}, w.counterOn(0, 0, "c")
+		pids := []probev1cajun.CounterPid{w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b")}
+		c := w.counterOn(0, 0, "c")
 		for i, other := range []int{1, 0} {
 			w.on(fmt.Sprint("send", i), func(ctx context.Context, self *cajun.Self) error {
 				return counterFrom(self, key(pids[other])).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: fmt.Sprint("call", other)})

@@ -139,7 +139,8 @@ func (r *loadResult) String() string {
 
 // run returns when all calls have ended.
 func (l load) run(t *testing.T) *loadResult {
-	r, end := new(loadResult), time.Now().Add(l.lasts)
+	r := new(loadResult)
+	end := time.Now().Add(l.lasts)
 	var calls sync.WaitGroup
 	for i := 0; time.Now().Before(end); i++ {
 		calls.Go(func() {
@@ -169,7 +170,8 @@ func (r *loadResult) add(err error, took time.Duration, isSteady bool) {
 			r.quickly++
 		}
 	default:
-		r.failed, r.failure = r.failed+1, err
+		r.failed = r.failed + 1
+		r.failure = err
 	}
 }
 

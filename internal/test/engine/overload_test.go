@@ -147,8 +147,10 @@ func TestOutageRefusesNoPatientCallers(t *testing.T) {
 func TestBatchLeavesRoom(t *testing.T) {
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
 		s.commit.Store(int64(perActor / 2))
-		users, batch := adding(w.Node(0), "user", 40, 5*time.Second), adding(w.Node(0), "batch", 1500, time.Second)
-		users.timeout, batch.timeout = 250*time.Millisecond, time.Minute
+		users := adding(w.Node(0), "user", 40, 5*time.Second)
+		batch := adding(w.Node(0), "batch", 1500, time.Second)
+		users.timeout = 250 * time.Millisecond
+		batch.timeout = time.Minute
 		users.beside(t, func() { during(time.Second); batch.run(t).wantAllGood(t, "the batch", time.Minute) }).wantAllGood(t, "users", time.Second)
 	})
 }
@@ -185,7 +187,8 @@ func TestRefusalAfterResend(t *testing.T) {
 func TestCallerRefusesForFullNode(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
-		client, node := w.Client(), engine.PartsOf(w.Node(0).Runtime()).Actors()
+		client := w.Client()
+		node := engine.PartsOf(w.Node(0).Runtime()).Actors()
 		s.commit.Store(int64(perActor))
 		var early, late uint64
 		refused := func() uint64 { return node.Lanes()[0].Refused["commits"] }
@@ -239,7 +242,8 @@ func TestOthersAreNotRefused(t *testing.T) {
 				r := flood.beside(t, func() {
 					adding(w.Node(0), "other", capacity/5, flood.lasts).run(t).wantAllGood(t, "the others", time.Second)
 				})
-				if t.Log(r); r.good == 0 || r.refused+r.failed == 0 {
+				t.Log(r)
+				if r.good == 0 || r.refused+r.failed == 0 {
 					t.Errorf("the flood: %v, want successes and errors", r)
 				}
 			})
@@ -333,7 +337,8 @@ func TestDueWorkSharesTheNode(t *testing.T) {
 				if n := int(ran.Load() - before); n < 3*capacity/15 || r.good < 3*capacity/8 {
 					t.Errorf("%d ran beside these calls: %v", n, r)
 				}
-				if during(20 * time.Second); int(ran.Load()) != due {
+				during(20 * time.Second)
+				if int(ran.Load()) != due {
 					t.Errorf("%d have run, want %d", ran.Load(), due)
 				}
 			})
@@ -378,7 +383,8 @@ func TestRunningWorkGoesFirst(t *testing.T) {
 		if _, err := counterFrom(w.Node(0), "root").AddSure(ctx, &probev1.AddRequest{Script: "root"}); err != nil {
 			t.Error(err)
 		}
-		if wait(); (<-newCall).err != nil || !slices.Equal(order, []string{"message", "nested call", "new call"}) {
+		wait()
+		if (<-newCall).err != nil || !slices.Equal(order, []string{"message", "nested call", "new call"}) {
 			t.Errorf("the order is %q", order)
 		}
 	})
@@ -435,7 +441,8 @@ func TestFloodEndsBesideSteadyCallers(t *testing.T) {
 				}
 			})
 		}
-		if during(2 * time.Second); refused.Load() > 0 {
+		during(2 * time.Second)
+		if refused.Load() > 0 {
 			t.Fatalf("%d calls were refused before the flood", refused.Load())
 		}
 		if r := (load{400, time.Second / 4, time.Second, call}).run(t); r.refused == 0 {
@@ -443,7 +450,8 @@ func TestFloodEndsBesideSteadyCallers(t *testing.T) {
 		}
 		during(15 * time.Second)
 		refused.Store(0)
-		if during(5 * time.Second); refused.Load() > 0 {
+		during(5 * time.Second)
+		if refused.Load() > 0 {
 			t.Errorf("%d calls were refused long after the flood", refused.Load())
 		}
 		stop()

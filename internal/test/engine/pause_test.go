@@ -25,9 +25,11 @@ import (
 func TestPause(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := t.Context()
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 1, "b")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
-			own, other := probev1cajun.NewCounterPid(self, key(a)), probev1cajun.NewCounterPid(self, key(b))
+			own := probev1cajun.NewCounterPid(self, key(a))
+			other := probev1cajun.NewCounterPid(self, key(b))
 			err := errors.Join(other.NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "to b"}),
 				own.NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "to a"}),
 				cajun.Schedule(ctx, own.NoteOnce, &probev1.AddRequest{Amount: 1, Script: "tick"}, cajun.Timer{Name: "t", After: time.Minute}))
@@ -114,7 +116,9 @@ func TestPause(t *testing.T) {
 func TestPauseIsForTheWholeCluster(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		meta, records, network := memmeta.New(), memstate.New(), memlink.NewNetwork()
+		meta := memmeta.New()
+		records := memstate.New()
+		network := memlink.NewNetwork()
 		defer meta.Close()
 		defer records.Close()
 		start := func(options ...cajun.Option) (*cajun.Node, error) {
@@ -140,7 +144,8 @@ func TestPauseIsForTheWholeCluster(t *testing.T) {
 					t.Errorf("beside a running node, Start returned %v, %v", n, err)
 				}
 			})
-			if synctest.Wait(); paused(running) {
+			synctest.Wait()
+			if paused(running) {
 				t.Error("the cluster is shown as paused, while the new node waits for the end of the running one")
 			}
 			starting.Wait()

@@ -29,7 +29,8 @@ func TestFailingMessagesBecomeDeadLetters(t *testing.T) {
 		for way, send := range sentBy {
 			t.Run(name+" from "+way, func(t *testing.T) {
 				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-					sender, target := w.counterOn(0, 1, "sender"), w.counterOn(0, owner, "target")
+					sender := w.counterOn(0, 1, "sender")
+					target := w.counterOn(0, owner, "target")
 					w.on("poison", func(ctx context.Context, self *cajun.Self) error {
 						if w.runsOf(key(target)) > 10*declared { // without pauses, fake time would not move on
 							t.Error("the handler runs again and again without pauses")
@@ -82,7 +83,8 @@ func TestLargestMessage(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 				ctx := testContext(t)
-				sender, target := w.counterOn(0, 1, "sender"), w.counterOn(0, owner, "target")
+				sender := w.counterOn(0, 1, "sender")
+				target := w.counterOn(0, owner, "target")
 				w.on("poison", func(context.Context, *cajun.Self) error {
 					if w.runsOf(key(target)) > 30 {
 						t.Error("the handler runs again and again without pauses")
@@ -128,8 +130,10 @@ func TestDeadLettersOfATimer(t *testing.T) {
 func testDeadLettersOfATimer(t *testing.T, store state.Store) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w, isBounded := newWorld(t, 1, cajun.WithState(store)), !state.HasCollections(store)
-		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 0, "b")
+		w := newWorld(t, 1, cajun.WithState(store))
+		isBounded := !state.HasCollections(store)
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, 0, "b")
 		w.on("poison", func(ctx context.Context, self *cajun.Self) error {
 			if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
@@ -159,7 +163,9 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 		for way, send := range sentBy {
 			t.Run(end+" from "+way, func(t *testing.T) {
 				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-					sender, target, b := w.counterOn(0, 1, "sender"), w.counterOn(0, owner, "target"), w.counterOn(0, 0, "b")
+					sender := w.counterOn(0, 1, "sender")
+					target := w.counterOn(0, owner, "target")
+					b := w.counterOn(0, 0, "b")
 					var mended atomic.Bool
 					w.on("calls and fails", func(ctx context.Context, self *cajun.Self) error {
 						if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {

@@ -54,7 +54,8 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				meta, records := memmeta.New(), memstate.New()
+				meta := memmeta.New()
+				records := memstate.New()
 				defer meta.Close()
 				defer records.Close()
 				space, err := metadata.NewSpace(cajun.DefaultCluster)
@@ -65,7 +66,8 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				test.member.Session, test.member.Name = "s", "other"
+				test.member.Session = "s"
+				test.member.Name = "other"
 				value, err := proto.Marshal(test.member)
 				if err != nil {
 					t.Fatal(err)
@@ -112,7 +114,8 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 // no reason to stop, so this one must.
 func TestOlderNodeJoinsDuringStart(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		meta, records := memmeta.New(), memstate.New()
+		meta := memmeta.New()
+		records := memstate.New()
 		defer meta.Close()
 		defer records.Close()
 		join := func(ctx context.Context, _ string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {

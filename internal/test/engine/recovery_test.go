@@ -92,7 +92,8 @@ const restoredActors = 40
 
 func testRestoredMetadata(t *testing.T, restore func(*testing.T, *memmeta.Store, state.Store) (metadata.Store, string)) {
 	ctx := testContext(t)
-	m, s := memmeta.New(), memstate.New()
+	m := memmeta.New()
+	s := memstate.New()
 	defer m.Close()
 	before := newStage()
 	before.on("later", func(context.Context, *cajun.Self) error { return errRehearsed })
@@ -116,7 +117,8 @@ func testRestoredMetadata(t *testing.T, restore func(*testing.T, *memmeta.Store,
 	first.Close()
 
 	restored, id := restore(t, older, s)
-	after, network := newStage(), memlink.NewNetwork()
+	after := newStage()
+	network := memlink.NewNetwork()
 	var nodes []*cajun.Node
 	for range 2 {
 		n, err := startOn(t, restored, s, network, after.options(), cajun.WithRecovery(id))
@@ -150,7 +152,8 @@ func testRestoredMetadata(t *testing.T, restore func(*testing.T, *memmeta.Store,
 // without WithRecovery. It must not write to the metadata store either.
 func TestRecoveryRefusesOtherCluster(t *testing.T) {
 	t.Parallel()
-	m, s := memmeta.New(), memstate.New()
+	m := memmeta.New()
+	s := memstate.New()
 	defer m.Close()
 	n, err := startOn(t, m, s, memlink.NewNetwork())
 	if err != nil {
@@ -189,7 +192,9 @@ func TestRecoveryRefusesOtherCluster(t *testing.T) {
 // wrong state store. That start gave the cluster another ID.
 func TestRecoveryAfterWrongStateStore(t *testing.T) {
 	t.Parallel()
-	s, lost, m := memstate.New(), memmeta.New(), memmeta.New()
+	s := memstate.New()
+	lost := memmeta.New()
+	m := memmeta.New()
 	defer m.Close()
 	start := func(m metadata.Store, s state.Store, recover string) error {
 		n, err := startOn(t, m, s, memlink.NewNetwork(), newStage().options(), cajun.WithRecovery(recover))
@@ -217,7 +222,8 @@ func TestRecoveryAfterWrongStateStore(t *testing.T) {
 // not new.
 func TestWarningAboutEmptyStateStore(t *testing.T) {
 	t.Parallel()
-	m, s := memmeta.New(), memstate.New()
+	m := memmeta.New()
+	s := memstate.New()
 	defer m.Close()
 	for i, test := range []struct {
 		records state.Store
@@ -254,7 +260,9 @@ func (s interrupted) Get(ctx context.Context, key string) (metadata.Entry, bool,
 // metadata store.
 func TestConcurrentFirstStarts(t *testing.T) {
 	t.Parallel()
-	m, s, network := memmeta.New(), memstate.New(), memlink.NewNetwork()
+	m := memmeta.New()
+	s := memstate.New()
+	network := memlink.NewNetwork()
 	defer m.Close()
 	start := func(m metadata.Store) {
 		t.Helper()
@@ -281,7 +289,9 @@ func (s lateBinder) Bind(ctx context.Context, cluster string) error {
 // TestConcurrentFirstStartsLogNoWarning starts a node while the first one has written the cluster's ID, and not yet bound the state store.
 func TestConcurrentFirstStartsLogNoWarning(t *testing.T) {
 	t.Parallel()
-	m, s, network := memmeta.New(), memstate.New(), memlink.NewNetwork()
+	m := memmeta.New()
+	s := memstate.New()
+	network := memlink.NewNetwork()
 	defer m.Close()
 
 	var log logBuffer
@@ -309,7 +319,8 @@ func TestRecoveryKeepsKinds(t *testing.T) {
 		kind := &cajun.Kind{Name: name, Aliases: aliases, Shards: shards}
 		return cajun.Host(kind, func(*cajun.Self) (hookOfTheService, error) { return hookOfTheService{}, nil })
 	}
-	m, s := memmeta.New(), memstate.New()
+	m := memmeta.New()
+	s := memstate.New()
 	defer m.Close()
 	for _, kind := range []cajun.Option{host("v1.Account", 16), host("v2.Account", 16, "v1.Account")} {
 		n, err := startOn(t, m, s, memlink.NewNetwork(), kind)

@@ -36,10 +36,13 @@ func (s *unloadable) Load(ctx context.Context, a state.Actor, f state.Fence) (st
 // attempt there may follow at once. Otherwise the call would spin, also beyond its deadline.
 func TestRedirectToOwnNodeKeepsBackoff(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		tap, store := newTap(), &unloadable{Store: memstate.New()}
+		tap := newTap()
+		store := &unloadable{Store: memstate.New()}
 		w := newWorld(t, 2, cajun.WithTransport(tap), cajun.WithState(store))
-		pid, other := w.counterOn(0, 1, "moved"), w.echoOn(1, 1, "busy")
-		caller, former := w.Node(0).ID(), w.Node(1).ID()
+		pid := w.counterOn(0, 1, "moved")
+		other := w.echoOn(1, 1, "busy")
+		caller := w.Node(0).ID()
+		former := w.Node(1).ID()
 
 		// The former owner's answer is lost, so that the test can give another one.
 		answered := make(chan uint64, 1)

@@ -121,7 +121,8 @@ func (p *population) missing(node int, index string) (missing int, complete bool
 	stored := slices.Clone(p.stored)
 	p.mu.Unlock()
 	found := make(map[string]bool)
-	from, kind := p.Node(node).Runtime(), &rpc.Kind{Name: probev1cajun.CounterKind}
+	from := p.Node(node).Runtime()
+	kind := &rpc.Kind{Name: probev1cajun.CounterKind}
 	q := query.ByKey(from, kind)
 	if index != journal.Directory {
 		q = query.New(from, kind, rpc.Index{Name: index})
@@ -226,9 +227,9 @@ func TestCompleteIndexesMissNoActor(t *testing.T) {
 				stop := p.load(4)
 				defer stop()
 				checks := 0
-				for step := 0; step < rounds(15, 30) || checks == 0 && step < 300; step++ { // a few seeds need more steps
+				for step := 0; step < rounds(15, 30) || (checks == 0 && step < 300); step++ { // a few seeds need more steps
 					switch i := random.IntN(len(live)); {
-					case len(live) < 2 || len(live) < 4 && random.IntN(2) == 0:
+					case len(live) < 2 || (len(live) < 4 && random.IntN(2) == 0):
 						live = append(live, p.Add(p.hostVersion(versions[random.IntN(len(versions))]...)))
 					case random.IntN(2) == 0:
 						_ = p.Node(live[i]).Drain(testContext(t))
@@ -308,9 +309,12 @@ func (s lateMembers) Watch(ctx context.Context, prefix string, after int64) <-ch
 func TestPassChecksTheMembers(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		members, records, network := memmeta.New(), memstate.New(), memlink.NewNetwork()
+		members := memmeta.New()
+		records := memstate.New()
+		network := memlink.NewNetwork()
 		defer members.Close()
-		late, recovered := make(chan struct{}), make(chan struct{})
+		late := make(chan struct{})
+		recovered := make(chan struct{})
 		start := func(m metadata.Store, fields ...protoreflect.FieldNumber) *cajun.Node {
 			n, err := cajun.Start(testContext(t), cajun.WithMetadata(m), cajun.WithState(records),
 				cajun.WithTransport(network.Transport()), newStage().hostVersion(fields...))

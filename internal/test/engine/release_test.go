@@ -62,7 +62,8 @@ func newRelease(t *testing.T, source string, handle handling) *release {
 	t.Helper()
 	rowsName := fmt.Sprint("Rows", rowsMessages.Add(1))
 	file := protosource.Compile(t, strings.ReplaceAll(source, "$Rows", rowsName))
-	service, files := file.Services().Get(0), new(protoregistry.Files)
+	service := file.Services().Get(0)
+	files := new(protoregistry.Files)
 	r := &release{methods: make(map[string]*rpc.Method), rows: file.Messages().ByName(protoreflect.Name(rowsName))}
 	err := files.RegisterFile(file)
 	if err == nil && r.rows != nil {
@@ -73,7 +74,8 @@ func newRelease(t *testing.T, source string, handle handling) *release {
 		t.Fatal(err, failure)
 	}
 	r.kind, _ = rpc.DescribeKind(service, string(service.FullName()))
-	r.kind.Schema, r.state = &file, k.State
+	r.kind.Schema = &file
+	r.state = k.State
 	for name, fields := range k.Indexes {
 		r.kind.Indexes = append(r.kind.Indexes, rpc.Index{Name: name, Fields: fields})
 	}

@@ -87,7 +87,8 @@ func mustEncode(t *testing.T, m proto.Message) []byte {
 }
 
 func (s *shops) check(_ any, err error) {
-	if s.t.Helper(); err != nil {
+	s.t.Helper()
+	if err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -103,7 +104,8 @@ func (s *shops) wantSum(r *release, from *cajun.Node, key, method, idempotencyKe
 	reply, err := r.call(cajun.WithIdempotencyKey(s.t.Context(), idempotencyKey), from, key, method, withNumber(1))
 	s.check(nil, err)
 	sum := reply.New()
-	if s.check(nil, proto.Unmarshal(mustEncode(s.t, reply.Interface()), sum.Interface())); numberIn(sum) != want {
+	s.check(nil, proto.Unmarshal(mustEncode(s.t, reply.Interface()), sum.Interface()))
+	if numberIn(sum) != want {
 		s.t.Errorf("%s of %s with the key %s returns %d, want %d", method, key, idempotencyKey, numberIn(sum), want)
 	}
 }
@@ -124,7 +126,8 @@ func (s *shops) changeQueue(from *cajun.Node, key, method string, change link.Ta
 
 // TestRenameDuringUpdateAndBack lets two programs run side by side, in each order in which a team may get to an alias.
 func TestRenameDuringUpdateAndBack(t *testing.T) {
-	first, forgot := shopSource("a", "", "1"), shopSource("a", "", "2")
+	first := shopSource("a", "", "1")
+	forgot := shopSource("a", "", "2")
 	for name, c := range map[string]struct {
 		earlier     []string
 		old, suffix string
@@ -136,9 +139,12 @@ func TestRenameDuringUpdateAndBack(t *testing.T) {
 				for _, source := range c.earlier {
 					s.mustStart(s.release(source).host).Close()
 				}
-				old, next := s.release(c.old), s.release(shopSource("b", `aliases: "a.Shop"`, "2", "1"))
-				node, client := s.mustStart(old.host), s.mustStart(cajun.WithClientOnly())
-				keys, n := strings.Fields("a b c d e f g h i j k l"), int64(0)
+				old := s.release(c.old)
+				next := s.release(shopSource("b", `aliases: "a.Shop"`, "2", "1"))
+				node := s.mustStart(old.host)
+				client := s.mustStart(cajun.WithClientOnly())
+				keys := strings.Fields("a b c d e f g h i j k l")
+				n := int64(0)
 				for _, key := range keys {
 					s.changeQueue(client, key, "Book"+c.suffix, link.TaskPauseQueue)
 				}
@@ -179,7 +185,8 @@ func TestRenameDuringUpdateAndBack(t *testing.T) {
 // TestAliasAfterStoppedCanary has a node that lacked the alias. It was the latest to start, but the first program still runs.
 func TestAliasAfterStoppedCanary(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
-		first, mended := s.release(shopSource("a", "", "1")), s.release(shopSource("a", "", "2", "1"))
+		first := s.release(shopSource("a", "", "1"))
+		mended := s.release(shopSource("a", "", "2", "1"))
 		old := s.mustStart(first.host)
 		s.mustStart(s.release(shopSource("a", "", "2")).host).Close()
 		node := s.mustStart(mended.host)
@@ -215,7 +222,9 @@ func TestFormerNameOfKindIsNotGivenAway(t *testing.T) {
 // TestLateAliasFindsWorkOfBothNames has idempotency keys that only the store knows, a paused queue, and a line of processes.
 func TestLateAliasFindsWorkOfBothNames(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
-		first, forgot, mended := s.release(shopSource("a", "", "1")), s.release(shopSource("a", "", "2")), s.release(shopSource("a", "", "2", "1"))
+		first := s.release(shopSource("a", "", "1"))
+		forgot := s.release(shopSource("a", "", "2"))
+		mended := s.release(shopSource("a", "", "2", "1"))
 		node := s.mustStart(first.host)
 		for n := int64(1); n <= 200; n++ {
 			s.wantSum(first, node, "a", "Add1", fmt.Sprint(n), n)
@@ -286,7 +295,8 @@ func TestNameOfStoredWorkIsNotGivenAway(t *testing.T) {
 func TestChangedReplyOfKeyIsRefused(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
 		source := strings.Replace(shopSource("a", "", ""), "returns (Number)", "returns (Sum)", 1)
-		old, next := s.release(source+"message Sum { int64 n = 1; }"), s.release(source+"message Sum { sint64 n = 1; }")
+		old := s.release(source + "message Sum { int64 n = 1; }")
+		next := s.release(source + "message Sum { sint64 n = 1; }")
 		node := s.mustStart(old.host)
 		s.wantSum(old, node, "a", "Add", "k", 1)
 		node.Close()
@@ -332,7 +342,8 @@ func TestOperatorsGetNamesOfRunningProgram(t *testing.T) {
 		node.Close()
 		n := s.mustStart(s.release(shopSource("b", `aliases: "a.Shop"`, "2", "1")).host).Runtime()
 		time.Sleep(time.Second)
-		request, admin := &adminv1.GetActorRequest{Kind: "a.Shop", Key: "a"}, n.Admin()
+		request := &adminv1.GetActorRequest{Kind: "a.Shop", Key: "a"}
+		admin := n.Admin()
 		actor, err := admin.GetActor(t.Context(), request)
 		cluster, failure := admin.GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 		s.check(nil, errors.Join(err, failure))

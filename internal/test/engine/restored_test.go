@@ -19,7 +19,8 @@ import (
 func TestRestoredCopyOfTheMetadata(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		running, restored := memmeta.New(), memmeta.New()
+		running := memmeta.New()
+		restored := memmeta.New()
 		defer running.Close()
 		defer restored.Close()
 		network := memlink.NewNetwork()

@@ -33,7 +33,8 @@ func keysOf(database, n int) (keys []string) {
 // TestTransactionOverTwoDatabases checks that a transaction is stored if its actors are in one database, and otherwise
 // refused with a clear error. A message works in both cases.
 func TestTransactionOverTwoDatabases(t *testing.T) {
-	first, second := keysOf(0, 2), keysOf(1, 1)
+	first := keysOf(0, 2)
+	second := keysOf(1, 1)
 	for name, test := range map[string]struct {
 		to     string
 		refuse bool
@@ -41,7 +42,8 @@ func TestTransactionOverTwoDatabases(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			store := spread.New(memstate.New(), memstate.New())
 			fakeTimeOnce(t, func(t *testing.T, w *world) {
-				from, to := probev1cajun.NewCounterPid(w.Node(0), first[0]), probev1cajun.NewCounterPid(w.Node(0), test.to)
+				from := probev1cajun.NewCounterPid(w.Node(0), first[0])
+				to := probev1cajun.NewCounterPid(w.Node(0), test.to)
 				want := int64(0)
 				check := func(what string, err error) {
 					t.Helper()
@@ -128,7 +130,8 @@ func (s *silentStore) Seal(ctx context.Context, seals []state.Seal) []error {
 // shards had no owner before, so the nodes also claim and seal them.
 func TestOneDatabaseDown(t *testing.T) {
 	const actors = 100
-	up, down := keysOf(0, actors), keysOf(1, actors)
+	up := keysOf(0, actors)
+	down := keysOf(1, actors)
 	broken := &silentStore{Store: memstate.New()}
 	fakeTimeOnce(t, func(t *testing.T, w *world) {
 		add := func(key string) <-chan answer[*probev1.AddReply] {

@@ -50,7 +50,8 @@ func loseOne[T any](l *oneLoss, write func() (T, error)) (none T, _ error) {
 func (l *oneLoss) end() (isReached bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	isReached, l.left = l.left <= 0, 0
+	isReached = l.left <= 0
+	l.left = 0
 	return isReached
 }
 
@@ -99,7 +100,10 @@ func TestStartSurvivesEachLostWrite(t *testing.T) {
 			isReached = false
 			t.Run(fmt.Sprint(fate, "/", n), func(t *testing.T) {
 				bubble.Test(t, func(t *testing.T) {
-					loss, meta, records, network := &oneLoss{left: n, fate: fate}, memmeta.New(), memstate.New(), memlink.NewNetwork()
+					loss := &oneLoss{left: n, fate: fate}
+					meta := memmeta.New()
+					records := memstate.New()
+					network := memlink.NewNetwork()
 					defer meta.Close()
 					defer records.Close()
 					var rooms club.Club

@@ -22,7 +22,8 @@ func TestProgramWithOtherKeyIsRefused(t *testing.T) {
 		return probev1cajun.UnimplementedTray{}, nil
 	})
 	after := func(key string) (*cajun.Node, error) {
-		v, earlier := newVersions(t), protosource.Compile(t, `syntax = "proto3"; import "cajun/v1/options.proto";
+		v := newVersions(t)
+		earlier := protosource.Compile(t, `syntax = "proto3"; import "cajun/v1/options.proto";
 			message Rows { repeated Row old = 1 [(cajun.v1.rows).key = "`+key+`"]; } message Row { int64 number = 1; string name = 2; }`)
 		rows := map[string]protoreflect.MessageDescriptor{stateschema.RowsOf(probev1cajun.TrayKind): earlier.Messages().Get(0)}
 		if err := stateschema.Remember(t.Context(), v.state, rows, ""); err != nil {

@@ -136,7 +136,8 @@ func TestProgramWithChangedStateIsRefused(t *testing.T) {
 // that fit are read, and an actor with another value refuses calls without changing the value.
 func TestRollbackReadsOnlyValuesThatFit(t *testing.T) {
 	v := newVersions(t)
-	before, after := cells[*wrapperspb.Int32Value](), cells[*wrapperspb.Int64Value]()
+	before := cells[*wrapperspb.Int32Value]()
+	after := cells[*wrapperspb.Int64Value]()
 	v.holds(before, "small", "0", wrapperspb.Int32(-5))
 	v.holds(after, "small", "-5", wrapperspb.Int64(-6))
 	v.holds(after, "large", "0", wrapperspb.Int64(1<<40+1))
@@ -157,7 +158,8 @@ func TestOnlyOneOfTwoSchemasStarts(t *testing.T) {
 	for range 20 {
 		v := newVersions(t)
 		var all sync.WaitGroup
-		nodes, errs := make([]*cajun.Node, 4), make([]error, 4)
+		nodes := make([]*cajun.Node, 4)
+		errs := make([]error, 4)
 		for i := range nodes {
 			program := cells[*wrapperspb.Int64Value]()
 			if i%2 == 1 {

@@ -72,7 +72,7 @@ func wantReply(w *world, pid probev1cajun.CounterPid, level guarantee.Level, len
 	})
 
 	reply, err := pid.Add(cajun.WithLevel(w.t.Context(), level), &probev1.AddRequest{Amount: 1, Script: script})
-	if want == nil && (err != nil || reply.GetSum() != 1) || want != nil && connect.CodeOf(err) != connect.CodeOf(want) {
+	if (want == nil && (err != nil || reply.GetSum() != 1)) || (want != nil && connect.CodeOf(err) != connect.CodeOf(want)) {
 		w.t.Errorf("%s: got %v, %v", script, reply, err)
 	}
 	if runs := w.runsOf(script); runs != 1 {

@@ -121,7 +121,9 @@ func TestChangedRequestOfStoredWorkIsRefused(t *testing.T) {
 // TestChangedRequestInOutboxIsRefused has a message that waits at its sender, which is another kind and knows the receiver by an alias.
 func TestChangedRequestInOutboxIsRefused(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		v, receiver, sender := newVersions(t), newBills[number]("test.Invoice", "test.Bill"), newBills[number]("test.Shop")
+		v := newVersions(t)
+		receiver := newBills[number]("test.Invoice", "test.Bill")
+		sender := newBills[number]("test.Shop")
 		v.mustStart(newBills[number]("test.Bill").host()).Close()
 		v.mustStart(receiver.host()).Close()
 		var node *cajun.Node
@@ -144,7 +146,9 @@ func TestChangedRequestInOutboxIsRefused(t *testing.T) {
 
 func TestChangedRequestWithoutWork(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		v, old, next := newVersions(t), newBills[number]("test.Bill"), newBills[unsigned]("test.Bill")
+		v := newVersions(t)
+		old := newBills[number]("test.Bill")
+		next := newBills[unsigned]("test.Bill")
 		node := v.mustStart(old.host(), cajun.WithName("earlier"))
 		changed, err := v.start(next.host())
 		if err == nil {
@@ -154,7 +158,8 @@ func TestChangedRequestWithoutWork(t *testing.T) {
 			t.Errorf("beside an earlier node, the error is %v", err)
 		}
 		time.AfterFunc(time.Second, func() { node.Close() }) // like the end of the lease of a killed node
-		first, second := v.mustStart(next.host()), v.mustStart(next.host())
+		first := v.mustStart(next.host())
+		second := v.mustStart(next.host())
 		if err := next.collect.Send(t.Context(), cajun.NewPid(first, next.kind, "a"), wrapperspb.UInt64(1<<63)); err != nil {
 			t.Fatal(err)
 		}
@@ -182,7 +187,8 @@ func (heldStore) AllowsRows(state.Store) bool { return true }
 
 // TestOtherNodeStartsDuringCount lets a node come, store work and go, after a start has found none.
 func TestOtherNodeStartsDuringCount(t *testing.T) {
-	old, next := newBills[number]("test.Bill"), newBills[unsigned]("test.Bill")
+	old := newBills[number]("test.Bill")
+	next := newBills[unsigned]("test.Bill")
 	start := func(t *testing.T, meanwhile func(v *versions)) error {
 		v := newVersions(t)
 		v.mustStart(old.host()).Close()
@@ -294,7 +300,8 @@ func TestUnservedWorkIsReported(t *testing.T) {
 				if value := metricsOf(t, leader)[`cajun_unserved{cajun_kind="test.Bill"}`]; !strings.Contains(work, ": "+value+" ") {
 					t.Errorf("the metric is %q", value)
 				}
-				if time.Sleep(time.Minute); len(warnings) != 1 {
+				time.Sleep(time.Minute)
+				if len(warnings) != 1 {
 					t.Errorf("there are %d warnings", len(warnings))
 				}
 				v.mustStart(old.host())
@@ -312,11 +319,13 @@ func TestUnservedActorsAreReported(t *testing.T) {
 		v := newVersions(t)
 		v.mustStart(cells[number]()).Close()
 		leader := v.mustStart(newBills[number]("test.Bill").host())
-		if time.Sleep(time.Minute); unservedOf(t, leader) != nil {
+		time.Sleep(time.Minute)
+		if unservedOf(t, leader) != nil {
 			t.Errorf("for an empty kind, the list is %s", unservedOf(t, leader))
 		}
 		v.holds(cells[number](), "a", "0", wrapperspb.Int64(7))
-		if time.Sleep(2 * time.Minute); fmt.Sprint(unservedOf(t, leader)) != "[test.Cell/: 1 actor]" {
+		time.Sleep(2 * time.Minute)
+		if fmt.Sprint(unservedOf(t, leader)) != "[test.Cell/: 1 actor]" {
 			t.Errorf("the list is %s", unservedOf(t, leader))
 		}
 	})
@@ -325,7 +334,8 @@ func TestUnservedActorsAreReported(t *testing.T) {
 func TestHopelessQueueCountsAsBlocked(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const blocked = `cajun_queue_blocked{cajun_kind="test.Bill",rpc_method="test.Bill/Book"}`
-		v, b := newVersions(t), newBills[number]("test.Bill")
+		v := newVersions(t)
+		b := newBills[number]("test.Bill")
 		node := v.mustStart(b.host())
 		if err := b.book.Send(t.Context(), cajun.NewPid(node, b.kind, "a"), wrapperspb.Int64(1)); err != nil {
 			t.Fatal(err)

@@ -359,7 +359,8 @@ func TestIteratorThatIgnoresItsContext(t *testing.T) {
 			self.Passivate()
 			return nil
 		})
-		s, late := watch(ctx, t, p, "stubborn"), watch(ctx, t, p, "stubborn")
+		s := watch(ctx, t, p, "stubborn")
+		late := watch(ctx, t, p, "stubborn")
 		s.want(1)
 		synctest.Wait()
 		if _, err := p.Get(ctx, &probev1.GetRequest{Script: "leave"}); err != nil {

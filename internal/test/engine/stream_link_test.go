@@ -204,7 +204,8 @@ func TestInvalidStreamFrames(t *testing.T) {
 		})
 		s := watch(ctx, t, p, "")
 		s.want(0)
-		reader, actor := w.Node(0).ID(), w.Node(1).ID()
+		reader := w.Node(0).ID()
+		actor := w.Node(1).ID()
 		const most = ^uint64(0)
 		for _, i := range []uint64{0, id.Load(), id.Load() + 1, most} {
 			for _, n := range []uint64{0, 1, 2, 3, 66, 67, 68, most} {

@@ -171,7 +171,8 @@ func TestErrorsOfOpeningStreams(t *testing.T) {
 		w.onWatch("none", func(context.Context) iter.Seq2[*probev1.AddReply, error] { return nil })
 		_, err := p.Watch(t.Context(), &probev1.GetRequest{Script: "refuse"})
 		wantOutcome(t, err, guarantee.Answered, "not now")
-		if synctest.Wait(); life.Err() == nil {
+		synctest.Wait()
+		if life.Err() == nil {
 			t.Error("the context of a stream that was not opened has not ended")
 		}
 		_, err = p.Watch(ctx, &probev1.GetRequest{Script: "none"})

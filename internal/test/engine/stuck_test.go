@@ -40,7 +40,8 @@ func TestMetricsOfStuckHandlers(t *testing.T) {
 // TestStuckHandlerOfStream checks that the abandonment ends the streams of the old instance, and that its events reach nobody.
 func TestStuckHandlerOfStream(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		pid, held := w.counterOn(0, owner, "a"), w.hold("stuck")
+		pid := w.counterOn(0, owner, "a")
+		held := w.hold("stuck")
 		firstError := func(script string) (struct{}, error) {
 			events, err := pid.Watch(t.Context(), &probev1.GetRequest{Script: script})
 			if err != nil {
@@ -78,7 +79,8 @@ func TestStuckHandlerOnCallersGoroutine(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)))
-		pid, held := probev1cajun.NewEchoPid(w.Node(0), "a"), w.hold("stuck")
+		pid := probev1cajun.NewEchoPid(w.Node(0), "a")
+		held := w.hold("stuck")
 		echo := func(ctx context.Context, text string) (*probev1.EchoReply, error) {
 			return pid.Echo(ctx, &probev1.EchoRequest{Text: text})
 		}

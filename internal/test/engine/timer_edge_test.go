@@ -123,7 +123,8 @@ func TestTimersOfHooks(t *testing.T) {
 func TestTimerCallSendsMessage(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		source, target := w.counterOn(0, 2, "source"), w.counterOn(0, owner, "target")
+		source := w.counterOn(0, 2, "source")
+		target := w.counterOn(0, owner, "target")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(target)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})
@@ -142,7 +143,8 @@ func TestTimerCallSendsMessage(t *testing.T) {
 // commit.
 func TestTimerOfActorWithLargeState(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 1, "b")
 		w.chain("chain", step{b, &probev1.AddRequest{Amount: 1}})
 		if err := cajun.Schedule(testContext(t), a.NoteSure, &probev1.AddRequest{Amount: 1, Script: "chain", Padding: make([]byte, 100<<10)}, cajun.Timer{Name: "t", After: time.Minute}); err != nil {
 			t.Fatal(err)

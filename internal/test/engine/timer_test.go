@@ -68,7 +68,8 @@ func TestManyTimers(t *testing.T) {
 func TestTimersOfHandlers(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 1, "b")
 		fail := true
 		w.on("set", func(ctx context.Context, self *cajun.Self) error {
 			for _, k := range []string{self.Key(), key(b)} {
@@ -127,7 +128,8 @@ func TestTimerCallChangesItsTimer(t *testing.T) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		w.on("again", func(ctx context.Context, self *cajun.Self) error {
-			r, err := int64(w.runsOf(self.Key())), error(nil)
+			r := int64(w.runsOf(self.Key()))
+			err := error(nil)
 			if r < 5 {
 				err = cajun.Schedule(ctx, counterFrom(self, self.Key()).Note, &probev1.AddRequest{Amount: 1, Script: "again"}, cajun.Timer{Name: "t", After: time.Duration(r) * time.Second})
 			}

@@ -64,7 +64,8 @@ func mutualTLS(t *testing.T) *tls.Config {
 func TestNodesOverTLS(t *testing.T) {
 	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
-	meta, records := memmeta.New(), memstate.New()
+	meta := memmeta.New()
+	records := memstate.New()
 	t.Cleanup(func() { meta.Close(); records.Close() })
 	s := newStage()
 	start := func(opts ...cajun.Option) *cajun.Node {
@@ -108,7 +109,8 @@ func TestNodesOverTLS(t *testing.T) {
 func TestCertificatesFromCallbacks(t *testing.T) {
 	t.Parallel()
 	full := mutualTLS(t)
-	certificate, pool := &full.Certificates[0], full.RootCAs
+	certificate := &full.Certificates[0]
+	pool := full.RootCAs
 	get := func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return certificate, nil }
 	mine := func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return certificate, nil }
 	whole := func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
@@ -154,7 +156,8 @@ func TestCertificatesFromCallbacks(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			meta, records := memmeta.New(), memstate.New()
+			meta := memmeta.New()
+			records := memstate.New()
 			t.Cleanup(func() { meta.Close(); records.Close() })
 			for i, opt := range []cajun.Option{newStage().options(), cajun.WithClientOnly()} {
 				n, err := cajun.Start(testContext(t), cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithTLS(config), opt)

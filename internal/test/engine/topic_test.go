@@ -34,7 +34,8 @@ func TestEventsWaitForTheirCommit(t *testing.T) {
 		// uncertainty.
 		store.SetPlan(func(write statetest.Write) statetest.Fate {
 			for _, c := range write.Commits {
-				record, state := new(statev1.ActorRecord), new(probev1.CounterState)
+				record := new(statev1.ActorRecord)
+				state := new(probev1.CounterState)
 				if proto.Unmarshal(c.Record, record) == nil && proto.Unmarshal(record.GetState(), state) == nil && state.GetSum() == 1 {
 					time.Sleep(time.Millisecond) // a reader without this protection would get the event now
 					return statetest.Lose
@@ -86,7 +87,8 @@ func TestSlowSubscriberGetsError(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "behind")
-		behind, abreast := watch(ctx, t, p, ""), watch(ctx, t, p, "")
+		behind := watch(ctx, t, p, "")
+		abreast := watch(ctx, t, p, "")
 		abreast.want(0)
 		const events = cajun.DefaultTopicBuffer + 200
 		for i := range int64(events) {

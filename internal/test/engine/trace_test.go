@@ -60,7 +60,8 @@ func TestTraceOfCalls(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w, provider, got := tracedWorld(t, sdk.ParentBased(sdk.AlwaysSample()))
-		near, far := w.echoOn(1, 0, "near"), w.counterOn(0, 1, "far")
+		near := w.echoOn(1, 0, "near")
+		far := w.counterOn(0, 1, "far")
 		var inHandler trace.SpanContext
 		w.on("nested", func(ctx context.Context, _ *cajun.Self) error {
 			inHandler = trace.SpanContextFromContext(ctx)
@@ -98,7 +99,8 @@ func TestTraceOfAtomically(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w, _, got := tracedWorld(t, sdk.ParentBased(sdk.AlwaysSample()))
-		near, far := w.counterOn(0, 0, "near"), w.counterOn(0, 1, "far")
+		near := w.counterOn(0, 0, "near")
+		far := w.counterOn(0, 1, "far")
 		got.Reset()
 		err := cajun.Atomically(testContext(t), w.Node(0), func(ctx context.Context) error {
 			_, err := near.AddOnce(ctx, &probev1.AddRequest{Amount: 1})
@@ -129,7 +131,8 @@ func TestTraceOfMessages(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w, _, got := tracedWorld(t, sdk.ParentBased(sdk.AlwaysSample()))
-		near, far := w.counterOn(0, 0, "near"), w.counterOn(0, 1, "far")
+		near := w.counterOn(0, 0, "near")
+		far := w.counterOn(0, 1, "far")
 		w.on("send", func(ctx context.Context, _ *cajun.Self) error {
 			if err := far.NoteOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err

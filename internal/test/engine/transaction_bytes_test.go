@@ -203,7 +203,9 @@ func TestCallAfterLostCall(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		tap := newTap()
 		s := &scene{world: newWorld(t, 2, cajun.WithTransport(tap))}
-		root, x, lost := s.at(0, "root"), s.at(1, "x"), s.at(1, "lost")
+		root := s.at(0, "root")
+		x := s.at(1, "x")
+		lost := s.at(1, "lost")
 		tap.watch(func(_ string, f link.Frame) bool { return joinedCall(f) == nil || f.Request.Key != lost })
 		loses := func(ctx context.Context, from cajun.Caller) error {
 			s.giveUp(ctx, from, 50*time.Millisecond, lost, 1, nil)
@@ -212,7 +214,8 @@ func TestCallAfterLostCall(t *testing.T) {
 		s.allSucceed(time.Second, func() error {
 			return s.add(testContext(t), s.Node(0), root, 0, each(s.adding(x, 1), loses, s.adding(x, 10), s.adding(x, 100)))
 		})
-		if s.wantSum(x, 111); s.runsOf(root) != 1 {
+		s.wantSum(x, 111)
+		if s.runsOf(root) != 1 {
 			t.Errorf("the root has run %d times, although nothing was in its way", s.runsOf(root))
 		}
 	})

@@ -37,7 +37,8 @@ func TestPanicUndoesCallsOfHandler(t *testing.T) {
 	for name, end := range badEnds {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-				a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 0, "b")
+				a := w.counterOn(0, owner, "a")
+				b := w.counterOn(0, 0, "b")
 				w.on("ends badly", func(ctx context.Context, self *cajun.Self) error {
 					if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 						return err
@@ -67,7 +68,9 @@ func TestPanicOfCalledActorUndoesOneCall(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 				ctx := testContext(t)
-				a, b, c := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b"), w.counterOn(0, 2, "c")
+				a := w.counterOn(0, owner, "a")
+				b := w.counterOn(0, 1, "b")
+				c := w.counterOn(0, 2, "c")
 				w.on("ends badly", func(ctx context.Context, self *cajun.Self) error {
 					if _, err := counterFrom(self, key(c)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 						return err
@@ -99,7 +102,9 @@ func TestPanicOfCalledActorUndoesOneCall(t *testing.T) {
 // AT_MOST_ONCE does not join the transaction, but must not wait for its end.
 func TestAtMostOnceCallOfLockedActor(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, b, c := w.counterOn(0, owner, "a"), w.counterOn(0, 0, "b"), w.counterOn(0, 1, "c")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 0, "b")
+		c := w.counterOn(0, 1, "c")
 		w.on("fails", func(ctx context.Context, self *cajun.Self) error {
 			if _, err := counterFrom(self, key(c)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
@@ -135,7 +140,9 @@ func TestCallerDiesDuringTransaction(t *testing.T) {
 		t.Run(level.String(), func(t *testing.T) {
 			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 				ctx := testContext(t)
-				a, b, c := w.counterOn(0, 1, "a"), w.counterOn(0, 2*owner, "b"), w.counterOn(0, 0, "c")
+				a := w.counterOn(0, 1, "a")
+				b := w.counterOn(0, 2*owner, "b")
+				c := w.counterOn(0, 0, "c")
 				gate := w.hold("wait")
 				w.chain("chain", step{b, &probev1.AddRequest{Amount: 1}}, step{c, &probev1.AddRequest{Amount: 1, Script: "wait"}})
 				call := async(func() (*probev1.AddReply, error) {
@@ -168,7 +175,8 @@ func TestStorerDies(t *testing.T) {
 		tap := newTap()
 		w := newWorld(t, 3, cajun.WithTransport(tap))
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 2, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 2, "b")
 		asked := make(chan int, 1)
 		tap.watch(func(_ string, f link.Frame) bool {
 			if f.Request == nil || f.Request.Task == nil || f.Request.Task.Kind != link.TaskStore || len(asked) == cap(asked) {
@@ -245,7 +253,9 @@ func TestParticipantLeaves(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 				ctx := testContext(t)
-				a, b, c := w.counterOn(0, owner, "a"), w.counterOn(0, 2, "b"), w.counterOn(0, 1, "c")
+				a := w.counterOn(0, owner, "a")
+				b := w.counterOn(0, 2, "b")
+				c := w.counterOn(0, 1, "c")
 				called := make(chan struct{}, 100)
 				w.on("chain", func(ctx context.Context, self *cajun.Self) error {
 					for _, to := range []probev1cajun.CounterPid{c, b} {
@@ -279,7 +289,8 @@ func TestParticipantLeaves(t *testing.T) {
 func TestIdempotencyKeyWithinTransaction(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, owner, "b")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, owner, "b")
 		fails := true
 		w.on("twice", func(ctx context.Context, self *cajun.Self) error {
 			for range 2 {
@@ -312,7 +323,8 @@ func TestIdempotencyKeyWithinTransaction(t *testing.T) {
 func TestNondeterministicHandler(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 2*owner, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 2*owner, "b")
 		gate := w.hold("wait")
 		var runs atomic.Int64
 		w.on("dice", func(ctx context.Context, self *cajun.Self) error {
@@ -346,7 +358,9 @@ func TestNondeterministicHandler(t *testing.T) {
 func TestHandlerContinuesAfterTimeout(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, owner, "a"), w.counterOn(0, 2, "b"), w.counterOn(0, 1, "c")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 2, "b")
+		c := w.counterOn(0, 1, "c")
 		gate := w.hold("wait")
 		w.on("either", func(ctx context.Context, self *cajun.Self) error {
 			short, cancel := context.WithTimeout(ctx, time.Second)
@@ -376,8 +390,10 @@ func TestLateCallOfTransaction(t *testing.T) {
 		tap := newTap()
 		w := newWorld(t, 3, cajun.WithTransport(tap))
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 2, "b")
-		one, two := w.Node(1).ID(), w.Node(2).ID()
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 2, "b")
+		one := w.Node(1).ID()
+		two := w.Node(2).ID()
 		var late *link.Request
 		tap.watch(func(from string, f link.Frame) bool {
 			if from != one || f.Request == nil || f.Request.Key != key(b) {
@@ -418,7 +434,9 @@ func TestLateCallOfTransaction(t *testing.T) {
 func TestCloseDuringTransaction(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, 1, "a"), w.counterOn(0, 2*owner, "b"), w.counterOn(0, 0, "c")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 2*owner, "b")
+		c := w.counterOn(0, 0, "c")
 		gate := w.hold("stop")
 		w.on("chain", func(ctx context.Context, self *cajun.Self) error {
 			if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -451,7 +469,8 @@ func TestCloseDuringTransaction(t *testing.T) {
 func TestDeadlineAfterCrash(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, 2*owner, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 2*owner, "b")
 		called := make(chan struct{}, 100)
 		w.on("slow", func(ctx context.Context, self *cajun.Self) error {
 			if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -485,7 +504,8 @@ func TestVeryLateDeadline(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2)
-		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 1, "b")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, 1, "b")
 		w.on("chain", func(ctx context.Context, self *cajun.Self) error {
 			if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err

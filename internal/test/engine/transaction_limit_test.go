@@ -66,7 +66,8 @@ func TestFailedCallUndoesTransaction(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-				a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b")
+				a := w.counterOn(0, owner, "a")
+				b := w.counterOn(0, 1, "b")
 				w.on("boom", func(context.Context, *cajun.Self) error { panic("rehearsed") })
 				var chain []step
 				for _, r := range steps {
@@ -95,7 +96,8 @@ func TestNilReplyOfStatelessActor(t *testing.T) {
 		}
 	})
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, e := w.counterOn(0, owner, "a"), w.echoOn(0, 1, "e")
+		a := w.counterOn(0, owner, "a")
+		e := w.echoOn(0, 1, "e")
 		w.on("chain", func(ctx context.Context, self *cajun.Self) error {
 			_, err := probev1cajun.NewEchoPid(self, key(e)).EchoOnce(ctx, &probev1.EchoRequest{Text: "mute"})
 			return err
@@ -112,7 +114,8 @@ func TestTransactionWithTooLargeState(t *testing.T) {
 	for _, who := range []string{"callee", "caller"} {
 		t.Run(who, func(t *testing.T) {
 			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-				a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b")
+				a := w.counterOn(0, owner, "a")
+				b := w.counterOn(0, 1, "b")
 				script := "grow"
 				if who == "callee" {
 					script = "chain"
@@ -148,7 +151,9 @@ func sameShard(of string, n int) (keys []string) {
 func TestLongTransactionDelaysNoOthers(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b"), w.counterOn(0, 0, "c")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 1, "b")
+		c := w.counterOn(0, 0, "c")
 		gate := w.hold("wait")
 		w.chain("long", step{c, &probev1.AddRequest{Amount: 1, Script: "wait"}}, step{b, &probev1.AddRequest{Amount: 1000}})
 		w.chain("short", step{b, &probev1.AddRequest{Amount: 1}})
@@ -186,7 +191,8 @@ func TestLongTransactionDelaysNoOthers(t *testing.T) {
 // refused, and its handler does not run again.
 func TestTurnTooLargeForCommit(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 1, "b")
 		w.chain("chain", step{b, &probev1.AddRequest{Amount: 1}})
 		if _, err := a.Add(testContext(t), &probev1.AddRequest{Labels: nearlyFull()}); err != nil {
 			t.Fatal(err)
@@ -216,7 +222,7 @@ func TestTransactionOfManyActors(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 			_, err := probev1cajun.NewCounterPid(w.Node(0), "root").AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "many"})
 			cancel()
-			if n < 60 && err != nil || n >= 60 && connect.CodeOf(err) != connect.CodeResourceExhausted {
+			if (n < 60 && err != nil) || (n >= 60 && connect.CodeOf(err) != connect.CodeResourceExhausted) {
 				t.Errorf("%d actors besides the root: %v", n, err)
 			}
 		}

@@ -18,7 +18,9 @@ import (
 func TestParticipantWaitsForItsMessage(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, 0, "a"), w.counterOn(0, owner, "b"), w.counterOn(0, 2, "c")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, owner, "b")
+		c := w.counterOn(0, 2, "c")
 		w.slowly()
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(c)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "slow"})
@@ -49,7 +51,9 @@ func TestParticipantWaitsForItsMessage(t *testing.T) {
 func TestParticipantWaitsForManyMessages(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, 2, "a"), w.counterOn(0, owner, "b"), w.counterOn(0, 1, "c")
+		a := w.counterOn(0, 2, "a")
+		b := w.counterOn(0, owner, "b")
+		c := w.counterOn(0, 1, "c")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			for range cajun.MaxSends {
 				if err := counterFrom(self, key(b)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -88,7 +92,9 @@ func TestParticipantWaitsForManyMessages(t *testing.T) {
 // the end, although new transactions come all the time.
 func TestMessageGrowsOlder(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
-		a, b, c := w.counterOn(0, owner, "a"), w.counterOn(0, 1, "b"), w.counterOn(0, 2, "c")
+		a := w.counterOn(0, owner, "a")
+		b := w.counterOn(0, 1, "b")
+		c := w.counterOn(0, 2, "c")
 		var runs atomic.Int64
 		w.on("slow chain", func(ctx context.Context, self *cajun.Self) error {
 			runs.Add(1)

@@ -19,7 +19,8 @@ import (
 func TestOppositeCalls(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, owner, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, owner, "b")
 		for name, pid := range map[string]string{"toA": key(a), "toB": key(b)} {
 			w.on(name, func(ctx context.Context, self *cajun.Self) error {
 				during(time.Second)
@@ -46,7 +47,8 @@ func TestOppositeCalls(t *testing.T) {
 // TestRepeatedOppositeCalls checks the same for handlers that call each other several times.
 func TestRepeatedOppositeCalls(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		a, b := w.counterOn(0, 1, "a"), w.counterOn(0, owner, "b")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, owner, "b")
 		for i, pid := range []string{key(a), key(b)} {
 			w.on(fmt.Sprint("to ", pid), func(ctx context.Context, self *cajun.Self) error {
 				select {
@@ -78,7 +80,9 @@ func TestRepeatedOppositeCalls(t *testing.T) {
 // handler of this message waits for an earlier message from b to a, which waits for the first handler.
 func TestDeadlockWithTwoMessages(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
-		a, b, c := w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b"), w.counterOn(0, 0, "c")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 1+owner, "b")
+		c := w.counterOn(0, 0, "c")
 		ctx := testContext(t)
 		w.on("to a", func(ctx context.Context, self *cajun.Self) error {
 			during(50 * time.Millisecond)
@@ -94,7 +98,8 @@ func TestDeadlockWithTwoMessages(t *testing.T) {
 				return err
 			}
 			_, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 100})
-			if want = 101; cajun.OutcomeOf(err) == guarantee.Answered && connect.CodeOf(err) == connect.CodeAborted {
+			want = 101
+			if cajun.OutcomeOf(err) == guarantee.Answered && connect.CodeOf(err) == connect.CodeAborted {
 				want = 1 // b has ended the deadlock with an error
 			}
 			return err
@@ -146,7 +151,9 @@ func TestOppositeMessagesWithCalls(t *testing.T) {
 func TestWaitingIsNoFailedAttempt(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, 1, "a"), w.counterOn(0, owner, "b"), w.counterOn(0, 2, "c")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, owner, "b")
+		c := w.counterOn(0, 2, "c")
 		gate := w.hold("wait")
 		busy := async(func() (*probev1.AddReply, error) {
 			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)

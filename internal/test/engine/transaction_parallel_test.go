@@ -138,7 +138,9 @@ func TestParallelCallsPassLimit(t *testing.T) {
 // runs once.
 func TestCallsMeetBelow(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		a, b, x := s.at(0, "a"), s.at(1, "b"), s.at(2, "x")
+		a := s.at(0, "a")
+		b := s.at(1, "b")
+		x := s.at(2, "x")
 		var ids sync.Map
 		nests := func(ctx context.Context, from cajun.Caller) error {
 			call, _ := cajun.CallFrom(ctx)
@@ -172,7 +174,8 @@ func TestCallsMeetBelow(t *testing.T) {
 // when the handlers have stopped that.
 func TestCallsThatNestRunOnce(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		keys, transact := s.anywhere(60), func(b body) error { return s.atomically(0, b) }
+		keys := s.anywhere(60)
+		transact := func(b body) error { return s.atomically(0, b) }
 		reads := func(ctx context.Context, from cajun.Caller) error {
 			_, err := s.read(ctx, from, keys[3], nil)
 			return err
@@ -206,7 +209,8 @@ func TestWaitingCallKeepsItsDeadline(t *testing.T) {
 // TestParallelCallLeavesTransaction lets a parallel call make a call at AT_MOST_ONCE, of an actor that another one has locked.
 func TestParallelCallLeavesTransaction(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		a, x := s.at(1, "a"), s.at(2, "x")
+		a := s.at(1, "a")
+		x := s.at(2, "x")
 		s.teach()
 		s.wantRounds(1, transact, beside(s.calling(x, takes(work)), s.calling(a, func(ctx context.Context, from cajun.Caller) error {
 			return s.addOutside(ctx, from, x, 10, nil)
@@ -222,7 +226,9 @@ func TestFirstCallLeavesTransaction(t *testing.T) {
 	for _, isLocked := range []bool{false, true} {
 		t.Run(fmt.Sprint("locked=", isLocked), func(t *testing.T) {
 			inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-				a, b, x := s.at(1, "a"), s.at(0, "b"), s.at(2, "x")
+				a := s.at(1, "a")
+				b := s.at(0, "b")
+				x := s.at(2, "x")
 				if isLocked {
 					x = b
 				}
@@ -247,7 +253,9 @@ func TestResentCallIsParallel(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		tap := newTap()
 		s := &scene{world: newWorld(t, 2, cajun.WithTransport(tap))}
-		root, a, x := s.at(0, "root"), s.at(1, "a"), s.at(0, "x")
+		root := s.at(0, "root")
+		a := s.at(1, "a")
+		x := s.at(0, "x")
 		s.teach()
 		isLost := false
 		tap.watch(func(_ string, f link.Frame) bool {
@@ -304,7 +312,8 @@ func TestErrgroupEndsCalls(t *testing.T) {
 			}
 			return g.Wait()
 		})
-		if wantOutcome(t, err, guarantee.Answered, errRehearsed.Error()); time.Since(began) > 2*work {
+		wantOutcome(t, err, guarantee.Answered, errRehearsed.Error())
+		if time.Since(began) > 2*work {
 			t.Errorf("the transaction has ended after %v", time.Since(began))
 		}
 		for _, key := range keys {
@@ -341,7 +350,9 @@ func TestHandlerLeavesParallelCalls(t *testing.T) {
 // other node must not store the waiting turns of the local actor, which would then run again.
 func TestStorerBesideLocalCall(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		root, local, x := s.at(0, "root"), s.at(0, "local"), s.at(1, "x")
+		root := s.at(0, "root")
+		local := s.at(0, "local")
+		x := s.at(1, "x")
 		s.teach()
 		calls := []body{s.calling(x, takes(time.Millisecond)), s.calling(local, takes(time.Millisecond))}
 		for range 2 {
@@ -375,7 +386,8 @@ func (s *scene) preview(b body) error {
 // must run again.
 func TestPreviewLosesLock(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
-		a, b := s.at(1, "a"), s.at(2, "b")
+		a := s.at(1, "a")
+		b := s.at(2, "b")
 		var sum atomic.Int64
 		transfer := sync.OnceValue(func() error {
 			s.Partition(0, 1)
@@ -422,8 +434,11 @@ func TestTenCalls(t *testing.T) {
 			return took / rounds
 		}
 		mean(1) // loads the actors
-		one, two, ten := mean(1), mean(2), mean(10)
-		if t.Logf("ten calls take %v one by one, %v two at a time, and %v all at once", one, two, ten); two > one*2/3 || ten > one/4 {
+		one := mean(1)
+		two := mean(2)
+		ten := mean(10)
+		t.Logf("ten calls take %v one by one, %v two at a time, and %v all at once", one, two, ten)
+		if two > one*2/3 || ten > one/4 {
 			t.Error("the calls do not overlap enough")
 		}
 	})

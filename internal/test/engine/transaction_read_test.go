@@ -92,7 +92,8 @@ func TestHalfTransactionPanics(t *testing.T) {
 	for _, nodes := range []int{1, 3} {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			inBothWays(t, nodes, func(t *testing.T, s *scene, transact func(body) error) {
-				a, b := s.at(1, "a"), s.at(2, "b")
+				a := s.at(1, "a")
+				b := s.at(2, "b")
 				s.allSucceed(time.Second, func() error { return transact(s.auditing(a, b, panics)) }, s.transfer(a, b))
 			})
 		})
@@ -102,11 +103,13 @@ func TestHalfTransactionPanics(t *testing.T) {
 // TestHalfTransactionPanicsInCall is the same for a called handler, which compares its own state with that of another actor.
 func TestHalfTransactionPanicsInCall(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		a, b := s.at(1, "a"), s.at(2, "b")
+		a := s.at(1, "a")
+		b := s.at(2, "b")
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				sum, err := s.read(ctx, from, a, nil)
-				if during(100 * time.Millisecond); sum == 0 { // b has got the money by now
+				during(100 * time.Millisecond)
+				if sum == 0 { // b has got the money by now
 					_, err = s.read(ctx, from, b, panics)
 				}
 				return err
@@ -118,7 +121,8 @@ func TestHalfTransactionPanicsInCall(t *testing.T) {
 // TestUnstoredChangePanics lets a handler panic because of an earlier turn of its actor, which the store then refuses.
 func TestUnstoredChangePanics(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		root, x := s.at(0, "root"), s.at(1, "x")
+		root := s.at(0, "root")
+		x := s.at(1, "x")
 		runs := 0
 		s.allSucceed(time.Second, func() error {
 			return s.add(testContext(t), s.Node(0), root, 1, func(ctx context.Context, from cajun.Caller) error {
@@ -144,7 +148,9 @@ func TestUnstoredChangePanics(t *testing.T) {
 // not count, so the next one follows without the pause of 10 s.
 func TestHalfTransactionFailsNoMessage(t *testing.T) {
 	inScene(t, 3, func(t *testing.T, s *scene) {
-		root, a, b := s.at(0, "root"), s.at(1, "a"), s.at(2, "b")
+		root := s.at(0, "root")
+		a := s.at(1, "a")
+		b := s.at(2, "b")
 		audit := s.auditing(a, b, func(context.Context, cajun.Caller) error { return errRehearsed })
 		s.allSucceed(time.Second, func() error {
 			return counterFrom(s.Node(0), root).NoteSlow(cajun.WithLevel(testContext(t), guarantee.ExactlyOnce),
@@ -158,7 +164,8 @@ func TestHalfTransactionFailsNoMessage(t *testing.T) {
 // TestOwnPanicIsReported checks that a panic without another transaction reaches the caller after one run.
 func TestOwnPanicIsReported(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
-		a, b := s.at(1, "a"), s.at(2, "b")
+		a := s.at(1, "a")
+		b := s.at(2, "b")
 		runs := 0
 		var err error
 		func() {
@@ -173,7 +180,8 @@ func TestOwnPanicIsReported(t *testing.T) {
 				return panics(ctx, from)
 			})
 		}()
-		if wantOutcome(t, err, cajun.OutcomeOf(err), "panicked"); runs != 1 {
+		wantOutcome(t, err, cajun.OutcomeOf(err), "panicked")
+		if runs != 1 {
 			t.Errorf("the transaction has run %d times", runs)
 		}
 		s.allSucceed(100*time.Millisecond, s.addAfter(0, a, 1))
@@ -207,7 +215,8 @@ func TestQuerySeesEarlierTurns(t *testing.T) {
 		} {
 			t.Run(fmt.Sprint(nodes, " nodes, ", way), func(t *testing.T) {
 				inBothWays(t, nodes, func(t *testing.T, s *scene, transact func(body) error) {
-					first, second := s.at(1, "seat1"), s.at(2, "seat2")
+					first := s.at(1, "seat1")
+					second := s.at(2, "seat2")
 					s.allSucceed(time.Second, func() error { return call(s, transact, takes(0)) })
 					s.allSucceed(time.Second, func() error { return call(s, transact, book(s, first)) },
 						func() error { return call(s, transact, book(s, second)) })
@@ -339,7 +348,8 @@ func TestRefusedTaskPauses(t *testing.T) {
 // its next run must not be refused. The order of that run and of the actor's recovery varies.
 func TestOneWayCallRunsAgain(t *testing.T) {
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		root, price := s.at(0, "root"), s.at(1, "price")
+		root := s.at(0, "root")
+		price := s.at(1, "price")
 		const calls = 30
 		for range calls {
 			runs := 0

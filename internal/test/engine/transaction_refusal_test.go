@@ -44,7 +44,8 @@ func (*refusingStore) AllowsRows(state.Store) bool { return true }
 
 func (s *refusingStore) Limits() state.Limits {
 	limits := s.Store.Limits()
-	limits.Statements, limits.SharesStatements = 12, true
+	limits.Statements = 12
+	limits.SharesStatements = true
 	return limits
 }
 
@@ -60,7 +61,8 @@ func (s *refusingStore) Commit(ctx context.Context, commits []state.Commit) erro
 		panic(err)
 	}
 	var all []state.Statement
-	plain, checks := slices.Clone(commits), make([]state.Commit, len(commits))
+	plain := slices.Clone(commits)
+	checks := make([]state.Commit, len(commits))
 	for i, c := range commits {
 		all, plain[i].Statements = append(all, c.Statements...), nil
 		checks[i] = state.Commit{Actor: c.Actor, Fence: c.Fence, Version: c.Version, Check: true}
@@ -152,7 +154,8 @@ func (noBookingWork) Work(*cajun.Process[booking], *probev1.ShelfRequest) error 
 
 // bookAtRandom returns how many turns each actor has stored, and the statements, if the answers are true.
 func bookAtRandom(t *testing.T, c *cajuntest.Cluster, seed uint64, hasFaults bool) (turns, statements map[string]int) {
-	turns, statements = map[string]int{}, map[string]int{}
+	turns = map[string]int{}
+	statements = map[string]int{}
 	var mu sync.Mutex
 	var all sync.WaitGroup
 	for caller := range 10 {
@@ -201,7 +204,8 @@ func bookAtRandom(t *testing.T, c *cajuntest.Cluster, seed uint64, hasFaults boo
 func TestRefusalOfTurnThatFollows(t *testing.T) {
 	store := &refusingStore{Store: memstate.New(), random: rand.New(rand.NewPCG(1, 2)), stored: map[string]int{}}
 	inScene(t, 2, func(t *testing.T, s *scene) {
-		root, far := s.at(0, "root"), s.at(1, "far")
+		root := s.at(0, "root")
+		far := s.at(1, "far")
 		turn := func(b body) func() error {
 			return func() error { return s.add(testContext(t), s.Node(0), root, 1, b) }
 		}

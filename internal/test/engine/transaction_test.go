@@ -19,7 +19,9 @@ import (
 func TestHandlerAndCallsAreStoredTogether(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b, c := w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b"), w.counterOn(0, 2, "c")
+		a := w.counterOn(0, 1, "a")
+		b := w.counterOn(0, 1+owner, "b")
+		c := w.counterOn(0, 2, "c")
 		w.chain("on", step{c, &probev1.AddRequest{Amount: 1}})
 		w.chain("both", step{b, &probev1.AddRequest{Amount: 1, Script: "on"}}, step{b, &probev1.AddRequest{Amount: 1, Script: "on"}})
 		w.on("both, then no", func(ctx context.Context, self *cajun.Self) error {
@@ -65,7 +67,8 @@ func TestOppositeTransfers(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	const transfers = 1000
 	w := newWorld(t, 2)
-	a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 1, "b")
+	a := w.counterOn(0, 0, "a")
+	b := w.counterOn(0, 1, "b")
 	w.chain("to a", step{a, &probev1.AddRequest{Amount: 1}})
 	w.chain("to b", step{b, &probev1.AddRequest{Amount: 1}})
 	var all sync.WaitGroup
@@ -74,9 +77,11 @@ func TestOppositeTransfers(t *testing.T) {
 	const callers = 4 // the mailboxes of counters are small
 	for i := range callers {
 		all.Go(func() {
-			from, script := a, "to b"
+			from := a
+			script := "to b"
 			if i%2 == 1 {
-				from, script = b, "to a"
+				from = b
+				script = "to a"
 			}
 			from = probev1cajun.NewCounterPid(w.Node(i/2%2), key(from))
 			for range transfers / callers {
@@ -104,7 +109,8 @@ func TestOppositeTransfers(t *testing.T) {
 func TestAtomically(t *testing.T) {
 	w := newWorld(t, 3)
 	ctx := testContext(t)
-	a, b := w.counterOn(0, 0, "a"), w.counterOn(0, 1, "b")
+	a := w.counterOn(0, 0, "a")
+	b := w.counterOn(0, 1, "b")
 	add := func(from cajun.Caller, amount int64, end error) error {
 		return cajun.Atomically(ctx, from, func(ctx context.Context) error {
 			if _, err := counterFrom(from, key(a)).AddOnce(ctx, &probev1.AddRequest{Amount: -amount}); err != nil {
@@ -159,7 +165,8 @@ func TestAtomically(t *testing.T) {
 func TestAtomicallyRepeats(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		a, b := w.counterOn(0, 0, "a"), w.counterOn(0, owner, "b")
+		a := w.counterOn(0, 0, "a")
+		b := w.counterOn(0, owner, "b")
 		for range 3 {
 			err := cajun.Atomically(ctx, w.Node(1), func(ctx context.Context) error {
 				for _, pid := range []probev1cajun.CounterPid{a, b} {

@@ -37,7 +37,9 @@ func TestTTL(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		ctx, s, store := t.Context(), newStage(), memstate.New()
+		ctx := t.Context()
+		s := newStage()
+		store := memstate.New()
 		c := cajuntest.Start(t, 3, cajun.WithState(store), cajun.HostWithState(brief,
 			func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 				return &counter{stage: s, self: self, state: st}, nil

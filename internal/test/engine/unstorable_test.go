@@ -86,7 +86,8 @@ func TestUnstorableResults(t *testing.T) {
 			for _, calls := range []bool{false, true} { // calls another actor first
 				t.Run(fmt.Sprintf("%s/%s/calls=%v", name, way, calls), func(t *testing.T) {
 					fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-						a, b := w.counterOn(0, owner, "a"), w.counterOn(0, 0, "b")
+						a := w.counterOn(0, owner, "a")
+						b := w.counterOn(0, 0, "b")
 						w.on(name, func(ctx context.Context, self *cajun.Self) error {
 							if calls {
 								if _, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -148,7 +149,8 @@ func TestUnstorableResultsOfMessages(t *testing.T) {
 		for way, send := range sentBy {
 			t.Run(name+" from "+way, func(t *testing.T) {
 				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-					sender, target := w.counterOn(0, 1, "sender"), w.counterOn(0, owner, "target")
+					sender := w.counterOn(0, 1, "sender")
+					target := w.counterOn(0, owner, "target")
 					w.on(name, func(ctx context.Context, self *cajun.Self) error {
 						if m.act != nil {
 							return m.act(ctx, self)
@@ -295,7 +297,8 @@ func TestInvalidUTF8(t *testing.T) {
 		if name := w.Node(0).Name(); name != "n\uFFFDde" {
 			t.Errorf("the node has the name %q", name)
 		}
-		pid, ctx := w.counterOn(0, owner, "a"), testContext(t)
+		pid := w.counterOn(0, owner, "a")
+		ctx := testContext(t)
 		var seen, passedOn string
 		w.on("look", func(ctx context.Context, self *cajun.Self) error {
 			call, _ := cajun.CallFrom(ctx)

@@ -83,10 +83,12 @@ func wantArchive(t *testing.T, c *cajuntest.Cluster, key, want string) {
 func TestOlderProgramKeepsRows(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		records, ctx := memstate.New(), t.Context()
+		records := memstate.New()
+		ctx := t.Context()
 		t.Cleanup(func() { records.Close() })
 		c := cajuntest.Start(t, 0, cajun.WithState(records), cajun.WithLogger(slog.New(slog.DiscardHandler)))
-		node, client := c.Add(hostArchives()), c.Client()
+		node := c.Add(hostArchives())
+		client := c.Client()
 		must := func(key, what string, n int64) {
 			t.Helper()
 			if err := writeArchive(ctx, client, key, what, n); err != nil {
@@ -107,7 +109,8 @@ func TestOlderProgramKeepsRows(t *testing.T) {
 		older := c.Add(cajun.HostWithState(earlier, func(self *cajun.Self, s *probev1.ShelfState) (*archive, error) {
 			return &archive{self: self, state: s}, nil
 		}, cajun.Handle(write, func(a *archive, ctx context.Context, r *probev1.ShelfRequest) (*probev1.ShelfReply, error) {
-			if a.state.Note = r.GetName(); r.GetName() == "delete" {
+			a.state.Note = r.GetName()
+			if r.GetName() == "delete" {
 				return new(probev1.ShelfReply), a.self.Delete(ctx)
 			}
 			return new(probev1.ShelfReply), nil

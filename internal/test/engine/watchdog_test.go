@@ -178,8 +178,8 @@ func TestRetriesHavePauses(t *testing.T) {
 	for handler, act := range handlers {
 		for trouble, failure := range stores {
 			for _, request := range []string{"commit", "load"} {
-				if failure == nil && request == "load" || handler != "well" && trouble != "well" &&
-					(request == "load" || rounds(0, 1) == 0) {
+				if (failure == nil && request == "load") || (handler != "well" && trouble != "well" &&
+					(request == "load" || rounds(0, 1) == 0)) {
 					continue
 				}
 				t.Run(handler+"/"+request+" "+trouble, func(t *testing.T) {
@@ -236,7 +236,8 @@ func TestRetriesHavePauses(t *testing.T) {
 						}
 						during(time.Minute) // the first attempts have short pauses
 						for minute := range 3 {
-							runs, requests := len(w.calls()), store.requests.Load()
+							runs := len(w.calls())
+							requests := store.requests.Load()
 							during(time.Minute)
 							runs, requests = len(w.calls())-runs, store.requests.Load()-requests
 							if runs > mostRuns || requests > mostRequests {

@@ -82,7 +82,8 @@ func TestManyBlockedTurns(t *testing.T) {
 // TestTurnWaitsForLaterTurn checks a turn that waits for a turn of another actor that arrives later.
 func TestTurnWaitsForLaterTurn(t *testing.T) {
 	shared(t, func(t *testing.T, c *crowd) {
-		entered, met := make(chan struct{}), make(chan struct{})
+		entered := make(chan struct{})
+		met := make(chan struct{})
 		c.on("wait", func(context.Context, *cajun.Self) error { close(entered); <-met; return nil })
 		c.on("meet", func(context.Context, *cajun.Self) error { close(met); return nil })
 		first := c.tell(0, "wait")

@@ -74,7 +74,8 @@ func after(deployments ...deployment) exportfile.Options {
 	for _, deploy := range append([]deployment{func(protoFile) {}}, deployments...) {
 		file = protoFile{proto.CloneOf(file.FileDescriptorProto)}
 		deploy(file)
-		d, files := must(protodesc.NewFile(file.FileDescriptorProto, protoregistry.GlobalFiles)), new(protoregistry.Files)
+		d := must(protodesc.NewFile(file.FileDescriptorProto, protoregistry.GlobalFiles))
+		files := new(protoregistry.Files)
 		must(0, files.RegisterFile(d))
 		target.Service, target.Types = d.Services().Get(0), dynamicpb.NewTypes(files)
 		target.Schemas.Add(must(declared.Of(target.Service, target.Types)))
@@ -154,7 +155,9 @@ func TestWhatHasNoPlaceIsNamed(t *testing.T) {
 	}
 	removeState := func(f protoFile) {
 		options := proto.GetExtension(f.Service[0].GetOptions(), cajunv1.E_Actor).(*cajunv1.Actor)
-		options.State, options.Rows, options.History = "", "", false
+		options.State = ""
+		options.Rows = ""
+		options.History = false
 	}
 
 	for name, c := range map[string]struct {

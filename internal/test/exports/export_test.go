@@ -34,7 +34,8 @@ import (
 
 func TestSelections(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w, keys := inMemory(t), []string{"acme", "acme/", "acme/1", "acme/2"}
+		w := inMemory(t)
+		keys := []string{"acme", "acme/", "acme/1", "acme/2"}
 		for _, prefix := range []string{"acm", "acme-", "acme0"} { // these lie around the keys of acme, in its shard
 			for i := 0; !strings.HasPrefix(keys[len(keys)-1], prefix) || len(keys) == 4; i++ {
 				if name := fmt.Sprint(prefix, "x", i); placement.ShardOf(name, 4) == placement.ShardOf("acme", 4) {
@@ -60,7 +61,9 @@ func TestSelections(t *testing.T) {
 				more = false
 				for a, err := range export.Stored(t.Context(), w.store, of, after) {
 					w.check(err)
-					listed, after, more = append(listed, a.ID), a.ID, true
+					listed = append(listed, a.ID)
+					after = a.ID
+					more = true
 					break
 				}
 			}
@@ -152,7 +155,8 @@ func TestHiddenByTheStoredSchemas(t *testing.T) {
 		// Release v0.4.0 stores no service, and does not tell what is hidden.
 		w.check(stateschema.Erase(t.Context(), w.store, must(declared.LoadServices(t.Context(), w.store, []string{boxesv1cajun.BoxKind}))))
 		_, err := tryExport(t.Context(), w.store, home("acme"), export.Options{})
-		if wantError(t, err, "--hidden"); !errors.Is(err, export.ErrRefused) || !strings.Contains(w.export(), `"spouse":"`+secret) {
+		wantError(t, err, "--hidden")
+		if !errors.Is(err, export.ErrRefused) || !strings.Contains(w.export(), `"spouse":"`+secret) {
 			t.Errorf("the error is %v, and the export with hidden fields is\n%s", err, w.export())
 		}
 	})
@@ -168,7 +172,8 @@ func TestHandledMessagesAreLeftOut(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				s, files := &watched{Store: memstate.New()}, make(chan string, 2)
+				s := &watched{Store: memstate.New()}
+				files := make(chan string, 2)
 				take := func(name string) {
 					if strings.HasPrefix(name, string(journal.Sent)) {
 						files <- must(tryExport(context.Background(), s.Store, home("acme"), export.Options{WithHidden: true}))
@@ -187,7 +192,8 @@ func TestHandledMessagesAreLeftOut(t *testing.T) {
 					target := newWorld(t, w.program, memstate.New())
 					keys, _ := target.load(<-files, nil)
 					target.release(keys)
-					if time.Sleep(time.Minute); target.run("acme/2", add(0)) != 1 {
+					time.Sleep(time.Minute)
+					if target.run("acme/2", add(0)) != 1 {
 						t.Errorf("after an export %s the delivery, the message has run %d times", when, target.run("acme/2", add(0)))
 					}
 				}
@@ -268,7 +274,8 @@ func TestDamageAndUnpackingEndTheExport(t *testing.T) {
 	put := func(name string, value []byte) func(*state.Commit) {
 		return func(c *state.Commit) { c.Put = []state.Row{{Name: name, Value: value}} }
 	}
-	damaged, number := []byte{0xff}, "\x00\x00\x00\x00\x00\x00\x00\x09"
+	damaged := []byte{0xff}
+	number := "\x00\x00\x00\x00\x00\x00\x00\x09"
 	for want, change := range map[string]func(*state.Commit){
 		"the record":          func(c *state.Commit) { c.Record = damaged },
 		"the state is no":     func(c *state.Commit) { c.Record = must(proto.Marshal(&statev1.ActorRecord{State: damaged})) },
@@ -287,7 +294,8 @@ func TestDamageAndUnpackingEndTheExport(t *testing.T) {
 			edit(t, w.store, id("acme/1"), change)
 			for _, o := range []export.Options{{}, {WithHidden: true, AtOneMoment: true}} {
 				file, err := tryExport(t.Context(), w.store, home("acme"), o)
-				if wantError(t, err, want); strings.Contains(file, `{"type":"end"`) {
+				wantError(t, err, want)
+				if strings.Contains(file, `{"type":"end"`) {
 					t.Errorf("%s: the file has an end mark", want)
 				}
 			}
@@ -298,7 +306,9 @@ func TestDamageAndUnpackingEndTheExport(t *testing.T) {
 // TestAs copies a home while the answer of a child is on its way to the parent.
 func TestAs(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s, file, once := &watched{Store: memstate.New()}, "", new(sync.Once)
+		s := &watched{Store: memstate.New()}
+		file := ""
+		once := new(sync.Once)
 		s.after = func(c state.Commit) {
 			if slices.ContainsFunc(c.Put, func(r state.Row) bool { return strings.Contains(string(r.Value), exportfile.TaskMethod) }) && c.Actor.Key == "acme/child" {
 				once.Do(func() {
@@ -307,9 +317,20 @@ func TestAs(t *testing.T) {
 			}
 		}
 		w := newWorld(t, new(program), s)
-		answered, waiting, timer, sent := w.order(add(1)), w.order(add(10)), w.order(add(100)), w.order(add(1000))
-		answered.Child, waiting.Child, timer.Box, timer.Text, sent.Box = "/child", "/slow", "acme/1", "acme", "acme/1"
-		w.run("acme/1", func(_ context.Context, b *box) error { b.state.Partner, b.state.IsOpen = "acme/2", true; return nil })
+		answered := w.order(add(1))
+		waiting := w.order(add(10))
+		timer := w.order(add(100))
+		sent := w.order(add(1000))
+		answered.Child = "/child"
+		waiting.Child = "/slow"
+		timer.Box = "acme/1"
+		timer.Text = "acme"
+		sent.Box = "acme/1"
+		w.run("acme/1", func(_ context.Context, b *box) error {
+			b.state.Partner = "acme/2"
+			b.state.IsOpen = true
+			return nil
+		})
 		w.check(errors.Join(w.box("acme/1").Flow(t.Context(), answered), w.box("acme/3").Flow(t.Context(), waiting),
 			cajun.Schedule(t.Context(), w.box("acme/1").Tell, timer, cajun.Timer{Name: "t", After: time.Hour})))
 		w.run("acme/3", open)

@@ -111,10 +111,11 @@ func wantSameData(t *testing.T, got, want string) {
 	data := func(file string) []string {
 		lines := strings.Split(file, "\n")
 		return slices.DeleteFunc(lines[1:len(lines)-2], func(l string) bool {
-			return strings.Contains(l, `"method":"(import)"`) || strings.HasPrefix(l, `{"type":"collection"`) && strings.Contains(l, `"name":"history"`)
+			return strings.Contains(l, `"method":"(import)"`) || (strings.HasPrefix(l, `{"type":"collection"`) && strings.Contains(l, `"name":"history"`))
 		})
 	}
-	x, y := append(data(got), "the end"), append(data(want), "the end")
+	x := append(data(got), "the end")
+	y := append(data(want), "the end")
 	for i := range x {
 		if x[i] != y[i] {
 			t.Fatalf("after the import, the export has\n%.2000s\nin the place of\n%.2000s", x[i], y[i])
@@ -124,7 +125,8 @@ func wantSameData(t *testing.T, got, want string) {
 
 // fill gives the home acme random actors, which have each feature at least once. It returns their states.
 func (w world) fill(r seed.Random) map[string]*boxesv1.BoxState {
-	keys, states := []string{"acme", "acme/", "acme/1", "acme/\"é\n<", "acme/z"}, make(map[string]*boxesv1.BoxState)
+	keys := []string{"acme", "acme/", "acme/1", "acme/\"é\n<", "acme/z"}
+	states := make(map[string]*boxesv1.BoxState)
 	// some returns a few actors, at least one.
 	some := func() (chosen []string) {
 		for _, i := range r.Perm(len(keys))[:1+r.IntN(2)] {
@@ -145,7 +147,8 @@ func (w world) fill(r seed.Random) map[string]*boxesv1.BoxState {
 	w.fillWork(r, some)
 	for _, key := range some() {
 		w.hold(key)
-		order, to := w.order(add(1)), some()
+		order := w.order(add(1))
+		to := some()
 		w.check(w.box(key).Tell(cajun.WithHeader(w.Context(), "token", secret), order))
 		w.run(key, func(ctx context.Context, b *box) error {
 			return errors.Join(b.Members.Put(ctx, &boxesv1.Item{Name: "acme/member"}), b.pid("other/1").Tell(ctx, order),
@@ -160,11 +163,17 @@ func randomState(r seed.Random) *boxesv1.BoxState {
 	s := new(boxesv1.BoxState)
 	for _, set := range []func(){
 		func() { s.Count = -r.Int64() },
-		func() { s.Partner, s.Secret = "acme/1", &boxesv1.Secret{Pin: secret} },
+		func() {
+			s.Partner = "acme/1"
+			s.Secret = &boxesv1.Secret{Pin: secret}
+		},
 		func() {
 			s.Weight = []float64{0.1, math.Inf(-1), math.Copysign(0, -1), math.Float64frombits(0x7ff8000000000123)}[r.IntN(4)]
 		},
-		func() { s.Limit, s.Colors = new(int32(r.IntN(2))), []boxesv1.BoxState_Color{1, 0, 7} },
+		func() {
+			s.Limit = new(int32(r.IntN(2)))
+			s.Colors = []boxesv1.BoxState_Color{1, 0, 7}
+		},
 		func() {
 			s.ByName = map[string]*boxesv1.Item{"": {}, "b": {Name: "\x00\u2028"}, "a": {Number: math.MinInt64}}
 		},
@@ -186,7 +195,8 @@ func randomState(r seed.Random) *boxesv1.BoxState {
 }
 
 func (w world) fillRows(r seed.Random, key string) {
-	n, deleted := 2+r.IntN(60), r.Int64N(2)
+	n := 2 + r.IntN(60)
+	deleted := r.Int64N(2)
 	w.run(key, func(ctx context.Context, b *box) (err error) {
 		for i := range n {
 			err = errors.Join(err, b.Log.Append(ctx, &boxesv1.Item{Secret: &boxesv1.Secret{Pin: secret}}), b.Members.Put(ctx, &boxesv1.Item{Name: fmt.Sprint("acme/m", i)}))
@@ -198,12 +208,16 @@ func (w world) fillRows(r seed.Random, key string) {
 
 // fillWork adds work of each sort, and waits until it rests.
 func (w world) fillWork(r seed.Random, some func() []string) {
-	ctx, nothing, steps, dead := w.Context(), w.order(add(0)), 0, 0
+	ctx := w.Context()
+	nothing := w.order(add(0))
+	steps := 0
+	dead := 0
 	// many is sometimes more than a load returns.
 	many := func() int { return []int{1, 3, 140}[r.IntN(3)] }
 	for _, key := range some() {
 		order := w.order(add(1))
-		order.Box, order.Secret = key, &boxesv1.Secret{Pin: secret}
+		order.Box = key
+		order.Secret = &boxesv1.Secret{Pin: secret}
 		w.check(errors.Join(cajun.Schedule(ctx, w.box(key).Tell, order, cajun.Timer{Name: "once", After: 900 * time.Hour}),
 			cajun.Schedule(ctx, w.box(key).Tell, order, cajun.Timer{Name: "leap", Cron: "0 2 29 2 *"})))
 		for i := range many() {
@@ -226,7 +240,8 @@ func (w world) fillWork(r seed.Random, some func() []string) {
 		})
 	}
 	for i, key := range some() { // the processes of one method and one actor run one after the other
-		parent, large := w.order(add(1)), w.order(add(1))
+		parent := w.order(add(1))
+		large := w.order(add(1))
 		parent.Child, large.ResultBytes, large.Text = fmt.Sprint("/", i), int32(150_000+r.IntN(100_000)), strings.Repeat(secret, r.IntN(2)*25_000)
 		w.check(errors.Join(w.box(key).Flow(ctx, parent), w.box(key).Flow(ctx, nothing), w.box(fmt.Sprint("acme/large", i)).Flow(ctx, large)))
 		steps += 6

@@ -32,7 +32,9 @@ func smallFiles(t *testing.T) (file, old string) {
 		w := inMemory(t)
 		w.run("acme/2", add(2))
 		w.run("acme/1", func(ctx context.Context, b *box) error {
-			b.state.Count, b.state.Partner, b.state.Secret = 17, "acme/2", &boxesv1.Secret{Pin: secret}
+			b.state.Count = 17
+			b.state.Partner = "acme/2"
+			b.state.Secret = &boxesv1.Secret{Pin: secret}
 			return errors.Join(b.Log.Append(ctx, &boxesv1.Item{Name: "tea"}), b.Log.Append(ctx, &boxesv1.Item{Name: "milk"}),
 				b.Notes.Put(ctx, &boxesv1.Item{Name: secret}), b.Pins.Put(ctx, &boxesv1.Secret{Pin: secret}))
 		})
@@ -57,7 +59,8 @@ func TestIncompleteFilesAreRefused(t *testing.T) {
 	file, _ := smallFiles(t)
 	lines := slices.Collect(strings.Lines(file))
 	for i := range lines {
-		before, after := strings.Join(lines[:i], ""), strings.Join(lines[i+1:], "")
+		before := strings.Join(lines[:i], "")
+		after := strings.Join(lines[i+1:], "")
 		for what, damaged := range map[string]string{"cut off": before, "cut": before + lines[i][:len(lines[i])-2], "missing": before + after,
 			"twice": before + lines[i] + lines[i] + after} {
 			if _, _, err := read(damaged, exportfile.Options{}); err == nil {
@@ -112,8 +115,14 @@ func TestOtherDeclarations(t *testing.T) {
 		message, refusal string
 		change           func(first *descriptorpb.FieldDescriptorProto)
 	}{
-		{"BoxState", "", func(f *descriptorpb.FieldDescriptorProto) { f.Name, f.JsonName = new("total"), nil }},
-		{"BoxRows", "", func(f *descriptorpb.FieldDescriptorProto) { f.Name, f.JsonName = new("journal"), nil }},
+		{"BoxState", "", func(f *descriptorpb.FieldDescriptorProto) {
+			f.Name = new("total")
+			f.JsonName = nil
+		}},
+		{"BoxRows", "", func(f *descriptorpb.FieldDescriptorProto) {
+			f.Name = new("journal")
+			f.JsonName = nil
+		}},
 		{"BoxState", "would be read as other values", func(f *descriptorpb.FieldDescriptorProto) {
 			f.Type = descriptorpb.FieldDescriptorProto_TYPE_SINT64.Enum()
 		}},
@@ -123,7 +132,8 @@ func TestOtherDeclarations(t *testing.T) {
 		changed := protodesc.ToFileDescriptorProto(boxesv1.File_boxes_v1_boxes_proto)
 		i := slices.IndexFunc(changed.MessageType, func(m *descriptorpb.DescriptorProto) bool { return m.GetName() == c.message })
 		c.change(changed.MessageType[i].Field[0])
-		d, files := must(protodesc.NewFile(changed, protoregistry.GlobalFiles)), new(protoregistry.Files)
+		d := must(protodesc.NewFile(changed, protoregistry.GlobalFiles))
+		files := new(protoregistry.Files)
 		if err := files.RegisterFile(d); err != nil {
 			t.Fatal(err)
 		}
@@ -163,16 +173,19 @@ func TestFileOfHomeExport(t *testing.T) {
 func TestReaderWithRandomEdits(t *testing.T) {
 	file, old := smallFiles(t)
 	token := regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[\w.-]+|[^"\w]`)
-	files, r, accepted := [][]string{token.FindAllString(file, -1), token.FindAllString(old, -1)}, seed.For(t), 0
+	files := [][]string{token.FindAllString(file, -1), token.FindAllString(old, -1)}
+	r := seed.For(t)
+	accepted := 0
 	odd := []string{"0", "1", "2", "11", "14", "-1", "4294967295", `"0"`, `"18446744073709551615"`, `""`, "null", "{}", "[]", "true", `"SCHEMA_CARDINALITY_MAP"`}
 	for round := range thorough.Rounds(400, 30_000) {
 		tokens := slices.Clone(files[min(round%8, 1)^1])
 		for edits := 1 + r.IntN(2); edits > 0; {
-			i, other := 1+r.IntN(len(tokens)-1), tokens[r.IntN(len(tokens))]
+			i := 1 + r.IntN(len(tokens)-1)
+			other := tokens[r.IntN(len(tokens))]
 			if r.IntN(2) == 0 {
 				other = odd[r.IntN(len(odd))]
 			}
-			if tokens[i-1] == ":" && len(tokens[i]) > 0 && !strings.Contains("{[", tokens[i]) || r.IntN(50) == 0 { // most edits leave valid JSON
+			if (tokens[i-1] == ":" && len(tokens[i]) > 0 && !strings.Contains("{[", tokens[i])) || r.IntN(50) == 0 { // most edits leave valid JSON
 				tokens[i], edits = other, edits-1
 			}
 		}

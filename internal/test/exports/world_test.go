@@ -223,7 +223,9 @@ func (w world) load(file string, as *adminv1.Selection) (keys []string, _ export
 	items, summary, err := read(file, exportfile.Options{As: as})
 	w.check(err)
 	for len(items) > 0 {
-		key, last, size := items[0].Key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_CREATE, State: items[0].State}, 0
+		key := items[0].Key
+		last := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_CREATE, State: items[0].State}
+		size := 0
 		for items = items[1:]; len(items) > 0 && items[0].Sort != exportfile.Actor; items = items[1:] {
 			if items[0].Collection != nil {
 				last.Collections = append(last.Collections, items[0].Collection)
@@ -262,7 +264,8 @@ func edit(t *testing.T, s state.Store, a state.Actor, change func(*state.Commit)
 	t.Helper()
 	c := state.Commit{Actor: a}
 	stored := must(state.Peek(t.Context(), s, a, &c.Fence))
-	c.Version, c.Record = stored.Version, stored.Record
+	c.Version = stored.Version
+	c.Record = stored.Record
 	change(&c)
 	if err := s.Commit(t.Context(), []state.Commit{c}); err != nil {
 		t.Fatal(err)

@@ -108,7 +108,8 @@ func BadLink(r *rand.Rand) link.Faults {
 
 // Draw returns a fault of one of these kinds. Some faults end before a node notices them, and some last longer than a lease.
 func (in *Injector) Draw(r *rand.Rand, kinds ...Kind) Fault {
-	node, share := r.IntN(in.Nodes), Pick(r, 0.07, 0.2)
+	node := r.IntN(in.Nodes)
+	share := Pick(r, 0.07, 0.2)
 	return Fault{
 		Kind: Pick(r, kinds...), Node: node, Other: (node + 1 + r.IntN(max(1, in.Nodes-1))) % in.Nodes,
 		Lasts:   UpTo(r, 100*time.Millisecond, 1500*time.Millisecond, 8*time.Second),

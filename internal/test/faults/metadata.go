@@ -49,7 +49,8 @@ func (s *metadataStore) Revoke(ctx context.Context, id metadata.LeaseID) error {
 // Watch delays events, and sometimes ends with an error. Its reader waits for its goroutine, which closes the channel.
 func (s *metadataStore) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
 	ctx, cancel := context.WithCancel(ctx)
-	in, out := s.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
+	in := s.Store.Watch(ctx, prefix, after)
+	out := make(chan metadata.Batch)
 	go func() {
 		defer close(out)
 		defer cancel()

@@ -24,7 +24,8 @@ func (s *stateStore) Close() error { return nil }
 
 // Commit takes time before and after the change. A few commits take much longer than the others.
 func (s *stateStore) Commit(ctx context.Context, commits []state.Commit) error {
-	if time.Sleep(s.stores.commits(1)); s.stores.happens(0.05) {
+	time.Sleep(s.stores.commits(1))
+	if s.stores.happens(0.05) {
 		time.Sleep(s.stores.commits(10))
 	}
 	defer time.Sleep(s.stores.commits(1))
@@ -65,7 +66,8 @@ func (s *stateStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage,
 	defer time.Sleep(s.stores.commits(0.5))
 	page, err := read(ctx, s.Connection, s.stores.Trouble().Rows, func() (state.RowPage, error) { return state.RowsOf(ctx, s.Store, q) })
 	if n := len(page.Rows); n > 0 && s.stores.happens(0.25) {
-		page.Rows, page.More = page.Rows[:1+s.stores.random.IntN(n)], true
+		page.Rows = page.Rows[:1+s.stores.random.IntN(n)]
+		page.More = true
 	}
 	return page, err
 }

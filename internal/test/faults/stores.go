@@ -155,7 +155,8 @@ func write[T any](ctx context.Context, c *Connection, share float64, request fun
 		}
 		return result, err
 	}
-	kind, delay := Pick(s.random.Rand, LoseReply, Late, LoseRequest), time.Duration(0)
+	kind := Pick(s.random.Rand, LoseReply, Late, LoseRequest)
+	delay := time.Duration(0)
 	if kind == Late {
 		delay = Pick(s.random.Rand, s.commits(10), s.commits(10)+s.upTo(s.Trouble().Longest))
 	}

@@ -25,7 +25,8 @@ func TestWritesWithoutAnswer(t *testing.T) {
 			}
 		}
 		atOnce := stored.Load()
-		if s.Wait(); atOnce == 0 || stored.Load() == atOnce || stored.Load() == writes || s.Failed() != writes {
+		s.Wait()
+		if atOnce == 0 || stored.Load() == atOnce || stored.Load() == writes || s.Failed() != writes {
 			t.Errorf("of %d failed writes, %d are stored at once, and %d at last", s.Failed(), atOnce, stored.Load())
 		}
 	})

@@ -33,7 +33,8 @@ func (d *Watchdog) Start(ticks <-chan time.Time, report func(stacks string, isSt
 			case <-ticks:
 			}
 			if beats := d.Beats.Load(); beats != last {
-				last, still = beats, 0
+				last = beats
+				still = 0
 			} else if still++; still%Patience == 0 {
 				report(Stacks(), d.Stalled.Load())
 				d.Stalled.Store(true)

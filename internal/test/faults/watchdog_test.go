@@ -10,9 +10,11 @@ import (
 // TestWatchdogReportsStandstill checks that the watchdog is silent while the time passes, and then reports twice.
 func TestWatchdogReportsStandstill(t *testing.T) {
 	var reports []bool
-	ticks, dog := make(chan time.Time), new(Watchdog)
+	ticks := make(chan time.Time)
+	dog := new(Watchdog)
 	stop := dog.Start(ticks, func(stacks string, isStuck bool) {
-		if reports = append(reports, isStuck); !strings.Contains(stacks, t.Name()) {
+		reports = append(reports, isStuck)
+		if !strings.Contains(stacks, t.Name()) {
 			t.Errorf("the stacks lack the test:\n%s", stacks)
 		}
 	})
@@ -22,7 +24,8 @@ func TestWatchdogReportsStandstill(t *testing.T) {
 		}
 		ticks <- time.Time{}
 	}
-	if stop(); !slices.Equal(reports, []bool{false, true}) {
+	stop()
+	if !slices.Equal(reports, []bool{false, true}) {
 		t.Errorf("the reports are %v, want one for a standstill and one for a stuck test", reports)
 	}
 }

@@ -69,7 +69,8 @@ func Start(t testing.TB, stateBytes int) *cajun.Node {
 		t.Fatal(err)
 	}
 	listed := state.IndexEntry{Index: journal.Directory}
-	meta, store := memmeta.New(), &forgetful{memstate.New(), make(map[string][]byte)}
+	meta := memmeta.New()
+	store := &forgetful{memstate.New(), make(map[string][]byte)}
 	for kind, entries := range map[string][]state.IndexEntry{
 		"probe.v1.Note": {listed}, "probe.v1.ListedNote": append(entries("", encoded), listed),
 	} {

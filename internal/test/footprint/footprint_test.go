@@ -24,12 +24,14 @@ func perActor(t *testing.T, use footprint.Use, stateBytes, first, actors int) in
 func TestSmallState(t *testing.T) {
 	for _, use := range footprint.Uses() {
 		t.Run(use.Name, func(t *testing.T) {
-			first, most := 1000, int64(1024)
+			first := 1000
+			most := int64(1024)
 			switch use.Name {
 			case "exactly-once":
 				most += 160 // the stored reply
 			case "transaction": // also stores a reply, and the node remembers its latest 4,096 transactions
-				first, most = 4200, most+256
+				first = 4200
+				most = most + 256
 			}
 			if size := perActor(t, use, 100, first, 4000); size > most {
 				t.Errorf("an actor takes %d bytes, more than %d: drop what an idle actor does not need, or move it behind a pointer", size, most)

@@ -40,7 +40,8 @@ type retrying struct {
 func openRetrying(t *testing.T, scripts map[string]lab.Script, opts ...gateway.Option) *retrying {
 	t.Helper()
 	node := cajuntest.Start(t, 1, (&lab.Lab{Scripts: scripts}).Host(), cajun.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
-	c, handler := new(retrying), gateway.NewHandler(node, opts...)
+	c := new(retrying)
+	handler := gateway.NewHandler(node, opts...)
 
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c.attempts.Add(1)

@@ -112,7 +112,8 @@ type plannedPanic struct{ run int }
 func (w *workload) viewsOf(r *historiesv1.Request, reply *historiesv1.Reply, err error) []view {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	run, end := int(reply.GetRun()), w.plans[r.GetPlan()].End
+	run := int(reply.GetRun())
+	end := w.plans[r.GetPlan()].End
 	if e, ok := errors.AsType[*connect.Error](err); ok {
 		switch {
 		case e.Code() == connect.CodeDataLoss:
@@ -181,7 +182,8 @@ func (a *actor) runSteps(handler context.Context, plan *step) (view, error) {
 	if plan.Detach {
 		ctx = context.WithoutCancel(ctx)
 	}
-	views, errs := make([]view, len(plan.Steps)), make([]error, len(plan.Steps))
+	views := make([]view, len(plan.Steps))
+	errs := make([]error, len(plan.Steps))
 	var calls sync.WaitGroup
 	for i, s := range plan.Steps {
 		switch {
@@ -281,7 +283,8 @@ func limit(ctx context.Context, s *step) (context.Context, context.CancelFunc) {
 
 // send calls the method that a step names.
 func (a *actor) send(ctx context.Context, s *step, r *historiesv1.Request) (*historiesv1.Reply, error) {
-	from, key := a.self, a.settings.address(s.Key)
+	from := a.self
+	key := a.settings.address(s.Key)
 	switch {
 	case isBoss(s.Key) && s.Do == doLook:
 		return historiesv1cajun.NewBossPid(from, key).Look(ctx, r)

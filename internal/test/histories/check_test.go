@@ -92,8 +92,8 @@ func (c *checker) checkLists() {
 func (c *checker) checkAttempts(e *entry) {
 	decisive := e.decisive()
 	for i, a := range e.Attempts {
-		isPlanned := a.Status == statusOK || len(a.Views) > 0 || e.Root.Time > 0 && (i == 0 || a.Status == statusAnswered)
-		isPlanned = isPlanned || c.Settings.Rows != nil && a.IsAboveLimit
+		isPlanned := a.Status == statusOK || len(a.Views) > 0 || (e.Root.Time > 0 && (i == 0 || a.Status == statusAnswered))
+		isPlanned = isPlanned || (c.Settings.Rows != nil && a.IsAboveLimit)
 		switch calm := longestCalm(c.Faults, a.Began, a.Ended); {
 		case e.Way == wayProbe && (a.Status != statusOK || calm > hangBound):
 			c.report(flawLocked, "%v", e)
@@ -129,7 +129,8 @@ func (c *checker) transactionOf(e *entry) *transaction {
 		if len(a.Views) > 0 {
 			w.view = a.Views[i]
 		}
-		if w.handler(e.Root, isKept, false); w.view == nil {
+		w.handler(e.Root, isKept, false)
+		if w.view == nil {
 			c.sortAppends(e.Root, w.effects)
 		}
 		if findings = w.findings; len(findings) == 0 {
@@ -148,7 +149,8 @@ func (c *checker) transactionOf(e *entry) *transaction {
 
 // appendsOnly reduces a transaction with findings to its stored appends. So Porcupine can still check the other transactions.
 func (c *checker) appendsOnly(t *transaction) *transaction {
-	t.runs, t.ret = [][]effect{nil}, math.MaxInt64
+	t.runs = [][]effect{nil}
+	t.ret = math.MaxInt64
 	for s := range t.entry.Root.all() {
 		if s.Do == doAppend && c.stored[s.ID] {
 			t.runs[0] = append(t.runs[0], effect{key: s.Key, value: s.ID})

@@ -26,7 +26,7 @@ func (w *world) perform(op operation, r *rand.Rand) *entry {
 	e := w.recorder.add(op)
 	for i := range maxAttempts {
 		a := w.attempt(e, w.liveNode(r), i == 0)
-		if op.IdempotencyKey == "" || a.isFinal() && (i > 0 || !op.Repeat) {
+		if op.IdempotencyKey == "" || (a.isFinal() && (i > 0 || !op.Repeat)) {
 			break
 		}
 	}
@@ -52,7 +52,8 @@ func (w *world) attempt(e *entry, node int, first bool) *attempt {
 
 func (w *world) execute(ctx context.Context, node int, op operation) result {
 	// All attempts with one idempotency key must have the same request. Inner calls have positive numbers.
-	from, r := w.cluster.Node(node), &historiesv1.Request{Plan: op.Root.ID, Call: -op.Root.ID, Hint: w.workload.hint(op.Root)}
+	from := w.cluster.Node(node)
+	r := &historiesv1.Request{Plan: op.Root.ID, Call: -op.Root.ID, Hint: w.workload.hint(op.Root)}
 	client := &actor{workload: w.workload, node: node, self: from}
 	var reply *historiesv1.Reply
 	var err error

@@ -33,7 +33,7 @@ type fault struct {
 
 // losesSilently reports whether the fault can lose messages while the nodes keep their connection.
 func (f *fault) losesSilently() bool {
-	return f.Kind == faults.Link || isCut(f.Kind) && f.Ended-f.Began <= memlink.DetectionDelay
+	return f.Kind == faults.Link || (isCut(f.Kind) && f.Ended-f.Began <= memlink.DetectionDelay)
 }
 
 func isCut(k faults.Kind) bool {
@@ -70,8 +70,9 @@ func (w *world) someCommits(r *rand.Rand, n int64) time.Duration {
 // round causes one fault. Faults of the link and of the store can accompany it.
 func (w *world) round(ctx context.Context, r *rand.Rand) {
 	kind := pick(r, w.Faults...)
-	has := func(k faults.Kind) bool { return kind == k || slices.Contains(w.Faults, k) && r.IntN(2) == 0 }
-	noisyLink, noisyStore := kind != faults.Drain && has(faults.Link), kind != faults.Drain && has(faults.Store)
+	has := func(k faults.Kind) bool { return kind == k || (slices.Contains(w.Faults, k) && r.IntN(2) == 0) }
+	noisyLink := kind != faults.Drain && has(faults.Link)
+	noisyStore := kind != faults.Drain && has(faults.Store)
 	if noisyLink {
 		defer w.recorder.beginFault(faults.Link, "")()
 		defer w.injector.Begin(w.injector.Draw(r, faults.Link))()

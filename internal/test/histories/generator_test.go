@@ -49,7 +49,8 @@ func generate(s settings) (load, probes []operation) {
 	}
 	for len(load) < s.Operations {
 		op := g.operation()
-		if load = append(load, op); s.Rows != nil {
+		load = append(load, op)
+		if s.Rows != nil {
 			g.addRows(op)
 		}
 	}
@@ -154,7 +155,7 @@ func (g *generator) operation() operation {
 	}
 	accesses := g.accesses(w)
 	root := g.step(doRun, g.rootKey(w, accesses))
-	if w == wayLook || w == waySingle && onlyReads(accesses) {
+	if w == wayLook || (w == waySingle && onlyReads(accesses)) {
 		root.Do = doLook
 	}
 	switch {
@@ -186,7 +187,7 @@ func (g *generator) withTrouble(op operation) operation {
 		root.Time, root.Cancel = g.upTo(8), g.oneIn(2)
 	}
 	takesKey := root.Key != "" && root.Do == doRun && root.End != endPanic && op.Way != wayTimer
-	if g.Errors && takesKey && (g.oneIn(10) || root.Time > 0 && g.oneIn(2)) {
+	if g.Errors && takesKey && (g.oneIn(10) || (root.Time > 0 && g.oneIn(2))) {
 		op.IdempotencyKey, op.Repeat = fmt.Sprint("key", root.ID), g.oneIn(2)
 	}
 	return op
@@ -204,10 +205,13 @@ func (g *generator) query(keys ...string) *operation {
 // again returns a short transaction that gives up a call of a list, may change another list, and then uses the first one.
 // Other ways have this pattern too, but rarely without further calls that hide its result.
 func (g *generator) again() operation {
-	key, other := g.access(true).key, g.access(true)
+	key := g.access(true).key
+	other := g.access(true)
 	root := g.step(doRun, pick(g.r, "", "", g.rootKey(wayBystander, nil), g.rootKey(wayBystander, nil), g.rootKey(wayBoss, nil)))
 	root.Steps = []*step{g.givenUp(doRun, place{waiting: []string{root.Key}}, key)}
-	op, read, write := operation{Way: wayAgain, Root: root}, access{key: key}, access{key, true}
+	op := operation{Way: wayAgain, Root: root}
+	read := access{key: key}
+	write := access{key, true}
 	if g.oneIn(2) {
 		root.Steps = append(root.Steps, g.sleep(g.upTo(2)))
 	}
@@ -227,7 +231,9 @@ func (g *generator) again() operation {
 
 // old returns a transaction that waits, and then changes one list in the handler of another one.
 func (g *generator) old() operation {
-	root, outer, inner := g.step(doRun, ""), g.access(true), g.access(true)
+	root := g.step(doRun, "")
+	outer := g.access(true)
+	inner := g.access(true)
 	call := g.step(doRun, outer.key)
 	g.fill(call, place{}, []access{outer, inner})
 	root.Steps = []*step{g.sleep(g.upTo(50)), call}
@@ -236,9 +242,9 @@ func (g *generator) old() operation {
 
 func (g *generator) rootKey(w way, accesses []access) string {
 	switch {
-	case w == wayAtomically || w == wayPreview || w == wayView || w == wayStates || w == wayParallel && g.oneIn(3):
+	case w == wayAtomically || w == wayPreview || w == wayView || w == wayStates || (w == wayParallel && g.oneIn(3)):
 		return ""
-	case w == wayBoss || (w == wayLook || w == wayParallel) && g.oneIn(2):
+	case w == wayBoss || ((w == wayLook || w == wayParallel) && g.oneIn(2)):
 		return fmt.Sprint("boss", g.r.IntN(4))
 	case w == wayBystander:
 		return fmt.Sprint("bystander", g.r.IntN(4))
@@ -277,7 +283,8 @@ func (p place) below(key string) place {
 // fill gives the handler of a call the steps that make these accesses.
 func (g *generator) fill(call *step, at place, accesses []access) {
 	for len(accesses) > 0 {
-		a, n := accesses[0], 1
+		a := accesses[0]
+		n := 1
 		switch {
 		case a.key == call.Key && a.writes:
 			call.Steps = append(call.Steps, g.step(doAppend, a.key))
@@ -301,11 +308,12 @@ func (g *generator) fill(call *step, at place, accesses []access) {
 // call returns a call that makes these accesses. caller is the action that has called the calling handler.
 func (g *generator) call(caller action, at place, accesses []access) *step {
 	s := g.step(doRun, accesses[0].key)
-	if caller == doLook || onlyReads(accesses) && !g.oneIn(4) {
+	if caller == doLook || (onlyReads(accesses) && !g.oneIn(4)) {
 		s.Do = doLook
 	}
 	if at.nests && g.oneIn(6) {
-		s.Key, at.nests = g.helper(at), false
+		s.Key = g.helper(at)
+		at.nests = false
 	}
 	g.fill(s, at, accesses)
 	if !at.troubled {
@@ -336,9 +344,11 @@ func (g *generator) aim(at place) (key string, ok bool) {
 
 // touch returns a call that appends to a list. It reads if its caller may only read, and sometimes by chance.
 func (g *generator) touch(caller action, key string) *step {
-	call, do := g.step(doRun, key), doAppend
+	call := g.step(doRun, key)
+	do := doAppend
 	if caller == doLook || g.oneIn(8) {
-		call.Do, do = doLook, doRead
+		call.Do = doLook
+		do = doRead
 	}
 	call.Steps = []*step{g.step(do, key)}
 	return call
@@ -367,7 +377,8 @@ func (g *generator) addGivenUp(call *step, at place) {
 
 // givenUp returns a call with a short timeout. It reaches the list directly, or through a handler that outlives its caller.
 func (g *generator) givenUp(caller action, at place, key string) *step {
-	s, timeout := g.touch(caller, key), g.upTo(2)
+	s := g.touch(caller, key)
+	timeout := g.upTo(2)
 	switch g.r.IntN(6) {
 	case 0: // The call times out if the actor is busy or far away.
 	case 1:

@@ -37,7 +37,7 @@ func TestRandomGoroutines(t *testing.T) {
 func (g *generator) fillParallel(root *step, accesses []access) {
 	g.fill(root, place{aims: keysOf(accesses), nests: g.oneIn(2), troubled: true}, accesses)
 	for s := range root.all() {
-		if s.Parallel = s == root || s.isCall() && len(s.Steps) > 1 && g.oneIn(2); s.Parallel {
+		if s.Parallel = s == root || (s.isCall() && len(s.Steps) > 1 && g.oneIn(2)); s.Parallel {
 			// The checks cannot order a call for which nobody waits among other calls of its list.
 			s.Steps = slices.DeleteFunc(s.Steps, func(call *step) bool { return call.Abandon && s.callsOf(call.Key) > 1 })
 		}
@@ -88,8 +88,10 @@ type methodUse struct {
 // sendBeside is send for a call from a goroutine. A node lets all calls of a method run alone after one handler has called an actor,
 // and most plans call actors. So the calls after such a one get a new description of the method, about which the node knows nothing.
 func (a *actor) sendBeside(ctx context.Context, s *step, r *historiesv1.Request) (*historiesv1.Reply, error) {
-	use, pid := methodUse{a.node, isBoss(s.Key), s.Do}, historiesv1cajun.NewChainPid(a.self, a.settings.address(s.Key)).Pid
-	kind, name := &cajun.Kind{Name: historiesv1cajun.ChainKind, Delivery: guarantee.ExactlyOnce}, "Run"
+	use := methodUse{a.node, isBoss(s.Key), s.Do}
+	pid := historiesv1cajun.NewChainPid(a.self, a.settings.address(s.Key)).Pid
+	kind := &cajun.Kind{Name: historiesv1cajun.ChainKind, Delivery: guarantee.ExactlyOnce}
+	name := "Run"
 	if use.isBoss {
 		kind.Name, pid = historiesv1cajun.BossKind, historiesv1cajun.NewBossPid(a.self, a.settings.address(s.Key)).Pid
 	}

@@ -27,7 +27,8 @@ func (s settings) withHomes() cajun.Option {
 	return cajun.WithRuntimeConfig(func(c *engine.Config) error {
 		for i, h := range c.Hosts {
 			if kind := *h.Kind; s.Homes > 0 && strings.HasPrefix(kind.Name, "histories.") {
-				kind.Home, kind.Shards = "group", 8
+				kind.Home = "group"
+				kind.Shards = 8
 				c.Hosts[i].Kind = &kind
 			}
 		}

@@ -63,7 +63,8 @@ func newModel(transactions []*transaction, final map[string][]int64) *model {
 func (m *model) apply(before []position, effects []effect) []position {
 	after := slices.Clone(before)
 	for _, e := range effects {
-		p, list := &after[m.index[e.key]], m.final[e.key]
+		p := &after[m.index[e.key]]
+		list := m.final[e.key]
 		switch {
 		case e.value == 0 && e.length == p.length:
 			p.reads++
@@ -77,7 +78,8 @@ func (m *model) apply(before []position, effects []effect) []position {
 }
 
 func (m *model) step(state, input, _ any) (bool, any) {
-	before, t := state.([]position), input.(*transaction)
+	before := state.([]position)
+	t := input.(*transaction)
 	if len(t.runs) > 1 {
 		return slices.ContainsFunc(t.runs, func(run []effect) bool { return m.apply(before, run) != nil }), before
 	}

@@ -41,7 +41,7 @@ func runSeeds(t *testing.T, count int, run func(seed uint64, sum *summary)) {
 	count, began := cmp.Or(*seeds, count), time.Now()
 	sum := &summary{first: cmp.Or(seed.First(t), 1), flaws: map[flaw]int{}}
 	defer func() { t.Log(sum) }()
-	for seed := sum.first; *duration == 0 && sum.seeds < count || time.Since(began) < *duration; seed++ {
+	for seed := sum.first; (*duration == 0 && sum.seeds < count) || time.Since(began) < *duration; seed++ {
 		sum.seeds++
 		run(seed, sum) // The lines of subtests would follow the summary.
 	}
@@ -50,7 +50,8 @@ func runSeeds(t *testing.T, count int, run func(seed uint64, sum *summary)) {
 func runSeed(t *testing.T, s settings, on *server, sum *summary) {
 	h, hang, findings := recordWatched(t, s, on, sum)
 	findings = append(findings, check(h)...)
-	if sum.add(h, findings); len(findings) == 0 {
+	sum.add(h, findings)
+	if len(findings) == 0 {
 		return
 	}
 	path, err := save(*folder, h, findings, hang)
@@ -70,7 +71,8 @@ func runSeed(t *testing.T, s settings, on *server, sum *summary) {
 // recordWatched records a history, and reports if the fake time stands still. If it stays so, the process ends with a panic, because
 // nothing can stop the goroutines of a bubble.
 func recordWatched(t *testing.T, s settings, on *server, sum *summary) (h *history, hang string, findings []finding) {
-	ticker, dog := time.NewTicker(time.Second), new(faults.Watchdog)
+	ticker := time.NewTicker(time.Second)
+	dog := new(faults.Watchdog)
 	defer ticker.Stop()
 	stop := dog.Start(ticker.C, func(stacks string, isStuck bool) {
 		path, err := saveText(*folder, s, "The fake time stood still.\n\n"+stacks)
@@ -125,7 +127,9 @@ func (s *summary) add(h *history, findings []finding) {
 	s.givenUp += h.GivenUp
 	s.stopped += h.Stopped
 	s.withHomes += min(h.Settings.Homes, 1)
-	s.compared, s.rowReads, s.gaps = s.compared+h.Compared, s.rowReads+h.RowReads, s.gaps+h.Gaps
+	s.compared = s.compared + h.Compared
+	s.rowReads = s.rowReads + h.RowReads
+	s.gaps = s.gaps + h.Gaps
 	for _, f := range h.Faults {
 		if f.Kind == faults.Kill || f.Kind == faultKillAtReturn {
 			s.kills++

@@ -51,12 +51,14 @@ func (k *sketch) timedOut(call *step) *step {
 func (k *sketch) op(s status, from, to int64, calls ...*step) *entry {
 	a := &attempt{Call: from, Return: to, Began: time.Duration(from) * time.Second, Ended: time.Duration(to) * time.Second}
 	e := &entry{operation{Way: wayAtomically, Root: k.call("", calls...)}, []*attempt{a}}
-	if a.Status = s; a.isFinal() {
+	a.Status = s
+	if a.isFinal() {
 		a.Views = []view{k.seen}
 	} else {
 		e.Root.Time = time.Second
 	}
-	k.Entries, k.seen = append(k.Entries, e), view{}
+	k.Entries = append(k.Entries, e)
+	k.seen = view{}
 	return e
 }
 
@@ -111,7 +113,8 @@ func orderSamples() []sample {
 		}},
 		{"panics after half of a transaction", flawOrder, func(k *sketch, broken bool) lists {
 			k.op(statusOK, 1, 3, k.add("x", 1), k.add("y", 2))
-			x, y := k.get("x", 1), k.get("y")
+			x := k.get("x", 1)
+			y := k.get("y")
 			e := k.op(statusAnswered, 2, 4, x, y)
 			again := view{x.Steps[0].ID: {}, y.Steps[0].ID: {List: either(broken, []int64{2}, nil)}}
 			e.Root.End, e.Attempts[0].Views = endPanic, append(e.Attempts[0].Views, again)
@@ -207,7 +210,8 @@ func has(findings []finding, want flaw) bool {
 func TestCheckerRefusesBrokenHistories(t *testing.T) {
 	for _, s := range slices.Concat(orderSamples(), valueSamples(), callSamples()) {
 		t.Run(s.name, func(t *testing.T) {
-			legal, broken := &sketch{seen: view{}}, &sketch{seen: view{}}
+			legal := &sketch{seen: view{}}
+			broken := &sketch{seen: view{}}
 			legal.Lists, broken.Lists = s.write(legal, false), s.write(broken, true)
 			if findings := check(&legal.history); len(findings) > 0 {
 				t.Errorf("the legal twin has the findings %v", findings)
@@ -240,7 +244,7 @@ func TestCheckerRefusesSabotage(t *testing.T) {
 		Commit: time.Millisecond, Load: time.Millisecond, Delay: time.Millisecond}
 	for _, s.Sabotage = range []bool{false, true} {
 		h, _, findings := recordWatched(t, s, nil, new(summary))
-		if findings = append(findings, check(h)...); s.Sabotage && !has(findings, flawOrder) || !s.Sabotage && len(findings) > 0 {
+		if findings = append(findings, check(h)...); (s.Sabotage && !has(findings, flawOrder)) || (!s.Sabotage && len(findings) > 0) {
 			t.Errorf("with sabotage %v, the findings are %v", s.Sabotage, findings)
 		}
 	}

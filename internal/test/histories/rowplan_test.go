@@ -21,7 +21,8 @@ type rowSettings struct {
 
 // drawRowSettings returns the settings of a seed for a history with collections.
 func drawRowSettings(seed uint64) settings {
-	s, r := drawSettings(seed), rand.New(rand.NewPCG(seed, 100))
+	s := drawSettings(seed)
+	r := rand.New(rand.NewPCG(seed, 100))
 	s.Rows = pick(r, &rowSettings{Limit: 24, Width: 21}, &rowSettings{Limit: 24, Width: 85}, &rowSettings{Limit: 24, Width: 85},
 		&rowSettings{Limit: 64, Width: 85}, &rowSettings{Limit: 64, Width: 341})
 	if seed%13 == 0 { // Only loops over more than 1,024 rows pass the cache by.
@@ -111,7 +112,8 @@ func (g *generator) addRows(op operation) {
 // addRowsBelow adds steps to a handler and to those that it calls. Unless alone is true, they also call boxes other than the root.
 func (g *generator) addRowsBelow(call *step, root string, alone, onlyLooks bool) {
 	for _, s := range call.Steps {
-		if s.Careless = s.Do == doRead && isInRows(s.Key) && g.oneIn(2); s.isCall() {
+		s.Careless = s.Do == doRead && isInRows(s.Key) && g.oneIn(2)
+		if s.isCall() {
 			g.addRowsBelow(s, root, alone, false)
 		}
 	}
@@ -119,7 +121,8 @@ func (g *generator) addRowsBelow(call *step, root string, alone, onlyLooks bool)
 	if call.Key != "" && !isBoss(call.Key) && (isBox(call.Key) || g.oneIn(3)) {
 		g.addRowSteps(call, 1+g.r.IntN(2))
 	}
-	caller, box := call.Do, g.anyBox()
+	caller := call.Do
+	box := g.anyBox()
 	if onlyLooks {
 		caller = doLook
 	}
@@ -128,7 +131,8 @@ func (g *generator) addRowsBelow(call *step, root string, alone, onlyLooks bool)
 	}
 	for range 1 + g.r.IntN(3) { // The later calls see changes that only their transaction has.
 		s := g.boxCall(caller, box)
-		if s.Swallow = s.End != "" || g.oneIn(2); g.r.IntN(200) < g.GiveUp {
+		s.Swallow = s.End != "" || g.oneIn(2)
+		if g.r.IntN(200) < g.GiveUp {
 			timeout := g.upTo(2)
 			g.insert(s, g.sleep(pick(g.r, timeout, g.upTo(2))))
 			s.Swallow, s.Time, s.Cancel, s.Detach = true, timeout, g.oneIn(3), g.oneIn(2)

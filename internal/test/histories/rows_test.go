@@ -109,7 +109,8 @@ func (e *exercise) value() int64 { return e.r.Int64N(3) * e.step.ID }
 
 // expect counts a read, and reports it if its result is wrong.
 func (e *exercise) expect(isRight bool, format string, args ...any) {
-	if e.compared.Add(1); !isRight {
+	e.compared.Add(1)
+	if !isRight {
 		e.mismatch("step %d of %s on node %d: %s", e.step.ID, e.step.Key, e.node, fmt.Sprintf(format, args...))
 	}
 }
@@ -137,7 +138,8 @@ func (e *exercise) pairs() table[string, *historiesv1.Pair] {
 // group returns the pairs of a random group.
 func (e *exercise) group() keyed[int32, *historiesv1.Pair] {
 	g := e.r.Int64N(groups)
-	rows, first := e.rows.Pairs.Of(groupName(g)), g*groupSize
+	rows := e.rows.Pairs.Of(groupName(g))
+	first := g * groupSize
 	t := table[int32, *historiesv1.Pair]{exercise: e, title: "a group of pairs", all: rows.Range, model: e.state.Pairs, size: 1,
 		first: first, last: first + groupSize - 1, from: first, to: first + e.Width/3,
 		field: func(i int64) int32 { return int32(i - first - zeroMember) }, row: pair, putAll: rows.Put, delete: e.deletePair}
@@ -218,12 +220,14 @@ func (e *exercise) fill() error {
 }
 
 func (e *exercise) changeNote() error {
-	key, value := e.r.Int64N(16), e.value()
+	key := e.r.Int64N(16)
+	value := e.value()
 	row := pick(e.r, note(key, value), oldNote(key))
 	if err := e.rows.Notes.Put(e.ctx, row); err != nil {
 		return err
 	}
-	if e.state.Notes[key] = value; isOld(row) {
+	e.state.Notes[key] = value
+	if isOld(row) {
 		delete(e.state.Notes, key)
 	}
 	return nil
@@ -260,7 +264,8 @@ func (a *actor) list(ctx context.Context, s *step) ([]int64, error) {
 // valuesOf returns the values in the rows of a list, and reports a number that is skipped.
 func (w *workload) valuesOf(key string, rows []*historiesv1.Numbered) (values []int64) {
 	for i, row := range rows {
-		if values = append(values, row.Value); row.Number != int64(i+1) {
+		values = append(values, row.Value)
+		if row.Number != int64(i+1) {
 			w.mismatch("row %d of the list %s has the number %d", i+1, key, row.Number)
 		}
 	}

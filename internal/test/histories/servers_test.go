@@ -26,7 +26,8 @@ import (
 func onServer(t *testing.T, ways []way, open func(name string) (backend, error)) {
 	runSeeds(t, thorough.Rounds(1, 3), func(seed uint64, sum *summary) {
 		s := drawRowSettings(seed)
-		if s.Nodes, s.Faults = 3, allFaults(); ways != nil {
+		s.Nodes, s.Faults = 3, allFaults()
+		if ways != nil {
 			s.Ways = ways
 		}
 		store, err := open(fmt.Sprint("seed", seed))

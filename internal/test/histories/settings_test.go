@@ -86,7 +86,8 @@ func drawSettings(seed uint64) settings {
 	case 2:
 		s.Faults = []faults.Kind{faults.Link}
 	case 3:
-		s.Nodes, s.Faults = pick(r, 1, 2, 3, 3), []faults.Kind{faults.Store}
+		s.Nodes = pick(r, 1, 2, 3, 3)
+		s.Faults = []faults.Kind{faults.Store}
 	case 5:
 		s.Faults = networkFaults()
 	case 6:

@@ -49,7 +49,8 @@ func (d *database) storedRows(ctx context.Context) (map[string]*historiesv1.Chai
 func (d *database) readAll(ctx context.Context, c collection) (rows []state.Row, err error) {
 	for span := state.AllKeys(); ; span.From = rows[len(rows)-1].Name + "\x00" {
 		page, err := d.backend.Rows(ctx, state.RowQuery{Actor: c.actor, Collection: c.id, Spans: []state.Span{span}, Limit: 1000})
-		if rows = append(rows, page.Rows...); err != nil || !page.More {
+		rows = append(rows, page.Rows...)
+		if err != nil || !page.More {
 			return rows, err
 		}
 	}
@@ -64,7 +65,8 @@ func (w *world) compareStored(ctx context.Context, h *history, states states) er
 	h.WronglyStored = nil
 	keys := slices.Concat(slices.Collect(maps.Keys(stored)), slices.Collect(maps.Keys(states)))
 	for _, key := range slices.Compact(slices.Sorted(slices.Values(keys))) {
-		got, s := stored[key], states[key]
+		got := stored[key]
+		s := states[key]
 		if isInRows(key) {
 			h.Lists[key] = w.workload.valuesOf(key, got.GetList())
 		}

@@ -52,24 +52,30 @@ func (t table[K, R]) anyKey() int64 { return t.anyField()*t.size + t.r.Int64N(mi
 
 // anyRange returns a random range. Each end is open with a chance of one in open.
 func (t table[K, R]) anyRange(open int) selection[K, R] {
-	s, low := selection[K, R]{t.all, part{first: t.first, last: t.last}}, t.anyField()
+	s := selection[K, R]{t.all, part{first: t.first, last: t.last}}
+	low := t.anyField()
 	high := min(low+t.r.Int64N(1+(t.to-t.from)/pick[int64](t.r, 1, 2, 8)), t.to-1)
 	switch {
 	case t.r.IntN(open) == 0:
 	case t.r.IntN(2) == 0:
-		s.Range, s.first = s.From(t.field(low)), low*t.size
+		s.Range = s.From(t.field(low))
+		s.first = low * t.size
 	default:
-		s.Range, s.first = s.After(t.field(low)), (low+1)*t.size
+		s.Range = s.After(t.field(low))
+		s.first = (low + 1) * t.size
 	}
 	switch {
 	case t.r.IntN(open) == 0:
 	case t.r.IntN(2) == 0:
-		s.Range, s.last = s.UpTo(t.field(high)), (high+1)*t.size-1
+		s.Range = s.UpTo(t.field(high))
+		s.last = (high+1)*t.size - 1
 	default:
-		s.Range, s.last = s.Before(t.field(high)), high*t.size-1
+		s.Range = s.Before(t.field(high))
+		s.last = high*t.size - 1
 	}
 	if t.r.IntN(2) == 0 {
-		s.Range, s.descending = s.Descending(), true
+		s.Range = s.Descending()
+		s.descending = true
 	}
 	return s
 }
@@ -81,7 +87,8 @@ func (t table[K, R]) keys(p part) (keys []int64) {
 			keys = append(keys, key)
 		}
 	}
-	if slices.Sort(keys); p.descending {
+	slices.Sort(keys)
+	if p.descending {
 		slices.Reverse(keys)
 	}
 	if p.limit > 0 {
@@ -147,18 +154,22 @@ func (t table[K, R]) compare() error {
 // comparePages reads the first pages of a range.
 func (t table[K, R]) comparePages(s selection[K, R]) error {
 	size := min(s.limit, 1000)
-	if s.limit = 0; size == 0 {
+	s.limit = 0
+	if size == 0 {
 		size = 100
 	}
-	keys, token := t.keys(s.part), ""
+	keys := t.keys(s.part)
+	token := ""
 	for range 4 {
 		got, next, err := s.Page(t.ctx, token)
 		n := min(size, len(keys))
 		if err := t.expectRows("a page of "+s.String(), got, keys[:n], err); err != nil {
 			return err
 		}
-		keys, token = keys[n:], next
-		if t.expect((token == "") == (len(keys) == 0), "%s, %v: %d rows follow the token %q", t.title, s.part, len(keys), token); token == "" {
+		keys = keys[n:]
+		token = next
+		t.expect((token == "") == (len(keys) == 0), "%s, %v: %d rows follow the token %q", t.title, s.part, len(keys), token)
+		if token == "" {
 			break
 		}
 	}
@@ -190,7 +201,8 @@ func (t table[K, R]) put(keys ...int64) error {
 	}
 	for i, key := range keys {
 		proto.Reset(rows[i]) // The collection has a copy.
-		if t.model[key] = value; t.stored != nil {
+		t.model[key] = value
+		if t.stored != nil {
 			t.stored(key)
 		}
 	}
@@ -217,7 +229,8 @@ func (t table[K, R]) removeAll(s selection[K, R]) error {
 
 // loop changes rows ahead of itself and behind itself. Each row must be the next one that the map has at that moment.
 func (t table[K, R]) loop() error {
-	s, changes := t.anyRange(3), 0
+	s := t.anyRange(3)
+	changes := 0
 	rest := s.part
 	rest.limit = 1
 	for row, err := range s.All(t.ctx) {

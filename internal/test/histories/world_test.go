@@ -130,7 +130,8 @@ func (w *world) runLoad(ctx context.Context, load []operation) {
 func (w *world) observe(ctx context.Context, dog *faults.Watchdog) (hang string) {
 	for sleep.For(ctx, 20*time.Millisecond) {
 		w.recorder.giveUpLost()
-		if dog.Beats.Add(1); hang != "" {
+		dog.Beats.Add(1)
+		if hang != "" {
 			continue
 		}
 		if open := w.recorder.hanging(); open != nil {
@@ -148,10 +149,12 @@ func (w *world) settle(t *testing.T, h *history) {
 		w.injector.Revive()
 		mirrors, mirrorsErr := collect(historiesv1cajun.MirrorsByKey(w.cluster.Node(0)).States(t.Context()))
 		chains, listsErr := collect(historiesv1cajun.ChainsByKey(w.cluster.Node(0)).States(t.Context()))
-		if h.Mirrors, h.Lists = mirrors.lists(), chains.lists(); listsErr == nil && w.Rows != nil {
+		h.Mirrors, h.Lists = mirrors.lists(), chains.lists()
+		if listsErr == nil && w.Rows != nil {
 			listsErr = w.compareStored(t.Context(), h, chains)
 		}
-		isRead, isLate := mirrorsErr == nil && listsErr == nil, time.Since(began) > settleTime
+		isRead := mirrorsErr == nil && listsErr == nil
+		isLate := time.Since(began) > settleTime
 		if isRead && (isLate || isSettled(h)) {
 			return
 		}

@@ -111,7 +111,8 @@ func TestTransactionsWaitForClosedActors(t *testing.T) {
 		})
 		w.pass(time.Second)
 		began := time.Now()
-		if w.want(done, "acme/1", only(closeIt)); time.Since(began) > time.Second {
+		w.want(done, "acme/1", only(closeIt))
+		if time.Since(began) > time.Second {
 			t.Errorf("the transaction has kept its actor for %v", time.Since(began))
 		}
 		w.want(done, "acme/2", backup...)
@@ -140,7 +141,8 @@ func TestDeletionOfAHeldHomeSendsNothing(t *testing.T) {
 		w.check(w.invoice("copy/1").Tell(t.Context(), w.program.Request(w.tell("acme/9", digit(2)))))
 		w.check(w.Client().Home("tenant", "copy").Delete(t.Context()))
 		w.want(unchanged, "copy/1", only(release))
-		if w.pass(time.Minute); w.stored("acme/9").Version != 0 {
+		w.pass(time.Minute)
+		if w.stored("acme/9").Version != 0 {
 			t.Error("the copy has sent a message, or an answer to the parent of its process")
 		}
 	})

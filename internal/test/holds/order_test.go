@@ -36,7 +36,8 @@ func TestOwnMessageFollowsSendAll(t *testing.T) {
 
 // sendAllAndTell lets an invoice send itself the digits 1 and 2.
 func (w world) sendAllAndTell(key, in string) {
-	first, tell := w.program.Request(digit(1)), w.tell(key, digit(2))
+	first := w.program.Request(digit(1))
+	tell := w.tell(key, digit(2))
 	sendAll := func(ctx context.Context, _ *tenants.Invoice) error {
 		return cajun.SendAll(ctx, tenantsv1cajun.InvoicePid.Tell, first, cajun.Keys{key})
 	}
@@ -63,7 +64,8 @@ func TestHeldMessagesCountInTheirTurn(t *testing.T) {
 		const perTurn = 61 // so the limit is in the middle of a turn
 		w := newWorld(t)
 		w.want(done, "acme/1", only(hold))
-		send, sent := w.tell("acme/9", tenants.Add(1)), int64(0)
+		send := w.tell("acme/9", tenants.Add(1))
+		sent := int64(0)
 		for range storedtask.MaxOutbox/perTurn + 1 {
 			sent = w.run("acme/1", func(ctx context.Context, i *tenants.Invoice) error {
 				for n := 0; n < perTurn && send(ctx, i) == nil; n++ {

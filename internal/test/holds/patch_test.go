@@ -180,7 +180,8 @@ func TestTimersGoOnAfterManyRows(t *testing.T) {
 			step.Run = 1
 			must(dispatch.Ask(t.Context(), c.Client().Runtime(), probev1cajun.ShelfKind, "s", link.TaskImport, must(proto.Marshal(step))))
 		}
-		if time.Sleep(10 * time.Second); !called.Load() {
+		time.Sleep(10 * time.Second)
+		if !called.Load() {
 			t.Error("the timer is late")
 		}
 	})
@@ -207,7 +208,8 @@ func TestManyRowsJoinFewOnes(t *testing.T) {
 		steps := patchOf(insert, lines, 2, numbered(350, "tea")...)
 		w.want(done, "acme/1", steps[:3]...)
 		before := w.stored("acme/1").Version
-		if w.want(done, "acme/1", steps[3]); !slices.Equal(w.history("acme/1")[:2], []string{"(import of many rows into lines) operator:olga", "Run"}) {
+		w.want(done, "acme/1", steps[3])
+		if !slices.Equal(w.history("acme/1")[:2], []string{"(import of many rows into lines) operator:olga", "Run"}) {
 			t.Errorf("calls have waited for %d commits", w.stored("acme/1").Version-before)
 		}
 		w.wantTexts("acme/1", "map[milk:1 tea:350]")

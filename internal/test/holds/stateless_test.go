@@ -47,7 +47,8 @@ func TestClosedActorWithoutAStateTakesNoWork(t *testing.T) {
 		}
 		w.want(done, "e", only(statev1.ImportStep_ACTION_DELETE))
 		must(pid.EchoSure(t.Context(), new(probev1.EchoRequest)))
-		if w.pass(2 * time.Hour); rings.Load() != 1 {
+		w.pass(2 * time.Hour)
+		if rings.Load() != 1 {
 			t.Errorf("the timer has rung %d times", rings.Load())
 		}
 	})

@@ -32,7 +32,8 @@ func TestRestorePassesWaitingCalls(t *testing.T) {
 				began := time.Now()
 				for range 3 * guarantee.MaxOutstanding {
 					step := only(stage)
-					step.Rows, step.Staged = numbered(int(whole.Staged)+1, "line")[whole.Staged:], whole.Staged
+					step.Rows = numbered(int(whole.Staged)+1, "line")[whole.Staged:]
+					step.Staged = whole.Staged
 					w.want(done, "acme/1", step)
 					whole.Staged++
 				}
@@ -41,7 +42,8 @@ func TestRestorePassesWaitingCalls(t *testing.T) {
 						t.Errorf("the actor keeps %d bytes of replies to finished steps", len(row.Value))
 					}
 				}
-				if w.want(done, "acme/1", whole); time.Since(began) > time.Second {
+				w.want(done, "acme/1", whole)
+				if time.Since(began) > time.Second {
 					t.Errorf("the restore has taken %v", time.Since(began))
 				}
 				w.restartOwner("acme/1")

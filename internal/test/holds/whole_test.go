@@ -60,7 +60,8 @@ func TestRestoreBringsBackDataAndWork(t *testing.T) {
 		w.want(done, "acme/1", only(release))
 		w.pass(time.Minute)
 		w.wantCents("acme/1", 102) // the timer and the process
-		if w.want(unchanged, "acme/1", only(release)); w.program.Steps() != 1 {
+		w.want(unchanged, "acme/1", only(release))
+		if w.program.Steps() != 1 {
 			t.Errorf("the stored step has run %d times", w.program.Steps())
 		}
 	})

@@ -29,7 +29,8 @@ func withWorkers(t *testing.T, code queues.Code) (world, *queues.Program) {
 	p := new(queues.Program)
 	p.Change(func(c *queues.Code) { *c = code })
 	w := worldWith(t, new(tenants.Program), p.Host())
-	w.kind, w.shards = queuesv1cajun.WorkerKind, 8
+	w.kind = queuesv1cajun.WorkerKind
+	w.shards = 8
 	return w, p
 }
 
@@ -45,7 +46,8 @@ func (w world) wantQueues(want ...string) {
 	for _, q := range must(w.Client().Runtime().Queues().ListQueues(w.Context(), new(adminv1.ListQueuesRequest))).GetQueues() {
 		got = append(got, fmt.Sprint(q.GetKey(), " ", q.GetLength()))
 	}
-	if slices.Sort(got); !slices.Equal(got, want) {
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
 		w.Errorf("the queues are %q, want %q", got, want)
 	}
 }
@@ -79,7 +81,8 @@ func TestFullQueueTakesTheMessagesOfAHeldSender(t *testing.T) {
 						return nil
 					},
 					Handler: func(ctx context.Context, from *queues.Worker) error {
-						job, to := new(queuesv1.Job), queuesv1cajun.NewWorkerPid(from.Self, "full")
+						job := new(queuesv1.Job)
+						to := queuesv1cajun.NewWorkerPid(from.Self, "full")
 						// Behind a SendAll, also the messages of an actor to itself wait at their sender.
 						return errors.Join(cajun.SendAll(ctx, queuesv1cajun.WorkerPid.Plain, job, cajun.Keys{"full"}),
 							to.Limited(ctx, job), to.Limited(ctx, job))
@@ -133,7 +136,8 @@ func TestReplacementFreesTheNumbersOfDeadLetters(t *testing.T) {
 		wantRemembered := func(want int) {
 			t.Helper()
 			send(good) // it tells the receiver
-			rows, caller := w.stored("b").Rows, new(statev1.CallerRow)
+			rows := w.stored("b").Rows
+			caller := new(statev1.CallerRow)
 			name := "c/" + guarantee.ShardCaller(w.kind, w.id("a").Shard.Number)
 			w.check(proto.Unmarshal(rows[slices.IndexFunc(rows, func(r state.Row) bool { return r.Name == name })].Value, caller))
 			if len(caller.GetOpen()) != want {

@@ -164,7 +164,8 @@ func (w world) try(key string, step *statev1.ImportStep) (*statev1.ImportResult,
 func (w world) want(outcome statev1.ImportResult_Outcome, key string, steps ...*statev1.ImportStep) (result *statev1.ImportResult) {
 	w.Helper()
 	for i, step := range steps {
-		want, err := done, error(nil)
+		want := done
+		err := error(nil)
 		if i == len(steps)-1 {
 			want = outcome
 		}

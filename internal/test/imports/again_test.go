@@ -29,7 +29,8 @@ func TestKilledNewBeginningGoesOn(t *testing.T) {
 		w.apply(file, o)
 		w.wantCents("acme/1", 2)
 
-		file, o = "key,cents\nacme/2,2\n", bulk.Options{Kind: kind, Replace: true, Again: true}
+		file = "key,cents\nacme/2,2\n"
+		o = bulk.Options{Kind: kind, Replace: true, Again: true}
 		w.killAt(file, o, "writing")
 		w.do("acme/2", tenants.Add(10))
 		w.apply(file, o)
@@ -43,9 +44,11 @@ func TestNewBeginningOnACopyRepeatsNoCallInProduction(t *testing.T) {
 		test(t, func(w *world) {
 			file, o := w.interruptedCall()
 			w.killAt(file, o, "writing")
-			production, again := w.node, o
+			production := w.node
+			again := o
 			w.useCopy()
-			if again.Again = true; isKilled {
+			again.Again = true
+			if isKilled {
 				w.killAt(file, again, "writing")
 			} else {
 				w.apply(file, again)
@@ -62,7 +65,8 @@ func TestSameNewBeginningRepeatsNoCall(t *testing.T) {
 	for _, isKilled := range []bool{false, true} {
 		test(t, func(w *world) {
 			file, o := w.interruptedCall()
-			if o.Again = true; isKilled {
+			o.Again = true
+			if isKilled {
 				w.killAt(file, o, "writing")
 			} else {
 				w.apply(file, o)
@@ -166,7 +170,8 @@ func (s *suspended) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*
 	s.w.node = s.w.cluster.Node(0)
 	s.w.wantCents("acme/2", 1)
 	time.Sleep(time.Minute)
-	s.Service, s.isAwake = bulkapi.New(engine.InspectorOf(s.w.node.Runtime())), true
+	s.Service = bulkapi.New(engine.InspectorOf(s.w.node.Runtime()))
+	s.isAwake = true
 	return reply, nil
 }
 

@@ -49,7 +49,8 @@ func (s sampler) text() (text string) {
 }
 
 func (s sampler) fill(m protoreflect.Message, depth int) protoreflect.Value {
-	fields, sign := m.Descriptor().Fields(), int64(1-2*s.IntN(2))
+	fields := m.Descriptor().Fields()
+	sign := int64(1 - 2*s.IntN(2))
 	switch m.Descriptor().FullName() {
 	case column.Timestamp, column.Duration:
 		m.Set(fields.Get(0), protoreflect.ValueOf(sign*s.Int64N(6e10)>>s.IntN(40)))
@@ -111,7 +112,8 @@ func (s sampler) value(f protoreflect.FieldDescriptor, empty func() protoreflect
 // TestCSVIsImportedUnchanged also checks that the import gives no other value without its flag.
 func TestCSVIsImportedUnchanged(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	state, random := dynamicpb.NewMessageType(protosource.Compile(t, allTypes).Messages().Get(0)), seed.For(t)
+	state := dynamicpb.NewMessageType(protosource.Compile(t, allTypes).Messages().Get(0))
+	random := seed.For(t)
 	for round := range 300 {
 		s := sampler{random, round%2 == 0}
 		want := query.Stored{Key: s.text() + "k", State: s.fill(state.New(), 0).Message().Interface()}

@@ -92,8 +92,10 @@ func restoring() bulk.Options { return bulk.Options{Replace: true, Hidden: true}
 
 func TestRehearsalOnACopySkipsNothing(t *testing.T) {
 	test(t, func(w *world) {
-		calls, states := fmt.Sprintf("key,function\nacme/1,%d\n", w.Request(tenants.Add(1)).GetFunction()), "key,cents\nacme/2,2\n"
-		call, fill := bulk.Options{Kind: kind, Call: "Run"}, bulk.Options{Kind: kind}
+		calls := fmt.Sprintf("key,function\nacme/1,%d\n", w.Request(tenants.Add(1)).GetFunction())
+		states := "key,cents\nacme/2,2\n"
+		call := bulk.Options{Kind: kind, Call: "Run"}
+		fill := bulk.Options{Kind: kind}
 		w.killAt(calls, call, "writing")
 		w.killAt(states, fill, "writing")
 		w.useCopy()
@@ -112,7 +114,8 @@ func TestImportThatHasEndedOnACopyGoesOn(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	test(t, func(w *world) {
 		const actors = 2400 // more than are in flight
-		file, o := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), actors), bulk.Options{Kind: kind, Call: "Run"}
+		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), actors)
+		o := bulk.Options{Kind: kind, Call: "Run"}
 		w.interrupt(file, o, "writing")
 		production := w.node
 		w.useCopy()
@@ -149,7 +152,8 @@ func TestCompleteCallsAreNotRepeatedAfterADay(t *testing.T) {
 
 func TestRepairThatHasEndedOnACopyIsNamed(t *testing.T) {
 	test(t, func(w *world) {
-		file, o := "key,cents\nacme/1,1\n", bulk.Options{Kind: kind, Replace: true}
+		file := "key,cents\nacme/1,1\n"
+		o := bulk.Options{Kind: kind, Replace: true}
 		w.beginOnly(file, o)
 		w.apply(file, o)
 		w.wantTexts(fmt.Sprint(w.check(file, o).Preview().Notes), "has come to its end", "begins anew")
@@ -158,7 +162,8 @@ func TestRepairThatHasEndedOnACopyIsNamed(t *testing.T) {
 
 func TestPlanOfACopyIsNoticed(t *testing.T) {
 	test(t, func(w *world) {
-		file, o := "key,cents\nacme/1,1\nacme/2,2\n", bulk.Options{Kind: kind}
+		file := "key,cents\nacme/1,1\nacme/2,2\n"
+		o := bulk.Options{Kind: kind}
 		w.do("acme/1", tenants.Add(1))
 		w.killAt(file, o, "writing")
 		w.useCopy()
@@ -184,7 +189,8 @@ func TestRestoreOfACopyDoesNotGoOn(t *testing.T) {
 func TestDeletionBeforeTheRestIsNoticed(t *testing.T) {
 	test(t, func(w *world) {
 		w.do("acme/1", tenants.Add(1))
-		file, o := w.export(true), bulk.Options{Hidden: true, As: bulk.Home("tenant", "copy")}
+		file := w.export(true)
+		o := bulk.Options{Hidden: true, As: bulk.Home("tenant", "copy")}
 		w.killAt(file, o, "writing")
 		if err := w.node.Home("tenant", "copy").Delete(w.Context()); err != nil {
 			w.Fatal(err)
@@ -203,7 +209,8 @@ func TestRestOfAFinishedRestoreTellsTheTruth(t *testing.T) {
 			w.Fill(w.T, w.pid("acme/1"))
 			w.do("acme/2", tenants.Add(2))
 			time.Sleep(time.Minute)
-			file, o := w.export(true), restoring()
+			file := w.export(true)
+			o := restoring()
 			w.do("acme/3", tenants.Add(3))
 			w.killAt(file, o, "writing")
 			w.do("acme/2", tenants.Add(5))
@@ -239,7 +246,8 @@ func TestStoppedImportNamesTheWayOn(t *testing.T) {
 		ctx, cancel := context.WithCancel(w.Context())
 		cancel()
 		r, err := w.check("key,cents\nacme/1,1\n", bulk.Options{Kind: kind}).Apply(ctx)
-		if w.wantTexts(fmt.Sprint(err), "more may be written", "same command", "Do not cut the file"); !r.IsPartial {
+		w.wantTexts(fmt.Sprint(err), "more may be written", "same command", "Do not cut the file")
+		if !r.IsPartial {
 			w.Errorf("the result is %+v", r)
 		}
 	})
@@ -250,7 +258,8 @@ func TestRestCallsNoFailedLineAgain(t *testing.T) {
 	test(t, func(w *world) {
 		var runs atomic.Int32
 		r := w.Request(func(ctx context.Context, i *tenants.Invoice) error { runs.Add(1); return tenants.Fail(ctx, i) })
-		file, o := fmt.Sprintf("key,function\nacme/1,%d\n", r.GetFunction()), bulk.Options{Kind: kind, Call: "Run"}
+		file := fmt.Sprintf("key,function\nacme/1,%d\n", r.GetFunction())
+		o := bulk.Options{Kind: kind, Call: "Run"}
 		killed := w.TempDir()
 		o.Progress = func(p bulk.Progress) {
 			if p.Phase == "writing" && os.CopyFS(killed, os.DirFS(w.folder)) != nil {
@@ -258,8 +267,10 @@ func TestRestCallsNoFailedLineAgain(t *testing.T) {
 			}
 		}
 		w.fails(file, o)
-		w.folder, o.Progress = killed, nil
-		if w.fails(file, o); runs.Load() != 1 {
+		w.folder = killed
+		o.Progress = nil
+		w.fails(file, o)
+		if runs.Load() != 1 {
 			w.Errorf("the handler has run %d times", runs.Load())
 		}
 	})

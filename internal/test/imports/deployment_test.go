@@ -74,7 +74,8 @@ func (d deployed) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 // applyAfter is apply for a cluster with such a program. It returns the notes of the preview, and the error of Apply.
 func (w *world) applyAfter(d deployed, file string, o importer.Options) (string, error) {
 	w.Helper()
-	d.Service, o.Folder = bulkapi.New(engine.InspectorOf(w.node.Runtime())), w.folder
+	d.Service = bulkapi.New(engine.InspectorOf(w.node.Runtime()))
+	o.Folder = w.folder
 	m, err := importer.Check(w.Context(), d, strings.NewReader(file), o)
 	if err != nil {
 		w.Fatal(err)

@@ -15,7 +15,9 @@ import (
 // The third command finds the keys of the second one, but the plan is still that of the copy.
 func TestPlanOfACopyIsNoticedAfterASecondKill(t *testing.T) {
 	test(t, func(w *world) {
-		file, o, killed := "key,cents\nacme/1,1\nacme/2,2\n", bulk.Options{Kind: kind}, w.TempDir()
+		file := "key,cents\nacme/1,1\nacme/2,2\n"
+		o := bulk.Options{Kind: kind}
+		killed := w.TempDir()
 		w.do("acme/1", tenants.Add(1))
 		w.killAt(file, o, "writing")
 		w.useCopy()
@@ -34,11 +36,13 @@ func TestPlanOfACopyIsNoticedAfterASecondKill(t *testing.T) {
 // The second command is killed before it can note the answer to its write, so the log of the third one looks like that of the second.
 func TestPlanOfACopyIsNoticedAfterAnUnansweredWrite(t *testing.T) {
 	test(t, func(w *world) {
-		file, o := "key,cents\nacme/1,1\nacme/2,2\n", bulk.Options{Kind: kind}
+		file := "key,cents\nacme/1,1\nacme/2,2\n"
+		o := bulk.Options{Kind: kind}
 		w.do("acme/1", tenants.Add(1))
 		w.killAt(file, o, "writing")
 		w.useCopy()
-		killed, second := w.TempDir(), o
+		killed := w.TempDir()
+		second := o
 		second.Progress = func(p bulk.Progress) {
 			if p.Phase == "writing" && os.CopyFS(killed, os.DirFS(w.folder)) != nil {
 				w.Error("the folder cannot be copied")
@@ -67,7 +71,8 @@ func (w *world) cutLog() {
 // A call gives the actor the value of the file between the preview and the write, and another value before the repeat.
 func TestRepeatOfAnUnchangedStepKeepsLaterChanges(t *testing.T) {
 	test(t, func(w *world) {
-		file, killed := "key,cents\nacme/1,5\n", w.TempDir()
+		file := "key,cents\nacme/1,5\n"
+		killed := w.TempDir()
 		w.do("acme/1", tenants.Add(1))
 		m := w.check(file, bulk.Options{Kind: kind, Replace: true, Progress: func(p bulk.Progress) {
 			if p.Phase == "writing" && os.CopyFS(killed, os.DirFS(w.folder)) != nil {
@@ -87,7 +92,8 @@ func TestRepeatOfAnUnchangedStepKeepsLaterChanges(t *testing.T) {
 
 func TestTwoKillsInOneDatabaseAreNoFailure(t *testing.T) {
 	test(t, func(w *world) {
-		file, o := "key,cents\nacme/1,1\nacme/2,2\n", bulk.Options{Kind: kind}
+		file := "key,cents\nacme/1,1\nacme/2,2\n"
+		o := bulk.Options{Kind: kind}
 		w.do("acme/1", tenants.Add(1))
 		w.killAt(file, o, "writing")
 		w.killAt(file, o, "writing")
@@ -99,7 +105,8 @@ func TestTwoKillsInOneDatabaseAreNoFailure(t *testing.T) {
 func TestOutdatedRepairIsNeverRecommended(t *testing.T) {
 	test(t, func(w *world) {
 		w.apply("key,cents\nacme/1,1\nacme/2,1\n", bulk.Options{Kind: kind})
-		file, o := "key,cents\nacme/1,1\nacme/2,2\n", bulk.Options{Kind: kind, Update: true}
+		file := "key,cents\nacme/1,1\nacme/2,2\n"
+		o := bulk.Options{Kind: kind, Update: true}
 		w.beginOnly(file, o)
 		w.do("acme/2", tenants.Add(10))
 		if _, text := w.fails(file, o, "Make a new file"); strings.Contains(text, "once more") {
@@ -110,7 +117,8 @@ func TestOutdatedRepairIsNeverRecommended(t *testing.T) {
 
 func TestFailedRestoreOfAnActorNamesItsHold(t *testing.T) {
 	test(t, func(w *world) {
-		fill, file := bulk.Options{Kind: kind, Replace: true}, new(strings.Builder)
+		fill := bulk.Options{Kind: kind, Replace: true}
+		file := new(strings.Builder)
 		w.apply("key,cents,number\nacme/1,100,A\n", fill)
 		if err := bulk.Export(w.Context(), w.node, bulk.Actor(kind, "acme/1"), file, bulk.ExportOptions{Hidden: true}); err != nil {
 			w.Fatal(err)

@@ -114,7 +114,8 @@ func lines(header, format string, count int) string {
 
 func TestLoadAndRepair(t *testing.T) {
 	test(t, func(w *world) {
-		file, o := "key,cents,number\nacme/1,10,A\nacme/2,20,B\n", bulk.Options{Kind: kind}
+		file := "key,cents,number\nacme/1,10,A\nacme/2,20,B\n"
+		o := bulk.Options{Kind: kind}
 		w.refused(file+"acme/1,5,C\nacme/3,5,B\n", o, "line 4", "line 2 has the same key", "same value of number")
 		w.refused("key,iban\nacme/1,x\n", o, "--hidden")
 		w.apply(file, o)
@@ -162,7 +163,8 @@ func TestRestoreHoldsWork(t *testing.T) {
 		w.Fill(w.T, w.pid("acme/1"))
 		w.do("acme/2", tenants.Add(7))
 		time.Sleep(time.Minute)
-		file, partial := w.export(true), w.export(false)
+		file := w.export(true)
+		partial := w.export(false)
 		w.do("acme/1", tenants.Add(50))
 		w.do("acme/3", tenants.Add(3))
 		o := bulk.Options{Replace: true, Hidden: true}
@@ -258,7 +260,8 @@ func TestRestoreUnderLoadKeepsTheSum(t *testing.T) {
 		for client := range 8 {
 			running.Go(func() {
 				for i := client; load.Err() == nil; i += 8 {
-					from, to := w.pid(fmt.Sprint("acme/", 1+i%20)), fmt.Sprint("acme/", actors-i%20)
+					from := w.pid(fmt.Sprint("acme/", 1+i%20))
+					to := fmt.Sprint("acme/", actors-i%20)
 					_, _ = from.Run(w.Context(), w.Request(func(ctx context.Context, a *tenants.Invoice) error {
 						a.State.Cents--
 						return tenantsv1cajun.NewInvoicePid(a.Self, to).Tell(ctx, w.Request(tenants.Add(1)))

@@ -22,14 +22,16 @@ import (
 // CAJUN_ROUNDS=50, it has a million rows.
 func TestNobodySeesHalfALargeActor(t *testing.T) {
 	thorough.Only(t, "it imports many rows")
-	c, rows := newTerminal(t), thorough.Rounds(0, 20_000)
+	c := newTerminal(t)
+	rows := thorough.Rounds(0, 20_000)
 	c.run(fmt.Sprintf(`(echo key,number,text; seq -f acme/1,%%.0f,tea %d) > tea.csv`, rows))
 	for _, tt := range []struct{ args, before, after string }{
 		{"Invoice tea.csv --rows lines", "", "tea"},
 		{"milk.jsonl --hidden --replace", "tea", "milk"},
 		{"Invoice tea.csv --rows lines --replace", "milk", "tea"}, // calls wait for this one
 	} {
-		stop, began := c.readSamples(rows), time.Now()
+		stop := c.readSamples(rows)
+		began := time.Now()
 		out, err := c.command("cajun import --yes " + tt.args).CombinedOutput()
 		took := time.Since(began)
 		seen, reads, longest := stop()

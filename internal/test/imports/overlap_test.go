@@ -64,7 +64,8 @@ func TestEndedRestoreClosesNoRestoredActors(t *testing.T) {
 		w.do("acme/1", tenants.Add(1))
 		file := w.export(true)
 		ctx, cancel := context.WithCancel(w.Context())
-		begun, finished := make(chan struct{}), make(chan struct{})
+		begun := make(chan struct{})
+		finished := make(chan struct{})
 		var second sync.WaitGroup
 		err := w.restoreBeside(w.Context(), file, "closing", func() {
 			second.Go(func() { _ = w.restoreBeside(ctx, file, "sending", func() { close(begun); <-finished }) })
@@ -72,7 +73,8 @@ func TestEndedRestoreClosesNoRestoredActors(t *testing.T) {
 		})
 		cancel()
 		close(finished)
-		if second.Wait(); err != nil {
+		second.Wait()
+		if err != nil {
 			w.Fatal(err)
 		}
 		w.wantCents("acme/1", 1)

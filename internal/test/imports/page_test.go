@@ -34,7 +34,8 @@ type terminal struct {
 
 func newTerminal(t *testing.T) *terminal {
 	socket, _, _ := strings.Cut(strings.TrimPrefix(pgtest.New(t, "fsync = off\n").Conn, "host="), " ")
-	w, database := &world{T: t, Program: new(tenants.Program), folder: t.TempDir()}, "postgres:///postgres?user=postgres&host="+socket
+	w := &world{T: t, Program: new(tenants.Program), folder: t.TempDir()}
+	database := "postgres:///postgres?user=postgres&host=" + socket
 	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", w.folder+"/", "../../../cmd/cajun").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -58,14 +59,16 @@ func newTerminal(t *testing.T) *terminal {
 
 func (c *terminal) command(script string) *exec.Cmd {
 	cmd := exec.Command("sh", "-ec", script)
-	cmd.Dir, cmd.Env = c.folder, c.env
+	cmd.Dir = c.folder
+	cmd.Env = c.env
 	return cmd
 }
 
 func (c *terminal) run(script string) string {
 	c.Helper()
 	out, err := c.command(script).CombinedOutput()
-	if c.Logf("%s\n%s", script, out); err != nil {
+	c.Logf("%s\n%s", script, out)
+	if err != nil {
 		c.Fatal(err)
 	}
 	return string(out)
@@ -96,7 +99,8 @@ func tasks(t *testing.T) (all []string) {
 func (c *terminal) transfer(home string) (stop func()) {
 	load, cancel := context.WithCancel(c.Context())
 	var running sync.WaitGroup
-	take, give := c.Request(tenants.Add(-1)), c.Request(tenants.Add(1))
+	take := c.Request(tenants.Add(-1))
+	give := c.Request(tenants.Add(1))
 	for client := range 2 {
 		running.Go(func() {
 			for i := client; load.Err() == nil; i += 2 {
@@ -117,7 +121,8 @@ func (c *terminal) transfer(home string) (stop func()) {
 
 // TestPage runs the tasks of docs/import.md while money moves, and audits the restored tenant.
 func TestPage(t *testing.T) {
-	c, all := newTerminal(t), tasks(t)
+	c := newTerminal(t)
+	all := tasks(t)
 	c.write("first.csv", lines("key,cents,scan", "acme/%d,1000000,Main Street", 30))
 	c.write("customers.csv", "id,cents\nbeta/1,-5\nbeta/2,6\n")
 	c.write("payments.csv", "customer,number,text\nbeta/1,1,tea\nbeta/1,2,milk\n")
@@ -132,7 +137,7 @@ func TestPage(t *testing.T) {
 		for i := 10; i < 30; i++ {
 			sum += c.do(fmt.Sprint(home, "/", i), nil).GetCents()
 		}
-		if sum != 20_000_000 && home == "acme" || sum == 0 { // the copy is not of one moment
+		if (sum != 20_000_000 && home == "acme") || sum == 0 { // the copy is not of one moment
 			t.Errorf("%s has %d cents", home, sum)
 		}
 	}
@@ -147,7 +152,8 @@ func TestPage(t *testing.T) {
 func TestKilledCommand(t *testing.T) {
 	const actors = 3000
 	c := newTerminal(t)
-	reached, killed := make(chan struct{}), make(chan struct{})
+	reached := make(chan struct{})
+	killed := make(chan struct{})
 	reach := sync.OnceFunc(func() { close(reached) })
 	request := c.Request(func(_ context.Context, i *tenants.Invoice) error {
 		if i.Self.Key() == "acme/2500" {

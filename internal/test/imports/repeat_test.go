@@ -15,7 +15,9 @@ import (
 // The command is killed behind a write, before it has noted that. The program consumes the row, so a second insertion would double it.
 func TestRepeatInsertsNoConsumedRow(t *testing.T) {
 	test(t, func(w *world) {
-		file, o, killed := "key,number,text\nacme/1,1,pay\n", bulk.Options{Kind: kind, Rows: "lines"}, w.TempDir()
+		file := "key,number,text\nacme/1,1,pay\n"
+		o := bulk.Options{Kind: kind, Rows: "lines"}
+		killed := w.TempDir()
 		first := o
 		first.Progress = func(p bulk.Progress) {
 			if p.Phase == "writing" {
@@ -31,7 +33,8 @@ func TestRepeatInsertsNoConsumedRow(t *testing.T) {
 		}
 		consume := func(ctx context.Context, i *tenants.Invoice) error {
 			n, err := i.Lines.Count(ctx)
-			if i.State.Cents += int64(n); err != nil {
+			i.State.Cents += int64(n)
+			if err != nil {
 				return err
 			}
 			return i.Lines.DeleteAll(ctx)
@@ -51,7 +54,8 @@ func TestSlowLineCanBeSkipped(t *testing.T) {
 	test(t, func(w *world) {
 		add := w.Request(tenants.Add(1)).GetFunction()
 		slow := w.Request(func(ctx context.Context, _ *tenants.Invoice) error { <-ctx.Done(); return ctx.Err() }).GetFunction()
-		file, o := fmt.Sprintf("key,function\nacme/1,%d\nacme/1,%d\nacme/1,%[1]d\n", add, slow), bulk.Options{Kind: kind, Call: "Run"}
+		file := fmt.Sprintf("key,function\nacme/1,%d\nacme/1,%d\nacme/1,%[1]d\n", add, slow)
+		o := bulk.Options{Kind: kind, Call: "Run"}
 		m := w.check(file, o)
 		_, err := m.Apply(w.Context())
 		w.wantTexts(fmt.Sprint(err, m.Close()), "--skip-line 3")
@@ -66,7 +70,8 @@ func TestSlowLineCanBeSkipped(t *testing.T) {
 // A rename has made the operator add a flag, before a line turns out to be slow.
 func TestLineCanBeSkippedAfterOtherFlags(t *testing.T) {
 	test(t, func(w *world) {
-		file, o := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), 2), bulk.Options{Kind: kind, Call: "Run"}
+		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), 2)
+		o := bulk.Options{Kind: kind, Call: "Run"}
 		w.beginOnly(file, o)
 		o.Table.Key = []string{"key"}
 		w.beginOnly(file, o)

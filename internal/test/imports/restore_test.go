@@ -22,7 +22,8 @@ func (w *world) keysOnTwoNodes() (keys [2]string, nodes [2]int) {
 		last := min(i, 1)
 		keys[last] = fmt.Sprint("home", i, "/1")
 		w.do(keys[last], nil) // a shard gets its owner when it is used
-		if nodes[last] = w.cluster.Owner(tenantsv1cajun.NewInvoicePid(w.node, keys[last])); i > 0 && nodes[0] != nodes[1] {
+		nodes[last] = w.cluster.Owner(tenantsv1cajun.NewInvoicePid(w.node, keys[last]))
+		if i > 0 && nodes[0] != nodes[1] {
 			return keys, nodes
 		}
 	}
@@ -34,7 +35,9 @@ func (w *world) keysOnTwoNodes() (keys [2]string, nodes [2]int) {
 func TestRestoreWaitsForAMessageOnItsWay(t *testing.T) {
 	test(t, func(w *world) {
 		keys, nodes := w.keysOnTwoNodes()
-		from, to, other := keys[0], keys[1], keys[1]+"0"
+		from := keys[0]
+		to := keys[1]
+		other := keys[1] + "0"
 		w.node = w.cluster.Node(3 - nodes[0] - nodes[1]) // the third one reaches both
 		for _, key := range []string{other, from, to} {
 			w.do(key, tenants.Add(100))
@@ -71,7 +74,8 @@ func TestRestoreWaitsForAMessageOnItsWay(t *testing.T) {
 // its unique value. It can go on now.
 func (w *world) stopHalfway() (string, bulk.Options) {
 	w.Helper()
-	fill, o := bulk.Options{Kind: kind, Replace: true}, bulk.Options{Replace: true, Hidden: true}
+	fill := bulk.Options{Kind: kind, Replace: true}
+	o := bulk.Options{Replace: true, Hidden: true}
 	w.apply("key,cents,number\nacme/1,100,A\nacme/2,100,B\n", fill)
 	file := w.export(true)
 	w.apply("key,cents,number\nacme/1,,\n", fill)

@@ -16,7 +16,8 @@ import (
 // interruptedCall returns a file with one call, whose import has begun and can go on.
 func (w *world) interruptedCall() (string, bulk.Options) {
 	w.Helper()
-	file, o := fmt.Sprintf("key,function\nacme/1,%d\n", w.Request(tenants.Add(1)).GetFunction()), bulk.Options{Kind: kind, Call: "Run"}
+	file := fmt.Sprintf("key,function\nacme/1,%d\n", w.Request(tenants.Add(1)).GetFunction())
+	o := bulk.Options{Kind: kind, Call: "Run"}
 	w.beginOnly(file, o)
 	return file, o
 }
@@ -135,13 +136,15 @@ func TestRestCallsNoRefusedLineAgain(t *testing.T) {
 	test(t, func(w *world) {
 		digit := func(n int64, number string) tenants.Function {
 			return func(_ context.Context, i *tenants.Invoice) error {
-				i.State.Cents, i.State.Number = i.State.GetCents()*10+n, number
+				i.State.Cents = i.State.GetCents()*10 + n
+				i.State.Number = number
 				return nil
 			}
 		}
 		w.do("acme/9", digit(0, "A"))
 		file := fmt.Sprintf("key,function\nacme/1,%d\nacme/1,%d\n", w.Request(digit(1, "A")).GetFunction(), w.Request(digit(2, "B")).GetFunction())
-		o, killed := bulk.Options{Kind: kind, Call: "Run"}, w.TempDir()
+		o := bulk.Options{Kind: kind, Call: "Run"}
+		killed := w.TempDir()
 		o.Progress = func(p bulk.Progress) {
 			if p.Phase == "writing" && os.CopyFS(killed, os.DirFS(w.folder)) != nil {
 				w.Error("the folder cannot be copied")
@@ -150,7 +153,8 @@ func TestRestCallsNoRefusedLineAgain(t *testing.T) {
 		w.fails(file, o)
 		w.wantCents("acme/1", 2)
 		w.do("acme/9", digit(0, "C"))
-		w.folder, o.Progress = killed, nil
+		w.folder = killed
+		o.Progress = nil
 		w.fails(file, o, "line 2")
 		w.wantCents("acme/1", 2)
 	})

@@ -46,7 +46,8 @@ func TestImportWaitsForFullMailbox(t *testing.T) {
 				}
 			})
 		}
-		if time.Sleep(time.Second); !isFull.Load() {
+		time.Sleep(time.Second)
+		if !isFull.Load() {
 			w.Fatal("the mailbox has room")
 		}
 		w.importOneCall()
@@ -69,7 +70,8 @@ func (s *fullStore) Commit(ctx context.Context, commits []state.Commit) error {
 
 func TestImportWaitsForFullStore(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w, store := &world{T: t, Program: new(tenants.Program), folder: t.TempDir()}, &fullStore{Store: memstate.New()}
+		w := &world{T: t, Program: new(tenants.Program), folder: t.TempDir()}
+		store := &fullStore{Store: memstate.New()}
 		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store)).Node(0)
 		w.wantCents("acme/1", 0)
 		store.isFull.Store(true)

@@ -22,7 +22,8 @@ func TestUpdateOfRowsWithLargeOtherFields(t *testing.T) {
 	test(t, func(w *world) {
 		const rows = 110
 		w.apply(lines("key,number,text", "acme/1,%d,"+strings.Repeat("x", 8000), rows), bulk.Options{Kind: kind, Rows: "lines"})
-		file, o := lines("key,number,discount", "acme/1,%d,5", rows), bulk.Options{Kind: kind, Rows: "lines", Update: true, Hidden: true}
+		file := lines("key,number,discount", "acme/1,%d,5", rows)
+		o := bulk.Options{Kind: kind, Rows: "lines", Update: true, Hidden: true}
 		w.apply(file, o)
 		if p := w.check(file, o).Preview(); p.Unchanged != rows {
 			w.Errorf("%d rows have the new value", p.Unchanged)
@@ -44,7 +45,8 @@ func TestUpdateOfALargeValueIsRefused(t *testing.T) {
 func TestChainOfUniqueValuesTakesFewStepsForEach(t *testing.T) {
 	test(t, func(w *world) {
 		const actors = 60
-		before, after := "key,number\n", "key,number\n"
+		before := "key,number\n"
+		after := "key,number\n"
 		for i, number := range rand.New(rand.NewPCG(1, 2)).Perm(actors) {
 			before, after = before+fmt.Sprintf("acme/%d,%d\n", i, number), after+fmt.Sprintf("acme/%d,%d\n", i, number+1)
 		}

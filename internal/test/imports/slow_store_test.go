@@ -44,7 +44,8 @@ func (s *slowStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, 
 // testSlowly gives f the checked update of all rows of an actor, whose store is slow from then on.
 func testSlowly(t *testing.T, f func(w *world, update *bulk.Import)) {
 	bubble.Test(t, func(t *testing.T) {
-		w, store := &world{T: t, Program: new(tenants.Program), folder: t.TempDir()}, &slowStore{Store: memstate.New()}
+		w := &world{T: t, Program: new(tenants.Program), folder: t.TempDir()}
+		store := &slowStore{Store: memstate.New()}
 		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store)).Node(0)
 		w.apply(lines("key,number,text", "acme/1,%d,old", slowRows), bulk.Options{Kind: kind, Rows: "lines"})
 		m := w.check(lines("key,number,text", "acme/1,%d,new", slowRows), bulk.Options{Kind: kind, Rows: "lines", Update: true})

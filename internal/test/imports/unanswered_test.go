@@ -123,7 +123,8 @@ func TestLinesBehindARefusalRun(t *testing.T) {
 	test(t, func(w *world) {
 		w.refuseCalls().Store(2)
 		r, _ := w.fails(w.digits(4), bulk.Options{Kind: kind, Call: "Run"}, "line 2", "refuses")
-		if w.wantCents("acme/1", 34); r.Failed != 2 || strings.Contains(fmt.Sprint(r.Problems), "may have run") {
+		w.wantCents("acme/1", 34)
+		if r.Failed != 2 || strings.Contains(fmt.Sprint(r.Problems), "may have run") {
 			w.Errorf("the result is %+v", r)
 		}
 	})
@@ -140,7 +141,9 @@ func TestRefusedRepeatSaysThatTheLineMayHaveRun(t *testing.T) {
 	})
 	t.Run("after a kill", func(t *testing.T) {
 		test(t, func(w *world) {
-			refusals, file, o := w.refuseCalls(), w.digits(1), bulk.Options{Kind: kind, Call: "Run"}
+			refusals := w.refuseCalls()
+			file := w.digits(1)
+			o := bulk.Options{Kind: kind, Call: "Run"}
 			w.killAt(file, o, "writing")
 			refusals.Store(1)
 			w.fails(file, o, "line 2", "may have run")
@@ -155,7 +158,8 @@ func TestLostAnswerAfterARehearsalAdvisesNoNewBeginning(t *testing.T) {
 		w.apply(file, bulk.Options{Kind: kind, Call: "Run"})
 		w.useCopy()
 		r, err := w.callLosing(file, func() {})
-		if w.wantTexts(fmt.Sprint(err), "has got each line"); r.Calls != 2 || r.Earlier != 0 {
+		w.wantTexts(fmt.Sprint(err), "has got each line")
+		if r.Calls != 2 || r.Earlier != 0 {
 			w.Errorf("the import gives %+v and %v", r, err)
 		}
 	})
@@ -164,14 +168,16 @@ func TestLostAnswerAfterARehearsalAdvisesNoNewBeginning(t *testing.T) {
 // The answer that the interceptor gets from another actor is not that of the line.
 func TestRefusalAfterACallOfAnInterceptorIsRemembered(t *testing.T) {
 	test(t, func(w *world) {
-		isLimited, refusal := true, w.Request(tenants.Fail)
+		isLimited := true
+		refusal := w.Request(tenants.Fail)
 		w.intercept(func(ctx context.Context, c cajun.Call) (err error) {
 			if isLimited && c.Key != "quota/1" {
 				_, err = w.pid("quota/1").Run(cajun.WithIdempotencyKey(ctx, "quota"), refusal)
 			}
 			return err
 		})
-		file, o := w.digits(1), bulk.Options{Kind: kind, Call: "Run"}
+		file := w.digits(1)
+		o := bulk.Options{Kind: kind, Call: "Run"}
 		w.fails(file, o, "line 2")
 		isLimited = false
 		w.fails(file, o, "line 2", "another file")
@@ -227,7 +233,8 @@ func TestTooManyRefusalsStopTheImport(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	test(t, func(w *world) {
 		const listed, more = 10_000, 3
-		refusals, o := w.refuseCalls(), bulk.Options{Kind: kind, Call: "Run"}
+		refusals := w.refuseCalls()
+		o := bulk.Options{Kind: kind, Call: "Run"}
 		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(tenants.Add(1)).GetFunction()), listed+more)
 		refusals.Store(2 * listed)
 		m := w.check(file, o)

@@ -18,7 +18,8 @@ import (
 // sources parses the Go files of all modules in the repository, apart from test data. The keys are their paths.
 func sources(t *testing.T, wanted func(name string) bool) map[string]*ast.File {
 	t.Helper()
-	root, files := os.DirFS("../../.."), make(map[string]*ast.File)
+	root := os.DirFS("../../..")
+	files := make(map[string]*ast.File)
 	err := fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:

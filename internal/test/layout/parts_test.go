@@ -28,7 +28,7 @@ func (s selection) has(root fs.FS, folder string) bool {
 	}
 	top, withSubfolders := strings.CutSuffix(s.pattern, "/...")
 	top = path.Join(s.module, top)
-	return module == s.module && (folder == top || withSubfolders && (top == front || within(folder, top)))
+	return module == s.module && (folder == top || (withSubfolders && (top == front || within(folder, top))))
 }
 
 // selectionsOf returns the packages of which a part runs all tests. A line with a flag does not count, because -run and -race
@@ -74,7 +74,9 @@ func TestEachTestHasAPart(t *testing.T) {
 		}
 	}
 	linux := build.Default
-	linux.GOOS, linux.GOARCH, linux.BuildTags = "linux", "amd64", []string{"slow"}
+	linux.GOOS = "linux"
+	linux.GOARCH = "amd64"
+	linux.BuildTags = []string{"slow"}
 	for name, file := range sources(t, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
 		if !hasTests(file) {
 			continue

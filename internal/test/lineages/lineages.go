@@ -56,7 +56,8 @@ func Cases() map[string]Case {
 // Deploy starts the programs in their order. It returns the messages of the last one, and the stored schemas. rows may be nil.
 func (c Case) Deploy(t *testing.T) (state, rows protoreflect.MessageDescriptor, ofState, ofRows []*statev1.StateSchema) {
 	t.Helper()
-	store, parts := memstate.New(), []string{"k", stateschema.RowsOf("k")}
+	store := memstate.New()
+	parts := []string{"k", stateschema.RowsOf("k")}
 	defer store.Close()
 	for _, program := range c.Programs {
 		all := protosource.Compile(t, `syntax = "proto3"; import "google/protobuf/any.proto"; import "cajun/v1/options.proto"; `+program).Messages()

@@ -33,7 +33,8 @@ func TestDynamicWatch(t *testing.T) {
 				w.run(form, req)
 			}
 			method, _ := kind.Method("Messages")
-			request, head := method.NewRequest(form == "*emptypb.Empty"), int64(2)
+			request := method.NewRequest(form == "*emptypb.Empty")
+			head := int64(2)
 			if err := rpc.Recode(request, &livev1.After{After: head}); err != nil {
 				t.Fatal(err)
 			}
@@ -47,7 +48,8 @@ func TestDynamicWatch(t *testing.T) {
 						t.Fatalf("%s: message %d has come in place of %d", form, m.GetNumber(), head)
 					}
 				}
-				if proto.Reset(reply); head > 3*pageSize { // the reply belongs to the reader
+				proto.Reset(reply)
+				if head > 3*pageSize { // the reply belongs to the reader
 					break
 				}
 				w.run(form, req)
@@ -78,7 +80,8 @@ func TestRequestIsCopied(t *testing.T) {
 		}
 		method, _ := kind.Method("Messages")
 		req := &livev1.After{After: 1}
-		typed, dynamic := cajun.Watch(t.Context(), w.room("a").Messages, req), method.Watch(t.Context(), w.Node(0), "a", req)
+		typed := cajun.Watch(t.Context(), w.room("a").Messages, req)
+		dynamic := method.Watch(t.Context(), w.Node(0), "a", req)
 		req.After = 2
 		check := func(page *livev1.Page, err error) bool {
 			if err != nil || page.GetTexts()[0].GetNumber() != 2 {

@@ -70,10 +70,12 @@ func TestBusyActorHasFewRuns(t *testing.T) {
 	}{"ticks": {1, 200}, "rests behind a long mailbox": {100, 20}} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
-				r, req := w.watch(t.Context(), w.room("a").Get, new(text)), w.with(counting(time.Millisecond))
+				r := w.watch(t.Context(), w.room("a").Get, new(text))
+				req := w.with(counting(time.Millisecond))
 				writes := repeat(c.writers, 2*time.Second, func(int) { w.run("a", req) })
 				during(time.Second)
-				if r.hasLast(fmt.Sprint(writes)); writes < 1900 || w.reads.Load() > c.runs+2 {
+				r.hasLast(fmt.Sprint(writes))
+				if writes < 1900 || w.reads.Load() > c.runs+2 {
 					t.Errorf("%d writes have had %d runs", writes, w.reads.Load())
 				}
 			})
@@ -86,7 +88,8 @@ func TestWatchesLeaveRoomInTheMailbox(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	inWorld(t, func(t *testing.T, w *world) {
 		var writers sync.WaitGroup
-		slow, req := w.with(counting(1200*time.Millisecond)), w.with(joining("a"))
+		slow := w.with(counting(1200 * time.Millisecond))
+		req := w.with(joining("a"))
 		writers.Go(func() { w.run("a", slow) })
 		during(time.Millisecond)
 		var readers []*reader
@@ -146,7 +149,8 @@ func TestWatchesInADeadlock(t *testing.T) {
 		}
 		w.write("a", "a")
 		w.write("b", "b")
-		a, b := w.watch(t.Context(), w.room("a").Get, slowly("b")), w.watch(t.Context(), w.room("b").Get, slowly("a"))
+		a := w.watch(t.Context(), w.room("a").Get, slowly("b"))
+		b := w.watch(t.Context(), w.room("b").Get, slowly("a"))
 		during(150 * time.Millisecond) // before the search for deadlocks
 		a.has("ab")
 		b.has("ba")
@@ -293,11 +297,13 @@ func TestWatchedActorsLeaveUnderPressure(t *testing.T) {
 // TestReadersWithoutGoroutines follows a log without its generated types, with many readers in one goroutine.
 func TestReadersWithoutGoroutines(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		kind, encoded := &rpc.Kind{Name: livev1cajun.RoomKind}, rpc.TypeOf[*emptypb.Empty]()
+		kind := &rpc.Kind{Name: livev1cajun.RoomKind}
+		encoded := rpc.TypeOf[*emptypb.Empty]()
 		read := dispatch.Read{Pid: dispatch.NewPid(w.client.Runtime(), kind, "log"), Request: new(emptypb.Empty),
 			Method: rpc.NewMethod(kind, "Messages", rpc.MethodOptions{NoSideEffects: true}, encoded, encoded),
 			Next:   dispatch.NextField(new(livev1.After).ProtoReflect().Descriptor(), new(livev1.Page).ProtoReflect().Descriptor())}
-		bell, readers := sleep.NewBell(), make([]*dispatch.Reader, 5000)
+		bell := sleep.NewBell()
+		readers := make([]*dispatch.Reader, 5000)
 		for i := range readers {
 			r, err := dispatch.Watch(t.Context(), read, bell)
 			if err != nil {

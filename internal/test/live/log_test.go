@@ -56,7 +56,8 @@ func (w *world) appending(entries ...string) *text {
 // viewer returns a room on another node that shows the room "log".
 func (w *world) viewer() (key string) {
 	for key = "viewer"; ; key += "+" {
-		if w.write(key, "a state"); w.Owner(w.room(key)) != w.Owner(w.room("log")) {
+		w.write(key, "a state")
+		if w.Owner(w.room(key)) != w.Owner(w.room("log")) {
 			break
 		}
 	}
@@ -112,7 +113,9 @@ func TestLogBeginsAnew(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
 				w.run("log", w.appending("1", "2"))
-				direct, indirect, tail := w.watchLog(w.room("log"), 0), w.watchLog(w.room(w.viewer()), 0), w.watchLog(w.room("log"), 2)
+				direct := w.watchLog(w.room("log"), 0)
+				indirect := w.watchLog(w.room(w.viewer()), 0)
+				tail := w.watchLog(w.room("log"), 2)
 				during(time.Second)
 				renew(w, w.appending("a", "b"))
 				during(time.Second)

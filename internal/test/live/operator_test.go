@@ -128,7 +128,8 @@ func TestOperatorContinuesLogThatHasBegunAnew(t *testing.T) {
 				if got := reply.GetReplyJson() + reply.GetError(); !strings.Contains(got, want[0]) {
 					t.Fatalf("got %q, %v, want %q", got, err, want[0])
 				}
-				if want = want[1:]; position == nil {
+				want = want[1:]
+				if position == nil {
 					position = reply.GetPosition()
 				}
 			}

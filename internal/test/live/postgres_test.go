@@ -28,7 +28,8 @@ func onPostgres(t *testing.T) *world {
 // TestLogsOnPostgres follows a log over rows and one over an index, while several writers append and the owner is killed.
 func TestLogsOnPostgres(t *testing.T) {
 	const writers, posts = 4, 30
-	w, ctx := onPostgres(t), pgtest.Deadline(t)
+	w := onPostgres(t)
+	ctx := pgtest.Deadline(t)
 	var all sync.WaitGroup
 	readAll := func() {
 		for name, log := range map[string]func(context.Context, *livev1.After) (*livev1.Page, error){
@@ -58,7 +59,8 @@ func TestLogsOnPostgres(t *testing.T) {
 	for writer := range writers {
 		all.Go(func() {
 			for i := range posts {
-				if w.run("log", req); writer == 0 && i == posts/2 {
+				w.run("log", req)
+				if writer == 0 && i == posts/2 {
 					readAll()
 					w.Kill(w.Owner(w.room("log")))
 				}
@@ -71,7 +73,8 @@ func TestLogsOnPostgres(t *testing.T) {
 // TestValueOnPostgres watches two rooms that each transaction changes together. Each result is whole, newer, and already in the database.
 func TestValueOnPostgres(t *testing.T) {
 	const changes = 60
-	w, ctx := onPostgres(t), pgtest.Deadline(t)
+	w := onPostgres(t)
+	ctx := pgtest.Deadline(t)
 	raise := w.with(func(ctx context.Context, r *room, _ *text) (*text, error) {
 		r.state.Number++
 		return r.other("b").Write(ctx, &text{Number: r.state.GetNumber()})

@@ -63,7 +63,8 @@ func (a *account) Read(ctx context.Context, r *livev1.Keys) (*livev1.States, err
 		limited, cancel := context.WithTimeout(ctx, time.Second)
 		other, _ := livev1cajun.NewAccountPid(a.self, keys[0]).Read(limited, &livev1.Keys{Keys: keys[1:n]}) // a watch has to notice the error
 		cancel()
-		all.States, keys = append(all.States, other.GetStates()...), keys[n:]
+		all.States = append(all.States, other.GetStates()...)
+		keys = keys[n:]
 	}
 	return all, nil
 }
@@ -198,8 +199,10 @@ func (b *bank) disturb() {
 		if f.Kind != faults.Pause { // several faults in a row must be shorter than the timeout of a watch
 			f.Lasts = faults.UpTo(b.random, 1500*time.Millisecond)
 		}
-		f.Link.Loss, f.Link.Delay = 0.03, 3*time.Millisecond
-		if _ = in.Cause(f); f.Kind == faults.Pause { // a drain stops its node in any case
+		f.Link.Loss = 0.03
+		f.Link.Delay = 3 * time.Millisecond
+		_ = in.Cause(f)
+		if f.Kind == faults.Pause { // a drain stops its node in any case
 			<-time.After(2 * time.Second) // the node notices a lost lease
 			in.Revive()
 		}
@@ -214,7 +217,8 @@ type history struct {
 }
 
 func (b *bank) check() {
-	t, histories := b.t, make(map[string]history)
+	t := b.t
+	histories := make(map[string]history)
 	for _, key := range b.keys {
 		final, err := livev1cajun.NewAccountPid(b.client, key).Read(t.Context(), &livev1.Keys{Logs: true})
 		if err != nil {
@@ -235,11 +239,13 @@ func (b *bank) check() {
 	defer b.mu.Unlock()
 	replies := 0
 	for _, w := range b.watchers {
-		if replies += len(w.replies); w.check(histories) != nil {
+		replies += len(w.replies)
+		if w.check(histories) != nil {
 			t.Error(w.check(histories), w.keys)
 		}
 	}
-	if t.Logf("%d replies, %d messages", replies, b.heads[0].Load()); replies < 100 || b.heads[0].Load() == 0 {
+	t.Logf("%d replies, %d messages", replies, b.heads[0].Load())
+	if replies < 100 || b.heads[0].Load() == 0 {
 		t.Error("the test has checked too little")
 	}
 }
@@ -255,7 +261,7 @@ func (w *watcher) check(histories map[string]history) error {
 		for i, s := range states {
 			ids := histories[w.keys[i]].ids
 			switch n := s.GetChanges(); {
-			case n > int64(len(ids)) || n > 0 && ids[n-1] != s.GetLast():
+			case n > int64(len(ids)) || (n > 0 && ids[n-1] != s.GetLast()):
 				return fmt.Errorf("UNSTORED: %v", s)
 			case n < before[i]:
 				return fmt.Errorf("BACKWARDS: %v after change %d", s, before[i])

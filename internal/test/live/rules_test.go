@@ -43,17 +43,20 @@ func TestResultsFollowChanges(t *testing.T) {
 		w.write("a", "2")
 		all()
 		before := w.reads.Load()
-		if during(4 * time.Minute); w.reads.Load() != before || w.activations.Load() != 1 {
+		during(4 * time.Minute)
+		if w.reads.Load() != before || w.activations.Load() != 1 {
 			t.Errorf("a quiet time has cost %d handlers, and %d activations", w.reads.Load()-before, w.activations.Load()-1)
 		}
 		for _, r := range readers {
 			r.stop()
 			r.has("canceled")
 		}
-		if during(4 * time.Minute); w.metric("cajun_watch_feeds")+w.metric("cajun_watch_readers") != 0 {
+		during(4 * time.Minute)
+		if w.metric("cajun_watch_feeds")+w.metric("cajun_watch_readers") != 0 {
 			t.Error("the metrics still count feeds or readers")
 		}
-		if w.write("a", "3"); w.activations.Load() != 2 {
+		w.write("a", "3")
+		if w.activations.Load() != 2 {
 			t.Error("the actor has stayed in memory without a reader")
 		}
 	})
@@ -134,7 +137,8 @@ func (s *fullStore) Commit(ctx context.Context, commits []state.Commit) error {
 func TestOnlyStoredState(t *testing.T) {
 	store := &fullStore{Store: memstate.New()}
 	inWorld(t, func(t *testing.T, w *world) {
-		direct, nested := w.watch(t.Context(), w.room("b").Get, new(text)), w.watch(t.Context(), w.room("a").Get, w.with(joining("b")))
+		direct := w.watch(t.Context(), w.room("b").Get, new(text))
+		nested := w.watch(t.Context(), w.room("a").Get, w.with(joining("b")))
 		during(moment)
 		store.isFull.Store(true)
 		if _, err := w.room("b").Write(t.Context(), &text{Text: "refused"}); err == nil {
@@ -408,7 +412,8 @@ func TestLogs(t *testing.T) {
 				}
 				readers.Go(func() { follow(ctx, t, log, time.Duration(n/2)*100*time.Millisecond, &heads[n]) })
 			}
-			if w.run("log", req); i == 30 {
+			w.run("log", req)
+			if i == 30 {
 				w.Kill(w.Owner(w.room("log")))
 			}
 			<-time.After(time.Duration(i%7) * 3 * time.Millisecond)
@@ -527,7 +532,8 @@ func TestHandlerRevokes(t *testing.T) {
 		ann.gets("", "secret")
 		bob.has("", "permission_denied")
 		w.write("banned", "")
-		if bob.gets("secret"); w.metric("cajun_watch_feeds") != 1 {
+		bob.gets("secret")
+		if w.metric("cajun_watch_feeds") != 1 {
 			t.Error("the watches do not share their runs again")
 		}
 	})

@@ -51,7 +51,8 @@ func inWorld(t *testing.T, test func(*testing.T, *world), opts ...cajun.Option) 
 }
 
 func newWorld(t *testing.T, opts ...cajun.Option) *world {
-	w, ids := &world{t: t}, new(atomic.Uint64)
+	w := &world{t: t}
+	ids := new(atomic.Uint64)
 	w.Cluster = cajuntest.Start(t, 3, quiet(), cajun.Options(opts...),
 		livev1cajun.HostAccount(func(self *cajun.Self, s *livev1.AccountState) (*account, error) { return &account{self, s, ids}, nil }),
 		livev1cajun.HostDraft(func(*cajun.Self) (*draft, error) { return new(draft), nil }),

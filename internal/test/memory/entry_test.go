@@ -101,7 +101,8 @@ func TestCallsThatWaitStopNoOthers(t *testing.T) {
 		}
 		during(time.Millisecond)
 		began := time.Now()
-		if w.add(w.other, "held1", "", 1); time.Since(began) > 200*time.Millisecond {
+		w.add(w.other, "held1", "", 1)
+		if time.Since(began) > 200*time.Millisecond {
 			t.Errorf("the call of an actor in memory took %v", time.Since(began))
 		}
 		callers.Wait()

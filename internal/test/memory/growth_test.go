@@ -78,7 +78,8 @@ func withSwellings(t *testing.T, test func(*swellingWorld), opts ...cajun.Option
 }
 
 func (w *swellingWorld) must(err error) {
-	if w.t.Helper(); err != nil {
+	w.t.Helper()
+	if err != nil {
 		w.t.Error(err)
 	}
 }

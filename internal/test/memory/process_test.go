@@ -43,7 +43,8 @@ func run(t *testing.T, goLimit string, w workload) (r result, log string) {
 	}
 	var stderr bytes.Buffer
 	cmd := exec.CommandContext(t.Context(), os.Args[0])
-	cmd.Env, cmd.Stderr = append(os.Environ(), workloadVariable+"="+string(settings), "GOMEMLIMIT="+goLimit, "GOGC=100"), &stderr
+	cmd.Env = append(os.Environ(), workloadVariable+"="+string(settings), "GOMEMLIMIT="+goLimit, "GOGC=100")
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err == nil {
 		err = json.Unmarshal(out, &r)
@@ -111,7 +112,8 @@ func TestWorkloads(t *testing.T) {
 func TestWithPostgres(t *testing.T) {
 	thorough.Only(t, "it stores more than a gigabyte")
 	w := tenTimes("write", 100_000, 200)
-	w.Postgres, w.Schema = pgtest.New(t, "").Conn, "memory"
+	w.Postgres = pgtest.New(t, "").Conn
+	w.Schema = "memory"
 	staysBelow(t, w, "least recently used")
 }
 

@@ -52,7 +52,8 @@ func (h *heap) Collect(bool) {
 
 func (h *heap) collect() {
 	h.reading.Cycles++
-	h.reading.Live, h.reading.Heap = h.live, h.live
+	h.reading.Live = h.live
+	h.reading.Heap = h.live
 }
 
 func (h *heap) change(f func()) {
@@ -66,7 +67,7 @@ func (h *heap) allocate(size int64) {
 	h.change(func() {
 		h.live, h.reading.Allocated = h.live+size, h.reading.Allocated+max(0, size)
 		h.peak, h.reading.Heap = max(h.peak, h.live), h.reading.Heap+max(0, size)
-		if r := h.reading; r.Heap > 2*r.Live || r.GoLimit > 0 && r.Heap > r.GoLimit {
+		if r := h.reading; r.Heap > 2*r.Live || (r.GoLimit > 0 && r.Heap > r.GoLimit) {
 			h.collect()
 		}
 	})
@@ -119,7 +120,8 @@ func inWorld(t *testing.T, test func(*testing.T, *world), opts ...cajun.Option) 
 // hosts returns the options of a node of the world.
 func (w *world) hosts() cajun.Option {
 	spawn := func(self *cajun.Self, sum *number) (_ *cell, err error) {
-		if w.change(func() { err = w.spawnError }); err != nil {
+		w.change(func() { err = w.spawnError })
+		if err != nil {
 			return nil, err
 		}
 		w.allocate(w.size)
@@ -129,7 +131,11 @@ func (w *world) hosts() cajun.Option {
 		return []cajun.Handler[*cell]{cajun.Handle(k.add, (*cell).add), cajun.HandleOneWay(k.note, (*cell).note),
 			cajun.Handle(k.join, (*cell).add), cajun.HandleStream(k.watch, (*cell).watch)}
 	}
-	return cajun.Options(cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge, c.Rehearsal = w.heap, nil; return nil }),
+	return cajun.Options(cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		c.Gauge = w.heap
+		c.Rehearsal = nil
+		return nil
+	}),
 		cajun.HostWithState(w.stored.Kind, spawn, append(handlers(w.stored), cajun.HandleProcess(w.stored.process, addLater))...),
 		cajun.HostWithState(w.other.Kind, spawn, append(handlers(w.other), cajun.HandleProcess(w.other.process, addLater))...),
 		cajun.Host(w.unstored.Kind, func(self *cajun.Self) (*cell, error) { return spawn(self, new(number)) }, handlers(w.unstored)...))

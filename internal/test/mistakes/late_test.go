@@ -51,7 +51,8 @@ func betweenSettles(s *cajuntest.Sim, isMended bool) {
 	}))
 	s.Settle(0)
 	_, err := pids.NewThingPid(client, "user").Change(s.Context(), &value{})
-	if s.Settle(0); err == nil {
+	s.Settle(0)
+	if err == nil {
 		mail.want(1)
 	}
 }
@@ -86,19 +87,23 @@ func inTimeForRetries(s *cajuntest.Sim, isMended bool) {
 
 // serviceInTimeForRetries calls its second service after the time of Settle. It takes a failed request for one without an effect.
 func serviceInTimeForRetries(s *cajuntest.Sim, isMended bool) {
-	mail, machine, refund := newService(s, "mail"), newService(s, "start"), newService(s, "refund")
+	mail := newService(s, "mail")
+	machine := newService(s, "start")
+	refund := newService(s, "refund")
 	fulfil(s, s.Start(1, orders(func(p *process) error {
 		if err := p.Step("mail", mail.call); err != nil {
 			return err
 		}
-		if p.Sleep("trial", 2*time.Minute); isMended {
+		p.Sleep("trial", 2*time.Minute)
+		if isMended {
 			return p.Step("start", machine.call)
 		} else if p.With(cajun.StepOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 1}}).Step("start", machine.call) == nil {
 			return nil
 		}
 		return p.Step("refund", refund.call)
 	})))
-	if s.Settle(time.Minute); len(machine.keys)+len(refund.keys) != 1 {
+	s.Settle(time.Minute)
+	if len(machine.keys)+len(refund.keys) != 1 {
 		s.Errorf("the machine has started %d times, with %d refunds", len(machine.keys), len(refund.keys))
 	}
 }
@@ -108,7 +113,8 @@ func userAfterRetries(s *cajuntest.Sim, isMended bool) {
 	var likes pids.ThingPid
 	read := sync.OnceFunc(func() {
 		s.Go("reader", func(ctx context.Context) {
-			if s.Sleep(ctx, time.Hour); isMended {
+			s.Sleep(ctx, time.Hour)
+			if isMended {
 				must(s, second(likes.Change(ctx, &value{})))
 			} else {
 				must(s, second(likes.Count(ctx, &value{})))

@@ -43,7 +43,8 @@ func TestNaturalScenarios(t *testing.T) {
 		{"RetriesInStep", "1; slow-request at outside charge#1; kill at stored Thing/a#1", retriesInStep},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if cajuntest.Replay(t, c.plan, c.run); thorough.On() {
+			cajuntest.Replay(t, c.plan, c.run)
+			if thorough.On() {
 				cajuntest.Simulate(t, c.run)
 			}
 		})
@@ -124,7 +125,8 @@ func waitsForMail(s *cajuntest.Sim) {
 }
 
 func endlessWorker(s *cajuntest.Sim) {
-	stock, broker := pids.NewThingPid(s.Start(1, things(adding)), "stock"), make(chan string, 1)
+	stock := pids.NewThingPid(s.Start(1, things(adding)), "stock")
+	broker := make(chan string, 1)
 	broker <- "event 1"
 	s.Worker("consumer", func(ctx context.Context) {
 		for {
@@ -151,7 +153,8 @@ func workerWithGoroutines(s *cajuntest.Sim) {
 				replies[i], _ = pids.NewThingPid(client, fmt.Sprint(i)).Change(cajun.WithIdempotencyKey(ctx, "e"), &value{})
 			})
 		}
-		if all.Wait(); replies[0].GetNumber()+replies[1].GetNumber() != 2 {
+		all.Wait()
+		if replies[0].GetNumber()+replies[1].GetNumber() != 2 {
 			s.Errorf("the replies are %v", replies)
 		}
 	})

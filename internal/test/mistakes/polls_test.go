@@ -26,7 +26,8 @@ func display(s *cajuntest.Sim, client *cajun.Node) {
 
 // lateChargeBesidePoller refunds only its last order. So a late charge does no harm at the earlier runs of the step.
 func lateChargeBesidePoller(s *cajuntest.Sim, isMended bool) {
-	isCharged, isRefunded := map[string]bool{}, map[string]bool{}
+	isCharged := map[string]bool{}
+	isRefunded := map[string]bool{}
 	client := s.Start(3, things(adding), orders(func(p *process) error {
 		car := p.Key()
 		err := p.Step("pay", func(ctx context.Context, _ string) error {
@@ -46,7 +47,8 @@ func lateChargeBesidePoller(s *cajuntest.Sim, isMended bool) {
 			s.Sleep(ctx, 30*time.Second)
 		}
 	})
-	if s.Settle(time.Minute); isCharged["last"] {
+	s.Settle(time.Minute)
+	if isCharged["last"] {
 		s.Error("the card is charged after its refund")
 	}
 }
@@ -60,7 +62,8 @@ func TestEffectAmongPolls(t *testing.T) {
 		s.Settle(time.Minute)
 		card.want(0)
 	})
-	if wantTexts(t, report.Text, "outside: charge", "outside: show"); strings.Count(report.Text, "outside: show") > 5 {
+	wantTexts(t, report.Text, "outside: charge", "outside: show")
+	if strings.Count(report.Text, "outside: show") > 5 {
 		t.Errorf("the report repeats the polls:\n%s", report.Text)
 	}
 }
@@ -78,7 +81,8 @@ func TestEffectAfterPause(t *testing.T) {
 			s.Sleep(s.Context(), time.Second/4)
 			s.Log("event", i)
 		}
-		if s.Settle(0); status != "shipped" {
+		s.Settle(0)
+		if status != "shipped" {
 			s.Errorf("the status is %q", status)
 		}
 	})
@@ -105,7 +109,8 @@ func TestPollThatFindsWork(t *testing.T) {
 	thorough.Slow(t, "a search takes seconds")
 	report := simtest.Search(t, func(s *cajuntest.Sim) {
 		_, client := payAfter(s, true, 30*time.Second)
-		stock, broker := pids.NewThingPid(client, "stock"), []string{"ping", "ping", "order"}
+		stock := pids.NewThingPid(client, "stock")
+		broker := []string{"ping", "ping", "order"}
 		s.Worker("consumer", func(ctx context.Context) {
 			for {
 				s.Sleep(ctx, time.Second)
@@ -113,7 +118,8 @@ func TestPollThatFindsWork(t *testing.T) {
 				event := ""
 				err := s.Outside(ctx, "pop", func() {
 					if len(broker) > 0 {
-						event, broker = broker[0], broker[1:]
+						event = broker[0]
+						broker = broker[1:]
 					}
 				})
 				if err == nil && event == "order" {
@@ -124,7 +130,8 @@ func TestPollThatFindsWork(t *testing.T) {
 		s.Settle(time.Minute)
 		wantState(s, stock, &value{Number: 1})
 	})
-	if t.Logf("found in run %d: %s", report.Run, report.Plan); !strings.HasSuffix(report.Plan, "pop#3") || report.Run > 60 {
+	t.Logf("found in run %d: %s", report.Run, report.Plan)
+	if !strings.HasSuffix(report.Plan, "pop#3") || report.Run > 60 {
 		t.Errorf("want a fault at the third pop within 60 runs:\n%s", report.Text)
 	}
 }

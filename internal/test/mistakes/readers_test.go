@@ -17,7 +17,8 @@ import (
 
 // pollingWorker asks each second whether a timer has fired, and then sends a mail.
 func pollingWorker(s *cajuntest.Sim, isMended bool) {
-	mail, isSent := newService(s, "mail"), false
+	mail := newService(s, "mail")
+	isSent := false
 	a := pids.NewThingPid(s.Start(1, things(adding)), "a")
 	must(s, cajun.Schedule(s.Context(), a.Tell, &value{}, cajun.Timer{Name: "due", After: 30 * time.Second}))
 	s.Worker("relay", func(ctx context.Context) {
@@ -58,7 +59,8 @@ func slowPoller(s *cajuntest.Sim) {
 
 // ackBeforeWork loses an event if its worker crashes behind the acknowledgement. Many polls come before that.
 func ackBeforeWork(s *cajuntest.Sim, isMended bool) {
-	stock, isQueued := pids.NewThingPid(s.Start(1, things(adding)), "stock"), false
+	stock := pids.NewThingPid(s.Start(1, things(adding)), "stock")
+	isQueued := false
 	s.Worker("consumer", func(ctx context.Context) {
 		for ; ; s.Sleep(ctx, time.Second) {
 			hasEvent := false
@@ -122,7 +124,8 @@ func pollerAfterPause(s *cajuntest.Sim) {
 		}
 	})
 	for i := range 5 {
-		if s.Settle(0); isQueued.Load() {
+		s.Settle(0)
+		if isQueued.Load() {
 			s.Fatal("Settle has not waited for the consumer")
 		}
 		time.Sleep(2*time.Minute + time.Duration(i)*200*time.Millisecond)
@@ -131,7 +134,8 @@ func pollerAfterPause(s *cajuntest.Sim) {
 	s.Settle(0)
 	time.Sleep(10 * time.Second)
 	isQueued.Store(true)
-	if s.Sleep(s.Context(), time.Minute); isQueued.Load() {
+	s.Sleep(s.Context(), time.Minute)
+	if isQueued.Load() {
 		s.Fatal("the time has passed without the consumer")
 	}
 }
@@ -160,7 +164,8 @@ func pollerMovesNoTime(s *cajuntest.Sim) {
 	})
 	s.Go("ann", func(context.Context) {
 		began := s.Now()
-		if time.Sleep(time.Minute); s.Now().Sub(began) > time.Hour {
+		time.Sleep(time.Minute)
+		if s.Now().Sub(began) > time.Hour {
 			s.Errorf("%v have passed", s.Now().Sub(began))
 		}
 	})
@@ -169,7 +174,8 @@ func pollerMovesNoTime(s *cajuntest.Sim) {
 // writingWorker changes a state in each round.
 func writingWorker(s *cajuntest.Sim) {
 	s.LeaveOut("crash")
-	a, sent := pids.NewThingPid(s.Start(1, things(adding)), "a"), int64(0)
+	a := pids.NewThingPid(s.Start(1, things(adding)), "a")
+	sent := int64(0)
 	s.Worker("sensor", func(ctx context.Context) {
 		for {
 			must(s, second(a.Change(ctx, &value{})))
@@ -231,7 +237,8 @@ func streamWithGap(s *cajuntest.Sim, isMended bool) {
 		<-opened
 		must(s, second(a.AddOnce(ctx, &probev1.AddRequest{})))
 	})
-	if s.Settle(0); shown.Load() != 1 {
+	s.Settle(0)
+	if shown.Load() != 1 {
 		s.Errorf("the display shows %d", shown.Load())
 	}
 }

@@ -139,7 +139,8 @@ func TestFailures(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			output, failed := simtest.Output(t, func(t *testing.T) { cajuntest.Replay(t, c.plan, c.run) })
-			if wantTexts(t, output, c.want...); !failed || strings.Contains(output, "goes on") {
+			wantTexts(t, output, c.want...)
+			if !failed || strings.Contains(output, "goes on") {
 				t.Errorf("the run has gone on:\n%s", output)
 			}
 		})
@@ -233,7 +234,8 @@ func TestBudget(t *testing.T) {
 			must(s, a.Tell(s.Context(), &value{}))
 		})
 	}, "-cajun.plans")
-	if wantTexts(t, output, "The budget has left out", "kill at Thing/a.Tell returns#1"); failed {
+	wantTexts(t, output, "The budget has left out", "kill at Thing/a.Tell returns#1")
+	if failed {
 		t.Error(output)
 	}
 }
@@ -253,7 +255,8 @@ func TestKilledNodeHasNoEffects(t *testing.T) {
 		fulfil(s, client)
 		time.Sleep(500 * time.Millisecond)
 		must(s, second(pids.NewThingPid(client, "a").Change(s.Context(), &value{})))
-		if s.Settle(0); attempts.Load() != 2 || mails != 1 {
+		s.Settle(0)
+		if attempts.Load() != 2 || mails != 1 {
 			s.Errorf("%d attempts have sent %d mails, want 2 and 1", attempts.Load(), mails)
 		}
 	})
@@ -270,7 +273,8 @@ func TestCrashEndsSleep(t *testing.T) {
 			must(s, s.Outside(ctx, "fetch", func() {}))
 			all.Wait()
 		})
-		if s.Settle(0); commits.Load() != 1 {
+		s.Settle(0)
+		if commits.Load() != 1 {
 			s.Errorf("%d lives of the worker have come to their end", commits.Load())
 		}
 	})
@@ -311,7 +315,8 @@ func TestSleep(t *testing.T) {
 		for days := range int64(4) {
 			s.Go(fmt.Sprint("user ", days), func(ctx context.Context) {
 				d := time.Duration(days)*24*time.Hour + time.Second
-				if s.Sleep(ctx, d); s.Now().Sub(began) < d || s.Now().Sub(began) > d+time.Second {
+				s.Sleep(ctx, d)
+				if s.Now().Sub(began) < d || s.Now().Sub(began) > d+time.Second {
 					s.Errorf("Sleep(%v) has returned after %v", d, s.Now().Sub(began))
 				}
 				wantState(s, a, &value{Number: days})
@@ -357,7 +362,8 @@ func TestShrinking(t *testing.T) {
 			s.Fatal("another failure")
 		}
 	})
-	if wantTexts(t, report.Text, "both have failed"); strings.Count(report.Plan, ";") != 2 {
+	wantTexts(t, report.Text, "both have failed")
+	if strings.Count(report.Plan, ";") != 2 {
 		t.Errorf("the plan is %q", report.Plan)
 	}
 }

@@ -83,7 +83,8 @@ func effectInHandler(s *cajuntest.Sim, isMended bool) {
 	mail := newService(s, "mail")
 	client := s.Start(3, orders(func(p *process) error { return p.Step("mail", mail.call) }),
 		things(func(ctx context.Context, a *thing, r *value) error {
-			if a.state.Text = r.Text; isMended {
+			a.state.Text = r.Text
+			if isMended {
 				return pids.NewOrderPid(a.self, r.Text).Fulfil(ctx, r)
 			}
 			return mail.call(ctx, rand.Text())
@@ -95,7 +96,8 @@ func effectInHandler(s *cajuntest.Sim, isMended bool) {
 
 func checkThenAct(s *cajuntest.Sim, isMended bool) {
 	client := s.Start(3, things(func(_ context.Context, a *thing, r *value) error { a.state.Text = r.Text; return nil }))
-	seat, sold := pids.NewThingPid(client, "seat"), make(chan string, 2)
+	seat := pids.NewThingPid(client, "seat")
+	sold := make(chan string, 2)
 	for i, name := range []string{"ann", "bob"} {
 		buy := func(ctx context.Context) error {
 			if v, err := seat.Get(ctx, &value{}); err != nil || v.Text != "" {
@@ -105,12 +107,13 @@ func checkThenAct(s *cajuntest.Sim, isMended bool) {
 		}
 		s.Go(name, func(ctx context.Context) {
 			s.Sleep(ctx, time.Duration(i)*500*time.Millisecond)
-			if isMended && cajun.Atomically(ctx, client, buy) == nil || !isMended && buy(ctx) == nil {
+			if (isMended && cajun.Atomically(ctx, client, buy) == nil) || (!isMended && buy(ctx) == nil) {
 				sold <- name
 			}
 		})
 	}
-	if s.Settle(0); len(sold) != 1 {
+	s.Settle(0)
+	if len(sold) != 1 {
 		s.Errorf("the seat is sold %d times", len(sold))
 	}
 }
@@ -158,13 +161,16 @@ func variableOfStep(s *cajuntest.Sim, isMended bool) {
 		return errors.Join(err, p.Step("ship", func(ctx context.Context, _ string) error { return parcel.call(ctx, address) }))
 	})))
 	s.Settle(0)
-	if parcel.want(1); !parcel.keys["Oslo"] {
+	parcel.want(1)
+	if !parcel.keys["Oslo"] {
 		s.Error("the parcel has no address")
 	}
 }
 
 func newStep(s *cajuntest.Sim, isMended bool) {
-	check, card, parcel := newService(s, "check"), newService(s, "charge"), newService(s, "parcel")
+	check := newService(s, "check")
+	card := newService(s, "charge")
+	parcel := newService(s, "parcel")
 	old := func(p *process) error {
 		if err := p.Step("pay", card.call); err != nil {
 			return err
@@ -195,7 +201,8 @@ func noWayBack(s *cajuntest.Sim, isMended bool) {
 			a.state.Number++
 			a.state.Cents = a.state.Number
 		} else {
-			a.state.Cents, a.state.Number = a.state.Cents+a.state.Number+1, 0
+			a.state.Cents = a.state.Cents + a.state.Number + 1
+			a.state.Number = 0
 		}
 		return nil
 	}))
@@ -217,7 +224,8 @@ func overtaking(s *cajuntest.Sim, isMended bool) {
 		case "bank":
 			return a.pid("ledger").Tell(ctx, &value{Cents: -5})
 		}
-		if a.state.Cents += r.Cents; !isMended {
+		a.state.Cents += r.Cents
+		if !isMended {
 			a.state.Cents = max(a.state.Cents, 0) // a payment without an invoice
 		}
 		return nil
@@ -241,12 +249,14 @@ func orderOfQueue(s *cajuntest.Sim, isMended bool) {
 	s.Go("ann", func(ctx context.Context) {
 		for _, text := range []string{"paid", "shipped"} {
 			must(s, second(pids.NewThingPid(client, text).Change(ctx, &value{Text: text})))
-			if s.Sleep(ctx, 20*time.Millisecond); isMended {
+			s.Sleep(ctx, 20*time.Millisecond)
+			if isMended {
 				s.Sleep(ctx, time.Minute) // two senders have no order
 			}
 		}
 	})
-	if s.Settle(0); status != "shipped" {
+	s.Settle(0)
+	if status != "shipped" {
 		s.Errorf("the customer sees %q", status)
 	}
 }
@@ -310,7 +320,8 @@ func watchAsEvents(s *cajuntest.Sim, isMended bool) {
 
 // compensationAfterStep books a room while the guest cancels.
 func compensationAfterStep(s *cajuntest.Sim, isMended bool) {
-	isBooked, isReleased := false, false
+	isBooked := false
+	isReleased := false
 	client := s.Start(3, orders(func(p *process) error {
 		release := func(p *process) error {
 			return p.Step("release", func(ctx context.Context, _ string) error {
@@ -333,7 +344,8 @@ func compensationAfterStep(s *cajuntest.Sim, isMended bool) {
 		s.Sleep(ctx, time.Second)
 		must(s, cajun.Cancel(ctx, trip.Fulfil))
 	})
-	if s.Settle(time.Minute); isBooked && !isReleased {
+	s.Settle(time.Minute)
+	if isBooked && !isReleased {
 		s.Error("the room is still booked")
 	}
 }
@@ -359,7 +371,8 @@ func retryAfterTimeout(s *cajuntest.Sim, isMended bool) {
 
 // consumerWithoutKey reads events from a broker, and commits its offset after each.
 func consumerWithoutKey(s *cajuntest.Sim, isMended bool) {
-	stock, offset := pids.NewThingPid(s.Start(3, things(adding)), "stock"), 0
+	stock := pids.NewThingPid(s.Start(3, things(adding)), "stock")
+	offset := 0
 	s.Worker("consumer", func(ctx context.Context) {
 		for next := offset; next < 2; next++ {
 			call := ctx
@@ -376,7 +389,8 @@ func consumerWithoutKey(s *cajuntest.Sim, isMended bool) {
 
 func consumerInAtomically(s *cajuntest.Sim, isMended bool) {
 	client := s.Start(1, things(adding))
-	stock, isDone := pids.NewThingPid(client, "stock"), false
+	stock := pids.NewThingPid(client, "stock")
+	isDone := false
 	s.Worker("consumer", func(ctx context.Context) {
 		if !isDone {
 			must(s, cajun.Atomically(ctx, client, func(ctx context.Context) error {
@@ -418,14 +432,16 @@ func (c statuses) tell(s *cajuntest.Sim, isMended bool) {
 		})
 	}
 	fulfil(s, s.Start(c.nodes, orders(func(p *process) error { return errors.Join(tell(p, "paid"), tell(p, "shipped")) })))
-	if s.Settle(0); status != "shipped" {
+	s.Settle(0)
+	if status != "shipped" {
 		s.Errorf("the status is %q", status)
 	}
 }
 
 // givesUp takes a step without retries left for one without an effect.
 func givesUp(s *cajuntest.Sim, isMended bool) {
-	machine, refund := newService(s, "start"), newService(s, "refund")
+	machine := newService(s, "start")
+	refund := newService(s, "refund")
 	fulfil(s, s.Start(3, orders(func(p *process) error {
 		if isMended {
 			return p.Step("start", machine.call)
@@ -434,21 +450,24 @@ func givesUp(s *cajuntest.Sim, isMended bool) {
 		}
 		return p.Step("refund", refund.call)
 	})))
-	if s.Settle(time.Minute); len(machine.keys)+len(refund.keys) != 1 {
+	s.Settle(time.Minute)
+	if len(machine.keys)+len(refund.keys) != 1 {
 		s.Errorf("the machine has started %d times, with %d refunds", len(machine.keys), len(refund.keys))
 	}
 }
 
 // refundWithoutKey has its mistake in code that only runs after a fault.
 func refundWithoutKey(s *cajuntest.Sim, isMended bool) {
-	hotel, refund := newService(s, "hotel"), newService(s, "refund")
+	hotel := newService(s, "hotel")
+	refund := newService(s, "refund")
 	fulfil(s, s.Start(3, orders(func(p *process) error {
 		if p.With(cajun.StepOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 1}}).Step("book", hotel.call) == nil {
 			return nil
 		}
 		return p.Step("refund", func(ctx context.Context, key string) error { return refund.call(ctx, keyIf(isMended, key)) })
 	})))
-	if s.Settle(time.Minute); len(refund.keys) > 1 {
+	s.Settle(time.Minute)
+	if len(refund.keys) > 1 {
 		refund.want(1)
 	}
 }

@@ -57,7 +57,8 @@ func post(t *testing.T, url, body string) string {
 // TestCallersWithoutTheOption reaches one actor from a node that hosts nothing, without generated code or with an earlier one. That
 // node knows the homes only from the cluster's record of the kind.
 func TestCallersWithoutTheOption(t *testing.T) {
-	web, admin := testserver.FreeAddress(t), testserver.FreeAddress(t)
+	web := testserver.FreeAddress(t)
+	admin := testserver.FreeAddress(t)
 	c := cajuntest.Start(t, 0)
 	c.Add(Host())
 	edge := c.Node(c.Add(gateway.With(web, mcp.Serve(mcp.SingleUser())), console.With(admin)))
@@ -66,7 +67,8 @@ func TestCallersWithoutTheOption(t *testing.T) {
 		t.Fatal(err)
 	}
 	const actor = `{"kind": "office.v1.Desk", "key": "acme/1"`
-	api, shard := "http://"+admin+"/cajun.admin.v1.AdminService/", placement.ShardOf("acme", cajun.DefaultShards)
+	api := "http://" + admin + "/cajun.admin.v1.AdminService/"
+	shard := placement.ShardOf("acme", cajun.DefaultShards)
 	rows := "http://" + admin + "/cajun.admin.v1.CollectionService/"
 	for _, step := range []struct{ url, body, want string }{
 		{"http://" + web + "/keys/acme~2F1/office.v1.Desk/Add", `{"n": 10}`, `"n":"11"`},
@@ -98,7 +100,8 @@ func TestApprovalsWithSeveralDatabases(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := cajuntest.Start(t, 1, Host(), approval.Host(), cajuntest.WithDatabasePerHome(),
 			cajun.WithState(spread.New(memstate.New(), memstate.New(), memstate.New())))
-		ctx, node := t.Context(), c.Node(0)
+		ctx := t.Context()
+		node := c.Node(0)
 		kind, err := node.Runtime().Kind(ctx, officev1cajun.DeskKind)
 		if err != nil {
 			t.Fatal(err)
@@ -126,7 +129,8 @@ type deafToKinds struct {
 }
 
 func (s deafToKinds) Watch(ctx context.Context, prefix string, after int64) <-chan metadata.Batch {
-	in, out := s.Store.Watch(ctx, prefix, after), make(chan metadata.Batch)
+	in := s.Store.Watch(ctx, prefix, after)
+	out := make(chan metadata.Batch)
 	space, _ := metadata.NewSpace(cajun.DefaultCluster) // the name is valid
 	go func() {
 		defer close(out)
@@ -146,7 +150,8 @@ func (s deafToKinds) Watch(ctx context.Context, prefix string, after int64) <-ch
 // still computes the shard from the whole key. The host must not make a second actor there.
 func TestCallerOfEarlierRecord(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		meta, network := memmeta.New(), memlink.NewNetwork()
+		meta := memmeta.New()
+		network := memlink.NewNetwork()
 		defer meta.Close()
 		start := func(option cajun.Option) *cajun.Node {
 			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithTransport(network.Transport()),
@@ -166,7 +171,8 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 				cajun.Handle(add, (*sum).Add)))
 		}
 		var isDeaf atomic.Bool
-		first, informed := host(""), start(cajun.WithClientOnly())
+		first := host("")
+		informed := start(cajun.WithClientOnly())
 		defer informed.Close()
 		deaf := start(cajun.Options(cajun.WithClientOnly(), cajun.WithMetadata(deafToKinds{meta, &isDeaf})))
 		defer deaf.Close()
@@ -180,7 +186,8 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 			err = errors.Join(call(informed), call(deaf))
 		}
 		isDeaf.Store(true)
-		if first.Close(); err == nil {
+		first.Close()
+		if err == nil {
 			_, err = meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Delete(space.Kind(kind.Name))}})
 		}
 		if err != nil {

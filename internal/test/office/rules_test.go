@@ -63,7 +63,8 @@ func TestHomeOfKey(t *testing.T) {
 			return s.Number
 		}
 		for key, home := range map[string]string{"a": "a", "b/": "b", "c/1": "c", "d/e/f": "d", "e//": "e", "ü ~/x": "ü ~"} {
-			desk, office := officev1cajun.NewDeskPid(c.Client(), key), officev1cajun.NewOfficePid(c.Client(), home)
+			desk := officev1cajun.NewDeskPid(c.Client(), key)
+			office := officev1cajun.NewOfficePid(c.Client(), home)
 			board := officev1cajun.NewBoardPid(c.Client(), "/"+key)
 			_, err := desk.Add(t.Context(), one())
 			if _, other := board.Add(t.Context(), one()); errors.Join(err, other) != nil {
@@ -83,7 +84,8 @@ func TestHomeOfKey(t *testing.T) {
 func TestEmptyHome(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := cajuntest.Start(t, 1, Host())
-		ctx, desk := t.Context(), officev1cajun.NewDeskPid(c.Client(), "/1")
+		ctx := t.Context()
+		desk := officev1cajun.NewDeskPid(c.Client(), "/1")
 		_, called := desk.Add(ctx, one())
 		_, older := olderAdd.Call(ctx, cajun.NewPid(c.Client(), olderDesk, "/"), one())
 		_, forwarded := officev1cajun.NewDeskPid(c.Node(0), "a/1").Forward(ctx, &officev1.AddRequest{Other: "/1"})
@@ -128,7 +130,10 @@ func TestRefusedHosts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				meta, empty, records, network := memmeta.New(), memmeta.New(), memstate.New(), memlink.NewNetwork()
+				meta := memmeta.New()
+				empty := memmeta.New()
+				records := memstate.New()
+				network := memlink.NewNetwork()
 				defer meta.Close()
 				defer empty.Close()
 				run := func(meta *memmeta.Store, opts ...cajun.Option) error {
@@ -148,7 +153,7 @@ func TestRefusedHosts(t *testing.T) {
 					t.Fatal(err)
 				}
 				for _, err := range []error{run(meta, hostKind(test.kind)), run(empty, hostKind(test.kind), cajun.WithRecovery(id))} {
-					if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
+					if (err == nil) != (test.want == "") || (err != nil && !strings.Contains(err.Error(), test.want)) {
 						t.Errorf("the start returns %v, want %q", err, test.want)
 					}
 				}
@@ -185,7 +190,8 @@ func TestHomeIsInOneDatabase(t *testing.T) {
 		databases := []state.Store{memstate.New(), memstate.New(), memstate.New()}
 		c := cajuntest.Start(t, 3, Host(), cajun.WithState(spread.New(databases...)))
 		for i := range homes * desks {
-			ctx, desk := t.Context(), officev1cajun.NewDeskPid(c.Client(), fmt.Sprintf("t%d/%d", i%homes, i))
+			ctx := t.Context()
+			desk := officev1cajun.NewDeskPid(c.Client(), fmt.Sprintf("t%d/%d", i%homes, i))
 			add := func(ctx context.Context) error { _, err := desk.Add(ctx, one()); return err }
 			_, older := olderAdd.Call(ctx, cajun.NewPid(c.Node(i%3), olderDesk, desk.Key()), one())
 			_, forwarded := officev1cajun.NewDeskPid(c.Client(), "t0/0").Forward(ctx, &officev1.AddRequest{N: 1, Other: desk.Key()})
@@ -198,7 +204,8 @@ func TestHomeIsInOneDatabase(t *testing.T) {
 		}
 		c.Kill(0)
 		c.Advance(2 * time.Minute)
-		databaseOf, actors := make(map[string]int), 0
+		databaseOf := make(map[string]int)
+		actors := 0
 		for n, database := range databases {
 			stored := storedActors(t, database)
 			for _, a := range stored {
@@ -206,13 +213,15 @@ func TestHomeIsInOneDatabase(t *testing.T) {
 				if other, ok := databaseOf[home]; ok && other != n {
 					t.Errorf("%v is in database %d, and other actors of its home in %d", a, n, other)
 				}
-				if databaseOf[home] = n; a.Key == home {
+				databaseOf[home] = n
+				if a.Key == home {
 					wantCount(t, desks*ways, officev1cajun.NewOfficePid(c.Client(), a.Key))
 				} else {
 					wantCount(t, ways, officev1cajun.NewDeskPid(c.Client(), a.Key))
 				}
 			}
-			if actors += len(stored); len(stored) == 0 {
+			actors += len(stored)
+			if len(stored) == 0 {
 				t.Errorf("database %d has no home", n)
 			}
 		}
@@ -235,7 +244,8 @@ func homeWhere(fits func(shard uint32) bool) string {
 func TestTransactionOfTwoHomes(t *testing.T) {
 	own := placement.ShardOf("acme", cajun.DefaultShards)
 	sameShard := homeWhere(func(s uint32) bool { return s == own })
-	near, far := homeWhere(func(s uint32) bool { return s != own && s%2 == own%2 }), homeWhere(func(s uint32) bool { return s%2 != own%2 })
+	near := homeWhere(func(s uint32) bool { return s != own && s%2 == own%2 })
+	far := homeWhere(func(s uint32) bool { return s%2 != own%2 })
 	oneDatabase := func() cajun.Option { return cajun.Options() }
 	twoDatabases := func() cajun.Option { return cajun.WithState(spread.New(memstate.New(), memstate.New())) }
 	for name, test := range map[string]struct {
@@ -253,7 +263,8 @@ func TestTransactionOfTwoHomes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				c := cajuntest.Start(t, 2, Host(), test.stores())
-				ctx, desk := t.Context(), officev1cajun.NewDeskPid(c.Client(), "acme/1")
+				ctx := t.Context()
+				desk := officev1cajun.NewDeskPid(c.Client(), "acme/1")
 				other := officev1cajun.NewDeskPid(c.Client(), test.other+"/2")
 				with := func(add func(context.Context, *officev1.AddRequest) (*officev1.Count, error)) error {
 					return cajun.Atomically(ctx, c.Client(), func(ctx context.Context) error {
@@ -268,7 +279,7 @@ func TestTransactionOfTwoHomes(t *testing.T) {
 				for way, err := range map[string]error{"a handler": err, "Atomically": with(other.Add),
 					"an actor without a home": with(officev1cajun.NewBoardPid(c.Client(), test.other).Add)} {
 					isRefused := connect.CodeOf(err) == connect.CodeFailedPrecondition && strings.Contains(err.Error(), "send a stored one-way message")
-					if isRefused != test.isRefused || !isRefused && err != nil {
+					if isRefused != test.isRefused || (!isRefused && err != nil) {
 						t.Errorf("%s returns %v", way, err)
 					}
 				}
@@ -307,7 +318,8 @@ func TestTimersOfOneHome(t *testing.T) {
 	for home, want := range map[string][3]int64{"tenant": {16, 32, 100}, "": {32, 32, 100}} {
 		bubble.Test(t, func(t *testing.T) {
 			var runs atomic.Int64
-			kind, store := &cajun.Kind{Name: "t.Invoice", Shards: 1, Home: home}, &heldStore{Store: memstate.New()}
+			kind := &cajun.Kind{Name: "t.Invoice", Shards: 1, Home: home}
+			store := &heldStore{Store: memstate.New()}
 			remind := cajun.NewOneWay[*officev1.AddRequest](kind, "Remind", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 			c := cajuntest.Start(t, 1, cajun.WithState(store), cajun.HostWithState(kind, newSum,
 				cajun.HandleOneWay(remind, func(s *sum, ctx context.Context, r *officev1.AddRequest) error {
@@ -327,7 +339,8 @@ func TestTimersOfOneHome(t *testing.T) {
 			defer release()
 			store.until.Store(&held)
 			for i, ms := range []time.Duration{500, 1250, 1600} {
-				if time.Sleep(midnight.Add(ms * time.Millisecond).Sub(c.Now())); runs.Load() != want[i] {
+				time.Sleep(midnight.Add(ms * time.Millisecond).Sub(c.Now()))
+				if runs.Load() != want[i] {
 					t.Errorf("with home %q, %d timers have run after %d ms, want %d", home, runs.Load(), ms, want[i])
 				}
 			}

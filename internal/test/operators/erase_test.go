@@ -43,11 +43,17 @@ func (w *world) history() (lines []string) {
 func TestErasureKeepsTheLedger(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.change(func(ctx context.Context, a *audit.Actor) error {
-			a.Cents, a.Owner, a.Budgets = 5, "Ann", map[string]int64{"Ann": 1}
+			a.Cents = 5
+			a.Owner = "Ann"
+			a.Budgets = map[string]int64{"Ann": 1}
 			a.Address = &auditv1.Address{City: "Bern", Street: "Ann's way", DoorCode: "1"}
 			return a.ByText.Put(ctx, &auditv1.Booking{Number: 3, Text: "for Ann", Cents: 5})
 		})
-		w.change(func(_ context.Context, a *audit.Actor) error { a.Owner, a.Budgets = "", nil; return nil })
+		w.change(func(_ context.Context, a *audit.Actor) error {
+			a.Owner = ""
+			a.Budgets = nil
+			return nil
+		})
 		for _, fields := range [][]string{{"owner", "ownr"}, {"owner.name"}, {`budgets["Ann"]`}, {""}, nil} {
 			_, err := operator.EraseHistory(w.ctx, w.api, accounts, "7", fields)
 			w.wantError(err, connect.CodeInvalidArgument, "nothing was done")
@@ -115,7 +121,8 @@ func TestErasureOfALongHistory(t *testing.T) {
 	inWorld(t, func(w *world) {
 		for i := range entries {
 			w.change(func(_ context.Context, a *audit.Actor) error {
-				if a.Owner = fmt.Sprint("Ann", i); i < 30 {
+				a.Owner = fmt.Sprint("Ann", i)
+				if i < 30 {
 					a.Address = &auditv1.Address{City: strings.Repeat(fmt.Sprint(i), 20_000)}
 				}
 				return nil
@@ -127,7 +134,8 @@ func TestErasureOfALongHistory(t *testing.T) {
 		var all string
 		for request := (&adminv1.ReadHistoryRequest{Kind: accounts, Key: "7"}); ; {
 			page := must(w.Node(0).Runtime().Collections().ReadHistory(w.ctx, request))
-			if all, request.PageToken = all+page.String(), page.GetNextPageToken(); request.GetPageToken() == "" {
+			all, request.PageToken = all+page.String(), page.GetNextPageToken()
+			if request.GetPageToken() == "" {
 				break
 			}
 		}

@@ -34,7 +34,8 @@ func TestPrepareImport(t *testing.T) {
 	inWorld(t, func(w *world) {
 		request := &adminv1.PrepareImportRequest{Kinds: []string{invoices}}
 		reply := must(w.api.PrepareImport(w.ctx, request))
-		k, set := reply.GetKinds()[0], new(descriptorpb.FileDescriptorSet)
+		k := reply.GetKinds()[0]
+		set := new(descriptorpb.FileDescriptorSet)
 		err := proto.Unmarshal(k.GetFiles(), set)
 		_, missing := must(protodesc.NewFiles(set)).FindDescriptorByName(protoreflect.FullName(k.GetService()))
 		if err != nil || missing != nil || k.GetHome() != "tenant" || reply.GetClusterId() == "" {
@@ -99,12 +100,13 @@ func TestCheckAgreesWithTheOwner(t *testing.T) {
 			checked := w.check(test.steps)
 			row := checked.GetRows()[0]
 			test.steps.Steps[0].Rows[0].Expected = row.GetValues()
-			got, refusal := w.write(test.steps)[0], checked.GetRefusal()+row.GetRefusal()
+			got := w.write(test.steps)[0]
+			refusal := checked.GetRefusal() + row.GetRefusal()
 			isRight := got.GetResult().GetOutcome() == row.GetOutcome() && row.GetOutcome().String() == "OUTCOME_"+test.want
 			if refusal != "" {
 				isRight = strings.Contains(refusal, test.want) && got.GetFailure() != nil && !got.GetFailure().GetIsTransient()
 			}
-			if !isRight || test.want == "unique field" && checked.GetTakenBy() != "acme/1" {
+			if !isRight || (test.want == "unique field" && checked.GetTakenBy() != "acme/1") {
 				w.Errorf("step %d: the check has %v, and the owner %v, want %s", i, checked, got, test.want)
 			}
 		}
@@ -120,7 +122,8 @@ func TestCheckOfManyRows(t *testing.T) {
 	inWorld(t, func(w *world) {
 		var lines []*tenantsv1.Line
 		for i := range 1500 {
-			if lines = append(lines, &tenantsv1.Line{Number: int64(i + 1), Text: strings.Repeat("x", 2000)}); i%100 == 99 && i < 1400 {
+			lines = append(lines, &tenantsv1.Line{Number: int64(i + 1), Text: strings.Repeat("x", 2000)})
+			if i%100 == 99 && i < 1400 {
 				w.write(linesStep("acme/1", insert, lines[i-99:]...))
 			}
 		}
@@ -141,7 +144,8 @@ func TestStepsKeepTheirOrderAndTheirKey(t *testing.T) {
 		var all []*adminv1.ActorSteps
 		for i := range 300 {
 			a := stateStep(fmt.Sprint("acme/", i), insert, &tenantsv1.InvoiceState{Cents: 1})
-			a.Steps, a.CallKey = append(a.Steps, stateStep("", overwrite, &tenantsv1.InvoiceState{Cents: 2}).GetSteps()...), "file"
+			a.Steps = append(a.Steps, stateStep("", overwrite, &tenantsv1.InvoiceState{Cents: 2}).GetSteps()...)
+			a.CallKey = "file"
 			all = append(all, a)
 		}
 		w.run("acme/0", tenants.Add(5))
@@ -163,13 +167,16 @@ func TestStepsKeepTheirOrderAndTheirKey(t *testing.T) {
 // TestStuckActorsStopNoOthers also checks that a request answers in time, and that a repeat may follow.
 func TestStuckActorsStopNoOthers(t *testing.T) {
 	inWorld(t, func(w *world) {
-		runs, goOn, ended := make(chan struct{}), make(chan struct{}), make(chan struct{})
+		runs := make(chan struct{})
+		goOn := make(chan struct{})
+		ended := make(chan struct{})
 		go func() {
 			defer close(ended)
 			w.run("acme/1", func(context.Context, *tenants.Invoice) error { close(runs); <-goOn; return nil })
 		}()
 		<-runs
-		began, s := time.Now(), &tenantsv1.InvoiceState{Cents: 1}
+		began := time.Now()
+		s := &tenantsv1.InvoiceState{Cents: 1}
 		got := w.write(stateStep("acme/1", insert, s), stateStep("acme/2", insert, s))
 		if !got[0].GetFailure().GetIsTransient() || got[1].GetAnswered() != 1 || time.Since(began) > 9*time.Second {
 			w.Errorf("%v after %v", got, time.Since(began))
@@ -191,7 +198,8 @@ func TestImportGivesWayToCallers(t *testing.T) {
 			return time.Since(began)
 		}
 		duration(1) // it claims the shard
-		alone, goOn := duration(2), make(chan struct{})
+		alone := duration(2)
+		goOn := make(chan struct{})
 		var callers sync.WaitGroup
 		for i := range 20 {
 			callers.Go(func() {
@@ -211,7 +219,8 @@ func TestCallEachRunsOnce(t *testing.T) {
 	inWorld(t, func(w *world) {
 		digit := func(n int64) []byte {
 			return must(proto.Marshal(w.accounts.Do(func(_ context.Context, a *audit.Actor) error {
-				if a.Cents = a.Cents*10 + n; n == 0 {
+				a.Cents = a.Cents*10 + n
+				if n == 0 {
 					return connect.NewError(connect.CodeUnavailable, "the handler refuses")
 				}
 				return nil
@@ -219,9 +228,11 @@ func TestCallEachRunsOnce(t *testing.T) {
 		}
 		for _, method := range []string{"Change", "Tell", "Work"} {
 			request := &adminv1.CallEachRequest{Kind: auditv1cajun.AccountKind, Method: method}
-			digits, want := []int64{1}, int64(1)
+			digits := []int64{1}
+			want := int64(1)
 			if method == "Change" {
-				digits, want = []int64{1, 0, 2}, 12
+				digits = []int64{1, 0, 2}
+				want = 12
 			}
 			for i, n := range digits {
 				request.Calls = append(request.Calls, &adminv1.KeyedCall{Key: method, Request: digit(n), CallKey: fmt.Sprint("line ", i)})
@@ -253,7 +264,8 @@ func TestHiddenValuesNeedTheirRight(t *testing.T) {
 			return only("acme/1", &statev1.ImportStep{Action: action, State: must(proto.Marshal(s)), Rows: rows})
 		}
 		const create = statev1.ImportStep_ACTION_CREATE
-		flagged, notes := stateStep("acme/1", insert, nil), linesStep("acme/1", insert, &tenantsv1.Line{Number: 1})
+		flagged := stateStep("acme/1", insert, nil)
+		notes := linesStep("acme/1", insert, &tenantsv1.Line{Number: 1})
 		flagged.Steps[0].Patch.HasHidden, notes.Steps[0].Patch.Collection = true, 2
 		byToken := linesStep("a", insert, &tenantsv1.Line{})
 		byToken.Kind, byToken.Steps[0].Patch.Collection = auditv1cajun.AccountKind, 3
@@ -296,11 +308,13 @@ func TestListsAndRelease(t *testing.T) {
 			return tenantsv1cajun.NewInvoicePid(i.Self, "acme/free").Tell(ctx, w.invoices.Request(tenants.Add(1)))
 		})
 		w.api = serviceOf(w.restartAll())
-		acme, other := &adminv1.Selection{Option: "tenant", Name: "acme"}, &adminv1.Selection{Kinds: []string{invoices}, Key: "other/1"}
+		acme := &adminv1.Selection{Option: "tenant", Name: "acme"}
+		other := &adminv1.Selection{Kinds: []string{invoices}, Key: "other/1"}
 		held := func(of *adminv1.Selection) (text string) {
 			var actors, closed, messages uint64
 			for a, err := range operator.Held(w.ctx, w.api, of) {
-				if actors, messages = actors+1, messages+must(a, err).GetMessages(); a.GetIsClosed() && a.GetHeldBy() == "operator:olga" {
+				actors, messages = actors+1, messages+must(a, err).GetMessages()
+				if a.GetIsClosed() && a.GetHeldBy() == "operator:olga" {
 					closed++
 				}
 			}
@@ -320,7 +334,8 @@ func TestListsAndRelease(t *testing.T) {
 		if n := must(operator.Release(w.ctx, w.api, acme)); n != many || held(nil) != "1 1 0" {
 			w.Errorf("%d are released, and %s held", n, held(nil))
 		}
-		if w.pass(time.Minute); w.run("acme/free", nil).GetCents() != 1 {
+		w.pass(time.Minute)
+		if w.run("acme/free", nil).GetCents() != 1 {
 			w.Error("the released message has not run")
 		}
 	})

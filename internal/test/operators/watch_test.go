@@ -27,19 +27,22 @@ func TestWatchesFollowImports(t *testing.T) {
 		var seen atomic.Int64
 		watcher.Go(func() {
 			for s, err := range cajun.Watch(ctx, auditv1cajun.NewAccountPid(w.Node(1), "7").Get, new(emptypb.Empty)) {
-				if seen.Store(s.GetCents()); err != nil && ctx.Err() == nil {
+				seen.Store(s.GetCents())
+				if err != nil && ctx.Err() == nil {
 					w.Errorf("the watch has ended: %v", err)
 				}
 			}
 		})
 		want := func(after string, cents int64) {
-			if time.Sleep(time.Second); seen.Load() != cents {
+			time.Sleep(time.Second)
+			if seen.Load() != cents {
 				w.Errorf("after %s, the watch has %d cents, want %d", after, seen.Load(), cents)
 			}
 		}
 		write := func(step *statev1.ImportStep) {
 			a := only("7", step)
-			if a.Kind = accounts; w.write(a)[0].GetResult().GetOutcome() != statev1.ImportResult_OUTCOME_DONE {
+			a.Kind = accounts
+			if w.write(a)[0].GetResult().GetOutcome() != statev1.ImportResult_OUTCOME_DONE {
 				w.Errorf("%v has failed", step.GetAction())
 			}
 		}

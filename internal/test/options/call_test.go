@@ -65,7 +65,7 @@ func TestMaxMessage(t *testing.T) {
 				cajun.Handle(echo, func(_ *counter, _ context.Context, r *blob) (*blob, error) { return r, nil })))
 		for size, fits := range map[int]bool{60 << 10: true, 70 << 10: false} {
 			_, err := echo.Call(t.Context(), cajun.NewPid(c.Client(), kind, "a"), wrapperspb.Bytes(make([]byte, size)))
-			if fits && err != nil || !fits && !errors.Is(err, cajun.ErrTooLarge) {
+			if (fits && err != nil) || (!fits && !errors.Is(err, cajun.ErrTooLarge)) {
 				t.Errorf("a request of %d bytes: %v", size, err)
 			}
 		}

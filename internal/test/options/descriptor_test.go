@@ -20,7 +20,8 @@ import (
 // service returns a service with one method, and with these options in its proto file.
 func service(t *testing.T, actor *cajunv1.Actor, method *cajunv1.Method) protoreflect.ServiceDescriptor {
 	t.Helper()
-	ofService, ofMethod := new(descriptorpb.ServiceOptions), new(descriptorpb.MethodOptions)
+	ofService := new(descriptorpb.ServiceOptions)
+	ofMethod := new(descriptorpb.MethodOptions)
 	proto.SetExtension(ofService, cajunv1.E_Actor, actor)
 	proto.SetExtension(ofMethod, cajunv1.E_Method, method)
 	message := proto.String(".google.protobuf.Int64Value")

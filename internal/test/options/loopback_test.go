@@ -18,7 +18,8 @@ func TestWarnsOfLoopbackAddress(t *testing.T) {
 	for address, isLoopback := range map[string]bool{"127.0.0.1:7000": true, "[::1]:7000": true, "localhost:7000": true, "host.example:7000": false} {
 		t.Run(address, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				k, log := newTill(cajun.ExactlyOnce), new(warnings)
+				k := newTill(cajun.ExactlyOnce)
+				log := new(warnings)
 				c := cajuntest.Start(t, 1)
 				host := c.Add(k.host(), cajun.WithListen(address), log.option())
 				if err := k.call(t.Context(), c.Node(0), "Add"); err != nil {

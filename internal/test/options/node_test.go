@@ -37,7 +37,8 @@ type counters struct {
 }
 
 func newCounters(kind *cajun.Kind, opts cajun.MethodOptions) *counters {
-	kind.Name, kind.Delivery = "test.v1.Counter", cajun.ExactlyOnce
+	kind.Name = "test.v1.Counter"
+	kind.Delivery = cajun.ExactlyOnce
 	return &counters{kind: kind, method: cajun.NewMethod[*number, *number](kind, "Add", opts)}
 }
 
@@ -176,7 +177,8 @@ func TestWithWeight(t *testing.T) {
 // metrics makes a call. It returns the number of Cajun's metrics that a provider has got, and the text of WriteMetrics.
 func metrics(t *testing.T, opts ...cajun.Option) (provided int, written string) {
 	t.Helper()
-	reader, k := sdkmetric.NewManualReader(), newCounters(new(cajun.Kind), cajun.MethodOptions{})
+	reader := sdkmetric.NewManualReader()
+	k := newCounters(new(cajun.Kind), cajun.MethodOptions{})
 	c := cajuntest.Start(t, 1, k.host(), cajun.WithMeterProvider(sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))), cajun.Options(opts...))
 	k.add(t, c.Node(0), "a")
 	var got metricdata.ResourceMetrics

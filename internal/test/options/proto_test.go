@@ -77,7 +77,8 @@ message Rows { repeated Row a = 1 [(cajun.v1.rows) = {key: "n" sql_copy: true}];
 		}
 	}
 	bubble.Test(t, func(t *testing.T) {
-		k, store := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: "copied.Rows"}), &viewer{Store: memstate.New()}
+		k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: "copied.Rows"})
+		store := &viewer{Store: memstate.New()}
 		k.kind.Indexes = []cajun.Index{{Name: "1:int", Fields: "value"}}
 		if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
 			t.Fatal(err)
@@ -139,7 +140,8 @@ func TestTableOfHistory(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		rows := new(auditv1.AccountRows).ProtoReflect().Descriptor()
 		k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: string(rows.FullName()), History: true})
-		store, earlier := &viewer{Store: memstate.New()}, stateschema.Describe(rows)
+		store := &viewer{Store: memstate.New()}
+		earlier := stateschema.Describe(rows)
 		earlier.GetMessages()[1].GetFields()[3].Name = "code"
 		schemas := map[string]*statev1.StateSchema{stateschema.RowsOf(k.kind.Name): earlier}
 		if err := stateschema.RememberSchemas(t.Context(), store, schemas, ""); err != nil {
@@ -160,7 +162,8 @@ func TestTableOfHistory(t *testing.T) {
 // TestRetry checks the option retry of a one-way method whose handler always fails. Each pause is random, up to an hour.
 func TestRetry(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		kind, runs := &cajun.Kind{Name: "test.v1.Mailer", Delivery: cajun.ExactlyOnce}, new(atomic.Int64)
+		kind := &cajun.Kind{Name: "test.v1.Mailer", Delivery: cajun.ExactlyOnce}
+		runs := new(atomic.Int64)
 		send := cajun.NewOneWay[*number](kind, "Send", cajun.MethodOptions{
 			Retry: guarantee.RetryPolicy{InitialBackoff: time.Hour, MaxBackoff: time.Hour, MaxAttempts: 12}})
 		c := cajuntest.Start(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)),
@@ -172,10 +175,12 @@ func TestRetry(t *testing.T) {
 		if err := send.Send(t.Context(), cajun.NewPid(c.Node(0), kind, "a"), new(number)); err != nil {
 			t.Fatal(err)
 		}
-		if c.Advance(time.Minute); runs.Load() > 6 { // the default gives at least 10
+		c.Advance(time.Minute)
+		if runs.Load() > 6 { // the default gives at least 10
 			t.Errorf("the handler has run %d times in the first minute", runs.Load())
 		}
-		if c.Advance(23 * time.Hour); runs.Load() != 12 {
+		c.Advance(23 * time.Hour)
+		if runs.Load() != 12 {
 			t.Errorf("the handler has run %d times, want 12", runs.Load())
 		}
 	})

@@ -83,7 +83,8 @@ func (k *till) host() cajun.Option {
 // call calls a method of two actors, so that a warning has the chance to repeat.
 func (k *till) call(ctx context.Context, from cajun.Caller, method string) (err error) {
 	for _, key := range []string{"a", "b"} {
-		pid, request := cajun.NewPid(from, k.kind, key), wrapperspb.Int64(1)
+		pid := cajun.NewPid(from, k.kind, key)
+		request := wrapperspb.Int64(1)
 		switch method {
 		case "Add":
 			_, err = k.add.Call(ctx, pid, request)
@@ -115,7 +116,8 @@ func TestWarnsOfCallOutsideOfTransaction(t *testing.T) {
 		for method, risk := range risks {
 			t.Run(name+"/"+method, func(t *testing.T) {
 				bubble.Test(t, func(t *testing.T) {
-					k, log := newTill(test.declared), new(warnings)
+					k := newTill(test.declared)
+					log := new(warnings)
 					ws := &wallets{run: func(ctx context.Context, w *wallet) error {
 						return k.call(cajun.WithLevel(ctx, test.ofCall), w.self, method)
 					}}
@@ -134,7 +136,8 @@ func TestWarnsOfCallOutsideOfTransaction(t *testing.T) {
 
 func TestWarnsOfCallOutsideOfAtomically(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		k, log := newTill(guarantee.Unspecified), new(warnings)
+		k := newTill(guarantee.Unspecified)
+		log := new(warnings)
 		client := cajuntest.Start(t, 1, k.host(), log.option()).Client()
 
 		// Without a transaction, the caller of a failed call gets an error, and so expects no more than it gets.
@@ -154,7 +157,8 @@ func TestWarnsOfCallOutsideOfAtomically(t *testing.T) {
 func TestWarnsOfMessageThatIsNotStored(t *testing.T) {
 	for declared, want := range map[guarantee.Level]int{guarantee.Unspecified: 1, cajun.AtMostOnce: 0} {
 		bubble.Test(t, func(t *testing.T) {
-			k, log := newTill(declared), new(warnings)
+			k := newTill(declared)
+			log := new(warnings)
 			c := cajuntest.Start(t, 1, k.host(), log.option())
 
 			if err := k.call(t.Context(), c.Client(), "Tell"); err != nil {

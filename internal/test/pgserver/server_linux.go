@@ -110,7 +110,8 @@ func (s *Server) create(settings string) (err error) {
 	data := filepath.Join(s.dir, "data")
 	initdb := exec.Command(filepath.Join(s.bin, "initdb"), "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8",
 		"--locale=C", "--no-sync")
-	initdb.Dir, initdb.SysProcAttr = s.dir, &syscall.SysProcAttr{Credential: s.identity}
+	initdb.Dir = s.dir
+	initdb.SysProcAttr = &syscall.SysProcAttr{Credential: s.identity}
 	if out, err := initdb.CombinedOutput(); err != nil {
 		return fmt.Errorf("initdb: %w\n%s", err, out)
 	}
@@ -126,13 +127,16 @@ func (s *Server) Start() error {
 	defer log.Close()
 	postgres := exec.Command(filepath.Join(s.bin, "postgres"), "-D", filepath.Join(s.dir, "data"), "-k", s.dir,
 		"-c", "listen_addresses=", "-c", "max_connections=200")
-	postgres.Dir, postgres.Stdout, postgres.Stderr = s.dir, log, log
+	postgres.Dir = s.dir
+	postgres.Stdout = log
+	postgres.Stderr = log
 	postgres.SysProcAttr = &syscall.SysProcAttr{Credential: s.identity, Pdeathsig: syscall.SIGQUIT, Setpgid: true}
 	ended, err := testserver.Run(postgres)
 	if err != nil {
 		return err
 	}
-	s.process, s.ended = postgres.Process, ended
+	s.process = postgres.Process
+	s.ended = ended
 	if err := s.await(); err != nil {
 		out, _ := os.ReadFile(log.Name())
 		return fmt.Errorf("%w\n%s", err, out)

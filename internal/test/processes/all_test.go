@@ -36,7 +36,8 @@ func TestAllWithLimit(t *testing.T) {
 				squares[i], err = cajun.Step(p, fmt.Sprint("square ", i), func(_ context.Context, key string) (int, error) {
 					most.Store(max(most.Load(), running.Add(1)))
 					defer running.Add(-1)
-					if time.Sleep(time.Duration(1+i) * 7 * time.Millisecond); s.call(fmt.Sprint(i), key) == 1 && i%7 == 0 {
+					time.Sleep(time.Duration(1+i) * 7 * time.Millisecond)
+					if s.call(fmt.Sprint(i), key) == 1 && i%7 == 0 {
 						return 0, errBusy
 					}
 					return i * i, nil
@@ -103,7 +104,8 @@ func TestNewStepInBranchOfAll(t *testing.T) {
 				}, mode)
 				d.want(t, 5*time.Second, "charge 0")
 				isNew.Store(true)
-				if crash(c); asks {
+				crash(c)
+				if asks {
 					d.want(t, 2*time.Minute, "charge 0, fee 1, charge 1")
 				} else if d.want(t, 2*time.Minute, "charge 0"); !strings.Contains(failure(t, c, pid), `unknown step "fee 0"`) {
 					t.Errorf("the reason is %q", failure(t, c, pid))
@@ -116,7 +118,8 @@ func TestNewStepInBranchOfAll(t *testing.T) {
 // TestResendAfterAll lets the branches go on that a failure has cancelled.
 func TestResendAfterAll(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			return cajun.All(p, "all", 0, func(p *process) error { p.Sleep("pause", 20*time.Second); return d.step(p, "other", 0) },
 				func(p *process) error {
@@ -200,7 +203,8 @@ func TestContinue(t *testing.T) {
 		c, pid := start(t, func(p *process, n *wrappedInt) error {
 			p.Compensate(func(p *process) error { return d.step(p, "undo", 0) })
 			err := p.Step("round", func(_ context.Context, key string) error { d.write(fmt.Sprint(n.GetValue()), key); return nil })
-			if p.Sleep("pause", time.Second); err != nil || n.GetValue()%10 == 2 {
+			p.Sleep("pause", time.Second)
+			if err != nil || n.GetValue()%10 == 2 {
 				return err
 			}
 			return p.Continue(number(n.GetValue() + 1))

@@ -89,7 +89,8 @@ func TestCancelOnWayToQueue(t *testing.T) {
 	for _, starts := range []int{1, 14} {
 		t.Run(fmt.Sprint(starts), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, kind := new(diary), &cajun.Kind{Name: "shop.v1.Job", Delivery: cajun.ExactlyOnce}
+				d := new(diary)
+				kind := &cajun.Kind{Name: "shop.v1.Job", Delivery: cajun.ExactlyOnce}
 				run := cajun.NewOneWay[*text](kind, "Run", cajun.MethodOptions{Queue: new(cajun.QueueOptions)})
 				stop := cajun.NewMethod[*text, *text](kind, "Stop", cajun.MethodOptions{})
 				var left atomic.Int64

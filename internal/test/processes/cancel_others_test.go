@@ -38,7 +38,8 @@ func TestDeleteBesideOtherCompensations(t *testing.T) {
 		for _, dies := range []bool{false, true} {
 			t.Run(fmt.Sprint(deleters, " ", dies), func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
-					d, s := new(diary), newServices()
+					d := new(diary)
+					s := newServices()
 					c := startAgents(t, func(p *process, _ int64) (int64, error) {
 						return cajun.Turn(p, "read", func(_ context.Context, o *order) (int64, error) { return int64(o.number("used")), nil })
 					}, func(p *process, n int64) (int64, error) {
@@ -83,10 +84,12 @@ func TestCancelReachesArchive(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				const n = journal.HeldDeadProcesses + journal.MaxChanges
-				s, isMended := newServices(), new(atomic.Bool)
+				s := newServices()
+				isMended := new(atomic.Bool)
 				c, pid := startOne(t, func(p *process) error {
 					return p.Step("charge", func(context.Context, string) error {
-						if s.call(fmt.Sprint("charged ", isMended.Load()), ""); isMended.Load() {
+						s.call(fmt.Sprint("charged ", isMended.Load()), "")
+						if isMended.Load() {
 							return nil
 						}
 						return cajun.Final(errBusy)
@@ -104,7 +107,8 @@ func TestCancelReachesArchive(t *testing.T) {
 				resendAll(t, c)
 				s.want(t, 10*time.Second, map[string]int{"charged true": 1})
 				r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
-				if wantNoProcess(t, c, pid); err != nil || r.GetDeadLetterCount() != 0 {
+				wantNoProcess(t, c, pid)
+				if err != nil || r.GetDeadLetterCount() != 0 {
 					t.Errorf("the actor counts %d dead letters: %v", r.GetDeadLetterCount(), err)
 				}
 			})
@@ -114,7 +118,8 @@ func TestCancelReachesArchive(t *testing.T) {
 
 func TestCancelOfDeadLetterWithKey(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, isMended := new(diary), new(atomic.Bool)
+		d := new(diary)
+		isMended := new(atomic.Bool)
 		c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
 			if !isMended.Load() {
 				panic("a fault")
@@ -137,7 +142,8 @@ func TestCancelOfDeadLetterWithKey(t *testing.T) {
 // TestFailedCompensationOfChild checks that the compensation is not lost, although the parent goes on.
 func TestFailedCompensationOfChild(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c := startAgents(t, func(p *process, n int64) (int64, error) {
 			first, err := cajun.First(p, "work", func(p *process) error { _, err := ask(p, n); return err },
 				func(p *process) error { p.Sleep("limit", time.Second); return nil })

@@ -54,7 +54,8 @@ func TestResendAfterNestedCompensation(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				d, s := new(diary), newServices()
+				d := new(diary)
+				s := newServices()
 				c, _ := startOne(t, func(p *process) error {
 					if err := cajun.All(p, "all", 0, func(p *process) error { return wrap(p, d.trip) }, declinedOnce(s, d)); err != nil {
 						return err
@@ -71,7 +72,8 @@ func TestResendAfterNestedCompensation(t *testing.T) {
 
 func TestResendAfterDeferredStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c, _ := startOne(t, func(p *process) error {
 			return cajun.All(p, "all", 0, func(p *process) error {
 				_ = d.step(p, "lock", 0)
@@ -87,7 +89,8 @@ func TestResendAfterDeferredStep(t *testing.T) {
 
 func TestCancelOfDeadLetter(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c, pid := startOne(t, declinedOnce(s, d), mode)
 		letter(t, c)
 		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
@@ -204,7 +207,8 @@ func TestLeftBehindAwait(t *testing.T) {
 
 func TestRetryAllInWithReply(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
 			return n, p.Step("model", func(_ context.Context, key string) error {
 				if s.call("model", key) == 1 {
@@ -232,7 +236,8 @@ func TestCompensationWaitsForQueue(t *testing.T) {
 			return n, err
 		}, mode)
 		method := agent(c.Client(), "a").Shared
-		reply, queue := later(t.Context(), method, 1), cajun.QueueOfCall(method)
+		reply := later(t.Context(), method, 1)
+		queue := cajun.QueueOfCall(method)
 		d.want(t, time.Minute, "flight")
 		if err := errors.Join(queue.Pause(t.Context()), cajun.Cancel(t.Context(), method)); err != nil {
 			t.Fatal(err)
@@ -316,7 +321,8 @@ func TestCancelDuringContinue(t *testing.T) {
 // TestOnlyCompensationsDelete tries a deletion in the turn that cancels, beside the dead letter of a compensation, and in that compensation.
 func TestOnlyCompensationsDelete(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			p.Compensate(func(p *process) error {
 				return p.Turn("delete", func(ctx context.Context, o *order) error {

@@ -157,7 +157,8 @@ func TestCompensations(t *testing.T) {
 						d := new(diary)
 						c, pid := startOne(t, func(p *process) error { return w.run(p, code(d)) }, mode)
 						d.want(t, 5*time.Second, "flight")
-						if w.cancel(t, c, pid); crashAt >= 0 {
+						w.cancel(t, c, pid)
+						if crashAt >= 0 {
 							time.Sleep(crashAt)
 							crash(c)
 						}
@@ -183,7 +184,8 @@ func TestCancelledWhileIdle(t *testing.T) {
 		} {
 			t.Run(way+" "+name, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
-					d, s := new(diary), newServices()
+					d := new(diary)
+					s := newServices()
 					c, pid := startOne(t, func(p *process) error {
 						return w.run(p, func(p *process) error {
 							defer d.step(p, "unlock", time.Second)
@@ -198,7 +200,8 @@ func TestCancelledWhileIdle(t *testing.T) {
 					}
 					crash(c)
 					d.want(t, time.Minute, "flight, unlock, undo flight")
-					if wantNoProcess(t, c, pid); s.count("charge") > 1 {
+					wantNoProcess(t, c, pid)
+					if s.count("charge") > 1 {
 						t.Error("an attempt has begun after the cancellation")
 					}
 				})
@@ -256,7 +259,8 @@ func TestCancelledAfterCrash(t *testing.T) {
 // TestVariablesOfLosers checks what a program without compensations sees of the branches that lose.
 func TestVariablesOfLosers(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		hedge := func(p *process, name string, takes time.Duration) (string, error) {
 			return cajun.Step(p, name, func(ctx context.Context, _ string) (string, error) {
 				select {
@@ -322,7 +326,8 @@ func TestCompensationsAfterError(t *testing.T) {
 
 func TestFailedCompensation(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			err := d.book(p, "flight", 0)
 			p.Compensate(func(p *process) error {
@@ -339,7 +344,8 @@ func TestFailedCompensation(t *testing.T) {
 		time.Sleep(time.Second)
 		cancellations()["program"].cancel(t, c, pid)
 		l := letter(t, c)
-		if d.want(t, time.Minute, "flight"); !strings.Contains(l.Reason, "a compensation has failed") || len(l.Request) == 0 || l.Request[0] == 0 {
+		d.want(t, time.Minute, "flight")
+		if !strings.Contains(l.Reason, "a compensation has failed") || len(l.Request) == 0 || l.Request[0] == 0 {
 			t.Errorf("the dead letter is %+v", l)
 		}
 		if err := c.Client().Resend(t.Context(), l); err != nil {
@@ -375,7 +381,8 @@ func TestCancelsItsLine(t *testing.T) {
 // attempts of a step before it, but not their count.
 func TestFailingCompensationOfBackup(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		startWith(t, limit(3), func(p *process) error {
 			_, err := cajun.First(p, "hedge", func(p *process) error { return d.step(p, "primary", 10*time.Second) },
 				func(p *process) error {
@@ -428,7 +435,8 @@ func TestCancelsStarts(t *testing.T) {
 	for _, way := range []string{"start", "large", "delete"} {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, kind := new(diary), &cajun.Kind{Name: "shop.v1.Job", Delivery: guarantee.ExactlyOnce}
+				d := new(diary)
+				kind := &cajun.Kind{Name: "shop.v1.Job", Delivery: guarantee.ExactlyOnce}
 				run := cajun.NewOneWay[*text](kind, "Run", cajun.MethodOptions{Queue: map[string]*cajun.QueueOptions{"large": {AtOnce: 16}}[way]})
 				stop := cajun.NewMethod[*text, *text](kind, "Stop", cajun.MethodOptions{})
 				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder,
@@ -481,7 +489,8 @@ func TestDeferredStepsOfWaitingLosers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				d, s := new(diary), newServices()
+				d := new(diary)
+				s := newServices()
 				startOne(t, func(p *process) error {
 					isReleased := false
 					_, err := cajun.First(p, "first", func(p *process) error { return d.step(p, "work", 100*time.Millisecond) }, func(p *process) error {
@@ -502,7 +511,8 @@ func TestDeferredStepsOfWaitingLosers(t *testing.T) {
 // TestResendOfChosenBranch lets a branch go on whose rival has had a compensation. It then fails with a compensation of its own.
 func TestResendOfChosenBranch(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			_, err := cajun.First(p, "work", func(p *process) error { return d.book(p, "rival", time.Minute) }, func(p *process) error {
 				if err := p.Step("check", func(_ context.Context, key string) error {

@@ -75,7 +75,8 @@ func TestRenamedStepOfCompensation(t *testing.T) {
 					d.want(t, 5*time.Second, "void")
 					isNew.Store(true)
 					crash(c)
-					if d.want(t, 2*time.Minute, "void"); asks {
+					d.want(t, 2*time.Minute, "void")
+					if asks {
 						wantNoProcess(t, c, pid)
 					} else if !strings.Contains(failure(t, c, pid), `unknown step "refund"`) {
 						t.Errorf("the reason is %q", failure(t, c, pid))
@@ -137,7 +138,8 @@ func TestCompensationsInAnyOrder(t *testing.T) {
 				time.Sleep(2500 * time.Millisecond)
 				crash(c)
 				time.Sleep(time.Minute)
-				if wantNoProcess(t, c, pid); d.count() != len(items) {
+				wantNoProcess(t, c, pid)
+				if d.count() != len(items) {
 					t.Errorf("%d compensations have run", d.count())
 				}
 			})
@@ -183,7 +185,8 @@ func TestRenamedStepsOfTwoBranches(t *testing.T) {
 // TestRenamedStepBesideOtherOrder has a branch whose steps come in another order in each run. That allows no step of the other branch.
 func TestRenamedStepBesideOtherOrder(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, others := new(diary), new(diary)
+		d := new(diary)
+		others := new(diary)
 		var isNew atomic.Bool
 		var runs atomic.Int64
 		c, pid := startOne(t, func(p *process) error {
@@ -210,7 +213,8 @@ func TestRenamedStepBesideOtherOrder(t *testing.T) {
 		d.want(t, 5*time.Second, "void")
 		isNew.Store(true)
 		crash(c)
-		if d.want(t, 3*time.Minute, "void"); !strings.Contains(failure(t, c, pid), "unknown step") {
+		d.want(t, 3*time.Minute, "void")
+		if !strings.Contains(failure(t, c, pid), "unknown step") {
 			t.Errorf("the reason is %q", failure(t, c, pid))
 		}
 	})
@@ -227,7 +231,8 @@ func (d *diary) undo(p *process, name string) {
 // the same function.
 func TestRenamedStepBehindOtherOrder(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, others := new(diary), new(diary)
+		d := new(diary)
+		others := new(diary)
 		var isNew atomic.Bool
 		var runs atomic.Int64
 		c, pid := startOne(t, func(p *process) error {
@@ -241,7 +246,8 @@ func TestRenamedStepBehindOtherOrder(t *testing.T) {
 		d.want(t, 5*time.Second, "void")
 		isNew.Store(true)
 		crash(c)
-		if d.want(t, time.Minute, "void"); !strings.Contains(failure(t, c, pid), `unknown step "refund"`) {
+		d.want(t, time.Minute, "void")
+		if !strings.Contains(failure(t, c, pid), `unknown step "refund"`) {
 			t.Errorf("the reason is %q", failure(t, c, pid))
 		}
 	})
@@ -264,7 +270,8 @@ func TestIsNewBeforeBegunStep(t *testing.T) {
 							return d.step(p, "refund", 0)
 						}
 						return p.Step("void", func(_ context.Context, key string) error {
-							if d.write("void", key); !isNew.Load() {
+							d.write("void", key)
+							if !isNew.Load() {
 								return cajun.RetryIn(errBusy, 20*time.Second)
 							}
 							return nil
@@ -310,7 +317,8 @@ func TestIsNewBeforeRefusedStep(t *testing.T) {
 	for name, place := range placesOfCode() {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				d, isDeployed := new(diary), new(atomic.Bool)
+				d := new(diary)
+				isDeployed := new(atomic.Bool)
 				c, pid := startOne(t, func(p *process) error {
 					return place(p, func(p *process) error {
 						p.Compensate(func(p *process) error { p.Sleep("pause", time.Minute); return d.step(p, "undo flight", 0) })

@@ -17,7 +17,8 @@ func TestCauseIsFoundStepsLater(t *testing.T) {
 		}, mode)
 		sleeps(t, c, pid)
 		crash(c)
-		if answer(t, pid, true); !await(t, pid, "end").GetBoolValue() {
+		answer(t, pid, true)
+		if !await(t, pid, "end").GetBoolValue() {
 			t.Error("the cause is not found")
 		}
 	})

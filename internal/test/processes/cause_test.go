@@ -107,7 +107,8 @@ func TestCausesMatchInAllRuns(t *testing.T) {
 		before := s.count("checked")
 		crash(c)
 		answer(t, pid, true)
-		if await(t, pid, "end"); s.count("checked") == before {
+		await(t, pid, "end")
+		if s.count("checked") == before {
 			t.Error("no run has read the causes from the store")
 		}
 	})

@@ -56,7 +56,8 @@ func stepsWith[T proto.Message](value T, child *cajun.Method[*wrappedInt, T]) ma
 // TestOtherMessageStops reads a Duration as a Timestamp, which has the same fields. A rollback lets the process go on.
 func TestOtherMessageStops(t *testing.T) {
 	span := durationpb.New(time.Minute)
-	before, after := stepsWith(span, getSpan), stepsWith(new(timestamppb.Timestamp), getDate)
+	before := stepsWith(span, getSpan)
+	after := stepsWith(new(timestamppb.Timestamp), getDate)
 	hostClocks := cajun.HostWithState(clocks, newOrder,
 		cajun.HandleProcessWithReply(getSpan, func(*process, *wrappedInt) (*durationpb.Duration, error) { return span, nil }))
 	for sort := range before {
@@ -109,21 +110,22 @@ func startAsking(t *testing.T, isLate bool, ask func(error) bool, mode cajun.Opt
 		err := failWith(p, "encrypt", aes.KeySizeError(3))
 		answer := !isLate && ask(err)
 		p.Sleep("pause", 30*time.Second)
-		return setEnd(p, answer || isLate && ask(err))
+		return setEnd(p, answer || (isLate && ask(err)))
 	}, mode)
 	time.Sleep(10 * time.Second)
 	return c, pid
 }
 
 func TestMovedErrorType(t *testing.T) {
-	before, after := questionsFor(aes.KeySizeError(3)), questionsFor(KeySizeError(3))
+	before := questionsFor(aes.KeySizeError(3))
+	after := questionsFor(KeySizeError(3))
 	for name := range before {
 		for when, isLate := range map[string]bool{"at once": false, "late": true} {
 			t.Run(name+" "+when, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
 					var asksOld atomic.Bool
 					asksOld.Store(true)
-					c, pid := startAsking(t, isLate, func(err error) bool { return asksOld.Load() && before[name](err) || after[name](err) }, mode)
+					c, pid := startAsking(t, isLate, func(err error) bool { return (asksOld.Load() && before[name](err)) || after[name](err) }, mode)
 
 					asksOld.Store(false)
 					crash(c)

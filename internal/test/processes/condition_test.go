@@ -75,7 +75,8 @@ func TestLongestWaits(t *testing.T) {
 		}, mode)
 		c.Advance(50 * 365 * day)
 		crash(c)
-		if time.Sleep(time.Minute); stateOf(t, pid).GetFields()["end"] != nil {
+		time.Sleep(time.Minute)
+		if stateOf(t, pid).GetFields()["end"] != nil {
 			t.Error("a wait has ended by itself")
 		}
 		answer(t, pid, true)

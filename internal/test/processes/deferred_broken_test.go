@@ -113,7 +113,7 @@ func breakAfterCutGoroutine(t *testing.T, begun string, breaks bool) {
 	d := new(diary)
 	release := func(p *process) error { return d.step(p, "release", 10*time.Second) }
 	c := startAgents(t, func(p *process, _ int64) (int64, error) {
-		if err := ignoreCancel(p); err != nil || breaks && isDeployed.Load() {
+		if err := ignoreCancel(p); err != nil || (breaks && isDeployed.Load()) {
 			return 0, errBusy
 		}
 		if begun == "All" {

@@ -59,7 +59,8 @@ func (d *diary) mayUndoFlight(p *process) {
 func selectsAfterCancel(d *diary, p *process, _ bool) error {
 	d.mayUndoFlight(p)
 	defer p.Sleep("deferred", 30*time.Second)
-	result, late := make(chan error, 1), make(chan struct{})
+	result := make(chan error, 1)
+	late := make(chan struct{})
 	go func() { result <- ignoreCancel(p) }()
 	go func() { p.Sleep("limit", time.Hour); close(late) }()
 	select {

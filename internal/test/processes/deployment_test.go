@@ -29,7 +29,8 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 		fulfil2 := cajun.NewOneWay[*wrapperspb.DoubleValue](kind, "Fulfil", cajun.MethodOptions{})
 		approve2 := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.DoubleValue](kind, "Approve", cajun.MethodOptions{})
 		store := memstate.New()
-		c, s := cajuntest.Start(t, 0, cajun.WithState(store)), newServices()
+		c := cajuntest.Start(t, 0, cajun.WithState(store))
+		s := newServices()
 		stop := func(node int) {
 			c.Kill(node)
 			if _, err := stateschema.Forget(t.Context(), store, kind.Name); err != nil {
@@ -40,7 +41,9 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 			p.Sleep("night", day)
 			return s.note(p, fmt.Sprint(r.GetValue()))
 		})
-		node, pid, keyed := c.Add(first), cajun.NewPid(c.Client(), orders, "17"), cajun.WithIdempotencyKey(t.Context(), "k")
+		node := c.Add(first)
+		pid := cajun.NewPid(c.Client(), orders, "17")
+		keyed := cajun.WithIdempotencyKey(t.Context(), "k")
 		begin(t, pid, 1200)
 		if _, err := approve.Call(keyed, pid, wrapperspb.Bool(true)); err != nil {
 			t.Fatal(err)
@@ -62,7 +65,8 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 		if err := fulfil.Send(t.Context(), cajun.NewPid(c.Client(), orders, "18"), wrapperspb.Int64(5)); !strings.Contains(fmt.Sprint(err), misfit) {
 			t.Errorf("the message of an older program has the error %v", err)
 		}
-		if c.Advance(day + time.Second); !strings.Contains(failure(t, c, pid), misfit) {
+		c.Advance(day + time.Second)
+		if !strings.Contains(failure(t, c, pid), misfit) {
 			t.Errorf("the reason is %q", failure(t, c, pid))
 		}
 		stop(node)

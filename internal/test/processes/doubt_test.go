@@ -17,7 +17,8 @@ func TestIsNewWarnsAtCrash(t *testing.T) {
 	for _, logsKeys := range []bool{false, true} {
 		t.Run(fmt.Sprint(logsKeys), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				s, log := newServices(), new(logDiary)
+				s := newServices()
+				log := new(logDiary)
 				var lines atomic.Int64
 				numbered := &slog.HandlerOptions{ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
 					if a.Key == slog.TimeKey { // the diary keeps equal lines once
@@ -67,7 +68,8 @@ func TestIsNewWarnsBesideUnreachedStep(t *testing.T) {
 	for _, form := range []string{"removed", "removed before All", "late goroutine"} {
 		t.Run(form, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				s, log := newServices(), new(logDiary)
+				s := newServices()
+				log := new(logDiary)
 				var isDeployed atomic.Bool
 				ask := func(p *process) error {
 					if err := s.note(p, "toll"); err != nil {

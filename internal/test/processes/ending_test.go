@@ -36,7 +36,8 @@ func (f orderCode) Fulfil(p *cajun.Process[*deletable], _ *shopv1.FulfilRequest)
 func runOrder(t *testing.T, ends *endings, f orderCode, after func(shopv1cajun.OrderPid)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		meta, records := memmeta.New(), memstate.New()
+		meta := memmeta.New()
+		records := memstate.New()
 		defer records.Close()
 		defer meta.Close()
 		ends.Store = records
@@ -70,7 +71,8 @@ func TestDeletionEndsStep(t *testing.T) {
 			t.Error(err)
 		}
 		time.Sleep(time.Second)
-		if synctest.Wait(); !ended {
+		synctest.Wait()
+		if !ended {
 			t.Error("a step goes on although its actor is deleted")
 		}
 	})

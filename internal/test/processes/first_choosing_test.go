@@ -17,7 +17,8 @@ import (
 // TestCrashWhileFirstChooses kills the node after one branch has returned and the other has begun to sleep, but before First has seen that.
 func TestCrashWhileFirstChooses(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		s, sleeps := newServices(), make(chan struct{})
+		s := newServices()
+		sleeps := make(chan struct{})
 		announce := sync.OnceFunc(func() { close(sleeps) })
 		atOnce := func(*process) error { return nil }
 		c, _ := startOne(t, func(p *process) error {
@@ -86,7 +87,9 @@ func TestCancelWhileFirstStoresError(t *testing.T) {
 	for n := range uint64(12) {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				s, stores, fails := newServices(), faults.NewStores(seed.New(n, 1)), make(chan struct{})
+				s := newServices()
+				stores := faults.NewStores(seed.New(n, 1))
+				fails := make(chan struct{})
 				announce := sync.OnceFunc(func() { close(fails) })
 				t.Cleanup(stores.Wait)
 				c, pid := startOne(t, func(p *process) error {

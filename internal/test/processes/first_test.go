@@ -25,10 +25,13 @@ func TestStopBeginsNoAttempt(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for i := range 24 {
-			s, when, nests := newServices(), i%3, i%2 == 1
+			s := newServices()
+			when := i % 3
+			nests := i%2 == 1
 			c, pid := startOne(t, func(p *process) error {
 				p.Sleep("begin", time.Second)
-				charge, stop := func(p *process) error { return s.failing(p, "charge", 1, 10*time.Second) }, stopped
+				charge := func(p *process) error { return s.failing(p, "charge", 1, 10*time.Second) }
+				stop := stopped
 				if when == 2 {
 					stop = func(p *process) error { p.Sleep("limit", 5*time.Second); return nil }
 				}
@@ -127,7 +130,8 @@ func TestBranchAtAChannel(t *testing.T) {
 // TestRenamedStepBesideADueAttempt has one branch that returns, one whose attempt is held back for that, and one at an unknown step.
 func TestRenamedStepBesideADueAttempt(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		s, name := newServices(), new(atomic.Value)
+		s := newServices()
+		name := new(atomic.Value)
 		name.Store("limit")
 		c, pid := startOne(t, func(p *process) error {
 			_, err := cajun.First(p, "work", func(p *process) error { return s.failing(p, "charge", 9, time.Minute) },

@@ -35,7 +35,8 @@ func bookWithFees(p *process, d *diary, hasFee func(item string) bool, items ...
 
 func TestIsNewInGoroutineOfLoser(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, isDeployed := new(diary), new(atomic.Bool)
+		d := new(diary)
+		isDeployed := new(atomic.Bool)
 		c, _ := startOne(t, func(p *process) error {
 			_, err := cajun.First(p, "group", func(p *process) error { return d.step(p, "winner", 20*time.Second) }, func(p *process) error {
 				defer time.Sleep(20 * time.Second) // so the deployment comes before the compensations
@@ -58,7 +59,8 @@ func TestRemovedCompensationOfGoroutine(t *testing.T) {
 	for name, items := range map[string][]string{"removed": {"hotel"}, "rolled back": {"hotel", "car"}} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				d, isGone := new(diary), new(atomic.Bool)
+				d := new(diary)
+				isGone := new(atomic.Bool)
 				c, pid := startOne(t, func(p *process) error {
 					return bookWithFees(p, d, func(item string) bool { return !isGone.Load() && (name == "removed" || p.IsNew(item)) }, items...)
 				}, mode)

@@ -64,7 +64,8 @@ func TestGroupInGoroutineKeepsOrder(t *testing.T) {
 // TestGroupsWithOneChannel has a result between the ends of two groups. In a later run, it waits for the first group, which needs the second one.
 func TestGroupsWithOneChannel(t *testing.T) {
 	wantSameArguments(t, func(p *process, y *payment) error {
-		names, ended := make(chan string), make(chan error, 3)
+		names := make(chan string)
+		ended := make(chan error, 3)
 		go func() {
 			ended <- cajun.All(p, "make", 0, func(p *process) error { name, err := deaf(p, "item", time.Second); names <- name; return err })
 		}()
@@ -133,7 +134,8 @@ func TestUnsavedEndsOfGroups(t *testing.T) {
 // TestOrderBesideQuietGroup has results that wait for a group in vain. They must still keep the order among themselves.
 func TestOrderBesideQuietGroup(t *testing.T) {
 	wantSameArguments(t, func(p *process, y *payment) error {
-		results, ended := make(chan string, 2), make(chan error, 1)
+		results := make(chan string, 2)
+		ended := make(chan error, 1)
 		go func() {
 			ended <- cajun.All(p, "quiet", 0, func(*process) error { time.Sleep(time.Second); return nil })
 		}()

@@ -65,7 +65,8 @@ func TestThreeStepsNeedFourCommits(t *testing.T) {
 			t.Errorf("the steps began after %v commits, but each needs the start and all results before it", got)
 		}
 		until(t, "the end", func() bool { return store.ends.Load() == 1 })
-		if time.Sleep(time.Second); store.commits.Load() != 4 {
+		time.Sleep(time.Second)
+		if store.commits.Load() != 4 {
 			t.Errorf("the process has made %d commits", store.commits.Load())
 		}
 		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
@@ -86,7 +87,8 @@ func TestHeldResultIsStored(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				store, outside := new(countingStore), newServices()
+				store := new(countingStore)
+				outside := newServices()
 				passed := make(chan struct{})
 				c, pid := startCounted(t, store, func(p *process) error {
 					if err := outside.note(p, "charge"); err != nil {
@@ -99,11 +101,13 @@ func TestHeldResultIsStored(t *testing.T) {
 					return goOn(p)
 				})
 				<-passed
-				if time.Sleep(5 * commitTime); name == "slow code" {
+				time.Sleep(5 * commitTime)
+				if name == "slow code" {
 					time.Sleep(10 * time.Millisecond)
 				}
 				crash(c)
-				if await(t, pid, "end"); outside.count("charge") != 1 {
+				await(t, pid, "end")
+				if outside.count("charge") != 1 {
 					t.Errorf("the step has run %d times", outside.count("charge"))
 				}
 			})
@@ -117,7 +121,9 @@ func TestResultIsNotHeldBesideStep(t *testing.T) {
 		store := new(countingStore)
 		commits := make(chan int64, 1)
 		startCounted(t, store, func(p *process) error {
-			runs, charged, sent := make(chan struct{}), make(chan int64, 1), make(chan error, 1)
+			runs := make(chan struct{})
+			charged := make(chan int64, 1)
+			sent := make(chan error, 1)
 			go func() {
 				sent <- p.Step("send", func(context.Context, string) error {
 					close(runs)
@@ -140,8 +146,10 @@ func TestResultIsNotHeldBesideStep(t *testing.T) {
 // TestResultIsNotHeldAfterCrash has code that kills its node right behind a step, twice.
 func TestResultIsNotHeldAfterCrash(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		store, outside := new(countingStore), newServices()
-		passed, killed := make(chan struct{}), make(chan struct{})
+		store := new(countingStore)
+		outside := newServices()
+		passed := make(chan struct{})
+		killed := make(chan struct{})
 		var mu sync.Mutex
 		keys := make(map[string]bool)
 		c, pid := startCounted(t, store, func(p *process) error {
@@ -176,7 +184,9 @@ func TestResultIsNotHeldAfterCrash(t *testing.T) {
 // TestOperatorsSeeHeldStep asks for the steps before the commit. The step has had its effect.
 func TestOperatorsSeeHeldStep(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		store, passed, seen := new(countingStore), make(chan struct{}), make(chan struct{})
+		store := new(countingStore)
+		passed := make(chan struct{})
+		seen := make(chan struct{})
 		defer close(seen)
 		c, pid := startCounted(t, store, func(p *process) error {
 			err := newServices().note(p, "charge")
@@ -195,7 +205,9 @@ func TestOperatorsSeeHeldStep(t *testing.T) {
 // TestHeldStepIsSlow has a long step whose commit is held. Operators must not miss it between its end and its commit.
 func TestHeldStepIsSlow(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		store, passed, seen := new(countingStore), make(chan struct{}), make(chan struct{})
+		store := new(countingStore)
+		passed := make(chan struct{})
+		seen := make(chan struct{})
 		defer close(seen)
 		c, _ := startCounted(t, store, func(p *process) error {
 			for _, d := range []time.Duration{time.Second, 2 * time.Minute} {
@@ -225,7 +237,9 @@ func TestHeldStepIsSlow(t *testing.T) {
 // TestDrainStoresHeldStep drains a shard with so little time that it cancels the run before the held result is due.
 func TestDrainStoresHeldStep(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		store, outside, passed := new(countingStore), newServices(), make(chan struct{}, 2)
+		store := new(countingStore)
+		outside := newServices()
+		passed := make(chan struct{}, 2)
 		c, pid := startCounted(t, store, func(p *process) error {
 			if err := outside.note(p, "charge"); err != nil {
 				return err
@@ -240,7 +254,8 @@ func TestDrainStoresHeldStep(t *testing.T) {
 		last := store.last.Load()
 		engine.PartsOf(c.Node(0).Runtime()).Actors().Drain(ctx, last.Actor.Shard, last.Fence.Epoch)
 		crash(c)
-		if await(t, pid, "end"); outside.count("charge") != 1 {
+		await(t, pid, "end")
+		if outside.count("charge") != 1 {
 			t.Errorf("the step has run %d times", outside.count("charge"))
 		}
 	})

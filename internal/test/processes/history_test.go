@@ -45,7 +45,9 @@ func shown(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
 // process stays for 7 days, and then leaves the store although nobody calls the actor.
 func TestShown(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		works, fails, store := make(chan bool), make(chan bool), memstate.New()
+		works := make(chan bool)
+		fails := make(chan bool)
+		store := memstate.New()
 		c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 			if r.GetValue() == 1 {
 				return nil
@@ -107,9 +109,11 @@ func TestLongHistory(t *testing.T) {
 	for _, with := range []string{"nothing", "a waiting process", "a dead letter", "a deletion", "a store without rows"} {
 		t.Run(with, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				store, want := state.Store(memstate.New()), n
+				store := state.Store(memstate.New())
+				want := n
 				if with == "a store without rows" {
-					store, want = struct{ state.Store }{store}, 100
+					store = struct{ state.Store }{store}
+					want = 100
 				}
 				c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 					switch {
@@ -152,7 +156,8 @@ func listedPast(t *testing.T, c *cajuntest.Cluster) (n int) {
 	for r := (&adminv1.GetActorRequest{Kind: orders.Name, Key: "17"}); ; {
 		page, err := c.Client().Runtime().Admin().GetActor(t.Context(), r)
 		ended := len(slices.DeleteFunc(page.GetProcesses(), func(p *adminv1.Process) bool { return p.GetEnded() == nil }))
-		if n += ended; err != nil || ended > 100 {
+		n += ended
+		if err != nil || ended > 100 {
 			t.Fatalf("%d ended processes, %v", ended, err)
 		}
 		if r.EarlierProcesses = page.GetEarlierProcesses(); r.EarlierProcesses == "" {

@@ -84,11 +84,13 @@ func TestAwaitedStepsAreNotHeld(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				var ended atomic.Int64
 				holdSteps(t, time.Hour, func(ctx context.Context, p *process, call func() error) {
-					if spend(ctx, 7*time.Second); await(p, call) == nil {
+					spend(ctx, 7*time.Second)
+					if await(p, call) == nil {
 						ended.Add(1)
 					}
 				})
-				if time.Sleep(9 * time.Second); ended.Load() != homeCount {
+				time.Sleep(9 * time.Second)
+				if ended.Load() != homeCount {
 					t.Errorf("%d steps have ended, want %d", ended.Load(), homeCount)
 				}
 			})

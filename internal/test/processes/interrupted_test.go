@@ -42,10 +42,12 @@ func importStep(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string
 func whileHeld(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, f func()) {
 	t.Helper()
 	importStep(t, c, kind, key, statev1.ImportStep_ACTION_HOLD)
-	if time.Sleep(time.Second); !importStep(t, c, kind, key, statev1.ImportStep_ACTION_HOLD) {
+	time.Sleep(time.Second)
+	if !importStep(t, c, kind, key, statev1.ImportStep_ACTION_HOLD) {
 		t.Fatal("the held actor is still busy")
 	}
-	if f(); !importStep(t, c, kind, key, statev1.ImportStep_ACTION_RELEASE) {
+	f()
+	if !importStep(t, c, kind, key, statev1.ImportStep_ACTION_RELEASE) {
 		t.Fatal("the actor is not released")
 	}
 }
@@ -77,7 +79,8 @@ func TestCancelAfterHoldInFirstStep(t *testing.T) {
 	for _, restores := range []bool{false, true} {
 		t.Run(fmt.Sprint(restores), func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				d, store := new(diary), memstate.New()
+				d := new(diary)
+				store := memstate.New()
 				c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
 					d.undo(p, "refund")
 					return n, d.charge(p)
@@ -121,7 +124,8 @@ type failsOnce struct {
 }
 
 func (s *failsOnce) Commit(ctx context.Context, commits []state.Commit) error {
-	if time.Sleep(2 * time.Millisecond); strings.Contains(fmt.Sprint(commits), "charge") && s.isArmed.Swap(false) {
+	time.Sleep(2 * time.Millisecond)
+	if strings.Contains(fmt.Sprint(commits), "charge") && s.isArmed.Swap(false) {
 		return &state.ConflictError{Actor: commits[0].Actor}
 	}
 	return s.Store.Commit(ctx, commits)
@@ -131,7 +135,9 @@ func TestDeploymentAfterHold(t *testing.T) {
 	for _, moment := range []string{"running step", "held result", "failed commit"} {
 		t.Run(moment, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, answered, store := new(diary), make(chan struct{}, 2), &failsOnce{Store: memstate.New()}
+				d := new(diary)
+				answered := make(chan struct{}, 2)
+				store := &failsOnce{Store: memstate.New()}
 				var isDeployed atomic.Bool
 				c, pid := startOne(t, func(p *process) error {
 					if isDeployed.Load() && p.IsNew("provider") {
@@ -142,12 +148,14 @@ func TestDeploymentAfterHold(t *testing.T) {
 					time.Sleep(5 * time.Millisecond)
 					return errors.Join(err, d.step(p, "deliver", 0))
 				}, cajun.WithProcessReplay(false), cajun.WithState(store))
-				if d.want(t, time.Second, "charge"); moment == "held result" {
+				d.want(t, time.Second, "charge")
+				if moment == "held result" {
 					<-answered
 				}
 				store.isArmed.Store(moment == "failed commit")
 				whileHeld(t, c, orders, pid.Key(), func() { isDeployed.Store(true) })
-				if d.want(t, 2*time.Minute, "charge, deliver"); store.isArmed.Load() {
+				d.want(t, 2*time.Minute, "charge, deliver")
+				if store.isArmed.Load() {
 					t.Error("no commit has failed")
 				}
 			})
@@ -158,7 +166,9 @@ func TestDeploymentAfterHold(t *testing.T) {
 // The step begins while the hold is stored, and the commit of that begin is refused.
 func TestStepBeginsDuringHold(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, goesOn, store := new(diary), make(chan struct{}), &failsOnce{Store: memstate.New()}
+		d := new(diary)
+		goesOn := make(chan struct{})
+		store := &failsOnce{Store: memstate.New()}
 		var isDeployed atomic.Bool
 		c, pid := startOne(t, func(p *process) error {
 			<-goesOn
@@ -174,7 +184,8 @@ func TestStepBeginsDuringHold(t *testing.T) {
 			d.want(t, 0, "charge")
 			isDeployed.Store(true)
 		})
-		if d.want(t, 2*time.Minute, "charge"); store.isArmed.Load() {
+		d.want(t, 2*time.Minute, "charge")
+		if store.isArmed.Load() {
 			t.Error("no commit has failed")
 		}
 	})
@@ -213,7 +224,8 @@ func TestUnscheduleLeavesAnInterruptedProcess(t *testing.T) {
 					}
 				}
 				tick(t, pid, 1)
-				if d.want(t, 0, "charge"); by == "hold" {
+				d.want(t, 0, "charge")
+				if by == "hold" {
 					whileHeld(t, c, orders, "a", unschedule)
 				} else {
 					crash(c)
@@ -248,11 +260,13 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				check := func(err error) {
-					if t.Helper(); err != nil {
+					t.Helper()
+					if err != nil {
 						t.Fatal(err)
 					}
 				}
-				d, kind := new(diary), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+				d := new(diary)
+				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &test.queue})
 				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 					if err := d.charge(p); err != nil {
@@ -288,7 +302,9 @@ func TestFirstStepWithRateStoresNoBegin(t *testing.T) {
 	for name, panics := range map[string]bool{"in the first run": false, "in a run that replaces it": true} {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, store, kind := new(diary), &sources{Store: memstate.New()}, &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+				d := new(diary)
+				store := &sources{Store: memstate.New()}
+				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 10, Per: time.Second}})
 				c := cajuntest.Start(t, 1, cajun.WithState(store), cajun.WithProcessReplay(false),
 					cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
@@ -302,7 +318,8 @@ func TestFirstStepWithRateStoresNoBegin(t *testing.T) {
 				if err := cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "t", After: time.Second}); err != nil {
 					t.Fatal(err)
 				}
-				if d.want(t, 2*time.Second, "charge"); store.latest.Load() != 0 {
+				d.want(t, 2*time.Second, "charge")
+				if store.latest.Load() != 0 {
 					t.Error("the step is stored before its first attempt has ended")
 				}
 			})
@@ -362,7 +379,8 @@ func TestMoveAfterHoldWaitsForStep(t *testing.T) {
 // A retry finds an inner step twice. That ends the run, and the next one follows at once.
 func TestRepeatedNameWaitsForStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		_, pid := startOne(t, func(p *process) error {
 			d.undo(p, "refund")
 			return together(func() error { return d.stubborn(p, time.Minute) }, func() error {

@@ -60,7 +60,8 @@ func TestOwnResultIsNotRead(t *testing.T) {
 			return errors.Join(err, same(turned, want), same(seen, want), fetch(p, "step", want))
 		}, cajun.WithProcessReplay(false))
 		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-		if l.wantEnds(1); l.store.reads.Load() > 0 {
+		l.wantEnds(1)
+		if l.store.reads.Load() > 0 {
 			t.Errorf("%d reads", l.store.reads.Load())
 		}
 	})
@@ -79,7 +80,8 @@ func TestFailedValueOfShortChange(t *testing.T) {
 		l.store.failingGuards.Store(6)
 		l.call(release, true)
 		l.call(release, false)
-		if l.wantEnds(1); l.store.failingGuards.Load() > 0 {
+		l.wantEnds(1)
+		if l.store.failingGuards.Load() > 0 {
 			t.Error("the store has not failed")
 		}
 	})
@@ -95,7 +97,8 @@ func TestSearchBehindReads(t *testing.T) {
 		"slow": func(l *library) {
 			l.store.readTime.Store(int64(time.Second))
 			l.store.reads.Store(0)
-			if l.call(release, true); l.store.reads.Load() < 5 {
+			l.call(release, true)
+			if l.store.reads.Load() < 5 {
 				l.Errorf("the search has ended after %d reads", l.store.reads.Load())
 			}
 			l.call(release, false)
@@ -144,7 +147,8 @@ func TestStoredResultAfterEndOfRun(t *testing.T) {
 				var runs atomic.Int64
 				late := make(chan error, 1)
 				l := startLibrary(t, func(p *process, _ *blob) error {
-					done, hasEnded := make(chan error, 1), make(chan bool)
+					done := make(chan error, 1)
+					hasEnded := make(chan bool)
 					go func() { <-hasEnded; done <- fetch(p, "stored", content(1, size)) }()
 					if runs.Add(1) == 1 {
 						close(hasEnded)

@@ -46,15 +46,18 @@ func TestRemovalWithArchive(t *testing.T) {
 		}))
 		crash(l.Cluster)
 		l.call(release, true)
-		if l.rest(); lists.Swap(0) != 2 || lookups.Load() > 10 || l.store.CollectionRows() != n {
+		l.rest()
+		if lists.Swap(0) != 2 || lookups.Load() > 10 || l.store.CollectionRows() != n {
 			t.Errorf("a load has made %d lookups, and left %d values", lookups.Load(), l.store.CollectionRows())
 		}
 		l.must(l.Client().Discard(t.Context(), letters[0]))
-		if l.rest(); lists.Swap(0) != 0 || l.store.CollectionRows() != n-1 {
+		l.rest()
+		if lists.Swap(0) != 0 || l.store.CollectionRows() != n-1 {
 			t.Errorf("Discard has listed the values, or left %d", l.store.CollectionRows())
 		}
 		l.call(shred, true)
-		if l.wantEnds(0); lists.Load() > 8 {
+		l.wantEnds(0)
+		if lists.Load() > 8 {
 			t.Errorf("the removal of all has made %d lists", lists.Load())
 		}
 	})
@@ -68,7 +71,8 @@ func TestRemovalWithBacklog(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				var isOver atomic.Bool
 				l := startLibrary(t, func(p *process, r *blob) error {
-					if awaitRelease(p); len(r.GetValue()) == 1 {
+					awaitRelease(p)
+					if len(r.GetValue()) == 1 {
 						return nil
 					}
 					return errors.Join(same(r, content(0, mib)), p.Step("last", func(context.Context, string) error {
@@ -85,7 +89,8 @@ func TestRemovalWithBacklog(t *testing.T) {
 						return nil
 					}
 					time.Sleep(100 * time.Millisecond)
-					if q.Limit = 2; pages.Add(1)%4 == 0 {
+					q.Limit = 2
+					if pages.Add(1)%4 == 0 {
 						return errors.New("the store is away")
 					}
 					return nil
@@ -96,19 +101,22 @@ func TestRemovalWithBacklog(t *testing.T) {
 				local := cajun.NewPid(l.Node(0), documents, l.pid.Key())
 				for began := time.Now(); pages.Load() < pagesBeforeRelease && time.Since(began) < 40*time.Second; {
 					asked := time.Now()
-					if l.must(note.Send(t.Context(), local, content(0, 1))); time.Since(asked) > 250*time.Millisecond {
+					l.must(note.Send(t.Context(), local, content(0, 1)))
+					if time.Since(asked) > 250*time.Millisecond {
 						t.Fatalf("a call has waited for %v", time.Since(asked))
 					}
 					until(t, "the next call", func() bool { return time.Since(asked) > 100*time.Millisecond })
 				}
 				before := pages.Load()
 				if pagesBeforeRelease > before {
-					if l.rest(); before < 5 || pages.Load() != before {
+					l.rest()
+					if before < 5 || pages.Load() != before {
 						t.Errorf("the walk has read %d pages, and then %d", before, pages.Load())
 					}
 				}
 				l.call(release, true)
-				if l.rest(); l.store.CollectionRows() != 9 {
+				l.rest()
+				if l.store.CollectionRows() != 9 {
 					t.Errorf("the store has %d rows while the request is needed", l.store.CollectionRows())
 				}
 				isOver.Store(true)

@@ -38,7 +38,8 @@ func TestLargeRequests(t *testing.T) {
 				crash(l.Cluster)
 				l.call(release, true)
 				l.must(<-sent)
-				if l.wantEnds(1); l.store.pieces.Load() != 32 {
+				l.wantEnds(1)
+				if l.store.pieces.Load() != 32 {
 					t.Errorf("%d pieces were written", l.store.pieces.Load())
 				}
 			})
@@ -99,12 +100,14 @@ func TestContinueWithLargeRequest(t *testing.T) {
 // TestLargeReply lets a caller get the reply again after a crash, for as long as its key is stored.
 func TestLargeReply(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		l, request := startLibrary(t, func(p *process, _ *blob) error { return setEnd(p, true) }), content(4, 1)
+		l := startLibrary(t, func(p *process, _ *blob) error { return setEnd(p, true) })
+		request := content(4, 1)
 		ask := func() {
 			t.Helper()
 			l.store.failingReads.Store(2)
 			got, err := measure.Call(cajun.WithIdempotencyKey(t.Context(), "k"), l.pid, request)
-			if l.must(errors.Join(err, same(got, replyTo(request)))); len(l.ends) != 1 {
+			l.must(errors.Join(err, same(got, replyTo(request))))
+			if len(l.ends) != 1 {
 				t.Errorf("%d processes have run", len(l.ends))
 			}
 		}

@@ -69,7 +69,8 @@ func (l *library) wantShown(request, result int) {
 	a, err := admin.GetActor(l.Context(), &adminv1.GetActorRequest{Kind: documents.Name, Key: "a"})
 	l.must(err)
 	r, err := l.Client().Runtime().Processes().GetProcess(l.Context(), &adminv1.GetProcessRequest{Kind: documents.Name, Key: "a", Number: a.GetProcesses()[0].GetNumber()})
-	if l.must(err); int(r.GetRequest().GetSize()) != request || int(r.GetProcess().GetSteps()[0].GetResult().GetSize()) != result ||
+	l.must(err)
+	if int(r.GetRequest().GetSize()) != request || int(r.GetProcess().GetSteps()[0].GetResult().GetSize()) != result ||
 		r.GetRequest().GetIsCut() != (request > mib) || r.GetProcess().GetSteps()[0].GetResult().GetIsCut() != (result > mib) {
 		l.Errorf("the timeline is %v", r)
 	}
@@ -132,7 +133,8 @@ func TestManyResults(t *testing.T) {
 						if i >= 334 {
 							size = 2000
 						}
-						if err = fetch(p, fmt.Sprint(i), content(i, size)); i == c.lastInRow {
+						err = fetch(p, fmt.Sprint(i), content(i, size))
+						if i == c.lastInRow {
 							early.CompareAndSwap(0, 1+l.store.pieces.Load()-before)
 						}
 					}
@@ -141,7 +143,8 @@ func TestManyResults(t *testing.T) {
 				}, cajun.WithProcessReplay(false))
 				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
 				sleeps(t, l.Cluster, l.pid)
-				if l.wantApart(c.most); early.Load() != 1 {
+				l.wantApart(c.most)
+				if early.Load() != 1 {
 					t.Error("small results were stored apart")
 				}
 				l.call(release, true)
@@ -160,7 +163,8 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 			go func() { _ = fetch(p, "large", content(1, mib)); first <- "large" }()
 			go func() { p.Sleep("pause", time.Second); first <- "pause" }()
 			winner, _ := <-first, <-first
-			if p.Sleep("later", 20*time.Second); winner != "large" {
+			p.Sleep("later", 20*time.Second)
+			if winner != "large" {
 				return cajun.Final(errors.New("the results have changed their order"))
 			}
 			return nil
@@ -169,7 +173,8 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 		began := time.Now()
 		until(t, "the end of the first run", func() bool { return time.Since(began) > 10*time.Second })
 		l.store.failingReads.Store(10)
-		if l.wantEnds(1); l.store.failingReads.Load() > 0 {
+		l.wantEnds(1)
+		if l.store.failingReads.Load() > 0 {
 			t.Error("the reads have not failed")
 		}
 	})
@@ -194,7 +199,8 @@ func TestSlowReadIsNoWait(t *testing.T) {
 		sleeps(t, l.Cluster, l.pid)
 		l.store.failingReads.Store(10)
 		runs.Store(0)
-		if until(t, "the step after the pause", hasGoneOn.Load); runs.Load() != 1 || l.store.failingReads.Load() > 0 {
+		until(t, "the step after the pause", hasGoneOn.Load)
+		if runs.Load() != 1 || l.store.failingReads.Load() > 0 {
 			t.Errorf("%d runs, and %d reads have not failed", runs.Load(), l.store.failingReads.Load())
 		}
 		l.call(release, true)
@@ -221,7 +227,8 @@ func TestKillWithinValue(t *testing.T) {
 				err := <-sent
 				l.Kill(0)
 				l.store.isCut.Store(false)
-				if l.Restart(0); err != nil {
+				l.Restart(0)
+				if err != nil {
 					l.wantEnds(0) // although nobody calls the actor
 					l.must(index.Send(t.Context(), l.pid, content(1, size.request)))
 				}
@@ -255,7 +262,8 @@ func TestValuesOfDeadLetters(t *testing.T) {
 		until(t, "all dead letters", func() bool { return len(l.letters()) == n })
 		crash(l.Cluster)
 		l.call(release, true)
-		letters, request := l.letters(), new(blob)
+		letters := l.letters()
+		request := new(blob)
 		l.must(proto.Unmarshal(letters[0].Request, request))
 		l.must(same(request, content(0, size)))
 		isMended.Store(true)

@@ -101,7 +101,8 @@ func (s *valueStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage,
 	}
 	if q.Collection>>32 == collection.ValuesNumber && !q.KeysOnly {
 		time.Sleep(time.Duration(s.readTime.Load()))
-		if s.reads.Add(1); s.failingReads.Add(-1) >= 0 {
+		s.reads.Add(1)
+		if s.failingReads.Add(-1) >= 0 {
 			return state.RowPage{}, errors.New("the store is away")
 		}
 	}
@@ -143,7 +144,8 @@ func startLibraryOn(t *testing.T, store *valueStore, f func(*process, *blob) err
 }
 
 func (l *library) must(err error) {
-	if l.Helper(); err != nil {
+	l.Helper()
+	if err != nil {
 		l.Fatal(err)
 	}
 }
@@ -171,7 +173,8 @@ func (l *library) letter() cajun.DeadLetter {
 // stored returns the rows beside the record of the document.
 func (l *library) stored() []state.Row {
 	all, err := l.store.Scan(l.Context(), state.Shard{Kind: documents.Name}, "", 1)
-	if l.must(err); len(all) == 0 {
+	l.must(err)
+	if len(all) == 0 {
 		return nil
 	}
 	return all[0].Rows
@@ -198,7 +201,8 @@ func (l *library) wantApart(most int) {
 	size := 0
 	for _, row := range l.stored() {
 		task := new(statev1.StoredTask)
-		if size += len(row.Value); proto.Unmarshal(row.Value, task) != nil || task.GetStartedNanos() == 0 || task.GetPast() != nil {
+		size += len(row.Value)
+		if proto.Unmarshal(row.Value, task) != nil || task.GetStartedNanos() == 0 || task.GetPast() != nil {
 			continue
 		}
 		if proto.Unmarshal(task.GetMessage().GetPayload(), new(blob)) == nil {

@@ -183,7 +183,8 @@ func TestDeadProcess(t *testing.T) {
 func TestDelete(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		other := cajun.NewOneWay[*wrapperspb.Int64Value](orders, "Other", cajun.MethodOptions{})
-		works, deleted := make(chan bool), make(chan bool)
+		works := make(chan bool)
+		deleted := make(chan bool)
 		var late sync.Map
 		c := cajuntest.Start(t, 2, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, waitsForApproval),
 			cajun.Handle(status, (*order).Status), cajun.Handle(remove, (*order).Remove),

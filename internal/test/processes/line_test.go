@@ -58,7 +58,8 @@ func TestGoroutinesKeepOrderInEndedBranch(t *testing.T) {
 				var order string
 				if err := place(p, func(p *process) error {
 					quotes := askBoth(p, "ask", time.Second)
-					first, second := <-quotes, <-quotes
+					first := <-quotes
+					second := <-quotes
 					order = first.from + " " + second.from
 					return errors.Join(first.err, second.err)
 				}); err != nil {
@@ -124,7 +125,8 @@ func TestCancellationComesAfterResults(t *testing.T) {
 }
 
 func cancelBetweenCrashes(t *testing.T, f func(*process) error, mode cajun.Option) {
-	hasCrashed, cancelled := new(atomic.Bool), make(chan struct{})
+	hasCrashed := new(atomic.Bool)
+	cancelled := make(chan struct{})
 	c, pid := startOne(t, func(p *process) error {
 		if hasCrashed.Load() {
 			<-cancelled
@@ -146,7 +148,8 @@ func cancelBetweenCrashes(t *testing.T, f func(*process) error, mode cajun.Optio
 // TestRemovedStepInEndedBranches has goroutines that wait in vain for a stored step. They must keep their order, and not wait in each round.
 func TestRemovedStepInEndedBranches(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		s, isDeployed := newServices(), new(atomic.Bool)
+		s := newServices()
+		isDeployed := new(atomic.Bool)
 		c, pid := startOne(t, func(p *process) error {
 			quick := 0
 			for i := range 100 {
@@ -155,7 +158,8 @@ func TestRemovedStepInEndedBranches(t *testing.T) {
 						_ = s.note(p, fmt.Sprint("removed ", i))
 					}
 					quotes := askBoth(p, fmt.Sprint(i), time.Second)
-					first, second := <-quotes, <-quotes
+					first := <-quotes
+					second := <-quotes
 					if first.from == "quick" {
 						quick++
 					}
@@ -178,7 +182,9 @@ func TestRemovedStepInEndedBranches(t *testing.T) {
 // TestCancellationDuringReplay cancels a run whose slow step has begun again, while the goroutine of the stored result is still on its way.
 func TestCancellationDuringReplay(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, hasCrashed, again := new(diary), new(atomic.Bool), make(chan struct{}, 100)
+		d := new(diary)
+		hasCrashed := new(atomic.Bool)
+		again := make(chan struct{}, 100)
 		c, pid := startOne(t, func(p *process) error {
 			results := make(chan error, 2)
 			go func() {
@@ -202,7 +208,8 @@ func TestCancellationDuringReplay(t *testing.T) {
 		if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
 			t.Error(err)
 		}
-		if d.want(t, time.Minute, "quick, undo hotel"); len(again) > 0 {
+		d.want(t, time.Minute, "quick, undo hotel")
+		if len(again) > 0 {
 			t.Errorf("the compensation has needed %d further runs", len(again))
 		}
 	})
@@ -231,11 +238,13 @@ func TestCancelledBehindSemaphore(t *testing.T) {
 	for name, place := range placesOfCode() {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				d, began := new(diary), time.Now()
+				d := new(diary)
+				began := time.Now()
 				cancelBetweenCrashes(t, func(p *process) error {
 					return place(p, func(p *process) error {
 						p.Compensate(func(p *process) error { return d.step(p, "void", 30*time.Second) })
-						semaphore, isLaterRun := make(chan bool, 1), time.Since(began) > 4*time.Second
+						semaphore := make(chan bool, 1)
+						isLaterRun := time.Since(began) > 4*time.Second
 						jobs := []func() error{func() error { time.Sleep(10 * time.Millisecond); return d.step(p, "slow", time.Minute) }}
 						for i := range 3 {
 							jobs = append(jobs, func() error {

@@ -41,7 +41,8 @@ func TestStepWaitsForCodeBehindFirst(t *testing.T) {
 	for name, race := range races() {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				s, sent := newServices(), make(chan struct{})
+				s := newServices()
+				sent := make(chan struct{})
 				startOne(t, func(p *process) error {
 					return errors.Join(cajun.All(p, "all", 0, func(p *process) error {
 						return p.Step("receive", func(ctx context.Context, _ string) error {
@@ -80,7 +81,8 @@ func TestManyRacesInOneRun(t *testing.T) {
 	for name, race := range races() {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				s, runs := newServices(), new(atomic.Int32)
+				s := newServices()
+				runs := new(atomic.Int32)
 				var all []func(*process) error
 				for i := range 40 {
 					all = append(all, func(p *process) error { return race(p, fmt.Sprint(i)) })
@@ -89,7 +91,8 @@ func TestManyRacesInOneRun(t *testing.T) {
 					runs.Add(1)
 					return errors.Join(cajun.All(p, "all", 4, all...), s.note(p, "end"))
 				})
-				if s.want(t, time.Minute, map[string]int{"end": 1}); runs.Load() > 3 { // a test cluster adds one after All, and one at the end
+				s.want(t, time.Minute, map[string]int{"end": 1})
+				if runs.Load() > 3 { // a test cluster adds one after All, and one at the end
 					t.Errorf("the process has had %d runs", runs.Load())
 				}
 			})
@@ -129,7 +132,8 @@ func TestHedgesWithResultsAtOnce(t *testing.T) {
 // TestLoserWaitsForWinner has time limits that begin after the first step of the work. A later run must not wait for each of them.
 func TestLoserWaitsForWinner(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			limits := 0
 			for i := range 40 {

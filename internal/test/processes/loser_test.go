@@ -117,7 +117,8 @@ func TestWinnerKeepsItsVariable(t *testing.T) {
 		for name := range hedges(nil) {
 			t.Run(place+" "+name, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
-					d, s := new(diary), newServices()
+					d := new(diary)
+					s := newServices()
 					startOne(t, func(p *process) error {
 						return errors.Join(run(p, func(p *process) error {
 							var answer string
@@ -159,7 +160,8 @@ func TestVariableBeforeFirstStep(t *testing.T) {
 func TestBesideWaitingFirst(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for _, stops := range []bool{false, true} {
-			d, s := new(diary), newServices()
+			d := new(diary)
+			s := newServices()
 			busy := func(takes time.Duration) func(*process) error {
 				return func(p *process) (err error) {
 					for i := 0; err == nil; i++ {
@@ -175,7 +177,8 @@ func TestBesideWaitingFirst(t *testing.T) {
 				return errors.Join(err, s.note(p, "use "+answer))
 			}, mode)
 			limit := 2 * time.Minute
-			if s.want(t, 5*time.Second, map[string]int{"use slow": 0}); stops {
+			s.want(t, 5*time.Second, map[string]int{"use slow": 0})
+			if stops {
 				answer(t, pid, true)
 				limit = time.Second
 			}
@@ -202,7 +205,8 @@ func TestTimeLimitBesideStep(t *testing.T) {
 // TestLateResultInCancelledAll checks that each run has the result, and that it is compensated.
 func TestLateResultInCancelledAll(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d, s := new(diary), newServices()
+		d := new(diary)
+		s := newServices()
 		startOne(t, func(p *process) error {
 			var receipt string
 			p.Compensate(func(p *process) error { return s.failing(p, "end "+receipt, 1, time.Second) })
@@ -220,7 +224,8 @@ func TestLateResultInCancelledAll(t *testing.T) {
 // TestIsNewInEarlierLosers deploys a new step before a wait that has lost in two rounds.
 func TestIsNewInEarlierLosers(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		s, isDeployed := newServices(), new(atomic.Bool)
+		s := newServices()
+		isDeployed := new(atomic.Bool)
 		c, pid := startOne(t, func(p *process) error {
 			waits := 0
 			for i := range 2 {

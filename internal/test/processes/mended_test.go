@@ -54,7 +54,8 @@ func mendDuringCompensations(t *testing.T, rest func(*diary, *process) error, in
 	}, cajun.WithProcessReplay(false))
 	time.Sleep(at)
 	isMended.Store(true)
-	if crash(c); in != "method" { // a branch needs the earlier code
+	crash(c)
+	if in != "method" { // a branch needs the earlier code
 		time.Sleep(20 * time.Second)
 		isMended.Store(false)
 	}
@@ -78,7 +79,8 @@ func TestReplyAfterMendedFailure(t *testing.T) {
 				}, nil, mode)
 				pid := agent(c.Client(), "a")
 				reply := later(t.Context(), pid.Plan, 1)
-				if time.Sleep(time.Second); code == "canceled" {
+				time.Sleep(time.Second)
+				if code == "canceled" {
 					if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
 						t.Fatal(err)
 					}
@@ -194,7 +196,8 @@ func TestMendedInPausedQueue(t *testing.T) {
 			return n, d.step(p, "car", 0)
 		}, mode)
 		pid := agent(c.Client(), "a")
-		reply, queue := later(t.Context(), pid.Shared, 1), cajun.QueueOfCall(pid.Shared)
+		reply := later(t.Context(), pid.Shared, 1)
+		queue := cajun.QueueOfCall(pid.Shared)
 		d.want(t, time.Second, "flight")
 		if err := queue.Pause(t.Context()); err != nil {
 			t.Fatal(err)
@@ -232,7 +235,8 @@ func TestReplayBesideLeftGoroutine(t *testing.T) {
 						return errors.Join(err, d.book(p, "hotel", 0), d.step(p, "check", 3*time.Second), errBusy)
 					}, cajun.WithProcessReplay(false))
 					want := "flight, hotel, check, undo hotel, undo flight"
-					if time.Sleep(3 * time.Second); way == "cancelled" {
+					time.Sleep(3 * time.Second)
+					if way == "cancelled" {
 						cancelOrder(t, pid)
 						want = "flight, hotel, undo hotel, undo flight"
 					}
@@ -345,7 +349,8 @@ func TestBrokenDuringCompensation(t *testing.T) {
 					}
 					return errBusy
 				}, cajun.WithProcessReplay(false))
-				if time.Sleep(time.Second); cause != "error" {
+				time.Sleep(time.Second)
+				if cause != "error" {
 					cancelOrder(t, pid)
 				}
 				time.Sleep(5 * time.Second)
@@ -430,7 +435,8 @@ func breakBeforeReply(t *testing.T, in, during, remedy string) {
 	}, nil, cajun.WithProcessReplay(false))
 	ctx, cancel := context.WithTimeout(t.Context(), guarantee.DefaultOneWayMaxBackoff+time.Minute)
 	defer cancel()
-	pid, admin := agent(c.Client(), "a"), c.Client().Runtime().Admin()
+	pid := agent(c.Client(), "a")
+	admin := c.Client().Runtime().Admin()
 	reply := later(ctx, pid.Plan, 1)
 	time.Sleep(5 * time.Second)
 	isBroken.Store(true)
@@ -440,10 +446,12 @@ func breakBeforeReply(t *testing.T, in, during, remedy string) {
 	if len(r.GetProcesses()) != 1 || !strings.Contains(r.GetProcesses()[0].GetError(), "undo the rest yourself. The code has returned: broken") {
 		t.Fatalf("the processes are %v, with the error %v", r.GetProcesses(), err)
 	}
-	wantReply, wantEffects := "broken", ""
+	wantReply := "broken"
+	wantEffects := ""
 	if remedy == "rollback" {
 		isBroken.Store(false)
-		wantReply, wantEffects = errBusy.Error(), "release"
+		wantReply = errBusy.Error()
+		wantEffects = "release"
 	} else if _, err := admin.ChangeProcess(ctx, &adminv1.ChangeProcessRequest{Kind: agents.Name, Key: "a", Id: r.GetProcesses()[0].GetId(),
 		Change: adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS}); err != nil {
 		t.Fatal(err)

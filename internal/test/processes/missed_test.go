@@ -64,11 +64,13 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
-					d, loop := new(diary), &reordered{first: "ab", later: test.later}
+					d := new(diary)
+					loop := &reordered{first: "ab", later: test.later}
 					c, pid := startOne(t, func(p *process) error {
 						return surroundings()[place](p, func(p *process) error {
 							for _, key := range loop.keys() {
-								if _ = test.round(d, p, key); key != "a" {
+								_ = test.round(d, p, key)
+								if key != "a" {
 									p.Sleep("pause "+key, time.Hour)
 								}
 							}
@@ -80,7 +82,8 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 					if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
 						t.Fatal(err)
 					}
-					if d.want(t, 30*time.Second, "a, b"+test.undone); !test.stops {
+					d.want(t, 30*time.Second, "a, b"+test.undone)
+					if !test.stops {
 						wantNoProcess(t, c, pid)
 					} else if reason := failure(t, c, pid); !strings.Contains(reason, "has stopped before") {
 						t.Errorf("the reason is %q", reason)
@@ -94,7 +97,8 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 // TestCancelledAttemptInOtherOrder has only a step that fails, which keeps no unknown one from running. No later run comes to it.
 func TestCancelledAttemptInOtherOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, loop := new(diary), &reordered{first: "a", later: "b c"}
+		d := new(diary)
+		loop := &reordered{first: "a", later: "b c"}
 		c, pid := startOne(t, func(p *process) error {
 			key := loop.keys()[0]
 			p.Compensate(func(p *process) error { return d.step(p, "undo "+key, 0) })
@@ -105,7 +109,8 @@ func TestCancelledAttemptInOtherOrder(t *testing.T) {
 		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
 			t.Fatal(err)
 		}
-		if d.want(t, time.Second, ""); !strings.Contains(failure(t, c, pid), "before its compensations") {
+		d.want(t, time.Second, "")
+		if !strings.Contains(failure(t, c, pid), "before its compensations") {
 			t.Errorf("the reason is %q", failure(t, c, pid))
 		}
 		if err := change(t, c, adminv1.Process_STATUS_CANCELLING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
@@ -142,7 +147,8 @@ func TestEndedBranchInOtherOrder(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, loop := new(diary), &reordered{first: "ab", later: test.later}
+				d := new(diary)
+				loop := &reordered{first: "ab", later: test.later}
 				c, pid := startOne(t, func(p *process) error {
 					test.code(d, p, loop.keys())
 					p.Sleep("end", day)
@@ -162,7 +168,8 @@ func TestEndedBranchInOtherOrder(t *testing.T) {
 // TestErrorOfBranchInOtherOrder has a branch that comes to its stored error only in each hundredth run after a crash.
 func TestErrorOfBranchInOtherOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, loop := new(diary), &reordered{first: "abx", later: strings.Repeat("ac c d ", 33) + "x"}
+		d := new(diary)
+		loop := &reordered{first: "abx", later: strings.Repeat("ac c d ", 33) + "x"}
 		c, pid := startOne(t, func(p *process) error {
 			_ = cajun.All(p, "all", 0, func(p *process) error {
 				for _, key := range loop.keys() {
@@ -185,7 +192,8 @@ func TestCompensationsOfOtherOrder(t *testing.T) {
 	for want, orders := range map[string]string{"a, b, undo x, undo b, undo a": "x bx abx", "a, b": "ax bx"} {
 		t.Run(want, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, loop := new(diary), &reordered{first: "abx", later: orders}
+				d := new(diary)
+				loop := &reordered{first: "abx", later: orders}
 				c, pid := startOne(t, func(p *process) error {
 					keys := loop.keys()
 					for _, key := range keys[:len(keys)-1] {
@@ -196,7 +204,8 @@ func TestCompensationsOfOtherOrder(t *testing.T) {
 				})
 				d.want(t, time.Second, "a, b")
 				loop.crash(c)
-				if d.want(t, 40*time.Second, want); strings.Contains(failure(t, c, pid), "before its compensations") != (want == "a, b") {
+				d.want(t, 40*time.Second, want)
+				if strings.Contains(failure(t, c, pid), "before its compensations") != (want == "a, b") {
 					t.Errorf("the reason is %q", failure(t, c, pid))
 				}
 			})

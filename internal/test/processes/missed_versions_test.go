@@ -64,7 +64,8 @@ func TestNewCodeEndsBeforeCompensation(t *testing.T) {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
-					d, isNew := new(diary), new(atomic.Bool)
+					d := new(diary)
+					isNew := new(atomic.Bool)
 					c, pid := startOne(t, func(p *process) error {
 						return surroundings()[place](p, func(p *process) error { return test.code(d, p, isNew.Load()) })
 					}, cajun.WithProcessReplay(false))
@@ -90,7 +91,9 @@ func TestNewCodeEndsBeforeCompensation(t *testing.T) {
 func TestStepRemovedFromManyGroups(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		const items = 12
-		d, isNew, runs := new(diary), new(atomic.Bool), new(atomic.Int64)
+		d := new(diary)
+		isNew := new(atomic.Bool)
+		runs := new(atomic.Int64)
 		var branches []part
 		for i := range items {
 			item := strconv.Itoa(i)
@@ -123,11 +126,13 @@ func TestStepRemovedFromManyGroups(t *testing.T) {
 // TestRemovedStepBesideOtherOrder checks that the runs for the removed step of one branch leave those for the loop of a later one.
 func TestRemovedStepBesideOtherOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, loop := new(diary), &reordered{first: "ab", later: strings.Repeat("b ", 80) + "ab"}
+		d := new(diary)
+		loop := &reordered{first: "ab", later: strings.Repeat("b ", 80) + "ab"}
 		c, pid := startOne(t, func(p *process) error {
 			keys := loop.keys()
 			return cajun.All(p, "all", 0, func(p *process) error {
-				if new(diary).undo(p, "kept"); !loop.hasCrashed.Load() {
+				new(diary).undo(p, "kept")
+				if !loop.hasCrashed.Load() {
 					_ = new(diary).step(p, "removed", 0)
 				}
 				p.Sleep("rest", day)
@@ -185,7 +190,8 @@ func TestRollbackOfCompensation(t *testing.T) {
 			if isNew {
 				d.undo(p, "undo car")
 			}
-			if p.Sleep("soon", time.Second); isNew {
+			p.Sleep("soon", time.Second)
+			if isNew {
 				_ = d.step(p, "car", 0)
 			}
 		}, "car, hotel", "undo hotel, undo car", true},
@@ -222,7 +228,8 @@ func TestRollbackOfCompensation(t *testing.T) {
 		}, "car, undo car, hotel", "undo hotel", false},
 		"no compensation": {onlyNew(func(d *diary, p *process) error { return d.step(p, "car", 0) }), "car, hotel", "undo hotel", false},
 		"compensation in both versions": {func(d *diary, p *process, isNew bool) {
-			if d.undo(p, "undo car"); isNew {
+			d.undo(p, "undo car")
+			if isNew {
 				_ = d.step(p, "car", 0)
 			}
 		}, "car, hotel", "undo hotel, undo car", false},
@@ -230,7 +237,8 @@ func TestRollbackOfCompensation(t *testing.T) {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
-					d, isOld := new(diary), new(atomic.Bool)
+					d := new(diary)
+					isOld := new(atomic.Bool)
 					c, pid := startOne(t, func(p *process) error {
 						return surroundings()[place](p, func(p *process) error {
 							_ = d.book(p, "flight", 0)
@@ -275,7 +283,8 @@ func TestCompensationLostInThirdVersion(t *testing.T) {
 			if version < 2 {
 				_ = d.book(p, "car", 0)
 			}
-			if d.undo(p, "undo hotel"); version > 0 {
+			d.undo(p, "undo hotel")
+			if version > 0 {
 				_ = new(diary).step(p, "mail", 0)
 			}
 			p.Sleep("soon", 20*time.Second)
@@ -285,7 +294,8 @@ func TestCompensationLostInThirdVersion(t *testing.T) {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
-					d, version := new(diary), new(atomic.Int64)
+					d := new(diary)
+					version := new(atomic.Int64)
 					c, pid := startOne(t, func(p *process) error {
 						return surroundings()[place](p, func(p *process) error { code(d, p, version.Load()); return nil })
 					}, cajun.WithProcessReplay(false))
@@ -296,7 +306,8 @@ func TestCompensationLostInThirdVersion(t *testing.T) {
 							t.Fatal(err)
 						}
 					}
-					if deploy(); name == "allowed" {
+					deploy()
+					if name == "allowed" {
 						allow("unknown step", adminv1.Process_STATUS_FAILING)
 					}
 					deploy()
@@ -315,7 +326,8 @@ func TestCompensationLostInThirdVersion(t *testing.T) {
 // TestRemovedBranchOfOpenFirst checks that First does not choose while the code lacks a branch whose compensation would then have to run.
 func TestRemovedBranchOfOpenFirst(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, removed := new(diary), new(atomic.Int64)
+		d := new(diary)
+		removed := new(atomic.Int64)
 		branches := []part{
 			func(p *process) error { p.Sleep("limit", 10*time.Second); return nil },
 			func(p *process) error { _ = d.book(p, "car", 0); p.Sleep("drive", day); return nil },
@@ -338,7 +350,8 @@ func TestRemovedBranchOfOpenFirst(t *testing.T) {
 // a step behind that does not come again.
 func TestResendKeepsEarlierCompensations(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, version := new(diary), new(atomic.Int64)
+		d := new(diary)
+		version := new(atomic.Int64)
 		c, pid := startOne(t, func(p *process) error {
 			if err := p.Step("pay", func(context.Context, string) error {
 				if d.count() == 0 {
@@ -377,7 +390,8 @@ func TestResendKeepsEarlierCompensations(t *testing.T) {
 // TestAllowedCompensationIsNoAllowedRename removes a branch and renames a step in one deployment. The operator has to hear of both.
 func TestAllowedCompensationIsNoAllowedRename(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, version := new(diary), new(atomic.Int64)
+		d := new(diary)
+		version := new(atomic.Int64)
 		branches := []part{func(p *process) error {
 			_ = d.step(p, []string{"charge", "pay"}[version.Load()], 0)
 			p.Sleep("soon", 10*time.Second)
@@ -403,12 +417,15 @@ func TestReplacedFailingStep(t *testing.T) {
 	for _, hadOne := range []bool{false, true} {
 		t.Run(strconv.FormatBool(hadOne), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				d, version, want := new(diary), new(atomic.Int64), "flight, hotel, undo hotel, undo flight"
+				d := new(diary)
+				version := new(atomic.Int64)
+				want := "flight, hotel, undo hotel, undo flight"
 				c, pid := startOne(t, func(p *process) error {
 					if version.Load() > 0 {
 						d.undo(p, "undo flight")
 					}
-					if _ = d.step(p, "flight", 0); hadOne && version.Load() != 1 {
+					_ = d.step(p, "flight", 0)
+					if hadOne && version.Load() != 1 {
 						d.undo(p, "undo mail")
 					}
 					if version.Load() == 0 {
@@ -443,13 +460,15 @@ func TestReplacedFailingStep(t *testing.T) {
 // TestRemovedStepBeforeOtherOrder checks that another order of a loop, which changes the counts of its steps, is no lost compensation.
 func TestRemovedStepBeforeOtherOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		d, loop := new(diary), &reordered{first: "ab", later: "ba"}
+		d := new(diary)
+		loop := &reordered{first: "ab", later: "ba"}
 		c, pid := startOne(t, func(p *process) error {
 			if !loop.hasCrashed.Load() {
 				_ = d.step(p, "fax", 0)
 			}
 			for _, key := range loop.keys() {
-				if _ = d.step(p, key, 0); key == "a" {
+				_ = d.step(p, key, 0)
+				if key == "a" {
 					d.undo(p, "undo a")
 				}
 			}

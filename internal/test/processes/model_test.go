@@ -88,7 +88,8 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 		case 2, 3:
 			turns++
 			count, err := cajun.Turn(p, name, func(_ context.Context, o *order) (float64, error) {
-				if g.act(); g.chance.IntN(20) == 0 {
+				g.act()
+				if g.chance.IntN(20) == 0 {
 					return 0, errors.Join(o.set("turns", -1), errors.New("sometimes"))
 				}
 				return o.number("turns"), o.set("turns", o.number("turns")+1)
@@ -206,7 +207,8 @@ func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 		f.Pause(*i)
 		time.Sleep(time.Duration(random.IntN(7000)) * time.Millisecond)
 		f.Resume(*i)
-		if time.Sleep(2 * time.Second); f.Node(*i).Err() != nil { // it has noticed that it was removed from the members
+		time.Sleep(2 * time.Second)
+		if f.Node(*i).Err() != nil { // it has noticed that it was removed from the members
 			f.Kill(*i)
 			f.Restart(*i)
 		}

@@ -103,7 +103,8 @@ func (h *movingHomes) owners() (nodes []int) {
 				h.t.Fatalf("a call took %v: %v", time.Since(began), err)
 			}
 		}
-		a, b := h.Owner(h.pid(0, home, "other")), h.Owner(h.pid(1, home, "other"))
+		a := h.Owner(h.pid(0, home, "other"))
+		b := h.Owner(h.pid(1, home, "other"))
 		if a != b {
 			h.t.Fatalf("home %d is on the nodes %d and %d", home, a, b)
 		}
@@ -165,7 +166,8 @@ func TestMoveHoldsNoNeighbour(t *testing.T) {
 		h.work(0, "longer", 290*time.Second)
 		time.Sleep(31 * time.Second) // the hold is from 100 s to 115 s
 		before := h.begun.Load()
-		if time.Sleep(40 * time.Second); h.begun.Load()-before != 10*homeCount || h.cut.Load() > 0 {
+		time.Sleep(40 * time.Second)
+		if h.begun.Load()-before != 10*homeCount || h.cut.Load() > 0 {
 			t.Errorf("%d steps have begun in 40 s, want 10 in each home; %d were cut", h.begun.Load()-before, h.cut.Load())
 		}
 	})

@@ -38,7 +38,8 @@ func TestDeferredSteps(t *testing.T) {
 				until(t, "the panic", func() bool { return strings.Contains(failure(t, c, pid), "a bug") })
 				s.call("mended", "")
 			}
-			if await(t, pid, "end"); s.count("release") > 0 || (s.count("report") == 1) != recovers {
+			await(t, pid, "end")
+			if s.count("release") > 0 || (s.count("report") == 1) != recovers {
 				t.Errorf("the steps are %v", s.calls)
 			}
 		}
@@ -56,7 +57,8 @@ func TestStepsInSteps(t *testing.T) {
 			return errors.Join(play(p, s, "d ~w e"), setEnd(p, 1))
 		}, mode)
 		c.Advance(2 * day)
-		if await(t, pid, "end"); slices.Max([]int{s.count("a"), s.count("b"), s.count("d")}) != 1 {
+		await(t, pid, "end")
+		if slices.Max([]int{s.count("a"), s.count("b"), s.count("d")}) != 1 {
 			t.Errorf("the steps are %v", s.calls)
 		}
 	})

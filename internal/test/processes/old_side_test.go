@@ -30,7 +30,7 @@ const (
 
 func (s *switchover) asks(p *process) bool {
 	version := s.version.Load()
-	return version == afterIsNew || version != beforeIsNew && p.IsNew("bank")
+	return version == afterIsNew || (version != beforeIsNew && p.IsNew("bank"))
 }
 
 func (s *switchover) pay(p *process, isNew bool) error {
@@ -79,7 +79,7 @@ func (s *switchover) code(place func(*process, part) error, asks string) part {
 					return err
 				}
 			}
-			return s.pay(p, isNew || (asks == "inside" || asks == "behind a new step") && s.asks(p))
+			return s.pay(p, isNew || ((asks == "inside" || asks == "behind a new step") && s.asks(p)))
 		})
 	}
 }
@@ -116,7 +116,8 @@ func TestOldSideBehindSemaphore(t *testing.T) {
 		s := &switchover{services: newServices()}
 		var isLate atomic.Bool
 		c, _ := startOne(t, func(p *process) error {
-			semaphore, ended := make(chan struct{}, 1), make(chan error, 2)
+			semaphore := make(chan struct{}, 1)
+			ended := make(chan error, 2)
 			go func() {
 				if isLate.Load() {
 					time.Sleep(2 * time.Millisecond)
@@ -200,7 +201,8 @@ func TestRenameInSomeRuns(t *testing.T) {
 					if s.version.Load() == beforeIsNew {
 						return errors.Join(s.note(p, "charge"), s.failing(p, "ship", 1, 5*time.Second))
 					}
-					if p.Sleep("pause", time.Millisecond); runs.Add(1)%2 == parity {
+					p.Sleep("pause", time.Millisecond)
+					if runs.Add(1)%2 == parity {
 						return s.note(p, "pay")
 					}
 					return nil
@@ -208,7 +210,8 @@ func TestRenameInSomeRuns(t *testing.T) {
 				time.Sleep(time.Second)
 				s.version.Store(afterIsNew)
 				crash(c)
-				if s.want(t, 10*time.Second, map[string]int{"pay": 0}); !strings.Contains(failure(t, c, pid), `stored step "charge"`) {
+				s.want(t, 10*time.Second, map[string]int{"pay": 0})
+				if !strings.Contains(failure(t, c, pid), `stored step "charge"`) {
 					t.Error("the process has not stopped")
 				}
 			})

@@ -48,7 +48,8 @@ func change(t *testing.T, c *cajuntest.Cluster, status adminv1.Process_Status, t
 func TestCancel(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		for _, replay := range []bool{false, true} {
-			s, ended := newServices(), make(chan error, 1)
+			s := newServices()
+			ended := make(chan error, 1)
 			call := func(p *process, name string) {
 				_ = p.Step(name, func(_ context.Context, key string) error { s.call(name, key); return nil })
 			}
@@ -201,7 +202,8 @@ func TestDeadProcessShown(t *testing.T) {
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			call := func(name string, works bool) error {
 				return p.Step(name, func(_ context.Context, key string) error {
-					if s.call(name, key); works {
+					s.call(name, key)
+					if works {
 						return nil
 					}
 					return cajun.Final(errors.New("declined"))

@@ -19,7 +19,8 @@ func TestOrderSurvivesKills(t *testing.T) {
 	for _, answers := range []bool{true, false} {
 		t.Run(fmt.Sprint("answers ", answers), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				s, charged := newServices(), make(chan struct{})
+				s := newServices()
+				charged := make(chan struct{})
 				c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 					paid, err := cajun.Step(p, "charge", func(ctx context.Context, key string) (receipt, error) {
 						if s.call("card", key) == 1 {

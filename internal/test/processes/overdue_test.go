@@ -20,7 +20,8 @@ import (
 // TestAttemptsOfABusyActor has an actor whose turns wake the waits of its process all the time.
 func TestAttemptsOfABusyActor(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		s, kind := newServices(), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+		s := newServices()
+		kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 		run := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", cajun.MethodOptions{})
 		tell := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Tell", cajun.MethodOptions{})
 		work := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.BoolValue](kind, "Work", cajun.MethodOptions{})
@@ -35,7 +36,8 @@ func TestAttemptsOfABusyActor(t *testing.T) {
 				_, err := cajun.First(p, "work", func(p *process) error { return s.failing(p, "tool", 1, time.Second) }, stopped)
 				return err
 			})))
-		pid, began := cajun.NewPid(c.Client(), kind, "17"), time.Now()
+		pid := cajun.NewPid(c.Client(), kind, "17")
+		began := time.Now()
 		if err := run.Send(t.Context(), pid, wrapperspb.Int64(1)); err != nil {
 			t.Fatal(err)
 		}

@@ -32,7 +32,8 @@ func TestLowerAtOnceOfCalls(t *testing.T) {
 			t.Fatal(got)
 		}
 		for ended, want := range []int64{4, 4, 5, 6, 6} {
-			if c.Advance(time.Hour); begun.Load() != want {
+			c.Advance(time.Hour)
+			if begun.Load() != want {
 				t.Fatalf("%d processes have begun after %d hours, want %d", begun.Load(), ended+1, want)
 			}
 			if ended == 0 {

@@ -133,7 +133,8 @@ func TestLabelledGoroutinesOfSteps(t *testing.T) {
 					p.Sleep("night", day)
 					return err
 				}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
-				if <-time.After(time.Minute); ends.Load() == 0 { // fake time
+				<-time.After(time.Minute)
+				if ends.Load() == 0 { // fake time
 					t.Error("the run is still in memory")
 				}
 			})

@@ -182,7 +182,8 @@ func TestUnscheduleAfterCrashAndMove(t *testing.T) {
 	for _, name := range []string{"queue", "rate"} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				s, kind := newServices(), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
+				s := newServices()
+				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", queuesOfMethods()[name])
 				c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 					return errors.Join(s.lengthy(p, "charge"), s.note(p, "deliver"))
@@ -211,7 +212,8 @@ func TestCancelBehindResentProcess(t *testing.T) {
 	for _, name := range []string{"queue", "rate"} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				s, kind := newServices(), &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
+				s := newServices()
+				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
 				options := cajun.MethodOptions{Process: true, Queue: queuesOfMethods()[name].Queue, Retry: guarantee.RetryPolicy{MaxAttempts: 2}}
 				method := cajun.NewMethod[*wrappedInt, *wrappedInt](kind, "Book", options)
 				book := replying(func(p *process, n int64) (int64, error) {

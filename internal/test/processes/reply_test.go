@@ -96,7 +96,8 @@ func TestSlowCall(t *testing.T) {
 			p.Sleep("long", 2*time.Minute)
 			return 2 * n, err
 		}, mode)
-		pid, keyed := agent(c.Client(), "a"), func() context.Context { return cajun.WithIdempotencyKey(t.Context(), "k") }
+		pid := agent(c.Client(), "a")
+		keyed := func() context.Context { return cajun.WithIdempotencyKey(t.Context(), "k") }
 		short, cancel := context.WithTimeout(keyed(), 5*time.Second)
 		defer cancel()
 		if _, err := pid.Research(short, number(1)); cajun.OutcomeOf(err) != guarantee.MaybeExecuted {
@@ -105,7 +106,9 @@ func TestSlowCall(t *testing.T) {
 		if _, err := pid.Research(keyed(), number(7)); connect.CodeOf(err) != connect.CodeInvalidArgument {
 			t.Errorf("with another request, the error is %v", err)
 		}
-		again, keyless, local := later(keyed(), pid.Research, 1), later(t.Context(), pid.Research, 2), later(keyed(), agent(c.Node((c.Owner(pid.Pid)+1)%3), "a").Research, 1)
+		again := later(keyed(), pid.Research, 1)
+		keyless := later(t.Context(), pid.Research, 2)
+		local := later(keyed(), agent(c.Node((c.Owner(pid.Pid)+1)%3), "a").Research, 1)
 		time.Sleep(5 * time.Second)
 		restart(c, pid)
 		if got := fmt.Sprint(again(), keyless(), local(), later(keyed(), agent(c.Node(c.Owner(pid.Pid)), "a").Research, 1)()); got != "2422" {
@@ -154,13 +157,15 @@ func TestEachEndIsAnswered(t *testing.T) {
 		for _, hasParent := range []bool{false, true} {
 			t.Run(fmt.Sprint(want, " ", hasParent), func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
-					c, began := startAgents(t, ask, end.child, mode), time.Now()
+					c := startAgents(t, ask, end.child, mode)
+					began := time.Now()
 					method := agent(c.Client(), "child").Research
 					if hasParent {
 						method = agent(c.Client(), "parent").Plan
 					}
 					result := later(t.Context(), method, 1)
-					if time.Sleep(5 * time.Second); end.act != nil {
+					time.Sleep(5 * time.Second)
+					if end.act != nil {
 						if err := end.act(t.Context(), c); err != nil {
 							t.Fatal(err)
 						}

@@ -74,7 +74,8 @@ func TestRefusedResultIsADeadLetter(t *testing.T) {
 
 // TestTextOfFinalErrors checks the code, the text and the number of details that a process gets from steps and turns.
 func TestTextOfFinalErrors(t *testing.T) {
-	final, no := cajun.Final, errors.New("no")
+	final := cajun.Final
+	no := errors.New("no")
 	gone := connect.NewError(connect.CodeNotFound, "gone").WithDetail(&connect.ErrorDetail{Type: "shop.v1.Hint"})
 	busy := connect.NewError(connect.CodeAborted, "busy")
 	cases := map[string]error{

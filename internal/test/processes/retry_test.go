@@ -182,7 +182,8 @@ func TestQueueAdmitsRetryBesideStep(t *testing.T) {
 				tool := func(name string) func(*process) error {
 					return func(p *process) error {
 						return p.Step(name, func(_ context.Context, key string) error {
-							if time.Sleep(time.Second); s.call(name, key) > 1 {
+							time.Sleep(time.Second)
+							if s.call(name, key) > 1 {
 								return nil
 							} else if c.closes > 0 && name == "a" {
 								return cajun.RetryAllIn(errBusy, c.closes)
@@ -232,7 +233,8 @@ func TestRetriesOfStepsInSteps(t *testing.T) {
 			}, mode)
 			s.want(t, 9*time.Second, map[string]int{"inner": 1, "outer": c.outer})
 			await(t, pid, "end")
-			if s.want(t, 0, map[string]int{"inner": 1 + c.inner, "model": 1}); c.goroutines == 0 { // otherwise a new run repeats the attempt
+			s.want(t, 0, map[string]int{"inner": 1 + c.inner, "model": 1})
+			if c.goroutines == 0 { // otherwise a new run repeats the attempt
 				s.want(t, 0, map[string]int{"outer": 1 + c.outer})
 			}
 		}

@@ -195,7 +195,8 @@ func TestLateGoroutineAfterCrash(t *testing.T) {
 // TestCancelAfterCrashBehindSleep has a deferred step that begins after the sleep has ended. A cancellation must not end that sleep again.
 func TestCancelAfterCrashBehindSleep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		y, cancelled := &payment{attempts: make(chan any, 100)}, make(chan struct{})
+		y := &payment{attempts: make(chan any, 100)}
+		cancelled := make(chan struct{})
 		c, pid := startOne(t, func(p *process) error {
 			if y.hasCrashed.Load() {
 				<-cancelled
@@ -214,7 +215,8 @@ func TestCancelAfterCrashBehindSleep(t *testing.T) {
 			t.Error(err)
 		}
 		close(cancelled)
-		if time.Sleep(time.Minute); len(y.attempts) > 0 {
+		time.Sleep(time.Minute)
+		if len(y.attempts) > 0 {
 			t.Errorf("the first attempt has got %v, and one after the cancellation %v", first, <-y.attempts)
 		}
 		wantNoProcess(t, c, pid)

@@ -28,7 +28,8 @@ func TestSelectThatReturns(t *testing.T) {
 			return errors.Join(play(p, s, "~w ~v"), setEnd(p, 1))
 		}, mode)
 		c.Advance(3 * day)
-		if await(t, pid, "end"); s.count("cancel") > 0 {
+		await(t, pid, "end")
+		if s.count("cancel") > 0 {
 			t.Error("the other branch has run")
 		}
 	})
@@ -39,7 +40,8 @@ func TestSelectBetweenReadyChannels(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
-			a, b := make(chan error, 1), make(chan error, 1)
+			a := make(chan error, 1)
+			b := make(chan error, 1)
 			go func() { a <- s.note(p, "a") }()
 			go func() { p.Sleep("pause", 10*time.Millisecond); b <- s.note(p, "b") }()
 			if err := p.Step("slow", func(context.Context, string) error { time.Sleep(time.Second); return nil }); err != nil {
@@ -96,7 +98,8 @@ func TestSelect(t *testing.T) {
 		for _, crashes := range []bool{false, true} {
 			s := newServices()
 			c, pid := startOne(t, func(p *process) error {
-				answered, late := make(chan bool, 1), make(chan bool, 1)
+				answered := make(chan bool, 1)
+				late := make(chan bool, 1)
 				go func() { _, ok := cajun.Wait(p, "answer", day, approved); answered <- ok }()
 				go func() { p.Sleep("deadline", time.Hour); late <- true }()
 				select {
@@ -126,7 +129,8 @@ func TestSelect(t *testing.T) {
 				sleeps(t, c, pid)
 				c.Advance(day)
 			}
-			if await(t, pid, "end"); s.count("cancel") > 0 {
+			await(t, pid, "end")
+			if s.count("cancel") > 0 {
 				t.Error("a later run has taken the other branch")
 			}
 		}
@@ -172,7 +176,8 @@ func TestFirst(t *testing.T) {
 					var yes bool
 					first, err := cajun.First(p, "decision",
 						func(p *process) error {
-							if yes, _ = cajun.Wait(p, "answer", cajun.NoLimit, approved); isDown.Load() {
+							yes, _ = cajun.Wait(p, "answer", cajun.NoLimit, approved)
+							if isDown.Load() {
 								time.Sleep(100 * time.Millisecond)
 							}
 							return nil
@@ -196,7 +201,8 @@ func TestFirst(t *testing.T) {
 					return setEnd(p, first)
 				}, mode)
 				time.Sleep(5 * time.Second)
-				if isDown.Store(c.pauses); c.answers {
+				isDown.Store(c.pauses)
+				if c.answers {
 					answer(t, pid, true)
 				}
 				if c.pauses {

@@ -101,7 +101,8 @@ func (f *forest) Write(line []byte) (int, error) {
 
 // Turn sometimes changes the limits of the queue, or cancels processes of the actor, perhaps its own.
 func (f *forest) Turn(ctx context.Context, o *order, _ string, _ bool) (isStored func() bool, err error) {
-	id, key := f.turns.Add(1), o.self.Key()
+	id := f.turns.Add(1)
+	key := o.self.Key()
 	switch own := grove(o.self, key); f.chance.IntN(24) {
 	case 0, 1, 2:
 		err = cajun.QueueOfCall(own.Twig).SetLimits(ctx, cajun.QueueLimits{AtOnce: f.chance.IntN(4), Rate: 1 + f.chance.IntN(20), Per: time.Second})
@@ -228,7 +229,8 @@ func TestCrashInDeferredStepOfLoser(t *testing.T) {
 
 func playForest(t *testing.T, n uint64) {
 	random := func(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(n, stream)) }
-	r, stores := random(0), faults.NewStores(seed.New(n, 1))
+	r := random(0)
+	stores := faults.NewStores(seed.New(n, 1))
 	f := &forest{t: t, chance: seed.New(n, 2), began: time.Now(), events: make(chan struct{})}
 	f.ledger = trees.New(trees.Settings{Keys: []string{"a", "b", "c"}[r.IntN(3):], HasMoreKeys: true, SeesFaults: true, Note: f.note,
 		Unit: faults.Pick(r, time.Millisecond, 10*time.Millisecond, 100*time.Millisecond)})

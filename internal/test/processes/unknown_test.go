@@ -165,7 +165,9 @@ func (f format3) Commit(ctx context.Context, commits []state.Commit) error {
 		commits[i].Put = nil
 		for _, row := range c.Put {
 			if task := new(statev1.StoredTask); strings.HasPrefix(row.Name, "s/") && proto.Unmarshal(row.Value, task) == nil {
-				if task.Step.Strand, task.Step.Site = 0, 0; task.Step.Failures > 0 && task.Step.EndedNanos == 0 {
+				task.Step.Strand = 0
+				task.Step.Site = 0
+				if task.Step.Failures > 0 && task.Step.EndedNanos == 0 {
 					continue
 				}
 				row.Value, _ = proto.Marshal(task)
@@ -190,20 +192,23 @@ func TestReplacedStepWasRunning(t *testing.T) {
 						name = "new"
 					}
 					return errors.Join(p.Step(name, func(ctx context.Context, key string) error {
-						if s.call(name, key); !deployed.Load() {
+						s.call(name, key)
+						if !deployed.Load() {
 							<-ctx.Done()
 						}
 						return ctx.Err()
 					}), setEnd(p, 1))
 				}, mode)
 				time.Sleep(time.Second)
-				if deployed.Store(true); drains {
+				deployed.Store(true)
+				if drains {
 					c.Add()
 					_ = c.Node(0).Drain(t.Context())
 				} else {
 					crash(c)
 				}
-				if await(t, pid, "end"); fmt.Sprint(s.calls) != want {
+				await(t, pid, "end")
+				if fmt.Sprint(s.calls) != want {
 					t.Errorf("drain %v: the steps are %v, want %s", drains, s.calls, want)
 				}
 			}
@@ -249,7 +254,8 @@ func TestChangedBranches(t *testing.T) {
 			}, mode)
 			sleeps(t, c, pid)
 			code.Store(changed)
-			if c.Advance(day + time.Second); !strings.Contains(failure(t, c, pid), want) {
+			c.Advance(day + time.Second)
+			if !strings.Contains(failure(t, c, pid), want) {
 				t.Errorf("the reason is %q, want %q", failure(t, c, pid), want)
 			}
 		}
@@ -274,7 +280,8 @@ func TestChangedLosers(t *testing.T) {
 			}, mode)
 			sleeps(t, c, pid)
 			code.Store(changed)
-			if c.Advance(day + time.Second); s.called() != "a end" {
+			c.Advance(day + time.Second)
+			if s.called() != "a end" {
 				t.Errorf("%q has called %q; the failure is %q", changed, s.called(), failure(t, c, pid))
 			}
 		}
@@ -348,7 +355,8 @@ func TestOtherOrderIsNoDeployment(t *testing.T) {
 			all.Wait()
 		},
 		"semaphore and channel": func(do func(string)) {
-			places, results := make(chan bool, 2), make(chan bool, len(items))
+			places := make(chan bool, 2)
+			results := make(chan bool, len(items))
 			for item := range items {
 				go func() {
 					places <- true
@@ -362,7 +370,8 @@ func TestOtherOrderIsNoDeployment(t *testing.T) {
 			}
 		},
 		"workers": func(do func(string)) {
-			work, done := make(chan string, len(items)), make(chan bool, 3)
+			work := make(chan string, len(items))
+			done := make(chan bool, 3)
 			for item := range items {
 				work <- item
 			}
@@ -408,7 +417,8 @@ func TestBranchAddedBeforeOtherBranches(t *testing.T) {
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			var all sync.WaitGroup
-			if all.Go(func() { _ = s.note(p, "a") }); deployed.Load() {
+			all.Go(func() { _ = s.note(p, "a") })
+			if deployed.Load() {
 				all.Go(func() { _ = s.note(p, "fee") })
 			}
 			all.Wait()
@@ -478,7 +488,8 @@ func TestOlderCodeStopsAtNewSide(t *testing.T) {
 				} else {
 					until(t, "the stop or the step", func() bool { return strings.Contains(failure(t, cluster, pid), "stopped") || s.count("old") > 0 })
 				}
-				ran, reason := strings.Join(slices.Sorted(maps.Keys(s.calls)), " "), failure(t, cluster, pid)
+				ran := strings.Join(slices.Sorted(maps.Keys(s.calls)), " ")
+				reason := failure(t, cluster, pid)
 				if ran != c.ran || !strings.Contains(reason, c.stops) || (reason == "") != (c.stops == "") {
 					t.Errorf("the steps %q have run, and the reason is %q", ran, reason)
 				}

@@ -80,7 +80,7 @@ func (r *payroll) renames(p *process, effect, person string) bool {
 	case "one":
 		return r.effects()[0] == effect+person
 	}
-	return r.change == "all" || r.change == "second" && effect == "pay "
+	return r.change == "all" || (r.change == "second" && effect == "pay ")
 }
 
 func (r *payroll) effects() []string {
@@ -139,14 +139,16 @@ func (r *payroll) check(t *testing.T, mode cajun.Option, effects int, code part)
 	c.Restart(0)
 	if r.change == "none" || r.change == "IsNew" {
 		time.Sleep(time.Minute + 2*time.Second*time.Duration(len(r.people)))
-		if wantNoProcess(t, c, pid); r.count() != 2*len(r.people) {
+		wantNoProcess(t, c, pid)
+		if r.count() != 2*len(r.people) {
 			t.Errorf("the effects are %v", r.effects())
 		}
 		return
 	}
 	until(t, "the stop", func() bool { return failure(t, c, pid) != "" })
 	time.Sleep(time.Duration(thorough.Rounds(2, 40)) * time.Second) // for some retries
-	all, reason := slices.Sorted(slices.Values(r.effects())), failure(t, c, pid)
+	all := slices.Sorted(slices.Values(r.effects()))
+	reason := failure(t, c, pid)
 	if len(slices.Compact(slices.Clone(all))) != len(all) || !strings.Contains(reason, "unknown step") {
 		t.Errorf("the effects are %v, and the reason is %q", all, reason)
 	}
@@ -322,7 +324,8 @@ func TestIsNewInMap(t *testing.T) {
 			}
 			return errors.Join(err, setEnd(p, 1))
 		}, mode)
-		if await(t, pid, "end"); r.count() != len(r.people) {
+		await(t, pid, "end")
+		if r.count() != len(r.people) {
 			t.Errorf("the effects are %v", r.effects())
 		}
 	})
@@ -359,12 +362,14 @@ func TestIsNewBehindInsertedStep(t *testing.T) {
 				c, _ := startOne(t, func(p *process) error {
 					return within(p, func(p *process) error {
 						if isDeployed.Load() {
-							if _ = rest(p); p.IsNew("refund") {
+							_ = rest(p)
+							if p.IsNew("refund") {
 								return d.step(p, "refund", 0)
 							}
 						}
 						return p.Step("void", func(_ context.Context, key string) error {
-							if d.write("void", key); !isDeployed.Load() {
+							d.write("void", key)
+							if !isDeployed.Load() {
 								return cajun.RetryIn(errBusy, 10*time.Second)
 							}
 							d.write("again", "")
@@ -388,11 +393,13 @@ func TestIsNewAfterCrashInAll(t *testing.T) {
 		var isDeployed atomic.Bool
 		c, pid := startOne(t, func(p *process) error {
 			return errors.Join(cajun.All(p, "all", 2, each(3, func(p *process, i int) error {
-				if time.Sleep(time.Duration(i) * 100 * time.Millisecond); isDeployed.Load() && p.IsNew("bank") {
+				time.Sleep(time.Duration(i) * 100 * time.Millisecond)
+				if isDeployed.Load() && p.IsNew("bank") {
 					return s.note(p, fmt.Sprint("new", i))
 				}
 				return p.Step(fmt.Sprint("old", i), func(ctx context.Context, key string) error {
-					if s.call(fmt.Sprint("old", i), key); !isDeployed.Load() {
+					s.call(fmt.Sprint("old", i), key)
+					if !isDeployed.Load() {
 						<-ctx.Done()
 					}
 					return ctx.Err()
@@ -403,7 +410,8 @@ func TestIsNewAfterCrashInAll(t *testing.T) {
 		c.Kill(0)
 		isDeployed.Store(true)
 		c.Restart(0)
-		if await(t, pid, "end"); s.called() != "new2 old0 old1" {
+		await(t, pid, "end")
+		if s.called() != "new2 old0 old1" {
 			t.Errorf("the steps are %s", s.called())
 		}
 	})

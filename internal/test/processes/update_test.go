@@ -19,7 +19,8 @@ import (
 // TestPause starts the nodes of a cluster again with WithPause. Its processes wait until an operator ends the pause.
 func TestPause(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		meta, records := memmeta.New(), memstate.New()
+		meta := memmeta.New()
+		records := memstate.New()
 		defer meta.Close()
 		defer records.Close()
 		ran := make(chan bool, 10)
@@ -63,7 +64,9 @@ func TestPause(t *testing.T) {
 // although its actor, its method and its step have the same names.
 func TestKeysAfterRestore(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		keys, works, records := make(chan string, 1000), make(chan bool), memstate.New()
+		keys := make(chan string, 1000)
+		works := make(chan bool)
+		records := memstate.New()
 		defer records.Close()
 		run := func(opts ...cajun.Option) (*cajun.Node, error) {
 			return cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(records),

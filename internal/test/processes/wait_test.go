@@ -91,7 +91,8 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 			return nil
 		})), cajun.WithProcessReplay(false))
 	client := c.Client()
-	before, began := runtime.NumGoroutine(), time.Now()
+	before := runtime.NumGoroutine()
+	began := time.Now()
 	var all sync.WaitGroup
 	for w := range 50 {
 		all.Go(func() {

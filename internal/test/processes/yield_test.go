@@ -69,11 +69,13 @@ func TestRateHoldsBesideBlockedBranch(t *testing.T) {
 // TestCrashesCountBesideRatedRetry has a step that kills its node, while the rate lets the retry of another one wait.
 func TestCrashesCountBesideRatedRetry(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		s, kills := newServices(), make(chan struct{})
+		s := newServices()
+		kills := make(chan struct{})
 		c := startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
 			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 1000, time.Second) }, func(p *process) error {
 				return p.Step("poison", func(ctx context.Context, _ string) error {
-					if spend(ctx, 3*time.Second); ctx.Err() == nil {
+					spend(ctx, 3*time.Second)
+					if ctx.Err() == nil {
 						kills <- struct{}{}
 					}
 					<-ctx.Done()

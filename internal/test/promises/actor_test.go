@@ -36,7 +36,8 @@ func isCell(key string) bool { return strings.Contains(key, "/cell") }
 func (w *world) hosts(machine int) cajun.Option {
 	shared := func() *world { return w }
 	construct := func(a *actor) (*actor, error) {
-		a.world, a.machine = shared, machine
+		a.world = shared
+		a.machine = machine
 		for _, f := range w.constructors {
 			f(a)
 		}
@@ -91,26 +92,31 @@ func (a *actor) work(ctx context.Context, m *promisesv1.Request) error {
 
 // execute records a run, and follows its plan.
 func (r *run) execute(ctx context.Context) (err error) {
-	w, q := r.w, r.request
+	w := r.w
+	q := r.request
 	deadline, hasDeadline := ctx.Deadline()
 	r.isHurried = hasDeadline && time.Until(deadline) < time.Second
 	w.locked(func() {
-		if r.id, w.runs = w.note("", r), append(w.runs, r); q != nil {
-			q.runs, w.latest = append(q.runs, r), r
+		r.id, w.runs = w.note("", r), append(w.runs, r)
+		if q != nil {
+			q.runs = append(q.runs, r)
+			w.latest = r
 		}
 		if a := r.actor; a != nil && !r.isHook {
-			a.first, a.latest = cmp.Or(a.first, r.id), r.id
+			a.first = cmp.Or(a.first, r.id)
+			a.latest = r.id
 		}
 	})
 	err = errors.New("a panic")
 	defer w.locked(func() {
-		r.ended, r.err = w.note("end of run", r.id), err
-		if isLate := errors.Is(ctx.Err(), context.DeadlineExceeded); q != nil && (isLate || err != nil && !isUndo(err)) {
+		r.ended = w.note("end of run", r.id)
+		r.err = err
+		if isLate := errors.Is(ctx.Err(), context.DeadlineExceeded); q != nil && (isLate || (err != nil && !isUndo(err))) {
 			q.failures++
 		}
 	})
 	// A quiet run of an empty cell would store the defaults of its constructor, without a trace of the reason.
-	if q != nil && (q.isWork || isCell(r.key) && (!r.plan.isQuiet || r.saw == nil)) {
+	if q != nil && (q.isWork || (isCell(r.key) && (!r.plan.isQuiet || r.saw == nil))) {
 		if err := r.mark(ctx); err != nil {
 			return err
 		}

@@ -65,7 +65,7 @@ func (a *actor) Get(ctx context.Context, m *promisesv1.Request) (*promisesv1.Rep
 
 // request draws a call of an actor. Each use needs a copy.
 func (d draft) request(to string) request {
-	if d = d.called(to); d.reads || isCell(to) && d.IntN(4) == 0 {
+	if d = d.called(to); d.reads || (isCell(to) && d.IntN(4) == 0) {
 		d.reads = true
 		return request{way: wayGet, to: to, plan: d.plan()}
 	}
@@ -95,7 +95,8 @@ func callStep(model request) *step {
 // call makes a call, and records it.
 func call(ctx context.Context, from agent, q *request) error {
 	w, caller := from.sign(q)
-	m, method := w.begin(q), promisesv1cajun.NewCellPid(caller, q.to).Do
+	m := w.begin(q)
+	method := promisesv1cajun.NewCellPid(caller, q.to).Do
 	if q.way == wayGet {
 		m.Number, method = 0, promisesv1cajun.NewCellPid(caller, q.to).Get
 	} else if !isCell(q.to) {
@@ -141,7 +142,7 @@ func (w *world) checkCalls() {
 		if q.reply != nil && q.key == "" {
 			w.expect(repliesAreOwn, !q.isReplay() && q.reply.plan == q.plan, "%v has got %v", q, q.reply)
 		}
-		if q.ended == 0 || q.from != nil && q.from.transaction == nil {
+		if q.ended == 0 || (q.from != nil && q.from.transaction == nil) {
 			continue
 		}
 		if w.isCalm() {
@@ -156,7 +157,7 @@ func (w *world) checkCalls() {
 // hasReason reports whether the program explains the error of a request.
 func (w *world) hasReason(q *request) bool {
 	// Shared plans do not know their callers, so they may call one of them.
-	return q.hasTimeout || q.from != nil && q.from.isHurried || says(q.err, "would wait for itself") ||
+	return q.hasTimeout || (q.from != nil && q.from.isHurried) || says(q.err, "would wait for itself") ||
 		slices.ContainsFunc(w.reasons, func(explains func(*request) bool) bool { return explains(q) })
 }
 

@@ -16,7 +16,8 @@ func (catalog) DeadLetters() feature {
 	return feature{25, []promise{lettersStay}, func(w *world, _ *rand.Rand) {
 		var isMended atomic.Bool
 		w.addWork(1, func(d draft) (string, func(context.Context, agent) error) {
-			to, p := d.cell(), d.planOf(failStep(func() bool { return !isMended.Load() }, false))
+			to := d.cell()
+			p := d.planOf(failStep(func() bool { return !isMended.Load() }, false))
 			return "Try " + to, func(ctx context.Context, from agent) error {
 				q := &request{way: "Try", to: to, plan: p}
 				q.mayLack = func() bool {

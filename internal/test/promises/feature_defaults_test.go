@@ -24,7 +24,8 @@ func (catalog) Defaults() feature {
 		})
 		hasOnlyDefaults := map[string]bool{}
 		w.store.observers = append(w.store.observers, func(c state.Commit, now moment) {
-			key, s := c.Actor.Key, w.store.states[c.Actor.Key]
+			key := c.Actor.Key
+			s := w.store.states[c.Actor.Key]
 			if s != nil && s.GetLast() == 0 && !hasOnlyDefaults[key] && !w.mayStartProcess(key) {
 				w.expect(readsStoreNothing, s.GetDefaults() == nil, "commit %v stores %s after %v", now, key, w.latestOf(key))
 			}
@@ -35,7 +36,7 @@ func (catalog) Defaults() feature {
 
 // mayStartProcess reports whether the start of a process is on its way to a cell. That is a turn with an effect, but without a run.
 func (w *world) mayStartProcess(key string) bool {
-	return w.ledger != nil && w.ledger.MayStart(key) || slices.ContainsFunc(w.requests, func(q *request) bool {
+	return (w.ledger != nil && w.ledger.MayStart(key)) || slices.ContainsFunc(w.requests, func(q *request) bool {
 		return q.to == key && (q.way == wayFlow || q.way == wayJob) && q.effect() == nil
 	})
 }

@@ -26,7 +26,7 @@ func (catalog) Deletion() feature {
 				w.locked(func() { r.deletes = true })
 				err := cmp.Or(r.mark(ctx), r.prove(ctx), r.actor.self.Delete(ctx))
 				if w.has["sagas"] && (says(err, "would lose its compensations") ||
-					r.request != nil && r.request.undoesBranch && says(err, "only a branch has ended")) {
+					(r.request != nil && r.request.undoesBranch && says(err, "only a branch has ended"))) {
 					w.locked(func() { r.deletes = false }) // the other checks now expect that the cell stays
 					return nil
 				}

@@ -19,7 +19,7 @@ func (catalog) Errors() feature {
 			}
 			return failStep(d.failures(), hasPanics && d.actor != "" && d.IntN(3) == 0)
 		})
-		w.reasons = append(w.reasons, func(q *request) bool { return failedRun(q.err) != 0 || hasPanics && says(q.err, "panicked") })
+		w.reasons = append(w.reasons, func(q *request) bool { return failedRun(q.err) != 0 || (hasPanics && says(q.err, "panicked")) })
 	}}
 }
 
@@ -51,7 +51,8 @@ func (catalog) Timeouts() feature {
 			if !ok || d.reads {
 				return nil
 			}
-			model, limit := d.request(to), d.someTime(4)
+			model := d.request(to)
+			limit := d.someTime(4)
 			model.hasTimeout = true
 			inner := callStep(model)
 			return &step{text: "hurried " + inner.text, do: func(ctx context.Context, r *run) error {

@@ -67,7 +67,8 @@ type gauge struct {
 func (g *gauge) set(a *actor, isInMemory bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.actors[a.self.Key()] = true; !isInMemory {
+	g.actors[a.self.Key()] = true
+	if !isInMemory {
 		delete(g.actors, a.self.Key())
 	}
 }

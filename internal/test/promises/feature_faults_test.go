@@ -51,9 +51,10 @@ func (catalog) Faults() feature {
 func (w *world) admit(f faults.Fault) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	isCut, isStorm := f.Kind == faults.Partition || f.Kind == faults.Lose, f.Kind == faults.Store && f.Trouble.Metadata > 0
+	isCut := f.Kind == faults.Partition || f.Kind == faults.Lose
+	isStorm := f.Kind == faults.Store && f.Trouble.Metadata > 0
 	mayCrash := f.Kind == faults.Kill || f.Kind == faults.Pause || isStorm
-	if isCut && w.nodes == 1 || mayCrash && w.crashes == mostCrashes {
+	if (isCut && w.nodes == 1) || (mayCrash && w.crashes == mostCrashes) {
 		return false
 	}
 	if mayCrash {

@@ -10,7 +10,8 @@ import (
 func (catalog) Goroutines() feature {
 	return feature{40, nil, func(w *world, _ *rand.Rand) {
 		w.addStep(1, func(d draft) *step {
-			a, b := drawCall(d), drawCall(d)
+			a := drawCall(d)
+			b := drawCall(d)
 			if a == nil || b == nil {
 				return nil
 			}

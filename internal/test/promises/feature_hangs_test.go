@@ -79,7 +79,8 @@ func (h *hang) overlaps(q *request) bool {
 
 // block returns when the node has abandoned the run, and its actor has answered another call.
 func (h *hang) block(ctx context.Context, hasOperator bool) {
-	r, w := h.run, h.run.w
+	r := h.run
+	w := h.run.w
 	deadline, _ := ctx.Deadline()
 	time.Sleep(max(time.Until(deadline), cajun.DefaultCallTimeout) + time.Second)
 
@@ -90,7 +91,8 @@ func (h *hang) block(ctx context.Context, hasOperator bool) {
 	}
 
 	// The other hang of the history may hold the same actor next.
-	c, answers := w.newClient(-1), false
+	c := w.newClient(-1)
+	answers := false
 	for began := time.Now(); !answers && time.Since(began) < 7*time.Minute; time.Sleep(time.Second) {
 		q := &request{way: wayDo, to: r.key, plan: c.planOf(), hasTimeout: true}
 		answers = call(context.Background(), c, q) == nil

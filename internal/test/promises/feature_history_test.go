@@ -40,7 +40,8 @@ func (w *world) readHistory(ctx context.Context, key, field string) (changes []*
 		for _, e := range page.GetEntries() {
 			changes = append(changes, e.GetChanges()...)
 		}
-		if r.PageToken = page.GetNextPageToken(); r.GetPageToken() == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.GetPageToken() == "" {
 			return changes, err
 		}
 	}

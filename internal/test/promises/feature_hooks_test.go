@@ -31,9 +31,11 @@ func (catalog) Hooks() feature {
 		budget.Store(150)
 		d := draft{Rand: seed.New(w.seed, r.Uint64()).Rand, w: w, partner: faults.Pick(r, "", w.cells[0], w.cells[2], w.cells[2])}
 		// neighbours has the run of the instance that is next to each hook. If that is stored, no undo has dropped the hook's message.
-		neighbours, greeted := map[*run]*moment{}, map[*run]bool{}
+		neighbours := map[*run]*moment{}
+		greeted := map[*run]bool{}
 		hook := func(name string, neighbour func(*actor) *moment) func(context.Context, *actor) {
-			calls, sends := r.IntN(4) > 0, r.IntN(4) > 0
+			calls := r.IntN(4) > 0
+			sends := r.IntN(4) > 0
 			return func(ctx context.Context, a *actor) {
 				if a.self.Key() != notary && w.isLoaded.Load() && (calls || sends) && budget.Add(-1) > 0 {
 					r := &run{w: w, caller: a.self, actor: a, key: a.self.Key(), isHook: true, plan: d.planOf(drawHook(d, name, calls, sends))}
@@ -69,7 +71,8 @@ func isSentByHook(q *request) bool { return q.way == wayHookTell && q.err == nil
 // checkGreetings checks the state in a commit against the messages of the hooks that have changed it.
 func (w *world) checkGreetings(c state.Commit, now moment, greeted map[*run]bool) {
 	for _, row := range c.Put {
-		task, m := new(statev1.StoredTask), new(promisesv1.Request)
+		task := new(statev1.StoredTask)
+		m := new(promisesv1.Request)
 		if proto.Unmarshal(row.Value, task) != nil || task.GetMessage().GetMethod() != "Tell" || proto.Unmarshal(task.GetMessage().GetPayload(), m) != nil {
 			continue
 		}

@@ -40,7 +40,9 @@ type erasure struct{ began, ended moment }
 func (catalog) Imports() feature {
 	return feature{40, []promise{importsEnd, heldWorkWaits, repairsStay, linesRunOnce, erasuresHold}, func(w *world, _ *rand.Rand) {
 		w.holds = map[string][]*hold{}
-		busy, repaired, erased := new(sync.Map), map[string]*promisesv1.CellState{}, map[string]erasure{}
+		busy := new(sync.Map)
+		repaired := map[string]*promisesv1.CellState{}
+		erased := map[string]erasure{}
 		erase := func(ctx context.Context, key string) error { return w.erase(ctx, key, erased) }
 		w.addOperation(1, callLines)
 		w.addOperation(2, func(ctx context.Context, c *client) {
@@ -53,7 +55,8 @@ func (catalog) Imports() feature {
 			w.locked(func() { w.expect(importsEnd, err == nil, "%s: %v", key, err) })
 		})
 		w.store.observers = append(w.store.observers, func(c state.Commit, now moment) {
-			key, s := c.Actor.Key, w.store.states[c.Actor.Key]
+			key := c.Actor.Key
+			s := w.store.states[c.Actor.Key]
 			if before := repaired[key]; before.GetRepaired() != 0 && s.GetLast() != 0 && w.continues(s, before) {
 				w.expect(repairsStay, s.GetRepaired() >= before.GetRepaired(), "commit %v stores {%v} after {%v}", now, s, before)
 			}
@@ -88,7 +91,7 @@ func (w *world) mayBeHeld(work, call *request) bool {
 func (w *world) checkHolds() {
 	for _, q := range w.requests {
 		r := q.effect()
-		if !q.isWork || r == nil || q.way == wayHint || q.from != nil && (q.way == wayTell || q.way == wayHookTell || q.way == waySendAll || q.way == "Try") {
+		if !q.isWork || r == nil || q.way == wayHint || (q.from != nil && (q.way == wayTell || q.way == wayHookTell || q.way == waySendAll || q.way == "Try")) {
 			continue
 		}
 		for _, h := range w.holds[q.to] {
@@ -99,7 +102,8 @@ func (w *world) checkHolds() {
 
 // callLines gives the lines of a file to some cells. Each line is a request, so storedOnce finds a second effect.
 func callLines(ctx context.Context, c *client) {
-	w, file := c.w, []byte("key,plan,number\n")
+	w := c.w
+	file := []byte("key,plan,number\n")
 	lines := make([]*request, 2+c.IntN(5))
 	for i := range lines {
 		d := c.called(c.cell())
@@ -126,7 +130,9 @@ func callLines(ctx context.Context, c *client) {
 
 // restore holds a cell, and mostly replaces it by its export. The cell is closed meanwhile, so nothing is lost.
 func (c *client) restore(ctx context.Context, key string) error {
-	w, h, run := c.w, &hold{ended: math.MaxInt64}, c.Uint64()|1
+	w := c.w
+	h := &hold{ended: math.MaxInt64}
+	run := c.Uint64() | 1
 	w.locked(func() { h.began, w.holds[key] = w.note("an operator holds", key), append(w.holds[key], h) })
 	if err := w.makeStep(ctx, key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_HOLD, Run: run}); err != nil {
 		return err
@@ -213,9 +219,10 @@ func (w *world) inspectErasure(ctx context.Context, key string, e erasure) {
 			return
 		}
 		c := changes[0]
-		isErased, isKept := c.GetNew() == mark && (c.Old == nil || c.GetOld() == mark), c.GetNew() == fmt.Sprint(r.id)
+		isErased := c.GetNew() == mark && (c.Old == nil || c.GetOld() == mark)
+		isKept := c.GetNew() == fmt.Sprint(r.id)
 		// With faults, an attempt that has timed out may still arrive.
-		w.expect(erasuresHold, isErased && (r.id < e.ended || !w.isCalm()) || isKept && r.id > e.began,
+		w.expect(erasuresHold, (isErased && (r.id < e.ended || !w.isCalm())) || (isKept && r.id > e.began),
 			"%v has {%v} after the erasure from %v to %v", r, c, e.began, e.ended)
 	}
 }

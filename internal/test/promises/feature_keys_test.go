@@ -57,7 +57,8 @@ func repeatCall(ctx context.Context, c *client) {
 	to := c.target()
 	model := request{way: wayDo, to: to, plan: c.called(to).plan(), key: fmt.Sprint("key ", c.Uint64())}
 	for _, q := range []request{model, model} {
-		if _ = call(ctx, c, &q); c.machine >= 0 {
+		_ = call(ctx, c, &q)
+		if c.machine >= 0 {
 			engine.PartsOf(c.node().Runtime()).Actors().PruneKeys(ctx)
 		}
 	}

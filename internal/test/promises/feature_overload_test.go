@@ -42,7 +42,8 @@ func (catalog) Overload() feature {
 }
 
 func (c *client) burst() {
-	w, d := c.w, c.draft
+	w := c.w
+	d := c.draft
 	w.stores.SetPace(60*time.Millisecond, w.commit)
 	defer w.stores.SetPace(w.commit, w.commit/8)
 	var calls sync.WaitGroup

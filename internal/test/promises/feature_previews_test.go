@@ -43,7 +43,9 @@ func (catalog) Previews() feature {
 }
 
 func (w *world) checkEffect(q *request, effect *cajun.Effect) {
-	runs, want, shown := q.reply.tree(false), map[string]int64{}, map[string]int64{}
+	runs := q.reply.tree(false)
+	want := map[string]int64{}
+	shown := map[string]int64{}
 	slices.SortFunc(runs, func(a, b *run) int { return cmp.Compare(a.id, b.id) })
 	for _, r := range runs {
 		if r.deletes {

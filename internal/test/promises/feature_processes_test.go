@@ -53,9 +53,11 @@ func drawProcess(d draft) (string, func(context.Context, agent) error) {
 	first := d.plan(&step{text: "first turn", do: func(ctx context.Context, r *run) error {
 		return submit(ctx, r, newRequest(wayTurn, second), func(cajun.Caller, *promisesv1.Request) error { return nil })
 	}})
-	by, method := wayFlow, promisesv1cajun.CellPid.Flow
+	by := wayFlow
+	method := promisesv1cajun.CellPid.Flow
 	if d.IntN(2) == 0 {
-		by, method = wayJob, promisesv1cajun.CellPid.Job
+		by = wayJob
+		method = promisesv1cajun.CellPid.Job
 	}
 	return fmt.Sprint(by, " ", d.actor), func(ctx context.Context, from agent) error { return send(ctx, from, newRequest(by, first), method) }
 }

@@ -54,7 +54,8 @@ func (catalog) Queries() feature {
 		})
 		w.checks = append(w.checks, func() {
 			for r, q := range queries {
-				if w.checkStored(q); r.transaction != nil && (r.stored != 0 && isCell(r.key) || w.isCalm()) {
+				w.checkStored(q)
+				if r.transaction != nil && ((r.stored != 0 && isCell(r.key)) || w.isCalm()) {
 					w.checkEarlierTurns(r, queries)
 				}
 			}
@@ -88,7 +89,7 @@ func (w *world) checkEarlierTurns(r *run, queries map[*run]*query) {
 	for _, turn := range w.runs {
 		// A turn that has run no query, and has changed only other actors, does not count.
 		if turn.id >= r.id || turn.key != r.key || turn.transaction == nil || turn.transaction == r.transaction ||
-			!turn.isMarked && queries[turn] == nil {
+			(!turn.isMarked && queries[turn] == nil) {
 			continue
 		}
 		for _, change := range turn.tree(false) {

@@ -54,7 +54,8 @@ func drawRowChange(d draft) *step {
 		return nil
 	}
 	key := d.cell()
-	text, change := "append", appendEntry
+	text := "append"
+	change := appendEntry
 	switch d.IntN(12) {
 	case 0:
 		text, change = "clear members", func(ctx context.Context, r *run) error {
@@ -107,9 +108,10 @@ func (a *actor) compareRows(ctx context.Context) (difference string, err error) 
 	isEqual := slices.EqualFunc(members, a.state.GetMembers(), func(m *promisesv1.Member, key string) bool { return m.GetKey() == key })
 	var last *promisesv1.Entry
 	for _, e := range entries {
-		isEqual, last = isEqual && follows(e, last), e
+		isEqual = isEqual && follows(e, last)
+		last = e
 	}
-	if err != nil || isEqual && proto.Equal(last, a.state.GetLastEntry()) {
+	if err != nil || (isEqual && proto.Equal(last, a.state.GetLastEntry())) {
 		return "", err
 	}
 	return fmt.Sprint(members, entries, " with the state ", a.state), nil

@@ -31,7 +31,8 @@ func (catalog) Sagas() feature {
 		var plays sync.WaitGroup
 		playing, stop := context.WithCancel(context.Background())
 		w.addOperation(1, func(_ context.Context, c *client) {
-			g, own := w.ledger.Draw(c.Rand, faults.Pick(c.Rand, trees.Saga, trees.Tree, trees.Tree)), rand.New(rand.NewPCG(c.Uint64(), 0))
+			g := w.ledger.Draw(c.Rand, faults.Pick(c.Rand, trees.Saga, trees.Tree, trees.Tree))
+			own := rand.New(rand.NewPCG(c.Uint64(), 0))
 			plays.Go(func() { w.ledger.Play(playing, own, sagaClient{c}, g) })
 		})
 		w.addStep(1, drawSagaStep)
@@ -110,11 +111,13 @@ type sagaHost struct{ w *world }
 
 // Turn runs a plan. All attempts of a step have the same request.
 func (h sagaHost) Turn(ctx context.Context, a *actor, name string, undoesBranch bool) (isStored func() bool, _ error) {
-	w, key := h.w, a.self.Key()
+	w := h.w
+	key := a.self.Key()
 	message, _ := w.turns.LoadOrStore(name, sync.OnceValue(func() *promisesv1.Request {
 		c := w.newClient(1000 + int(crc32.ChecksumIEEE([]byte(name))>>2))
 		d := c.sent(key)
-		d.isSure, d.depth = true, 1 // a refused statement would be the result of its turn
+		d.isSure = true
+		d.depth = 1 // a refused statement would be the result of its turn
 		q := &request{way: waySagaTurn, to: key, plan: d.plan(), isWork: true, client: c, session: name, mayLack: func() bool { return true }}
 		q.undoesBranch = undoesBranch
 		defer func() { _ = w.end(q, nil, nil) }()

@@ -40,7 +40,8 @@ func drawSendAll(d draft, strangers map[*request]func() bool) *step {
 	if !d.sends() {
 		return nil
 	}
-	w, inner := d.w, d.sent(d.cell())
+	w := d.w
+	inner := d.sent(d.cell())
 	if isCell(d.actor) && d.IntN(2) == 0 { // groups often contain their sender
 		inner = d.sent(d.actor)
 	}
@@ -49,15 +50,20 @@ func drawSendAll(d draft, strangers map[*request]func() bool) *step {
 	first := drawCall(inner)
 	inner.depth = 0
 	p := inner.plan(first)
-	chosen, byRows := cajun.Keys{inner.actor, d.cell(), d.cell()}, w.has["rows"] && isCell(d.actor) && d.IntN(2) == 0
-	by, method := waySendAll, promisesv1cajun.CellPid.Tell
+	chosen := cajun.Keys{inner.actor, d.cell(), d.cell()}
+	byRows := w.has["rows"] && isCell(d.actor) && d.IntN(2) == 0
+	by := waySendAll
+	method := promisesv1cajun.CellPid.Tell
 	if w.has["queues"] && d.IntN(3) == 0 {
-		by, method = waySendAllLine, promisesv1cajun.CellPid.Line
+		by = waySendAllLine
+		method = promisesv1cajun.CellPid.Line
 	}
 	return &step{text: string(by), do: func(ctx context.Context, r *run) error {
-		keys, to := chosen, cajun.Receivers(chosen)
+		keys := chosen
+		to := cajun.Receivers(chosen)
 		if byRows {
-			keys, to = slices.Clone(r.actor.state.GetMembers()), r.actor.rows.Members
+			keys = slices.Clone(r.actor.state.GetMembers())
+			to = r.actor.rows.Members
 		}
 		all := &request{way: by, to: fmt.Sprint(keys, " by rows: ", byRows), plan: p, parts: map[string]*request{}}
 		for _, key := range w.cells {

@@ -61,13 +61,16 @@ func (t *table) draw(d draft) *step {
 	if !d.changes() {
 		return nil
 	}
-	text, fails, exec := "insert", func() bool { return false }, faults.Pick(d.Rand, cajunpg.Exec, cajunpg.ExecNoWait)
+	text := "insert"
+	fails := func() bool { return false }
+	exec := faults.Pick(d.Rand, cajunpg.Exec, cajunpg.ExecNoWait)
 	if !d.isSure && d.IntN(3) == 0 {
 		text, fails = "bad insert", d.failures()
 	}
 	return &step{text: text, do: func(ctx context.Context, r *run) error {
 		sql := insertRun
-		if t.w.locked(func() { t.added[r]++ }); fails() {
+		t.w.locked(func() { t.added[r]++ })
+		if fails() {
 			sql = insertBad
 		}
 		return cmp.Or(r.mark(ctx), exec(ctx, sql, int64(r.id)))

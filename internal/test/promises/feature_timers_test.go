@@ -51,10 +51,14 @@ func (catalog) Timers() feature {
 
 // draw returns a function that sets a timer, and completes its request. Without a name, the timer has the number of the request.
 func (t *timers) draw(d draft, to string) func(ctx context.Context, from agent, q *request, name string) error {
-	p, delay := d.sent(to).plan(), time.Millisecond+faults.UpTo(d.Rand, 5*t.w.commit, 50*t.w.commit, 2*time.Second)
+	p := d.sent(to).plan()
+	delay := time.Millisecond + faults.UpTo(d.Rand, 5*t.w.commit, 50*t.w.commit, 2*time.Second)
 	isQueued := t.w.has["queues"] && d.IntN(2) == 0
 	return func(ctx context.Context, from agent, q *request, name string) error {
-		if q.way, q.to, q.plan = "timer", to, p; isQueued {
+		q.way = "timer"
+		q.to = to
+		q.plan = p
+		if isQueued {
 			q.way = "timer for Line"
 		}
 		if q.mayLack == nil {
@@ -113,7 +117,8 @@ func (t *timers) after(q *request) (next timerChange) {
 }
 
 func (t *timers) setAndRemove(ctx context.Context, c *client) {
-	q, pause := &request{mayLack: func() bool { return true }}, c.someTime(10)
+	q := &request{mayLack: func() bool { return true }}
+	pause := c.someTime(10)
 	if t.draw(c.draft, c.cell())(ctx, c, q, "") != nil {
 		return
 	}

@@ -76,7 +76,8 @@ func (w *world) findTransactions() {
 		if q.isJoined() {
 			continue
 		}
-		roots, stored := q.runs, 0
+		roots := q.runs
+		stored := 0
 		if q.reply != nil && q.reply.request == nil {
 			roots = []*run{q.reply}
 		}
@@ -95,7 +96,8 @@ func (w *world) findTransactions() {
 
 // transactionOf returns the transaction of a run, or nil if it has had no result.
 func (w *world) transactionOf(q *request, root *run) *transaction {
-	t, runs := &transaction{request: q, root: root}, root.tree(false)
+	t := &transaction{request: q, root: root}
+	runs := root.tree(false)
 	i := slices.IndexFunc(runs, func(r *run) bool { return r.stored != 0 })
 	isUndone := root.err != nil || q.isUndone
 	if q.reply != root && (isUndone || i < 0) {
@@ -105,7 +107,8 @@ func (w *world) transactionOf(q *request, root *run) *transaction {
 		return t
 	}
 	for _, r := range runs {
-		if r.transaction = t; r.stored != 0 {
+		r.transaction = t
+		if r.stored != 0 {
 			t.changes = append(t.changes, r)
 		}
 		if r.isMarked && i >= 0 {
@@ -123,7 +126,7 @@ func (w *world) checkChanges() {
 		if r.isMarked && r.transaction == nil && !r.origin().isUndone {
 			w.expect(failuresUndo, r.stored == 0, "%v does not count", r)
 		}
-		if r.stored == 0 || !isCell(r.key) || r.deletes || w.ttl > 0 && w.store.endsLife(r) {
+		if r.stored == 0 || !isCell(r.key) || r.deletes || (w.ttl > 0 && w.store.endsLife(r)) {
 			continue
 		}
 		if next := w.store.next(r); next != nil {
@@ -143,7 +146,7 @@ func (w *world) checkSerialOrder() {
 			continue
 		}
 		for _, earlier := range w.transactions {
-			if q := earlier.request; q.reply == earlier.root && q.ended < t.request.began || q == t.request.follows {
+			if q := earlier.request; (q.reply == earlier.root && q.ended < t.request.began) || q == t.request.follows {
 				earlier.precedes(t)
 			}
 		}
@@ -194,7 +197,8 @@ func (w *world) orderByData(t *transaction) {
 // birthAfter returns a stored run that must follow one which has found its cell empty, or nil.
 func (w *world) birthAfter(r *run) (birth *run) {
 	for _, change := range w.store.changes[r.key] {
-		if birth = cmp.Or(birth, change); change.id < r.id && w.store.endsLife(change) {
+		birth = cmp.Or(birth, change)
+		if change.id < r.id && w.store.endsLife(change) {
 			birth = nil
 		}
 	}

@@ -27,7 +27,8 @@ const (
 func (catalog) Watches() feature {
 	return feature{50, []promise{watchesAreWhole, watchesCatchUp, logsAreWhole}, func(w *world, r *rand.Rand) {
 		for range 1 + r.IntN(3) {
-			value, log := new(watcher), new(logReader)
+			value := new(watcher)
+			log := new(logReader)
 			w.readers = append(w.readers, value.read, log.read)
 			w.checks = append(w.checks, func() { value.check(w); log.check(w) })
 		}
@@ -51,7 +52,8 @@ type watcher struct {
 func (v *watcher) read(ctx context.Context, c *client) {
 	d := c.draft
 	d.reads = true
-	model, rest := d.request(d.cell()), d.someTime(20)
+	model := d.request(d.cell())
+	rest := d.someTime(20)
 	model.way = "Watch"
 	w, node := c.sign(&model)
 	w.locked(func() { v.node, model.began = node.(*cajun.Node), w.note("a watch begins at", model.to) })
@@ -106,7 +108,8 @@ type logReader struct {
 }
 
 func (l *logReader) read(ctx context.Context, c *client) {
-	w, rest := c.w, c.someTime(20)
+	w := c.w
+	rest := c.someTime(20)
 	w.locked(func() { l.key = c.cell() })
 	for ok := w.has["rows"]; ok; ok = sleep.For(ctx, 100*time.Millisecond) {
 		for page, err := range cajun.Watch(ctx, promisesv1cajun.NewCellPid(c.node(), l.key).Entries, new(promisesv1.Position)) {
@@ -120,7 +123,8 @@ func (l *logReader) read(ctx context.Context, c *client) {
 			}
 			w.locked(func() {
 				for _, e := range page.GetEntries() {
-					r, now := subject[run](&w.trace, e.GetRun()), w.note("the reader of the log of "+l.key+" gets", e)
+					r := subject[run](&w.trace, e.GetRun())
+					now := w.note("the reader of the log of "+l.key+" gets", e)
 					w.expect(logsAreWhole, follows(e, l.last) && r.stored != 0, "at %v, {%v} of %v follows {%v}", now, e, r, l.last)
 					l.last = e
 				}

@@ -50,9 +50,9 @@ func (w *world) settle() (hasEnded bool) {
 	for began, isOver := time.Now(), false; !isOver; {
 		time.Sleep(2 * time.Second)
 		w.locked(func() {
-			hasEnded = w.latest == nil || w.latest.ended != 0 && time.Since(w.start)-w.timeOf(w.latest.ended) > quiet
+			hasEnded = w.latest == nil || (w.latest.ended != 0 && time.Since(w.start)-w.timeOf(w.latest.ended) > quiet)
 			lacks := slices.ContainsFunc(w.requests, func(q *request) bool { return q.effect() == nil && q.isOwed() })
-			if isOver = hasEnded && !lacks || time.Since(began) > limit; isOver {
+			if isOver = (hasEnded && !lacks) || time.Since(began) > limit; isOver {
 				w.expect(workEnds, hasEnded, "%v after the load, there is still %v", limit, w.latest)
 			}
 		})

@@ -25,7 +25,8 @@ import (
 
 // importFile imports a file. After an interruption, it runs the same import again, as the error says.
 func (c *client) importFile(ctx context.Context, file []byte, o importer.Options) (result importer.Result, _ error) {
-	w, interruptions := c.w, c.IntN(3)
+	w := c.w
+	interruptions := c.IntN(3)
 	o.Folder = w.newFolder()
 	err := insist(func() error {
 		through := console{Service: serviceOf(w.cluster.Client()), client: c, rows: faults.Pick[uint32](c.Rand, 2, 10, 100)}
@@ -38,7 +39,8 @@ func (c *client) importFile(ctx context.Context, file []byte, o importer.Options
 		}
 		result, err = m.Apply(ctx)
 		w.locked(func() {
-			if w.note("an import has ended:", fmt.Sprintf("%+v, %v", result, err)); m.Preview().Continues {
+			w.note("an import has ended:", fmt.Sprintf("%+v, %v", result, err))
+			if m.Preview().Continues {
 				w.numbers["continued imports"]++
 			}
 		})

@@ -35,10 +35,11 @@ func (w *world) pairs() iter.Seq2[*request, *request] {
 	return func(yield func(a, b *request) bool) {
 		earlier := map[[2]string][]*request{}
 		for _, b := range w.requests {
-			if b.handler() == nil || b.from != nil && b.from.transaction == nil || !b.isWork && w.mayBeStale && b.reply.stored == 0 {
+			if b.handler() == nil || (b.from != nil && b.from.transaction == nil) || (!b.isWork && w.mayBeStale && b.reply.stored == 0) {
 				continue
 			}
-			pair, began := [2]string{b.sender(), b.to}, b.began
+			pair := [2]string{b.sender(), b.to}
+			began := b.began
 			if b.from != nil && b.from.actor == nil { // a transaction has no order with what other clients of its node send meanwhile
 				began = b.from.request.began
 			}
@@ -61,7 +62,7 @@ func (w *world) expectOrder(p promise, a, b *request) {
 // mayStepAside reports whether a message may have failed so often or for so long that later ones go on.
 func (w *world) mayStepAside(q *request) bool {
 	failures := q.failures + w.crashes
-	return failures >= 10 || failures > 0 && w.timeOf(q.effect().id)-w.timeOf(q.began) >= time.Minute
+	return failures >= 10 || (failures > 0 && w.timeOf(q.effect().id)-w.timeOf(q.began) >= time.Minute)
 }
 
 // isBehindFailure reports whether work has failed, or may have waited behind work of its sender that has. Calls and other sorts of work

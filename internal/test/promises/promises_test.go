@@ -43,14 +43,18 @@ func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }
 // TestPromises plays and checks one history for each seed, and goes on after failures. A seed fixes the features, the plans and the
 // faults, but not the order of goroutines. To repeat a failure, use CAJUN_SEED, -seeds 1 and -count.
 func TestPromises(t *testing.T) {
-	count, began, sum := cmp.Or(*seeds, thorough.Rounds(8, 400)), time.Now(), newSummary()
-	first, wanted, unwanted := cmp.Or(seed.First(t), 1), featuresOf(t, *with), featuresOf(t, *without)
+	count := cmp.Or(*seeds, thorough.Rounds(8, 400))
+	began := time.Now()
+	sum := newSummary()
+	first := cmp.Or(seed.First(t), 1)
+	wanted := featuresOf(t, *with)
+	unwanted := featuresOf(t, *without)
 	defer func() { t.Log(sum) }()
 	choose := func(name string, isDrawn bool) bool {
 		return (isDrawn || slices.Contains(wanted, name)) && !slices.Contains(unwanted, name)
 	}
 	next := first
-	goesOn := func() bool { return *duration == 0 && next-first < uint64(count) || time.Since(began) < *duration }
+	goesOn := func() bool { return (*duration == 0 && next-first < uint64(count)) || time.Since(began) < *duration }
 	// cajuntest ends its test if a node cannot start. The search then goes on in another subtest.
 	for isSelected := true; isSelected && goesOn(); {
 		isSelected = false
@@ -86,7 +90,8 @@ func playSeed(t *testing.T, number uint64, choose func(string, bool) bool, sum *
 }
 
 func featuresOf(t *testing.T, list string) []string {
-	names, all := strings.FieldsFunc(list, func(r rune) bool { return r == ',' }), maps.Collect(features())
+	names := strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
+	all := maps.Collect(features())
 	for _, name := range names {
 		if _, ok := all[name]; !ok {
 			t.Fatalf("%q is no feature: use one of %v", name, slices.Sorted(maps.Keys(all)))
@@ -98,7 +103,8 @@ func featuresOf(t *testing.T, list string) []string {
 // playWatched plays a history in fake time. If that stands still, the process ends, because nothing can stop the goroutines of a bubble.
 func playWatched(t *testing.T, sum *summary, create func() *world) *world {
 	var playing atomic.Pointer[world]
-	ticker, dog := time.NewTicker(time.Second), new(faults.Watchdog)
+	ticker := time.NewTicker(time.Second)
+	dog := new(faults.Watchdog)
 	defer ticker.Stop()
 	defer dog.Start(ticker.C, func(stacks string, isStuck bool) {
 		if w := playing.Load(); isStuck {

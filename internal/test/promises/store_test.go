@@ -70,7 +70,8 @@ func (s *store) Limits() state.Limits {
 	if s.w.seed%2 == 1 {
 		l.Bytes = 4 << 20 // as in PostgreSQL, so the replies to nodes are in the records
 	}
-	l.Statements, l.SharesStatements = 256, true
+	l.Statements = 256
+	l.SharesStatements = true
 	return l
 }
 
@@ -119,7 +120,8 @@ func (s *store) read(c state.Commit, now moment) {
 	if c.Actor.Shard.Kind != promisesv1cajun.CellKind || !isCell(c.Actor.Key) {
 		return
 	}
-	record, cell := new(statev1.ActorRecord), new(promisesv1.CellState)
+	record := new(statev1.ActorRecord)
+	cell := new(promisesv1.CellState)
 	if proto.Unmarshal(c.Record, record) != nil || record.GetApart() || proto.Unmarshal(record.GetState(), cell) != nil {
 		panic("the state of a cell is not in its record: keep it small")
 	}

@@ -120,7 +120,8 @@ func subject[T any](t *trace, number int64) (found *T) {
 func (t *trace) begin(q *request) *promisesv1.Request {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if q.began, t.requests = t.note("", q), append(t.requests, q); q.from != nil {
+	q.began, t.requests = t.note("", q), append(t.requests, q)
+	if q.from != nil {
 		q.from.requests = append(q.from.requests, q)
 	}
 	return &promisesv1.Request{Plan: q.plan.id, Number: int64(q.began)}

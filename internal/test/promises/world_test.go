@@ -171,7 +171,8 @@ func (w *world) play(t *testing.T) {
 }
 
 func (w *world) startNodes(t *testing.T) {
-	metadata, connection := memmeta.New(), w.stores.Connect()
+	metadata := memmeta.New()
+	connection := w.stores.Connect()
 	w.metadata = metadata
 	t.Cleanup(func() { // This runs after the nodes have stopped. They do not wait for handlers that ignore their context.
 		time.Sleep(time.Minute)

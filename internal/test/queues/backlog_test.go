@@ -110,7 +110,8 @@ func TestUndoneTurnAddsNothing(t *testing.T) {
 			return errAway
 		})
 		w.fill(loose, 51, 150)
-		if w.Advance(0); err == nil {
+		w.Advance(0)
+		if err == nil {
 			w.t.Fatal("the handler has not failed")
 		}
 		w.wantDone(span(51, 150)...)
@@ -187,7 +188,8 @@ func TestTimerWaitsForRoom(t *testing.T) {
 		w.pause(w.worker.Limited)
 		w.send(w.worker.Limited, 1, 2, 3)
 		w.check(cajun.Schedule(w.t.Context(), w.worker.Limited, job(4), cajun.Timer{Name: "t"}))
-		if w.Advance(time.Minute); w.status(w.worker.Limited).Length != 3 {
+		w.Advance(time.Minute)
+		if w.status(w.worker.Limited).Length != 3 {
 			w.t.Fatalf("the status: %+v", w.status(w.worker.Limited))
 		}
 		w.resume(w.worker.Limited)

@@ -28,7 +28,8 @@ func TestPreviewOfCancel(t *testing.T) {
 					}
 				})
 				wantStarted := func(n int) {
-					if w.Advance(0); w.status(w.worker.Parallel).Started != n {
+					w.Advance(0)
+					if w.status(w.worker.Parallel).Started != n {
 						w.t.Fatalf("the status is %+v, want %d processes", w.status(w.worker.Parallel), n)
 					}
 				}
@@ -38,7 +39,8 @@ func TestPreviewOfCancel(t *testing.T) {
 				api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
 				r := &adminv1.CallActorRequest{Kind: queuesv1cajun.WorkerKind, Key: caller, Method: "Run", RequestJson: "{}"}
 				shown, err := api.CallActor(w.t.Context(), r)
-				if w.check(err); !strings.Contains(shown.GetEffect().GetText(), "cancels the processes of Parallel in queues.v1.Worker/w\n") {
+				w.check(err)
+				if !strings.Contains(shown.GetEffect().GetText(), "cancels the processes of Parallel in queues.v1.Worker/w\n") {
 					w.t.Fatalf("the preview is %v", shown)
 				}
 				wantStarted(1)

@@ -42,7 +42,8 @@ func TestDamagedBacklog(t *testing.T) {
 				s.deploy(queued(cajun.QueueOptions{StrictOrder: true}))
 				s.resume(s.method(0))
 				s.Advance(time.Hour)
-				letters, status := s.letters(), s.status(s.method(0))
+				letters := s.letters()
+				status := s.status(s.method(0))
 				if len(letters) != 1 || !status.Blocked || !strings.Contains(status.Reason, "elements of the queue are lost") {
 					s.t.Fatalf("the status %+v, and the dead letters %+v", status, letters)
 				}

@@ -58,7 +58,8 @@ func TestDeletionOfManyEndedProcesses(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.send(w.worker.Wide, 1)
 		w.Advance(time.Second)
-		if w.check(w.handle("w", deleteWorker)); store.reads.Load() != 0 {
+		w.check(w.handle("w", deleteWorker))
+		if store.reads.Load() != 0 {
 			w.t.Error("the deletion of a small actor has read the store")
 		}
 		w.send(w.worker.Wide, span(1, journal.FirstRows)...)

@@ -61,7 +61,8 @@ func (s *site) use(p *program) {
 		s.adjust(s.program)
 	}
 	old := s.node
-	if s.node = s.Add(s.host); old >= 0 {
+	s.node = s.Add(s.host)
+	if old >= 0 {
 		s.check(s.Node(old).Drain(s.t.Context()))
 	}
 	s.client = s.Client()
@@ -109,7 +110,8 @@ func (s *site) want(after time.Duration, numbers ...int64) {
 	s.t.Helper()
 	s.Advance(after)
 	got, err := s.program.done(s.t.Context(), s.client)
-	if s.check(err); !slices.Equal(got, numbers) {
+	s.check(err)
+	if !slices.Equal(got, numbers) {
 		s.t.Fatalf("the jobs that are done: %v, want %v", got, numbers)
 	}
 }
@@ -148,7 +150,8 @@ func TestOptionIsAdded(t *testing.T) {
 		s.send(s.method(0), 4)
 		s.want(3 * time.Hour)
 		s.check(s.client.Resend(s.t.Context(), s.letters()[0]))
-		if s.want(0); s.status(s.method(0)).Length != 6 {
+		s.want(0)
+		if s.status(s.method(0)).Length != 6 {
 			s.t.Fatalf("the status: %+v", s.status(s.method(0)))
 		}
 		s.resume(s.method(0))
@@ -169,12 +172,14 @@ func TestRulesChange(t *testing.T) {
 
 		s.fail(cajun.Final(errAway), 7)
 		s.deploy(queuedProcess(cajun.QueueOptions{StrictOrder: true}))
-		if s.want(time.Hour, span(1, 6)...); !s.status(s.method(0)).Blocked {
+		s.want(time.Hour, span(1, 6)...)
+		if !s.status(s.method(0)).Blocked {
 			s.t.Fatalf("the status: %+v", s.status(s.method(0)))
 		}
 		s.fail(cajun.RetryIn(errAway, time.Hour), span(8, 11)...)
 		s.deploy(queuedProcess(cajun.QueueOptions{AtOnce: 4})) // the dead letter blocks nothing any more
-		if s.want(time.Minute, span(1, 6)...); s.status(s.method(0)).Started != 4 {
+		s.want(time.Minute, span(1, 6)...)
+		if s.status(s.method(0)).Started != 4 {
 			s.t.Fatalf("the status: %+v", s.status(s.method(0)))
 		}
 		s.deploy(queuedProcess(cajun.QueueOptions{}))

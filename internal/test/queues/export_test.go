@@ -52,7 +52,8 @@ func inTenant(t *testing.T, jobs map[string]int64, test func(tenant)) {
 	bubble.Test(t, func(t *testing.T) {
 		kind := &cajun.Kind{Name: "queues.v1.Tenant", Home: "tenant", Shards: 4, Delivery: guarantee.ExactlyOnce}
 		strict := cajun.NewOneWay[*queuesv1.Job](kind, "Strict", cajun.MethodOptions{Queue: &cajun.QueueOptions{StrictOrder: true}})
-		p, store := new(queues.Program), &beforeBacklog{Store: memstate.New()}
+		p := new(queues.Program)
+		store := &beforeBacklog{Store: memstate.New()}
 		host := cajun.HostWithState(kind, p.NewWorker, cajun.HandleOneWay(strict, (*queues.Worker).Strict))
 		w := world{t: t, Program: p, Cluster: cajuntest.Start(t, 2, host, cajun.WithState(store))}
 		w.client = w.Client()

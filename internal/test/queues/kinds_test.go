@@ -82,7 +82,8 @@ func TestActorWithoutStateFeedsItsQueue(t *testing.T) {
 			_, err := feed.Call(w.t.Context(), cajun.NewPid(w.client, kind, "f"), job(n))
 			w.check(err)
 		}
-		if w.Advance(0); runs.Load() != 100 {
+		w.Advance(0)
+		if runs.Load() != 100 {
 			w.t.Fatalf("%d runs", runs.Load())
 		}
 	}, host)
@@ -93,7 +94,8 @@ func TestPauseOfClusterHoldsQueues(t *testing.T) {
 		w.fill(strict, 1, 100)
 		w.send(w.worker.Parallel, 101)
 		<-time.After(time.Minute)
-		if w.wantDone(); w.status(w.worker.Strict).Length != 100 {
+		w.wantDone()
+		if w.status(w.worker.Strict).Length != 100 {
 			w.t.Fatalf("the status: %+v", w.status(w.worker.Strict))
 		}
 		_, err := w.Node(0).Runtime().Admin().ResumeCluster(w.t.Context(), new(adminv1.ResumeClusterRequest))

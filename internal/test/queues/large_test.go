@@ -42,7 +42,8 @@ func TestLargeFailuresLeaveRoomForOtherMethods(t *testing.T) {
 		s.send(s.method(1), 1000)
 		s.want(0, 1000)
 		s.fail(nil, span(1, 330)...)
-		if s.Advance(2 * time.Hour); s.status(s.method(0)).Length+len(s.letters()) > 0 {
+		s.Advance(2 * time.Hour)
+		if s.status(s.method(0)).Length+len(s.letters()) > 0 {
 			s.t.Fatalf("the status: %+v", s.status(s.method(0)))
 		}
 	}, cajun.WithLogger(slog.New(slog.DiscardHandler)))

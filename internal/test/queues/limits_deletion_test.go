@@ -11,7 +11,8 @@ import (
 )
 
 func TestDeletionRemovesLimits(t *testing.T) {
-	option, own := limits{Rate: 3, Per: time.Minute}, limits{Rate: 1, Per: time.Hour}
+	option := limits{Rate: 3, Per: time.Minute}
+	own := limits{Rate: 1, Per: time.Hour}
 	for name, remove := range map[string]func(*site){
 		"handler": func(s *site) { s.inActor("w", func(ctx context.Context, c *clerk) error { return c.Delete(ctx) }) },
 		"same turn": func(s *site) {

@@ -37,7 +37,8 @@ func (w world) wantLimits(of method, want limits) {
 // wantRuns lets some time pass, and counts all runs of a method so far.
 func (w world) wantRuns(after time.Duration, method string, want int) {
 	w.t.Helper()
-	if w.Advance(after); len(w.Runs(method)) != want {
+	w.Advance(after)
+	if len(w.Runs(method)) != want {
 		w.t.Fatalf("%s has %d runs, want %d", method, len(w.Runs(method)), want)
 	}
 }
@@ -172,7 +173,8 @@ func TestLimitsKeepAnActorWithoutState(t *testing.T) {
 		w.Advance(9 * day)
 		w.wantLimits(w.worker.Parallel, limits{AtOnce: 9})
 		w.limit(parallel, limits{})
-		if w.Advance(9 * day); len(store.names(w.t)) > 0 {
+		w.Advance(9 * day)
+		if len(store.names(w.t)) > 0 {
 			w.t.Fatalf("the store still has %q", store.names(w.t))
 		}
 	}, cajun.WithState(store))
@@ -206,9 +208,11 @@ func TestLimitsOutliveALateAlias(t *testing.T) {
 	for _, setter := range []string{"Old", "New"} {
 		t.Run(setter, func(t *testing.T) {
 			atSite(t, func(s *site) {
-				own, option := limits{Rate: 2, Per: time.Hour}, new(cajun.QueueOptions)
+				own := limits{Rate: 2, Per: time.Hour}
+				option := new(cajun.QueueOptions)
 				for _, name := range []string{"Old", "New"} {
-					if s.deploy(rules{queue: option, name: name}); name == setter {
+					s.deploy(rules{queue: option, name: name})
+					if name == setter {
 						s.limit(own)
 					}
 				}
@@ -226,7 +230,8 @@ func TestLimitsOutliveALateAlias(t *testing.T) {
 func TestRefusedLimits(t *testing.T) {
 	inWorld(t, func(w world) {
 		refused := func(err error, reason string) {
-			if w.t.Helper(); err == nil || !strings.Contains(err.Error(), reason) {
+			w.t.Helper()
+			if err == nil || !strings.Contains(err.Error(), reason) {
 				w.t.Errorf("the error is %v, want %q", err, reason)
 			}
 		}
@@ -264,7 +269,8 @@ func TestPreviewOfLimits(t *testing.T) {
 		w.Change(func(c *queues.Code) { c.Handler = setting(parallel, limits{Rate: 7, Per: time.Minute}) })
 		r := &adminv1.CallActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w", Method: "Run", RequestJson: "{}"}
 		shown, err := api.CallActor(w.t.Context(), r)
-		if w.check(err); !strings.Contains(shown.GetEffect().GetText(), "sets the limits of its queue Parallel: 4 at once, rate 7/1m") {
+		w.check(err)
+		if !strings.Contains(shown.GetEffect().GetText(), "sets the limits of its queue Parallel: 4 at once, rate 7/1m") {
 			w.t.Fatalf("the preview is %v", shown)
 		}
 		w.wantLimits(w.worker.Parallel, limits{AtOnce: 4})

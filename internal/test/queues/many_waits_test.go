@@ -39,7 +39,8 @@ func awaitingOpen(waits, size int) func(*cajun.Process[*queues.Worker], *queuesv
 			all.Go(func() { wait(i) })
 		}
 		wait(0)
-		if all.Wait(); missed.Load() {
+		all.Wait()
+		if missed.Load() {
 			return cajun.Final(errAway)
 		}
 		return nil
@@ -71,7 +72,8 @@ func TestAllWaitsSeeChangeThatIsTakenBack(t *testing.T) {
 							w.check(cajun.Atomically(w.t.Context(), w.client, func(ctx context.Context) error { return w.setOpen(ctx, isOpen) }))
 							continue
 						}
-						if w.check(w.setOpen(w.t.Context(), isOpen)); way != "calls" && isOpen {
+						w.check(w.setOpen(w.t.Context(), isOpen))
+						if way != "calls" && isOpen {
 							w.crash()
 						}
 						if way == "late with a hook" && isOpen {
@@ -128,16 +130,18 @@ func TestWaitsSeeEachCallOfATransaction(t *testing.T) {
 					}
 					w.Change(func(code *queues.Code) {
 						code.Handler = func(_ context.Context, a *queues.Worker) error {
-							a.State.IsOpen, a.State.Numbers = c.staysOpen, []int64{0}
+							a.State.IsOpen = c.staysOpen
+							a.State.Numbers = []int64{0}
 							return nil
 						}
 					})
-					if _, err := w.worker.Run(ctx, job(0)); (err != nil) != c.isRefused || err != nil && !strings.Contains(err.Error(), "two transactions") {
+					if _, err := w.worker.Run(ctx, job(0)); (err != nil) != c.isRefused || (err != nil && !strings.Contains(err.Error(), "two transactions")) {
 						w.t.Errorf("the second call returns %v", err)
 					}
 					return nil
 				}))
-				if w.Advance(10 * time.Minute); !c.isRefused {
+				w.Advance(10 * time.Minute)
+				if !c.isRefused {
 					jobs = span(0, c.processes)
 				}
 				w.wantDoneInAnyOrder(jobs...)
@@ -165,11 +169,13 @@ func TestNoWaitSeesChangeAfterItsTime(t *testing.T) {
 				})
 				w.send(w.worker.Wide, span(1, 100)...)
 				time.Sleep(55 * time.Second)
-				if w.pause(w.worker.Wide); way == "crash" {
+				w.pause(w.worker.Wide)
+				if way == "crash" {
 					time.Sleep(10 * time.Second)
 				}
 				_, err := w.worker.Run(w.t.Context(), job(0))
-				switch w.check(err); way {
+				w.check(err)
+				switch way {
 				case "crash":
 					w.crash()
 				case "slow handler and call":

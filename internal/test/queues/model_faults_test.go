@@ -34,7 +34,8 @@ func (s *jobStore) Commit(ctx context.Context, commits []state.Commit) error {
 		return err
 	}
 	note := func(row state.Row) {
-		task, j := new(statev1.StoredTask), new(queuesv1.Job)
+		task := new(statev1.StoredTask)
+		j := new(queuesv1.Job)
 		if proto.Unmarshal(row.Value, task) == nil && proto.Unmarshal(task.GetMessage().GetPayload(), j) == nil {
 			s.stored.Store(j.GetNumber(), true)
 		}
@@ -62,7 +63,8 @@ func (m *model) disturb(ctx context.Context, r *rand.Rand) {
 		if owner := m.cluster.Owner(cajun.NewPid(m.client, m.kind, "w")); owner >= 0 && r.IntN(4) > 0 {
 			f.Node, f.Other = owner, (owner+1+r.IntN(modelNodes-1))%modelNodes
 		}
-		f.Trouble.Stalls, f.Trouble.Longest = 0.01, 3*time.Second // longer than a grant holds
+		f.Trouble.Stalls = 0.01
+		f.Trouble.Longest = 3 * time.Second // longer than a grant holds
 		m.log("fault: %v", f)
 		_ = m.injector.Cause(f) // a drain stops its node in any case
 	}

@@ -177,18 +177,22 @@ func (m *model) run(ctx context.Context, job *queuesv1.Job) (err error) {
 	}
 	m.mu.Lock()
 	e := m.elements[job.GetNumber()]
-	this, takes := &run{element: e, ctx: ctx, at: cajun.Now(ctx)}, time.Duration(0)
+	this := &run{element: e, ctx: ctx, at: cajun.Now(ctx)}
+	takes := time.Duration(0)
 	for _, other := range m.runs {
 		if !other.isOver && other.queue == e.queue && other.ctx.Err() == nil {
 			this.beside++
 		}
 	}
 	if !m.isCalm {
-		if takes = e.takes; len(e.failures) > 0 {
-			err, e.failures = e.failures[0], e.failures[1:]
+		takes = e.takes
+		if len(e.failures) > 0 {
+			err = e.failures[0]
+			e.failures = e.failures[1:]
 		}
 	}
-	this.moment, this.hasFailed = m.note("queue %d runs %d: %v", e.queue, e.number, err), err != nil
+	this.moment = m.note("queue %d runs %d: %v", e.queue, e.number, err)
+	this.hasFailed = err != nil
 	m.runs = append(m.runs, this)
 	m.mu.Unlock()
 	time.Sleep(takes)
@@ -269,7 +273,8 @@ func (m *model) plan(r *rand.Rand, sender string, n int) (batch []*element) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	first := int64(len(m.elements))
-	began, queue := m.note("%s adds %d to %d", sender, first, first+int64(n)-1), r.IntN(2)
+	began := m.note("%s adds %d to %d", sender, first, first+int64(n)-1)
+	queue := r.IntN(2)
 	for range n {
 		if r.IntN(10) == 0 {
 			queue = 1 - queue
@@ -329,7 +334,8 @@ var errUndone = errors.New("the transaction is undone")
 // inTransaction lets a sender add elements in several calls, of which some fail. The transaction also changes an actor that the others
 // need, so some run again.
 func (m *model) inTransaction(ctx context.Context, r *rand.Rand, sender string, batch []*element) error {
-	first, second := r.IntN(len(batch)+1), r.IntN(len(batch)+1)
+	first := r.IntN(len(batch) + 1)
+	second := r.IntN(len(batch) + 1)
 	first, second = min(first, second), max(first, second)
 	middle := order{adds: batch[first:second], fails: r.IntN(2) == 0}
 	m.mu.Lock()
@@ -337,7 +343,9 @@ func (m *model) inTransaction(ctx context.Context, r *rand.Rand, sender string, 
 		e.isUndone = middle.fails
 	}
 	m.mu.Unlock()
-	shared, isUndone, waits := faults.Pick(r, "w", "other", "another"), r.IntN(6) == 0, faults.UpTo(r, 1, 100*time.Millisecond)
+	shared := faults.Pick(r, "w", "other", "another")
+	isUndone := r.IntN(6) == 0
+	waits := faults.UpTo(r, 1, 100*time.Millisecond)
 	return cajun.Atomically(ctx, m.client, func(ctx context.Context) error {
 		if err := m.order(ctx, sender, order{adds: batch[:first]}); err != nil {
 			return err
@@ -366,7 +374,8 @@ func (m *model) ask(name string, queue int, do func(context.Context) error) erro
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if ended := m.note("end of %s in queue %d: %v", name, queue, err); err == nil {
-		this.ended, this.endedAt = ended, now
+		this.ended = ended
+		this.endedAt = now
 	}
 	return err
 }
@@ -409,11 +418,12 @@ func (m *model) deadLetters(queue int) (all []cajun.DeadLetter) {
 // change resends or discards a dead letter.
 func (m *model) change(letter cajun.DeadLetter, discards bool) error {
 	m.mu.Lock()
-	if numberOf(letter) == 0 || letter.Key != "w" && !strings.Contains(letter.Reason, "its node crashed") {
+	if numberOf(letter) == 0 || (letter.Key != "w" && !strings.Contains(letter.Reason, "its node crashed")) {
 		m.t.Errorf("no run has made this dead letter: %+v", letter)
 	}
 	e := m.elements[max(numberOf(letter), 1)]
-	e.isDiscarded, e.isResent = e.isDiscarded || discards, e.isResent || !discards
+	e.isDiscarded = e.isDiscarded || discards
+	e.isResent = e.isResent || !discards
 	m.note("the dead letter of %d: %s", e.number, letter.Reason)
 	m.mu.Unlock()
 	if discards {
@@ -458,7 +468,8 @@ func (m *model) workOff() (done []int64) {
 		for i, q := range queues {
 			s, err := q.Status(m.t.Context())
 			letters := m.deadLetters(i)
-			if m.must(err); s.Length > 0 && (!s.Blocked || len(letters) == 0) || round == 10 {
+			m.must(err)
+			if (s.Length > 0 && (!s.Blocked || len(letters) == 0)) || round == 10 {
 				m.t.Fatalf("queue %d does not go on: %+v", i, s)
 			}
 			for _, letter := range letters {
@@ -474,7 +485,7 @@ func (m *model) workOff() (done []int64) {
 	}
 	mayBeFull := m.rules[0].queue.MaxLength+m.rules[1].queue.MaxLength > 0 // further elements have then waited at their senders
 	for i := range left {
-		if left[i] > 0 || left[i] < 0 && !mayBeFull {
+		if left[i] > 0 || (left[i] < 0 && !mayBeFull) {
 			m.t.Errorf("the length of queue %d was wrong by %d", i, left[i])
 		}
 	}

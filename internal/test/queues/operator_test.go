@@ -30,7 +30,8 @@ import (
 // TestPreviewOfElement calls methods with a queue as operators and agents do. The call adds an element, and runs no handler.
 func TestPreviewOfElement(t *testing.T) {
 	inWorld(t, func(w world) {
-		ctx, node := w.t.Context(), w.Node(0)
+		ctx := w.t.Context()
+		node := w.Node(0)
 		api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
 		kind, err := node.Runtime().Kind(ctx, queuesv1cajun.WorkerKind)
 		w.check(err)
@@ -63,7 +64,8 @@ func TestPreviewOfElement(t *testing.T) {
 			id, err := approval.Ask(ctx, node, proposal, preview)
 			w.check(err)
 			_, err = api.DecideApproval(ctx, &adminv1.DecideApprovalRequest{Id: id, EffectId: preview.ForOperators})
-			if w.check(err); len(w.Runs(name)) > 0 {
+			w.check(err)
+			if len(w.Runs(name)) > 0 {
 				w.t.Fatalf("%s has run in a paused queue: %v", name, w.Runs(name))
 			}
 
@@ -83,7 +85,8 @@ func TestDynamicCallOfQueue(t *testing.T) {
 		strict, _ := kind.Method("Strict")
 		w.pause(w.worker.Strict)
 		_, err = strict.Call(w.t.Context(), w.client, "w", job(1))
-		if w.check(err); !strict.OneWay() || w.status(w.worker.Strict).Length != 1 || len(w.Runs("Strict")) > 0 {
+		w.check(err)
+		if !strict.OneWay() || w.status(w.worker.Strict).Length != 1 || len(w.Runs("Strict")) > 0 {
 			w.t.Errorf("one-way: %t, the queue is %+v, and the runs are %v", strict.OneWay(), w.status(w.worker.Strict), w.Runs("Strict"))
 		}
 	})
@@ -102,7 +105,7 @@ func exported(t *testing.T, home cajun.Home) map[string][]int64 {
 		var request struct {
 			Number int64 `json:",string"`
 		}
-		if err := lines.Decode(&line); err != nil || line.Type == "queued" && json.Unmarshal(line.Request, &request) != nil {
+		if err := lines.Decode(&line); err != nil || (line.Type == "queued" && json.Unmarshal(line.Request, &request) != nil) {
 			t.Fatalf("the line %+v: %v", line, err)
 		} else if line.Type == "queued" {
 			jobs[line.Key] = append(jobs[line.Key], request.Number)
@@ -140,7 +143,8 @@ func TestQueuesOfHome(t *testing.T) {
 
 		home := w.client.Home("tenant", "acme")
 		shown, err := home.Show(t.Context())
-		if w.check(err); shown.GetKinds()[0].GetQueued() != 299+99 || shown.GetKinds()[0].GetWithRows() != 0 {
+		w.check(err)
+		if shown.GetKinds()[0].GetQueued() != 299+99 || shown.GetKinds()[0].GetWithRows() != 0 {
 			t.Errorf("the home has %v", shown)
 		}
 		if jobs := exported(t, home); len(jobs) != 2 || !slices.Equal(jobs["acme/blocked"], span(2, 300)) || !slices.Equal(jobs["acme/paused"], span(2, 100)) {
@@ -150,11 +154,13 @@ func TestQueuesOfHome(t *testing.T) {
 		w.check(home.Delete(t.Context()))
 		w.Advance(time.Minute)
 		shown, err = home.Show(t.Context())
-		if w.check(err); shown.GetKinds()[0].GetActors() != 0 || len(w.Runs("Strict")) != 1 {
+		w.check(err)
+		if shown.GetKinds()[0].GetActors() != 0 || len(w.Runs("Strict")) != 1 {
 			t.Errorf("after the deletion, the home has %v, and the runs are %v", shown, w.Runs("Strict"))
 		}
 		left, err := w.Node(0).Runtime().Queues().ListQueues(t.Context(), new(adminv1.ListQueuesRequest))
-		if w.check(err); len(left.GetQueues()) != 1 || left.GetQueues()[0].GetKey() != "other/1" {
+		w.check(err)
+		if len(left.GetQueues()) != 1 || left.GetQueues()[0].GetKey() != "other/1" {
 			t.Errorf("after the deletion, the queues are %v", left)
 		}
 	})
@@ -175,7 +181,8 @@ func TestUrgentQueues(t *testing.T) {
 		for crashes := range 2 {
 			list, err := w.client.Runtime().Queues().ListQueues(w.t.Context(), &adminv1.ListQueuesRequest{Limit: 3})
 			w.check(err)
-			keys, totals := "", list.GetTotals()
+			keys := ""
+			totals := list.GetTotals()
 			for _, q := range list.GetQueues() {
 				keys += q.GetKey()
 			}
@@ -188,14 +195,15 @@ func TestUrgentQueues(t *testing.T) {
 			sums := make(map[string]float64)
 			for _, m := range regexp.MustCompile(`(?m)^cajun_queue_(\w+)\{.*Worker/Strict".* (\S+)$`).FindAllStringSubmatch(metrics.String(), -1) {
 				value, err := strconv.ParseFloat(m[2], 64)
-				if w.check(err); m[1] == "oldest_seconds" {
+				w.check(err)
+				if m[1] == "oldest_seconds" {
 					sums[m[1]] = max(sums[m[1]], value)
 				} else {
 					sums[m[1]] += value
 				}
 			}
 			if sums["length"] != 51 || sums["blocked"] != 1 || sums["paused"] != 25 || int(sums["oldest_seconds"]/3600) != 26 ||
-				crashes == 0 && sums["runs_total"] != 1 {
+				(crashes == 0 && sums["runs_total"] != 1) {
 				w.t.Fatalf("the metrics are %v", sums)
 			}
 			w.crash()

@@ -75,7 +75,8 @@ func TestElementThatIsGivenUpBlocks(t *testing.T) {
 					}
 					r.do(w, cajun.QueueOf(c.of(w.worker)))
 					w.Advance(time.Minute)
-					if w.wantDone(r.done...); len(w.deadLetters()) != r.dead {
+					w.wantDone(r.done...)
+					if len(w.deadLetters()) != r.dead {
 						w.t.Fatalf("the dead letters: %v", w.deadLetters())
 					}
 				})
@@ -116,7 +117,8 @@ func TestWithoutStrictOrderFailuresLeave(t *testing.T) {
 		w.Advance(0)
 		w.wantDone(3) // only the same sender waits
 		w.Advance(2 * time.Minute)
-		if w.wantDone(3, 2); len(w.deadLetters()) != 1 || w.deadLetters()[0].NextAttempt.IsZero() {
+		w.wantDone(3, 2)
+		if len(w.deadLetters()) != 1 || w.deadLetters()[0].NextAttempt.IsZero() {
 			w.t.Fatalf("the dead letters: %v", w.deadLetters())
 		}
 		w.pause(w.worker.Loose)
@@ -129,7 +131,8 @@ func TestWithoutStrictOrderFailuresLeave(t *testing.T) {
 		w.Advance(time.Hour) // the pause has not used up the time of the retries
 		w.failing(nil)
 		w.Advance(time.Hour)
-		if w.wantDone(3, 2, 1); len(w.deadLetters()) != 0 {
+		w.wantDone(3, 2, 1)
+		if len(w.deadLetters()) != 0 {
 			w.t.Fatalf("the dead letters: %v", w.deadLetters())
 		}
 	})

@@ -20,7 +20,8 @@ func TestRateCountsRetriesAndOutlivesCrashes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w world) {
 				w.send(of(w.worker), span(1, 30)...)
-				if w.Advance(0); len(w.done()) != 5 {
+				w.Advance(0)
+				if len(w.done()) != 5 {
 					w.t.Fatalf("the first runs have not begun at once: %v", w.done())
 				}
 				w.crash()
@@ -30,7 +31,8 @@ func TestRateCountsRetriesAndOutlivesCrashes(t *testing.T) {
 				w.failing(nil)
 				w.Advance(9 * time.Minute)
 				w.wantDoneInAnyOrder(span(1, 30)...)
-				if w.wantRate(name, 5, time.Minute); len(w.Runs(name)) <= 30 {
+				w.wantRate(name, 5, time.Minute)
+				if len(w.Runs(name)) <= 30 {
 					w.t.Fatal("no job was retried")
 				}
 			})
@@ -58,10 +60,12 @@ func TestRateOutlivesIdleActor(t *testing.T) {
 		w.send(relay.Pass, 1, 2)
 		w.Advance(4 * day)
 		w.send(relay.Pass, 3)
-		if w.Advance(2 * day); len(w.Runs("Pass")) != 2 {
+		w.Advance(2 * day)
+		if len(w.Runs("Pass")) != 2 {
 			w.t.Fatalf("the runs: %v", w.Runs("Pass"))
 		}
-		if w.Advance(2 * day); len(w.Runs("Pass")) != 3 {
+		w.Advance(2 * day)
+		if len(w.Runs("Pass")) != 3 {
 			w.t.Fatalf("the runs: %v", w.Runs("Pass"))
 		}
 	})
@@ -70,7 +74,8 @@ func TestRateOutlivesIdleActor(t *testing.T) {
 func TestAtOnce(t *testing.T) {
 	inWorld(t, func(w world) {
 		var mu sync.Mutex
-		running, most := 0, 0
+		running := 0
+		most := 0
 		count := func(n int) {
 			mu.Lock()
 			defer mu.Unlock()
@@ -81,7 +86,8 @@ func TestAtOnce(t *testing.T) {
 			c.Job = func(_ context.Context, r queues.Run) error {
 				count(1)
 				defer count(-1)
-				if <-time.After(time.Duration(50+r.Number) * time.Millisecond); r.Number == 1 && len(w.Runs("Parallel")) < 10 {
+				<-time.After(time.Duration(50+r.Number) * time.Millisecond)
+				if r.Number == 1 && len(w.Runs("Parallel")) < 10 {
 					return cajun.Final(errAway)
 				}
 				return nil
@@ -96,7 +102,8 @@ func TestAtOnce(t *testing.T) {
 		w.check(w.client.Resend(w.t.Context(), w.deadLetters()[0])) // it needs a place, too
 		w.Advance(0)
 		w.wantDoneInAnyOrder(span(1, 100)...)
-		if count(0); most != 4 {
+		count(0)
+		if most != 4 {
 			w.t.Fatalf("%d processes have run at once", most)
 		}
 	})
@@ -112,7 +119,8 @@ func TestManyProcessesWaitForOneChange(t *testing.T) {
 			}
 		})
 		w.fill(func(p queuesv1cajun.WorkerPid) method { return p.Wide }, 1, 210)
-		if w.Advance(time.Hour); w.status(w.worker.Wide).Started != 200 {
+		w.Advance(time.Hour)
+		if w.status(w.worker.Wide).Started != 200 {
 			w.t.Fatalf("the status: %+v", w.status(w.worker.Wide))
 		}
 		w.check(w.handle("w", func(_ context.Context, a *queues.Worker) error { a.State.IsOpen = true; return nil }))

@@ -18,12 +18,14 @@ func TestActorWithoutStateLeavesTheStore(t *testing.T) {
 					if len(store.names(w.t)) < 68 {
 						w.t.Fatalf("the store has %q", store.names(w.t))
 					}
-					if w.Advance(0); end == "clear" {
+					w.Advance(0)
+					if end == "clear" {
 						w.check(cajun.QueueOf(relay.Pass).Clear(w.t.Context()))
 					} else {
 						w.Advance(35 * 7 * day)
 					}
-					if w.Advance(9 * day); len(store.names(w.t)) > 0 {
+					w.Advance(9 * day)
+					if len(store.names(w.t)) > 0 {
 						w.t.Fatalf("the store still has %q", store.names(w.t))
 					}
 				}

@@ -163,7 +163,8 @@ func TestRealStores(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			store, p := open(t), new(queues.Program)
+			store := open(t)
+			p := new(queues.Program)
 			t.Cleanup(func() { store.Close() })
 			c := cajuntest.Start(t, 2, p.Host(), cajun.WithState(store))
 			workOffWithKill(world{t, c, p, c.Client(), queuesv1cajun.NewWorkerPid(c.Client(), "w")})
@@ -179,7 +180,8 @@ func workOffWithKill(w world) {
 	for _, n := range span(1501, 1520) {
 		w.check(w.worker.Strict(w.t.Context(), &queuesv1.Job{Number: n, Padding: make([]byte, 110<<10)}))
 	}
-	middle, killed := make(chan struct{}), make(chan struct{})
+	middle := make(chan struct{})
+	killed := make(chan struct{})
 	reach := sync.OnceFunc(func() { close(middle) })
 	w.Change(func(c *queues.Code) {
 		c.Job = func(ctx context.Context, r queues.Run) error {

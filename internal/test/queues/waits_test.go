@@ -39,7 +39,8 @@ func TestRulesHoldAfterWaits(t *testing.T) {
 					w.pause(w.worker.RatedProcess)
 					<-time.After(5 * time.Millisecond)
 					w.check(w.handle("w", func(_ context.Context, a *queues.Worker) error { a.State.IsOpen = true; return nil }))
-					if w.Advance(3 * time.Hour); len(w.Runs("RatedProcess")) > 0 {
+					w.Advance(3 * time.Hour)
+					if len(w.Runs("RatedProcess")) > 0 {
 						w.t.Fatalf("steps have run during the pause: %v", w.Runs("RatedProcess"))
 					}
 					w.resume(w.worker.RatedProcess)

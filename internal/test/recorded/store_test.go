@@ -44,7 +44,8 @@ type event struct {
 
 func (s *store) Limits() state.Limits {
 	l := s.Store.Limits()
-	l.Statements, l.SharesStatements = 256, true
+	l.Statements = 256
+	l.SharesStatements = true
 	return l
 }
 

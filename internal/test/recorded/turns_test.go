@@ -31,7 +31,8 @@ func withDefault() program {
 func TestLevels(t *testing.T) {
 	record(t, exact, plain(), func(w *world) {
 		for _, level := range []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
-			ctx, method := cajun.WithLevel(w.ctx, level), w.cell(fmt.Sprint("a", int(level))).Try
+			ctx := cajun.WithLevel(w.ctx, level)
+			method := w.cell(fmt.Sprint("a", int(level))).Try
 			w.call(ctx, fmt.Sprint(level, " changes"), method, add(1))
 			w.call(ctx, fmt.Sprint(level, " changes nothing"), method)
 			w.call(ctx, fmt.Sprint(level, " changes and refuses"), method, add(1), put("x"), tell("b"), refuse)

@@ -85,7 +85,8 @@ func compare(t *testing.T, file, got string) {
 				file, i+1, step, commit, line, wanted[i])
 		}
 		if strings.HasPrefix(line, "#") {
-			step, commit = line, ""
+			step = line
+			commit = ""
 		} else if !strings.HasPrefix(line, " ") {
 			commit = line
 		}

@@ -28,13 +28,14 @@ func page(t *testing.T) string {
 
 // TestVersionsAgree compares .ci/released with the table of versions, and with the names of the protocols.
 func TestVersionsAgree(t *testing.T) {
-	text, last := page(t), ""
+	text := page(t)
+	last := ""
 	for _, r := range All(t) {
 		if row := fmt.Sprintf("\n| %s | `%s` |", r.Version, r.Commit); !strings.Contains(text, row) {
 			t.Errorf("docs/compatibility.md has no row %q", row)
 		}
 		number, err := strconv.ParseUint(r.Protocol, 10, 32)
-		if name := protocol.Version(number).String(); err != nil || r.Protocol != last && name != r.Version {
+		if name := protocol.Version(number).String(); err != nil || (r.Protocol != last && name != r.Version) {
 			t.Errorf("%s has introduced protocol %s, whose name is %s: %v", r.Version, r.Protocol, name, err)
 		}
 		last = r.Protocol

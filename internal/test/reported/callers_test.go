@@ -32,7 +32,7 @@ func skippedStage(s *cajuntest.Sim, mended bool) {
 			if err != nil {
 				continue
 			}
-			if reply.GetStage() == shipped || mended && reply.GetStage() > shipped {
+			if reply.GetStage() == shipped || (mended && reply.GetStage() > shipped) {
 				invoiced = true
 			}
 			if reply.GetStage() == delivered {

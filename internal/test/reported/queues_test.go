@@ -65,7 +65,8 @@ func (x *searchIndex) IndexInOrder(p *cajun.Process[*product], name *pb.Name) er
 		version := cajun.AttemptID(ctx)
 		return x.s.Outside(ctx, "index", func() {
 			if version > x.version {
-				x.name, x.version = name.GetText(), version
+				x.name = name.GetText()
+				x.version = version
 			}
 		})
 	})

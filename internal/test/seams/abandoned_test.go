@@ -19,7 +19,8 @@ import (
 // TestSelfOfAbandonedInstance uses the Self of an abandoned instance with a context that does not belong to its turn.
 func TestSelfOfAbandonedInstance(t *testing.T) {
 	run(t, "", 1, func(w *world) {
-		trap, instances := w.newTrap(1), new(atomic.Int64)
+		trap := w.newTrap(1)
+		instances := new(atomic.Int64)
 		w.onConstruct = func(c *cell) {
 			if c.Key() == "a" {
 				instances.Add(1)
@@ -29,7 +30,9 @@ func TestSelfOfAbandonedInstance(t *testing.T) {
 		refusals := make(chan map[string]error, 1)
 		w.check(w.cell("a").Tell(w.ctx, w.script(func(_ context.Context, c *cell) error {
 			hasBlocked := trap.block()
-			ctx, witness, request := context.Background(), c.cell("witness"), w.script(add(1))
+			ctx := context.Background()
+			witness := c.cell("witness")
+			request := w.script(add(1))
 			if !hasBlocked {
 				if witness != w.cell("witness") {
 					w.t.Error("the Pids of the new Self and of the node differ")
@@ -116,7 +119,8 @@ func (w *world) resend(letter cajun.DeadLetter) {
 func TestPassivateGivesUpStoredWork(t *testing.T) {
 	for name, start := range storedWork() {
 		run(t, name, 2, func(w *world) {
-			key, trap := w.on(1), w.newTrap(1)
+			key := w.on(1)
+			trap := w.newTrap(1)
 			start(w, key, trap)
 			time.Sleep(time.Minute)
 
@@ -195,7 +199,8 @@ func TestPeriodicTimerThatHangs(t *testing.T) {
 	})
 
 	run(t, "every other time", 1, func(w *world) {
-		trap, runs := w.newTrap(1000), new(atomic.Int64)
+		trap := w.newTrap(1000)
+		runs := new(atomic.Int64)
 		w.everyMinute("a", func(context.Context, *cell) error {
 			if runs.Add(1)%2 == 0 {
 				trap.block()
@@ -213,7 +218,8 @@ func TestPeriodicTimerThatHangs(t *testing.T) {
 // TestOperatorSeesStuckCode also checks that a handler within its deadline is abandoned if its caller has left.
 func TestOperatorSeesStuckCode(t *testing.T) {
 	run(t, "", 1, func(w *world) {
-		admin, trap := w.Node(0).Runtime().Admin(), w.newTrap(2)
+		admin := w.Node(0).Runtime().Admin()
+		trap := w.newTrap(2)
 		_ = w.try(w.ctx, "late", trap.hang)
 		waysToRun["caller has left"](w, "left", trap.hang)
 

@@ -98,7 +98,8 @@ func TestNewTenantInheritsNoDelay(t *testing.T) {
 		run(t, name, 1, func(w *world) {
 			pid := w.cell("t/a")
 			w.check(pid.Work(w.ctx, w.script(func(context.Context, *cell) error { return cajun.RetryAllIn(errPlanned, 20*time.Hour) })))
-			if time.Sleep(time.Second); isCleared {
+			time.Sleep(time.Second)
+			if isCleared {
 				w.check(cajun.QueueOf(pid.Work).Clear(w.ctx))
 				time.Sleep(5 * time.Minute)
 			}

@@ -88,7 +88,8 @@ func TestHookPublishes(t *testing.T) {
 		w.do("a", add(1), leave)
 		w.undone(false, "a", remove)
 		w.do("b", call("a", remove))
-		if time.Sleep(time.Second); events.Load() != 2 {
+		time.Sleep(time.Second)
+		if events.Load() != 2 {
 			w.t.Errorf("%d events were published, want 2", events.Load())
 		}
 	})
@@ -222,7 +223,8 @@ func TestHookBehindItsOwnCaller(t *testing.T) {
 // TestLaterTurnLosesNoGoodbye has a transaction right behind a deletion, whose commit collides with another one.
 func TestLaterTurnLosesNoGoodbye(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		cart, price := w.on(0), w.on(1)
+		cart := w.on(0)
+		price := w.on(1)
 		w.do(cart, add(1))
 		w.do(price, add(1))
 		w.onPassivate[cart] = all(pause(20*time.Millisecond), tell("log", add(1)))

@@ -32,7 +32,8 @@ func (o *overlap) work(ctx context.Context, c *cell) error {
 	defer func() {
 		o.mu.Lock()
 		defer o.mu.Unlock()
-		o.running, o.ended = o.running-1, o.ended+1
+		o.running = o.running - 1
+		o.ended = o.ended + 1
 	}()
 	return pause(100*time.Millisecond)(ctx, c)
 }
@@ -164,7 +165,8 @@ func TestOperatorsSeeMaxRunning(t *testing.T) {
 		}
 		var callers sync.WaitGroup
 		defer callers.Wait()
-		entered, open := make(chan struct{}), make(chan struct{})
+		entered := make(chan struct{})
+		open := make(chan struct{})
 		defer close(open)
 		callers.Go(func() { w.do("first", func(context.Context, *cell) error { close(entered); <-open; return nil }) })
 		<-entered
@@ -175,7 +177,8 @@ func TestOperatorsSeeMaxRunning(t *testing.T) {
 		synctest.Wait()
 		wantLane(1, false)
 		err := <-refusal
-		if w.wantError(err, "WithMaxRunning"); !errors.Is(err, cajun.ErrOverloaded) || cajun.OutcomeOf(err) != guarantee.NotExecuted {
+		w.wantError(err, "WithMaxRunning")
+		if !errors.Is(err, cajun.ErrOverloaded) || cajun.OutcomeOf(err) != guarantee.NotExecuted {
 			w.t.Errorf("got %v, want a refusal", err)
 		}
 		wantLane(0, true)

@@ -59,7 +59,8 @@ func TestUndoneRunKeepsItsPlace(t *testing.T) {
 func TestOneWayCallOfActorKeepsItsPlace(t *testing.T) {
 	for name, second := range map[string]func(string, ...handler) handler{"call": call, "message": tell, "one-way": hint} {
 		run(t, name, 2, func(w *world) {
-			sender, cart := w.on(0), w.on(1)
+			sender := w.on(0)
+			cart := w.on(1)
 			w.do(cart, put("x"))
 			w.store.failedReads.Store(3)
 			w.do(sender, hint(cart, priced("1 ")))
@@ -180,15 +181,18 @@ func TestOwnMessagesKeepOrderAroundSendAll(t *testing.T) {
 // TestDrainTakesAwaitedMessage has a drain that waits for a handler, which waits for the sender of a message to the same shard.
 func TestDrainTakesAwaitedMessage(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		sender, slow := w.on(0), w.on(1)
-		receiver, began := slow+"/receiver", time.Now()
+		sender := w.on(0)
+		slow := w.on(1)
+		receiver := slow + "/receiver"
+		began := time.Now()
 		together(func() { w.do(slow, pause(100*time.Millisecond), read(sender)) }, func() {
 			time.Sleep(10 * time.Millisecond)
 			w.check(w.Node(1).Drain(w.ctx))
 		}, func() {
 			time.Sleep(50 * time.Millisecond)
 			w.do(sender, tell(receiver, note("1")))
-			if w.do(sender, call(receiver, note("2"))); time.Since(began) > 3*time.Second {
+			w.do(sender, call(receiver, note("2")))
+			if time.Since(began) > 3*time.Second {
 				w.t.Errorf("the calls have taken %v", time.Since(began))
 			}
 		})
@@ -297,13 +301,18 @@ func TestCalledHandlerGivesWayWithoutCancellation(t *testing.T) {
 	}
 	for name, nodes := range map[string]int{"one node": 1, "two nodes": 2} {
 		run(t, name+", the holder follows", nodes, func(w *world) {
-			root, sender, receiver := w.on(0), w.on(nodes-1), w.on(0)
+			root := w.on(0)
+			sender := w.on(nodes - 1)
+			receiver := w.on(0)
 			w.do(sender, toAll("other", pause(50*time.Millisecond), outside(sender)), tell(receiver, note("1")))
 			w.do(root, detached(call(sender, call(receiver, second))))
 			w.want(receiver, 0, "12")
 		})
 		run(t, name+", the holder calls the follower", nodes, func(w *world) {
-			root, holder, sender, receiver := w.on(0), w.on(nodes-1), w.on(0), w.on(0)
+			root := w.on(0)
+			holder := w.on(nodes - 1)
+			sender := w.on(0)
+			receiver := w.on(0)
 			w.do(sender, toAll("other", pause(50*time.Millisecond), outside(holder)), tell(receiver, note("1")))
 			w.do(root, detached(call(holder, detached(call(sender, call(receiver, second))))))
 			w.want(receiver, 0, "12")

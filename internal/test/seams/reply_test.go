@@ -74,7 +74,8 @@ func TestCloseWaitsForAnotherClose(t *testing.T) {
 
 func TestDrainBehindAnotherEndsWithItsContext(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		node, key := w.Node(1), w.on(1)
+		node := w.Node(1)
+		key := w.on(1)
 		second := func() {
 			ctx, cancel := context.WithTimeout(w.ctx, time.Second)
 			defer cancel()

@@ -16,7 +16,8 @@ import (
 
 // share calls a new root on node 0 so that its turns would share a transaction, and returns their errors.
 func (w *world) share(turns ...handler) error {
-	root, errs := w.on(0), make([]error, len(turns))
+	root := w.on(0)
+	errs := make([]error, len(turns))
 	var calls []func()
 	for i, turn := range turns {
 		calls = append(calls, func() { errs[i] = w.try(w.ctx, root, turn, pause(130*time.Microsecond)) })
@@ -27,7 +28,9 @@ func (w *world) share(turns ...handler) error {
 
 func TestSharingHidesNoTurnFromQuery(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		room, first, second := w.on(1), w.on(1), w.on(1)
+		room := w.on(1)
+		first := w.on(1)
+		second := w.on(1)
 		book := func(booking string) handler {
 			return call(room, func(ctx context.Context, c *cell) error {
 				if n, err := seamsv1cajun.CellsByValue(c.Self).Is(7).Count(ctx); err != nil || n > 0 {
@@ -44,7 +47,8 @@ func TestSharingHidesNoTurnFromQuery(t *testing.T) {
 
 func TestSharingKeepsMessageBeforeCall(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		sender, receiver := w.on(1), w.on(1)
+		sender := w.on(1)
+		receiver := w.on(1)
 		w.check(w.share(call(sender, tell(receiver, note("message "))), call(sender, call(receiver, note("call ")))))
 		time.Sleep(time.Second)
 		w.want(receiver, 0, "message call ")
@@ -75,7 +79,8 @@ func TestSharingCountsNoOtherTurns(t *testing.T) {
 
 func TestSharingUndoesNoCallOutside(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		counter, other := w.on(1), w.on(1)
+		counter := w.on(1)
+		other := w.on(1)
 		w.wantError(w.share(call(counter, add(1)), all(call(other, add(1)), outside(counter, add(10)), fail)), "planned")
 		w.want(counter, 11, "")
 	})
@@ -154,7 +159,10 @@ func TestWaitsBehindOtherChanges(t *testing.T) {
 // the actor that the hook has called.
 func TestCommitOfSharedTurnIsInTheDeadlock(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		root, called, hooked, remote := w.on(0), w.on(0), w.on(0), w.on(1)
+		root := w.on(0)
+		called := w.on(0)
+		hooked := w.on(0)
+		remote := w.on(1)
 		w.do(hooked, leave)
 		time.Sleep(time.Second)
 		w.onActivate[hooked] = call(called, add(1))
@@ -173,7 +181,8 @@ func TestCommitOfSharedTurnIsInTheDeadlock(t *testing.T) {
 func TestSharedCommitBehindAnotherWait(t *testing.T) {
 	// play lets a shared turn hold the commits of called. The functions begin then, and after them the turn calls waiter.
 	play := func(w *world, called, waiter string, functions ...func()) {
-		root, remote := w.on(0), w.on(1)
+		root := w.on(0)
+		remote := w.on(1)
 		began := time.Now()
 		together(func() {
 			w.do(root, call(called, add(1)), call(remote, add(1)), pause(130*time.Microsecond))
@@ -184,7 +193,8 @@ func TestSharedCommitBehindAnotherWait(t *testing.T) {
 			func() { time.Sleep(10 * time.Millisecond); together(functions...) })
 	}
 	run(t, "a SendAll", 2, func(w *world) {
-		called, waiter := w.on(0), w.on(0)
+		called := w.on(0)
+		waiter := w.on(0)
 		play(w, called, waiter, func() {
 			w.do(waiter, toAll(called, note("1")), tell(called, note("2")))
 			w.do(waiter, call(called, note("3")))
@@ -193,7 +203,8 @@ func TestSharedCommitBehindAnotherWait(t *testing.T) {
 	})
 	for name, busy := range map[string]time.Duration{"outstanding calls": 0, "outstanding calls at a busy actor": 3 * time.Second} {
 		run(t, name, 2, func(w *world) {
-			called, waiter := w.on(0), w.on(0)
+			called := w.on(0)
+			waiter := w.on(0)
 			w.onPassivate[waiter] = call(called, note("left"))
 			calls := slices.Repeat([]func(){func() { w.do(called, add(1)) }}, guarantee.MaxOutstanding)
 			play(w, called, waiter, append(calls, func() { w.do(waiter, leave) }, func() {
@@ -207,7 +218,9 @@ func TestSharedCommitBehindAnotherWait(t *testing.T) {
 // TestSharingHidesNoDeadlockOfSendAll has many slow receivers before the one that calls the sender, and a shared turn that has no part in it.
 func TestSharingHidesNoDeadlockOfSendAll(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		sender, slow, remote := w.on(0), w.on(0), w.on(1)
+		sender := w.on(0)
+		slow := w.on(0)
+		remote := w.on(1)
 		var keys cajun.Keys
 		for i := range 40 {
 			keys = append(keys, fmt.Sprintf("%s/%02d", slow, i)) // one shard keeps their order
@@ -243,14 +256,16 @@ func TestSharingHidesNoDeadlockOfSendAll(t *testing.T) {
 func TestSharingTurnsRefuseNoCallOutsideOfDeadlock(t *testing.T) {
 	for _, turns := range []int{10, 60} {
 		run(t, fmt.Sprint(turns), 2, func(w *world) {
-			called, waiter := w.on(0), w.on(0)
+			called := w.on(0)
+			waiter := w.on(0)
 			w.onPassivate[waiter] = call(called, note("left"))
 			callWaiter := func(ctx context.Context, c *cell) error { return call(waiter)(context.WithoutCancel(ctx), c) }
 			functions := append(slices.Repeat([]func(){func() { time.Sleep(time.Millisecond); w.do(called, add(1)) }}, guarantee.MaxOutstanding),
 				func() { w.check(errOf(w.cell(called).Get(w.ctx, w.script(pause(9*time.Second))))) },
 				func() { time.Sleep(10 * time.Millisecond); w.do(waiter, leave) })
 			for i := range turns {
-				root, remote := w.on(0), w.on(1)
+				root := w.on(0)
+				remote := w.on(1)
 				functions = append(functions, func() {
 					time.Sleep(100*time.Millisecond + 7*time.Second*time.Duration(i)/time.Duration(turns))
 					together(func() { w.do(root, call(remote, add(1)), pause(130*time.Microsecond)) },

@@ -155,7 +155,8 @@ func TestStuckHandlerIsAbandoned(t *testing.T) {
 	for name, start := range waysToRun {
 		for nodes := 1; nodes <= 2; nodes++ {
 			run(t, fmt.Sprint(name, " on ", nodes), nodes, func(w *world) {
-				key, trap := w.on(nodes-1), w.newTrap(1)
+				key := w.on(nodes - 1)
+				trap := w.newTrap(1)
 				w.do(key, add(1))
 				start(w, key, trap.hang)
 				time.Sleep(abandonTime)
@@ -180,7 +181,8 @@ func TestStuckWorkRunsOnce(t *testing.T) {
 func TestStuckHandlerInRehearsal(t *testing.T) {
 	for _, name := range []string{"exactly once", "accepted message"} {
 		run(t, name, 1, func(w *world) {
-			trap, attempts := w.newTrap(1), new(atomic.Int64)
+			trap := w.newTrap(1)
+			attempts := new(atomic.Int64)
 			waysToRun[name](w, "a", func(ctx context.Context, c *cell) error {
 				if attempts.Add(1) == 1 {
 					return nil
@@ -258,7 +260,8 @@ func TestStuckHookIsAbandoned(t *testing.T) {
 	}
 	for name, c := range cases {
 		run(t, name, 1, func(w *world) {
-			trap, isArmed := w.newTrap(1), new(atomic.Bool)
+			trap := w.newTrap(1)
+			isArmed := new(atomic.Bool)
 			c.hooks(w)["a"] = func(ctx context.Context, c *cell) error {
 				if !isArmed.Load() {
 					return nil
@@ -336,7 +339,10 @@ func TestStuckTransaction(t *testing.T) {
 	for _, stuck := range []string{"root", "called"} {
 		for nodes := 1; nodes <= 2; nodes++ {
 			run(t, fmt.Sprint(stuck, " on ", nodes), nodes, func(w *world) {
-				root, locked, called, trap := w.on(0), w.on(nodes-1), w.on(nodes-1), w.newTrap(1)
+				root := w.on(0)
+				locked := w.on(nodes - 1)
+				called := w.on(nodes - 1)
+				trap := w.newTrap(1)
 				last := handler(trap.hang)
 				if stuck == "called" {
 					last = call(called, trap.hang)
@@ -378,7 +384,8 @@ func TestMailboxGoesToNewInstance(t *testing.T) {
 func TestRepeatOfAbandonedCall(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		trap := w.newTrap(1)
-		request, keyed := w.script(all(add(1), trap.hang)), cajun.WithIdempotencyKey(w.ctx, "order")
+		request := w.script(all(add(1), trap.hang))
+		keyed := cajun.WithIdempotencyKey(w.ctx, "order")
 		_, err := w.cell("a").Do(keyed, request)
 		if cajun.OutcomeOf(err) != guarantee.MaybeExecuted {
 			w.t.Errorf("the first caller gets %v", err)
@@ -396,7 +403,8 @@ func TestMessageThatAlwaysHangs(t *testing.T) {
 	for _, name := range []string{"accepted message", "message of an actor", "SendAll", "element", "timer"} {
 		for nodes := 1; nodes <= 2; nodes++ {
 			run(t, fmt.Sprint(name, " on ", nodes), nodes, func(w *world) {
-				key, trap := w.on(nodes-1), w.newTrap(1000)
+				key := w.on(nodes - 1)
+				trap := w.newTrap(1000)
 				waysToRun[name](w, key, trap.hang)
 				time.Sleep(4 * abandonTime)
 
@@ -519,7 +527,8 @@ func TestWarningsOfStuckCode(t *testing.T) {
 // TestDrainAfterAbandonment checks that an abandoned handler does not count as a running turn.
 func TestDrainAfterAbandonment(t *testing.T) {
 	run(t, "", 2, func(w *world) {
-		key, trap := w.on(1), w.newTrap(1)
+		key := w.on(1)
+		trap := w.newTrap(1)
 		_ = w.try(w.ctx, key, trap.hang)
 		time.Sleep(abandonTime)
 

@@ -88,7 +88,8 @@ func (w *world) Write(b []byte) (int, error) {
 func (w *world) wantWarning(text string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.t.Helper(); !strings.Contains(w.log.String(), text) {
+	w.t.Helper()
+	if !strings.Contains(w.log.String(), text) {
 		w.t.Errorf("the log lacks %q:\n%s", text, &w.log)
 	}
 }
@@ -173,7 +174,8 @@ func errOf(_ any, err error) error { return err }
 func (w *world) cell(key string) seamsv1cajun.CellPid { return seamsv1cajun.NewCellPid(w.Node(0), key) }
 
 func (w *world) check(err error) {
-	if w.t.Helper(); err != nil {
+	w.t.Helper()
+	if err != nil {
 		w.t.Error(err)
 	}
 }
@@ -188,7 +190,8 @@ func (w *world) do(key string, steps ...handler) {
 }
 
 func (w *world) wantError(err error, text string) {
-	if w.t.Helper(); err == nil || !strings.Contains(err.Error(), text) {
+	w.t.Helper()
+	if err == nil || !strings.Contains(err.Error(), text) {
 		w.t.Errorf("the error is %v, want %q", err, text)
 	}
 }
@@ -196,7 +199,8 @@ func (w *world) wantError(err error, text string) {
 func (w *world) want(key string, value int64, notes string) {
 	w.t.Helper()
 	got, err := w.cell(key).Get(w.ctx, new(seamsv1.Script))
-	if w.check(err); got.GetValue() != value || got.GetNotes() != notes {
+	w.check(err)
+	if got.GetValue() != value || got.GetNotes() != notes {
 		w.t.Errorf("%s has %d and %q, want %d and %q", key, got.GetValue(), got.GetNotes(), value, notes)
 	}
 }
@@ -206,7 +210,8 @@ func (w *world) on(node int) string {
 	for {
 		w.keys++
 		key := fmt.Sprint("cell", w.keys)
-		if w.want(key, 0, ""); w.Owner(w.cell(key)) == node {
+		w.want(key, 0, "")
+		if w.Owner(w.cell(key)) == node {
 			return key
 		}
 	}
@@ -303,7 +308,8 @@ type store struct {
 
 func (s *store) Limits() state.Limits {
 	l := s.Store.Limits()
-	l.Statements, l.SharesStatements = 256, true
+	l.Statements = 256
+	l.SharesStatements = true
 	return l
 }
 

@@ -38,7 +38,8 @@ func TestInvalidSeed(t *testing.T) {
 	for _, setting := range []string{"-1", "0x10", "new", "18446744073709551616"} {
 		t.Setenv(variable, setting)
 		f := new(fake)
-		if First(f); !f.failed || !strings.Contains(f.log, variable+"="+setting) {
+		First(f)
+		if !f.failed || !strings.Contains(f.log, variable+"="+setting) {
 			t.Errorf("%s=%s: the test has failed: %v, with the log %q", variable, setting, f.failed, f.log)
 		}
 	}
@@ -49,7 +50,10 @@ func TestForFollowsSeedAndName(t *testing.T) {
 		t.Setenv(variable, setting)
 		return For(&fake{name: name}).Uint64()
 	}
-	first, again, otherSeed, otherName := draw("", "a"), draw("", "a"), draw("1", "a"), draw("", "b")
+	first := draw("", "a")
+	again := draw("", "a")
+	otherSeed := draw("1", "a")
+	otherName := draw("", "b")
 	if first != again || first == otherSeed || first == otherName {
 		t.Errorf("the numbers are %d and %d, with another seed %d, and with another name %d", first, again, otherSeed, otherName)
 	}
@@ -68,7 +72,8 @@ func (c *counter) Uint64() uint64 {
 // TestConcurrentUse checks that no two goroutines get the same number. The race detector also checks the generator of New.
 func TestConcurrentUse(t *testing.T) {
 	const goroutines, each = 4, 100
-	source, random := &locked{source: new(counter)}, New(1, 2)
+	source := &locked{source: new(counter)}
+	random := New(1, 2)
 	var all sync.WaitGroup
 	for range goroutines {
 		all.Go(func() {

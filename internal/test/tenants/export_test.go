@@ -52,7 +52,8 @@ func TestLargeExport(t *testing.T) {
 			t.Fatalf("the export has %d lines, and the home has %v", strings.Count(whole, "\n"), sum(t, w.home("acme")))
 		}
 
-		name, pages := filepath.Join(t.TempDir(), "acme.jsonl"), 0
+		name := filepath.Join(t.TempDir(), "acme.jsonl")
+		pages := 0
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		err := w.home("acme").WithProgress(func(cajun.HomeProgress) {
@@ -88,7 +89,8 @@ func TestLargeExport(t *testing.T) {
 
 // TestExportKeepsOtherFiles checks that a part of another home is not replaced, and that a failed export leaves nothing.
 func TestExportKeepsOtherFiles(t *testing.T) {
-	w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+	w := newWorld(t, 1)
+	name := filepath.Join(t.TempDir(), "export")
 	if err := w.Client().Home("team", "acme").ExportFile(t.Context(), name); err == nil {
 		t.Error("a home without kinds was exported")
 	}
@@ -108,7 +110,8 @@ func TestExportKeepsOtherFiles(t *testing.T) {
 
 // TestExportReplacesNothing exports to a file that is complete, and to one that another export writes.
 func TestExportReplacesNothing(t *testing.T) {
-	w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+	w := newWorld(t, 1)
+	name := filepath.Join(t.TempDir(), "export")
 	w.run("acme/1", tenants.Add(1))
 	whole := w.export("acme")
 	err := w.home("acme").WithProgress(func(cajun.HomeProgress) {
@@ -129,7 +132,8 @@ func TestExportReplacesNothing(t *testing.T) {
 func TestExportOfChangedHome(t *testing.T) {
 	remove := func(ctx context.Context, i *tenants.Invoice) error { return i.Self.Delete(ctx) }
 	for _, deleted := range [][]string{{"acme/1"}, {"acme/2"}, {"acme/3"}, {"acme/1", "acme/2", "acme/3"}} {
-		w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+		w := newWorld(t, 1)
+		name := filepath.Join(t.TempDir(), "export")
 		for _, key := range []string{"acme/1", "acme/2", "acme/3"} {
 			w.run(key, func(_ context.Context, i *tenants.Invoice) error {
 				i.State.Scan = strings.Repeat("x", 600_000) // each has a page of its own
@@ -152,7 +156,8 @@ func TestExportOfChangedHome(t *testing.T) {
 
 // TestExportOfDeletedHome checks that the incomplete export of a home stays when a job runs again after the deletion.
 func TestExportOfDeletedHome(t *testing.T) {
-	w, name := newWorld(t, 1), filepath.Join(t.TempDir(), "export")
+	w := newWorld(t, 1)
+	name := filepath.Join(t.TempDir(), "export")
 	w.run("acme/1", tenants.Add(1))
 	lines := w.export("acme")
 	if err := errors.Join(os.WriteFile(name+".part", []byte(lines), 0o600), w.home("acme").Delete(t.Context())); err != nil {

@@ -277,7 +277,7 @@ func TestWrongHomes(t *testing.T) {
 		{"", "acme", connect.CodeNotFound}, {"tenants", "acme", connect.CodeNotFound},
 		{"match", "acme", 0}, {"tenant", "ac", 0}, {"tenant", strings.Repeat("a", 512), 0}, {"tenant", strings.Repeat("a", 511), 0},
 	} {
-		if err := w.Client().Home(test.option, test.name).Delete(t.Context()); err == nil && test.want != 0 || err != nil && connect.CodeOf(err) != test.want {
+		if err := w.Client().Home(test.option, test.name).Delete(t.Context()); (err == nil && test.want != 0) || (err != nil && connect.CodeOf(err) != test.want) {
 			t.Errorf("%q/%.20q: %v", test.option, test.name, err)
 		}
 	}
@@ -302,7 +302,8 @@ func TestHomeInDatabases(t *testing.T) {
 		node := must[*cajun.Node](t)(cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(store), tenants.Visitors()))
 		defer node.Close()
 		visit(t, node, "acme/ann")
-		home, shard := node.Home("tenant", "acme"), placement.ShardOf("acme", shards)
+		home := node.Home("tenant", "acme")
+		shard := placement.ShardOf("acme", shards)
 		want := &adminv1.GetHomeResponse{Shard: shard, Database: min(databases, shard%3+1), Databases: databases,
 			Kinds: []*adminv1.HomeKind{{Kind: tenantsv1cajun.VisitorKind, Node: node.Name(), Actors: 1, InMemory: 1}}}
 		if got, err := home.Show(t.Context()); !proto.Equal(got, want) {

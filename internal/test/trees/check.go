@@ -48,13 +48,14 @@ func (l *Ledger) Check(j Judge) {
 			l.checkProcess(j, g)
 		}
 		j.Expect(NothingStuck, g.runs <= mostRuns, "%v has run %d times", g, g.runs)
-		hasNoFault, isHeld := l.SeesFaults && l.faults == 0, j.IsHeld(g.Key)
+		hasNoFault := l.SeesFaults && l.faults == 0
+		isHeld := j.IsHeld(g.Key)
 		for _, n := range g.nodes {
 			j.checkAttempts(n)
 			j.checkOrder(n)
 			// After a crash, the code may end before the block, unless that has a result. After a hold, an attempt of a step is enough.
 			b := n.in
-			if n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || hasNoFault && (b.hasAttempt || b.isEntered && !isHeld)) {
+			if n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || (hasNoFault && (b.hasAttempt || (b.isEntered && !isHeld)))) {
 				j.Expect(DeferredRun, n.hasEffect(), "%s has had no effect in %v", n.name, g)
 			}
 		}
@@ -80,13 +81,14 @@ func (l *Ledger) checkProcess(j Judge, g *Program) {
 	for ; g.next != nil && g.next.runs > 0; g = g.next {
 		j.checkCompensations(g, g.latest)
 	}
-	mayBeCancelled, isDeleted := g.isCancelled || l.cancelled[g.Line], j.IsDeleted(g.Key)
+	mayBeCancelled := g.isCancelled || l.cancelled[g.Line]
+	isDeleted := j.IsDeleted(g.Key)
 	j.Expect(RunsOnce, len(g.starts) <= 1, "%v has the starts %v", g, g.starts)
 	final := g.latest
 	for _, a := range g.answers {
 		final = l.endOf(a)
-		isRight := final != nil && final.of == g && (final.err != nil || g.next == nil) && (final.err == nil) == (a.err == nil) ||
-			connect.CodeOf(a.err) == connect.CodeCanceled && mayBeCancelled || connect.CodeOf(a.err) == connect.CodeNotFound && isDeleted
+		isRight := (final != nil && final.of == g && (final.err != nil || g.next == nil) && (final.err == nil) == (a.err == nil)) ||
+			(connect.CodeOf(a.err) == connect.CodeCanceled && mayBeCancelled) || (connect.CodeOf(a.err) == connect.CodeNotFound && isDeleted)
 		j.Expect(EndIsAnswered, isRight, "%v has answered %v", g, a)
 		j.Expect(EndIsAnswered, a.String() == g.answers[0].String() || isDeleted, "%v has answered %v and %v", g, g.answers[0], a)
 	}
@@ -130,7 +132,8 @@ func (j Judge) checkCompensations(g *Program, final *end) {
 func (j Judge) checkAttempts(n *node) {
 	stored := 0
 	for _, a := range n.attempts {
-		first, stopped := n.attempts[0], n.of.stopped
+		first := n.attempts[0]
+		stopped := n.of.stopped
 		if a.isStored != nil && a.isStored() {
 			stored++
 		}

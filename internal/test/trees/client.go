@@ -47,7 +47,8 @@ func (l *Ledger) Play(ctx context.Context, r *rand.Rand, c Client, g *Program) {
 			_ = l.Cancel(g.Line, nil, func() error { return c.Cancel(ctx, g.Line) })
 		}
 		var isOver bool
-		if l.locked(func() { isOver = !g.isDoomed || !g.stopped.IsZero() || len(g.answers) > 0 }); isOver {
+		l.locked(func() { isOver = !g.isDoomed || !g.stopped.IsZero() || len(g.answers) > 0 })
+		if isOver {
 			return
 		}
 	}
@@ -80,7 +81,8 @@ func (l *Ledger) AwaitEnds(ctx context.Context, client *cajun.Node, kind string)
 				}
 			}
 			if events != l.events {
-				calm, events = 0, l.events
+				calm = 0
+				events = l.events
 			}
 		})
 		slices.Sort(keys)

@@ -120,7 +120,8 @@ func (d draft) program(p *process) *Program {
 	g := &Program{process: p, ID: int64(len(d.programs))}
 	d.programs = append(d.programs, g)
 	d.of, d.in, d.earlier, d.isShielded, d.compensates = g, nil, nil, false, d.IntN(5) > 0
-	if g.body = d.block(); d.IntN(8) == 0 {
+	g.body = d.block()
+	if d.IntN(8) == 0 {
 		g.next = d.program(p)
 	}
 	return g
@@ -128,12 +129,14 @@ func (d draft) program(p *process) *Program {
 
 func (d draft) block() *block {
 	b := &block{outer: d.in}
-	if d.in = b; !d.isShielded && d.IntN(6) == 0 {
+	d.in = b
+	if !d.isShielded && d.IntN(6) == 0 {
 		b.deferred = d.sureStep()
 	}
 	for range 1 + d.IntN(3) {
 		n := d.node()
-		if b.nodes = append(b.nodes, n); n.undo != nil {
+		b.nodes = append(b.nodes, n)
+		if n.undo != nil {
 			d.earlier = n
 		}
 	}
@@ -164,7 +167,8 @@ func (d draft) sureStep() *node {
 func (d draft) node() *node {
 	sorts := []sort{sortStep, sortStep, sortStep, sortTurn, sortWait, sortSleep}
 	if d.depth--; d.depth >= 0 {
-		if sorts = append(sorts, sortFirst, sortFirst, sortAll, sortAll); d.of.Method < Leaf {
+		sorts = append(sorts, sortFirst, sortFirst, sortAll, sortAll)
+		if d.of.Method < Leaf {
 			sorts = append(sorts, sortAwait, sortAwait)
 		}
 	}
@@ -180,7 +184,7 @@ func (d draft) node() *node {
 	case sortFirst, sortAll:
 		for i := range 2 + d.IntN(2) {
 			inner := d
-			inner.isDoomed = d.isDoomed || n.sort == sortFirst && i > 0
+			inner.isDoomed = d.isDoomed || (n.sort == sortFirst && i > 0)
 			n.branches = append(n.branches, inner.block())
 		}
 	case sortAwait:
@@ -196,7 +200,10 @@ func (d draft) node() *node {
 
 func (d draft) compensation() *block {
 	b := &block{undoesBranch: d.in.outer != nil}
-	if d.in, d.isShielded, d.isDoomed = b, true, false; d.IntN(5) == 0 {
+	d.in = b
+	d.isShielded = true
+	d.isDoomed = false
+	if d.IntN(5) == 0 {
 		d.depth = d.IntN(2)
 		n := d.node()
 		n.goesOn, b.nodes = true, append(b.nodes, n)

@@ -138,7 +138,9 @@ func (l *Ledger) beginAttempt(n *node, seen, key string) *attempt {
 		for b := n.in; b != nil && n.sort == sortStep; b = b.outer {
 			b.hasAttempt = true
 		}
-		a.number, a.faults, a.began = len(n.attempts), l.faults, l.events
+		a.number = len(n.attempts)
+		a.faults = l.faults
+		a.began = l.events
 	})
 	l.note("%s begins attempt %d", n.name, a.began)
 	return a
@@ -147,7 +149,8 @@ func (l *Ledger) beginAttempt(n *node, seen, key string) *attempt {
 func (l *Ledger) noteEffect(a *attempt, isStored func() bool) {
 	l.locked(func() {
 		if l.events++; !a.of.isStubborn || a.faults == l.faults {
-			a.effect, a.isStored = l.events, isStored
+			a.effect = l.events
+			a.isStored = isStored
 		}
 	})
 	l.note("%s has the effect of attempt %d", a.of.name, a.began)

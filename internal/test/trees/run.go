@@ -55,7 +55,8 @@ func (v *variables) String() string { return strings.Join(v.seen, " ") }
 
 // Run is the code of all processes. id is the request.
 func Run[A any](l *Ledger, h Host[A], p *cajun.Process[A], id int64) (int64, error) {
-	g, v := l.beginRun(id, p.Started()), new(variables)
+	g := l.beginRun(id, p.Started())
+	v := new(variables)
 	if g == nil {
 		return 0, cajun.Final(errors.New("the program has too many runs"))
 	}
@@ -80,7 +81,8 @@ func (r runner[A]) block(p *cajun.Process[A], b *block, v *variables) error {
 	}
 	var err error
 	for i := 0; i < len(b.nodes) && err == nil; i++ {
-		if err = r.node(p, b.nodes[i], v); b.nodes[i].goesOn {
+		err = r.node(p, b.nodes[i], v)
+		if b.nodes[i].goesOn {
 			err = nil
 		}
 	}
@@ -178,7 +180,8 @@ func (l *Ledger) step(ctx context.Context, n *node, seen, key string) (int64, er
 func (r runner[A]) turn(ctx context.Context, n *node, seen string, actor A) (int64, error) {
 	a := r.beginAttempt(n, seen, "")
 	isStored, err := r.Turn(ctx, actor, n.name, n.undoesBranch())
-	if r.noteEffect(a, isStored); err != nil {
+	r.noteEffect(a, isStored)
+	if err != nil {
 		return 0, err
 	}
 	return a.result()

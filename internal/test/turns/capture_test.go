@@ -20,8 +20,10 @@ import (
 
 func TestScheduleDropsNoCall(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s, timer := open(t, 1, plain), cajun.Timer{Name: "t", After: time.Second}
-		a, b := pidTell{s, "a"}, pidTell{s, "b"}
+		s := open(t, 1, plain)
+		timer := cajun.Timer{Name: "t", After: time.Second}
+		a := pidTell{s, "a"}
+		b := pidTell{s, "b"}
 		for name, second := range map[string]func(context.Context, *text) error{
 			"message":       b.Tell,
 			"ignored error": func(ctx context.Context, r *text) error { _ = b.Tell(ctx, r); return nil },
@@ -63,7 +65,8 @@ func TestScheduleDropsNoCall(t *testing.T) {
 
 func TestScheduleStoresTheCallOfAWrapper(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s, header := open(t, 1, plain), ""
+		s := open(t, 1, plain)
+		header := ""
 		s.block = func(ctx context.Context) { call, _ := cajun.CallFrom(ctx); header = call.Header("tenant") }
 		wrapper := func(ctx context.Context, r *text) error {
 			defer r.Reset()
@@ -74,7 +77,8 @@ func TestScheduleStoresTheCallOfAWrapper(t *testing.T) {
 		}
 		s.expect("a", "", "map[]")
 		s.Advance(2 * time.Second)
-		if s.expect("a", "", "map[x:1]"); header != "acme" {
+		s.expect("a", "", "map[x:1]")
+		if header != "acme" {
 			t.Errorf("the handler gets the header %q", header)
 		}
 	})

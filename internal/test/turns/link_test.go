@@ -25,7 +25,8 @@ func TestOneMessageInTwoPlacesIsReported(t *testing.T) {
 				bubble.Test(t, func(t *testing.T) {
 					var log book
 					s := openKind(t, declaring(t, undo), 1, plain, log.option())
-					if s.expect("a", c.first, "1"); len(log.lines("two places")) > 0 {
+					s.expect("a", c.first, "1")
+					if len(log.lines("two places")) > 0 {
 						t.Error("a state without a link is reported")
 					}
 					s.expect("a", "link:x runs", "2")

@@ -115,7 +115,8 @@ func (s *shop) crowd(callers, calls, percent int) {
 	for caller := range callers {
 		all.Go(func() {
 			for i := range calls {
-				words, fails := "x runs", (caller+i)*percent%100 < percent
+				words := "x runs"
+				fails := (caller+i)*percent%100 < percent
 				if fails {
 					words = "x fail"
 				}

@@ -184,7 +184,8 @@ func BenchmarkRead(b *testing.B) {
 			b.Run(fmt.Sprintf("%dB/%s", size, variant), func(b *testing.B) {
 				s := open(b, 1, plain, map[string]cajun.Option{"production": asInProduction(), "compared": cajun.Options()}[variant])
 				s.expect("a", fmt.Sprintf("pad:%d count:x", size/100), "0")
-				pid, req := cajun.NewPid(s.Node(0), s.kind, "a"), wrapperspb.String("count:x")
+				pid := cajun.NewPid(s.Node(0), s.kind, "a")
+				req := wrapperspb.String("count:x")
 				b.ReportAllocs()
 				for b.Loop() {
 					if _, err := s.sneak.Call(b.Context(), pid, req); err != nil {

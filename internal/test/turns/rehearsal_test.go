@@ -39,7 +39,8 @@ func TestRehearsalDoublesNothing(t *testing.T) {
 			}
 			got := ""
 			for event, err := range stream {
-				if got += event.GetValue(); err != nil || event.GetValue() == "second" {
+				got += event.GetValue()
+				if err != nil || event.GetValue() == "second" {
 					break
 				}
 			}
@@ -72,11 +73,13 @@ func TestRehearsalRunsHandlersTwice(t *testing.T) {
 
 func TestRehearsalSparesActorsWithoutState(t *testing.T) {
 	kind := &cajun.Kind{Name: "test.Bell", Shards: 1, Delivery: guarantee.AtLeastOnce}
-	ring, rings := cajun.NewMethod[*text, *text](kind, "Ring", cajun.MethodOptions{}), 0
+	ring := cajun.NewMethod[*text, *text](kind, "Ring", cajun.MethodOptions{})
+	rings := 0
 	s := open(t, 1, plain, cajuntest.WithUndo(), cajun.Host(kind, func(*cajun.Self) (*int, error) { return &rings, nil },
 		cajun.Handle(ring, func(n *int, _ context.Context, r *text) (*text, error) { *n++; return r, nil })))
 	s.block = func(ctx context.Context) { _, _ = ring.Call(ctx, cajun.NewPid(s.Node(0), kind, "bell"), &text{}) }
-	if s.expect("a", "call:b:block", "map[]"); rings != 1 {
+	s.expect("a", "call:b:block", "map[]")
+	if rings != 1 {
 		t.Errorf("the actor without a state was called %d times", rings)
 	}
 }

@@ -70,7 +70,9 @@ func open[T any, A actor[T]](t testing.TB, nodes int, construct func(A), options
 }
 
 func openKind[T any, A actor[T]](t testing.TB, k *cajun.Kind, nodes int, construct func(A), options ...cajun.Option) *shop {
-	k.Name, k.Shards, k.Delivery = "test.Tally", 32, guarantee.ExactlyOnce
+	k.Name = "test.Tally"
+	k.Shards = 32
+	k.Delivery = guarantee.ExactlyOnce
 	s := &shop{t: t, kind: k,
 		do:    cajun.NewMethod[*text, *text](k, "Do", cajun.MethodOptions{}),
 		once:  cajun.NewMethod[*text, *text](k, "Once", cajun.MethodOptions{Delivery: guarantee.AtMostOnce}),
@@ -79,7 +81,8 @@ func openKind[T any, A actor[T]](t testing.TB, k *cajun.Kind, nodes int, constru
 		watch: cajun.NewStream[*text, *text](k, "Watch", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})}
 	do := func(a A, ctx context.Context, r *text) (*text, error) { return a.base().do(ctx, r) }
 	host := cajun.HostWithState(k, func(self *cajun.Self, state *counts) (A, error) {
-		if s.made.Add(1); state.Fields == nil {
+		s.made.Add(1)
+		if state.Fields == nil {
 			state.Fields = make(map[string]*structpb.Value)
 		}
 		a := A(new(T))
@@ -111,7 +114,9 @@ func (a *tally) do(ctx context.Context, r *text) (_ *text, err error) {
 	for word := range strings.FieldsSeq(r.GetValue()) {
 		verb, rest, _ := strings.Cut(word, ":")
 		key, rest, _ := strings.Cut(rest, ":")
-		s, pid, req := a.shop, cajun.NewPid(a.self, a.shop.kind, key), wrapperspb.String(strings.ReplaceAll(rest, ",", " "))
+		s := a.shop
+		pid := cajun.NewPid(a.self, a.shop.kind, key)
+		req := wrapperspb.String(strings.ReplaceAll(rest, ",", " "))
 		switch verb {
 		case "fail":
 			err = errors.New("refused")
@@ -186,7 +191,7 @@ func (s *shop) call(ctx context.Context, key, words string) error {
 func (s *shop) expect(key, words, want string) {
 	s.t.Helper()
 	reply, err := s.do.Call(s.t.Context(), s.pid(key), wrapperspb.String(words))
-	if (err != nil) != (want == "refused") || err == nil && reply.GetValue() != want {
+	if (err != nil) != (want == "refused") || (err == nil && reply.GetValue() != want) {
 		s.t.Fatalf("%s answers %q with %q and %v, want %q", key, words, reply.GetValue(), err, want)
 	}
 }
@@ -424,10 +429,12 @@ func TestCollisionsLoseNoWrites(t *testing.T) {
 func TestRefusedCommitLosesNoWrites(t *testing.T) {
 	for replacements, construct := range []func(*tally){plain, aliasing} {
 		bubble.Test(t, func(t *testing.T) {
-			s, other := open(t, 4, construct), ""
+			s := open(t, 4, construct)
+			other := ""
 			s.expect("a", "", "map[]")
 			for i := 0; other == "" || s.Owner(s.pid(other)) == s.Owner(s.pid("a")); i++ {
-				if other = fmt.Sprint(i); i == 1000 {
+				other = fmt.Sprint(i)
+				if i == 1000 {
 					t.Fatal("one node has all shards")
 				}
 				s.expect(other, "", "map[]")
@@ -468,7 +475,8 @@ func BenchmarkUndo(b *testing.B) {
 			b.Run(fields+"/"+words, func(b *testing.B) {
 				s := open(b, 1, map[string]func(*tally){"root": plain, "alias": aliasing}[fields])
 				s.expect("a", "a b c d e f g h i j runs", "1")
-				pid, req := cajun.NewPid(s.Node(0), s.kind, "a"), wrapperspb.String(words)
+				pid := cajun.NewPid(s.Node(0), s.kind, "a")
+				req := wrapperspb.String(words)
 				b.ReportAllocs()
 				for b.Loop() {
 					_, _ = s.once.Call(b.Context(), pid, req)

@@ -50,7 +50,8 @@ func blocks(page string) (all []block) {
 		case isFence && !isOpen:
 			language, marks, _ := strings.Cut(strings.TrimSpace(fence), " ")
 			all = append(all, block{line: i + 1, stage: stage, intro: paragraph, language: language, marks: strings.Fields(marks)})
-			isOpen, paragraph = true, ""
+			isOpen = true
+			paragraph = ""
 		case isFence:
 			isOpen = false
 		case isOpen:
@@ -76,7 +77,8 @@ func edit(file string, b block) (string, error) {
 		return b.text, nil
 	}
 	for change := range strings.SplitSeq(b.text, "@@\n") {
-		before, after := "\n", "\n" // only whole lines match
+		before := "\n"
+		after := "\n" // only whole lines match
 		for line := range strings.Lines(change) {
 			if !strings.ContainsAny(line[:1], "+- ") {
 				return "", fmt.Errorf("%q begins with none of +, - and a space", line)

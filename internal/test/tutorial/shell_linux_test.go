@@ -43,7 +43,9 @@ func newShell(t *testing.T) *shell {
 		"DATABASE_URL=", "CAJUN_TOKEN=", "PSQLRC="+os.DevNull, "no_proxy=127.0.0.1") // no settings of the person who runs the test
 	stdin, input := pipe(t)
 	output, stdout := pipe(t)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, stdout, stdout
+	cmd.Stdin = stdin
+	cmd.Stdout = stdout
+	cmd.Stderr = stdout
 	startGroup(t, cmd)
 	stdout.Close()
 	s.input, s.output, s.lines = input, output, bufio.NewReader(output)

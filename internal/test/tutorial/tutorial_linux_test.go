@@ -38,7 +38,9 @@ func TestTutorial(t *testing.T) {
 	page = strings.ReplaceAll(page, database, "'postgres:///postgres?"+strings.ReplaceAll(pgtest.New(t, "fsync = off\n").Conn, " ", "&")+"'")
 	r := &reader{t: t, shell: newShell(t)}
 	defer r.showLogs()
-	all, stage, began := blocks(page), "", time.Now()
+	all := blocks(page)
+	stage := ""
+	began := time.Now()
 	for i := 0; i < len(all); i++ {
 		b := all[i]
 		if b.stage != stage {
@@ -155,7 +157,8 @@ func (r *reader) showLogs() {
 
 // soon reports whether a condition becomes true in time.
 func soon(isTrue func() bool) bool {
-	again, end := time.Tick(time.Second), time.After(patience)
+	again := time.Tick(time.Second)
+	end := time.After(patience)
 	for !isTrue() {
 		select {
 		case <-again:

@@ -52,14 +52,15 @@ func (s *Service) CheckImport(ctx context.Context, r *adminv1.CheckImportRequest
 	if err != nil {
 		return nil, err
 	}
-	checked, began := make([]*adminv1.CheckedActor, len(actors)), time.Now()
+	checked := make([]*adminv1.CheckedActor, len(actors))
+	began := time.Now()
 	all, ctx := errgroup.WithContext(ctx)
 	var next atomic.Int64
 	for range min(len(actors), readAtOnce) {
 		all.Go(func() error {
 			for {
 				i := int(next.Add(1) - 1)
-				if i >= len(actors) || i > 0 && (time.Since(began) > workTime || c.values.Load() > maxValues) {
+				if i >= len(actors) || (i > 0 && (time.Since(began) > workTime || c.values.Load() > maxValues)) {
 					return nil
 				}
 				out, err := c.check(ctx, actors[i], i == 0)
@@ -184,7 +185,7 @@ func (a *actorCheck) checkState(ctx context.Context) error {
 		a.refuse("%v", err)
 		return nil
 	}
-	exists := len(a.has.State) > 0 || a.step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE && a.has.Headers.AreLive()
+	exists := len(a.has.State) > 0 || (a.step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE && a.has.Headers.AreLive())
 	row, after := a.apply(p, a.has.State, exists, a.step.GetRows()[0])
 	a.Rows = []*adminv1.CheckedRow{row}
 	a.values.Add(int64(len(row.GetValues())))
@@ -276,7 +277,8 @@ func (s *Service) uniquesOf(ctx context.Context, k *kind) (u *uniques, err error
 			used = append(used, name)
 		}
 	}
-	if slices.Sort(used); len(used) == 0 {
+	slices.Sort(used)
+	if len(used) == 0 {
 		return nil, nil
 	}
 	u.entries, err = index.Entries(used...)

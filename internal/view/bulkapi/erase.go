@@ -87,7 +87,8 @@ func (s *Service) erasedPaths(ctx context.Context, r *adminv1.EraseHistoryReques
 		if !ok {
 			return nil, invalid("%q is not the name of a whole field: write it as in the proto file, such as address.city", field)
 		}
-		ofState, ofRows := known[id.Shard.Kind].Schemas, known[stateschema.RowsOf(id.Shard.Kind)].Schemas
+		ofState := known[id.Shard.Kind].Schemas
+		ofRows := known[stateschema.RowsOf(id.Shard.Kind)].Schemas
 		for _, other := range slices.Concat(history.Namesakes(names, ofState), history.Namesakes(names, ofRows)) {
 			if !slices.Contains(r.GetFields(), other) {
 				return nil, invalid("the fields %s and %s have had the same name, so the history cannot tell their values apart: name both to "+
@@ -141,13 +142,15 @@ func (k *kind) mayHaveValue(has journal.Contents, paths []*adminv1.ErasedPath) b
 	for _, p := range paths {
 		for _, spec := range k.collections {
 			if _, isLive := has.Headers.Live(spec.Number); spec.Name == p.GetNames()[0] {
-				if isDeclared = true; isLive || column.IsHidden(spec.Field) {
+				isDeclared = true
+				if isLive || column.IsHidden(spec.Field) {
 					return true
 				}
 			}
 		}
 		if m != nil && m.Descriptor().Fields().ByTextName(p.GetNames()[0]) != nil {
-			if isDeclared = true; mayBeSet(m, p.GetNames()) {
+			isDeclared = true
+			if mayBeSet(m, p.GetNames()) {
 				return true
 			}
 		}
@@ -155,7 +158,7 @@ func (k *kind) mayHaveValue(has journal.Contents, paths []*adminv1.ErasedPath) b
 	isRemoved := func(h collection.Header) bool {
 		return !h.IsDropped && h.Number() < rowspec.HistoryNumber && k.collections[h.Number()] == nil
 	}
-	return !isDeclared && (m != nil && len(m.GetUnknown()) > 0 || slices.ContainsFunc(has.Headers, isRemoved))
+	return !isDeclared && ((m != nil && len(m.GetUnknown()) > 0) || slices.ContainsFunc(has.Headers, isRemoved))
 }
 
 func mayBeSet(m protoreflect.Message, names []string) (is bool) {
@@ -170,7 +173,7 @@ func mayBeSet(m protoreflect.Message, names []string) (is bool) {
 		return true
 	case f.IsMap():
 		for _, v := range m.Get(f).Map().Range {
-			is = is || len(names) > 2 && f.MapValue().Message() != nil && mayBeSet(v.Message(), names[2:])
+			is = is || (len(names) > 2 && f.MapValue().Message() != nil && mayBeSet(v.Message(), names[2:]))
 		}
 	case f.Message() == nil:
 	case f.IsList():

@@ -183,7 +183,8 @@ func (s *Service) ListStored(ctx context.Context, r *adminv1.ListStoredRequest) 
 	if err != nil {
 		return nil, err
 	}
-	reply, began := new(adminv1.ListStoredResponse), time.Now()
+	reply := new(adminv1.ListStoredResponse)
+	began := time.Now()
 	for a, err := range export.Stored(ctx, s.node.State, r.GetSelection(), after) {
 		if err != nil {
 			return nil, exportError(err)
@@ -207,7 +208,8 @@ func (s *Service) ListStored(ctx context.Context, r *adminv1.ListStoredRequest) 
 
 // ListHeld implements the API. It reads the agendas, and activates no actor.
 func (s *Service) ListHeld(ctx context.Context, r *adminv1.ListHeldRequest) (*adminv1.ListHeldResponse, error) {
-	all, err := s.node.Table.Kinds(), s.checkStore()
+	all := s.node.Table.Kinds()
+	err := s.checkStore()
 	if r.GetSelection() != nil {
 		all, err = s.selected(r.GetSelection())
 	}

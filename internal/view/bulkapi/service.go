@@ -181,7 +181,8 @@ func (s *Service) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 	if err != nil {
 		return nil, unread(err)
 	}
-	limits, message := s.node.State.Limits(), s.node.Calls.MaxMessage
+	limits := s.node.State.Limits()
+	message := s.node.Calls.MaxMessage
 	// The other half of the store's limits is for headers, the entry of the history, the reply, and the fields that a patch keeps.
 	reply := &adminv1.PrepareImportResponse{ClusterId: cluster, NowNanos: s.node.Actors.Time.Now(),
 		StepRows:  uint32(max(min(maxStepRows, limits.CollectionRows/2, message/4/rowOverhead), 1)),
@@ -248,7 +249,8 @@ func (k *kind) files() ([]byte, error) {
 	for _, spec := range k.collections {
 		roots = append(roots, spec.Field.ParentFile())
 	}
-	set, seen := new(descriptorpb.FileDescriptorSet), make(map[string]bool)
+	set := new(descriptorpb.FileDescriptorSet)
+	seen := make(map[string]bool)
 	for _, f := range protofile.WithImports(append(roots, k.schema.Descriptor().ParentFile())...) {
 		if seen[f.Path()] {
 			continue

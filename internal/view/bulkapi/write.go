@@ -71,7 +71,9 @@ func (s *Service) callersWait() bool { return len(s.node.Actors.Lanes()) > 0 }
 
 // failureOf describes the error of a step or call. The answer of an actor is final, because its key keeps it.
 func failureOf(err error, isAnswer bool) *adminv1.BulkFailure {
-	code, text, limit := connect.CodeOf(err), err.Error(), cajunv1.Limit_LIMIT_UNSPECIFIED
+	code := connect.CodeOf(err)
+	text := err.Error()
+	limit := cajunv1.Limit_LIMIT_UNSPECIFIED
 	if e := new(connect.Error); errors.As(err, &e) {
 		text, limit = e.Message(), rpc.ExceededIn(e.Details()).GetLimit()
 	}
@@ -95,7 +97,8 @@ func (s *Service) Import(ctx context.Context, r *adminv1.ImportRequest) (*adminv
 	if err != nil {
 		return nil, err
 	}
-	reply, seen := new(adminv1.ImportResponse), make(map[state.Actor]bool, len(actors))
+	reply := new(adminv1.ImportResponse)
+	seen := make(map[state.Actor]bool, len(actors))
 	for _, a := range actors {
 		id := state.Actor{Shard: state.Shard{Kind: all[a.GetKind()].Identity}, Key: a.GetKey()}
 		if seen[id] || len(a.GetSteps()) == 0 {
@@ -107,14 +110,17 @@ func (s *Service) Import(ctx context.Context, r *adminv1.ImportRequest) (*adminv
 		return nil, err
 	}
 	s.each(ctx, len(actors), timeFor(actors), func(ctx context.Context, i int, isLate func() bool) {
-		a, out := actors[i], reply.Actors[i]
+		a := actors[i]
+		out := reply.Actors[i]
 		for j := range a.GetSteps() {
 			result, now, err := s.step(ctx, all[a.GetKind()], a, j)
 			if err != nil {
 				out.Failure = failureOf(err, false)
 				return
 			}
-			out.Answered, out.Result, out.AfterRepeat = uint32(j+1), result, now
+			out.Answered = uint32(j + 1)
+			out.Result = result
+			out.AfterRepeat = now
 			if result.GetOutcome() != statev1.ImportResult_OUTCOME_DONE || isLate() {
 				return
 			}
@@ -138,7 +144,9 @@ func (s *Service) step(ctx context.Context, k *kind, a *adminv1.ActorSteps, i in
 	if fail := checkKey(k.KindInfo, a.GetKey()); fail != nil {
 		return nil, nil, fail.Err()
 	}
-	result, keyed, isRepeat := new(statev1.ImportResult), ctx, false
+	result := new(statev1.ImportResult)
+	keyed := ctx
+	isRepeat := false
 	if i == len(a.GetSteps())-1 && a.GetCallKey() != "" {
 		keyed = dispatch.NoteReplay(dispatch.WithIdempotencyKey(ctx, a.GetCallKey()), &isRepeat)
 	}

@@ -36,7 +36,8 @@ func (c *clock) text(t time.Time) string {
 	}
 	d, ok := roundDistance(t, c.began, c.ended)
 	if other, also := roundDistance(t, c.began.Add(c.ahead), c.ended.Add(c.ahead)); also && (!ok || other.Abs() < d.Abs()) {
-		d, ok = other, true
+		d = other
+		ok = true
 	}
 	switch {
 	case !ok:

@@ -63,7 +63,8 @@ type receiver struct {
 }
 
 func newDescription(ctx context.Context, kinds *schema.Registry, parts []transaction.Part, request proto.Message, began time.Time) (*description, error) {
-	now, ended := clustertime.Now(ctx), time.Now()
+	now := clustertime.Now(ctx)
+	ended := time.Now()
 	d := &description{request: request, clock: &clock{began: began, ended: ended, ahead: now.Sub(ended), given: make(map[int64]bool)}}
 	for _, p := range parts {
 		if !p.Writes() {
@@ -106,7 +107,8 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 	}
 	a.receivers = make([]receiver, len(a.GetTasks()))
 	for i, task := range a.GetTasks() {
-		m, to := task.GetMessage(), &a.receivers[i]
+		m := task.GetMessage()
+		to := &a.receivers[i]
 		if m == nil {
 			continue
 		}
@@ -193,7 +195,8 @@ func (d *description) effects() (whole, visible *effectv1.Effect) {
 
 // omitRows keeps only the first changes of rows in an effect that nobody can approve.
 func omitRows(e *effectv1.Effect, ofStates []int) {
-	left, bytes := MaxChanges, maxBytes
+	left := MaxChanges
+	bytes := maxBytes
 	for i, a := range e.GetActors() {
 		kept := ofStates[i]
 		for ; kept < len(a.Changes) && left > 0 && proto.Size(a.Changes[kept]) <= bytes; kept++ {
@@ -240,7 +243,8 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 		return describeStatement(w, previewed.GetStatement(), secrets)
 	}
 	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
-	if t.Receivers = outbox.DescribeAudience(m.GetAudience()); len(m.GetAudience().GetKeys()) > 0 {
+	t.Receivers = outbox.DescribeAudience(m.GetAudience())
+	if len(m.GetAudience().GetKeys()) > 0 {
 		keys := slices.Clone(m.GetAudience().GetKeys())
 		for i, key := range keys {
 			keys[i] = strconv.Quote(key)
@@ -251,11 +255,13 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 		t.Type = effectv1.Task_TYPE_REMOVE_TIMER
 		return t
 	}
-	if t.Method = m.GetMethod(); to.method == nil {
+	t.Method = m.GetMethod()
+	if to.method == nil {
 		w.IsIncomplete = true
 		return t
 	}
-	if t.Method = string(to.method.Descriptor().Name()); to.cancel != nil {
+	t.Method = string(to.method.Descriptor().Name())
+	if to.cancel != nil {
 		if keys := to.cancel.GetCallKeys(); len(keys) > 0 { // the others are derived from the first
 			t.Request = secrets.show(w, keys[0])
 		}
@@ -273,7 +279,8 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 	if t.Timer == "" {
 		return t
 	}
-	switch t.Type = effectv1.Task_TYPE_SET_TIMER; {
+	t.Type = effectv1.Task_TYPE_SET_TIMER
+	switch {
 	case m.GetCalendar() != "":
 		t.Due = "on " + strconv.Quote(m.GetCalendar())
 		return t

@@ -101,7 +101,8 @@ func (s *site) preview(line string) *cajun.Effect {
 	s.Helper()
 	before := s.store.commits.Load()
 	result, err := s.try(3, line, "")
-	if time.Sleep(3 * time.Second); err != nil || result.IsStored || s.store.commits.Load() != before {
+	time.Sleep(3 * time.Second)
+	if err != nil || result.IsStored || s.store.commits.Load() != before {
 		s.Fatalf("%s: %v, with %d commits", line, err, s.store.commits.Load()-before)
 	}
 	return result.Effect
@@ -127,7 +128,9 @@ func scripts() map[string]lab.Script {
 	hello := &labv1.Script{Text: "hello"}
 	return map[string]lab.Script{
 		"fields": func(_ context.Context, a *lab.Account, _ string) error {
-			a.State.Log, a.State.Items, a.State.Pin = []string{"x\nlab.v1.Account/bob"}, map[string]int32{"lamp": 2}, "4711"
+			a.State.Log = []string{"x\nlab.v1.Account/bob"}
+			a.State.Items = map[string]int32{"lamp": 2}
+			a.State.Pin = "4711"
 			a.State.Inner = &labv1.State{Cents: 1, Pin: "4712"}
 			return nil
 		},
@@ -193,7 +196,7 @@ func TestEffects(t *testing.T) {
 					return regexp.MustCompile(`\(9\d{8}\)`).ReplaceAllString(e.GetText(), "(unix)")
 				}
 				e := s.preview(line)
-				if textOf(e) != want || strings.Contains(e.String(), "471") && !strings.Contains(e.GetId(), "471") {
+				if textOf(e) != want || (strings.Contains(e.String(), "471") && !strings.Contains(e.GetId(), "471")) {
 					s.Errorf("got\n%swant\n%s", e.GetText(), want)
 				}
 				time.Sleep(3*time.Minute + 17*time.Second)
@@ -259,7 +262,8 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 	inLab(t, scripts(), func(s *site) {
 		id := s.preview(pay).GetId()
 		other := s.call(0, pay)
-		other.Principal, other.Approved = "bob", id
+		other.Principal = "bob"
+		other.Approved = id
 		if result, err := engine.PartsOf(s.Node(0).Runtime()).Effects().Try(s.Context(), other); result.IsStored || err != nil {
 			s.Errorf("another principal has used the ID: %v", err)
 		}
@@ -288,7 +292,8 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 			}
 		}
 		id = s.preview(pay).GetId()
-		if time.Sleep(15 * time.Minute); s.approve(pay, id).IsStored {
+		time.Sleep(15 * time.Minute)
+		if s.approve(pay, id).IsStored {
 			s.Error("an old approval works")
 		}
 	})
@@ -298,7 +303,8 @@ func TestHiddenValuesCount(t *testing.T) {
 	pin := "1"
 	inLab(t, map[string]lab.Script{"pin": func(_ context.Context, a *lab.Account, _ string) error { a.State.Pin = pin; return nil }}, func(s *site) {
 		id := s.preview(run("pin")).GetId()
-		if pin = "2"; s.approve(run("pin"), id).IsStored {
+		pin = "2"
+		if s.approve(run("pin"), id).IsStored {
 			s.Error("another hidden value is stored")
 		}
 	})
@@ -333,7 +339,8 @@ func TestUnapprovable(t *testing.T) {
 			}
 		}
 		stored := s.approve(run("derived"), s.preview(run("derived")).GetId()).IsStored
-		if s.preview(run("derived")); !stored || len(ids) != 5 || len(slices.Compact(ids)) != 2 {
+		s.preview(run("derived"))
+		if !stored || len(ids) != 5 || len(slices.Compact(ids)) != 2 {
 			s.Errorf("the handler of a preview, its approval and another preview got the IDs %q", ids)
 		}
 	})
@@ -361,7 +368,8 @@ func TestAtomicallyIf(t *testing.T) {
 // TestCalledActorPublishes checks the events of a called actor that changes nothing.
 func TestCalledActorPublishes(t *testing.T) {
 	inLab(t, scripts(), func(s *site) {
-		bob, publish := labv1cajun.NewAccountPid(s.Node(0), "bob"), &labv1.Script{Name: "publish"}
+		bob := labv1cajun.NewAccountPid(s.Node(0), "bob")
+		publish := &labv1.Script{Name: "publish"}
 		ctx, cancel := context.WithTimeout(s.Context(), time.Minute)
 		defer cancel()
 		events, err := bob.Watch(ctx, new(emptypb.Empty))

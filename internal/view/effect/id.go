@@ -32,7 +32,9 @@ func (r *Runner) loadSecret(ctx context.Context) (secret, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, r.Calls.CallTimeout)
 	defer cancel()
-	store, key, fresh := r.Kinds.Store, r.Kinds.Space.Secret(), make([]byte, 32)
+	store := r.Kinds.Store
+	key := r.Kinds.Space.Secret()
+	fresh := make([]byte, 32)
 	rand.Read(fresh)
 	_, err := store.Commit(ctx, metadata.Txn{If: []metadata.Cond{metadata.Absent(key)}, Then: []metadata.Op{metadata.Put(key, fresh, 0)}})
 	var stored metadata.Entry

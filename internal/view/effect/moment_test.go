@@ -20,12 +20,17 @@ import (
 // TestPreviewWithoutStoreShowsOneMoment lets an actor give up its lock between the two reads of a preview.
 func TestPreviewWithoutStoreShowsOneMoment(t *testing.T) {
 	inLab(t, nil, func(s *site) {
-		client := s.Add(cajun.WithRuntimeConfig(func(c *engine.Config) error { c.State, c.ClientOnly = nil, true; return nil }))
+		client := s.Add(cajun.WithRuntimeConfig(func(c *engine.Config) error {
+			c.State = nil
+			c.ClientOnly = true
+			return nil
+		}))
 		if engine.PartsOf(s.Node(client).Runtime()).Effects().Calls.State != nil {
 			s.Fatal("the node has a state store")
 		}
 		lab.Put(s, s.Node(0), "bob", 1)
-		alice, bob := labv1cajun.NewAccountPid(s.Node(client), "alice"), labv1cajun.NewAccountPid(s.Node(client), "bob")
+		alice := labv1cajun.NewAccountPid(s.Node(client), "alice")
+		bob := labv1cajun.NewAccountPid(s.Node(client), "bob")
 		var commits, sum int64
 		pay := sync.OnceValue(func() error {
 			s.Partition(client, s.Owner(alice))

@@ -86,7 +86,8 @@ func (a *changedActor) path() string { return nameOf(a.kind) + "/" + a.key }
 
 // of returns the numbers for the values of one actor.
 func (n numbers) of(a *changedActor, isForPeople bool) *numbers {
-	n.actor, n.isForPeople = a.path(), isForPeople
+	n.actor = a.path()
+	n.isForPeople = isForPeople
 	return &n
 }
 
@@ -98,10 +99,12 @@ func (n *numbers) Number(value int64, field protoreflect.FullName) string {
 	if field == n.own.field && value == n.own.number {
 		return n.own.text
 	}
-	text, isOther := "", true
+	text := ""
+	isOther := true
 	for _, log := range n.logs {
 		if i, isAppended := slices.BinarySearch(log.appended, value); isAppended {
-			if isOther = false; n.follows(log, i, field, value) {
+			isOther = false
+			if n.follows(log, i, field, value) {
 				text = cmp.Or(text, log.fromNext(value))
 			}
 		}
@@ -118,11 +121,14 @@ const maxUnixSeconds = 1e11
 // asTime returns a text such as "now+15m" for an integer that moves with the clock, and otherwise "". An amount may look like a time, but
 // the earlier attempt had the same one.
 func (n *numbers) asTime(value int64, field protoreflect.FullName) string {
-	i, text := integer{n.actor, field, value}, n.number(value)
-	if n.found.all[i] = true; text == "" || n.earlier[i] {
+	i := integer{n.actor, field, value}
+	text := n.number(value)
+	n.found.all[i] = true
+	if text == "" || n.earlier[i] {
 		return ""
 	}
-	if n.found.timeUnit = max(n.found.timeUnit, time.Millisecond); value < maxUnixSeconds {
+	n.found.timeUnit = max(n.found.timeUnit, time.Millisecond)
+	if value < maxUnixSeconds {
 		n.found.timeUnit = time.Second
 	}
 	if n.isForPeople {
@@ -135,7 +141,8 @@ func (n *numbers) asTime(value int64, field protoreflect.FullName) string {
 // numbers. A field of several rows may have the number in one and a constant in another, and then both are bound.
 func (n *numbers) follows(log appendedLog, index int, field protoreflect.FullName, value int64) bool {
 	m := match{integer{n.actor, field, value - log.appended[index]}, log.actor, log.Name, index}
-	if n.found.matches[m] = value; n.probed == nil {
+	n.found.matches[m] = value
+	if n.probed == nil {
 		return false
 	}
 	probed, found := n.probed.matches[m]
@@ -159,12 +166,15 @@ func (c *changedCollection) fromNext(number int64) string {
 
 // enter tells that a row of a collection is written. leave tells that none is.
 func (n *numbers) enter(c *changedCollection, row protoreflect.Message) {
-	if n.leave(); len(c.appended) == 0 {
+	n.leave()
+	if len(c.appended) == 0 {
 		return
 	}
 	number := row.Get(c.Key[0]).Int()
 	if text := c.nameOf(number); text != "" {
-		n.own.field, n.own.text, n.own.number = c.Key[0].FullName(), text, number
+		n.own.field = c.Key[0].FullName()
+		n.own.text = text
+		n.own.number = number
 	}
 }
 
@@ -177,7 +187,8 @@ func (n *numbers) trimmed(c *changedCollection, span state.Span) string {
 		return ""
 	}
 	values, _ := difference.End(c.Spec, span)
-	last, log := values[0].(int64), appendedLog{c, n.actor}
+	last := values[0].(int64)
+	log := appendedLog{c, n.actor}
 	if ofFirst, ofLast := n.follows(log, 0, "", last), n.follows(log, len(c.appended)-1, "", last); ofFirst || ofLast {
 		return c.fromNext(last)
 	}

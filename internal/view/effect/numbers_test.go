@@ -11,7 +11,8 @@ func TestProbeWithoutGapsProvesNothing(t *testing.T) {
 	n := newNumbers(new(clock), nil)
 	n.logs = []appendedLog{{changedCollection: &changedCollection{Spec: new(rowspec.Spec), appended: []int64{21}}}}
 	n.Number(21, "cents")
-	if n.probed = n.found; n.Number(21, "cents") != "" {
+	n.probed = n.found
+	if n.Number(21, "cents") != "" {
 		t.Error("a value that has not moved counts as an appended number")
 	}
 }

@@ -32,7 +32,8 @@ func step(ctx context.Context, a *lab.Account, text string) error {
 	if _, err := fmt.Sscan(text, &id, &seed, &depth); err != nil {
 		return err
 	}
-	r, before := rand.New(rand.NewPCG(uint64(seed), 0)), a.State.Cents
+	r := rand.New(rand.NewPCG(uint64(seed), 0))
+	before := a.State.Cents
 	a.State.Cents = (before + r.Int64N(3)) % 5 // states come back
 	a.State.Log = append(a.State.Log, fmt.Sprintf("%d: %d to %d", id, before, a.State.Cents))
 	for range r.IntN(3 - depth) {
@@ -99,7 +100,8 @@ func (h *history) ask(s *site, r *rand.Rand, id string) {
 		result, err := engine.PartsOf(s.Node(r.IntN(4)).Runtime()).Effects().Try(s.Context(), c)
 		time.Sleep(time.Duration(r.IntN(60)) * time.Millisecond)
 		h.mu.Lock()
-		if h.stored[id] = h.stored[id] || result.IsStored; err == nil && !result.IsStored && r.IntN(2) == 0 {
+		h.stored[id] = h.stored[id] || result.IsStored
+		if err == nil && !result.IsStored && r.IntN(2) == 0 {
 			var entries []string
 			for _, a := range result.Effect.GetActors() {
 				for _, change := range a.GetChanges() {
@@ -117,10 +119,12 @@ func (h *history) ask(s *site, r *rand.Rand, id string) {
 func (h *history) check(s *site) {
 	found := make(map[string][]string)
 	for key := range accounts {
-		cents, state := int64(0), s.get(fmt.Sprint(key))
+		cents := int64(0)
+		state := s.get(fmt.Sprint(key))
 		for _, entry := range state.GetLog() {
 			id, change, _ := strings.Cut(entry, ": ")
-			if found[id] = append(found[id], fmt.Sprint(key, " ", entry)); !strings.HasPrefix(change, fmt.Sprint(cents, " ")) {
+			found[id] = append(found[id], fmt.Sprint(key, " ", entry))
+			if !strings.HasPrefix(change, fmt.Sprint(cents, " ")) {
 				s.Errorf("account %d had %d cents before %q", key, cents, entry)
 			}
 			cents = int64(entry[len(entry)-1] - '0')
@@ -139,7 +143,8 @@ func (h *history) check(s *site) {
 			s.Errorf("call %s is lost", id)
 		}
 	}
-	if s.Logf("%d calls, %d approved, %d stored", len(h.stored), len(h.approved), len(found)); len(found) < len(h.approved)/10 {
+	s.Logf("%d calls, %d approved, %d stored", len(h.stored), len(h.approved), len(found))
+	if len(found) < len(h.approved)/10 {
 		s.Error("too few calls are stored")
 	}
 }

@@ -41,14 +41,17 @@ func (roomyStore) AllowsRows(state.Store) bool { return true }
 
 func (s roomyStore) Limits() state.Limits {
 	limits := s.Store.Limits()
-	limits.Statements, limits.CollectionRows, limits.Bytes = 10, 20_000, 8<<20
+	limits.Statements = 10
+	limits.CollectionRows = 20_000
+	limits.Bytes = 8 << 20
 	return limits
 }
 
 // inRooms runs a test in fake time. The room "go" has 20 messages.
 func inRooms(t *testing.T, test func(*rooms)) {
 	bubble.Test(t, func(t *testing.T) {
-		s, c := &rooms{T: t}, cajuntest.Start(t, 0, cajun.WithState(roomyStore{memstate.New()}))
+		s := &rooms{T: t}
+		c := cajuntest.Start(t, 0, cajun.WithState(roomyStore{memstate.New()}))
 		s.host, s.other = c.Node(c.Add(s.Host())), c.Node(c.Add())
 		time.Sleep(1234567 * time.Microsecond)
 		s.Fill(t, s.host, "go", 20)
@@ -193,7 +196,8 @@ func TestOriginOfANumberDecides(t *testing.T) {
 			return r.Written.Put(ctx, &clubv1.Written{Author: "a", AtNumber: n}, &clubv1.Written{Author: "b", AtNumber: chosen})
 		}, true},
 		"cents: 0 → 21": {func(_ context.Context, r *club.Room, n int64) error {
-			if r.State.Cents = n; n != chosen {
+			r.State.Cents = n
+			if n != chosen {
 				return errors.New("the log has a gap")
 			}
 			return nil
@@ -248,7 +252,8 @@ func TestApprovalBindsRows(t *testing.T) {
 			r := s.Request(f)
 			n = 0
 			id := s.try(r, "").Effect.GetId()
-			if n = 1; id == "" || s.try(r, id).IsStored {
+			n = 1
+			if id == "" || s.try(r, id).IsStored {
 				s.Errorf("the approval %q does not bind %s", id, name)
 			}
 		}
@@ -273,7 +278,8 @@ func TestLimitFromRequest(t *testing.T) {
 		})
 		r.Argument = 15
 		e := s.try(r, "").Effect
-		if s.Fill(s, s.host, "go", 2); !strings.Contains(e.GetText(), "messages[up to 15]") || !s.try(r, e.GetId()).IsStored {
+		s.Fill(s, s.host, "go", 2)
+		if !strings.Contains(e.GetText(), "messages[up to 15]") || !s.try(r, e.GetId()).IsStored {
 			s.Errorf("the approval has not survived:\n%s", e.GetText())
 		}
 	})

@@ -139,7 +139,9 @@ func (r *series) describeAttempt(ctx context.Context) (*attempt, error) {
 	if err != nil {
 		return nil, err
 	}
-	d.numbers.probed, d.numbers.earlier, result.integers = r.probed, r.earlier, d.numbers.found
+	d.numbers.probed = r.probed
+	d.numbers.earlier = r.earlier
+	result.integers = d.numbers.found
 	result.whole, result.visible = d.effects()
 	return result, nil
 }

@@ -98,8 +98,8 @@ func (s secrets) areIn(arg string) bool {
 	escape := regexp.MustCompile(`(?s)(\\u[0-9a-fA-F]{4})+|\\x([0-9a-f]{2})+|\\.|""`)
 	for range 3 { // JSON in an array has two levels of escapes
 		for secret := range s {
-			if len(secret) >= minPart && !isNumber(secret) && strings.Contains(arg, secret) ||
-				(len(secret) >= minPart || isComposed) && hasWord(arg, secret) {
+			if (len(secret) >= minPart && !isNumber(secret) && strings.Contains(arg, secret)) ||
+				((len(secret) >= minPart || isComposed) && hasWord(arg, secret)) {
 				return true
 			}
 		}
@@ -112,14 +112,15 @@ func isNumber(text string) bool { return strings.Trim(text, "-.0123456789") == "
 
 // hasWord reports whether a text has a word that no digit continues, and no letter unless it is a long number.
 func hasWord(text, word string) bool {
-	continues := func(r rune, _ int) bool { return unicode.IsDigit(r) || len(word) < minPart && unicode.IsLetter(r) }
+	continues := func(r rune, _ int) bool { return unicode.IsDigit(r) || (len(word) < minPart && unicode.IsLetter(r)) }
 	for at := 0; ; at++ {
 		n := strings.Index(text[at:], word)
-		if at += n; n < 0 {
+		at += n
+		if n < 0 {
 			return false
 		}
 		// A long number is not part of another one by chance, and the bytes of a message can have any neighbours.
-		if len(word) >= 2*minPart || !continues(utf8.DecodeLastRuneInString(text[:at])) && !continues(utf8.DecodeRuneInString(text[at+len(word):])) {
+		if len(word) >= 2*minPart || (!continues(utf8.DecodeLastRuneInString(text[:at])) && !continues(utf8.DecodeRuneInString(text[at+len(word):]))) {
 			return true
 		}
 	}

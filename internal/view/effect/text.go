@@ -144,7 +144,11 @@ func ForClient(e *effectv1.Effect, access func(kind, key string) Access) *effect
 			}
 			switch access(t.GetKind(), t.GetKey()) {
 			case Nothing:
-				t.Kind, t.Key, t.Method, t.Request, t.Receivers = "", "", "", "", ""
+				t.Kind = ""
+				t.Key = ""
+				t.Method = ""
+				t.Request = ""
+				t.Receivers = ""
 			case Name:
 				t.Request = ""
 			}

@@ -160,7 +160,8 @@ func (t *trial) call(ctx context.Context) error {
 func (t *trial) run(ctx context.Context, preview transaction.Preview, accept func(*attempt) bool) error {
 	err := t.attempts.describeAndDecide(ctx, preview, func(ctx context.Context, latest *attempt) error {
 		t.latest = latest
-		if t.note(); !t.result.IsReplayed && !accept(t.latest) {
+		t.note()
+		if !t.result.IsReplayed && !accept(t.latest) {
 			return errUndo
 		}
 		if t.Then != nil {
@@ -168,7 +169,8 @@ func (t *trial) run(ctx context.Context, preview transaction.Preview, accept fun
 		}
 		return nil
 	})
-	if t.result.IsStored = err == nil; errors.Is(err, errUndo) {
+	t.result.IsStored = err == nil
+	if errors.Is(err, errUndo) {
 		return nil
 	}
 	return err
@@ -188,7 +190,7 @@ func (t *trial) note() {
 		if len(p.Preview.GetBefore()) > 0 || hadRows {
 			t.result.Existed = append(t.result.Existed, p.Commit.Actor)
 		}
-		if len(p.Preview.GetAfter()) > 0 || hadRows && !p.Preview.GetIsDeleted() ||
+		if len(p.Preview.GetAfter()) > 0 || (hadRows && !p.Preview.GetIsDeleted()) ||
 			slices.ContainsFunc(p.Preview.GetRows(), func(r *linkv1.ShownRow) bool { return r.After != nil }) {
 			t.result.Exists = append(t.result.Exists, p.Commit.Actor)
 		}
@@ -203,7 +205,7 @@ func (t *trial) accepts(r *attempt) bool {
 	case t.result.IsEmpty(), r.whole.GetRefusal() != "":
 		return false
 	}
-	return t.approval.approves(t.key, t.identity, r.whole) || t.Permit != nil && t.Permit(proto.CloneOf(r.visible))
+	return t.approval.approves(t.key, t.identity, r.whole) || (t.Permit != nil && t.Permit(proto.CloneOf(r.visible)))
 }
 
 // sign gives the result its IDs.
@@ -219,9 +221,11 @@ func (t *trial) tryUnknown(ctx context.Context) (TryResult, error) {
 	if !errors.Is(err, ErrNoPreview) && !t.hasNoStore {
 		return t.result, err
 	}
-	whole, visible := &effectv1.Effect{IsUnknown: true}, &effectv1.Effect{IsUnknown: true}
+	whole := &effectv1.Effect{IsUnknown: true}
+	visible := &effectv1.Effect{IsUnknown: true}
 	visible.Text = Text(visible)
-	if t.result.Effect = visible; t.accepts(&attempt{whole: whole, visible: visible}) {
+	t.result.Effect = visible
+	if t.accepts(&attempt{whole: whole, visible: visible}) {
 		err = t.run(ctx, transaction.UnaskedPreview, func(*attempt) bool { return true })
 		t.result.Effect = visible
 		return t.result, err

@@ -62,7 +62,8 @@ func (l *Local) pastCall(c actor.PastCall) *adminv1.RecentCall {
 
 // addStored adds what the state store has of an actor.
 func addStored(reply *adminv1.GetActorResponse, j *journal.Actor) {
-	kind, key := reply.GetActor().GetKind(), reply.GetActor().GetKey()
+	kind := reply.GetActor().GetKind()
+	key := reply.GetActor().GetKey()
 	reply.Version, reply.RememberedCalls = j.Check().Version, uint32(j.Remembered())
 	reply.MayRememberMore = j.HasUnreadKeys()
 	for name, row := range j.Timers {
@@ -90,7 +91,8 @@ func describeTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Tim
 }
 
 func describeMessage(row *statev1.StoredTask) *adminv1.StoredMessage {
-	m, retry := row.GetMessage(), row.GetRetry()
+	m := row.GetMessage()
+	retry := row.GetRetry()
 	return &adminv1.StoredMessage{Kind: m.GetKind(), Key: m.GetKey(), Method: m.GetMethod(), Attempts: retry.GetAttempts(),
 		Error: retry.GetReason(), NextAttempt: timestampOfNanos(retry.GetRetryNanos()), Added: timestampOfNanos(row.GetAddedNanos()),
 		Receivers: outbox.DescribeAudience(m.GetAudience()), Passed: m.GetAudience().GetPassed()}

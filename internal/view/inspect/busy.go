@@ -75,8 +75,9 @@ func findCauses(list []*adminv1.Actor, omitted []*adminv1.ActorWait) {
 			continue
 		}
 		// A transaction that runs again begins its waits again, so a short wait for a longer queue counts, too.
-		other, isShort := awaited(w), time.Since(w.GetSince().AsTime()) < longWait
-		if other == nil && w.GetIsLock() || isShort && other.GetQueued() <= a.GetQueued() {
+		other := awaited(w)
+		isShort := time.Since(w.GetSince().AsTime()) < longWait
+		if (other == nil && w.GetIsLock()) || (isShort && other.GetQueued() <= a.GetQueued()) {
 			a.WaitsFor = nil
 		}
 	}
@@ -91,7 +92,8 @@ func findCauses(list []*adminv1.Actor, omitted []*adminv1.ActorWait) {
 		return last
 	}
 	count := func(cause *adminv1.Actor, n uint32, since *timestamppb.Timestamp) {
-		if cause.Blocks += n; cause.BlocksSince == nil || since.AsTime().Before(cause.BlocksSince.AsTime()) {
+		cause.Blocks += n
+		if cause.BlocksSince == nil || since.AsTime().Before(cause.BlocksSince.AsTime()) {
 			cause.BlocksSince = since
 		}
 	}

@@ -111,7 +111,9 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	if r.GetKey() != "" && r.GetKind() == "" {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "a key needs a kind").Err()
 	}
-	reply, read, actors := new(adminv1.ListDeadLettersResponse), 0, 0
+	reply := new(adminv1.ListDeadLettersResponse)
+	read := 0
+	actors := 0
 	fail := c.eachDeadActor(ctx, r.GetKind(), r.GetKey(), r.GetPageToken(), func(p deadPlace) (bool, *rpc.Failure) {
 		actors++
 		for row, err := range journal.ReadDeadLetters(ctx, c.State, p.actor, p.after) {
@@ -122,7 +124,8 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 				reply.NextPageToken = p.token()
 				return false, nil
 			}
-			if p.after = row.GetSequence(); c.isMethod(row.GetMessage().GetKind(), row.GetMessage().GetMethod(), r.GetMethod()) {
+			p.after = row.GetSequence()
+			if c.isMethod(row.GetMessage().GetKind(), row.GetMessage().GetMethod(), r.GetMethod()) {
 				reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(p.actor, row))
 			}
 		}
@@ -167,7 +170,8 @@ func (l *Local) addDeadLetters(ctx context.Context, reply *adminv1.GetActorRespo
 }
 
 func describeDeadLetter(of state.Actor, row *statev1.StoredTask) *adminv1.DeadLetter {
-	m, retry := row.GetMessage(), row.GetRetry()
+	m := row.GetMessage()
+	retry := row.GetRetry()
 	return &adminv1.DeadLetter{
 		Kind: of.Shard.Kind, Key: of.Key, Id: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
 		Error: retry.GetReason(), Attempts: retry.GetAttempts(), Since: timestamppb.New(time.UnixMilli(row.GetSince())),
@@ -193,7 +197,8 @@ func (c *Cluster) DiscardDeadLetters(ctx context.Context, r *adminv1.DiscardDead
 // endBroadcast ends the SendAll with the ID of a request, and returns 1 if there was one. No wider selection ends one, because it has not
 // failed.
 func (c *Cluster) endBroadcast(ctx context.Context, r deadRequest) (n uint32, err error) {
-	sel, d := r.GetSelection(), &deadChange{Cluster: c, deadRequest: r, kind: link.TaskDiscard}
+	sel := r.GetSelection()
+	d := &deadChange{Cluster: c, deadRequest: r, kind: link.TaskDiscard}
 	shown, fail := c.actor(ctx, sel.GetKind(), sel.GetKey())
 	if fail != nil && fail.Code != connect.CodeNotFound {
 		return 0, fail.Err()
@@ -227,8 +232,9 @@ type deadChange struct {
 // changeDeadLetters resends or discards the selected dead letters, and returns their number. A dead letter that is gone meanwhile does not
 // count, because the cluster has handled it.
 func (c *Cluster) changeDeadLetters(ctx context.Context, r deadRequest, kind link.TaskKind) (n uint32, next string, err error) {
-	sel, d := r.GetSelection(), &deadChange{Cluster: c, deadRequest: r, kind: kind, began: time.Now()}
-	if sel.GetKey() != "" && sel.GetKind() == "" || sel.GetId() != 0 && sel.GetKey() == "" {
+	sel := r.GetSelection()
+	d := &deadChange{Cluster: c, deadRequest: r, kind: kind, began: time.Now()}
+	if (sel.GetKey() != "" && sel.GetKind() == "") || (sel.GetId() != 0 && sel.GetKey() == "") {
 		return 0, "", rpc.Refuse(connect.CodeInvalidArgument, "an ID needs a key, and a key needs a kind").Err()
 	}
 	if c.State == nil && sel.GetKey() != "" {
@@ -250,7 +256,8 @@ func (d *deadChange) selects(id uint64, kind, method string) bool {
 // changeOf changes the selected dead letters of one actor behind a place. Those that fail again get higher numbers, and are left alone.
 func (d *deadChange) changeOf(ctx context.Context, p deadPlace) (err error) {
 	if id := d.GetSelection().GetId(); id != 0 {
-		p.after, p.last = id-1, id
+		p.after = id - 1
+		p.last = id
 	} else if p.last == 0 {
 		if p.last, err = journal.LastDeadLetter(ctx, d.State, p.actor); err != nil {
 			return dispatch.UnreadDeadLetters(p.actor.Shard.Kind, err).Err()
@@ -274,7 +281,8 @@ func (d *deadChange) changeOf(ctx context.Context, p deadPlace) (err error) {
 		if err := d.change(ctx, p.actor, numbers); err != nil {
 			return err
 		}
-		if numbers = nil; isOver {
+		numbers = nil
+		if isOver {
 			d.next = p.token()
 			return nil
 		}

@@ -126,9 +126,11 @@ func (l *Local) namesOfField(ctx context.Context, kind, field string) (names []s
 	if err != nil {
 		return nil, rpc.Unavailable("the history cannot be read now: %v", err)
 	}
-	path, element := field, ""
+	path := field
+	element := ""
 	if i := strings.IndexByte(field, '['); i >= 0 {
-		path, element = field[:i], field[i:]
+		path = field[:i]
+		element = field[i:]
 	}
 	isDeclared := false
 	for _, h := range known {
@@ -175,7 +177,8 @@ func followPath(s *statev1.StateSchema, depth int, isNext func(level int, f *sta
 			return nil
 		}
 		f := m.GetFields()[i]
-		path, m = append(path, f), nil
+		path = append(path, f)
+		m = nil
 		if k := protoreflect.Kind(f.GetType()); k == protoreflect.MessageKind || k == protoreflect.GroupKind {
 			m = s.GetMessages()[f.GetIndex()]
 		}

@@ -70,11 +70,13 @@ func (h Homes) walk(ctx context.Context, r homeRequest) (*homeWalk, error) {
 			others = append(others, kind.Home)
 		}
 	}
-	if slices.Sort(others); len(w.kinds) == 0 {
+	slices.Sort(others)
+	if len(w.kinds) == 0 {
 		return nil, rpc.Refuse(connect.CodeNotFound, "no kind of cluster %q has the option home %.100q: its kinds have %s", w.Config.Cluster,
 			r.GetOption(), cmp.Or(strings.Join(slices.Compact(others), ", "), "no homes")).Err()
 	}
-	if w.restart(); r.GetPageToken() == "" {
+	w.restart()
+	if r.GetPageToken() == "" {
 		return w, nil
 	}
 	aead, err := w.Cipher(ctx)
@@ -132,7 +134,7 @@ func (w *homeWalk) read(ctx context.Context, purpose adminv1.ReadHome_Purpose) (
 	var withStore *member.Member
 	for m := range w.View.Snapshot().All() {
 		request.HasNoHost = request.GetHasNoHost() && !m.Hosts(kind)
-		if withStore == nil && !m.ClientOnly || w.State != nil && m.Session == w.Session.ID() {
+		if (withStore == nil && !m.ClientOnly) || (w.State != nil && m.Session == w.Session.ID()) {
 			withStore = m
 		}
 	}
@@ -151,7 +153,8 @@ func (w *homeWalk) read(ctx context.Context, purpose adminv1.ReadHome_Purpose) (
 	if fail != nil {
 		return nil, fail
 	}
-	if w.token.Position = reply.GetNext(); w.isAtEnd() {
+	w.token.Position = reply.GetNext()
+	if w.isAtEnd() {
 		if i := slices.IndexFunc(w.kinds, func(k placement.KindInfo) bool { return k.Identity > kind }); i >= 0 {
 			w.token.Position = &adminv1.HomePosition{Kind: w.kinds[i].Identity}
 		}

@@ -75,7 +75,8 @@ func (h Homes) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*a
 
 // delete deletes the actors of a page, and returns how many it has deleted. An actor that fails does not stop the others.
 func (w *homeWalk) delete(ctx context.Context, page *adminv1.ReadHomeReply) (deleted uint64) {
-	t, counts := w.token, page.GetCounts()
+	t := w.token
+	counts := page.GetCounts()
 	t.Actors, t.Messages = t.GetActors()+counts.GetActors(), t.GetMessages()+counts.GetMessages()
 	t.HasFoundData = t.GetHasFoundData() || counts.GetActors() > page.GetBlank()
 	if counts.GetNode() == "" && counts.GetActors() > 0 {
@@ -175,7 +176,8 @@ func (w *homeWalk) endRound(ctx context.Context) *rpc.Failure {
 	case next.GetRounds() > 1:
 		sleep.For(ctx, min(10*time.Millisecond<<min(next.GetRounds(), 7), time.Second))
 	}
-	if w.token = next; next.GetEmptyRounds() < emptyRounds && next.GetBlankRounds() < blankRounds {
+	w.token = next
+	if next.GetEmptyRounds() < emptyRounds && next.GetBlankRounds() < blankRounds {
 		w.restart()
 	}
 	return nil

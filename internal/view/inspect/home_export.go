@@ -47,7 +47,8 @@ const (
 
 // addLines adds the lines of an actor, or those behind the position of the request.
 func (p *homePage) addLines(ctx context.Context, a *homeActor) error {
-	part, row := uint64(statePart), ""
+	part := uint64(statePart)
+	row := ""
 	if from := p.request.GetPosition(); from.GetKey() == a.id.Key {
 		part, row = from.GetPart(), string(from.GetRow())
 	}
@@ -83,7 +84,8 @@ func (p *homePage) addLines(ctx context.Context, a *homeActor) error {
 
 // add adds a line. If the page is full, it sets the next position to that of the line, and returns false.
 func (p *homePage) add(a *homeActor, part uint64, row string, line homeclient.Line) bool {
-	line.Kind, line.Key = a.id.Shard.Kind, a.id.Key
+	line.Kind = a.id.Shard.Kind
+	line.Key = a.id.Key
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)
@@ -95,7 +97,8 @@ func (p *homePage) add(a *homeActor, part uint64, row string, line homeclient.Li
 		p.Next = &adminv1.HomePosition{Kind: line.Kind, Key: line.Key, Part: part, Row: []byte(row)}
 		return false
 	}
-	if p.lines = append(p.lines, text.Bytes()...); line.Error != "" {
+	p.lines = append(p.lines, text.Bytes()...)
+	if line.Error != "" {
 		p.Unreadable++
 	}
 	return true
@@ -128,7 +131,8 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 			spec = specs[i]
 		}
 	}
-	part, isHistory := tasksPart+uint64(h.Number()), h.Number() == rowspec.HistoryNumber
+	part := tasksPart + uint64(h.Number())
+	isHistory := h.Number() == rowspec.HistoryNumber
 	if spec != nil && table.IsHidden(spec) {
 		p.add(a, part, "", homeclient.Line{Type: "hidden_rows", Name: spec.Name})
 		return nil
@@ -155,7 +159,7 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 				line.Name = spec.Name
 				line.Value = toJSON(&line, dynamicpb.NewMessage(spec.Row), row.Value, protoregistry.GlobalTypes)
 			}
-			if !p.add(a, part, row.Name, line) || spec == nil && !isHistory && !h.IsBacklog() {
+			if !p.add(a, part, row.Name, line) || (spec == nil && !isHistory && !h.IsBacklog()) {
 				return nil
 			}
 			from = state.KeySpan(row.Name).To
@@ -204,7 +208,9 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 		line.Type, value = "sent", describeMessage(t.StoredTask)
 	case journal.DeadLetter:
 		letter := describeDeadLetter(state.Actor{}, t.StoredTask)
-		line.Type, value, letter.Id = "dead_letter", letter, t.Number
+		line.Type = "dead_letter"
+		value = letter
+		letter.Id = t.Number
 	case journal.EndedProcess:
 		line.Type, value = "process", describePast(t.Number, t.StoredTask)
 	case journal.Process:

@@ -23,7 +23,9 @@ var (
 
 // export adds the lines of an actor, or those behind the position of the request.
 func (p *homePage) export(ctx context.Context, a *homeActor) error {
-	bytes, actors, unreadable := len(p.lines), p.Counts.GetActors(), p.Unreadable
+	bytes := len(p.lines)
+	actors := p.Counts.GetActors()
+	unreadable := p.Unreadable
 	err := p.addLines(ctx, a)
 	if from := p.request.GetPosition(); from.GetKey() == a.id.Key && from.GetPart() > statePart {
 		if p.Next != nil {
@@ -39,7 +41,9 @@ func (p *homePage) export(ctx context.Context, a *homeActor) error {
 	}
 	switch {
 	case bytes > 0 && (p.Next != nil || errors.Is(err, errMoving)): // the actor begins the next page, where it has the best chance
-		p.lines, p.Counts.Actors, p.Unreadable = p.lines[:bytes], actors, unreadable
+		p.lines = p.lines[:bytes]
+		p.Counts.Actors = actors
+		p.Unreadable = unreadable
 		p.Next = &adminv1.HomePosition{Kind: a.id.Shard.Kind, Key: a.id.Key, Part: statePart}
 		return nil
 	case p.Next != nil:

@@ -146,7 +146,7 @@ func (p *homePage) count(ctx context.Context, a *homeActor) error {
 // homeActors returns the actors of a home behind a position, and the one that it is in. They are ordered by key. home is the actor whose
 // key is the name of the home. An error ends the list.
 func (l *Local) homeActors(ctx context.Context, home state.Actor, from *adminv1.HomePosition, inMemory []string) iter.Seq2[*homeActor, error] {
-	isWanted := func(key string) bool { return key > from.GetKey() || key == from.GetKey() && from.GetPart() != 0 }
+	isWanted := func(key string) bool { return key > from.GetKey() || (key == from.GetKey() && from.GetPart() != 0) }
 	inMemory = slices.DeleteFunc(inMemory, func(key string) bool { return !isWanted(key) })
 	slices.Sort(inMemory)
 	return func(yield func(*homeActor, error) bool) {
@@ -156,7 +156,8 @@ func (l *Local) homeActors(ctx context.Context, home state.Actor, from *adminv1.
 				inMemory = inMemory[1:]
 			}
 			contents, err := journal.ContentsOf(s.Snapshot)
-			if a.isDamaged = err != nil; err == nil {
+			a.isDamaged = err != nil
+			if err == nil {
 				a.Contents = contents
 			}
 			return yield(a, nil)
@@ -189,7 +190,9 @@ func (l *Local) storedInHome(ctx context.Context, home state.Actor, from string,
 		if l.State == nil {
 			return
 		}
-		ctx, fence, after := journal.WithFirstRows(ctx, l.State), state.Fence{}, max(from, home.Key+"/")
+		ctx := journal.WithFirstRows(ctx, l.State)
+		fence := state.Fence{}
+		after := max(from, home.Key+"/")
 		for _, key := range slices.Compact([]string{home.Key, home.Key + "/", after}) {
 			if !isWanted(key) || len(key) > state.MaxKeyBytes {
 				continue
@@ -198,7 +201,7 @@ func (l *Local) storedInHome(ctx context.Context, home state.Actor, from string,
 			if fence == (state.Fence{}) {
 				return // the shard never had an actor
 			}
-			if (err != nil || snapshot.Version > 0) && !yield(state.Stored{Key: key, Snapshot: snapshot}, err) || err != nil {
+			if ((err != nil || snapshot.Version > 0) && !yield(state.Stored{Key: key, Snapshot: snapshot}, err)) || err != nil {
 				return
 			}
 		}
@@ -208,7 +211,8 @@ func (l *Local) storedInHome(ctx context.Context, home state.Actor, from string,
 				yield(state.Stored{}, err)
 			}
 			for _, s := range page {
-				if after = s.Key; state.HomeOf(s.Key) != home.Key || !yield(s, nil) {
+				after = s.Key
+				if state.HomeOf(s.Key) != home.Key || !yield(s, nil) {
 					return
 				}
 			}

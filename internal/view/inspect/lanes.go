@@ -42,7 +42,8 @@ func (l *Local) lanes(loads map[string]actor.Load) (all []*adminv1.Lane) {
 
 // memoryLane returns the lane that stands for all actors that are not in memory.
 func (l *Local) memoryLane(loads map[string]actor.Load) *adminv1.Lane {
-	waiting, longest := 0, time.Duration(0)
+	waiting := 0
+	longest := time.Duration(0)
 	for _, load := range loads {
 		waiting, longest = waiting+load.AwaitingMemory, max(longest, load.MemoryWait)
 	}

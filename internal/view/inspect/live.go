@@ -154,7 +154,9 @@ func (w *watch) resume(position []byte, request proto.Message) error {
 // show returns the message for a result, and moves the position behind it. It returns nil if the result tells nothing new: an earlier
 // stream has sent it, or only hidden fields have changed.
 func (w *watch) show(u *dispatch.Update, lives dispatch.Lives) *adminv1.WatchCallResponse {
-	last, reply, err := w.position, new(adminv1.WatchCallResponse), u.Err
+	last := w.position
+	reply := new(adminv1.WatchCallResponse)
+	err := u.Err
 	if err == nil {
 		if last.GetIsPage() && len(u.Payload) == 0 {
 			return nil
@@ -172,7 +174,8 @@ func (w *watch) show(u *dispatch.Update, lives dispatch.Lives) *adminv1.WatchCal
 	if bytes.Equal(hash[:], last.GetHash()) {
 		return nil
 	}
-	if w.position = (&adminv1.WatchPosition{Request: last.Request, Hash: hash[:], IsPage: u.HasNext, Lives: []byte(lives)}); u.HasNext {
+	w.position = (&adminv1.WatchPosition{Request: last.Request, Hash: hash[:], IsPage: u.HasNext, Lives: []byte(lives)})
+	if u.HasNext {
 		w.position.Request = append([]byte{}, u.Next...) // not nil, also if it is empty
 	} else if u.IsRestart {
 		w.position.Request = nil

@@ -259,7 +259,8 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 	}
 	var list []*adminv1.Actor
 	failures := l.Actors.Failures()
-	size, omitted := int(r.GetPageSize())+1, make(leftOut)
+	size := int(r.GetPageSize()) + 1
+	omitted := make(leftOut)
 	cut := func() {
 		sortActors(list, r.GetBusy())
 		if len(list) > size {
@@ -268,8 +269,8 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 		}
 	}
 	for s := range l.Actors.Actors(info.Identity) {
-		if !strings.HasPrefix(s.Key, r.GetKeyPrefix()) || r.GetBusy() && (s.Queued == 0 && s.Running == "" || s.AwaitsRoom) ||
-			!r.GetBusy() && actorToken(s.Kind, s.Key) <= r.GetPageToken() {
+		if !strings.HasPrefix(s.Key, r.GetKeyPrefix()) || (r.GetBusy() && ((s.Queued == 0 && s.Running == "") || s.AwaitsRoom)) ||
+			(!r.GetBusy() && actorToken(s.Kind, s.Key) <= r.GetPageToken()) {
 			continue
 		}
 		a := l.describe(s, failures)

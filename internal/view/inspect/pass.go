@@ -18,7 +18,8 @@ func describePass(s *refresh.Status) *adminv1.ActorPass {
 	out := &adminv1.ActorPass{Activates: p.GetActivates(), Done: uint32(s.Done()), Shards: uint32(s.Shards),
 		Checked: p.GetChecked(), Stored: p.GetStored(), Began: timestamppb.New(time.UnixMilli(p.GetBeganMillis()))}
 	if p.GetEndedMillis() != 0 {
-		out.Ended, out.Done = timestamppb.New(time.UnixMilli(p.GetEndedMillis())), out.Shards
+		out.Ended = timestamppb.New(time.UnixMilli(p.GetEndedMillis()))
+		out.Done = out.Shards
 	}
 	for _, f := range p.GetFailed() {
 		out.Failed = append(out.Failed, &adminv1.FailedShard{Number: f.GetNumber(), Actors: f.GetActors(), Key: f.GetKey(),

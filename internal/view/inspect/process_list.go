@@ -46,7 +46,7 @@ func (s statuses) selects(p *adminv1.Process) bool {
 		return p.GetEnded() == nil
 	}
 	fails := p.GetStatus() == adminv1.Process_STATUS_CANCELLING && p.GetAttempts() > 0
-	return slices.Contains(s, p.GetStatus()) || fails && slices.Contains(s, adminv1.Process_STATUS_FAILING)
+	return slices.Contains(s, p.GetStatus()) || (fails && slices.Contains(s, adminv1.Process_STATUS_FAILING))
 }
 
 // reach reports whether some processes in a part may be selected.
@@ -67,8 +67,8 @@ func (s statuses) reach(part adminv1.ProcessPosition_Part) bool {
 
 // fit reports whether an actor with this agenda may have selected processes. The removal of ended ones can be any sort of work.
 func (s statuses) fit(a state.Agenda) bool {
-	return s.reach(adminv1.ProcessPosition_PART_ENDED) || s.reach(adminv1.ProcessPosition_PART_DEAD) && a.Dead > 0 ||
-		s.reach(adminv1.ProcessPosition_PART_UNSPECIFIED) && a.Due != 0 && !journal.IsUpkeep(a)
+	return s.reach(adminv1.ProcessPosition_PART_ENDED) || (s.reach(adminv1.ProcessPosition_PART_DEAD) && a.Dead > 0) ||
+		(s.reach(adminv1.ProcessPosition_PART_UNSPECIFIED) && a.Due != 0 && !journal.IsUpkeep(a))
 }
 
 // processPage collects a reply of ListProcesses.
@@ -151,7 +151,8 @@ func (p *processPage) isInActor() bool {
 
 // fill adds processes until the page is full, and reports whether others may follow.
 func (p *processPage) fill(ctx context.Context) (hasMore bool, fail *rpc.Failure) {
-	began, asked := time.Now(), 0
+	began := time.Now()
+	asked := 0
 	if p.isInActor() {
 		if fail := p.addActor(ctx); fail != nil || p.isInActor() || p.request.GetKey() != "" {
 			return p.isInActor(), fail
@@ -167,7 +168,8 @@ func (p *processPage) fill(ctx context.Context) (hasMore bool, fail *rpc.Failure
 		if hasMore = fits && (p.room() <= 0 || asked == maxPage); hasMore {
 			return false
 		}
-		if p.at = (&adminv1.ProcessPosition{Key: a.Key}); fits {
+		p.at = (&adminv1.ProcessPosition{Key: a.Key})
+		if fits {
 			asked, failed = asked+1, p.addActor(ctx)
 		} else {
 			p.at.Part = adminv1.ProcessPosition_PART_BEHIND
@@ -181,9 +183,11 @@ func (p *processPage) fill(ctx context.Context) (hasMore bool, fail *rpc.Failure
 // addActor adds the next processes of the actor at the position, and moves the position behind them. A list of a kind skips an actor
 // that cannot be read, because it would never come to the others.
 func (p *processPage) addActor(ctx context.Context) *rpc.Failure {
-	key, reply := p.at.GetKey(), new(adminv1.ReadProcessesReply)
+	key := p.at.GetKey()
+	reply := new(adminv1.ReadProcessesReply)
 	request := &adminv1.ReadProcesses{Kind: p.info.Identity, Position: p.at, Statuses: p.request.GetStatuses(), Limit: uint32(p.room())}
-	read, maySkip := ctx, p.request.GetKey() == ""
+	read := ctx
+	maySkip := p.request.GetKey() == ""
 	if maySkip {
 		var cancel context.CancelFunc
 		read, cancel = context.WithTimeout(ctx, processReadTime)
@@ -196,7 +200,8 @@ func (p *processPage) addActor(ctx context.Context) *rpc.Failure {
 		reply, p.skipped = nil, append(p.skipped, &adminv1.SkippedActor{Key: key, Error: rpc.CutText(fail.Message, maxSkipText)})
 	}
 	for _, process := range reply.GetProcesses() {
-		process.Kind, process.Key = p.info.Identity, key
+		process.Kind = p.info.Identity
+		process.Key = key
 		p.list = append(p.list, process)
 	}
 	p.at = cmp.Or(reply.GetNext(), &adminv1.ProcessPosition{Key: key, Part: adminv1.ProcessPosition_PART_BEHIND})
@@ -208,13 +213,16 @@ func withBusySteps(p *adminv1.Process) *adminv1.Process {
 	p.Steps = slices.DeleteFunc(p.Steps, func(s *adminv1.ProcessStep) bool {
 		return s.GetStatus() > adminv1.ProcessStep_STATUS_FAILING || s.GetType() == adminv1.ProcessStep_TYPE_FIRST || s.GetType() == adminv1.ProcessStep_TYPE_ALL
 	})
-	p.Steps, p.OmittedSteps = p.Steps[:min(len(p.Steps), maxBusySteps)], 0
+	p.Steps = p.Steps[:min(len(p.Steps), maxBusySteps)]
+	p.OmittedSteps = 0
 	return p
 }
 
 // readProcesses returns the next processes of an actor whose shard this node serves.
 func (l *Local) readProcesses(ctx context.Context, r *adminv1.ReadProcesses) (*adminv1.ReadProcessesReply, *rpc.Failure) {
-	at, wanted, reply := proto.CloneOf(r.GetPosition()), statuses(r.GetStatuses()), new(adminv1.ReadProcessesReply)
+	at := proto.CloneOf(r.GetPosition())
+	wanted := statuses(r.GetStatuses())
+	reply := new(adminv1.ReadProcessesReply)
 	a, fail := l.readWork(ctx, r.GetKind(), at.GetKey())
 	if a == nil {
 		return reply, fail

@@ -30,8 +30,10 @@ func (t storedSteps) describe() (list []*adminv1.ProcessStep) {
 	for name, s := range t.byName {
 		step := describeStep(name, s)
 		t.addPlan(step, s)
-		if step.Status = processview.StatusOf(step, t.process); t.isNotNeeded(s) {
-			step.Status, step.NextAttempt = adminv1.ProcessStep_STATUS_NOT_NEEDED, nil
+		step.Status = processview.StatusOf(step, t.process)
+		if t.isNotNeeded(s) {
+			step.Status = adminv1.ProcessStep_STATUS_NOT_NEEDED
+			step.NextAttempt = nil
 		}
 		list = append(list, step)
 	}
@@ -110,7 +112,8 @@ func (t storedSteps) isNotNeeded(s *statev1.Step) bool {
 
 // asTree sets the depths of steps that are ordered by their begins, and puts those of branches behind their parents.
 func asTree(steps []*adminv1.ProcessStep) (tree []*adminv1.ProcessStep) {
-	below, isAdded := make(map[string][]*adminv1.ProcessStep), make(map[string]bool)
+	below := make(map[string][]*adminv1.ProcessStep)
+	isAdded := make(map[string]bool)
 	for _, s := range steps {
 		below[s.GetParent()] = append(below[s.GetParent()], s)
 	}

@@ -93,7 +93,8 @@ func safeJSON(stored []byte, hidden map[string]bool) []byte {
 	}
 	var value any
 	decoder := json.NewDecoder(bytes.NewReader(stored))
-	if decoder.UseNumber(); decoder.Decode(&value) != nil {
+	decoder.UseNumber()
+	if decoder.Decode(&value) != nil {
 		return nil
 	}
 	if text, isText := value.(string); isText && len(asBytes(text)) > 0 {
@@ -102,7 +103,8 @@ func safeJSON(stored []byte, hidden map[string]bool) []byte {
 	removeHidden(value, hidden)
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
-	if encoder.SetEscapeHTML(false); encoder.Encode(value) != nil {
+	encoder.SetEscapeHTML(false)
+	if encoder.Encode(value) != nil {
 		return nil
 	}
 	return text.Bytes()
@@ -130,7 +132,7 @@ func removeHidden(value any, hidden map[string]bool) any {
 	case map[string]any:
 		_, isAny := v["type_url"]
 		for name, field := range v {
-			if hidden[plainName(name)] || isAny && name == "value" || strings.HasPrefix(name, "[") {
+			if hidden[plainName(name)] || (isAny && name == "value") || strings.HasPrefix(name, "[") {
 				delete(v, name)
 			} else {
 				v[name] = removeHidden(field, hidden)

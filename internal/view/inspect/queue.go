@@ -173,7 +173,8 @@ func describeQueue(kind, key, node string, s *statev1.QueueStatus) *adminv1.Queu
 }
 
 func describePosted(kind, node string, q queue.Posted) *adminv1.Queue {
-	s, r := q.Latest, q.Latest.GetRules()
+	s := q.Latest
+	r := q.Latest.GetRules()
 	return &adminv1.Queue{Kind: kind, Key: q.Key, Method: s.GetMethod(), Node: node, Status: queueStatus(q), Paused: s.GetPaused(),
 		Length: s.GetLength(), Started: s.GetStarted(), Age: durationOf(q.Age()), RunsPerSecond: q.RunsPerSecond,
 		FailingElement: s.GetFailing(), Attempts: s.GetAttempts(), Error: s.GetReason(),

@@ -27,7 +27,8 @@ func (c *Cluster) storedActors(ctx context.Context, kinds []placement.KindInfo, 
 	for _, info := range kinds {
 		after, inKind := strings.CutPrefix(r.GetPageToken(), actorToken(info.Identity, ""))
 		if !inKind {
-			if after = ""; actorToken(info.Identity, "") < r.GetPageToken() {
+			after = ""
+			if actorToken(info.Identity, "") < r.GetPageToken() {
 				continue // the page before has the end of this kind
 			}
 		}
@@ -52,7 +53,8 @@ func (c *Cluster) storedActor(info placement.KindInfo, key string) *adminv1.Acto
 	a := &adminv1.Actor{Kind: info.Identity, Key: key, Shard: info.ShardOf(key)}
 	if rec, ok := c.Table.Lookup(info.Identity, a.GetShard()); ok {
 		if owner := c.View.Find(rec.Owner); owner != nil {
-			a.Node, a.Session = owner.Name, owner.Session
+			a.Node = owner.Name
+			a.Session = owner.Session
 		}
 	}
 	return a

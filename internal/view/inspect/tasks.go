@@ -105,7 +105,9 @@ func (c *Cluster) listStored(
 	if fail != nil {
 		return "", fail.Err()
 	}
-	have, asked, last := 0, 0, after
+	have := 0
+	asked := 0
+	last := after
 	var failed *rpc.Failure
 	fail = c.agendas(ctx, kind, after, func(a state.Actor, agenda state.Agenda) bool {
 		if !fits(agenda) {

@@ -132,15 +132,19 @@ func (c *Cluster) earlierChanges(answers []*adminv1.NodeEventsReply) (most []*ad
 // Follow records the changes of the members, the leader and the owners of shards until the node stops. Only nodes that
 // serve the API need it.
 func (c *Cluster) Follow() {
-	names, owners := make(map[string]string), make(map[state.Shard]ownerName)
+	names := make(map[string]string)
+	owners := make(map[state.Shard]ownerName)
 	leader := ""
 	begun := false
 	for {
-		members, table, election := c.View.Changed(), c.Table.Changed(), c.Leader.Changed()
+		members := c.View.Changed()
+		table := c.Table.Changed()
+		election := c.Leader.Changed()
 		snapshot := c.View.Snapshot()
 		c.noteMembers(snapshot, names, begun)
 		if now, _ := c.Leader.Leader(); now != leader {
-			if leader = now; begun && now != "" {
+			leader = now
+			if begun && now != "" {
 				c.changes.Add(adminv1.EventType_EVENT_TYPE_LEADER_CHANGED, names[now]+" is the leader")
 			}
 		}
@@ -163,7 +167,8 @@ func (c *Cluster) Follow() {
 func (c *Cluster) noteMembers(now *member.Snapshot, names map[string]string, record bool) {
 	for m := range now.All() {
 		if _, known := names[m.Session]; !known {
-			if names[m.Session] = m.Name; record {
+			names[m.Session] = m.Name
+			if record {
 				c.changes.Add(adminv1.EventType_EVENT_TYPE_MEMBER_JOINED, m.Name+" has joined the cluster")
 			}
 		}

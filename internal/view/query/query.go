@@ -95,14 +95,16 @@ func (q Query) Is(value any) Query {
 		q.checkHome(value)
 	}
 	q.is = q.encode(value)
-	q.low, q.high = q.is, q.is+"\x00"
+	q.low = q.is
+	q.high = q.is + "\x00"
 	return q
 }
 
 // Prefix selects the actors whose last field is a text with a beginning.
 func (q Query) Prefix(beginning any) Query {
 	var err error
-	switch q.low = q.encode(beginning); {
+	q.low = q.encode(beginning)
+	switch {
 	case q.fail != nil:
 	case q.isByKey():
 		q.high = afterPrefix(q.low)
@@ -150,15 +152,19 @@ func (q Query) Limit(n int) Query {
 func (q Query) part() state.Range {
 	part := state.Range{Descending: q.descending, Limit: q.limit}
 	if q.isByKey() {
-		part.From.Key, part.To.Key = q.low, q.high
+		part.From.Key = q.low
+		part.To.Key = q.high
 		return part
 	}
 	prefix := q.values.Prefix(q.equal...)
-	from, to := prefix, index.After(prefix)
+	from := prefix
+	to := index.After(prefix)
 	if q.high != "" {
-		from, to = q.values.Present(q.equal...), q.high // no limit matches an absent field
+		from = q.values.Present(q.equal...)
+		to = q.high // no limit matches an absent field
 	}
-	part.From.Value, part.To.Value = cmp.Or(q.low, from), to
+	part.From.Value = cmp.Or(q.low, from)
+	part.To.Value = to
 	return part
 }
 
@@ -212,7 +218,7 @@ func (q Query) StatesPage(ctx context.Context, t protoreflect.MessageType, token
 	part.Limit = size + 1
 	bytes := 0
 	err = q.read(ctx, part, t, func(a Stored) bool {
-		if bytes += a.size; len(page) == size || bytes > maxPageBytes && len(page) > 0 {
+		if bytes += a.size; len(page) == size || (bytes > maxPageBytes && len(page) > 0) {
 			next = q.token(page[len(page)-1].position)
 			return false
 		}
@@ -230,7 +236,8 @@ func (q Query) pageAfter(token string) (part state.Range, size int, err error) {
 	if q.fail != nil {
 		return part, 0, q.fail.Err()
 	}
-	if part = q.part(); token != "" {
+	part = q.part()
+	if token != "" {
 		last, ok := q.parse(token)
 		if !ok {
 			return part, 0, rpc.Refuse(connect.CodeInvalidArgument, "the page token is not from this query: begin with an empty token").Err()
@@ -268,7 +275,8 @@ func (q Query) parse(token string) (state.Position, bool) {
 	if n <= 0 || size > state.MaxValueBytes || size >= uint64(len(b)-n) {
 		return state.Position{}, false
 	}
-	value, key := string(b[n:n+int(size)]), string(b[n+int(size):])
+	value := string(b[n : n+int(size)])
+	key := string(b[n+int(size):])
 	last := state.Position{Value: value, Key: key}
 	return last, (state.Actor{Shard: state.Shard{Kind: "k"}, Key: key}).Check() == nil
 }

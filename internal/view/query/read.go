@@ -36,7 +36,8 @@ func (q Query) readEntries(ctx context.Context, r state.Range, yield func(entry)
 	// A store may have read ahead. The limit holds then, too, so that it does not depend on the number of actors.
 	inTime := func(read func(*search, context.Context, func(entry) bool) *rpc.Failure) searchFunc {
 		return func(limited context.Context, s *search) *rpc.Failure {
-			isLate, hasLeft := false, false
+			isLate := false
+			hasLeft := false
 			fail := read(s, limited, func(f entry) bool {
 				s.leave() // the program's loop may take long, and may make further queries
 				isLate = limited.Err() != nil
@@ -72,7 +73,8 @@ func (s *search) read(ctx context.Context, yield func(entry) bool) *rpc.Failure 
 				return false
 			}
 			encoded, err := journal.StateIn(a.Snapshot)
-			if hasYielded = true; err != nil {
+			hasYielded = true
+			if err != nil {
 				damage = fmt.Errorf("the actor %q: %w", a.Actor.Key, err)
 			}
 			return err == nil && yield(entry{a.Found, encoded})
@@ -83,7 +85,8 @@ func (s *search) read(ctx context.Context, yield func(entry) bool) *rpc.Failure 
 
 // readElsewhere is read for a node without a state store. Another node keeps a cursor for it.
 func (s *search) readElsewhere(ctx context.Context, yield func(entry) bool) *rpc.Failure {
-	cursor, reply := rand.Text(), new(adminv1.ReadActorsReply)
+	cursor := rand.Text()
+	reply := new(adminv1.ReadActorsReply)
 	to, fail := s.askAny(ctx, &adminv1.ReadActors{Cursor: cursor, Range: s.encode()}, reply)
 	defer func() {
 		if reply.GetMore() { // without an answer, the cursor ends after maxReading
@@ -96,7 +99,8 @@ func (s *search) readElsewhere(ctx context.Context, yield func(entry) bool) *rpc
 				return nil
 			}
 		}
-		if s.building = reply.GetBuilding(); !reply.GetMore() {
+		s.building = reply.GetBuilding()
+		if !reply.GetMore() {
 			return nil
 		}
 		reply.Reset()
@@ -175,7 +179,9 @@ func (c *cursor) fill(ctx context.Context, s *search) {
 			return false
 		}
 	}
-	reply, size, isOpen := new(adminv1.ReadActorsReply), 0, true
+	reply := new(adminv1.ReadActorsReply)
+	size := 0
+	isOpen := true
 	fail := s.read(ctx, func(f entry) bool {
 		found := encodeFound(f)
 		if size += proto.Size(found) + 8; size > min(maxBatch, s.MaxMessage) && len(reply.Found) > 0 {
@@ -186,7 +192,8 @@ func (c *cursor) fill(ctx context.Context, s *search) {
 		reply.Found = append(reply.Found, found)
 		return isOpen
 	})
-	switch reply.Building = s.building; {
+	reply.Building = s.building
+	switch {
 	case fail != nil:
 		send(rpc.Failed(fail))
 	case isOpen:

@@ -28,7 +28,9 @@ func (q Query) All(ctx context.Context) iter.Seq2[string, error] {
 			yield("", q.fail.Err())
 			return
 		}
-		part, left, size := q.part(), q.limit, firstPage
+		part := q.part()
+		left := q.limit
+		size := firstPage
 		for {
 			if q.limit > 0 {
 				size = min(size, left)
@@ -84,7 +86,7 @@ type Keys struct {
 // List returns the keys of the stored actors of a kind, in order.
 func List(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, keys Keys) iter.Seq2[string, error] {
 	q := ByKey(from, kind).Prefix(keys.Prefix)
-	if after := q.From(keys.After, false); keys.After != "" && after.low > q.low || after.fail != nil {
+	if after := q.From(keys.After, false); (keys.After != "" && after.low > q.low) || after.fail != nil {
 		q = after
 	}
 	return q.All(ctx)

@@ -65,7 +65,8 @@ func runSearch(ctx context.Context, q Query, r state.Range, timeout time.Duratio
 			return fail.Err()
 		}
 	}
-	r.Kind, r.Index = identity, q.index.Name
+	r.Kind = identity
+	r.Index = q.index.Name
 	limited, cancel := context.WithTimeout(ctx, cmp.Or(timeout, d.CallTimeout))
 	defer cancel()
 	leave, fail := d.Actors.AdmitQuery(limited)

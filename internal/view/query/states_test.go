@@ -45,7 +45,8 @@ func TestStates(t *testing.T) {
 	}
 	put(t, c.Node(0), "no state", new(probev1.AuctionState))
 	for name, node := range readers(c) {
-		sellers, keys := probev1cajun.AuctionsBySeller(node), probev1cajun.AuctionsByKey(node)
+		sellers := probev1cajun.AuctionsBySeller(node)
+		keys := probev1cajun.AuctionsByKey(node)
 		for want, q := range map[string]states{
 			"[a=0 c=2 b=1]": sellers.Prefix("Mei"), "[b=1 c=2]": sellers.Prefix("Mei").Descending().Limit(2), "[c=2]": sellers.Prefix("Mei\x00"),
 			"[e=4 a=0 c=2 b=1 d=3 f=5]": sellers.Prefix(""), "[a=0 b=1 c=2 d=3 e=4 f=5]": keys, "[c=2 d=3]": keys.After("b").UpTo("d"),
@@ -63,7 +64,8 @@ func TestStates(t *testing.T) {
 			for _, a := range page {
 				paged = append(paged, a.State.GetPrice())
 			}
-			if token = next; err != nil || len(page) > 4 {
+			token = next
+			if err != nil || len(page) > 4 {
 				t.Fatal(len(page), err)
 			}
 		}
@@ -103,7 +105,8 @@ func TestStatesSeeOneMoment(t *testing.T) {
 		}
 		sum := int64(0)
 		for a, err := range probev1cajun.AuctionsByKey(node).States(t.Context()) {
-			if sum += a.State.GetPrice(); err != nil {
+			sum += a.State.GetPrice()
+			if err != nil {
 				t.Fatal(name, err)
 			}
 			put(t, node, "49", &probev1.AuctionState{Price: 1000})

@@ -99,7 +99,8 @@ func decode(value []byte) (d decoded, err error) {
 	if err != nil {
 		return d, err
 	}
-	set, rest := new(descriptorpb.FileDescriptorSet), new(statev1.SchemaComments)
+	set := new(descriptorpb.FileDescriptorSet)
+	rest := new(statev1.SchemaComments)
 	if err := errors.Join(proto.Unmarshal(plain, set), proto.Unmarshal(plain, rest)); err != nil {
 		return d, err
 	}

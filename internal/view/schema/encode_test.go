@@ -21,7 +21,8 @@ func TestSchemaContainsImports(t *testing.T) {
 		t.Fatal(err)
 	}
 	d, err := decode(value)
-	files, main := d.files, d.main
+	files := d.files
+	main := d.main
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -255,7 +255,8 @@ func (r *Registry) describeRemote(
 		if !r.HasInterceptors {
 			encoded := spec
 			encoded.Request, encoded.Reply = rpc.TypeOf[*emptypb.Empty](), rpc.TypeOf[*emptypb.Empty]()
-			encoded.Options.KeyField, encoded.RawKey = 0, m.keyField
+			encoded.Options.KeyField = 0
+			encoded.RawKey = m.keyField
 			m.raw = &encoded
 		}
 		k.methods[spec.Name] = m
@@ -273,7 +274,7 @@ func (k *Kind) Internal(d protoreflect.Descriptor) bool {
 	}
 	_, isMethod := d.(protoreflect.MethodDescriptor)
 	return isHidden(string(d.Name())) || rpc.DeclaresInternal(d) ||
-		isMethod && slices.ContainsFunc(declared.MethodIn(k.hosted, string(d.Name())).GetNames(), isHidden)
+		(isMethod && slices.ContainsFunc(declared.MethodIn(k.hosted, string(d.Name())).GetNames(), isHidden))
 }
 
 // withNames returns the kind with the names that live nodes declare as internal now, and with those of its methods. It returns
@@ -292,6 +293,7 @@ func (k *Kind) withNames(identity string, members *member.Snapshot) *Kind {
 		return k
 	}
 	changed := *k
-	changed.internal, changed.hosted = hidden, hosted
+	changed.internal = hidden
+	changed.hosted = hosted
 	return &changed
 }

@@ -97,7 +97,8 @@ func (p *Publisher) publish(ctx context.Context, file protoreflect.FileDescripto
 	}
 	hash := sha256.Sum256(plain)
 	name = hex.EncodeToString(hash[:schemaHash])
-	key, store := p.Space.Schema(name), p.Store
+	key := p.Space.Schema(name)
+	store := p.Store
 	for {
 		e, found, err := store.Get(ctx, key)
 		if err != nil {

@@ -114,7 +114,9 @@ func (r *Registry) findKind(ctx context.Context, name string) (*Kind, error) {
 		members := r.View.Snapshot()
 		r.mu.Lock()
 		k := r.entry(name, info.Identity, members)
-		kind, fail, loading := k.kind, k.fail, k.loading
+		kind := k.kind
+		fail := k.fail
+		loading := k.loading
 		r.mu.Unlock()
 		switch {
 		case loading == nil && kind == nil:
@@ -153,7 +155,8 @@ func (r *Registry) entry(name, identity string, members *member.Snapshot) *known
 		after.kind = after.kind.withNames(identity, members)
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		after.generation, after.loading = members.Generation(), nil
+		after.generation = members.Generation()
+		after.loading = nil
 		*k = after
 		close(before.loading)
 	})
@@ -229,7 +232,8 @@ func (r *Registry) schemaAges(ctx context.Context, identity string, members *mem
 
 // lookUp returns the present description of a kind.
 func (r *Registry) lookUp(k knownKind, name string, members *member.Snapshot) knownKind {
-	k.retryAt, k.fail = time.Time{}, nil
+	k.retryAt = time.Time{}
+	k.fail = nil
 	own, isMember := members.Get(r.Session.ID())
 	hosted := r.Hosted(k.identity)
 	if hosted != nil && !isMember {
@@ -239,7 +243,8 @@ func (r *Registry) lookUp(k knownKind, name string, members *member.Snapshot) kn
 	ctx, cancel := context.WithTimeout(r.Context, schemaTimeout)
 	defer cancel()
 	ages, err := r.schemaAges(ctx, k.identity, members, k.ages)
-	if k.ages = ages; err != nil {
+	k.ages = ages
+	if err != nil {
 		k.retryAt = time.Now().Add(schemaRetryPause)
 	}
 	for _, m := range describingMembers(k.identity, members, ages) {
@@ -252,11 +257,14 @@ func (r *Registry) lookUp(k knownKind, name string, members *member.Snapshot) kn
 		}
 		kind, fail := r.readSchema(ctx, m, k.identity, name)
 		if fail == nil {
-			k.kind, k.schema, k.generated = kind, schema, false
+			k.kind = kind
+			k.schema = schema
+			k.generated = false
 			return k
 		}
 		// The member may have an older version, or its schema may be missing. Try the next member.
-		k.retryAt, trouble = time.Now().Add(schemaRetryPause), fail
+		k.retryAt = time.Now().Add(schemaRetryPause)
+		trouble = fail
 		if ctx.Err() != nil {
 			break // calls wait for the result
 		}
@@ -267,8 +275,10 @@ func (r *Registry) lookUp(k knownKind, name string, members *member.Snapshot) kn
 	if hosted != nil {
 		return r.describeOwn(k, hosted, own.Schemas[k.identity], name)
 	}
-	k.kind, k.schema = nil, ""
-	if k.fail = trouble; trouble == nil {
+	k.kind = nil
+	k.schema = ""
+	k.fail = trouble
+	if trouble == nil {
 		k.fail = rpc.Refuse(connect.CodeUnavailable,
 			"no live node of cluster %q hosts %s: "+
 				"start one with its Host option, or wait until one is back", r.Cluster, name)
@@ -283,7 +293,8 @@ func (r *Registry) describeOwn(k knownKind, h Hosted, schema, name string) known
 		return k
 	}
 	if k.kind, k.fail = describeHosted(h, name); k.kind != nil {
-		k.kind.types, k.generated = &Types{registry: r, identity: k.identity}, true
+		k.kind.types = &Types{registry: r, identity: k.identity}
+		k.generated = true
 	}
 	return k
 }
@@ -309,8 +320,8 @@ func (r *Registry) readSchema(ctx context.Context, m member.Member, identity, na
 	for i := range d.main.Services().Len() {
 		service := d.main.Services().Get(i)
 		kind, ok := rpc.DescribeKind(service, name)
-		if !ok || string(service.FullName()) != identity && string(service.FullName()) != name &&
-			!slices.Contains(kind.Aliases, identity) && !slices.Contains(kind.Aliases, name) {
+		if !ok || (string(service.FullName()) != identity && string(service.FullName()) != name &&
+			!slices.Contains(kind.Aliases, identity) && !slices.Contains(kind.Aliases, name)) {
 			continue
 		}
 		return r.describeRemote(service, d, identity, name)

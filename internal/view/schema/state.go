@@ -63,7 +63,7 @@ func (k *Kind) Index(m protoreflect.MessageDescriptor, fields string) (x rpc.Ind
 	x = rpc.Index{Name: strings.Join(columns, ","), Fields: fields}
 	has := func(listed []string, option protoreflect.ExtensionType) bool {
 		return slices.ContainsFunc(listed, func(s string) bool { return plain(s) == plain(fields) }) ||
-			len(last) == 1 && proto.GetExtension(last[0].Options(), option) == true
+			(len(last) == 1 && proto.GetExtension(last[0].Options(), option) == true)
 	}
 	if has(options.GetIndexes(), cajunv1.E_Index) {
 		return x, last, true

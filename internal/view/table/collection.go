@@ -65,7 +65,8 @@ func (c Collection) Page(ctx context.Context, request *adminv1.ReadRowsRequest, 
 	if IsHidden(c.Spec) {
 		return nil, rpc.Refuse(connect.CodeFailedPrecondition, "the collection %s has the option debug_redact, so only its actor reads it", c.Name).Err()
 	}
-	p, reply := &page{Collection: c, request: request}, new(adminv1.ReadRowsResponse)
+	p := &page{Collection: c, request: request}
+	reply := new(adminv1.ReadRowsResponse)
 	for _, f := range slices.Concat(c.Key, column.Fields(c.Row)) {
 		name := string(f.Name())
 		if shown := (field{name, []protoreflect.FieldDescriptor{f}}); column.IsShown(f) && !slices.ContainsFunc(p.columns, func(f field) bool { return f.name == name }) {
@@ -190,7 +191,8 @@ func (c Collection) tokenUnlessEmpty(ctx context.Context, at position) (string, 
 }
 
 func (p *page) add(stored state.Row) error {
-	m, out := dynamicpb.NewMessage(p.Row), new(adminv1.CollectionRow)
+	m := dynamicpb.NewMessage(p.Row)
+	out := new(adminv1.CollectionRow)
 	p.rows = append(p.rows, out)
 	err := proto.UnmarshalOptions{AllowPartial: true, Resolver: p.Types}.Unmarshal(stored.Value, m)
 	switch {
@@ -202,8 +204,10 @@ func (p *page) add(stored state.Row) error {
 	case p.request.GetFormat() == adminv1.ReadRowsRequest_FORMAT_JSON:
 		column.Hide(m, p.Types)
 		text, err := protojson.MarshalOptions{AllowPartial: true, Resolver: p.Types}.Marshal(m)
-		if out.Json = string(text); err != nil {
-			out.Cells, out.Error = p.keyCells(stored.Name), "the row has a value that JSON cannot show"
+		out.Json = string(text)
+		if err != nil {
+			out.Cells = p.keyCells(stored.Name)
+			out.Error = "the row has a value that JSON cannot show"
 		}
 	default:
 		line := row{TableRow: new(adminv1.TableRow)}

@@ -45,7 +45,8 @@ type site struct {
 
 func inClub(t *testing.T, test func(*site)) {
 	bubble.Test(t, func(t *testing.T) {
-		s, c := &site{T: t, store: memstate.New()}, cajuntest.Start(t, 0, cajun.WithState(nil))
+		s := &site{T: t, store: memstate.New()}
+		c := cajuntest.Start(t, 0, cajun.WithState(nil))
 		for range 2 {
 			s.hosts = append(s.hosts, c.Node(c.Add(s.Host(), cajun.WithState(s.store))))
 		}
@@ -58,7 +59,8 @@ func inClub(t *testing.T, test func(*site)) {
 func (s *site) run(f club.Function) { s.Helper(); s.Club.Run(s, s.node, "go", f) }
 
 func (s *site) try(r *request) (*adminv1.ReadRowsResponse, error) {
-	r.Kind, r.Key = clubv1cajun.RoomKind, "go"
+	r.Kind = clubv1cajun.RoomKind
+	r.Key = "go"
 	return s.rows.ReadRows(s.Context(), r)
 }
 
@@ -115,7 +117,8 @@ func TestPagesInBothDirections(t *testing.T) {
 				if got := summary(page, 0); got != want {
 					s.Errorf("page %d from %v, descending %v: %q, want %q", i, c.from, c.descending, got, want)
 				}
-				if r.PageToken = page.GetNextPageToken(); strings.HasPrefix(c.moves[i:], "<") {
+				r.PageToken = page.GetNextPageToken()
+				if strings.HasPrefix(c.moves[i:], "<") {
 					r.PageToken = page.GetPreviousPageToken()
 				}
 			}
@@ -150,7 +153,8 @@ func TestKeysOfAllTypes(t *testing.T) {
 		})
 		cells := s.read(&request{Collection: "visits"}).GetRows()[1].GetCells()
 		for n := 2; n <= len(cells); n++ {
-			up, down := s.read(&request{Collection: "visits", From: cells[:n]}), s.read(&request{Collection: "visits", From: cells[:n], Descending: true})
+			up := s.read(&request{Collection: "visits", From: cells[:n]})
+			down := s.read(&request{Collection: "visits", From: cells[:n], Descending: true})
 			if got := summary(up, 1) + ", " + summary(down, 1); got != "< 7 8, < 7 6" {
 				s.Errorf("from %q: %s", cells[:n], got)
 			}

@@ -36,7 +36,8 @@ func toCSV(columns []field, rows []row, isExact bool) string {
 func csvLines(columns []field, rows []row, isExact bool) string {
 	safe := forSpreadsheets()
 	var b strings.Builder
-	line, isNumber := make([]string, len(columns)), make([]bool, len(columns))
+	line := make([]string, len(columns))
+	isNumber := make([]bool, len(columns))
 	for i, c := range columns {
 		isNumber[i] = c.isNumber()
 	}
@@ -45,7 +46,8 @@ func csvLines(columns []field, rows []row, isExact bool) string {
 			if !isExact && !isNumber[i] {
 				cell = safe(cell)
 			}
-			if line[i] = quote(cell); row.isNull[i] && len(line) > 1 {
+			line[i] = quote(cell)
+			if row.isNull[i] && len(line) > 1 {
 				line[i] = ""
 			}
 		}

@@ -22,7 +22,8 @@ message State { optional string s = 1; optional int32 tries = 2 [default = 3]; o
 // export returns some columns of states as CSV, or the error.
 func export(t *testing.T, columns string, isExact bool, states ...string) string {
 	t.Helper()
-	state, types := dynamicpb.NewMessageType(protosource.Compile(t, source).Messages().Get(0)), new(protoregistry.Types)
+	state := dynamicpb.NewMessageType(protosource.Compile(t, source).Messages().Get(0))
+	types := new(protoregistry.Types)
 	if err := types.RegisterMessage(state); err != nil {
 		t.Fatal(err)
 	}

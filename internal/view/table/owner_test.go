@@ -19,7 +19,8 @@ import (
 
 // readers returns what each reader of states knows of the rooms.
 func (s *site) readers() map[string]string {
-	ctx, seen := s.Context(), make(map[string]string)
+	ctx := s.Context()
+	seen := make(map[string]string)
 	add := func(reader string, err error, values ...any) {
 		if err != nil {
 			s.Fatalf("%s: %v", reader, err)
@@ -69,7 +70,8 @@ func TestActorWithOnlyRows(t *testing.T) {
 			id := state.Actor{Shard: state.Shard{Kind: clubv1cajun.RoomKind, Number: placement.ShardOf("go", 4)}, Key: "go"}
 			for _, number := range []uint64{1, 2} {
 				page, err := s.store.Rows(s.Context(), state.RowQuery{Actor: id, Collection: number << 32, Spans: []state.Span{state.AllKeys()}, Limit: 1000})
-				if n += len(page.Rows); err != nil {
+				n += len(page.Rows)
+				if err != nil {
 					s.Fatal(err)
 				}
 			}
@@ -106,7 +108,8 @@ func TestMetricsOfRows(t *testing.T) {
 		}
 		s.Fill(s, s.node, "go", 10)
 		s.passivate()
-		reads, bytes := sum("cajun_rows_reads_total"), sum("cajun_rows_cache_bytes")
+		reads := sum("cajun_rows_reads_total")
+		bytes := sum("cajun_rows_cache_bytes")
 		for range 2 {
 			s.run(func(ctx context.Context, r *club.Room) error { _, err := r.Messages.Get(ctx, 5); return err })
 		}

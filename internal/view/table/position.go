@@ -64,7 +64,7 @@ func (c Collection) parseToken(ctx context.Context, token string) (position, err
 		raw = bytes.TrimRight(raw, "\x00")
 	}
 	last := len(raw) - 1
-	if err != nil || last < 0 || last > len(state.EndOfKeys) || raw[last] != up && raw[last] != down {
+	if err != nil || last < 0 || last > len(state.EndOfKeys) || (raw[last] != up && raw[last] != down) {
 		return position{}, rpc.Refuse(connect.CodeInvalidArgument, "the page token is not from this collection: begin without one").Err()
 	}
 	return position{string(raw[:last]), raw[last] == down}, nil

@@ -82,7 +82,8 @@ func Read(ctx context.Context, s Source, request *adminv1.ReadTableRequest) (*ad
 }
 
 func (r *reading) parse() (err error) {
-	state, names := r.State.Descriptor(), r.request.GetColumns()
+	state := r.State.Descriptor()
+	names := r.request.GetColumns()
 	if r.wanted = int(min(r.request.GetOffset(), maxRows) + min(cmp.Or(r.request.GetLimit(), defaultRows), maxRows+1)); r.wanted > maxRows {
 		return fmt.Errorf("a table ends after %d rows: add a condition, or use SQL", maxRows)
 	}
@@ -111,7 +112,8 @@ func (r *reading) parse() (err error) {
 // read finds the rows, and returns the number of all actors that fit.
 func (r *reading) read(ctx context.Context) (total int, err error) {
 	all := r.Actors.Prefix(r.request.GetKeyPrefix())
-	actors, isInOrder := all, r.order.isKey() && r.request.GetWhere() == ""
+	actors := all
+	isInOrder := r.order.isKey() && r.request.GetWhere() == ""
 	if r.request.GetDescending() && r.order.isKey() {
 		actors = actors.Descending()
 	}

@@ -64,7 +64,10 @@ func parseWhere(state protoreflect.MessageDescriptor, text string) (condition, e
 	return c, p.err
 }
 
-func (p *parser) fail(err error) { p.err, p.tokens = cmp.Or(p.err, err), nil }
+func (p *parser) fail(err error) {
+	p.err = cmp.Or(p.err, err)
+	p.tokens = nil
+}
 
 func (p *parser) expected(what string) {
 	found := "its end"
@@ -95,8 +98,10 @@ func (p *parser) word(what string) string {
 		p.expected(what)
 		return ""
 	}
-	word, quote := p.tokens[0], p.tokens[0][:1]
-	if p.tokens = p.tokens[1:]; quote == "'" || quote == `"` {
+	word := p.tokens[0]
+	quote := p.tokens[0][:1]
+	p.tokens = p.tokens[1:]
+	if quote == "'" || quote == `"` {
 		return strings.ReplaceAll(word[1:len(word)-1], quote+quote, quote)
 	}
 	return word

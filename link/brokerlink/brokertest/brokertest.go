@@ -87,7 +87,8 @@ func (i *Inbox) await(what string, holds func() bool) {
 	timeout := time.After(patience)
 	for {
 		i.mu.Lock()
-		done, changed := holds(), i.changed
+		done := holds()
+		changed := i.changed
 		i.mu.Unlock()
 		if done {
 			return
@@ -155,7 +156,8 @@ func (i *Inbox) Close() error {
 // testOrder also checks that Publish does not retain messages.
 func testOrder(t *testing.T, broker brokerlink.Broker) {
 	const publishers, each = 8, 200
-	a, b := Connect(t, broker, "order.a"), Connect(t, broker, "order.b")
+	a := Connect(t, broker, "order.a")
+	b := Connect(t, broker, "order.b")
 	var wg sync.WaitGroup
 	for p := range publishers {
 		wg.Go(func() {
@@ -172,7 +174,8 @@ func testOrder(t *testing.T, broker brokerlink.Broker) {
 	wg.Wait()
 	next := make([]byte, publishers)
 	for _, m := range b.Await(publishers * each) {
-		p, n := m[0], m[1]
+		p := m[0]
+		n := m[1]
 		if n != next[p] || m[len(m)-1] != n || len(m) != max(2, int(n)*brokerlink.MaxPayload/(each-1)) {
 			t.Fatalf("message %d of publisher %d arrived with %d bytes, instead of message %d", n, p, len(m), next[p])
 		}
@@ -205,7 +208,8 @@ func testNoInbox(t *testing.T, broker brokerlink.Broker) {
 
 // testReopen opens an inbox again while others send to it.
 func testReopen(t *testing.T, broker brokerlink.Broker) {
-	a, b := Connect(t, broker, "reopen.a"), Connect(t, broker, "reopen.b")
+	a := Connect(t, broker, "reopen.a")
+	b := Connect(t, broker, "reopen.b")
 	a.Send(b.name, "old")
 	b.Await(1)
 	if err := b.Close(); err != nil {
@@ -220,7 +224,8 @@ func testReopen(t *testing.T, broker brokerlink.Broker) {
 
 // testClose closes an inbox while messages arrive.
 func testClose(t *testing.T, broker brokerlink.Broker) {
-	a, b := Connect(t, broker, "close.a"), Connect(t, broker, "close.b")
+	a := Connect(t, broker, "close.a")
+	b := Connect(t, broker, "close.b")
 	ctx, cancel := context.WithCancel(t.Context())
 	var wg sync.WaitGroup
 	wg.Go(func() {
@@ -246,7 +251,8 @@ func testClose(t *testing.T, broker brokerlink.Broker) {
 }
 
 func testRestart(t *testing.T, broker brokerlink.Broker, server Server) {
-	a, b := Connect(t, broker, "restart.a"), Connect(t, broker, "restart.b")
+	a := Connect(t, broker, "restart.a")
+	b := Connect(t, broker, "restart.b")
 	a.Send(b.name, "before")
 	b.Await(1)
 	server.Kill()

@@ -93,7 +93,8 @@ func testOrderlyStop(t *testing.T, c testserver.KafkaCluster) {
 	for _, m := range nodes {
 		longest = max(longest, time.Duration(m.pause.Load()))
 	}
-	if t.Logf("the longest pause of a link was %.1f s", longest.Seconds()); longest > maxOrderlyPause {
+	t.Logf("the longest pause of a link was %.1f s", longest.Seconds())
+	if longest > maxOrderlyPause {
 		t.Errorf("a link has paused for more than %v", maxOrderlyPause)
 	}
 }

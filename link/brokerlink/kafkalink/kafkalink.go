@@ -191,7 +191,7 @@ func (c *conn) mark(ctx context.Context, key []byte) (int64, error) {
 	for {
 		r := &kgo.Record{Topic: c.topic, Key: key}
 		err := c.client.ProduceSync(ctx, r).FirstErr()
-		if refusal, ok := errors.AsType[*kerr.Error](err); err == nil || ok && !refusal.Retriable {
+		if refusal, ok := errors.AsType[*kerr.Error](err); err == nil || (ok && !refusal.Retriable) {
 			return r.Offset, err
 		}
 		select {

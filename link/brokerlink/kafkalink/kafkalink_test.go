@@ -91,7 +91,8 @@ func testManyCloses(t *testing.T, b broker) {
 		name := fmt.Sprint("closes.", i)
 		all.Go(func() {
 			t.Run(name, func(t *testing.T) {
-				x, y := brokertest.Connect(t, b, name+".sender"), brokertest.Connect(t, b, name)
+				x := brokertest.Connect(t, b, name+".sender")
+				y := brokertest.Connect(t, b, name)
 				x.Send(name, "m")
 				y.Await(1)
 				if err := y.Close(); err != nil {
@@ -106,7 +107,8 @@ func testManyCloses(t *testing.T, b broker) {
 
 // testLateMetadata sends to a topic that the brokers do not know yet.
 func testLateMetadata(t *testing.T, s *server, b broker) {
-	x, y := brokertest.Connect(t, b, "late.x"), brokertest.Connect(t, b, "late.y")
+	x := brokertest.Connect(t, b, "late.x")
+	y := brokertest.Connect(t, b, "late.y")
 	fromSender := func(r kmsg.Request) bool { return len(r.(*kmsg.MetadataRequest).Topics) == 2 }
 	s.Fault(kfake.Fault{
 		Keys: []kmsg.Key{kmsg.Metadata}, Topic: prefix + "late.y", When: fromSender,
@@ -188,7 +190,8 @@ func testEarlierInbox(t *testing.T, s *server, b broker) {
 
 // testStoppedTopic stops one of two topics. If the end of a topic does not move, a follower is dead. If nobody tells it, the leader is.
 func testStoppedTopic(t *testing.T, s *server, b broker) {
-	x, y := brokertest.Connect(t, b, "stopped.x"), brokertest.Connect(t, b, "stopped.y")
+	x := brokertest.Connect(t, b, "stopped.x")
+	y := brokertest.Connect(t, b, "stopped.y")
 	for _, key := range []kmsg.Key{kmsg.Produce, kmsg.ListOffsets} {
 		fault := s.Fault(kfake.Fault{Keys: []kmsg.Key{key}, Topic: prefix + "stopped.y", Err: kerr.NotLeaderForPartition, Count: -1})
 		wantDelivers(t, x, "stopped.y", false)
@@ -273,7 +276,8 @@ func wantRefusal(t *testing.T, b broker, inbox string, want error) {
 	if err == nil {
 		_ = c.Close()
 	}
-	if t.Log(err); !errors.Is(err, want) {
+	t.Log(err)
+	if !errors.Is(err, want) {
 		t.Errorf("Connect says %v, want %v", err, want)
 	}
 }
@@ -328,7 +332,8 @@ func (a admin) setting(t *testing.T, topic, name string) string {
 // await polls until the condition holds.
 func await(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	timeout, tick := time.After(time.Minute), time.Tick(50*time.Millisecond)
+	timeout := time.After(time.Minute)
+	tick := time.Tick(50 * time.Millisecond)
 	for !holds() {
 		select {
 		case <-tick:

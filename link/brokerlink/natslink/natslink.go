@@ -58,7 +58,9 @@ func (b broker) Connect(ctx context.Context, inbox string, in brokerlink.Handler
 // required changes the options that the link needs. NATS must not connect again by itself, because messages are lost in
 // the meantime. It must return messages to their sender, which is how a node checks the server.
 func required(o *nats.Options) error {
-	o.AllowReconnect, o.RetryOnFailedConnect, o.NoEcho = false, false, false
+	o.AllowReconnect = false
+	o.RetryOnFailedConnect = false
+	o.NoEcho = false
 	return nil
 }
 

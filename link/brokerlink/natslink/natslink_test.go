@@ -25,7 +25,9 @@ func startServer(t testing.TB, port int) *server.Server {
 
 func startWith(t testing.TB, o server.Options) *server.Server {
 	t.Helper()
-	o.Host, o.NoLog, o.NoSigs = "127.0.0.1", true, true
+	o.Host = "127.0.0.1"
+	o.NoLog = true
+	o.NoSigs = true
 	s, err := server.NewServer(&o)
 	if err != nil {
 		t.Fatal(err)
@@ -154,7 +156,8 @@ func (missing) Lost(error)             {}
 
 // TestCloseDeletesInbox checks that a message directly after Close is reported as undeliverable.
 func TestCloseDeletesInbox(t *testing.T) {
-	b, reports := broker{url: startServer(t, -1).ClientURL()}, make(missing, 1)
+	b := broker{url: startServer(t, -1).ClientURL()}
+	reports := make(missing, 1)
 	sender, err := b.Connect(t.Context(), "sender", reports)
 	if err != nil {
 		t.Fatal(err)
@@ -184,7 +187,8 @@ func TestCloseDeletesInbox(t *testing.T) {
 
 // TestBadServer checks that Connect fails if the server does not let the node send and receive all messages.
 func TestBadServer(t *testing.T) {
-	all, other := []string{"cajun.link.>"}, []string{"other.>"}
+	all := []string{"cajun.link.>"}
+	other := []string{"other.>"}
 	for name, test := range map[string]struct {
 		publish, subscribe []string
 		maxPayload         int32

@@ -77,7 +77,8 @@ func TestSilentServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	b, ctx := broker{"amqp://" + l.Addr().String()}, t.Context()
+	b := broker{"amqp://" + l.Addr().String()}
+	ctx := t.Context()
 	if _, err := b.Connect(ctx, "silent", nil); err == nil {
 		t.Error("Connect works without a server")
 	}

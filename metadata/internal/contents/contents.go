@@ -33,7 +33,8 @@ func New(lock sync.Locker) *Contents {
 func (c *Contents) Reset(revision int64, err error) {
 	c.Watches.Fail(err)
 	c.revision, c.changeLog = revision, changeLog{compacted: revision}
-	c.entries, c.keys = make(map[string]metadata.Entry), nil
+	c.entries = make(map[string]metadata.Entry)
+	c.keys = nil
 }
 
 // Revision returns the revision of the latest change.

@@ -42,7 +42,8 @@ func Run(t *testing.T, open func(testing.TB) logmeta.Log) {
 // notifications fail this test.
 func RunNotified(t *testing.T, open func(testing.TB) logmeta.Log) {
 	e := &env{TB: t, open: func() logmeta.Log { return open(t) }}
-	a, b := e.open(), e.open()
+	a := e.open()
+	b := e.open()
 	e.mustAppend(a, 1, text(1))
 	const last = 20
 	var waited time.Duration
@@ -131,7 +132,8 @@ func (e *env) mustRead(log logmeta.Log, from int64) (first int64, all [][]byte) 
 		if len(some) == 0 {
 			return first, all
 		}
-		all, next = append(all, some...), end
+		all = append(all, some...)
+		next = end
 	}
 }
 
@@ -151,7 +153,8 @@ func (e *env) want(log logmeta.Log, from, first int64, records ...[]byte) {
 }
 
 func testAppend(e *env) {
-	a, b := e.open(), e.open()
+	a := e.open()
+	b := e.open()
 	if _, records, _ := e.read(a, 1); len(records) > 0 {
 		e.Fatalf("an empty log has the records %q", records)
 	}
@@ -181,7 +184,8 @@ func testAppend(e *env) {
 
 // testReadAfterAppend reads each record with another node as soon as it was appended.
 func testReadAfterAppend(e *env) {
-	writer, readers := e.open(), []logmeta.Log{e.open(), e.open(), e.open(), e.open()}
+	writer := e.open()
+	readers := []logmeta.Log{e.open(), e.open(), e.open(), e.open()}
 	for position := int64(1); position <= 500 && !e.Failed(); position++ {
 		e.mustAppend(writer, position, text(position))
 		if _, records, _ := e.read(readers[position%4], position); len(records) != 1 {
@@ -223,7 +227,8 @@ func testAppendersCompete(e *env) {
 }
 
 func testLargeRecords(e *env) {
-	log, random := e.open(), rand.New(rand.NewPCG(1, 2))
+	log := e.open()
+	random := rand.New(rand.NewPCG(1, 2))
 	var records [][]byte
 	for i, size := range []int{logmeta.MaxRecord, logmeta.MaxRecord, 1, logmeta.MaxRecord, 100_000, logmeta.MaxRecord} {
 		record := make([]byte, size)
@@ -238,7 +243,9 @@ func testLargeRecords(e *env) {
 }
 
 func testTrim(e *env) {
-	a, b, slow := e.open(), e.open(), e.open()
+	a := e.open()
+	b := e.open()
+	slow := e.open()
 	e.mustAppend(a, 1, text(1))
 	e.want(slow, 1, 1, text(1))
 	const total = 250
@@ -273,7 +280,8 @@ func testTrimWhileInUse(e *env) {
 	const total, kept = 400, 5
 	var running sync.WaitGroup
 	for range 2 {
-		appender, reader := e.open(), e.open()
+		appender := e.open()
+		reader := e.open()
 		running.Go(func() {
 			for next := int64(1); next <= total && !e.Failed(); {
 				if e.append(appender, next, text(next)) {

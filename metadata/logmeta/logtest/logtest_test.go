@@ -42,7 +42,8 @@ func (m *memory) Read(ctx context.Context, from int64) (int64, [][]byte, bool, e
 
 func (m *memory) Wait(ctx context.Context, position int64) {
 	m.mu.Lock()
-	grown, exists := m.grown, position < m.next()
+	grown := m.grown
+	exists := position < m.next()
 	m.mu.Unlock()
 	if exists {
 		return
@@ -58,7 +59,8 @@ func (m *memory) Trim(ctx context.Context, below int64) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if below > m.first && ctx.Err() == nil {
-		m.records, m.first = m.records[below-m.first:], below
+		m.records = m.records[below-m.first:]
+		m.first = below
 	}
 	return ctx.Err()
 }

@@ -64,7 +64,8 @@ func keysOf[P interface{ Key() string }](all iter.Seq2[P, error]) string {
 // TestUniqueInHome lets four callers in each of many homes register one address at once.
 func TestUniqueInHome(t *testing.T) {
 	test := func(t *testing.T, store state.Store) {
-		c, ctx := cajuntest.Start(t, 3, cajun.WithState(store), staffv1cajun.HostEmployee(newPerson)), t.Context()
+		c := cajuntest.Start(t, 3, cajun.WithState(store), staffv1cajun.HostEmployee(newPerson))
+		ctx := t.Context()
 		long := strings.Repeat("x", 300) // the index keeps only the beginning of such a home
 		homes := []string{"a", "a\x00", "a\x01", "ab", "b", "c", "d", "日本", long + "1", long + "2"}
 		var all sync.WaitGroup
@@ -104,7 +105,8 @@ func TestUniqueInHome(t *testing.T) {
 // TestUniqueWithSeveralFields checks which fields count as empty.
 func TestUniqueWithSeveralFields(t *testing.T) {
 	t.Parallel()
-	c, ctx := cajuntest.Start(t, 1, staffv1cajun.HostGuest(newPerson)), t.Context()
+	c := cajuntest.Start(t, 1, staffv1cajun.HostGuest(newPerson))
+	ctx := t.Context()
 	for i, step := range []struct {
 		person *staffv1.Person
 		taken  string
@@ -116,7 +118,7 @@ func TestUniqueWithSeveralFields(t *testing.T) {
 		{&staffv1.Person{Email: "ann"}, "email and floor"}, {&staffv1.Person{Email: "ann", Floor: 9}, ""},
 	} {
 		_, err := staffv1cajun.NewGuestPid(c.Client(), fmt.Sprint(i)).Set(ctx, step.person)
-		if (err == nil) != (step.taken == "") || err != nil && !strings.Contains(err.Error(), "the same "+step.taken) {
+		if (err == nil) != (step.taken == "") || (err != nil && !strings.Contains(err.Error(), "the same "+step.taken)) {
 			t.Errorf("%d, %v: %v", i, step.person, err)
 		}
 	}
@@ -143,7 +145,8 @@ func (f finder) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 // TestQueryOfHomeAsksOneDatabase asks on a host, on a node without a state store, and through a gateway.
 func TestQueryOfHomeAsksOneDatabase(t *testing.T) {
 	t.Parallel()
-	finds, ctx := new(atomic.Int64), t.Context()
+	finds := new(atomic.Int64)
+	ctx := t.Context()
 	store := spread.New(finder{memstate.New(), finds}, finder{memstate.New(), finds}, finder{memstate.New(), finds})
 	c := cajuntest.Start(t, 0)
 	c.Add(cajun.WithState(store), staffv1cajun.HostEmployee(newPerson))
@@ -194,8 +197,11 @@ func TestQueryOfHomeAsksOneDatabase(t *testing.T) {
 // TestUniqueInHomeForExistingActors gives a kind with homes its first indexes. Only equal values of one home are a problem.
 func TestUniqueInHomeForExistingActors(t *testing.T) {
 	t.Parallel()
-	before, u := newUsers(false), newUsers(false)
-	before.kind.Home, u.kind.Home, u.kind.Indexes = "club", "club", []cajun.Index{{Name: "!0:bytes,1:bytes", Fields: "home, name"}}
+	before := newUsers(false)
+	u := newUsers(false)
+	before.kind.Home = "club"
+	u.kind.Home = "club"
+	u.kind.Indexes = []cajun.Index{{Name: "!0:bytes,1:bytes", Fields: "home, name"}}
 	c := cajuntest.Start(t, 0)
 	c.Add(before.host())
 	for _, key := range []string{"a/1", "a/2", "b/1", "c/1"} {
@@ -234,8 +240,11 @@ func TestUniqueInHomeForExistingActors(t *testing.T) {
 // database.
 func TestHomesAfterGrowth(t *testing.T) {
 	t.Parallel()
-	ctx, db, meta := t.Context(), pgtest.Connect(t, pgtest.Server(t)), memmeta.New()
-	schemas, homes := []string{pgtest.Schema(t), pgtest.Schema(t)}, []string{"a", "b", "c", "d", "e", "f"}
+	ctx := t.Context()
+	db := pgtest.Connect(t, pgtest.Server(t))
+	meta := memmeta.New()
+	schemas := []string{pgtest.Schema(t), pgtest.Schema(t)}
+	homes := []string{"a", "b", "c", "d", "e", "f"}
 	var stores []state.Store
 	for _, schema := range schemas {
 		store, err := pgstate.Open(ctx, pgtest.Server(t), pgstate.WithSchema(schema))
@@ -291,7 +300,8 @@ func TestHomesAfterGrowth(t *testing.T) {
 			return db.Number("select count(*) from pg_views where schemaname = $1", views) == 1
 		})
 		whole := db.Number("select count(*) from (select from " + views + ".employee group by home having count(*) = 2) h")
-		if total += whole; whole == 0 {
+		total += whole
+		if whole == 0 {
 			t.Errorf("%s has no home", schema)
 		}
 	}

@@ -39,7 +39,9 @@ func TestLargeValues(t *testing.T) {
 		kind := &cajun.Kind{Name: "test.v1.Document", Delivery: guarantee.ExactlyOnce, Shards: 1}
 		convert := cajun.NewMethod[*blob, *blob](kind, "Convert", cajun.MethodOptions{Process: true})
 		release := cajun.NewMethod[*blob, *blob](kind, "Release", cajun.MethodOptions{})
-		request, result, reply := largeBlob(1), largeBlob(2), largeBlob(3)
+		request := largeBlob(1)
+		result := largeBlob(2)
+		reply := largeBlob(3)
 		var fetched atomic.Int64
 		var waits atomic.Bool
 		c := cajuntest.Start(t, 1, cajun.WithState(store), cajun.HostWithState(kind,

@@ -40,7 +40,8 @@ type countedQueries struct {
 }
 
 func (s *countedQueries) pass(r state.Range) state.Range {
-	if s.requests.Add(1); s.ignoresWitness {
+	s.requests.Add(1)
+	if s.ignoresWitness {
 		r.Witness = nil
 	}
 	return r
@@ -147,7 +148,7 @@ func testQueries(t *testing.T, store *countedQueries, requests int64) {
 			if requests > 1 && way == "states" {
 				most++ // before the first state, and after the last one
 			}
-			if got := store.requests.Load(); n > 0 && got > most || got < requests {
+			if got := store.requests.Load(); (n > 0 && got > most) || got < requests {
 				t.Errorf("%s of %s: %d requests, want %d", way, seller, got, requests)
 			}
 		}

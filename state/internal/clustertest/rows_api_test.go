@@ -38,7 +38,8 @@ func hasCode(what string, err error, want connect.Code) error {
 func TestRangesOfRows(t *testing.T) {
 	inBubble(t, func(t *testing.T, w *shelves) {
 		w.do(t, "a", func(ctx context.Context, s *shelf) error {
-			g, long := s.Grouped, strings.Repeat("b", 5000)
+			g := s.Grouped
+			long := strings.Repeat("b", 5000)
 			return errors.Join(
 				g.Put(ctx, &row{Name: "b", Number: 2}, &row{Name: "b", Number: math.MaxInt64}, &row{Name: "ba", Number: 1}, &row{Name: "", Number: -1}),
 				g.Of("b").Put(ctx, &row{Name: "b", Number: -3}),
@@ -69,7 +70,8 @@ func TestPagesOfRows(t *testing.T) {
 				if last, token, err = r.Page(ctx, token); err != nil {
 					return nil, nil, err
 				}
-				if sizes = append(sizes, len(last)); token == "" {
+				sizes = append(sizes, len(last))
+				if token == "" {
 					return sizes, last, nil
 				}
 			}
@@ -177,7 +179,8 @@ func TestOneReadServesTheMailbox(t *testing.T) {
 		}
 		synctest.Wait()
 		close(release)
-		if all.Wait(); w.store.reads.Load() != 1 {
+		all.Wait()
+		if w.store.reads.Load() != 1 {
 			t.Errorf("the store was read %d times", w.store.reads.Load())
 		}
 	})

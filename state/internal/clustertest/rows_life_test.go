@@ -52,7 +52,8 @@ func afterEarlierProgram(t *testing.T, opts ...cajun.Option) *shelves {
 func TestNewTTLHoldsForStoredRows(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := afterEarlierProgram(t)
-		if time.Sleep(2 * time.Minute); w.store.stored(t, "a") != 1 {
+		time.Sleep(2 * time.Minute)
+		if w.store.stored(t, "a") != 1 {
 			t.Error("the old row of an actor that nobody calls is still stored")
 		}
 	})
@@ -62,7 +63,8 @@ func TestPauseKeepsOldRows(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := afterEarlierProgram(t, cajun.WithPause())
 		w.expect(t, "a", "old7")
-		if time.Sleep(10 * time.Minute); w.store.stored(t, "a") != 2 {
+		time.Sleep(10 * time.Minute)
+		if w.store.stored(t, "a") != 2 {
 			t.Error("the old row was deleted during the pause")
 		}
 	})

@@ -128,7 +128,8 @@ func rowsBelongToTheTransaction(t *testing.T, w *shelves) {
 func handlerSeesUnstoredTurns(t *testing.T, w *shelves) {
 	w.do(t, "unstored", appending("a", "b"))
 	w.unload()
-	held, release := make(chan struct{}), make(chan struct{})
+	held := make(chan struct{})
+	release := make(chan struct{})
 	w.store.hold.Store(new(sync.OnceFunc(func() { close(held); <-release })))
 	defer w.store.hold.Store(nil)
 	var isReleased atomic.Bool
@@ -168,7 +169,11 @@ func onlyOwnTurnsUseRows(t *testing.T, w *shelves) {
 	}
 	var kept *shelf
 	var ended context.Context
-	w.do(t, "own", func(ctx context.Context, s *shelf) error { kept, ended = s, ctx; return appending("call")(ctx, s) })
+	w.do(t, "own", func(ctx context.Context, s *shelf) error {
+		kept = s
+		ended = ctx
+		return appending("call")(ctx, s)
+	})
 	w.do(t, "other", func(ctx context.Context, _ *shelf) error { return refused("another actor", appending("x")(ctx, kept)) })
 	pid := probev1cajun.NewShelfPid(w.Client(), "own")
 	_, err := pid.Read(t.Context(), w.request(appending("x")))
@@ -201,7 +206,8 @@ func rowsAreCopies(t *testing.T, w *shelves) {
 			if err != nil {
 				return err
 			}
-			if r.Text += "+"; r.Number == 1 { // the loop sees both changes
+			r.Text += "+"
+			if r.Number == 1 { // the loop sees both changes
 				err = errors.Join(s.Lines.Delete(ctx, 2), s.Lines.Put(ctx, &row{Number: 3, Text: "new"}))
 			} else if r.Number < 4 {
 				err = s.Lines.Put(ctx, r)
@@ -219,7 +225,8 @@ func writesReadNothing(t *testing.T, w *shelves) {
 	w.fill(t, "blind", 100)
 	w.do(t, "blind", func(_ context.Context, s *shelf) error { s.state.Note = strings.Repeat("x", 50_000); return nil })
 	w.unload()
-	reads, written := w.store.reads.Load(), w.store.written.Load()
+	reads := w.store.reads.Load()
+	written := w.store.written.Load()
 	w.do(t, "blind", func(ctx context.Context, s *shelf) error {
 		last, err := s.Lines.LastNumber(ctx)
 		return errors.Join(err, s.Lines.Put(ctx, &row{Number: last - 1}), s.Lines.Delete(ctx, 7), appending("x")(ctx, s))
@@ -296,7 +303,8 @@ func deletionsAreBounded(t *testing.T, w *shelves) {
 		t.Fatal(err)
 	}
 	for _, want := range []int{1, 0} {
-		if w.Advance(20 * time.Hour); w.store.stored(t, "unused") != want {
+		w.Advance(20 * time.Hour)
+		if w.store.stored(t, "unused") != want {
 			t.Errorf("an actor with a ttl of a day does not have %d rows", want)
 		}
 	}
@@ -317,7 +325,8 @@ func oldRowsAreDeleted(t *testing.T, w *shelves) {
 	}
 	after := func(d time.Duration, want int) {
 		t.Helper()
-		if w.Advance(d); w.store.stored(t, "old") != want {
+		w.Advance(d)
+		if w.store.stored(t, "old") != want {
 			t.Errorf("the store has %d rows, want %d", w.store.stored(t, "old"), want)
 		}
 	}
@@ -329,7 +338,8 @@ func oldRowsAreDeleted(t *testing.T, w *shelves) {
 	after(10*time.Minute, 200)
 	after(31*time.Minute, 0)
 	reads := w.store.reads.Load()
-	if after(24*time.Hour, 0); w.store.reads.Load() > reads+1 {
+	after(24*time.Hour, 0)
+	if w.store.reads.Load() > reads+1 {
 		t.Error("an empty collection is still searched")
 	}
 	put("without a time", 1, false)
@@ -358,7 +368,8 @@ func countCostsWhatItCounts(t *testing.T, w *shelves) {
 
 func failedReadRepeatsTheTurn(t *testing.T, w *shelves) {
 	w.do(t, "failed", appending("a"))
-	pid, want := probev1cajun.NewShelfPid(w.Client(), "failed"), "1a"
+	pid := probev1cajun.NewShelfPid(w.Client(), "failed")
+	want := "1a"
 	var missed atomic.Int64
 	careless := func(ctx context.Context, s *shelf) error { // it takes an error for a missing row
 		r, _ := s.Lines.Get(ctx, 1)
@@ -394,7 +405,8 @@ func failedReadRepeatsTheTurn(t *testing.T, w *shelves) {
 		}
 		w.Advance(time.Minute)
 		want += fmt.Sprintf(" %da?", i+2)
-		if w.expect(t, "failed", want); missed.Swap(0) != 2 {
+		w.expect(t, "failed", want)
+		if missed.Swap(0) != 2 {
 			t.Errorf("call %d has not seen two failed reads", i)
 		}
 	}
@@ -435,10 +447,12 @@ func collectionsCountAsState(t *testing.T, w *shelves) {
 		}
 		return nil
 	})
-	if w.expect(t, "only rows", "1a"); !isListed() {
+	w.expect(t, "only rows", "1a")
+	if !isListed() {
 		t.Error("the actor is not listed")
 	}
-	if w.do(t, "only rows", func(ctx context.Context, s *shelf) error { return s.self.Delete(ctx) }); isListed() {
+	w.do(t, "only rows", func(ctx context.Context, s *shelf) error { return s.self.Delete(ctx) })
+	if isListed() {
 		t.Error("the deleted actor is listed")
 	}
 }

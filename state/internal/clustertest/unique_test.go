@@ -160,7 +160,8 @@ func TestUnique(t *testing.T) {
 				}
 			})
 		}
-		if all.Wait(); winners.Load() != 1 {
+		all.Wait()
+		if winners.Load() != 1 {
 			t.Fatalf("%d callers have registered the same name", winners.Load())
 		}
 		ann := owner.Load().(string)
@@ -207,7 +208,7 @@ func testUniqueInLargeTransactions(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
 		_, err := u.invite.Call(ctx, cajun.NewPid(c.Client(), u.kind, fmt.Sprint("host ", n)), &greeterv1.GreetRequest{Name: fmt.Sprint(n)})
 		cancel()
-		if n == 28 && err != nil || n > 28 && connect.CodeOf(err) != connect.CodeResourceExhausted {
+		if (n == 28 && err != nil) || (n > 28 && connect.CodeOf(err) != connect.CodeResourceExhausted) {
 			t.Errorf("%d actors: %v", n, err)
 		}
 	}
@@ -236,7 +237,8 @@ func TestUniqueWithKills(t *testing.T) {
 			all.Go(func() {
 				r := rand.New(rand.NewPCG(first+uint64(i), 7))
 				for range thorough.Rounds(40, 80) {
-					method, name := u.rename, fmt.Sprint("name ", r.IntN(names))
+					method := u.rename
+					name := fmt.Sprint("name ", r.IntN(names))
 					switch r.IntN(6) {
 					case 0:
 						method = u.forget
@@ -271,7 +273,7 @@ func TestUniqueWithKills(t *testing.T) {
 		for i := range actors {
 			reply, err := u.rename.Call(t.Context(), cajun.NewPid(c.Client(), u.kind, fmt.Sprint(i)), &greeterv1.GreetRequest{})
 			name := reply.GetGreeting()
-			if other, twice := owners[name]; err != nil || twice && name != "" {
+			if other, twice := owners[name]; err != nil || (twice && name != "") {
 				t.Errorf("%d and %s have the name %q: %v", i, other, name, err)
 			}
 			owners[name] = fmt.Sprint(i)
@@ -288,7 +290,8 @@ func TestUniqueWithKills(t *testing.T) {
 // value. They still work, and the pass ends when they have different ones.
 func TestUniqueForExistingActors(t *testing.T) {
 	t.Parallel()
-	before, u := newUsers(false), newUsers(true)
+	before := newUsers(false)
+	u := newUsers(true)
 	c := cajuntest.Start(t, 0)
 	c.Add(before.host())
 	for key, name := range map[string]string{"a": "ann", "b": "ann", "c": "bob"} {
@@ -310,7 +313,7 @@ func TestUniqueForExistingActors(t *testing.T) {
 	}
 	var errs []string
 	pgtest.Until(t, "the pass has found the two", func() bool { errs, _ = failed(); return len(errs) > 0 })
-	if len(errs) != 1 || !strings.Contains(errs[0], `a: the actor "b" has the same name`) && !strings.Contains(errs[0], `b: the actor "a" has the same name`) {
+	if len(errs) != 1 || (!strings.Contains(errs[0], `a: the actor "b" has the same name`) && !strings.Contains(errs[0], `b: the actor "a" has the same name`)) {
 		t.Errorf("the status has the errors %q", errs)
 	}
 	for _, key := range []string{"a", "b"} { // an actor keeps its name, although another one has it

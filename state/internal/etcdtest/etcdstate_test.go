@@ -65,7 +65,8 @@ func TestConformance(t *testing.T) { statetest.Run(t, stores(start(t))) }
 
 // TestSecondHandle opens the same store twice, like two nodes.
 func TestSecondHandle(t *testing.T) {
-	client, ctx := start(t), t.Context()
+	client := start(t)
+	ctx := t.Context()
 	open := func(prefix string) state.Store {
 		store, err := etcdstate.New(client, prefix)
 		if err != nil {
@@ -73,7 +74,9 @@ func TestSecondHandle(t *testing.T) {
 		}
 		return store
 	}
-	one, two, other := open("/cajun/a/"), open("/cajun/a/"), open("/cajun/ab/")
+	one := open("/cajun/a/")
+	two := open("/cajun/a/")
+	other := open("/cajun/ab/")
 	if err := one.Bind(ctx, "id"); err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +107,8 @@ func TestSecondHandle(t *testing.T) {
 
 // TestLayout checks the keys, because operators see them and other versions read them.
 func TestLayout(t *testing.T) {
-	client, ctx := start(t), t.Context()
+	client := start(t)
+	ctx := t.Context()
 	store, err := etcdstate.New(client, "/cajun/prod/")
 	if err != nil {
 		t.Fatal(err)
@@ -155,8 +159,10 @@ func TestLayout(t *testing.T) {
 
 // TestLongIndex reads an index in descending order that is too long for etcd to sort.
 func TestLongIndex(t *testing.T) {
-	store, ctx := stores(start(t))(t), t.Context()
-	shard, fence := state.Shard{Kind: "k", Number: 1}, state.Fence{Epoch: 1, Session: "s"}
+	store := stores(start(t))(t)
+	ctx := t.Context()
+	shard := state.Shard{Kind: "k", Number: 1}
+	fence := state.Fence{Epoch: 1, Session: "s"}
 	if err := store.Seal(ctx, []state.Seal{{Shard: shard, Fence: fence}})[0]; err != nil {
 		t.Fatal(err)
 	}

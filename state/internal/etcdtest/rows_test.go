@@ -65,7 +65,8 @@ func (m *meter) count(ctx context.Context, method string, req, reply any, c *grp
 
 // fill writes n rows beside the record of an actor, and as many into a collection.
 func (m *meter) fill(key string, n, size int) state.Actor {
-	a, rows := state.Actor{Shard: meterShard, Key: key}, make([]state.Row, n)
+	a := state.Actor{Shard: meterShard, Key: key}
+	rows := make([]state.Row, n)
 	for i := range rows {
 		rows[i] = state.Row{Name: fmt.Sprintf("k/%05d", i), Value: make([]byte, size)}
 	}
@@ -100,7 +101,8 @@ func (c waitingContext) Done() <-chan struct{} { c.waits(); return c.Context.Don
 
 func TestCostOfRows(t *testing.T) {
 	m := newMeter(t)
-	many, large := m.fill("many", 3000, 100), m.fill("z", 60, 100<<10)
+	many := m.fill("many", 3000, 100)
+	large := m.fill("z", 60, 100<<10)
 	for _, descending := range []bool{false, true} {
 		page := func(a state.Actor) func() error {
 			return func() error {

@@ -27,19 +27,22 @@ func CutOf(ctx context.Context) Cut {
 	if !slices.IsSorted(prefixes) {
 		prefixes = slices.Sorted(slices.Values(prefixes))
 	}
-	bounds, end := append(make([][]byte, 0, 2*len(prefixes)+2), []byte{}), ""
+	bounds := append(make([][]byte, 0, 2*len(prefixes)+2), []byte{})
+	end := ""
 	for _, prefix := range prefixes {
 		span := state.PrefixSpan(prefix)
 		if span.From < end || span.To == state.EndOfKeys {
 			return Cut{}
 		}
-		bounds, end = append(bounds, []byte(span.From), []byte(span.To)), span.To
+		bounds = append(bounds, []byte(span.From), []byte(span.To))
+		end = span.To
 	}
 	return Cut{Bounds: append(bounds, nil), Limit: max(first.Limit, 1)}
 }
 
 // haveSameCut reports whether two loads can share a request.
 func haveSameCut(a, b context.Context) bool {
-	x, y := state.FirstRowsFrom(a), state.FirstRowsFrom(b)
-	return x == y || x != nil && y != nil && x.Limit == y.Limit && slices.Equal(x.Prefixes, y.Prefixes)
+	x := state.FirstRowsFrom(a)
+	y := state.FirstRowsFrom(b)
+	return x == y || (x != nil && y != nil && x.Limit == y.Limit && slices.Equal(x.Prefixes, y.Prefixes))
 }

@@ -157,7 +157,8 @@ func (q *Queue) leave(w *waiter) {
 			r.linger = time.AfterFunc(q.config.Linger, r.cancel)
 		}
 	}
-	w.place, w.request = nil, nil
+	w.place = nil
+	w.request = nil
 }
 
 // take returns the next request. If no load waits, it returns nil, and the sender must end.
@@ -170,11 +171,13 @@ func (q *Queue) take() *request {
 		if len(all) > 0 && (w.alone || all[0].alone) {
 			break
 		}
-		if next = next.Next(); len(all) > 0 && !haveSameCut(all[0].ctx, w.ctx) {
+		next = next.Next()
+		if len(all) > 0 && !haveSameCut(all[0].ctx, w.ctx) {
 			continue
 		}
 		q.waiting.Remove(w.place)
-		if w.place = nil; w.ctx.Err() == nil {
+		w.place = nil
+		if w.ctx.Err() == nil {
 			all = append(all, w)
 		}
 	}
@@ -209,7 +212,8 @@ func (q *Queue) send(r *request) {
 	}
 	if err := q.config.Many(r.ctx, all); err != nil {
 		for _, l := range all {
-			l.Snapshot, l.Err = state.Snapshot{}, err
+			l.Snapshot = state.Snapshot{}
+			l.Err = err
 		}
 	}
 }
@@ -238,7 +242,9 @@ func (q *Queue) finish(r *request) {
 }
 
 func (w *waiter) fail(err error) {
-	w.Snapshot, w.Err, w.place = state.Snapshot{}, err, nil
+	w.Snapshot = state.Snapshot{}
+	w.Err = err
+	w.place = nil
 	close(w.done)
 }
 

@@ -57,7 +57,8 @@ func (d *database) many(ctx context.Context, all []*loads.Load) error {
 	keys := ""
 	for _, l := range all {
 		keys += l.Actor.Key
-		if l.Snapshot.Record = []byte(l.Actor.Key); l.Actor.Key == "L" {
+		l.Snapshot.Record = []byte(l.Actor.Key)
+		if l.Actor.Key == "L" {
 			l.Err = loads.ErrAlone
 		}
 	}
@@ -73,7 +74,7 @@ func (d *database) load(keys string, patience time.Duration, want error) {
 			ctx = state.WithFirstRows(ctx, &state.FirstRows{Prefixes: []string{fmt.Sprint(key == "A" || key == "B")}})
 			began := time.Now()
 			got, err := d.Load(ctx, state.Actor{Shard: state.Shard{Kind: "k"}, Key: key}, state.Fence{})
-			if !errors.Is(err, want) || err == nil && string(got.Record) != key || time.Since(began) > patience {
+			if !errors.Is(err, want) || (err == nil && string(got.Record) != key) || time.Since(began) > patience {
 				d.t.Errorf("load of %s: %q, %v after %v, want the error %v", key, got.Record, err, time.Since(began), want)
 			}
 		})

@@ -101,7 +101,8 @@ func (s *Settings) needsImportPath(file protoFile, root string, all []protoFile)
 	if slices.ContainsFunc(all, func(other protoFile) bool { return firstMatch(statement, other.path) != "" }) {
 		return true
 	}
-	p, moved := s.goPlugin(), protoFile{&module{dir: root}, file.path}
+	p := s.goPlugin()
+	moved := protoFile{&module{dir: root}, file.path}
 	return p != nil && s.importable(*p, file, s.goPackageOf(file)) && !s.importable(*p, moved, s.goPackageOf(moved))
 }
 

@@ -127,7 +127,8 @@ func descend(node *yaml.Node, path keys) (key, value *yaml.Node, missing keys) {
 		if next == nil {
 			break
 		}
-		key, node = nextKey, next
+		key = nextKey
+		node = next
 	}
 	return key, node, path
 }
@@ -189,7 +190,7 @@ func endOfBlock(lines []string, node *yaml.Node) int {
 		}
 		column := len(lines[i]) - len(content) + 1
 		isEntry := node.Kind == yaml.MappingNode || content[0] == '-'
-		if column < node.Column || column == node.Column && !isEntry {
+		if column < node.Column || (column == node.Column && !isEntry) {
 			break
 		}
 		last = i + 1

@@ -103,7 +103,10 @@ func TestLayouts(t *testing.T) {
 			write(t, filepath.Join(dir, first.Proto), "")
 			write(t, filepath.Join(dir, first.Options), "")
 			_, second, err := fit(dir)
-			first.Diff, first.DiffDir, first.New, first.Notes = "", ".", nil, nil
+			first.Diff = ""
+			first.DiffDir = "."
+			first.New = nil
+			first.Notes = nil
 			if err != nil || describe(second) != describe(first) {
 				t.Errorf("after the edits: %v\n%s", err, describe(second))
 			}
@@ -338,7 +341,7 @@ func TestAdd(t *testing.T) {
 	} {
 		d := &document{saved: tt.before, text: tt.before}
 		err := d.add(keys{"a", "b"}, "x")
-		if tt.after == "" && (err == nil || d.text != tt.before) || tt.after != "" && d.text != tt.after {
+		if (tt.after == "" && (err == nil || d.text != tt.before)) || (tt.after != "" && d.text != tt.after) {
 			t.Errorf("%q became %q, %v, want %q", tt.before, d.text, err, tt.after)
 		}
 	}

@@ -80,7 +80,7 @@ func migratePlugin(plugin *yaml.Node) bool {
 	case program != nil:
 		key.Value = "local"
 		*name = *program
-	case protoc != nil || slices.Contains(builtin, name.Value) && !installed("protoc-gen-"+name.Value):
+	case protoc != nil || (slices.Contains(builtin, name.Value) && !installed("protoc-gen-"+name.Value)):
 		key.Value = "protoc_builtin"
 	default:
 		key.Value = "local"

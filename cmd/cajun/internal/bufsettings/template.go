@@ -38,7 +38,7 @@ func Template(root, top, modulePath string) string {
 	// The code can also go into another Go module, which this one imports.
 	for _, dir := range above {
 		name := defaultTemplate(dir)
-		if runsGenerator(name) || dir == s.root && exists(name) {
+		if runsGenerator(name) || (dir == s.root && exists(name)) {
 			return filepath.FromSlash(name)
 		}
 	}

@@ -37,7 +37,8 @@ func readCluster(ctx context.Context, client *remote.Client, own [][]string) (do
 	for _, names := range lists {
 		limited, cancel := client.Limit(ctx)
 		reply, err := client.GetStateSchemas(limited, &adminv1.GetStateSchemasRequest{Kind: names[0]})
-		if cancel(); err != nil && connect.CodeOf(err) == connect.CodeNotFound {
+		cancel()
+		if err != nil && connect.CodeOf(err) == connect.CodeNotFound {
 			continue // a new kind
 		} else if err != nil {
 			return e, client.Explain(err)

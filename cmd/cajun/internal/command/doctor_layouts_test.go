@@ -139,7 +139,8 @@ type layout struct {
 
 // check compares the unchanged project, a breaking edit without new code, the edit with new code, and the new code without the edit.
 func (l layout) check(t *testing.T, m team) {
-	generate, doctor := l.generate, l.doctor
+	generate := l.generate
+	doctor := l.doctor
 	if generate == "" {
 		generate = "cajun generate"
 	}

@@ -13,7 +13,7 @@ import (
 // scripts pass them for "no filter".
 func refuseEmpty(cmd *cobra.Command, args []string) error {
 	const advice = "nothing was done, because %s is empty, perhaps from a variable that is not set: give a value, or leave it out"
-	if pause, err := cmd.Flags().GetBool("pause"); cmd.Flags().Lookup("yes") == nil || err == nil && !pause {
+	if pause, err := cmd.Flags().GetBool("pause"); cmd.Flags().Lookup("yes") == nil || (err == nil && !pause) {
 		return nil
 	}
 	if cmd.Parent().Name() == "timers" {

@@ -57,7 +57,7 @@ func (f codeFile) arrivals(types typeFinder, function, loop ast.Node) (arrived v
 	ast.PreorderStack(loop, nil, func(n ast.Node, above []ast.Node) bool {
 		if use, ok := n.(*ast.Ident); ok && use.Obj != nil && contains(loop, use.Obj.Pos()) {
 			isOwn := !slices.ContainsFunc(above, func(n ast.Node) bool { _, ok := n.(*ast.FuncLit); return ok && contains(n, use.Obj.Pos()) })
-			if value := lastValue(loop, use); value != nil && (isOwn && isReceive(value) || arrived.areIn(value)) {
+			if value := lastValue(loop, use); value != nil && ((isOwn && isReceive(value)) || arrived.areIn(value)) {
 				arrived = append(arrived, use)
 			}
 		}

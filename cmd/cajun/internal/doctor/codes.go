@@ -119,9 +119,11 @@ func (c *typedCode) actorTypes() (actors []types.Type) {
 			var body *ast.BlockStmt
 			switch n := n.(type) {
 			case *ast.FuncDecl:
-				signature, body = n.Type, n.Body
+				signature = n.Type
+				body = n.Body
 			case *ast.FuncLit:
-				signature, body = n.Type, n.Body
+				signature = n.Type
+				body = n.Body
 			}
 			if body == nil || signature.Params.NumFields() == 0 || signature.Results.NumFields() != 2 {
 				continue

@@ -30,7 +30,8 @@ func TestDelivery(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			files, dir := healthy(t), t.TempDir()
+			files := healthy(t)
+			dir := t.TempDir()
 			for _, e := range tt.edits {
 				e(t, files)
 			}

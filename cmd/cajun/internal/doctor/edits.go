@@ -90,11 +90,14 @@ func (d *differ) add(e difference) {
 
 // compareMessage compares the state, the rows, a request or a reply.
 func (d *differ) compareMessage(part declared.Part, now *statev1.StateSchema) {
-	u, root, refusal := use{"the stored state", part}, d.State, refused
+	u := use{"the stored state", part}
+	root := d.State
+	refusal := refused
 	var method protoreflect.MethodDescriptor
 	if part.Method() != "" {
 		name := declared.MethodName(d.now, part.Method())
-		method, refusal = d.service.Methods().ByName(protoreflect.Name(name)), refusedInUse
+		method = d.service.Methods().ByName(protoreflect.Name(name))
+		refusal = refusedInUse
 		u.what, root = requestOf(name), method.Input()
 		if part.IsReplies() {
 			u.what, root = replyOf(name), method.Output()
@@ -109,7 +112,8 @@ func (d *differ) compareMessage(part declared.Part, now *statev1.StateSchema) {
 	for _, p := range problems {
 		e := difference{where: d.at(changedIn(root, p)), change: p.String(), verdict: refusal, do: restoreField}
 		if p.Name == "" && method != nil {
-			e.where, e.do = d.at(method), "keep the alias, and give the new method another name"
+			e.where = d.at(method)
+			e.do = "keep the alias, and give the new method another name"
 		}
 		d.addInMessage(u, e)
 	}
@@ -129,9 +133,11 @@ func replyOf(method string) string { return "the reply of " + method }
 // compareMethods lists the new and the renamed methods, and other options. Of the removed ones, it lists those that store no work.
 func (d *differ) compareMethods() {
 	for _, m := range d.now.GetMethods() {
-		e, old := difference{where: d.atMethod(m.Name)}, declared.MethodIn(d.latest, declared.NamesOf(m)[0])
+		e := difference{where: d.atMethod(m.Name)}
+		old := declared.MethodIn(d.latest, declared.NamesOf(m)[0])
 		if old == nil {
-			if e.change, d.added = "adds the method "+m.Name, append(d.added, m.Name); m.OneWay {
+			e.change, d.added = "adds the method "+m.Name, append(d.added, m.Name)
+			if m.OneWay {
 				e.back = waitsAfter
 			}
 			d.add(e)
@@ -154,11 +160,14 @@ func (d *differ) compareMethods() {
 		}
 		d.compareCalls(m.Name, old.Name)
 		d.compareMethodOptions(m, old)
-		if e.back = waitsAfter; m.Process && !old.Process {
+		e.back = waitsAfter
+		if m.Process && !old.Process {
 			e.change = "makes " + m.Name + " a process"
 			d.add(e)
 		} else if m.OneWay && !old.OneWay {
-			e.change, e.effect, e.part = "makes "+m.Name+" one-way", "its callers no longer get the errors of the handler", ""
+			e.change = "makes " + m.Name + " one-way"
+			e.effect = "its callers no longer get the errors of the handler"
+			e.part = ""
 			d.add(e)
 		}
 	}
@@ -180,7 +189,8 @@ func queueEdit(e difference, m, old *statev1.SchemaMethod) difference {
 	e.change = fmt.Sprintf("changes the queue of %s from %s to %s", m.Name, cmp.Or(old.Queue, "none"), cmp.Or(m.Queue, "none"))
 	e.effect = queueRisk(m, old)
 	if e.effect != "" {
-		e.verdict, e.do = risky, "check that the handler and its callers do not rely on the old rules: see docs/queues.md"
+		e.verdict = risky
+		e.do = "check that the handler and its callers do not rely on the old rules: see docs/queues.md"
 	}
 	return e
 }
@@ -193,17 +203,21 @@ func (d *differ) findMissing() {
 		switch {
 		case name == "":
 			e.verdict, e.change = leavesData, "removes the "+d.lineage.Label(part)
-			if e.do = "the data stays: delete it with cajun drop --undeclared after the deployment"; part == declared.State {
+			e.do = "the data stays: delete it with cajun drop --undeclared after the deployment"
+			if part == declared.State {
 				e.do = "the states stay: delete the actors first"
 			}
 			if part.Collection() == rowspec.HistoryNumber && !e.isOld { // the count leaves out entries with a ttl
-				e.verdict, e.effect = risky, "changes are no longer recorded"
+				e.verdict = risky
+				e.effect = "changes are no longer recorded"
 			}
 		case part == declared.Processes(part.Method()):
-			e.change, e.do = "has no process "+name+" any more", "keep the option process until the processes have ended"
+			e.change = "has no process " + name + " any more"
+			e.do = "keep the option process until the processes have ended"
 			e.effect = "its stored processes do not continue"
 		default:
-			if e.change = "has no one-way method " + name + " any more"; len(d.added) > 0 && !e.isOld && declared.MethodIn(d.now, name) == nil {
+			e.change = "has no one-way method " + name + " any more"
+			if len(d.added) > 0 && !e.isOld && declared.MethodIn(d.now, name) == nil {
 				e.verdict = looksRenamed
 			}
 			e.effect = "its stored work waits or becomes dead letters"

@@ -30,7 +30,8 @@ func (d *differ) compareCalls(name, oldName string) {
 
 // compareSent compares a request or a reply that is not stored.
 func (d *differ) compareSent(what string, root, earlierRoot protoreflect.MessageDescriptor) {
-	now, before := stateschema.Describe(root), stateschema.Describe(earlierRoot)
+	now := stateschema.Describe(root)
+	before := stateschema.Describe(earlierRoot)
 	problems := stateschema.Compare(now, before)
 	w := &messageWalk{differ: d, use: use{what: what}, now: now, before: before, problems: problems,
 		seen: make(map[[2]uint32]bool), isOnlySent: true}

@@ -73,7 +73,8 @@ func (m *messageEdit) merged() difference {
 	e := m.difference
 	e.change = fmt.Sprintf("changes %s: %s", strings.Join(places, " and "), e.change)
 	if parts := slices.Concat(ofActors, ofMethods); len(parts) > 0 {
-		e.part, e.otherNames = parts[0], parts[1:]
+		e.part = parts[0]
+		e.otherNames = parts[1:]
 	}
 	return e
 }
@@ -197,7 +198,9 @@ func (w *messageWalk) message(source protoreflect.MessageDescriptor, now, before
 func (w *messageWalk) addedField(p messagePair, f *statev1.SchemaField) {
 	e := difference{change: "adds " + p.label(f)}
 	if f.GetOptions().GetIsRequired() {
-		e.verdict, e.effect, e.do = risky, "the field is required, so stored messages without it are invalid", "make the field optional"
+		e.verdict = risky
+		e.effect = "the field is required, so stored messages without it are invalid"
+		e.do = "make the field optional"
 	}
 	w.note(p.source.Fields().ByNumber(protoreflect.FieldNumber(f.Number)), e)
 }
@@ -275,7 +278,10 @@ func renamedField(p messagePair, f, old *statev1.SchemaField, isSameType bool) d
 		effect: fmt.Sprintf("stored values of %s are read as %s", old.Name, f.Name),
 	}
 	if unit := unitChange(old.Name, f.Name); unit != "" {
-		e.verdict, e.effect, e.do, e.back = risky, unit, newField, "the earlier program reads new values in the old unit"
+		e.verdict = risky
+		e.effect = unit
+		e.do = newField
+		e.back = "the earlier program reads new values in the old unit"
 		return e
 	}
 
@@ -292,14 +298,16 @@ func renamedField(p messagePair, f, old *statev1.SchemaField, isSameType bool) d
 	default:
 		return e
 	}
-	e.verdict, e.back = risky, readsOldWay
+	e.verdict = risky
+	e.back = readsOldWay
 	e.do = "if the meaning is the same, nothing is lost; otherwise " + newField
 	return e
 }
 
 // retypedField judges a field that has another type. A start also accepts a narrower one if an earlier program has had it.
 func retypedField(label string, f, old *statev1.SchemaField) difference {
-	from, to := protoreflect.Kind(old.Type), protoreflect.Kind(f.Type)
+	from := protoreflect.Kind(old.Type)
+	to := protoreflect.Kind(f.Type)
 	e := difference{change: fmt.Sprintf("gives another type to %s, %s in place of %s", label, typeText(f), typeText(old))}
 
 	isSingle := func(f *statev1.SchemaField) bool {
@@ -310,14 +318,17 @@ func retypedField(label string, f, old *statev1.SchemaField) difference {
 	case f.DefaultValue != old.DefaultValue:
 		e.effect = "the field has another default where no value is stored"
 	case keepsCount && (from == to || isWider(from, to)):
-		e.effect, e.back = "stored values stay the same", refusesWider
+		e.effect = "stored values stay the same"
+		e.back = refusesWider
 		return e
 	case keepsCount && (from == protoreflect.BoolKind || from == protoreflect.EnumKind || to == protoreflect.EnumKind):
 		e.effect = "each stored value is read as the value with its number, such as true as 1"
 	default:
 		e.effect = "a stored value that does not fit fails with data_loss"
 	}
-	e.verdict, e.do, e.back = risky, "check that this is right for each stored value; otherwise "+newField, refusesWider
+	e.verdict = risky
+	e.do = "check that this is right for each stored value; otherwise " + newField
+	e.back = refusesWider
 	return e
 }
 
@@ -417,7 +428,8 @@ func (w *messageWalk) enum(source protoreflect.EnumDescriptor, now, before *stat
 		e := difference{change: fmt.Sprintf("renames %s%s to %s", label, name, successor),
 			effect: fmt.Sprintf("each stored %s is read as %s", name, successor)}
 		if withoutPrefix(name, before) != withoutPrefix(successor, now) {
-			e.verdict, e.back = risky, readsOldWay
+			e.verdict = risky
+			e.back = readsOldWay
 			e.do = "if the meaning is the same, update the queries and JSON clients that use the name; otherwise add a value with another number"
 		}
 		if !w.isRefused(now.Name, successor) {

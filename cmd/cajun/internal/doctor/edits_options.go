@@ -237,7 +237,7 @@ func fieldText(number string) string {
 // deliveryOf returns the level that the options give a method, or "" if the calling node decides.
 func deliveryOf(m *statev1.SchemaMethod, s *statev1.ServiceSchema) string {
 	level := cmp.Or(m.Options["delivery"], s.Options["delivery"])
-	if m.Process || m.Queue != "" && level != atLeastOnce {
+	if m.Process || (m.Queue != "" && level != atLeastOnce) {
 		return exactlyOnce
 	}
 	return level
@@ -334,7 +334,8 @@ func judgeRowsOption(o optionEdit, part declared.Part) difference {
 		}
 		o.from, o.to = fieldText(o.from), fieldText(o.to)
 		e := o.risky("the ttl of stored rows counts from another field, so they can be deleted at once", "check the stored values of that field")
-		e.part, e.back = part, staysDeleted
+		e.part = part
+		e.back = staysDeleted
 		return e
 	}
 	return o.unknown()
@@ -342,14 +343,17 @@ func judgeRowsOption(o optionEdit, part declared.Part) difference {
 
 // compareIndexes lists the indexes and the unique rules that begin or end.
 func (d *differ) compareIndexes() {
-	now, before := d.now.GetIndexes(), d.latest.GetIndexes()
-	added, removed := indexesOnlyIn(now, before), indexesOnlyIn(before, now)
+	now := d.now.GetIndexes()
+	before := d.latest.GetIndexes()
+	added := indexesOnlyIn(now, before)
+	removed := indexesOnlyIn(before, now)
 	isUnique := func(name string) bool { return state.IndexEntry{Index: name}.IsUnique() }
 
 	for _, name := range added {
 		e := difference{change: "builds the index over " + now[name], part: declared.State}
 		if isUnique(name) {
-			e.change, e.verdict = "adds the rule unique over "+now[name], risky
+			e.change = "adds the rule unique over " + now[name]
+			e.verdict = risky
 			e.effect = "a commit with the value of another actor fails with already_exists, and stored duplicates stay"
 			e.do = "look for duplicates first; after the deployment, cajun indexes lists them"
 		}
@@ -368,8 +372,10 @@ func (d *differ) compareIndexes() {
 		e := difference{change: "deletes the index over " + before[name], part: declared.State, effect: "queries of it fail",
 			back: "the nodes build it again"}
 		if isUnique(name) {
-			e.change, e.verdict = "removes the rule unique over "+before[name], risky
-			e.effect, e.do = "several actors can store the same value", "keep the rule, unless duplicates are right or another rule prevents them"
+			e.change = "removes the rule unique over " + before[name]
+			e.verdict = risky
+			e.effect = "several actors can store the same value"
+			e.do = "keep the rule, unless duplicates are right or another rule prevents them"
 			e.back = "duplicates that were stored meanwhile stay"
 		}
 		d.add(e)
@@ -409,9 +415,13 @@ func (d *differ) compareTTL(what string, part declared.Part, before, now int64) 
 	e := difference{part: part, change: fmt.Sprintf("changes the ttl of %s from %s to %s", what, text(before), text(now))}
 	switch {
 	case now == 0:
-		e.verdict, e.effect, e.do = risky, "old data is no longer deleted", "keep the ttl if you have to delete this data"
+		e.verdict = risky
+		e.effect = "old data is no longer deleted"
+		e.do = "keep the ttl if you have to delete this data"
 	case before == 0 || now < before:
-		e.verdict, e.effect, e.back = risky, "the nodes delete what has reached this age, also if it was stored before", staysDeleted
+		e.verdict = risky
+		e.effect = "the nodes delete what has reached this age, also if it was stored before"
+		e.back = staysDeleted
 		e.do = "export what you still need first"
 	default:
 		e.effect = "data is kept longer"

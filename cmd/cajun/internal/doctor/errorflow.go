@@ -72,7 +72,7 @@ func isUsedInDefer(body *ast.BlockStmt, variable *ast.Ident) bool {
 		case *ast.UnaryExpr:
 			isChanged = isIt(n.X)
 		}
-		found = found || isChanged && slices.ContainsFunc(above, isDefer)
+		found = found || (isChanged && slices.ContainsFunc(above, isDefer))
 		return !found
 	})
 	return found

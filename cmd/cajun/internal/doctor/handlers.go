@@ -35,7 +35,8 @@ func checkHandlers(p *project) (hints []Finding) {
 	}
 	for _, folder := range withActors {
 		for _, m := range methods(parseFiles(folders[folder])) {
-			if hints = append(hints, checkSQL(p, m)...); m.isHandler {
+			hints = append(hints, checkSQL(p, m)...)
+			if m.isHandler {
 				hints = slices.Concat(hints, checkWaits(m), checkLog(m))
 			}
 		}
@@ -52,7 +53,8 @@ func methods(files []codeFile) (all []method) {
 			if !ok || d.Body == nil {
 				continue
 			}
-			m, isProcess := method{codeFile: f, FuncDecl: d, selves: selves}, f.isInProcess([]ast.Node{d})
+			m := method{codeFile: f, FuncDecl: d, selves: selves}
+			isProcess := f.isInProcess([]ast.Node{d})
 			if d.Recv.NumFields() == 1 && slices.Contains(actors, dotted(pointee(d.Recv.List[0].Type))) {
 				m.receiver = firstName(d.Recv.List[0])
 			} else if !isProcess {

@@ -142,7 +142,7 @@ func (m method) chosen(p *project, e ast.Expr) string {
 func (pid homePid) checks(name ast.Expr) bool {
 	is := func(e ast.Expr) bool {
 		e = pid.parts(e)[0]
-		return types.ExprString(e) == types.ExprString(name) || dotted(e) != "" && dotted(e) == dotted(name) || isVariable(e, root(name))
+		return types.ExprString(e) == types.ExprString(name) || (dotted(e) != "" && dotted(e) == dotted(name)) || isVariable(e, root(name))
 	}
 	var assigned []ast.Expr
 	for n := range ast.Preorder(pid.Body) {
@@ -162,7 +162,7 @@ func (pid homePid) checks(name ast.Expr) bool {
 		called := pid.member(call.Fun)
 		onlyUses := called == "path.Join" || strings.HasPrefix(called, "fmt.") || strings.HasPrefix(called, "log") ||
 			strings.HasPrefix(called, gocmd.Cajun+".") || dotted(call.Fun) == "len" || dotted(call.Fun) == "append" ||
-			strings.HasSuffix(calledName(call), "Pid") || len(call.Args) > 0 && pid.parts(call)[0] != call
+			strings.HasSuffix(calledName(call), "Pid") || (len(call.Args) > 0 && pid.parts(call)[0] != call)
 		return call.End() < pid.call.Pos() && !onlyUses && (slices.ContainsFunc(call.Args, is) || strings.HasPrefix(calledName(call), "Valid"))
 	})
 }

@@ -44,7 +44,8 @@ func TestNamesOfHomes(t *testing.T) {
 	} {
 		p := &project{generated: []generatedFile{{text: ") GetName() string {) GetSort() string {"}}}
 		file := goFile{"a.go", head + code + "\n}"}
-		if p.addCode(file); len(parseFiles([]goFile{file})) == 0 {
+		p.addCode(file)
+		if len(parseFiles([]goFile{file})) == 0 {
 			t.Fatalf("syntax error in %s", code)
 		}
 		wantHint(t, code, checkHomes(p, options), want)

@@ -36,7 +36,8 @@ func (m method) nextRequests() (values []ast.Expr) {
 	if m.Type.Results.NumFields() != 2 {
 		return nil
 	}
-	reply, request := dotted(pointee(m.Type.Results.List[0].Type)), dotted(pointee(m.Type.Params.List[1].Type))
+	reply := dotted(pointee(m.Type.Results.List[0].Type))
+	request := dotted(pointee(m.Type.Params.List[1].Type))
 	for n := range ast.Preorder(m.Body) {
 		switch n := n.(type) {
 		case *ast.CompositeLit:
@@ -101,7 +102,7 @@ func (m method) mayChangeRequest() bool {
 		return isVariable(e, m.request) || isVariable(resolve(m.Body, e), m.request) || strings.HasSuffix(dotted(resolve(m.Body, e)), ".Next")
 	}
 	isPart := func(e ast.Expr) bool {
-		return root(e) != nil && isRequest(root(e)) || strings.Contains(dotted(e), ".Next.")
+		return (root(e) != nil && isRequest(root(e))) || strings.Contains(dotted(e), ".Next.")
 	}
 	isWhole := func(e ast.Expr) bool {
 		if pointer, ok := e.(*ast.UnaryExpr); ok {
@@ -117,7 +118,7 @@ func (m method) mayChangeRequest() bool {
 		case *ast.IncDecStmt:
 			changes = isPart(n.X)
 		case *ast.CallExpr:
-			changes = slices.ContainsFunc(n.Args, isWhole) || isPart(n.Fun) && len(n.Args) > 0
+			changes = slices.ContainsFunc(n.Args, isWhole) || (isPart(n.Fun) && len(n.Args) > 0)
 		}
 		if changes {
 			return true

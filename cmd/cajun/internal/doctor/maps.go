@@ -110,20 +110,30 @@ func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.N
 			return called && !takesProcess(n) // others run later, in an order of their own
 		case *ast.AssignStmt:
 			if element, ok := n.Lhs[0].(*ast.IndexExpr); ok && counts(loop, element.Index) && takesProcess(n.Rhs[0]) {
-				work, what, effect = n, "adds a branch", ofBranches
+				work = n
+				what = "adds a branch"
+				effect = ofBranches
 			}
 		case *ast.CallExpr:
 			called, isMember := n.Fun.(*ast.SelectorExpr)
 			_, isStep := f.step(n, nil)
 			switch {
 			case isStep:
-				work, what, effect = n, "begins a step", ofSteps
+				work = n
+				what = "begins a step"
+				effect = ofSteps
 			case isMember && called.Sel.Name == "Compensate" && f.isVariableOfProcess(withoutOptions(called.X)):
-				work, what, effect = n, "adds a compensation", ofSteps
+				work = n
+				what = "adds a compensation"
+				effect = ofSteps
 			case dotted(n.Fun) == "append" && slices.ContainsFunc(n.Args, takesProcess) && dotted(n.Args[0]) != "":
-				work, what, effect = n, "adds a branch", ofBranches
+				work = n
+				what = "adds a branch"
+				effect = ofBranches
 			case takesProcess(n.Fun):
-				work, what, effect = n, "passes the process to a function", ofSteps
+				work = n
+				what = "passes the process to a function"
+				effect = ofSteps
 			}
 		}
 		return true

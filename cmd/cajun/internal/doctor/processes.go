@@ -140,7 +140,7 @@ func usesKey(s step) (used bool) {
 	}
 	ast.Inspect(s.body, func(n ast.Node) bool {
 		name, ok := n.(*ast.Ident)
-		used = used || ok && name.Obj != nil && name.Obj == names[1].Obj
+		used = used || (ok && name.Obj != nil && name.Obj == names[1].Obj)
 		return !used
 	})
 	return used

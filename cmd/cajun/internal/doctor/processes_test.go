@@ -311,7 +311,7 @@ func TestTurnInStep(t *testing.T) {
 		`cajun.First(p, "a", func(p *cajun.Process[*order]) error { return p.Turn("b", f.add) })`: 0,
 	} {
 		found, hints := checkCode(code)
-		if len(found) > 0 || len(hints) != want || want == 1 && !strings.HasPrefix(hints[0].Where, "order.go:2:") {
+		if len(found) > 0 || len(hints) != want || (want == 1 && !strings.HasPrefix(hints[0].Where, "order.go:2:")) {
 			t.Errorf("%s: found %q and %q", code, found, hints)
 		}
 	}

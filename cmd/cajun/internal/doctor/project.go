@@ -129,7 +129,8 @@ func (p *project) addCode(f goFile) {
 	}
 	users := "./" + path.Dir(f.path) // no package can import a test
 	if !strings.HasSuffix(f.path, "_test.go") {
-		p.code, users = append(p.code, f), allPackages
+		p.code = append(p.code, f)
+		users = allPackages
 	}
 	if queryType.MatchString(f.text) && !slices.Contains(p.queryUsers, users) {
 		p.queryUsers = append(p.queryUsers, users)

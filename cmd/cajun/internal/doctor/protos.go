@@ -164,17 +164,20 @@ func checkGoPackages(p *project, files []protoFile) (found []Finding) {
 	}
 	for _, file := range files {
 		given, name, _ := strings.Cut(file.descriptor.GetOptions().GetGoPackage(), ";")
-		folder, otherwise := filepath.ToSlash(actors.Out), ""
+		folder := filepath.ToSlash(actors.Out)
+		otherwise := ""
 		if hasModule && path.Clean(folder) == "." {
 			folder = "gen"
 		}
 		place := path.Join(p.module.Module.Path, folder, path.Dir(file.linked.Path()))
-		at, wrong := file.at(optionsOfFile, goPackage), fmt.Sprintf("has the go_package %q, ", given)
+		at := file.at(optionsOfFile, goPackage)
+		wrong := fmt.Sprintf("has the go_package %q, ", given)
 		switch {
-		case !schemas.HasActors(file.descriptor) || hasModule && generate.Below(given, module) || !hasModule && given == place:
+		case !schemas.HasActors(file.descriptor) || (hasModule && generate.Below(given, module)) || (!hasModule && given == place):
 			continue
 		case given == "":
-			at, wrong = file.at(packageOfFile), "has no go_package, so no Go code can be generated for it"
+			at = file.at(packageOfFile)
+			wrong = "has no go_package, so no Go code can be generated for it"
 		case hasModule:
 			wrong += fmt.Sprintf("which is not in the module=%s of %s", module, generate.GenFile)
 		default:

@@ -38,7 +38,8 @@ func consumed(body *ast.BlockStmt) (names []*ast.Ident) {
 			used = []ast.Expr{n.Value}
 		case *ast.CallExpr:
 			called, ok := n.Fun.(*ast.SelectorExpr)
-			if used = n.Args; ok && slices.Contains([]string{"Read", "WriteTo", "WithContext", "Clone"}, called.Sel.Name) {
+			used = n.Args
+			if ok && slices.Contains([]string{"Read", "WriteTo", "WithContext", "Clone"}, called.Sel.Name) {
 				used = append([]ast.Expr{called.X}, used...)
 			}
 		}
@@ -63,7 +64,7 @@ func (f codeFile) makesReader(call *ast.CallExpr) bool {
 		content := call.Args[len(call.Args)-1]
 		value, constant := text(content)
 		first := root(content)
-		isEmpty := constant && value == "" || first != nil && (first.Name == "nil" || first.Name == "make")
+		isEmpty := (constant && value == "") || (first != nil && (first.Name == "nil" || first.Name == "make"))
 		return !isEmpty && f.member(content) != "net/http.NoBody"
 	}
 	return false

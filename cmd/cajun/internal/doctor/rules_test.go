@@ -14,7 +14,7 @@ import (
 // wantHint checks that there is one hint with a text, or none for "".
 func wantHint(t *testing.T, code string, hints []Finding, want string) {
 	t.Helper()
-	if want == "" && len(hints) > 0 || want != "" && (len(hints) != 1 || !strings.Contains(hints[0].String(), want)) {
+	if (want == "" && len(hints) > 0) || (want != "" && (len(hints) != 1 || !strings.Contains(hints[0].String(), want))) {
 		t.Errorf("%s\nhas the hints %q, want %q", code, hints, want)
 	}
 }
@@ -29,7 +29,8 @@ func handlerHints(t *testing.T, function string) []Finding {
 		head += `import "github.com/cajun-go/cajun"; `
 	}
 	code := goFile{"a.go", head + function + "\n}"}
-	if p.addCode(code); len(parseFiles([]goFile{code})) == 0 {
+	p.addCode(code)
+	if len(parseFiles([]goFile{code})) == 0 {
 		t.Fatalf("syntax error in %s", function)
 	}
 	return checkHandlers(p)
@@ -204,7 +205,8 @@ message Rows { repeated Row rows = 1 [(cajun.v1.rows).key = "id"]; }
 message Row { int64 id = 1; string token = 2; }
 message Request { string access_token = 1; }
 message NotStored { string password = 1; }`
-	dir, files := t.TempDir(), healthy(t)
+	dir := t.TempDir()
+	files := healthy(t)
 	files["proto/a.proto"] = source
 	for name, content := range files {
 		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
@@ -222,7 +224,8 @@ message NotStored { string password = 1; }`
 // TestHandlersInDocs checks the functions in the manual and in the templates of cajun init. It takes each receiver for an actor.
 func TestHandlersInDocs(t *testing.T) {
 	function := regexp.MustCompile(`(?ms)^func \(\w+ \*?(\w+)\)[^\n]*\{$.*?^\}$`)
-	removed, added := regexp.MustCompile(`(?m)^-.*\n`), regexp.MustCompile(`(?m)^[+ ]`)
+	removed := regexp.MustCompile(`(?m)^-.*\n`)
+	added := regexp.MustCompile(`(?m)^[+ ]`)
 	packages := regexp.MustCompile(`\b\w+v1\.`)
 	count := 0
 	for _, pattern := range []string{"docs/*.md", "docs/recipes/*.md", "cmd/cajun/internal/scaffold/templates/*.go.tmpl"} {

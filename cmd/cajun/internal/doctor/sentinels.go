@@ -31,7 +31,8 @@ func checkSentinels(p *project, e Earlier) (hints []Finding) {
 	all := slices.Concat(p.code, p.otherCode)
 	for _, f := range parseCode(p) {
 		for _, target := range f.soughtErrors() {
-			name, isIn := dotted(target), func(folder string) bool { return folder == path.Dir(f.path) }
+			name := dotted(target)
+			isIn := func(folder string) bool { return folder == path.Dir(f.path) }
 			if s, ok := target.(*ast.SelectorExpr); ok {
 				name, isIn = s.Sel.Name, func(folder string) bool { return strings.HasSuffix(f.member(s), "/"+folder+"."+s.Sel.Name) }
 			}

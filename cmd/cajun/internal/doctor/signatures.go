@@ -42,7 +42,9 @@ func checkSignatures(ctx context.Context, p *project) (found, hints []Finding) {
 	if _, set := option(*plugin, "signatures"); set {
 		return nil, nil
 	}
-	earlier, present, generatedAgain := map[string]string{}, map[string]string{}, false
+	earlier := map[string]string{}
+	present := map[string]string{}
+	generatedAgain := false
 	for _, g := range p.generated {
 		covered := func(file generate.Proto) bool { return file.Covered && file.ImportPath == g.source }
 		if g.generator == generatorCajun && slices.ContainsFunc(p.Protos, covered) && queryFunction.MatchString(g.text) {

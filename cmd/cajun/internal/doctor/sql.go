@@ -22,7 +22,9 @@ func checkSQL(p *project, m method) (hints []Finding) {
 			continue
 		}
 		parts := m.parts(sql)
-		isUnsafe := func(e ast.Expr) bool { return (m.isOwnKey(e) || m.isOfRequest(e) && p.mayBeText(e)) && !m.isChecked(e) }
+		isUnsafe := func(e ast.Expr) bool {
+			return (m.isOwnKey(e) || (m.isOfRequest(e) && p.mayBeText(e))) && !m.isChecked(e)
+		}
 		if i := slices.IndexFunc(parts, isUnsafe); i >= 0 && len(parts) > 1 {
 			hints = append(hints, Finding{
 				m.at(sql),
@@ -78,7 +80,7 @@ func (m method) isOwnKey(e ast.Expr) bool {
 	names := strings.Split(dotted(e), ".")
 	last := names[len(names)-1]
 	return (last == "Key()" || last == "Home()") &&
-		(len(names) == 2 && m.isVariableOfProcess(root(e)) || len(names) == 3 && slices.Contains(m.selves, names[1]))
+		((len(names) == 2 && m.isVariableOfProcess(root(e))) || (len(names) == 3 && slices.Contains(m.selves, names[1])))
 }
 
 // isOfRequest reports whether an expression is a field of the request.

@@ -19,7 +19,8 @@ import (
 
 // TestStatesAgainstRevision changes the state message of a committed project.
 func TestStatesAgainstRevision(t *testing.T) {
-	dir, files := t.TempDir(), healthy(t)
+	dir := t.TempDir()
+	files := healthy(t)
 	save := func() {
 		for name, content := range files {
 			write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
@@ -98,7 +99,8 @@ message State { int32 debt = 1; }`
 func TestPlan(t *testing.T) {
 	const path = "proto/bill/v1/bill.proto"
 	project := func(source string) string {
-		dir, files := t.TempDir(), healthy(t)
+		dir := t.TempDir()
+		files := healthy(t)
 		files[path] = source
 		for name, content := range files {
 			write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
@@ -138,17 +140,21 @@ func TestPlan(t *testing.T) {
 		{"service Bill|service Invoice", "P//P", `is new.*is not in the project, and bill.v1.Invoice is new`},
 		{`service Bill|service Invoice|history: true|history: true aliases: "bill.v1.Bill"`, "//", `^\S+ is the new name of bill.v1.Bill 2 timers $`},
 	} {
-		source, edits := billProto, strings.Split(c.edits, "|")
+		source := billProto
+		edits := strings.Split(c.edits, "|")
 		for ; len(edits) > 1; edits = edits[2:] {
 			source = strings.Replace(source, edits[0], edits[1], 1)
 		}
-		dir, verdicts, plan := project(source), []string{}, ""
+		dir := project(source)
+		verdicts := []string{}
+		plan := ""
 		for _, earlier := range []Earlier{{Kinds: before}, with(0), with(2)} {
 			got, err := CheckStates(t.Context(), dir, earlier)
 			if err != nil {
 				t.Fatal(err)
 			}
-			verdicts, plan = append(verdicts, strings.Repeat("P", len(got.Findings))+strings.Repeat("W", len(got.Hints))), ""
+			verdicts = append(verdicts, strings.Repeat("P", len(got.Findings))+strings.Repeat("W", len(got.Hints)))
+			plan = ""
 			for _, s := range got.Plan {
 				plan += fmt.Sprintf("%s %s %s %s", s.Where, s.Change, storedwork.Text(s.Stored), s.Back)
 			}
@@ -162,7 +168,8 @@ func TestPlan(t *testing.T) {
 // TestRenamedMethodIsOneMethod edits a method whose work is stored under its earlier name.
 func TestRenamedMethodIsOneMethod(t *testing.T) {
 	project := func(edits ...string) string {
-		dir, files := t.TempDir(), healthy(t)
+		dir := t.TempDir()
+		files := healthy(t)
 		files["proto/bill/v1/bill.proto"] = strings.NewReplacer(edits...).Replace(billProto)
 		for name, content := range files {
 			write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
@@ -198,7 +205,8 @@ func TestRenamedMethodIsOneMethod(t *testing.T) {
 
 func TestPlanOfSQLTableOfCollection(t *testing.T) {
 	project := func(hasCopy bool) string {
-		dir, files := t.TempDir(), healthy(t)
+		dir := t.TempDir()
+		files := healthy(t)
 		files["proto/bill/v1/bill.proto"] = strings.Replace(billProto, "history: true", `rows: "bill.v1.Rows"`, 1) +
 			fmt.Sprintf(`message Rows { repeated Receipt receipts = 1 [(cajun.v1.rows) = {key: "number" sql_copy: %t}]; }`, hasCopy)
 		for name, content := range files {

@@ -130,9 +130,11 @@ func (f codeFile) step(call *ast.CallExpr, above []ast.Node) (s step, ok bool) {
 	if !ok {
 		return s, false
 	}
-	process, args := called.X, call.Args
+	process := called.X
+	args := call.Args
 	if f.isCajun(process) && len(args) > 0 {
-		process, args = ast.Unparen(args[0]), args[1:]
+		process = ast.Unparen(args[0])
+		args = args[1:]
 	} else if !f.isVariableOfProcess(withoutOptions(process)) {
 		return s, false
 	}

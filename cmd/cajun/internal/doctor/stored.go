@@ -28,7 +28,7 @@ var (
 func checkUndo(p *project, kinds []projectKind) (hints []Finding) {
 	for _, k := range kinds {
 		isEditable := k.set.Position(k.service) != ""
-		if !isEditable || p.own() && !strings.HasPrefix(k.at(nil), "examples/") {
+		if !isEditable || (p.own() && !strings.HasPrefix(k.at(nil), "examples/")) {
 			continue
 		}
 		if k.State != nil && declared.OptionsOf(k.service).GetUndo() == cajunv1.Undo_UNDO_UNSPECIFIED {

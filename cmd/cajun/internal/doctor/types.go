@@ -40,7 +40,7 @@ func (t typeFinder) imported(f codeFile, name string) []codeFile {
 	for _, spec := range f.syntax.Imports {
 		imported, _ := text(spec.Path)
 		folder, ok := strings.CutPrefix(imported+"/", t.project.module.Module.Path+"/")
-		if !ok || spec.Name != nil && spec.Name.Name != name {
+		if !ok || (spec.Name != nil && spec.Name.Name != name) {
 			continue
 		}
 		if files := t.files(path.Clean(folder)); len(files) > 0 && (spec.Name != nil || files[0].syntax.Name.Name == name) {
@@ -138,7 +138,8 @@ func (t typeFinder) ofCall(f codeFile, call *ast.CallExpr, depth int) typeLitera
 		return t.of(f, call.Args[0], depth)
 	}
 	if s, ok := f.step(call, nil); ok && len(call.Args) > 2 { // a step returns the result of its function
-		if called = call.Args[2]; s.kind == "Wait" {
+		called = call.Args[2]
+		if s.kind == "Wait" {
 			called = call.Args[len(call.Args)-1]
 		}
 	}

@@ -143,7 +143,8 @@ func TestSelection(t *testing.T) {
 
 // TestLinks checks symbolic links to the folder itself and to another folder.
 func TestLinks(t *testing.T) {
-	dir, other := t.TempDir(), t.TempDir()
+	dir := t.TempDir()
+	other := t.TempDir()
 	for name, content := range map[string]string{filepath.Join(dir, WorkspaceFile): "version: v2\n", filepath.Join(other, "a.proto"): ""} {
 		if err := os.WriteFile(name, []byte(content), 0o644); err != nil {
 			t.Fatal(err)

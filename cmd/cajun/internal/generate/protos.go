@@ -49,7 +49,7 @@ func (p *Project) findProtos() error {
 	for _, m := range modules {
 		root := path.Clean(filepath.ToSlash(m.Path))
 		err := m.walk(p.Dir, root, nil, func(file string) {
-			if found[file] || len(m.Includes) > 0 && !belowAny(file, m.Includes) {
+			if found[file] || (len(m.Includes) > 0 && !belowAny(file, m.Includes)) {
 				return
 			}
 			found[file] = true
@@ -81,7 +81,8 @@ func (m Module) walk(dir, folder string, around []string, found func(file string
 	}
 	around = append(slices.Clip(around), place)
 	for _, entry := range entries {
-		name, isDir := path.Join(folder, entry.Name()), entry.IsDir()
+		name := path.Join(folder, entry.Name())
+		isDir := entry.IsDir()
 		if entry.Type()&fs.ModeSymlink != 0 {
 			target, err := os.Stat(filepath.Join(place, entry.Name()))
 			isDir = err == nil && target.IsDir()
@@ -99,7 +100,7 @@ func (m Module) walk(dir, folder string, around []string, found func(file string
 
 // selectOnly excludes all proto files that the flags do not select.
 func (p *Project) selectOnly(s Flags) error {
-	if p.Gen == nil || len(s.Paths) == 0 && len(s.ExcludePaths) == 0 {
+	if p.Gen == nil || (len(s.Paths) == 0 && len(s.ExcludePaths) == 0) {
 		return nil
 	}
 	for _, paths := range [][]string{s.Paths, s.ExcludePaths} {

@@ -133,7 +133,8 @@ func (c *copier) copyFiles(ctx context.Context, r *Repository, files []entry) er
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	cmd := r.command(ctx, "cat-file", "--batch")
-	cmd.Stdin, cmd.Stderr = &objects, &stderr
+	cmd.Stdin = &objects
+	cmd.Stderr = &stderr
 	stdout, err := cmd.StdoutPipe()
 	if err != nil {
 		return err

@@ -54,7 +54,8 @@ func Open(ctx context.Context, dir string) (*Repository, error) {
 
 func locate(ctx context.Context, dir string, env []string) (*Repository, error) {
 	cmd := exec.CommandContext(ctx, "git", "rev-parse", "--show-toplevel", "--absolute-git-dir")
-	cmd.Dir, cmd.Env = dir, env
+	cmd.Dir = dir
+	cmd.Env = env
 	out, err := output(cmd)
 	if err != nil {
 		return nil, err

@@ -36,8 +36,8 @@ func Unused(ctx context.Context, dir string) bool {
 			folder = filepath.Join(filepath.Dir(gowork), folder)
 		}
 		info, err := os.Stat(folder)
-		used = used || err == nil && os.SameFile(info, own)
+		used = used || (err == nil && os.SameFile(info, own))
 	}
 	m, err := Read(ctx, dir)
-	return !used || err == nil && version.Compare("go"+m.Go, "go"+work.Go) > 0
+	return !used || (err == nil && version.Compare("go"+m.Go, "go"+work.Go) > 0)
 }

@@ -100,7 +100,8 @@ func Cut(text string, width int) string {
 	if Width(text) <= width {
 		return text
 	}
-	end, left := 0, width-1
+	end := 0
+	left := width - 1
 	for rest, state := text, -1; ; {
 		var character string
 		var taken int

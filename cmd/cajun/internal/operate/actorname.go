@@ -35,7 +35,8 @@ func actorName(kind, key string) string {
 // escape returns the key with percent-encoding.
 func escape(key string) string {
 	var out strings.Builder
-	visible, begin := false, 0 // whether the last character is visible, and where the visible ones begin
+	visible := false
+	begin := 0 // whether the last character is visible, and where the visible ones begin
 	composed := norm.NFC.IsNormalString(key)
 	for i, r := range key {
 		end := i + utf8.RuneLen(r)
@@ -73,7 +74,8 @@ func isVisible(r rune) bool {
 func splitActor(name string) (kind, key string, err error) {
 	end := strings.IndexAny(name, "/:")
 	if end > 0 {
-		kind, key = name[:end], name[end+1:]
+		kind = name[:end]
+		key = name[end+1:]
 	}
 	if kind != "" && name[end] == ':' {
 		if key, err = url.PathUnescape(key); err != nil {

@@ -75,7 +75,8 @@ func decide(s *session, request *adminv1.DecideApprovalRequest) error {
 		if a = reply.GetApproval(); a.GetStatus() != "waiting" {
 			return printApproval(s, a, false)
 		}
-		if s.warn("Nothing was stored, because the changes are different now."); consent.IsGiven(s.cmd) {
+		s.warn("Nothing was stored, because the changes are different now.")
+		if consent.IsGiven(s.cmd) {
 			return fmt.Errorf("read the new changes with: cajun approvals %s", a.GetId())
 		}
 	}
@@ -118,7 +119,8 @@ func printApproval(s *session, a *adminv1.Approval, withCall bool) error {
 func printApprovals(s *session, request *adminv1.ListApprovalsRequest, most limit) (err error) {
 	list := new(adminv1.ListApprovalsResponse)
 	list.Approvals, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Approval, string, error) {
-		request.PageSize, request.PageToken = size, token
+		request.PageSize = size
+		request.PageToken = token
 		page, err := remote.Call(s.ctx, s.Client, s.ListApprovals, request)
 		return page.GetApprovals(), page.GetNextPageToken(), err
 	})

@@ -78,7 +78,8 @@ func prepareCall(s *session, args []string, watches bool) (*adminv1.CallActorReq
 	if err != nil {
 		return nil, err
 	}
-	t, names := human.NewTable("METHOD", "REQUEST", "DESCRIPTION"), []string{}
+	t := human.NewTable("METHOD", "REQUEST", "DESCRIPTION")
+	names := []string{}
 	for _, m := range list.GetMethods() {
 		t.Row(m.GetName(), m.GetRequestTemplate(), m.GetComment())
 		names = append(names, m.GetName())
@@ -104,7 +105,8 @@ func prepareCall(s *session, args []string, watches bool) (*adminv1.CallActorReq
 		return nil, errors.New("nothing was called, because the request is missing: fill in this template, and add it in single quotes")
 	case len(args) == 3 && args[2] == "-":
 		text, err := io.ReadAll(io.LimitReader(s.cmd.InOrStdin(), maxRequest+1))
-		if request.RequestJson = strings.TrimPrefix(string(text), "\uFEFF"); err != nil || len(text) > maxRequest {
+		request.RequestJson = strings.TrimPrefix(string(text), "\uFEFF")
+		if err != nil || len(text) > maxRequest {
 			return nil, cmp.Or(err, fmt.Errorf("nothing was called, because the request has more than %d KiB", maxRequest>>10))
 		}
 		if strings.TrimSpace(request.GetRequestJson()) == "" {
@@ -130,7 +132,7 @@ func call(s *session, request *adminv1.CallActorRequest, onlyShows bool) error {
 		if !reply.GetIsStored() && request.GetEffectId() != "" {
 			s.warn("Nothing was stored, because the changes are different now, or the preview is too old.")
 		}
-		if reply.GetIsStored() || onlyShows || len(e.GetActors()) == 0 && !e.GetIsUnknown() {
+		if reply.GetIsStored() || onlyShows || (len(e.GetActors()) == 0 && !e.GetIsUnknown()) {
 			return printCall(s, reply, request.GetEffectId() == "" || !reply.GetIsStored())
 		}
 		if err := showEffect(s, e); err != nil {

@@ -99,7 +99,9 @@ func TestApprovals(t *testing.T) {
 		}
 		return id
 	}
-	first, second, third := ask(1), ask(2), ask(3)
+	first := ask(1)
+	second := ask(2)
+	third := ask(3)
 	typing(t, "y", "y")
 	for _, e := range []expectation{
 		{"approvals", 0, `ann calls lab.v1.Account/alice Pay {"to":"bob","cents":"3"}`, 500},

@@ -89,10 +89,14 @@ func (w *callWatch) follow(ctx context.Context) (lost, err error) {
 		if err != nil {
 			return why(err), nil
 		}
-		if silence.Stop(); w.reason != "" { // a slow reader of the output is no silent console
+		silence.Stop()
+		if w.reason != "" { // a slow reader of the output is no silent console
 			w.warn("The watch continues.")
 		}
-		if w.hasBegun, w.failures, w.reason = true, 0, ""; len(reply.GetPosition()) > 0 {
+		w.hasBegun = true
+		w.failures = 0
+		w.reason = ""
+		if len(reply.GetPosition()) > 0 {
 			if err := w.printResult(reply); err != nil {
 				return nil, err
 			}

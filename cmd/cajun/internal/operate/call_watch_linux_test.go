@@ -123,14 +123,17 @@ func (r *running) prints(want string) {
 
 func (r *running) endsWith(code int, stderr string) {
 	r.t.Helper()
-	if <-r.ended; r.code != code || !strings.Contains(r.stderr.String(), stderr) || stderr == "" && r.stderr.Len() > 0 {
+	<-r.ended
+	if r.code != code || !strings.Contains(r.stderr.String(), stderr) || (stderr == "" && r.stderr.Len() > 0) {
 		r.t.Errorf("exit code %d, want %d with %q\n%s", r.code, code, stderr, &r.stderr)
 	}
 }
 
 func TestWatchPrintsResultsAndErrors(t *testing.T) {
 	c := startRooms(t)
-	text, lines, revoked := begin(t, "call --watch Room/go Get {}"), begin(t, "call Room/go Get {} -w -o json"), begin(t, "call -w Room/go Get {}")
+	text := begin(t, "call --watch Room/go Get {}")
+	lines := begin(t, "call Room/go Get {} -w -o json")
+	revoked := begin(t, "call -w Room/go Get {}")
 	revoked.prints("  {}")
 	for _, step := range [][3]string{
 		{"", "  {}", `{"reply":{}}`},
@@ -160,7 +163,8 @@ func TestWatchSurvivesItsConsole(t *testing.T) {
 	thorough.Slow(t, "it waits for seconds of real time")
 	c := startRooms(t)
 	c.write("a")
-	log, value := begin(t, `call -w Room/go Messages {"after":0} -o json`), begin(t, "call -w Room/go Get {}")
+	log := begin(t, `call -w Room/go Messages {"after":0} -o json`)
+	value := begin(t, "call -w Room/go Get {}")
 	page := func(n int) {
 		t.Helper()
 		log.prints(fmt.Sprintf(`{"texts":[{"number":"%d"}],"next":{"after":"%[1]d"}}}`, n))

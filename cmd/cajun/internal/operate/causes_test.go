@@ -26,7 +26,8 @@ import (
 func awaitLines(t *testing.T, line string, patterns ...string) {
 	t.Helper()
 	want := regexp.MustCompile(`\A` + strings.Join(patterns, `.*\n`) + `.*\n\z`)
-	tick, deadline := time.NewTicker(100*time.Millisecond), time.After(40*time.Second)
+	tick := time.NewTicker(100 * time.Millisecond)
+	deadline := time.After(40 * time.Second)
 	defer tick.Stop()
 	for {
 		_, stdout, stderr := cajun(t, line)

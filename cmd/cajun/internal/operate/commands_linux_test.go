@@ -127,7 +127,8 @@ func TestEveryChangeAsks(t *testing.T) {
 	for cmd, line := range commandLines(command.NewRoot()) {
 		name := strings.TrimPrefix(cmd.CommandPath(), "cajun ")
 		t.Run(name, func(t *testing.T) {
-			api, asks := startCounting(t), cmd.Flags().Lookup("yes") != nil
+			api := startCounting(t)
+			asks := cmd.Flags().Lookup("yes") != nil
 			typing(t, "n")
 			code, _, stderr := cajun(t, line)
 			if api.changes.Load() > 0 || asks != strings.Contains(stderr, "[y/N]") || asks != (code != 0) {

@@ -82,7 +82,8 @@ func suggestActors(c *completion) {
 		c.directive |= cobra.ShellCompDirectiveNoSpace
 		return
 	}
-	short, prefix := c.typed[:end], c.typed[end+1:]
+	short := c.typed[:end]
+	prefix := c.typed[end+1:]
 	if c.typed[end] == ':' {
 		prefix, _, _ = strings.Cut(prefix, "%")
 	}

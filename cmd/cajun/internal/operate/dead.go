@@ -77,10 +77,12 @@ func listDead(s *session, which *adminv1.DeadLetterSelection, most limit) (*admi
 	list := new(adminv1.ListDeadLettersResponse)
 	var err error
 	list.DeadLetters, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.DeadLetter, string, error) {
-		r.PageSize, r.PageToken = size, token
+		r.PageSize = size
+		r.PageToken = token
 		page, err := remote.Call(s.ctx, s.Client, s.ListDeadLetters, r)
 		if r.GetCount() && err == nil {
-			list.Total, r.Count = page.Total, false
+			list.Total = page.Total
+			r.Count = false
 		}
 		return page.GetDeadLetters(), page.GetNextPageToken(), err
 	})
@@ -170,7 +172,9 @@ func changeDead(s *session, question consent.Question, page func(token string) (
 		if err != nil && all > 0 {
 			s.warn("Earlier requests have changed %s.", plural(all, "dead letter", "dead letters"))
 		}
-		if all, token = all+n, next; err != nil || next == "" {
+		all = all + n
+		token = next
+		if err != nil || next == "" {
 			return all, err
 		}
 	}
@@ -206,7 +210,8 @@ func newDiscard(g *globals) *cobra.Command {
 
 With --id, it also ends a SendAll that is under way. cajun show of its sender has the ID.`,
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			question, sendAll := aboutDead(s, which, "Discard %s? The messages cannot be restored."), selectedSendAll(s, which)
+			question := aboutDead(s, which, "Discard %s? The messages cannot be restored.")
+			sendAll := selectedSendAll(s, which)
 			if sendAll != "" {
 				question = func() (string, error) {
 					return "End " + sendAll + "? Its remaining receivers never get the message.", nil
@@ -253,7 +258,8 @@ func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) co
 		if err != nil {
 			return "", err
 		}
-		all, isWhole := list.GetDeadLetters(), list.GetNextPageToken() == ""
+		all := list.GetDeadLetters()
+		isWhole := list.GetNextPageToken() == ""
 		if id := which.GetId(); id != 0 {
 			if all = slices.DeleteFunc(all, func(l *adminv1.DeadLetter) bool { return l.GetId() != id }); len(all) > 0 || !isWhole {
 				return fmt.Sprintf(format, "1 dead letter"), nil

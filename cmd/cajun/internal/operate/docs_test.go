@@ -36,7 +36,7 @@ func checkExamples(t *testing.T, page string) (found int) {
 		part := example.FindStringSubmatch(block)
 		start(t, adminfake.Queues{Service: adminfake.New()})
 		code, stdout, stderr := cajun(t, part[1])
-		if output := stdout + stderr; code != 0 || !*update && same(output) != same(part[2]) {
+		if output := stdout + stderr; code != 0 || (!*update && same(output) != same(part[2])) {
 			t.Errorf("cajun %s: exit code %d\n%s\nThe page shows\n%s\nRun the test with -update", part[1], code, output, part[2])
 		}
 		return "```console\n$ cajun " + part[1] + "\n" + stdout + stderr + "```"

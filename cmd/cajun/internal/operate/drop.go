@@ -57,7 +57,8 @@ func confirmDrop(s *session, r *adminv1.DropKindRequest) error {
 	} else if err != nil {
 		return err
 	}
-	kind, question := human.Clean(r.GetKind()), "Delete %s with all this, and with its views and names?"
+	kind := human.Clean(r.GetKind())
+	question := "Delete %s with all this, and with its views and names?"
 	if r.Collections = plan.GetCollections(); r.GetUndeclared() && len(r.Collections) == 0 {
 		return fmt.Errorf("nothing was deleted, because each collection and the history of %s are empty, or a running node declares them. "+
 			"During a deployment, wait until the last old node has stopped", kind)
@@ -89,7 +90,8 @@ func awaitDrop(s *session, r *adminv1.DropKindRequest) error {
 		return s.Explain(err)
 	}
 	defer stream.Close()
-	latest, reported := new(adminv1.DropKindResponse), time.Now()
+	latest := new(adminv1.DropKindResponse)
+	reported := time.Now()
 	for {
 		reply, err := stream.Receive()
 		switch {
@@ -100,7 +102,8 @@ func awaitDrop(s *session, r *adminv1.DropKindRequest) error {
 		case err != nil:
 			return fmt.Errorf("the drop has not ended: %w", s.Explain(err))
 		}
-		if latest = reply; time.Since(reported) >= dropReport {
+		latest = reply
+		if time.Since(reported) >= dropReport {
 			s.warn("Done: %s.", plural(latest.GetActors(), "actor", "actors"))
 			reported = time.Now()
 		}

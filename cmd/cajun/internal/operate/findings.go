@@ -49,7 +49,8 @@ type finding struct {
 func table(all []finding) *human.Table {
 	t := human.NewTable("WHAT", "NODE", "FOR", "WAITING", "WHY").WithReasons()
 	for _, f := range all {
-		since, waiting := "", ""
+		since := ""
+		waiting := ""
 		if f.Since != nil {
 			since = human.Duration(time.Since(*f.Since))
 		}
@@ -164,7 +165,8 @@ func suspended(m *adminv1.Member) bool {
 // moving returns the shards that move now, by kind, owner and target.
 func moving(c *adminv1.GetClusterResponse) (all []finding) {
 	type move struct{ kind, from, to string }
-	name, count := members(c), make(map[move]int)
+	name := members(c)
+	count := make(map[move]int)
 	var order []move
 	for _, shard := range c.GetShards() {
 		if shard.GetTarget() == "" {

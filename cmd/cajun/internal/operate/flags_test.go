@@ -36,7 +36,8 @@ func TestFlagsOfTheConnection(t *testing.T) {
 		}
 		api.ServeHTTP(w, r)
 	}))
-	console.Config.ErrorLog, console.TLS = log.New(io.Discard, "", 0), &tls.Config{ClientAuth: tls.RequestClientCert}
+	console.Config.ErrorLog = log.New(io.Discard, "", 0)
+	console.TLS = &tls.Config{ClientAuth: tls.RequestClientCert}
 	console.StartTLS()
 	defer console.Close()
 	key, err := x509.MarshalPKCS8PrivateKey(console.TLS.Certificates[0].PrivateKey)

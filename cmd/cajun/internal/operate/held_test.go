@@ -29,7 +29,8 @@ func (*imported) ListStored(context.Context, *adminv1.ListStoredRequest) (*admin
 
 // startImports returns a cluster with workers and invoices, and the name for a file.
 func startImports(t *testing.T) (queueCluster, *tenants.Program, string) {
-	p, invoices := new(queues.Program), new(tenants.Program)
+	p := new(queues.Program)
+	invoices := new(tenants.Program)
 	c := cajuntest.Start(t, 1, p.Host(), invoices.Host())
 	addConsoleWithTokens(t, c, "data,changes,bulk,hidden")
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())

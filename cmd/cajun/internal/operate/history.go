@@ -29,7 +29,9 @@ by which call, with the old and the new value. The kind needs the option history
 	before := cmd.Flags().Uint64("before", 0, "only the entries before the one with this `number`")
 	cmd.RunE = g.runOnActor(func(s *session, kind, key string, _ []string) (err error) {
 		list := new(adminv1.ReadHistoryResponse)
-		if request.Kind, request.Key = kind, key; cmd.Flags().Changed("before") {
+		request.Kind = kind
+		request.Key = key
+		if cmd.Flags().Changed("before") {
 			request.PageToken = fmt.Sprint(*before)
 		}
 		list.Entries, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*historyv1.Entry, string, error) {

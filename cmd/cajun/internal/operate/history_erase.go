@@ -32,7 +32,8 @@ old values, too. The command needs the right Bulk. You can repeat it.`,
 		},
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
-			name, all := actorName(kind, key), strings.Join(fields, ", ")
+			name := actorName(kind, key)
+			all := strings.Join(fields, ", ")
 			if err := consent.Ask(s.cmd, consent.Text("Erase all values of %s from the history of %s? This cannot be undone.", all, name)); err != nil {
 				return err
 			}

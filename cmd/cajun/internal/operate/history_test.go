@@ -24,7 +24,8 @@ func TestHistory(t *testing.T) {
 		{"ann", &auditv1.Request{Set: &auditv1.AccountState{Limit: 5, Tags: []string{"new"}}}},
 		{"eve\x1b[2J\n#9 by ann", &auditv1.Request{Set: &auditv1.AccountState{Owner: "\x1b[2J\n\u202e"}}},
 		{"", program.Do(func(ctx context.Context, a *audit.Actor) error {
-			a.Limit, a.Tags = 7, nil
+			a.Limit = 7
+			a.Tags = nil
 			_ = a.Bookings.Append(ctx, new(auditv1.Booking))
 			return a.Bookings.Delete(ctx, 1)
 		})},

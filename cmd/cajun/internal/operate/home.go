@@ -124,7 +124,8 @@ func printHome(s homeSession) error {
 	if err != nil {
 		return err
 	}
-	sum, database := sumOf(home), ""
+	sum := sumOf(home)
+	database := ""
 	if sum.GetActors()+sum.GetTraces() == 0 {
 		return s.printMiss(home, s.noActors("found"))
 	}

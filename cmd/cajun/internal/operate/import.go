@@ -180,12 +180,17 @@ func printImportPreview(out io.Writer, p importer.Preview, o importer.Options, i
 	if p.Continues {
 		fmt.Fprint(out, "This continues an interrupted import of the file. Its preview was:\n\n")
 	}
-	one, many, changed := "actor", "actors", "replace"
+	one := "actor"
+	many := "actors"
+	changed := "replace"
 	if o.Kind != "" {
-		one, many, changed = "state", "states", "change"
+		one = "state"
+		many = "states"
+		changed = "change"
 	}
 	if o.Rows != "" {
-		one, many = "row", "rows"
+		one = "row"
+		many = "rows"
 	}
 	if p.Actors > 0 {
 		fmt.Fprintf(out, "The file has %s and %s.\n", plural(p.Actors, "actor", "actors"), plural(p.Rows, "row", "rows"))

@@ -45,7 +45,8 @@ func pages[T any](most limit, fetch func(size uint32, token string) ([]T, string
 func firstOf[T any](most limit, list []T) (first []T, next string, err error) {
 	return pages(most, func(size uint32, _ string) ([]T, string, error) {
 		n := min(int(size), len(list))
-		page, token := list[:n], ""
+		page := list[:n]
+		token := ""
 		if list = list[n:]; len(list) > 0 {
 			token = fmt.Sprint(len(list), " more") // no node gets this token
 		}
@@ -114,7 +115,8 @@ func printActors(s *session, request *adminv1.ListActorsRequest, most limit) err
 	list := new(adminv1.ListActorsResponse)
 	var err error
 	list.Actors, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Actor, string, error) {
-		request.PageSize, request.PageToken = size, token
+		request.PageSize = size
+		request.PageToken = token
 		page, err := remote.Call(s.ctx, s.Client, s.ListActors, request)
 		for _, node := range page.GetMissing() {
 			if !slices.Contains(list.Missing, node) {

@@ -23,7 +23,8 @@ import (
 // start serves the API and sets CAJUN_ADDR.
 func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ...connect.ServerInterceptor) {
 	t.Helper()
-	mux, server := http.NewServeMux(), connect.NewServer(interceptors...)
+	mux := http.NewServeMux()
+	server := connect.NewServer(interceptors...)
 	adminv1connect.RegisterAdminServiceHandler(server, api)
 	if collections, ok := api.(adminv1connect.CollectionServiceHandler); ok {
 		adminv1connect.RegisterCollectionServiceHandler(server, collections)

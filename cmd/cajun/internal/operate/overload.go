@@ -21,7 +21,8 @@ func overloaded(c *adminv1.GetClusterResponse, atLeast time.Duration) (all []fin
 		}
 		f := finding{Type: "overload", What: "node " + m.GetName(), Node: m.GetName(), Bottleneck: lanes[0].GetBottleneck(), Why: whyOverloaded(lanes)}
 		for _, l := range lanes {
-			if f.Waiting += int(l.GetWaiting()); l.GetWaiting() > 0 {
+			f.Waiting += int(l.GetWaiting())
+			if l.GetWaiting() > 0 {
 				f.Since = earliest(f.Since, new(time.Now().Add(-l.GetLongestWait().AsDuration())))
 			}
 		}
@@ -32,7 +33,8 @@ func overloaded(c *adminv1.GetClusterResponse, atLeast time.Duration) (all []fin
 
 // whyOverloaded describes the first lane, which is the worst one, and names the bottlenecks of the others.
 func whyOverloaded(lanes []*adminv1.Lane) string {
-	worst, verb := lanes[0], "delays"
+	worst := lanes[0]
+	verb := "delays"
 	if worst.GetRefuses() {
 		verb = "refuses"
 	}

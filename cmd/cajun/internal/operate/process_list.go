@@ -63,7 +63,8 @@ func oneKindOrActor(cmd *cobra.Command, args []string) error {
 func printProcessList(s *session, request *adminv1.ListProcessesRequest, most limit) (err error) {
 	list := new(adminv1.ListProcessesResponse)
 	list.Processes, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.Process, string, error) {
-		request.PageSize, request.PageToken = size, token
+		request.PageSize = size
+		request.PageToken = token
 		page, err := remote.Call(s.ctx, s.Client, s.ListProcesses, request)
 		list.Skipped = append(list.Skipped, page.GetSkipped()...)
 		return page.GetProcesses(), page.GetNextPageToken(), err
@@ -71,7 +72,8 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 	if err != nil {
 		return err
 	}
-	c, t := s.clock(), human.NewTable("ACTOR", "PROCESS", "ID", "BEGAN", "STEPS", "STATUS").WithReasons()
+	c := s.clock()
+	t := human.NewTable("ACTOR", "PROCESS", "ID", "BEGAN", "STEPS", "STATUS").WithReasons()
 	for _, p := range list.GetProcesses() {
 		var names []string
 		for _, step := range p.GetSteps() {

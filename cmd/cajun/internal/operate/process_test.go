@@ -95,7 +95,8 @@ type processCluster struct {
 }
 
 func startProcesses(t *testing.T, keys ...string) processCluster {
-	store, address := &loadCounter{Store: memstate.New()}, testserver.FreeAddress(t)
+	store := &loadCounter{Store: memstate.New()}
+	address := testserver.FreeAddress(t)
 	c := cajuntest.Start(t, 1, actors.WithState(store), actors.WithProcessReplay(false), new(tenants.Program).Host(),
 		auditv1cajun.HostAccount(func(*actors.Self, *auditv1.AccountState) (account, error) { return account{}, nil }, sagas{}))
 	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
@@ -152,7 +153,8 @@ func TestProcessesOfAKind(t *testing.T) {
 	c.want(0, "processes show Account/ended-1 Work", "Status: ended", `mail step \S+ \S+ done`)
 	c.want(1, "processes show Account/ended-1 5", "has no process 5")
 
-	api, seen := c.Node(1).Runtime().Processes(), make(map[string]bool)
+	api := c.Node(1).Runtime().Processes()
+	seen := make(map[string]bool)
 	request := &adminv1.ListProcessesRequest{Kind: "audit.v1.Account", PageSize: 1}
 	for status := range adminv1.Process_Status_name {
 		request.Statuses = append(request.Statuses, adminv1.Process_Status(status))
@@ -171,7 +173,8 @@ func TestProcessesOfAKind(t *testing.T) {
 		}
 		request.PageToken = page.GetNextPageToken()
 	}
-	if request.PageToken = "other"; len(seen) != 9 {
+	request.PageToken = "other"
+	if len(seen) != 9 {
 		t.Errorf("the pages have %v", seen)
 	}
 	if _, err := api.ListProcesses(t.Context(), request); err == nil {
@@ -210,7 +213,8 @@ func (c processCluster) put(kind string, shards int, key string, rows map[string
 	id := state.Actor{Shard: state.Shard{Kind: kind, Number: placement.ShardOf(key, shards)}, Key: key}
 	commit := state.Commit{Actor: id}
 	stored, err := state.Peek(c.t.Context(), c.store, id, &commit.Fence)
-	commit.Version, commit.Record = stored.Version, stored.Record
+	commit.Version = stored.Version
+	commit.Record = stored.Record
 	for name, row := range rows {
 		commit.Put = append(commit.Put, state.Row{Name: name, Value: encoded(row)})
 	}

@@ -66,7 +66,8 @@ func findProcess(all []*adminv1.Process, name string) (found *adminv1.Process) {
 		if p.GetMethod() != name && fmt.Sprint(p.GetNumber()) != name {
 			continue
 		}
-		if found = p; p.GetEnded() == nil {
+		found = p
+		if p.GetEnded() == nil {
 			break
 		}
 	}
@@ -133,7 +134,10 @@ func (c clock) timelineTable(p *adminv1.Process) *human.Table {
 		t.Row(fmt.Sprintf("(%s)", plural(n, "earlier step", "earlier steps")), "", "", "", "")
 	}
 	for _, s := range p.GetSteps() {
-		name, sort, took, status := s.GetName(), "", "", c.stepStatus(s)
+		name := s.GetName()
+		sort := ""
+		took := ""
+		status := c.stepStatus(s)
 		if s.GetParent() != "" {
 			name = fmt.Sprintf("%s[%d] %s", strings.Repeat("  ", int(min(s.GetDepth(), 10))), s.GetBranch(), name)
 		}

@@ -78,7 +78,8 @@ func printQueues(s *session, name, method string, most limit) error {
 	if err := s.printTable(list, queueTable(list.GetQueues()), "No queue has elements, and none is paused or blocked."); err != nil {
 		return err
 	}
-	all, totals := uint64(0), human.NewTable("KIND", "METHOD", "STATUS", "QUEUES", "LENGTH", "OLDEST", "RUNS/S")
+	all := uint64(0)
+	totals := human.NewTable("KIND", "METHOD", "STATUS", "QUEUES", "LENGTH", "OLDEST", "RUNS/S")
 	for _, t := range list.GetTotals() {
 		all += t.GetQueues()
 		totals.Row(t.GetKind(), t.GetMethod(), queueWord(t.GetStatus()), count(t.GetQueues()), count(t.GetLength()), lasting(t.GetAge()),
@@ -100,7 +101,8 @@ func printQueuesOf(s *session, kind, key, method string, most limit) error {
 	all := actor.GetQueues()
 	if method != "" {
 		q, err := queueOf(s, actor, method)
-		if all = []*adminv1.Queue{q}; err != nil {
+		all = []*adminv1.Queue{q}
+		if err != nil {
 			return err
 		}
 	}
@@ -113,7 +115,8 @@ func printQueuesOf(s *session, kind, key, method string, most limit) error {
 
 // queueOf returns the queue of a method of an actor. The method may be named by an alias.
 func queueOf(s *session, actor *adminv1.GetActorResponse, method string) (*adminv1.Queue, error) {
-	all, wanted := actor.GetQueues(), []string{method}
+	all := actor.GetQueues()
+	wanted := []string{method}
 	isWanted := func(q *adminv1.Queue) bool { return slices.Contains(wanted, q.GetMethod()) }
 	if !slices.ContainsFunc(all, isWanted) {
 		list, _ := remote.Call(s.ctx, s.Client, s.ListMethods, &adminv1.ListMethodsRequest{Kind: actor.GetActor().GetKind()})

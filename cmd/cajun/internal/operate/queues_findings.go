@@ -44,7 +44,7 @@ func (u urgentQueues) findings(c *adminv1.GetClusterResponse, upTo adminv1.Queue
 		}
 	}
 	for _, total := range u.GetTotals() {
-		if total.GetStatus() > upTo || total.GetStatus() == queueRunning && !isBacklog(total, atLeast) {
+		if total.GetStatus() > upTo || (total.GetStatus() == queueRunning && !isBacklog(total, atLeast)) {
 			continue
 		}
 		var listed []finding
@@ -54,11 +54,13 @@ func (u urgentQueues) findings(c *adminv1.GetClusterResponse, upTo adminv1.Queue
 				continue
 			}
 			rest.Queues, rest.Length, rest.RunsPerSecond = rest.GetQueues()-1, rest.GetLength()-q.GetLength(), rest.GetRunsPerSecond()-q.GetRunsPerSecond()
-			if rest.Age = q.GetAge(); total.GetStatus() != queueRunning || isBacklog(q, atLeast) {
+			rest.Age = q.GetAge()
+			if total.GetStatus() != queueRunning || isBacklog(q, atLeast) {
 				listed = append(listed, queueFinding(q))
 			}
 		}
-		if all = append(all, listed...); rest.GetQueues() > 0 {
+		all = append(all, listed...)
+		if rest.GetQueues() > 0 {
 			all = append(all, unlistedQueues(rest, len(listed) > 0))
 		}
 	}
@@ -68,7 +70,7 @@ func (u urgentQueues) findings(c *adminv1.GetClusterResponse, upTo adminv1.Queue
 // isCounted reports whether a queue is a part of a total.
 func isCounted(q *adminv1.Queue, t *adminv1.QueueTotal) bool {
 	return q.GetKind() == t.GetKind() && q.GetMethod() == t.GetMethod() &&
-		(q.GetStatus() == t.GetStatus() || q.GetStatus() == queueThrottled && t.GetStatus() == queueRunning)
+		(q.GetStatus() == t.GetStatus() || (q.GetStatus() == queueThrottled && t.GetStatus() == queueRunning))
 }
 
 // isBacklog reports whether elements wait for their turn, and the oldest one has some age.
@@ -107,7 +109,8 @@ func queueFinding(q *adminv1.Queue) finding {
 			f.Why += " (rate " + rate + ")"
 		}
 	}
-	if f.Why = withError(f.Why, q); q.GetKey() == "" {
+	f.Why = withError(f.Why, q)
+	if q.GetKey() == "" {
 		f.Command = ""
 	} else if f.Command != "" {
 		f.Why += "; next: " + f.Command

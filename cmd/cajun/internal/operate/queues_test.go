@@ -83,7 +83,7 @@ func TestBlockedQueue(t *testing.T) {
 	var isMended atomic.Bool
 	c.Change(func(code *queues.Code) {
 		code.Job = func(_ context.Context, r queues.Run) error {
-			if r.Number == 1 || r.Number == 2 && !isMended.Load() {
+			if r.Number == 1 || (r.Number == 2 && !isMended.Load()) {
 				return actors.Final(errors.New("410 Gone"))
 			}
 			return nil

@@ -126,7 +126,8 @@ func awaitRefresh(s *session, kind string) error {
 			return err
 		}
 		k := indexesOf(list, kind)
-		p, nodes := k.GetPass(), strings.Join(k.GetWaitsFor(), ", ")
+		p := k.GetPass()
+		nodes := strings.Join(k.GetWaitsFor(), ", ")
 		switch failed := p.GetFailed(); {
 		case p.GetEnded() != nil:
 			return s.print(k, "Refreshed %s actors of %s, and stored %s of them again.\n", count(p.GetChecked()),

@@ -101,7 +101,8 @@ func releaseHeld(s *session, text string) error {
 			return err
 		}
 	}
-	released, name := 0, human.Clean(text)
+	released := 0
+	name := human.Clean(text)
 	if all.actors > 0 {
 		if all.closed > 0 {
 			s.warn("warning: an import has closed %s of %s, and has not finished. After the release, they may have data from before "+
@@ -140,7 +141,8 @@ func checkStored(s *session, of *adminv1.Selection, text string) error {
 		if err != nil || len(page.GetActors()) > 0 {
 			return err
 		}
-		if request.PageToken = page.GetNextPageToken(); request.GetPageToken() == "" {
+		request.PageToken = page.GetNextPageToken()
+		if request.GetPageToken() == "" {
 			return fmt.Errorf("nothing was released, because no stored actor matches %s: check the name. cajun waiting lists what is held", human.Clean(text))
 		}
 	}
@@ -227,7 +229,7 @@ func findHeld(s *session, cluster *adminv1.GetClusterResponse) (all []finding, i
 		}
 		home, _, _ := strings.Cut(a.GetKey(), "/")
 		g := group{actorName(options[a.GetKind()], home), a.GetIsClosed(), a.GetAwaitsRestore()}
-		if options[a.GetKind()] == "" || home == "" || groups[g] == nil && len(groups) >= heldHomes {
+		if options[a.GetKind()] == "" || home == "" || (groups[g] == nil && len(groups) >= heldHomes) {
 			g.name = a.GetKind()
 		}
 		if groups[g] == nil {

@@ -55,13 +55,14 @@ func (f *rowFlags) print(s *session, kind, key, collection string) error {
 		r.Format = adminv1.ReadRowsRequest_FORMAT_JSON
 	}
 	var all *adminv1.ReadRowsResponse
-	for all == nil || r.GetPageToken() != "" && len(all.GetRows()) < int(f.most) {
+	for all == nil || (r.GetPageToken() != "" && len(all.GetRows()) < int(f.most)) {
 		r.PageSize = uint32(min(int(f.most)-len(all.GetRows()), maxPage))
 		page, err := remote.Call(s.ctx, s.Client, s.ReadRows, r)
 		if err != nil {
 			return err
 		}
-		if r.PageToken = page.GetNextPageToken(); all == nil {
+		r.PageToken = page.GetNextPageToken()
+		if all == nil {
 			all = page
 		} else {
 			all.Rows, all.NextPageToken = append(all.Rows, page.GetRows()...), page.GetNextPageToken()
@@ -80,11 +81,13 @@ func (f *rowFlags) print(s *session, kind, key, collection string) error {
 
 // printCSV writes each page before it reads the next one. Without --limit, it writes all rows.
 func (f *rowFlags) printCSV(s *session, r *adminv1.ReadRowsRequest) error {
-	if r.Format = adminv1.ReadRowsRequest_FORMAT_CSV; f.isExact {
+	r.Format = adminv1.ReadRowsRequest_FORMAT_CSV
+	if f.isExact {
 		r.Format = adminv1.ReadRowsRequest_FORMAT_EXACT_CSV
 	}
 	for written := 0; ; {
-		if r.PageSize = maxPage; s.cmd.Flags().Changed("limit") {
+		r.PageSize = maxPage
+		if s.cmd.Flags().Changed("limit") {
 			r.PageSize = uint32(min(int(f.most)-written, maxPage))
 		}
 		if r.GetPageSize() == 0 {
@@ -98,7 +101,8 @@ func (f *rowFlags) printCSV(s *session, r *adminv1.ReadRowsRequest) error {
 			return err
 		}
 		text := page.GetCsv()
-		if written += countRecords(text); r.GetPageToken() == "" {
+		written += countRecords(text)
+		if r.GetPageToken() == "" {
 			written-- // the headers
 		}
 		if written == 0 {
@@ -152,7 +156,8 @@ func rowTable(page *adminv1.ReadRowsResponse, width int) *human.Table {
 // printCollections prints the first rows of each collection of an actor.
 func printCollections(s *session, kind, key string, all []*adminv1.Collection) error {
 	for _, c := range all {
-		page, err := new(adminv1.ReadRowsResponse), error(nil)
+		page := new(adminv1.ReadRowsResponse)
+		err := error(nil)
 		if c.GetIsUsed() && !c.GetIsHidden() {
 			page, err = remote.Call(s.ctx, s.Client, s.ReadRows, &adminv1.ReadRowsRequest{Kind: kind, Key: key, Collection: c.GetName(), PageSize: firstRows})
 		}

@@ -65,7 +65,7 @@ func TestRows(t *testing.T) {
 	} {
 		_, stdout, stderr := cajun(t, line)
 		if out := stdout + stderr; !regexp.MustCompile(want).MatchString(out) || strings.Contains(out, "secret") ||
-			strings.Contains(out, "\x1b") && !strings.Contains(line, "csv") {
+			(strings.Contains(out, "\x1b") && !strings.Contains(line, "csv")) {
 			t.Errorf("%s:\n%.3000s", line, out)
 		}
 	}

@@ -66,7 +66,7 @@ func (g *globals) add(cmd *cobra.Command) {
 
 // connect returns a client with the settings of the flags, and of the environment for flags that are not set.
 func (g *globals) connect(cmd *cobra.Command) (*remote.Client, error) {
-	if g.output == asCSV && (cmd.Name() != "actors" && cmd.Name() != "show" || cmd.Parent() != cmd.Root()) {
+	if g.output == asCSV && ((cmd.Name() != "actors" && cmd.Name() != "show") || cmd.Parent() != cmd.Root()) {
 		return nil, errors.New("only cajun actors and cajun show write csv: use table or json")
 	}
 	config := g.Config

@@ -24,7 +24,8 @@ const (
 func about(sort, kind, key, method string) finding {
 	f := finding{Type: sort, What: kind + "/" + cmp.Or(key, hidden), name: actorName(kind, key)}
 	if method != "" {
-		f.What, f.name = f.What+" "+method, f.name+" "+method
+		f.What = f.What + " " + method
+		f.name = f.name + " " + method
 	}
 	return f
 }
@@ -66,7 +67,7 @@ func (f finding) weight() int { return f.Waiting + f.Blocks }
 
 // earliest returns the earlier one of two times that may be missing.
 func earliest(a, b *time.Time) *time.Time {
-	if a == nil || b != nil && b.Before(*a) {
+	if a == nil || (b != nil && b.Before(*a)) {
 		return b
 	}
 	return a
@@ -110,7 +111,8 @@ func (c clock) slowSteps(steps []*adminv1.SlowStep) (all []finding) {
 // summarize returns the lines for people. One line below each cause stands for its effects.
 func summarize(all []finding) []finding {
 	all = slices.DeleteFunc(slices.Clone(all), func(f finding) bool { return f.Cause != "" })
-	lines, n := []finding{}, 0
+	lines := []finding{}
+	n := 0
 	for _, group := range errorsort.By(all, func(f finding) string { n++; return cmp.Or(f.alike, fmt.Sprint(n)) }) {
 		for i := range group {
 			isRest := len(group) > maxAlike && (i == maxAlike || group[i].weight() < longQueue)
@@ -118,7 +120,8 @@ func summarize(all []finding) []finding {
 			if isRest {
 				line = join(group[i:])
 			}
-			if lines = append(lines, line); line.Blocks > 0 {
+			lines = append(lines, line)
+			if line.Blocks > 0 {
 				lines = append(lines, finding{Type: "effects", What: plural(line.Blocks, "other actor", "other actors"), Cause: line.What,
 					Since: line.blocksSince, Why: "waiting for " + line.name + ", directly or through other actors"})
 			}
@@ -132,9 +135,12 @@ func summarize(all []finding) []finding {
 
 // join returns one finding for several. It has the reason of the first one.
 func join(group []finding) finding {
-	sum, others := group[0], map[string]bool{}
+	sum := group[0]
+	others := map[string]bool{}
 	for _, f := range group[1:] {
-		sum.Waiting, sum.Blocks, sum.RunsPerSecond = sum.Waiting+f.Waiting, sum.Blocks+f.Blocks, sum.RunsPerSecond+f.RunsPerSecond
+		sum.Waiting = sum.Waiting + f.Waiting
+		sum.Blocks = sum.Blocks + f.Blocks
+		sum.RunsPerSecond = sum.RunsPerSecond + f.RunsPerSecond
 		sum.Since, sum.blocksSince = earliest(sum.Since, f.Since), earliest(sum.blocksSince, f.blocksSince)
 		if f.Node != sum.Node {
 			sum.Node = ""

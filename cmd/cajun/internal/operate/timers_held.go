@@ -118,7 +118,8 @@ func dueTimers(s *session, of *adminv1.Selection, name string) iter.Seq2[*adminv
 				return
 			}
 
-			clock, now := s.clock(), time.Now()
+			clock := s.clock()
+			now := time.Now()
 			for _, timer := range actor.GetTimers() {
 				isDue := timer.GetDue() != nil && !clock.moment(timer.GetDue()).After(now) && !timer.GetPaused()
 				isNamed := name == "" || timer.GetName() == name

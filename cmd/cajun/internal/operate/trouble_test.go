@@ -222,7 +222,8 @@ func TestFollowing(t *testing.T) {
 		"events -f -n 3":      {"shop-2 has joined", "panicked", "shop-2 has joined"}, // the last one is new
 	} {
 		ctx, interrupt := context.WithCancel(t.Context())
-		out, code := make(screen, 10_000), make(chan int, 1)
+		out := make(screen, 10_000)
+		code := make(chan int, 1)
 		var stderr bytes.Buffer
 		go func() { code <- command.Run(ctx, strings.Fields(line), out, &stderr) }()
 		for _, text := range texts {

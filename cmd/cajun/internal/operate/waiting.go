@@ -87,7 +87,8 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	cluster.Missing = append(cluster.Missing, busy.GetMissing()...)
 	slices.Sort(cluster.Missing)
 	cluster.Missing = slices.Compact(cluster.Missing)
-	slow, causes := stuck(busy.GetActors(), cluster, atLeast), append(inCluster(cluster, atLeast), unserved(failing.GetUnserved())...)
+	slow := stuck(busy.GetActors(), cluster, atLeast)
+	causes := append(inCluster(cluster, atLeast), unserved(failing.GetUnserved())...)
 	causes = append(causes, stalled(failing.GetStalled(), atLeast)...)
 	if unreadable != nil {
 		f := finding{Type: "dead_letters", What: "dead letters", Why: "they cannot be read: " + unreadable.Error()}
@@ -113,7 +114,8 @@ const deadTime = 2 * time.Second
 
 // readDead returns the first pages of dead letters. Only an error of the first page counts.
 func readDead(s *session) (*adminv1.ListDeadLettersResponse, error) {
-	all, began := new(adminv1.ListDeadLettersResponse), time.Now()
+	all := new(adminv1.ListDeadLettersResponse)
+	began := time.Now()
 	for {
 		token := all.GetNextPageToken()
 		page, err := remote.Call(s.ctx, s.Client, s.ListDeadLetters, &adminv1.ListDeadLettersRequest{PageSize: maxPage, PageToken: token})

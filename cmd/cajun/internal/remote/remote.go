@@ -141,7 +141,8 @@ func (c *Client) Host() string { return c.url.Host }
 
 // endpoint returns the URL of the console.
 func (c Config) endpoint(secure bool) (*url.URL, error) {
-	address, scheme := strings.TrimSuffix(c.Address, "/"), "http"
+	address := strings.TrimSuffix(c.Address, "/")
+	scheme := "http"
 	if secure {
 		scheme = "https"
 	}
@@ -153,7 +154,7 @@ func (c Config) endpoint(secure bool) (*url.URL, error) {
 		address = scheme + "://" + address
 	}
 	to, err := url.Parse(address)
-	if err != nil || to.Host == "" || to.Scheme != "http" && to.Scheme != "https" {
+	if err != nil || to.Host == "" || (to.Scheme != "http" && to.Scheme != "https") {
 		return nil, fmt.Errorf("%q is not the address of a console: write host:port, such as %s",
 			c.Address[strings.LastIndex(c.Address, "@")+1:], DefaultAddress)
 	}

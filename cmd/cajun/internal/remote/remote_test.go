@@ -39,8 +39,8 @@ func TestEndpoint(t *testing.T) {
 		{"a b", "", false, "write host:port"},
 	} {
 		got, err := Config{Address: tt.address, Token: tt.token}.endpoint(tt.tls)
-		if err != nil && strings.HasPrefix(tt.want, "http") || err != nil && !strings.Contains(err.Error(), tt.want) ||
-			err == nil && got.String() != tt.want {
+		if (err != nil && strings.HasPrefix(tt.want, "http")) || (err != nil && !strings.Contains(err.Error(), tt.want)) ||
+			(err == nil && got.String() != tt.want) {
 			t.Errorf("%+v: %v, %v", tt, got, err)
 		}
 	}
@@ -80,7 +80,8 @@ func TestTLS(t *testing.T) {
 		t.Cleanup(s.Close)
 		return s
 	}
-	secure, mutual := start(tls.NoClientCert), start(tls.RequireAnyClientCert)
+	secure := start(tls.NoClientCert)
+	mutual := start(tls.RequireAnyClientCert)
 	plain := httptest.NewServer(adminfake.New().Handler())
 	defer plain.Close()
 	authority := write(t, "CERTIFICATE", secure.Certificate().Raw)
@@ -102,7 +103,7 @@ func TestTLS(t *testing.T) {
 		"key is missing":    {Config{Address: address(secure), Certificate: authority}, "set both --cert and --key"},
 	} {
 		err := call(t, tt.config)
-		if (err == nil) != (tt.want == "") || err != nil && !strings.Contains(err.Error(), tt.want) {
+		if (err == nil) != (tt.want == "") || (err != nil && !strings.Contains(err.Error(), tt.want)) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -164,7 +165,8 @@ func answer(status int, body string) http.HandlerFunc {
 }
 
 func TestToken(t *testing.T) {
-	api, got := adminfake.New().Handler(), make(chan string, 1)
+	api := adminfake.New().Handler()
+	got := make(chan string, 1)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		got <- r.Header.Get("Authorization")
 		api.ServeHTTP(w, r)

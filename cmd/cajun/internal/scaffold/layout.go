@@ -60,7 +60,9 @@ func newLayout(plan Plan, module gocmd.Module) (layout, error) {
 		return layout{}, fmt.Errorf("nothing was written, because init cannot fit an actor to the settings for buf:\n  %w", err)
 	}
 	if fit != nil {
-		l.Fit, l.Folder, l.program = *fit, false, "cmd/counter"
+		l.Fit = *fit
+		l.Folder = false
+		l.program = "cmd/counter"
 		if !module.HasTool(commandTool) {
 			l.Command = "cajun"
 		}

@@ -250,7 +250,8 @@ func TestVersion(t *testing.T) {
 func TestGoIsFormatted(t *testing.T) {
 	layouts := []layout{standardLayout("example.com/m", Postgres), standardLayout("example.com/m", Etcd)}
 	for _, l := range layouts {
-		l.Folder, l.Opaque = false, true
+		l.Folder = false
+		l.Opaque = true
 		layouts = append(layouts, l)
 	}
 	for _, l := range layouts {

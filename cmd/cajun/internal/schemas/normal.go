@@ -92,7 +92,8 @@ func asEdition2023(source []byte) []byte {
 	source = bytes.Clone(source)
 	source[edition[2]] = '3'
 	for _, match := range newKeyword.FindAllSubmatchIndex(source, -1) {
-		start, end := max(match[2], match[4]), max(match[3], match[5])
+		start := max(match[2], match[4])
+		end := max(match[3], match[5])
 		copy(source[start:end], strings.Repeat(" ", end-start))
 	}
 	return source
@@ -116,7 +117,8 @@ func parse(name string, source []byte) (parser.Result, error) {
 			return
 		}
 
-		options, kept := m.Mutable(field).List(), 0
+		options := m.Mutable(field).List()
+		kept := 0
 		for i := range options.Len() {
 			option := options.Get(i).Message().Interface().(*descriptorpb.UninterpretedOption)
 			if !slices.ContainsFunc(option.GetName(), namesIrrelevant) {

@@ -96,7 +96,8 @@ func (r *reader) indexOwnCode() []string {
 
 // addGenerated adds a file for which the project has generated code, if it has actors.
 func (r *reader) addGenerated(ctx context.Context, name string) {
-	messages, actors := r.index.messages[name], r.index.actors[name]
+	messages := r.index.messages[name]
+	actors := r.index.actors[name]
 	if actors == nil && !HasActors(descriptorIn(messages.text)) {
 		return
 	}
@@ -156,7 +157,8 @@ func (r *reader) findCode(ctx context.Context, f, importer *File) {
 
 	f.generated = descriptorIn(c.text)
 	if f.generated != nil {
-		f.code, f.Code = c, c.path
+		f.code = c
+		f.Code = c.path
 	}
 }
 

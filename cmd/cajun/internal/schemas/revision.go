@@ -210,7 +210,7 @@ func (s *Set) checkGaps(gaps []gittree.Gap, top string, other *Set) {
 // because it overlaps each submodule.
 func (t *Tree) hasSchemasIn(folder string) bool {
 	overlaps := func(named string) bool {
-		return gittree.Contains(folder, named) || gittree.Contains(named, folder) && !gittree.Contains(named, t.Module)
+		return gittree.Contains(folder, named) || (gittree.Contains(named, folder) && !gittree.Contains(named, t.Module))
 	}
 	return gittree.Contains(folder, t.Module) || slices.ContainsFunc(slices.Concat(inputs(t.Settings), outputs(t.Settings)), overlaps)
 }

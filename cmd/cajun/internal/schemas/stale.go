@@ -22,7 +22,8 @@ func (f *File) Stale() string {
 
 // differences returns the result of Stale. It takes both descriptors apart.
 func differences(now, before *descriptorpb.FileDescriptorProto) string {
-	declared, generated := map[string]proto.Message{}, map[string]proto.Message{}
+	declared := map[string]proto.Message{}
+	generated := map[string]proto.Message{}
 	declarations(now.ProtoReflect(), "", declared)
 	declarations(before.ProtoReflect(), "", generated)
 	var lacks, has, other []string

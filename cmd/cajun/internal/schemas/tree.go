@@ -202,7 +202,7 @@ func (t *Tree) files(root string, enters func(dir string) bool, suffix string) (
 		entries, _ := os.ReadDir(dir)
 		for _, entry := range entries {
 			name := filepath.Join(dir, entry.Name())
-			if entry.IsDir() || entry.Type() == fs.ModeSymlink && t.isLinkedFolder(name) {
+			if entry.IsDir() || (entry.Type() == fs.ModeSymlink && t.isLinkedFolder(name)) {
 				if !IsHidden(entry.Name()) && enters(name) {
 					visit(name, around)
 				}

@@ -206,11 +206,14 @@ func etcdConfig(address string) (clientv3.Config, error) {
 		if err1 != nil || err2 != nil {
 			return cfg, errors.New("the user or the password in the address of etcd is not escaped as in a URL")
 		}
-		cfg.Username, cfg.Password = name, secret
+		cfg.Username = name
+		cfg.Password = secret
 		rest = rest[at+1:]
 	}
 	scheme := "http://"
-	authority, certificate, key := query.Get("cacert"), query.Get("cert"), query.Get("key")
+	authority := query.Get("cacert")
+	certificate := query.Get("cert")
+	key := query.Get("key")
 	if authority+certificate+key != "" || query.Get("tls") == "true" {
 		scheme = "https://"
 		if cfg.TLS, err = remote.ClientTLS(authority, certificate, key); err != nil {

@@ -41,7 +41,8 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 		for i := 0; i < len(rows) && err == nil; i++ {
 			rows[i].Value, _, err = format1.Convert(rows[i])
 		}
-		if headers = append(headers, found...); err != nil {
+		headers = append(headers, found...)
+		if err != nil {
 			return err
 		}
 		return do(state.RecordRows, rows)
@@ -58,7 +59,7 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 		}
 	}
 	for i := 0; i < len(headers) && err == nil; i++ {
-		if h := headers[i]; len(h.Gaps) == 0 || !h.IsStaged() && !slices.Contains(kept, h.ID) {
+		if h := headers[i]; len(h.Gaps) == 0 || (!h.IsStaged() && !slices.Contains(kept, h.ID)) {
 			err = eachPageOf(ctx, s, a, h, do)
 		} else if err = eachPageOf(ctx, s, a, collection.Header{ID: h.ID}, do); err == nil {
 			err = hide(h)

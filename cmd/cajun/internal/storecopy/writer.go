@@ -73,7 +73,8 @@ func (w *writer) hide(ctx context.Context, h collection.Header) error {
 		return err
 	}
 	if c, n := &w.next, len(w.next.Collections); n > 0 && c.Collections[n-1].Collection == h.ID {
-		change.Put, c.Collections = c.Collections[n-1].Put, c.Collections[:n-1]
+		change.Put = c.Collections[n-1].Put
+		c.Collections = c.Collections[:n-1]
 	}
 	w.next.Collections = append(w.next.Collections, change)
 	return nil
@@ -88,7 +89,9 @@ func (w *writer) end(ctx context.Context, a actor) error {
 	if err := w.makeRoom(ctx, sizeOf(rest)); err != nil {
 		return err
 	}
-	w.next.Record, w.next.PutIndex, w.next.Agenda = rest.Record, rest.PutIndex, rest.Agenda
+	w.next.Record = rest.Record
+	w.next.PutIndex = rest.PutIndex
+	w.next.Agenda = rest.Agenda
 	return w.add(ctx)
 }
 
@@ -123,6 +126,7 @@ func (w *writer) flush(ctx context.Context) error {
 		return nil
 	}
 	err := w.to.Commit(ctx, w.group)
-	w.group, w.groupSize = nil, size{}
+	w.group = nil
+	w.groupSize = size{}
 	return err
 }

@@ -130,7 +130,8 @@ func (c *counters) copy(from, to string) {
 		c.Cleanup(func() { s.Close() })
 		return s
 	}
-	source, target := open(from, true), open(to, false)
+	source := open(from, true)
+	target := open(to, false)
 	ignore := func(string, storecopy.Sum) {}
 	if sum, err := storecopy.Cluster(c.Context(), source, target, c.cluster, nil, ignore); err != nil || sum.Actors < 50 {
 		c.Fatalf("copied %+v: %v", sum, err)

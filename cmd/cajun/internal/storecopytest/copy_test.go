@@ -44,9 +44,11 @@ func fill(t *testing.T, s state.Store) {
 			if i%3 == 0 {
 				c.Agenda = &state.Agenda{Due: int64(i), Dead: 1}
 			}
-			rows, size := i%5, 100
+			rows := i % 5
+			size := 100
 			if i == 300 { // more rows and bytes than one commit takes
-				rows, size = 300, 9000
+				rows = 300
+				size = 9000
 			}
 			for r := range rows {
 				c.Put = append(c.Put, state.Row{Name: fmt.Sprintf("%03d", r), Value: make([]byte, size)})
@@ -79,7 +81,8 @@ func sumOf(t *testing.T, s state.Store) storecopy.Sum {
 }
 
 func TestState(t *testing.T) {
-	from, to := memstate.New(), memstate.New()
+	from := memstate.New()
+	to := memstate.New()
 	fill(t, from)
 	read, err := storecopy.State(t.Context(), from, to, nil)
 	if err != nil {
@@ -143,7 +146,8 @@ func TestRunningCluster(t *testing.T) {
 }
 
 func TestMetadata(t *testing.T) {
-	from, to := memmeta.New(), memmeta.New()
+	from := memmeta.New()
+	to := memmeta.New()
 	t.Cleanup(func() { from.Close(); to.Close() })
 	space, err := metadata.NewSpace("shop")
 	if err != nil {
@@ -209,7 +213,8 @@ func TestAwaitStopped(t *testing.T) {
 
 // TestNodeRefusesIncompleteCopy starts a node on a copy that lacks its last step. The node would serve the missing actors as new ones.
 func TestNodeRefusesIncompleteCopy(t *testing.T) {
-	from, to := memstate.New(), memstate.New()
+	from := memstate.New()
+	to := memstate.New()
 	if err := from.Seal(t.Context(), []state.Seal{{Shard: state.Shard{Kind: "a"}, Fence: state.Fence{Epoch: 1, Session: "s"}}})[0]; err != nil {
 		t.Fatal(err)
 	}

@@ -44,7 +44,8 @@ func TestBackup(t *testing.T) {
 	if len(blocks) != 3 {
 		t.Fatalf("docs/backup.md has %d blocks of commands in this section, want 3", len(blocks))
 	}
-	tools, work := t.TempDir(), t.TempDir()
+	tools := t.TempDir()
+	work := t.TempDir()
 	if out, err := exec.Command("go", "build", "-o", filepath.Join(tools, "cajun"), "../..").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}

@@ -96,7 +96,8 @@ func TestExportMigratesNothing(t *testing.T) {
 	const describe = `select string_agg(name || value::text, ' ' order by name) || ' ' || (select count(*) from pg_tables where schemaname = 'cajun') from cajun.meta`
 	query(`update cajun.meta set value = '6' where name = 'additions' returning name`)
 	before := query(describe)
-	if exported(t, "50 actors", "Counter", "--from", postgres); query(describe) != before {
+	exported(t, "50 actors", "Counter", "--from", postgres)
+	if query(describe) != before {
 		t.Errorf("the schema had %s, and has %s", before, query(describe))
 	}
 	query(`update cajun.meta set value = '2' where name = 'version' returning name`)

@@ -48,7 +48,8 @@ func TestFolder(t *testing.T) {
 			t.Fatalf("the error of the start is %v, want %q", err, want)
 		}
 	}
-	folder, database := cajunlocal.With("data"), cajun.Options(cajunlocal.RequireCopied("data"), cajunpg.With(postgres))
+	folder := cajunlocal.With("data")
+	database := cajun.Options(cajunlocal.RequireCopied("data"), cajunpg.With(postgres))
 	toDatabase := []string{"state", "copy", "--from", "data", "--to", postgres}
 
 	stop := c.start(folder, 1)

@@ -132,7 +132,8 @@ func (b *billing) fill() map[string]uint64 {
 	pgtest.Until(b, "all messages are handled, and all processes wait", func() bool {
 		for _, key := range invoiceKeys() {
 			a, err := b.node.Runtime().Admin().GetActor(b.Context(), &adminv1.GetActorRequest{Kind: beforev1cajun.InvoiceKind, Key: key})
-			if b.check(err); len(a.GetSent())+len(a.GetReceived()) > 0 || a.GetProcesses()[0].GetStatus() != adminv1.Process_STATUS_WAITING {
+			b.check(err)
+			if len(a.GetSent())+len(a.GetReceived()) > 0 || a.GetProcesses()[0].GetStatus() != adminv1.Process_STATUS_WAITING {
 				return false
 			}
 		}
@@ -143,7 +144,8 @@ func (b *billing) fill() map[string]uint64 {
 
 // checkAdopted checks that the invoices have everything from fill, and continue their work.
 func (b *billing) checkAdopted(epochs map[string]uint64) {
-	ctx, keys := b.Context(), invoiceKeys()
+	ctx := b.Context()
+	keys := invoiceKeys()
 	home, err := b.node.Home("tenant", "acme").Show(ctx)
 	b.check(err)
 	if k := home.GetKinds()[0]; k.GetActors() != 6 || k.GetWithRows() != 6 || k.GetWithHistory() != 6 || k.GetTimers() != 6 ||
@@ -152,7 +154,8 @@ func (b *billing) checkAdopted(epochs map[string]uint64) {
 	}
 	found := 0
 	for s, err := range tenantsv1cajun.InvoicesByCents(b.node).Is(111).States(ctx) {
-		if b.check(err); s.State.GetNumber() == s.Pid.Key() {
+		b.check(err)
+		if s.State.GetNumber() == s.Pid.Key() {
 			found++
 		}
 	}
@@ -283,7 +286,8 @@ func TestAdoptionRefuses(t *testing.T) {
 				if test.paused {
 					source = cajun.Options(source, cajun.WithPause())
 				}
-				if b.start(source, b.HostBefore(), tenants.Visitors()); test.prepare != nil {
+				b.start(source, b.HostBefore(), tenants.Visitors())
+				if test.prepare != nil {
 					test.prepare(b, from)
 				}
 				b.check(b.node.Close())

@@ -31,7 +31,8 @@ func succeeds(t *testing.T, args ...string) {
 
 func TestCommandsTakeTheAddressesOfNodes(t *testing.T) {
 	through := pgtest.NewPooler(t)
-	direct, pooled := pgtest.Config(t, "").ConnConfig, pgtest.Config(t, "")
+	direct := pgtest.Config(t, "").ConnConfig
+	pooled := pgtest.Config(t, "")
 	through(pooled)
 	schema := pgtest.Schema(t)
 	newCounters(t, "").run(cajunpg.With(pgtest.Server(t), cajunpg.WithSchema(schema)), 1)

@@ -31,7 +31,8 @@ func TestQueues(t *testing.T) {
 				thorough.Only(t, "a database takes long")
 			}
 			from, to := databases(t)
-			b, p := &billing{T: t}, new(queues.Program)
+			b := &billing{T: t}
+			p := new(queues.Program)
 			start := func(url, home string) func(context.Context, *queuesv1.Job) error {
 				kind := &cajun.Kind{Name: name, Home: home, Shards: 4, Delivery: guarantee.ExactlyOnce}
 				strict := cajun.NewOneWay[*queuesv1.Job](kind, "Strict", cajun.MethodOptions{Queue: &cajun.QueueOptions{StrictOrder: true}})
@@ -90,7 +91,8 @@ func TestQueues(t *testing.T) {
 
 // checkTablesBesideBacklog reads the state of an actor with a backlog from its view, and as CSV.
 func (b *billing) checkTablesBesideBacklog(url string) {
-	ctx, worker := b.Context(), queuesv1cajun.NewWorkerPid(b.node, "w")
+	ctx := b.Context()
+	worker := queuesv1cajun.NewWorkerPid(b.node, "w")
 	b.check(errors.Join(cajun.QueueOf(worker.Rated).Pause(ctx), worker.Plain(ctx, &queuesv1.Job{Number: 7})))
 	for range 100 {
 		b.check(worker.Rated(ctx, new(queuesv1.Job)))
@@ -102,11 +104,13 @@ func (b *billing) checkTablesBesideBacklog(url string) {
 	})
 	admin := b.node.Runtime().Admin()
 	table, err := admin.ReadTable(ctx, &adminv1.ReadTableRequest{Kind: queuesv1cajun.WorkerKind, Csv: true})
-	if b.check(err); table.GetTotal() != 1 || !strings.Contains(table.GetCsv(), "7") {
+	b.check(err)
+	if table.GetTotal() != 1 || !strings.Contains(table.GetCsv(), "7") {
 		b.Errorf("the table is %v", table)
 	}
 	actor, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"})
-	if b.check(err); len(actor.GetCollections()) > 0 {
+	b.check(err)
+	if len(actor.GetCollections()) > 0 {
 		b.Errorf("the actor has the collections %v", actor.GetCollections())
 	}
 }

@@ -45,7 +45,8 @@ func (c *counters) chat(store cajun.Option, runs int64) {
 
 // TestGuard checks what makes the copy of v0.3.0 fail: it decodes the records of all kinds outside of "cajun.state.".
 func TestGuard(t *testing.T) {
-	c, store := newCounters(t, ""), memstate.New()
+	c := newCounters(t, "")
+	store := memstate.New()
 	stores := cajun.Options(cajun.WithMetadata(memmeta.New()), cajun.WithState(store))
 	unreadable := func() (n int) {
 		fences, err := store.Fences(t.Context(), state.Shard{}, 10_000)
@@ -63,10 +64,12 @@ func TestGuard(t *testing.T) {
 		}
 		return n
 	}
-	if c.run(stores, 1); unreadable() != 0 {
+	c.run(stores, 1)
+	if unreadable() != 0 {
 		t.Error("a program without collections has written the guard")
 	}
-	if c.chat(stores, 1); unreadable() != 1 {
+	c.chat(stores, 1)
+	if unreadable() != 1 {
 		t.Error("a program with collections has not written the guard")
 	}
 }

@@ -45,7 +45,8 @@ type fan struct {
 }
 
 func (f fan) Hear(ctx context.Context, s *crowdv1.Song) error {
-	if f.state.Heard = append(f.state.Heard, s.GetNumber()); f.hangs && f.self.Key() == "0" {
+	f.state.Heard = append(f.state.Heard, s.GetNumber())
+	if f.hangs && f.self.Key() == "0" {
 		<-ctx.Done()
 	}
 	return ctx.Err()

@@ -73,7 +73,8 @@ func TestGeneratedCodeInCluster(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
 	for i := range 3 {
-		node, times := cluster.Node(i), int64(i+1)
+		node := cluster.Node(i)
+		times := int64(i + 1)
 
 		deposit, err := bankv1cajun.NewAccountPid(node, "alice").Deposit(ctx, &bankv1.DepositRequest{Cents: 5})
 		if err != nil || deposit.GetCents() != 5*times {

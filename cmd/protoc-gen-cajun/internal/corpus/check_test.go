@@ -89,7 +89,7 @@ func newCompiler() (*compiler, error) {
 func (c *compiler) compile(sources map[string]string, opaque, thorough bool) error {
 	b := &build{compiler: c, ours: make(map[string]bool), thorough: thorough, fset: token.NewFileSet(), files: make(map[string][]*ast.File), done: make(map[string]*types.Package)}
 	for name, source := range sources {
-		if strings.Contains(source, "\n//go:build !protoopaque\n") && opaque || strings.HasSuffix(name, "_protoopaque.pb.go") && !opaque {
+		if (strings.Contains(source, "\n//go:build !protoopaque\n") && opaque) || (strings.HasSuffix(name, "_protoopaque.pb.go") && !opaque) {
 			continue
 		}
 		file, err := parser.ParseFile(b.fset, name, source, parser.SkipObjectResolution)

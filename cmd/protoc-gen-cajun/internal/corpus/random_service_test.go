@@ -65,7 +65,7 @@ func (s *schema) method(f *descriptorpb.FileDescriptorProto, service *descriptor
 	if s.oneIn(6) {
 		method.Options.Deprecated = proto.Bool(true)
 	}
-	if s.oneIn(6) && !proto.HasExtension(method.Options, cajunv1.E_Method) || s.oneIn(100) {
+	if (s.oneIn(6) && !proto.HasExtension(method.Options, cajunv1.E_Method)) || s.oneIn(100) {
 		method.Options.IdempotencyLevel = descriptorpb.MethodOptions_NO_SIDE_EFFECTS.Enum()
 	}
 	service.Method = append(service.Method, method)
@@ -111,7 +111,7 @@ func (s *schema) options() *cajunv1.Method {
 			options.Delivery = cajunv1.Delivery_DELIVERY_UNSPECIFIED
 		}
 	}
-	if options.Delivery > cajunv1.Delivery_DELIVERY_AT_MOST_ONCE && s.oneIn(4) || s.oneIn(50) {
+	if (options.Delivery > cajunv1.Delivery_DELIVERY_AT_MOST_ONCE && s.oneIn(4)) || s.oneIn(50) {
 		options.Retry = &cajunv1.Retry{MaxBackoff: s.duration(), MaxAttempts: uint32(s.choose(4))}
 		if s.oneIn(5) {
 			options.Retry.InitialBackoff = s.duration()

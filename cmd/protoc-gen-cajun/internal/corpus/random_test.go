@@ -228,7 +228,7 @@ func (s *schema) field(f *descriptorpb.FileDescriptorProto, m *descriptorpb.Desc
 		field.DefaultValue = proto.String("x")
 	}
 	fits := field.OneofIndex == nil && number == 1 && field.GetType() == descriptorpb.FieldDescriptorProto_TYPE_STRING
-	if fits && s.oneIn(2) || s.oneIn(100) {
+	if (fits && s.oneIn(2)) || s.oneIn(100) {
 		field.Options = new(descriptorpb.FieldOptions)
 		proto.SetExtension(field.Options, cajunv1.E_Key, true)
 	}

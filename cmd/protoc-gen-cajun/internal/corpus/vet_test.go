@@ -24,7 +24,8 @@ func TestVet(t *testing.T) {
 		if test.refused != nil || test.hidden {
 			continue
 		}
-		files, parameter := sources(t, test.name), test.parameter+",module="+module
+		files := sources(t, test.name)
+		parameter := test.parameter + ",module=" + module
 		all, err := messages(request(set, parameter, files))
 		if err != nil && strings.Contains(err.Error(), "generated file does not match prefix") {
 			continue // the import path is outside of the module

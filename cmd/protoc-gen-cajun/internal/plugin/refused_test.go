@@ -52,7 +52,8 @@ func TestRefused(t *testing.T) {
 // TestRefusedTogether checks that one run reports the problems of all files.
 func TestRefusedTogether(t *testing.T) {
 	got := run(t, descriptors(t), DefaultPackageSuffix, "refused/go_names.proto", "refused/counts.proto", "golden/bank/v1/bank.proto").GetError()
-	counts, names := strings.Index(got, "refused/counts.proto:"), strings.Index(got, "refused/go_names.proto:")
+	counts := strings.Index(got, "refused/counts.proto:")
+	names := strings.Index(got, "refused/go_names.proto:")
 	if counts < 0 || names < counts {
 		t.Errorf("want the problems of both files, in their order; got\n%s", got)
 	}

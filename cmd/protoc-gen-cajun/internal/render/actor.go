@@ -82,7 +82,8 @@ func errorHandling(a *schema.Actor) string {
 
 // host writes the function that returns the option to host the actor.
 func (w writer) host() {
-	a, param := w.actor, w.typeParam()
+	a := w.actor
+	param := w.typeParam()
 	text := w.names.Host() + " returns the option for a node that hosts " + a.GoName + " actors. " +
 		"The runtime calls " + localSpawn + " each time it loads an actor into memory. "
 	results := jen.Params(jen.Id(param), jen.Error())
@@ -104,7 +105,8 @@ func (w writer) host() {
 	comment(w.Group, wrap(text),
 		example("node, err := cajun.Start(ctx, "+w.file.Package.Name+"."+w.names.Host()+"("+arguments+"), ...)"),
 		w.alsoDeprecated())
-	handlers, params := w.names.Interface(), []jen.Code{jen.Id(localSpawn).Add(spawn.Add(results))}
+	handlers := w.names.Interface()
+	params := []jen.Code{jen.Id(localSpawn).Add(spawn.Add(results))}
 	if a.HasProcesses() {
 		handlers = w.names.Handlers()
 		params = append(params, jen.Id(localProcesses).Id(w.names.Processes()).Types(jen.Id(param)))
@@ -150,7 +152,8 @@ func (w writer) typeParam(used ...string) string {
 
 // pid writes the type that holds the actor's address and has its methods.
 func (w writer) pid() {
-	a, pid := w.actor, w.names.Pid()
+	a := w.actor
+	pid := w.names.Pid()
 	embedded := jen.Qual(cajunPath, "Pid")
 	field := "Pid"
 	if slices.ContainsFunc(a.Methods, func(m *schema.Method) bool { return m.GoName == "Pid" }) {
@@ -200,7 +203,8 @@ func (w writer) exampleCall() []string {
 
 // unimplemented writes the type that a user's type embeds while it lacks methods.
 func (w writer) unimplemented() {
-	a, name := w.actor, w.names.Unimplemented()
+	a := w.actor
+	name := w.names.Unimplemented()
 	comment(w.Group, wrap(name+" returns an error with the code unimplemented from every method. "+
 		"Embed it to satisfy ["+w.names.Interface()+"] before all methods are written, and when the service gets new "+
 		"methods."),
@@ -225,7 +229,8 @@ func (w writer) alsoDeprecated() []string {
 // signature returns the parameters and the results of a method. The parameters have names if named
 // is true.
 func signature(m *schema.Method, named bool) *jen.Statement {
-	ctx, req := jen.Qual("context", "Context"), pointer(m.Request)
+	ctx := jen.Qual("context", "Context")
+	req := pointer(m.Request)
 	if named {
 		ctx, req = jen.Id(localCtx).Add(ctx), jen.Id(localReq).Add(req)
 	}

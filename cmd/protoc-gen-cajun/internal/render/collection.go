@@ -12,7 +12,8 @@ func (w writer) collections() {
 	if a.Rows == nil {
 		return
 	}
-	name, constructor := w.names.Collections(), w.names.NewCollections()
+	name := w.names.Collections()
+	constructor := w.names.NewCollections()
 	comment(w.Group, wrap(name+" has the collections of one "+a.GoName+". Only its handlers can use them."), w.alsoDeprecated())
 	var fields []field
 	w.Type().Id(name).StructFunc(func(g *jen.Group) {

@@ -67,10 +67,13 @@ func (w writer) one() string { return strings.ToLower(w.actor.GoName[:1]) + w.ac
 
 // query writes the function that returns a query of the index with this number.
 func (w writer) query(number int, x *schema.Index) {
-	name, last := w.names.Query(x.GoName()), x.Columns[len(x.Columns)-1]
+	name := w.names.Query(x.GoName())
+	last := x.Columns[len(x.Columns)-1]
 	fields := strings.Split(x.Fields, ", ")
-	equal, order := fields[:len(fields)-1], fields[len(fields)-1]
-	text, args := name+" finds "+w.actor.GoName+" actors by the field "+order+" of their state", "node"
+	equal := fields[:len(fields)-1]
+	order := fields[len(fields)-1]
+	text := name + " finds " + w.actor.GoName + " actors by the field " + order + " of their state"
+	args := "node"
 	if x.Name == state.HomeColumn || x.Name == state.UniqueMark+state.HomeColumn {
 		text = name + " finds " + w.actor.GoName + " actors by their home"
 	}
@@ -88,9 +91,11 @@ func (w writer) query(number int, x *schema.Index) {
 		params = append(params, jen.Id(param).Add(valueType(x.Columns[i].Type)))
 		passed = append(passed, jen.Id(param))
 	}
-	result, types := "StateQuery", []jen.Code{valueType(last.Type), w.stateType()}
+	result := "StateQuery"
+	types := []jen.Code{valueType(last.Type), w.stateType()}
 	if w.file.Signatures == schema.V02 {
-		result, types = "Query", types[:1]
+		result = "Query"
+		types = types[:1]
 	}
 	w.Func().Id(name).Params(params...).
 		Qual(cajunPath, result).Types(append([]jen.Code{jen.Id(w.names.Pid())}, types...)...).

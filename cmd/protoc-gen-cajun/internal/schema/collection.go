@@ -16,7 +16,8 @@ const history = "history"
 
 // collections returns the message with the collections of an actor, or nil, and its fields.
 func (p *protoFiles) collections(in where, options *cajunv1.Actor) (*Message, []Collection) {
-	at, name := in.at("rows"), options.GetRows()
+	at := in.at("rows")
+	name := options.GetRows()
 	m := p.named(at, name, "Rows")
 	switch {
 	case m == nil:
@@ -100,10 +101,14 @@ func (p *protoFiles) filesOfRows(rows *protogen.Message) (used []*protogen.File)
 // refuseUnusedCollections refuses the option (cajun.v1.rows) in states and rows, and on other fields that belong to an actor and are
 // no collections. A message in a file without actors can have the collections of an actor in another folder.
 func refuseUnusedCollections(protos *protoFiles, found *Problems) {
-	used, stored, suspects := make(messageSet), make(messageSet), make(messageSet)
+	used := make(messageSet)
+	stored := make(messageSet)
+	suspects := make(messageSet)
 	protos.eachActor(func(file *protogen.File, service *protogen.Service) {
-		state, rows := protos.messages[protoreflect.FullName(actorOptions(service).GetState())], protos.rowsOf(service)
-		if used[rows] = true; state != rows { // otherwise the actor's option is already reported
+		state := protos.messages[protoreflect.FullName(actorOptions(service).GetState())]
+		rows := protos.rowsOf(service)
+		used[rows] = true
+		if state != rows { // otherwise the actor's option is already reported
 			stored.add(state)
 		}
 		if rows != nil {

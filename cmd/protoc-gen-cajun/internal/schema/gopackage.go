@@ -101,7 +101,8 @@ func (c packageCheck) checkSuffixed() {
 // checkPlace refuses files whose code would be outside of the module that the plugin's option
 // module names. For such files protogen reports only the name of the Go file.
 func (c packageCheck) checkPlace() {
-	module, importPath := parameter(c.protos.gen.Request, "module"), string(c.file.GoImportPath)
+	module := parameter(c.protos.gen.Request, "module")
+	importPath := string(c.file.GoImportPath)
 	if module != "" && importPath != module && !strings.HasPrefix(importPath, module+"/") {
 		c.refuse(
 			"its Go package %q is not in the module %q, which the plugin's option module names: write one such as %q, or "+
@@ -156,12 +157,15 @@ func (c packageCheck) checkFolder() {
 // checkMessages refuses the Go package of a file with messages if its name or path is not valid. It
 // also refuses a package that the package of the actors cannot import.
 func (c packageCheck) checkMessages(file *protogen.File) {
-	importPath, name := string(file.GoImportPath), string(file.GoPackageName)
+	importPath := string(file.GoImportPath)
+	name := string(file.GoPackageName)
 	imported := importPath != c.actors.Path
 	refuse := func(format string, args ...any) {
-		subject, at := "go_package", goPackage
+		subject := "go_package"
+		at := goPackage
 		if written, _, _ := strings.Cut(file.Proto.GetOptions().GetGoPackage(), ";"); written != importPath {
-			subject, at = "the plugin's parameter M"+file.Desc.Path(), nil
+			subject = "the plugin's parameter M" + file.Desc.Path()
+			at = nil
 		}
 		c.found.add(file.Desc, at, subject+": "+format, args...)
 	}

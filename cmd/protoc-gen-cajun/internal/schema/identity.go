@@ -117,7 +117,8 @@ func declareActor(
 	path := name(service.Location.Path)
 	self := declaration{"actor " + string(service.Desc.Name()), file, path}
 	clash := ""
-	actor, hasState := names.Actor(service.GoName), actorOptions(service).GetState() != ""
+	actor := names.Actor(service.GoName)
+	hasState := actorOptions(service).GetState() != ""
 	for _, id := range actor.All(goNames, hasState, hasProcesses, protos.rowsOf(service) != nil, indexes) {
 		if protos.signatures == V02 && id == actor.KeyQuery(indexes) {
 			continue

@@ -50,7 +50,7 @@ var reservedElement = regexp.MustCompile(`^vendor$|^(?i:con|prn|aux|nul|com[1-9]
 // checkImportPath returns the first element that makes the go command refuse the import path.
 func checkImportPath(importPath string) (fault string, ok bool) {
 	for i, element := range strings.Split(importPath, "/") {
-		if !plainElement.MatchString(element) || reservedElement.MatchString(element) || i == 0 && element[0] == '-' {
+		if !plainElement.MatchString(element) || reservedElement.MatchString(element) || (i == 0 && element[0] == '-') {
 			return element, false
 		}
 	}

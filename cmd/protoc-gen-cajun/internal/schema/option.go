@@ -168,6 +168,7 @@ func (w where) ttl(options *cajunv1.Actor) time.Duration {
 
 // malformed reports whether the fields of d contradict each other.
 func malformed(d *durationpb.Duration) bool {
-	seconds, nanos := d.GetSeconds(), time.Duration(d.GetNanos())
-	return nanos.Abs() >= time.Second || seconds > 0 && nanos < 0 || seconds < 0 && nanos > 0
+	seconds := d.GetSeconds()
+	nanos := time.Duration(d.GetNanos())
+	return nanos.Abs() >= time.Second || (seconds > 0 && nanos < 0) || (seconds < 0 && nanos > 0)
 }

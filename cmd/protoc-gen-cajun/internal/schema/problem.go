@@ -45,10 +45,12 @@ func (ps Problems) Error() string {
 func (ps *Problems) add(file protoreflect.FileDescriptor, path protoreflect.SourcePath, format string, args ...any) {
 	p := Problem{File: file.Path(), Text: fmt.Sprintf(format, args...)}
 	if loc, ok := locate(file.SourceLocations(), path); ok {
-		p.Line, p.Column = loc.StartLine+1, loc.StartColumn+1
+		p.Line = loc.StartLine + 1
+		p.Column = loc.StartColumn + 1
 	} else if file.SourceLocations().Len() > 0 {
 		// The problem concerns the whole file.
-		p.Line, p.Column = 1, 1
+		p.Line = 1
+		p.Column = 1
 	}
 	*ps = append(*ps, p)
 }

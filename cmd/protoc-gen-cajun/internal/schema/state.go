@@ -80,14 +80,16 @@ func (p *protoFiles) nearby(scope protoreflect.FullName, name string) (protorefl
 
 // similar finds an imported message with almost the same name, or none.
 func (p *protoFiles) similar(file protoreflect.FileDescriptor, name string) protoreflect.FullName {
-	best, least := protoreflect.FullName(""), 1+min(2, len(name)/4)
+	best := protoreflect.FullName("")
+	least := 1 + min(2, len(name)/4)
 	for _, full := range slices.Sorted(maps.Keys(p.messages)) {
 		m := p.messages[full].Desc
 		if m.IsMapEntry() || !sees(file, m.ParentFile()) {
 			continue
 		}
 		if d := distance(name, string(full)); d < least {
-			best, least = full, d
+			best = full
+			least = d
 		}
 	}
 	return best

@@ -45,7 +45,9 @@ func NamePackages(req *pluginpb.CodeGeneratorRequest) {
 			if !ok || own == first || !token.IsIdentifier(own) {
 				continue // protogen makes a valid name
 			}
-			importPath, name, named = renamed+first, own, true
+			importPath = renamed + first
+			name = own
+			named = true
 		} else {
 			importPath = unnamed + importPath
 		}

@@ -58,10 +58,14 @@ func New(rules *statev1.QueueRules, stored []*statev1.Runs) *Meter {
 
 // Follow gives the meter the present rules of its queue. A change ends the grant, and the attempts that have begun count for the new rate.
 func (m *Meter) Follow(rules *statev1.QueueRules) {
-	count, per := int(rules.GetRateCount()), rules.GetRatePerNanos()
+	count := int(rules.GetRateCount())
+	per := rules.GetRatePerNanos()
 	margin := min(per/int64(min(max(rules.GetAtOnce(), 1), maxShare)), int64(maxMargin))
 	if count != m.count || per != m.per || margin != m.margin {
-		m.count, m.per, m.margin, m.left = count, per, margin, 0
+		m.count = count
+		m.per = per
+		m.margin = margin
+		m.left = 0
 	}
 }
 
@@ -100,7 +104,8 @@ func (m *Meter) Granted(now int64) int {
 // Grant replaces the grant by one for some attempts that are due now, and for some of those that wait. It sets the fields of a row, which
 // must be stored before Begin. If the rate allows no attempt now, the row says when it does, and Grant returns false.
 func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bool {
-	all, free := m.counted(now), m.count
+	all := m.counted(now)
+	free := m.count
 	for _, r := range all {
 		free -= r.count
 	}
@@ -113,7 +118,8 @@ func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bo
 		row.RatedNanos, excess = nanos.Add(at+1, time.Duration(m.per)), excess-all[i].count
 	}
 	// Attempts that are granted and never begin count after a crash. So a grant grows only with the use of the one before.
-	m.left, m.used = max(0, min(free, max(due, int(min(uint64(2*m.used), waiting))))), 0
+	m.left = max(0, min(free, max(due, int(min(uint64(2*m.used), waiting)))))
+	m.used = 0
 	m.until = now + int64(m.lease)
 	if m.left > 0 {
 		all = append(all, runs{m.until + m.margin, m.left})

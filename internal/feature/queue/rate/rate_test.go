@@ -59,7 +59,8 @@ func (o *owner) step() {
 	o.now = max(o.now, o.stored.GetRatedNanos())
 	first := int64(math.MaxInt64)
 	for number, end := range o.ends {
-		if first = min(first, end); end <= o.now {
+		first = min(first, end)
+		if end <= o.now {
 			o.meter.End(number, end)
 			delete(o.ends, number)
 		}
@@ -70,12 +71,15 @@ func (o *owner) step() {
 		return
 	}
 	if o.meter.Granted(o.now) == 0 {
-		row, took := proto.CloneOf(o.stored), o.r.Int64N(o.commit+1)
+		row := proto.CloneOf(o.stored)
+		took := o.r.Int64N(o.commit + 1)
 		isOpen := o.meter.Grant(row, o.now, due, math.MaxInt32)
-		if o.now += took; o.hasCrashed() {
+		o.now += took
+		if o.hasCrashed() {
 			return
 		}
-		if o.stored = row; o.hasCrashed() || !isOpen {
+		o.stored = row
+		if o.hasCrashed() || !isOpen {
 			return
 		}
 		o.meter.Stored(time.Duration(took))
@@ -91,7 +95,8 @@ func (o *owner) step() {
 func (o *owner) work(t *testing.T, runs int) {
 	t.Helper()
 	for steps := 0; len(o.began) < runs; steps++ {
-		if o.step(); steps > 200*runs {
+		o.step()
+		if steps > 200*runs {
 			t.Fatalf("%v: only %d runs have begun", o.rules, len(o.began))
 		}
 		if len(o.stored.GetRuns()) > 2*slots+2 {
@@ -128,7 +133,8 @@ func TestCloseToTheRate(t *testing.T) {
 		t.Run(fmt.Sprint(count), func(t *testing.T) {
 			for seed := range uint64(max(1, min(30, 20_000/count))) {
 				o := newOwner(seed, count)
-				per, periods := o.rules.GetRatePerNanos(), int64(max(2, min(10, 20_000/count)))
+				per := o.rules.GetRatePerNanos()
+				periods := int64(max(2, min(10, 20_000/count)))
 				// Half of the time is enough for the runs of a period, and commits take a hundredth of it.
 				o.commit, o.run = min(per/3000, int64(5*time.Millisecond)), min(per/int64(max(count, 50)), int64(time.Second))
 				o.work(t, int(periods*int64(count))+1)
@@ -142,7 +148,8 @@ func TestCloseToTheRate(t *testing.T) {
 
 func TestNewOwnerWaitsAtMostTwoSecondsTooLong(t *testing.T) {
 	rules := &statev1.QueueRules{RateCount: 1, RatePerNanos: int64(time.Hour), AtOnce: 1}
-	row, now := new(statev1.Queue), int64(1e18)
+	row := new(statev1.Queue)
+	now := int64(1e18)
 	New(rules, nil).Grant(row, now, 1, 1)
 	if New(rules, row.GetRuns()).Grant(row, now, 1, 1) || row.GetRatedNanos() > now+int64(time.Hour+2*time.Second)+1 {
 		t.Fatalf("the next run begins after %v", time.Duration(row.GetRatedNanos()-now))
@@ -150,10 +157,11 @@ func TestNewOwnerWaitsAtMostTwoSecondsTooLong(t *testing.T) {
 }
 
 func TestPeriodWithoutEnd(t *testing.T) {
-	m, row := New(&statev1.QueueRules{RateCount: 1, RatePerNanos: math.MaxInt64}, nil), new(statev1.Queue)
+	m := New(&statev1.QueueRules{RateCount: 1, RatePerNanos: math.MaxInt64}, nil)
+	row := new(statev1.Queue)
 	for run := range uint64(2) {
 		now := int64(1e18 + run*uint64(time.Hour))
-		if began := m.Grant(row, now, 1, 1) && m.Begin(run, now); began != (run == 0) || !began && row.GetRatedNanos() < 2*now {
+		if began := m.Grant(row, now, 1, 1) && m.Begin(run, now); began != (run == 0) || (!began && row.GetRatedNanos() < 2*now) {
 			t.Fatalf("run %d has begun: %v, and the row is %v", run, began, row)
 		}
 	}

@@ -106,7 +106,8 @@ func (l *load) answered(i int) {
 func (l *load) measure() time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	longest, now := l.gap, time.Now()
+	longest := l.gap
+	now := time.Now()
 	for i, last := range l.last {
 		longest = max(longest, now.Sub(last))
 		l.last[i] = now
@@ -142,7 +143,8 @@ func TestOneBadMember(t *testing.T) {
 			var l load
 			l.start(ctx, node)
 			<-time.After(2 * time.Second)
-			bad, before := etcd.pick(c.leads), l.measure()
+			bad := etcd.pick(c.leads)
+			before := l.measure()
 			etcd.setFault(bad, c.clients, c.peers)
 			<-time.After(outage)
 			etcd.setFault(bad, none, none)

@@ -79,7 +79,8 @@ func (s *scribe) Chain(ctx context.Context, req *failpointv1.ChainRequest) (*fai
 	}
 	for i, next := range req.GetNext() {
 		rest := proto.CloneOf(req)
-		if rest.Next = nil; !req.GetSpread() {
+		rest.Next = nil
+		if !req.GetSpread() {
 			rest.Next = req.GetNext()[i+1:]
 		}
 		r, err := s.pid(next).Chain(cajun.WithLevel(ctx, guarantee.ExactlyOnce), rest)

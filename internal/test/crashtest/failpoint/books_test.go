@@ -217,7 +217,7 @@ func (b *books) checkNotes(key string, s *failpointv1.ScribeState, complain comp
 		numbers := notes.GetNumbers()
 		acknowledged, outside := b.outside[pair{key, from}]
 		for i, n := range numbers {
-			if i > 0 && n <= numbers[i-1] || !outside && n != uint64(i+1) {
+			if (i > 0 && n <= numbers[i-1]) || (!outside && n != uint64(i+1)) {
 				complain(true, nil, "%s got the notes %v of %s, which are out of order or incomplete", key, numbers, from)
 				break
 			}

@@ -55,7 +55,9 @@ func TestEveryPoint(t *testing.T) {
 				aims = append(aims, a)
 			}
 		}
-		s.Cluster, s.TTL, s.Repeats = "every", 5*time.Second, 0.02
+		s.Cluster = "every"
+		s.TTL = 5 * time.Second
+		s.Repeats = 0.02
 		failAt(t, s, append(aims, last...))
 	})
 }
@@ -128,7 +130,9 @@ func TestLongCampaign(t *testing.T) {
 func failAtRandom(t *testing.T, rnd *rand.Rand, chosen []point, kills int, s settings) {
 	const inRound = 25
 	c := startCluster(t, 3, s)
-	done, missed, calls := make(map[string]int), make(map[string]int), int64(0)
+	done := make(map[string]int)
+	missed := make(map[string]int)
+	calls := int64(0)
 	for round, total := 0, 0; total < kills && !t.Failed(); round++ {
 		var aims []aim
 		for range inRound {
@@ -143,7 +147,8 @@ func failAtRandom(t *testing.T, rnd *rand.Rand, chosen []point, kills int, s set
 		for _, w := range l.audit(auditTimeout) {
 			t.Errorf("round %d: %s", round, w)
 		}
-		if compareCopies(t, s); t.Failed() {
+		compareCopies(t, s)
+		if t.Failed() {
 			t.Logf("the failures of round %d: %v", round, d)
 		}
 		for name, n := range d.done {

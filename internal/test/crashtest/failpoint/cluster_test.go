@@ -122,10 +122,12 @@ const (
 
 // watch waits until a node has failed, or a pause has spared it. It kills the node if it does not reach its point.
 func (c *cluster) watch(n *process.Process, a aim) (isSpared bool) {
-	retarget, kill := time.NewTimer(process.Patience(retargetAfter)), time.NewTimer(process.Patience(killAfter<<c.deck.missesOf(a)))
+	retarget := time.NewTimer(process.Patience(retargetAfter))
+	kill := time.NewTimer(process.Patience(killAfter << c.deck.missesOf(a)))
 	defer retarget.Stop()
 	defer kill.Stop()
-	paused, earlier := c.deck.paused, len(n.Said())
+	paused := c.deck.paused
+	earlier := len(n.Said())
 	for {
 		_, stopped, news := n.Find("stopped ")
 		said := n.Said()[earlier:]

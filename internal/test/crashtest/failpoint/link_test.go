@@ -242,8 +242,10 @@ func (e *watchedEndpoint) take(from map[frameID]link.TaskKind, id frameID) link.
 func (e *watchedEndpoint) repeat(from string, r *link.Request) {
 	e.receiver.Receive(from, link.Frame{Request: cloned(r)})
 	e.mu.Lock()
-	late, lateFrom := e.late, e.lateFrom
-	e.late, e.lateFrom = cloned(r), from
+	late := e.late
+	lateFrom := e.lateFrom
+	e.late = cloned(r)
+	e.lateFrom = from
 	e.mu.Unlock()
 	if late != nil {
 		e.receiver.Receive(lateFrom, link.Frame{Request: late})

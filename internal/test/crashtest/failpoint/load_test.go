@@ -277,7 +277,8 @@ func (j *job) post() (*failpointv1.PostRequest, string) {
 
 // note sends a numbered note from a sender that is not a scribe.
 func (l *load) note(j *job) {
-	to, from := j.place+"-to", fmt.Sprintf("%s-outside-%d", l.prefix, j.worker)
+	to := j.place + "-to"
+	from := fmt.Sprintf("%s-outside-%d", l.prefix, j.worker)
 	number := l.number(to, from)
 	if l.once(fmt.Sprintf("note %d of %s", number, from), func(ctx context.Context, _ *cajun.Node) error {
 		// All notes of a sender leave from the same client, because only that keeps their order.
@@ -289,7 +290,8 @@ func (l *load) note(j *job) {
 
 // noteUnderKey sends a note with an idempotency key, from a sender with only this note.
 func (l *load) noteUnderKey(j *job) {
-	to, from := j.place+"-to", "outside-"+j.name
+	to := j.place + "-to"
+	from := "outside-" + j.name
 	number := l.number(to, from)
 	if l.insist(j.name, func(ctx context.Context, node *cajun.Node) error {
 		return scribeFor(node, to).Note(ctx, &failpointv1.NoteRequest{From: from, Number: number})
@@ -300,7 +302,8 @@ func (l *load) noteUnderKey(j *job) {
 
 // alarm sets a timer from outside of a handler.
 func (l *load) alarm(j *job) {
-	scribe, witness := j.place+"-alarm", j.place+"-witness"
+	scribe := j.place + "-alarm"
+	witness := j.place + "-witness"
 	l.entry(scribe, ringOf(j.name), perhaps)
 	timer := cajun.Timer{Name: j.name, After: j.random.Below(300 * time.Millisecond)}
 	if l.insist(j.name, func(ctx context.Context, from *cajun.Node) error {

@@ -138,9 +138,11 @@ func (t *trap) aroundHandlers(next cajun.Invoker) cajun.Invoker {
 func (s settings) stores(t *trap) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {
 		w := &wire{trap: t}
-		open, seal := s.openEtcd, "fences/"
+		open := s.openEtcd
+		seal := "fences/"
 		if s.Postgres != "" {
-			open, seal = s.openPostgres, "seal_v"
+			open = s.openPostgres
+			seal = "seal_v"
 		}
 		meta, records, end, err := open(ctx, cluster, w.dial)
 		if err != nil {

@@ -32,7 +32,8 @@ func (t *trap) spare() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.left > 0 && !t.hasSprung {
-		t.aim, t.left = aim{}, 0
+		t.aim = aim{}
+		t.left = 0
 		t.out.Say("spared")
 	}
 }
@@ -54,5 +55,6 @@ func (d *deck) resume() { d.isPaused, d.paused = false, make(chan struct{}) }
 func (d *deck) putBack(a aim) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.aims, d.stopping = slices.Insert(d.aims, 0, a), d.stopping && !a.stop
+	d.aims = slices.Insert(d.aims, 0, a)
+	d.stopping = d.stopping && !a.stop
 }

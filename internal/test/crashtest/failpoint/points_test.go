@@ -124,7 +124,8 @@ func newTrap(out *process.Speaker) *trap { return &trap{out: out, goOn: make(cha
 func (t *trap) set(a aim) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.aim, t.left = a, a.hit
+	t.aim = a
+	t.left = a.hit
 }
 
 // at counts a hit of a point. It kills or stops the process if this is the hit to fail at.

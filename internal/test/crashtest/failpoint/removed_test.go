@@ -194,7 +194,8 @@ type hasty struct {
 func (s *hasty) Commit(_ context.Context, commits []state.Commit) error {
 	kept := slices.Clone(commits)
 	s.mu.Lock()
-	before, done := s.last, make(chan struct{})
+	before := s.last
+	done := make(chan struct{})
 	s.last = done
 	s.mu.Unlock()
 	s.pending.Go(func() {
@@ -281,7 +282,8 @@ func (u unrelated) Receive(from string, f link.Frame) {
 	if r := f.Request; r != nil && taskOf(r) == link.TaskJoin {
 		if call, payload, err := transaction.DecodeCall(r.Payload); err == nil {
 			c := *r
-			call.Relies, call.Delta = nil, nil
+			call.Relies = nil
+			call.Delta = nil
 			c.Payload, _ = transaction.EncodeCall(call, payload)
 			f.Request = &c
 		}
@@ -295,7 +297,8 @@ type pessimist struct{ link.Receiver }
 // Receive implements link.Receiver.
 func (p pessimist) Receive(from string, f link.Frame) {
 	if r := f.Request; r != nil && isDecision(f) {
-		m, c := new(linkv1.Decision), *r
+		m := new(linkv1.Decision)
+		c := *r
 		if err := proto.Unmarshal(r.Payload, m); err == nil {
 			m.Stored = nil
 			c.Payload, _ = proto.Marshal(m)

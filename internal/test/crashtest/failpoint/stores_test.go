@@ -74,7 +74,7 @@ func (s *watchedState) Commit(ctx context.Context, commits []state.Commit) error
 	}
 	sent := s.trap.springs("commit.sent")
 	for _, p := range []string{"group", "transaction"} {
-		sent = sent || slices.Contains(purposes, p) && s.trap.springs(p+".sent")
+		sent = sent || (slices.Contains(purposes, p) && s.trap.springs(p+".sent"))
 	}
 	if sent {
 		first := slices.IndexFunc(commits, func(c state.Commit) bool { return !c.Check })
@@ -96,7 +96,10 @@ func (s *watchedState) Commit(ctx context.Context, commits []state.Commit) error
 
 // purposesOf returns the purposes of commits, as the points name them.
 func purposesOf(commits []state.Commit) (purposes []string) {
-	put, removed, several, own := make(map[string]bool), make(map[string]bool), false, 0
+	put := make(map[string]bool)
+	removed := make(map[string]bool)
+	several := false
+	own := 0
 	for _, c := range commits {
 		several = several || c.Fence.Session != commits[0].Fence.Session
 		if !c.Check && c.Fence.Session == commits[0].Fence.Session {

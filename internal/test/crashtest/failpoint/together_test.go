@@ -51,7 +51,8 @@ func (l *load) pay(j *job) {
 	const payers = 5
 	var all sync.WaitGroup
 	for i := range payers {
-		name, shop := fmt.Sprint(j.name, "-", i), j.place+"-shop"
+		name := fmt.Sprint(j.name, "-", i)
+		shop := j.place + "-shop"
 		scribes := []string{fmt.Sprint(j.place, "-payer-", i), shop}
 		request := &failpointv1.ChainRequest{Name: name, Next: scribes[1:]}
 		l.together(name, scribes)
@@ -75,7 +76,9 @@ func (j *job) trio() []string {
 // atomically calls two scribes in one transaction, in any order. Both make an entry, and the second one calls a third
 // scribe. Then the first one makes another entry. In one case of four, the transaction is given up after these calls.
 func (l *load) atomically(j *job) {
-	scribes, again, givesUp := j.trio(), j.name+"-again", j.random.IntN(4) == 0
+	scribes := j.trio()
+	again := j.name + "-again"
+	givesUp := j.random.IntN(4) == 0
 	book := func(f fate) {
 		l.entries(scribes, j.name, f)
 		l.entry(scribes[0], again, f)

@@ -110,7 +110,8 @@ func (c *client) load(ctx context.Context, r *record) {
 			now := time.Now()
 			r.Acknowledged++
 			r.Gap = max(r.Gap, now.Sub(r.last))
-			r.Node, r.last = reply.GetNode(), now
+			r.Node = reply.GetNode()
+			r.last = now
 		} else {
 			if cajun.OutcomeOf(err) == guarantee.MaybeExecuted {
 				r.Unknown++
@@ -139,7 +140,10 @@ func (c *client) view(measure bool) string {
 	for i := range c.records {
 		r := &c.records[i]
 		if measure {
-			r.Owner, r.Gap, r.last, r.Errors = r.Node, 0, now, nil
+			r.Owner = r.Node
+			r.Gap = 0
+			r.last = now
+			r.Errors = nil
 		}
 		v.Actors[i] = *r
 		v.Actors[i].Gap = max(r.Gap, now.Sub(r.last))

@@ -74,7 +74,8 @@ func newCluster(t testing.TB) *cluster {
 }
 
 func (c *cluster) startEtcd() {
-	hosts, all := make([]*host, members), make([]string, members)
+	hosts := make([]*host, members)
+	all := make([]string, members)
 	for i := range hosts {
 		hosts[i] = c.lan.host(fmt.Sprint("etcd-", i))
 		all[i] = fmt.Sprintf("etcd-%d=http://%s:2380", i, hosts[i].addr)
@@ -106,7 +107,8 @@ func (c *cluster) view(question string) (v view) {
 func (c *cluster) etcdLeader() (leader *machine, followers []*machine) {
 	c.t.Helper()
 	c.eventually("etcd has a leader", func() bool {
-		leader, followers = nil, nil
+		leader = nil
+		followers = nil
 		for _, m := range c.etcd {
 			if m.ask("leads?") == "true" {
 				leader = m
@@ -123,7 +125,8 @@ func (c *cluster) etcdLeader() (leader *machine, followers []*machine) {
 func (c *cluster) leader() (leader *machine, others []*machine) {
 	c.t.Helper()
 	c.eventually("the cluster has a leader", func() bool {
-		leader, others = nil, nil
+		leader = nil
+		others = nil
 		name := c.view("view").Leader
 		for _, m := range c.nodes {
 			if m.name == name {

@@ -44,11 +44,14 @@ func startEtcd() (*embed.Etcd, error) {
 		return nil, err
 	}
 	cfg := embed.NewConfig()
-	cfg.Name, cfg.Dir = s.Name, s.Dir
+	cfg.Name = s.Name
+	cfg.Dir = s.Dir
 	peers := []url.URL{{Scheme: "http", Host: s.Address + ":2380"}}
 	clients := []url.URL{{Scheme: "http", Host: s.Address + ":2379"}}
-	cfg.ListenPeerUrls, cfg.AdvertisePeerUrls = peers, peers
-	cfg.ListenClientUrls, cfg.AdvertiseClientUrls = clients, clients
+	cfg.ListenPeerUrls = peers
+	cfg.AdvertisePeerUrls = peers
+	cfg.ListenClientUrls = clients
+	cfg.AdvertiseClientUrls = clients
 	cfg.InitialCluster = strings.Join(s.Cluster, ",")
 	cfg.LogLevel = "fatal"
 	if s.Restarted {

@@ -91,7 +91,8 @@ func Private(t testing.TB) {
 // deletes the whole server.
 func Schema(t testing.TB) string {
 	t.Helper()
-	name, server := fmt.Sprintf("cajun_test_%d_%d", os.Getpid(), time.Now().UnixNano()), Server(t)
+	name := fmt.Sprintf("cajun_test_%d_%d", os.Getpid(), time.Now().UnixNano())
+	server := Server(t)
 	if os.Getenv(privateVariable) == "" {
 		t.Cleanup(func() { Connect(t, server).Do("drop schema if exists " + name + " cascade") })
 	}

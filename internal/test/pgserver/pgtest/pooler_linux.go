@@ -38,7 +38,8 @@ func NewPooler(t *testing.T) func(*pgxpool.Config) {
 		t.Fatal(err)
 	}
 	upstream := Config(t, "pooler").ConnConfig
-	users, settings := filepath.Join(dir, "users"), filepath.Join(dir, "pgbouncer.ini")
+	users := filepath.Join(dir, "users")
+	settings := filepath.Join(dir, "pgbouncer.ini")
 	ini := fmt.Sprintf(`[databases]
 * = host=%s port=%d
 [pgbouncer]
@@ -57,7 +58,9 @@ max_client_conn = 1000
 	}
 	var log bytes.Buffer
 	pooler := exec.Command(path, settings)
-	pooler.Dir, pooler.Stdout, pooler.Stderr = dir, &log, &log
+	pooler.Dir = dir
+	pooler.Stdout = &log
+	pooler.Stderr = &log
 	pooler.SysProcAttr = &syscall.SysProcAttr{Credential: identity, Setpgid: true}
 	if err := pooler.Start(); err != nil {
 		t.Fatal(err)
@@ -69,7 +72,11 @@ max_client_conn = 1000
 			t.Logf("pgbouncer:\n%s", log.Bytes())
 		}
 	})
-	through := func(c *pgxpool.Config) { c.ConnConfig.Host, c.ConnConfig.Port, c.ConnConfig.Fallbacks = dir, 6432, nil }
+	through := func(c *pgxpool.Config) {
+		c.ConnConfig.Host = dir
+		c.ConnConfig.Port = 6432
+		c.ConnConfig.Fallbacks = nil
+	}
 	Until(t, "pgbouncer answers", func() bool {
 		cfg := Config(t, "pooler")
 		through(cfg)

@@ -15,7 +15,8 @@ import (
 )
 
 func main() {
-	sources, answers := gob.NewDecoder(os.Stdin), gob.NewEncoder(os.Stdout)
+	sources := gob.NewDecoder(os.Stdin)
+	answers := gob.NewEncoder(os.Stdout)
 	for {
 		var source string
 		if sources.Decode(&source) != nil {

@@ -73,7 +73,7 @@ func load(module string, folders []string) (map[string]*types.Package, error) {
 	folders = slices.DeleteFunc(slices.Clone(folders), func(folder string) bool {
 		files, _ := filepath.Glob(filepath.Join(module, folder, "*.go"))
 		_, missing := os.Stat(filepath.Join(module, folder, "go.mod"))
-		return len(files) == 0 || folder != "." && missing == nil
+		return len(files) == 0 || (folder != "." && missing == nil)
 	})
 	if len(folders) == 0 {
 		return nil, nil
@@ -82,12 +82,14 @@ func load(module string, folders []string) (map[string]*types.Package, error) {
 	for _, folder := range folders {
 		cmd.Args = append(cmd.Args, "./"+folder)
 	}
-	cmd.Dir, cmd.Stderr = module, os.Stderr
+	cmd.Dir = module
+	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("go list in %s: %w", module, err)
 	}
-	files, root := make(map[string]string), ""
+	files := make(map[string]string)
+	root := ""
 	for line := range strings.Lines(string(out)) {
 		fields := strings.Split(strings.TrimSuffix(line, "\n"), "\t")
 		files[fields[0]], root = fields[1], max(root, fields[2])

@@ -113,7 +113,8 @@ func (c *comparison) compare(name string, old, now types.Type) {
 	} else if types.Comparable(old) && !types.Comparable(now) {
 		c.report(name, "old is comparable, new is not")
 	}
-	before, after := members(old), members(now)
+	before := members(old)
+	after := members(now)
 	for _, member := range slices.Sorted(maps.Keys(before)) {
 		switch b, a := before[member], after[member]; {
 		case a == nil:

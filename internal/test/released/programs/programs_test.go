@@ -117,7 +117,7 @@ protoc-gen-cajun -options third_party`)
 		if !strings.Contains(out, "signatures=v0.2") && err == nil {
 			got = nothing
 		}
-		if got != want || want != nothing && !(strings.HasPrefix(out, file+":10:") && strings.Contains(out, "signatures=v0.2")) {
+		if got != want || (want != nothing && !(strings.HasPrefix(out, file+":10:") && strings.Contains(out, "signatures=v0.2"))) {
 			t.Errorf("%s: the doctor finds %s, want %s about the option:\n%s", step, got, want, out)
 		}
 	}
@@ -158,7 +158,8 @@ protoc-gen-cajun -options third_party`)
 func withGenerators(t *testing.T) *usermodule.Folder {
 	t.Helper()
 	thorough.Only(t, "this test compiles the generators")
-	f, bin := usermodule.New(t), generators
+	f := usermodule.New(t)
+	bin := generators
 	f.Set("CHECKOUT", usermodule.Checkout(t))
 	f.Set("BIN", bin)
 	f.Run(`go -C "$CHECKOUT" build -ldflags="-s -w" -o "$BIN/" ./cmd/cajun ./cmd/protoc-gen-cajun google.golang.org/protobuf/cmd/protoc-gen-go`)

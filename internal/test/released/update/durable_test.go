@@ -28,7 +28,8 @@ import (
 func TestSwitchToDurableActor(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
-		s, old := newEtcd(t), compile(t, version, plain)
+		s := newEtcd(t)
+		old := compile(t, version, plain)
 		host := s.launch(old, "old")
 		w := &wallets{t: t, old: s.launch(old, "old client", "-client"), current: s.node(cajun.WithClientOnly())}
 		w.depositAll("before the update", guarantee.AtMostOnce)

@@ -14,10 +14,13 @@ import (
 func TestFolderAfterKills(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
-		dir, old, next := t.TempDir(), compile(t, version, alone), compile(t, present, alone)
+		dir := t.TempDir()
+		old := compile(t, version, alone)
+		next := compile(t, present, alone)
 		stored := 0
 		for _, binary := range []string{old, next, next, next, old, next} {
-			p, seen := launch(t, binary, "alone", dir), 0
+			p := launch(t, binary, "alone", dir)
+			seen := 0
 			for line := range p.lines {
 				count, err := strconv.Atoi(line)
 				if err != nil || count <= stored || count > stored+2 { // the call during the kill may be stored
@@ -27,7 +30,8 @@ func TestFolderAfterKills(t *testing.T) {
 					_ = p.cmd.Process.Kill()
 				}
 			}
-			if _ = p.cmd.Wait(); seen < 150 {
+			_ = p.cmd.Wait()
+			if seen < 150 {
 				t.Fatalf("%s has ended after %d calls", binary, seen)
 			}
 		}

@@ -41,7 +41,9 @@ func (k billers) host() cajun.Option {
 			return wrapperspb.String(fmt.Sprint(b.count.Value)), nil
 		}
 		b.count.Value++
-		number, way, exec := b.count.Value, "", cajunpg.ExecNoWait
+		number := b.count.Value
+		way := ""
+		exec := cajunpg.ExecNoWait
 		if b.self.Key() != counter {
 			reply, err := k.bill.Call(ctx, cajun.NewPid(b.self, k.kind, counter), r)
 			if err != nil {
@@ -70,7 +72,8 @@ func (k billers) ask(ctx context.Context, from cajun.Caller, key, request string
 func TestInvoicesBesideRelease(t *testing.T) { besideNewest(t, invoicesBesideRelease) }
 
 func invoicesBesideRelease(t *testing.T, released string) {
-	ctx, s := t.Context(), newPostgres(t)
+	ctx := t.Context()
+	s := newPostgres(t)
 	db := pgtest.Connect(t, s.address)
 	db.Do("create table invoices (counter text, number int, ref text unique, cents int check (cents > 0), primary key (counter, number))")
 	k := billers{kind: &cajun.Kind{Name: "probe.v1.Biller", Delivery: guarantee.ExactlyOnce}}
@@ -88,18 +91,22 @@ func invoicesBesideRelease(t *testing.T, released string) {
 		}
 		keys[way] = append(keys[way], key)
 	}
-	counters, customers := []string{keys["old/"][0], keys["new/"][0]}, append(keys["old/"][1:9], keys["new/"][1:9]...)
-	numbers, ways := make([]map[string]int, len(customers)), make([]map[string]bool, len(customers))
+	counters := []string{keys["old/"][0], keys["new/"][0]}
+	customers := append(keys["old/"][1:9], keys["new/"][1:9]...)
+	numbers := make([]map[string]int, len(customers))
+	ways := make([]map[string]bool, len(customers))
 	var all sync.WaitGroup
 	for c, customer := range customers {
 		numbers[c], ways[c] = map[string]int{}, map[string]bool{}
 		random := seed.New(seed.First(t), uint64(c))
 		all.Go(func() {
 			for i := range 40 {
-				counter, ref, cents := counters[i/10%2], fmt.Sprint(customer, "/", i), random.IntN(10)
+				counter := counters[i/10%2]
+				ref := fmt.Sprint(customer, "/", i)
+				cents := random.IntN(10)
 				inserter := []string{counter, customer}[random.IntN(2)]
 				number, way, err := k.ask(ctx, client, customer, fmt.Sprint(counter, " ", inserter, " ", ref, " ", cents))
-				if (err != nil) != (cents == 0) || err != nil && connect.CodeOf(err) != connect.CodeFailedPrecondition {
+				if (err != nil) != (cents == 0) || (err != nil && connect.CodeOf(err) != connect.CodeFailedPrecondition) {
 					t.Errorf("invoice %s with %d cents: %v", ref, cents, err)
 				} else if err == nil {
 					numbers[c][ref], ways[c][way] = number, true

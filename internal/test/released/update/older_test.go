@@ -45,7 +45,9 @@ const (
 // TestUncheckedRelease checks that this version does not start beside the release unchecked, which cannot host its kinds later.
 func TestUncheckedRelease(t *testing.T) {
 	beside(t, unchecked, func(t *testing.T) {
-		s, old, current := newEtcd(t), compile(t, unchecked, starter), compile(t, present, starter)
+		s := newEtcd(t)
+		old := compile(t, unchecked, starter)
+		current := compile(t, present, starter)
 		first := s.launch(old, "first")
 		s.refuse("node first runs v0.2.0", current)
 		first.terminate()
@@ -62,7 +64,9 @@ func TestUncheckedRelease(t *testing.T) {
 // refused.
 func TestThreeVersions(t *testing.T) {
 	beside(t, outdated, func(t *testing.T) {
-		s, old, current := newEtcd(t), compile(t, outdated, starter), compile(t, present, starter)
+		s := newEtcd(t)
+		old := compile(t, outdated, starter)
+		current := compile(t, present, starter)
 		s.launch(compile(t, released.Newest(t).Version, starter), "bridge")
 		first := s.launch(old, "first", "-client")
 		s.refuse("node first runs "+outdated, current)
@@ -79,7 +83,8 @@ func TestThreeVersions(t *testing.T) {
 // written.
 func TestKindsRefuseRelease(t *testing.T) {
 	beside(t, withoutRows, func(t *testing.T) {
-		s, old := newEtcd(t), compile(t, withoutRows, starter)
+		s := newEtcd(t)
+		old := compile(t, withoutRows, starter)
 		s.launch(old, "first").terminate()
 		recent := s.launch(compile(t, present, starter), "recent")
 		s.refuse("stop all nodes first", old, "-client")
@@ -97,7 +102,8 @@ func TestKindsRefuseRelease(t *testing.T) {
 // actors in other shards. The state store refuses it, too, if the metadata store is restored from an earlier backup.
 func TestHomesRefuseRelease(t *testing.T) {
 	beside(t, withoutRows, func(t *testing.T) {
-		s, old := newEtcd(t), compile(t, withoutRows, starter)
+		s := newEtcd(t)
+		old := compile(t, withoutRows, starter)
 		s.node(forum.Program{}.Host()).Close()
 		refused := func() {
 			t.Helper()
@@ -133,7 +139,8 @@ func (noWork) Work(*cajun.Process[shelf], *probev1.ShelfRequest) error { return 
 // It must refuse the actors that have rows, or a SendAll under way.
 func TestActorsRefuseRelease(t *testing.T) {
 	beside(t, withoutRows, func(t *testing.T) {
-		s, old := newEtcd(t), compile(t, withoutRows, starter)
+		s := newEtcd(t)
+		old := compile(t, withoutRows, starter)
 		s.node(crowdv1cajun.HostFan(func(*cajun.Self, *crowdv1.FanState) (crowdv1cajun.UnimplementedFan, error) {
 			return crowdv1cajun.UnimplementedFan{}, nil
 		})).Close() // so the message stays under way
@@ -147,7 +154,8 @@ func TestActorsRefuseRelease(t *testing.T) {
 		node.Close()
 		for key, want := range map[string]string{"rows": "data_loss", "sender": "data_loss", "new": "ok"} {
 			p := s.launch(old, "old", "-write", key)
-			if p.terminate(); p.ready != want {
+			p.terminate()
+			if p.ready != want {
 				t.Errorf("the call of %s returns %s, want %s", key, p.ready, want)
 			}
 		}
@@ -163,7 +171,8 @@ func (s stores) forgetExclusion(records state.Store, kind string) {
 	c := state.Commit{Actor: state.Actor{Shard: state.Shard{Kind: "cajun.state.v1.Kind"}, Key: "kinds"},
 		Fence: state.Fence{Epoch: 1, Session: "kinds"}, Put: []state.Row{{Name: kind, Value: record}}}
 	kinds, err := records.Load(s.t.Context(), c.Actor, c.Fence)
-	if c.Version = kinds.Version; err == nil {
+	c.Version = kinds.Version
+	if err == nil {
 		err = records.Commit(s.t.Context(), []state.Commit{c})
 	}
 	if err != nil {
@@ -193,7 +202,8 @@ func (s stores) changeKinds(changes func(metadata.Space) []metadata.Op) {
 // TestCopyWithoutRows runs "cajun state copy" of the release withoutRows. It must work until a program declares a collection, and then fail.
 func TestCopyWithoutRows(t *testing.T) {
 	beside(t, withoutRows, func(t *testing.T) {
-		s, command := newEtcd(t), compile(t, withoutRows, "cmd/cajun")
+		s := newEtcd(t)
+		command := compile(t, withoutRows, "cmd/cajun")
 		copyToNew := func() []string {
 			url := func(s stores) string { return strings.Replace(s.address, "http://", "etcd://", 1) }
 			return []string{"state", "copy", "--from", url(s), "--to", url(newEtcd(t))}

@@ -16,7 +16,8 @@ import (
 func TestOneWayCallsAtADrain(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
-		old, current := compile(t, version, notes), compile(t, present, notes)
+		old := compile(t, version, notes)
+		current := compile(t, present, notes)
 		for name, c := range map[string]struct {
 			sender, owner, next string
 			// mayLose is true if the owner is of a release that drops the calls in its mailboxes.
@@ -46,7 +47,8 @@ const queuedNotes = 20
 // drainWithNotes sends notes, drains their owner, and sends one more. It returns the numbers of those that have run, in their order.
 func drainWithNotes(t *testing.T, senderBinary, ownerBinary, nextBinary string) (ran []int) {
 	s := newEtcd(t)
-	owner, sender := s.launch(ownerBinary, "owner"), s.launch(senderBinary, "sender", "-client")
+	owner := s.launch(ownerBinary, "owner")
+	sender := s.launch(senderBinary, "sender", "-client")
 	send := func(n int) {
 		fmt.Fprintln(sender.stdin, n)
 		sender.next()

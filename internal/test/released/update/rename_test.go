@@ -21,7 +21,9 @@ import (
 func TestRenameUnderLoad(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
-		s, old, next := newPostgres(t), compile(t, version, renamer), compile(t, present, renamer)
+		s := newPostgres(t)
+		old := compile(t, version, renamer)
+		next := compile(t, present, renamer)
 		nodes := []*process{s.launch(old, "old-0"), s.launch(old, "old-1")}
 		client := s.node(cajun.WithClientOnly())
 		ctx, stop := context.WithCancel(t.Context())
@@ -43,11 +45,13 @@ func TestRenameUnderLoad(t *testing.T) {
 		for step, args := range [][]string{{"-renamed"}, {"-renamed"}, nil, nil} {
 			from := rounds[0].Load()
 			awaitTrue(t, "further calls", func() bool { return rounds[0].Load() > from+10 })
-			binary, replaced := old, nodes[step%2]
+			binary := old
+			replaced := nodes[step%2]
 			if args != nil {
 				binary = next
 			}
-			if nodes[step%2] = s.launch(binary, fmt.Sprint("node-", step), args...); step == 2 {
+			nodes[step%2] = s.launch(binary, fmt.Sprint("node-", step), args...)
+			if step == 2 {
 				_ = replaced.cmd.Process.Kill()
 			} else {
 				replaced.terminate()
@@ -73,7 +77,8 @@ func TestRenameUnderLoad(t *testing.T) {
 
 // visitTills makes the n-th round of calls. It repeats an earlier idempotency key with the other name.
 func visitTills(ctx context.Context, from *cajun.Node, caller int, n int64) error {
-	k, one := till.New(n%2 == 0), &till.Number{Value: 1}
+	k := till.New(n%2 == 0)
+	one := &till.Number{Value: 1}
 	pid := func(key string) cajun.Pid { return cajun.NewPid(from, k.Kind, fmt.Sprint(key, caller)) }
 	for _, key := range []int64{n, max(n-5, 1)} {
 		if sum, err := k.Add.Call(cajun.WithIdempotencyKey(ctx, fmt.Sprint(key)), pid("add"), one); err != nil || sum.GetValue() != key {

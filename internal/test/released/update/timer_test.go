@@ -26,7 +26,8 @@ func calendarTimers(t *testing.T, released string) {
 	current := compile(t, present, program)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	minutely, paused := bankv1cajun.NewAccountPid(client, "minutely"), bankv1cajun.NewAccountPid(client, "paused")
+	minutely := bankv1cajun.NewAccountPid(client, "minutely")
+	paused := bankv1cajun.NewAccountPid(client, "paused")
 	set := func(account bankv1cajun.AccountPid) error {
 		const everyMinute = "CRON_TZ=UTC 30-29 12-11 ? July-June Friday-Thursday"
 		return cajun.Schedule(ctx, account.AccrueInterest, &bankv1.AccrueInterestRequest{}, cajun.Timer{Name: "t", Cron: everyMinute})
@@ -54,7 +55,8 @@ func calendarTimers(t *testing.T, released string) {
 		return r.GetAccount().GetInterestReceived()
 	}
 	beforePause := calls(paused) // a minute may have begun before the pause
-	before, clock := calls(minutely), engine.PartsOf(client.Runtime()).Actors().Clock
+	before := calls(minutely)
+	clock := engine.PartsOf(client.Runtime()).Actors().Clock
 	if err := clock.AdvanceTo(ctx, clock.Now()+int64(time.Minute)); err != nil {
 		t.Fatal(err)
 	}

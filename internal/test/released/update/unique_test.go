@@ -22,10 +22,12 @@ func TestSeveralUniqueFields(t *testing.T) { besideNewest(t, severalUniqueFields
 
 func severalUniqueFields(t *testing.T, released string) {
 	type text = wrapperspb.StringValue
-	ctx, s := t.Context(), newPostgres(t)
+	ctx := t.Context()
+	s := newPostgres(t)
 	kind := &cajun.Kind{Name: "probe.v1.Shelf", Shards: 8, Delivery: guarantee.ExactlyOnce,
 		Indexes: []cajun.Index{{Name: "!1:bytes,=2:int", Fields: "email, floor"}}}
-	set, write := cajun.NewMethod[*text, *text](kind, "Set", cajun.MethodOptions{}), cajun.NewMethod[*text, *text](kind, "Write", cajun.MethodOptions{})
+	set := cajun.NewMethod[*text, *text](kind, "Set", cajun.MethodOptions{})
+	write := cajun.NewMethod[*text, *text](kind, "Write", cajun.MethodOptions{})
 	host := cajun.HostWithState(kind, func(_ *cajun.Self, p *staffv1.Person) (*staffv1.Person, error) { return p, nil },
 		cajun.Handle(set, func(p *staffv1.Person, _ context.Context, email *text) (*text, error) {
 			p.Email = email.GetValue()
@@ -35,7 +37,7 @@ func severalUniqueFields(t *testing.T, released string) {
 	want := func(m *cajun.Method[*text, *text], key, email string, isTaken bool) {
 		t.Helper()
 		_, err := m.Call(ctx, cajun.NewPid(client, kind, key), wrapperspb.String(email))
-		if (err != nil) != isTaken || isTaken && connect.CodeOf(err) != connect.CodeAlreadyExists {
+		if (err != nil) != isTaken || (isTaken && connect.CodeOf(err) != connect.CodeAlreadyExists) {
 			t.Fatalf("%s, %q: %v", key, email, err)
 		}
 	}

@@ -51,7 +51,8 @@ func (t *teller) Get(ctx context.Context, _ *livev1.Text) (*livev1.Text, error) 
 func TestWatchesDuringUpdate(t *testing.T) { besideNewest(t, watchesDuringUpdate) }
 
 func watchesDuringUpdate(t *testing.T, released string) {
-	s, current := newEtcd(t), compile(t, present, program)
+	s := newEtcd(t)
+	current := compile(t, present, program)
 	host := s.launch(released, "old")
 	node := s.node(livev1cajun.HostDraft(func(self *cajun.Self) (*teller, error) { return &teller{self: self}, nil }))
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
@@ -83,7 +84,8 @@ func watchesDuringUpdate(t *testing.T, released string) {
 	for _, next := range []string{current, released, ""} {
 		transfer()
 		polls := metricOf(t, node, "cajun_watch_polls_total")
-		if transfer(); metricOf(t, node, "cajun_watch_polls_total") != polls {
+		transfer()
+		if metricOf(t, node, "cajun_watch_polls_total") != polls {
 			t.Errorf("with %s, a result has waited for a poll", host.name)
 		}
 		if feeds := metricOf(t, node, "cajun_watch_feeds"); feeds != "2" {
@@ -100,8 +102,10 @@ func watchesDuringUpdate(t *testing.T, released string) {
 func TestGatewayWatchesDuringUpdate(t *testing.T) { besideNewest(t, gatewayWatchesDuringUpdate) }
 
 func gatewayWatchesDuringUpdate(t *testing.T, released string) {
-	s, current := newEtcd(t), compile(t, present, program)
-	old, node := s.launch(released, "old"), s.node()
+	s := newEtcd(t)
+	current := compile(t, present, program)
+	old := s.launch(released, "old")
+	node := s.node()
 	server := httptest.NewServer(gateway.NewHandler(node))
 	defer server.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), patience)

@@ -59,7 +59,9 @@ func (o CopyOf) ID() string { return hash(fmt.Sprintf("%s/%d", o.Kind, o.Number)
 func SharedByCopies(store string, all []CopyOf) string {
 	prefix := Quote(store) + "." + CopyPrefix
 	var kinds []string
-	calls, ofKind, ofCollection := "", "case when false then ''", "case when false then ''"
+	calls := ""
+	ofKind := "case when false then ''"
+	ofCollection := "case when false then ''"
 	for _, o := range all {
 		calls += fmt.Sprintf("if id = '%s' then return %s%[1]s_write(batch, tries); end if;\n  ", o.ID(), prefix)
 		if kind := bytea(string(o.Kind)); o.Number == 0 {
@@ -327,7 +329,8 @@ func (d Definition) ReadChosen(t state.Table, name string, options []string) str
 	for i, c := range columns {
 		columns[i].value = "t." + Quote(c.Name)
 	}
-	if d.from = "select "; t.Collection != nil {
+	d.from = "select "
+	if t.Collection != nil {
 		d.from += fmt.Sprintf("'%d %s'::text as %scollection, ", t.Collection.Number, t.Collection.Name, Prefix)
 	}
 	d.from += "* from " + d.store + "." + Chosen(d.ID)
@@ -372,7 +375,8 @@ func (d Definition) DeclaredIndexes(t state.Table) (all []CopyIndex) {
 		for i, path := range fields {
 			part, identity := d.indexPart(t.State, path)
 			if i == 0 && path == "home" && t.HasHomes {
-				part, identity = Quote(column.Home(t.State)), path
+				part = Quote(column.Home(t.State))
+				identity = path
 			}
 			if part == "" {
 				break
@@ -399,11 +403,14 @@ func (d Definition) indexPart(m protoreflect.MessageDescriptor, path string) (pa
 		case i == 0:
 			part, identity = Quote(inTable(fit(name))), fmt.Sprint(f.Number())
 		case isLast:
-			part, identity = "("+part+" ->> "+Literal(name)+")", identity+"."+name
+			part = "(" + part + " ->> " + Literal(name) + ")"
+			identity = identity + "." + name
 		default:
-			part, identity = part+" -> "+Literal(name), identity+"."+name
+			part = part + " -> " + Literal(name)
+			identity = identity + "." + name
 		}
-		if m = f.Message(); isLast {
+		m = f.Message()
+		if isLast {
 			break
 		}
 	}

@@ -63,11 +63,14 @@ func (g *generator) stateFunction(m protoreflect.MessageDescriptor, fields ...pr
 	for i, f := range fields {
 		results = append(results, fmt.Sprintf("out c%d %s", i+1, sqlType(f)))
 	}
-	name, body, settings := g.newName(), g.body(m, fields, "c1 := null; return;"), "set search_path = pg_catalog, pg_temp"
+	name := g.newName()
+	body := g.body(m, fields, "c1 := null; return;")
+	settings := "set search_path = pg_catalog, pg_temp"
 	if column.IsJSON(fields[0]) {
 		settings += " set extra_float_digits = 3" // otherwise the reader's setting rounds numbers in JSON
 	}
-	parameters, raw := "raw bytea", ""
+	parameters := "raw bytea"
+	raw := ""
 	if !g.ofRows {
 		parameters, raw = "stored bytea, apart bytea", fmt.Sprintf(stateBytes, function("size"), function("varint"))
 	}
@@ -90,7 +93,8 @@ func (g *generator) messageFunction(of protoreflect.FieldDescriptor) string {
 	if name, known := g.nested[m.FullName()]; known {
 		return name
 	}
-	name, fields := g.newName(), g.fields(m)
+	name := g.newName()
+	fields := g.fields(m)
 	g.nested[m.FullName()] = name
 	var declared string
 	var pairs, values []string
@@ -105,7 +109,8 @@ func (g *generator) messageFunction(of protoreflect.FieldDescriptor) string {
 	if hasTextKeys(of) {
 		pairs = append(pairs, "'escaped'", "coalesce(strpos(c1, chr(92)) > 0 and position(convert_to(c1, 'UTF8') in raw) = 0, false)")
 	}
-	returns, result := "jsonb", build("jsonb_build_object", pairs)
+	returns := "jsonb"
+	result := build("jsonb_build_object", pairs)
 	switch inner := column.Wrapped(of); {
 	case inner != nil:
 		returns, result = sqlType(inner), orDefault(inner, "c1")
@@ -132,7 +137,9 @@ func hasTextKeys(f protoreflect.FieldDescriptor) bool {
 func (g *generator) body(m protoreflect.MessageDescriptor, fields []protoreflect.FieldDescriptor, giveUp string) string {
 	var declared, loop, end strings.Builder
 	for _, f := range column.AllFields(m) {
-		n, wire, begin := slices.Index(fields, f)+1, wireOf(f), protowire.SizeTag(f.Number())
+		n := slices.Index(fields, f) + 1
+		wire := wireOf(f)
+		begin := protowire.SizeTag(f.Number())
 		next := "at := " + g.behind(wire, begin) + ";" + clearOneof(f, fields)
 		switch {
 		case n == 0:
@@ -144,7 +151,8 @@ func (g *generator) body(m protoreflect.MessageDescriptor, fields []protoreflect
 		case f.Message() != nil: // protobuf merges the parts of a message, such as the elements of a former list
 			fmt.Fprintf(&declared, "  m%d bytea;\n", n)
 			fmt.Fprintf(&loop, "    if %s then m%d := coalesce(m%[2]d, '') || %s; %s end if;\n", g.hasTag(f, wire), n, g.content(f, begin), next)
-			if fmt.Fprintf(&end, "  c%d := %s;\n", n, g.message(f, fmt.Sprint("m", n))); column.IsJSON(f) {
+			fmt.Fprintf(&end, "  c%d := %s;\n", n, g.message(f, fmt.Sprint("m", n)))
+			if column.IsJSON(f) {
 				fmt.Fprintf(&end, "  %s if used > %d then %s end if;\n", use(fmt.Sprint("c", n)), maxBytes, giveUp)
 			}
 		default:
@@ -184,7 +192,8 @@ func use(value string) string { return "used := used + coalesce(pg_column_size("
 
 // repeated returns the statements that add the values of a repeated field at the position to the list with the number n.
 func (g *generator) repeated(f protoreflect.FieldDescriptor, n int) string {
-	wire, begin := wireOf(f), protowire.SizeTag(f.Number())
+	wire := wireOf(f)
+	begin := protowire.SizeTag(f.Number())
 	add := func(begin int) string {
 		statements := fmt.Sprintf("l%d := array_append(l%[1]d, %s); at := %s;", n, asJSON(f, g.value(f, begin)), g.behind(wire, begin))
 		if f.Message() != nil || f.Enum() != nil { // a few bytes can become many names
@@ -261,7 +270,8 @@ func (g *generator) behind(wire protowire.Type, begin int) string {
 func (g *generator) value(f protoreflect.FieldDescriptor, begin int) string {
 	call := func(name, argument string) string { return function(name) + "(" + argument + ")" }
 	number := g.varint(begin)
-	signed32, unsigned32 := "("+number+"::bigint << 32 >> 32)", "("+number+" & 4294967295)"
+	signed32 := "(" + number + "::bigint << 32 >> 32)"
+	unsigned32 := "(" + number + " & 4294967295)"
 	switch f.Kind() {
 	case protoreflect.StringKind: // a text without escapes is ASCII, and needs no check
 		size := fmt.Sprintf("get_byte(raw, at + %d)", begin)

@@ -81,9 +81,11 @@ func (g *generator) hideInChange(change string, history *state.CollectionTable) 
 	text, _ := json.Marshal(p) // it has only texts
 	g.paths = Literal(string(text))
 	_, functions, _ := strings.Cut(hideFunctions, "\n\n")
-	quoted, cut := `(?:[^"\\]|\\.)*`, "…"
+	quoted := `(?:[^"\\]|\\.)*`
+	cut := "…"
 	if !g.isUTF8 { // the texts then have each backslash twice, and escapes for the bytes outside of ASCII
-		quoted, cut = `(?:[^"\\]|\\[0-7]|\\\\(?:[^\\]|\\[0-7\\]))*`, `\342\200\246`
+		quoted = `(?:[^"\\]|\\[0-7]|\\\\(?:[^\\]|\\[0-7\\]))*`
+		cut = `\342\200\246`
 	}
 	g.out.WriteString(strings.NewReplacer("{f}", function(""), "{quoted}", quoted, "{cut}", Literal(cut)).Replace(functions))
 	return function("hide_change") + "(" + change + ")", fields
@@ -98,7 +100,7 @@ func (g *generator) removedFrom(steps []step) (names []protoreflect.FullName) {
 			if s.isCollection && s.field.TextName() == name {
 				return fmt.Sprint(-s.field.Number()) == number
 			}
-			return (s.isRoot && s.field.TextName() == name || string(s.field.FullName()) == name) && fmt.Sprint(s.field.Number()) == number
+			return ((s.isRoot && s.field.TextName() == name) || string(s.field.FullName()) == name) && fmt.Sprint(s.field.Number()) == number
 		}
 		if isRemoved && !slices.ContainsFunc(steps, isPresent) {
 			names = append(names, protoreflect.FullName(name))
@@ -113,7 +115,8 @@ func (g *generator) stepsIn(roots []protoreflect.MessageDescriptor) (steps []ste
 		for _, f := range append(column.AllFields(messages[i]), column.Extensions(messages[i])...) {
 			name := fmt.Sprintf("in %s:%d", messages[i].Name(), f.Number()) // apart from the fields of the entry itself
 			s := step{f, i < len(roots), i > 0 && i < len(roots), !column.IsShown(f) || slices.Contains(g.alsoHidden, name)}
-			if steps = append(steps, s); s.isHidden {
+			steps = append(steps, s)
+			if s.isHidden {
 				g.hidden = append(g.hidden, name)
 				continue
 			}
@@ -143,17 +146,20 @@ func leadingToHidden(steps []step, removed []protoreflect.FullName) (found []ste
 }
 
 func pathsOf(all []step, history *state.CollectionTable, removed []protoreflect.FullName) paths {
-	p, steps := make(paths), leadingToHidden(all, removed)
+	p := make(paths)
+	steps := leadingToHidden(all, removed)
 	var ambiguous []string
 	add := func(s step, name string) {
-		in, to := s.field.ContainingMessage(), string(column.MessageName(s.field))
+		in := s.field.ContainingMessage()
+		to := string(column.MessageName(s.field))
 		if s.isHidden {
 			to = toHidden
 		}
 		if in.IsMapEntry() {
 			name = "*"
 		}
-		if p.add(in.FullName(), name, to); !s.isRoot {
+		p.add(in.FullName(), name, to)
+		if !s.isRoot {
 			return
 		}
 		if other := p[" "+name]; other != "" && (other != to || to == toHidden) {

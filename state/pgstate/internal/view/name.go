@@ -19,11 +19,14 @@ const maxName = 63
 func Names(kind string, c *state.CollectionTable) []string {
 	var all, plain []string
 	for part := range strings.SplitSeq(kind, ".") {
-		if all = append(all, snake(part)); !isVersion(part) {
+		all = append(all, snake(part))
+		if !isVersion(part) {
 			plain = append(plain, snake(part))
 		}
 	}
-	full, rows, unique := strings.Join(all, "_"), "", kind
+	full := strings.Join(all, "_")
+	rows := ""
+	unique := kind
 	if c != nil {
 		rows, unique = "_"+snake(c.Name), fmt.Sprintf("%s/%d", kind, c.Number)
 	}
@@ -40,7 +43,7 @@ func snake(name string) string {
 	var b strings.Builder
 	runes := []rune(name)
 	for i, r := range runes {
-		if unicode.IsUpper(r) && i > 0 && runes[i-1] != '_' && (!unicode.IsUpper(runes[i-1]) || i+1 < len(runes) && unicode.IsLower(runes[i+1])) {
+		if unicode.IsUpper(r) && i > 0 && runes[i-1] != '_' && (!unicode.IsUpper(runes[i-1]) || (i+1 < len(runes) && unicode.IsLower(runes[i+1]))) {
 			b.WriteByte('_')
 		}
 		b.WriteRune(unicode.ToLower(r))

@@ -19,7 +19,8 @@ func (d Definition) KeptQuery(earlier []Column) string {
 	columns := slices.Clone(earlier)
 	columns[0].value = d.columns[0].value
 	for i, c := range earlier[1:] {
-		fields, value := d.columns[1:], "null"
+		fields := d.columns[1:]
+		value := "null"
 		at := slices.IndexFunc(fields, func(f Column) bool { return f.Number == c.Number })
 		if at < 0 { // a removed field home does not become the home of the actor
 			at = slices.IndexFunc(fields, func(f Column) bool { return f.Name == c.Name && (f.Number != homeNumber || c.Number == 0) })
@@ -27,7 +28,8 @@ func (d Definition) KeptQuery(earlier []Column) string {
 		if at >= 0 {
 			value = d.converted(fields[at], c.Type)
 		}
-		if columns[i+1].value = "(" + value + ")::" + c.Type; c.Collation != "" {
+		columns[i+1].value = "(" + value + ")::" + c.Type
+		if c.Collation != "" {
 			columns[i+1].value += " collate " + Quote(c.Collation)
 		}
 	}

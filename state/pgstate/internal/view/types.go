@@ -32,7 +32,8 @@ func orDefault(f protoreflect.FieldDescriptor, value string) string {
 	var unset string
 	switch v := f.Default(); f.Kind() {
 	case protoreflect.StringKind:
-		if unset = "''"; v.String() != "" {
+		unset = "''"
+		if v.String() != "" {
 			unset = function("text") + "(" + bytea(v.String()) + ")"
 		}
 	case protoreflect.BytesKind:

@@ -14,7 +14,8 @@ import (
 )
 
 func main() {
-	ctx, k := context.Background(), till.New(false)
+	ctx := context.Background()
+	k := till.New(false)
 	node, err := cajun.Start(ctx, cajunlocal.With(os.Args[1]), k.Host(), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	if err == nil {
 		fmt.Println("ready")

@@ -77,7 +77,8 @@ func call(ctx context.Context, opts cajun.Option) error {
 	defer node.Close()
 
 	fmt.Println("ready")
-	pid, input := cajun.NewPid(node, notebooks, "a"), bufio.NewReader(os.Stdin)
+	pid := cajun.NewPid(node, notebooks, "a")
+	input := bufio.NewReader(os.Stdin)
 	for {
 		var n int64
 		_, err = fmt.Fscanln(input, &n)

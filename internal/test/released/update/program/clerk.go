@@ -103,7 +103,8 @@ func (c *customer) look(ctx context.Context) error {
 	} else if err != nil {
 		return err
 	}
-	dead, ended := len(shown.GetDeadLetters()), 0
+	dead := len(shown.GetDeadLetters())
+	ended := 0
 	for _, p := range shown.GetProcesses() {
 		if p.GetStatus() == adminv1.Process_STATUS_ENDED {
 			ended++
@@ -112,7 +113,8 @@ func (c *customer) look(ctx context.Context) error {
 	if dead < c.dead || ended < c.ended || max(dead, ended) > c.tasks {
 		err = fmt.Errorf("%d dead letters and %d ended processes after %d and %d, of %d", dead, ended, c.dead, c.ended, c.tasks)
 	}
-	c.dead, c.ended = dead, ended
+	c.dead = dead
+	c.ended = ended
 	return err
 }
 

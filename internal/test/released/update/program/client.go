@@ -75,7 +75,8 @@ func call(ctx context.Context, opts cajun.Option) error {
 			return err
 		}
 	}
-	r, team := &report{}, make([]*worker, workers)
+	r := &report{}
+	team := make([]*worker, workers)
 	var all sync.WaitGroup
 	for i := range team {
 		key := fmt.Sprintf("%s-%d", node.ID(), i)
@@ -205,7 +206,7 @@ func (w *worker) greet(ctx context.Context, level guarantee.Level) {
 			return err
 		}
 		w.counts[level]++
-		if got, want := reply.GetGreetings(), w.counts[level]; got < want || got > want && level != guarantee.AtLeastOnce {
+		if got, want := reply.GetGreetings(), w.counts[level]; got < want || (got > want && level != guarantee.AtLeastOnce) {
 			w.counts[level] = got
 			return fmt.Errorf("%s has counted %d calls, want %d", w.key, got, want)
 		}
@@ -216,8 +217,10 @@ func (w *worker) greet(ctx context.Context, level guarantee.Level) {
 
 // transfer moves money between two accounts. In every other round, the transaction starts in this process.
 func (w *worker) transfer(ctx context.Context, n int) error {
-	order, i := rand.Uint64(), n%accounts
-	from, to := accountOf(w.node, i), accountOf(w.node, (i+1+n%(accounts-1))%accounts)
+	order := rand.Uint64()
+	i := n % accounts
+	from := accountOf(w.node, i)
+	to := accountOf(w.node, (i+1+n%(accounts-1))%accounts)
 	var err error
 	if n%2 == 0 {
 		_, err = from.Transfer(ctx, &bankv1.TransferRequest{Order: order, To: to.Key(), Cents: int64(n)})

@@ -49,7 +49,8 @@ func (a *author) open(ctx context.Context) error {
 func (a *author) write(ctx context.Context) error {
 	a.posts++
 	post, err := a.board.Write(ctx, &forumv1.Post{Author: "ann"})
-	if a.programs[post.GetProgram()] = true; err == nil && post.GetNumber() != a.posts {
+	a.programs[post.GetProgram()] = true
+	if err == nil && post.GetNumber() != a.posts {
 		return fmt.Errorf("post %d has got the number %d", a.posts, post.GetNumber())
 	}
 	return err
@@ -154,7 +155,8 @@ func (a *author) auditHistory(ctx context.Context) error {
 			}
 			next--
 		}
-		if r.PageToken = page.GetNextPageToken(); r.GetPageToken() == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.GetPageToken() == "" {
 			break
 		}
 	}

@@ -30,7 +30,8 @@ func hostBillers() cajun.Option {
 			return wrapperspb.String(fmt.Sprint(b.count.Value)), nil
 		}
 		b.count.Value++
-		number, way := b.count.Value, ""
+		number := b.count.Value
+		way := ""
 		if b.self.Key() != counter {
 			reply, err := bill.Call(ctx, cajun.NewPid(b.self, kind, counter), r)
 			if err != nil {

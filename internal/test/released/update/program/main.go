@@ -70,8 +70,8 @@ func main() {
 type unexpected struct{}
 
 func (unexpected) Write(line []byte) (int, error) {
-	if bytes.Contains(line, []byte("a message is given up")) && bytes.Contains(line, []byte("method=Refuse")) ||
-		bytes.Contains(line, []byte("SendAll cannot be delivered")) && bytes.Contains(line, []byte("method=Alert")) {
+	if (bytes.Contains(line, []byte("a message is given up")) && bytes.Contains(line, []byte("method=Refuse"))) ||
+		(bytes.Contains(line, []byte("SendAll cannot be delivered")) && bytes.Contains(line, []byte("method=Alert"))) {
 		return len(line), nil
 	}
 	return os.Stderr.Write(line)

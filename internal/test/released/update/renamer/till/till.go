@@ -23,7 +23,8 @@ type Till struct {
 
 // New returns the kind with its old or its new names.
 func New(isRenamed bool) Till {
-	kind, suffix := &cajun.Kind{Name: "shop.v1.Till", Shards: 16, Delivery: guarantee.ExactlyOnce}, ""
+	kind := &cajun.Kind{Name: "shop.v1.Till", Shards: 16, Delivery: guarantee.ExactlyOnce}
+	suffix := ""
 	if isRenamed {
 		kind.Name, kind.Aliases, suffix = "store.v2.Till", []string{kind.Name}, "Now"
 		kind.MethodAliases = map[string][]string{"AddNow": {"Add"}, "RingNow": {"Ring"}, "BookNow": {"Book"}, "CollectNow": {"Collect"}}
