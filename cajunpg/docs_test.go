@@ -19,7 +19,7 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
-// TestDocs runs the SQL of docs/stores.md. It starts nodes with the roles of this page.
+// TestDocs runs the SQL of docs/postgres.md. It starts nodes with the roles of this page.
 func TestDocs(t *testing.T) {
 	t.Parallel()
 	server := pgtest.New(t, "fsync = off\n")
@@ -32,7 +32,7 @@ func TestDocs(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	blocks := pgtest.SQL(t, "../docs/stores.md")
+	blocks := pgtest.SQL(t, "../docs/postgres.md")
 	if len(blocks) < 5 {
 		t.Errorf("the page has only %d blocks", len(blocks))
 	}

@@ -6,6 +6,16 @@
 // The package defines the interface Store. Package etcdmeta implements it with etcd, pgmeta with PostgreSQL, and
 // memmeta in the memory of one process. Package logmeta implements it with any database that can store a list. Package
 // metatest is the test suite that every implementation must pass.
+//
+// # Write an adapter
+//
+//   - For a database that can append a record to a list, implement the five methods of logmeta.Log, and test them with
+//     logtest and metatest. The example is examples/adapters/filelog.
+//   - For a database with transactions, leases and watches, implement [Store], and test it with metatest. The example
+//     is pgmeta.
+//
+// Pass your store to cajun.WithMetadata, and close it after the node. The suites do not detect a slow adapter, which can
+// make a node lose its lease. So also run the greeter example with your adapter: see examples/adapters/adapters.go.
 package metadata
 
 import (

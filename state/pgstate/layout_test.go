@@ -200,11 +200,11 @@ func TestReadsWaitForPartitions(t *testing.T) {
 
 // TestPartitionsOfTheManual runs the statement of the manual on a table with a view and a further role.
 func TestPartitionsOfTheManual(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/stores.md")
+	manual, err := os.ReadFile("../../docs/postgres.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	recipe := regexp.MustCompile("(?s)### Partitions.*?```sql(.*?)```").FindSubmatch(manual)[1]
+	recipe := regexp.MustCompile("(?s)## Table partitioning.*?```sql(.*?)```").FindSubmatch(manual)[1]
 	role, plain := plainRole(t)
 	schema := open(t, newSchema(t)).schema
 	a := admin(t)

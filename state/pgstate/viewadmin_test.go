@@ -196,7 +196,7 @@ func TestViewKeepsTypesForOthers(t *testing.T) {
 	s.want(s.db, "select m::text from {v}.mine m", "(a,t,2,,Zoë,y,,7)")
 }
 
-// TestViewWithRoles has the roles of docs/stores.md, and a node that an administrator starts once.
+// TestViewWithRoles has the roles of docs/postgres.md, and a node that an administrator starts once.
 func TestViewWithRoles(t *testing.T) {
 	s := newSite(t)
 	first := s.role()

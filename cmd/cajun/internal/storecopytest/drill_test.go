@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/thorough"
 )
 
-// TestBackup runs the commands of the section "PostgreSQL" in docs/backup.md, with the roles of docs/stores.md and without a
+// TestBackup runs the commands of the section "PostgreSQL" in docs/backup.md, with the roles of docs/postgres.md and without a
 // superuser. The first command runs while a node is running. A node with the restored database must continue with the same
 // states, rows, remembered calls and own tables, and with paused timers and stored messages.
 func TestBackup(t *testing.T) {
@@ -30,7 +30,7 @@ func TestBackup(t *testing.T) {
 	pgtest.Connect(t, database).Do(`create role manager login createrole;
 		alter database postgres owner to manager; alter database second owner to manager`)
 	manager := pgtest.Connect(t, as("manager", database))
-	roles := slices.DeleteFunc(pgtest.SQL(t, "../../../../docs/stores.md"), func(sql string) bool { return !strings.HasPrefix(sql, "create role") })
+	roles := slices.DeleteFunc(pgtest.SQL(t, "../../../../docs/postgres.md"), func(sql string) bool { return !strings.HasPrefix(sql, "create role") })
 	manager.Do(roles[0] + `create table additions (key text, total bigint, primary key (key, total));
 		grant insert on additions to cajun; grant create on schema public to cajun`)
 	pgtest.Connect(t, as("cajun", database)).Do("create table of_the_nodes (n serial)")
