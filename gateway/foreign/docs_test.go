@@ -43,17 +43,19 @@ func (g *greeter) Tally(context.Context, *greeterv1.TallyRequest) (*greeterv1.Ta
 
 func (g *greeter) Wave(context.Context, *greeterv1.WaveRequest) error { return nil }
 
-// blocks returns the code blocks in one language from docs/gateway.md, with the address of a
-// running gateway.
+// blocks returns the code blocks in one language from docs/gateway.md and then docs/http.md, with the
+// address of a running gateway.
 func blocks(t *testing.T, language, address string) (all []string) {
 	t.Helper()
-	document, err := os.ReadFile(filepath.Join(root, "docs", "gateway.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, part := range strings.Split(string(document), "\n```"+language+"\n")[1:] {
-		block, _, _ := strings.Cut(part, "\n```\n")
-		all = append(all, strings.ReplaceAll(block, "127.0.0.1:8080", address))
+	for _, page := range []string{"gateway.md", "http.md"} {
+		document, err := os.ReadFile(filepath.Join(root, "docs", page))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, part := range strings.Split(string(document), "\n```"+language+"\n")[1:] {
+			block, _, _ := strings.Cut(part, "\n```\n")
+			all = append(all, strings.ReplaceAll(block, "127.0.0.1:8080", address))
+		}
 	}
 	return all
 }
@@ -80,7 +82,7 @@ func documented(t *testing.T) (address string, greet func()) {
 	}
 }
 
-// TestDocumentedCommands runs the commands of docs/gateway.md.
+// TestDocumentedCommands runs the commands of docs/gateway.md and docs/http.md.
 func TestDocumentedCommands(t *testing.T) {
 	bin := t.TempDir()
 	for name, path := range map[string]string{"curl": program(t, "curl"), "grpcurl": tool(t, "grpcurl"), "buf": tool(t, "buf")} {
@@ -118,7 +120,7 @@ func TestDocumentedCommands(t *testing.T) {
 	}
 }
 
-// TestDocumentedTypeScript runs all TypeScript examples of docs/gateway.md as one program in Node.
+// TestDocumentedTypeScript runs all TypeScript examples of docs/gateway.md and docs/http.md as one program in Node.
 func TestDocumentedTypeScript(t *testing.T) {
 	node := program(t, "node", "nodejs")
 	dir := javascript(t)
