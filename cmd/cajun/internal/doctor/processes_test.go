@@ -259,13 +259,17 @@ func TestProcessesInProject(t *testing.T) {
 
 // TestProcessesInDocs checks the examples of the manual.
 func TestProcessesInDocs(t *testing.T) {
-	manual, err := os.ReadFile(filepath.Join(checkout, "docs", "processes.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	examples := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(manual, -1)
-	if len(examples) < 3 {
-		t.Fatalf("the manual has %d examples", len(examples))
+	var examples [][][]byte
+	for _, page := range []string{"processes.md", "versioning.md", "workflow-reference.md"} {
+		manual, err := os.ReadFile(filepath.Join(checkout, "docs", page))
+		if err != nil {
+			t.Fatal(err)
+		}
+		ofPage := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(manual, -1)
+		if len(ofPage) < 3 {
+			t.Fatalf("%s has %d examples", page, len(ofPage))
+		}
+		examples = append(examples, ofPage...)
 	}
 	for _, example := range examples {
 		found, hints := checkCode(string(example[1]))
