@@ -14,7 +14,9 @@ var update = flag.Bool("update", false, "write the present output into the examp
 // TestDocumentation checks that the commands in the manual and in testdata/examples.md have the output that the page
 // shows, except for numbers.
 func TestDocumentation(t *testing.T) {
-	for page, least := range map[string]int{"../../../../docs/operations.md": 1, "../../../../docs/queues.md": 1, "testdata/examples.md": 10} {
+	for page, least := range map[string]int{
+		"../../../../docs/operations.md": 1, "../../../../docs/cli.md": 1, "../../../../docs/queues.md": 1, "testdata/examples.md": 10,
+	} {
 		if found := checkExamples(t, page); found < least {
 			t.Errorf("%s has only %d examples", page, found)
 		}
