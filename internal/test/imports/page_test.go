@@ -29,7 +29,8 @@ func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
 // terminal runs commands against a node on PostgreSQL.
 type terminal struct {
 	*world
-	env []string
+	env  []string
+	addr string
 }
 
 func newTerminal(t *testing.T) *terminal {
@@ -54,7 +55,7 @@ func newTerminal(t *testing.T) *terminal {
 	}
 	t.Cleanup(func() { _ = w.node.Close() })
 	return &terminal{w, append(os.Environ(), "PATH="+w.folder+":"+pgserver.Binaries()+":"+os.Getenv("PATH"), "HOME="+w.folder, "XDG_CACHE_HOME="+w.folder+"/cache",
-		"CAJUN_ADDR="+addr, "STAGING="+addr, "DATABASE_URL="+database, "RESTORED_URL="+database)}
+		"CAJUN_ADDR="+addr, "STAGING="+addr, "DATABASE_URL="+database, "RESTORED_URL="+database), addr}
 }
 
 func (c *terminal) command(script string) *exec.Cmd {
@@ -88,7 +89,7 @@ func tasks(t *testing.T) (all []string) {
 	}
 	names := strings.NewReplacer("Customer", "Invoice", "actors.customer", "actors.invoice", "--rows payments", "--rows lines",
 		"name,address", "number,scan", "--field name --field address", "--field number --field scan")
-	asks := regexp.MustCompile(`(?m)cajun (import|release|delete|history erase) .*$`)
+	asks := regexp.MustCompile(`(?m)cajun (import|release|delete|home delete|history erase) .*$`)
 	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
 		all = append(all, asks.ReplaceAllString(names.Replace(block[1]), "$0 --yes"))
 	}
@@ -122,11 +123,15 @@ func (c *terminal) transfer(home string) (stop func()) {
 // TestPage runs the tasks of docs/import.md while money moves, and audits the restored tenant.
 func TestPage(t *testing.T) {
 	c := newTerminal(t)
+	target := newTerminal(t)
+	c.env = append(c.env, "NEW_CLUSTER="+target.addr)
 	all := tasks(t)
 	c.write("first.csv", lines("key,cents,scan", "acme/%d,1000000,Main Street", 30))
 	c.write("customers.csv", "id,cents\nbeta/1,-5\nbeta/2,6\n")
 	c.write("payments.csv", "customer,number,text\nbeta/1,1,tea\nbeta/1,2,milk\n")
 	c.run("cajun import Invoice first.csv --yes")
+	c.write("others.csv", "key,cents\nglobex/1,11\ninitech/1,12\n")
+	c.run("cajun import Invoice others.csv --yes")
 	stop := c.transfer("acme")
 	for _, task := range all {
 		c.run(task)
@@ -143,6 +148,14 @@ func TestPage(t *testing.T) {
 	}
 	c.wantCents("beta/7", 1_000_000)
 	c.wantCents("beta/1", 5)
+	target.wantCents("globex/1", 11)
+	c.wantCents("globex/1", 0)
+	c.wantCents("initrode/1", 12)
+	c.wantCents("initech/1", 0)
+	c.write("zero.csv", "key,cents\nzero/1,0\n")
+	if got := c.run("cajun import Invoice zero.csv --preview -o json"); !regexp.MustCompile(`"unchanged": *1\b`).MatchString(got) {
+		t.Error("a line with only zero values is not counted as unchanged")
+	}
 	if got := c.run("cajun export Invoice/acme/8"); strings.Contains(got, "Main Street") {
 		t.Error("the address is not erased")
 	}
