@@ -57,10 +57,10 @@ func testViews(t *testing.T, b *browser) {
 		"actors?busy=1&key=lamp":         {"lamp-1874", "lamp-0021", "shop.v1.Auction / lamp"},
 		"actors/bank.v1.Account/acc-003": {`"balance": "120"`, "failed_precondition", "every 24 h", "Refund on Auction", "Deposit (received)"},
 		"tables":                         {"acc-001", "<b>Bob</b>", "1 to 3 of 3"},
-		"dead-letters":                   {"the payment provider answers 503", "maybe executed", "acc-2"},
+		"dead-letters":                   {"the payment provider answers 503", "may have run", "acc-2"},
 		"timers?kind=shop.v1.Auction":    {"AddInterest", "in 23 h", "0 2 * * MON-FRI Europe/Berlin"},
 		"events?type=SHARD_MOVED":        {"Account: shard 5 moved from shop-0 to shop-2"},
-		"nothing":                        {"No such view"},
+		"nothing":                        {"Page not found"},
 	} {
 		t.Run(address, func(t *testing.T) {
 			p := b.open(t, desktop, s.address+"/#/"+address)
@@ -110,7 +110,7 @@ func testDeadLetters(t *testing.T, b *browser) {
 	s := newShop(t)
 	p := b.open(t, desktop, s.address+"/#/dead-letters")
 	p.press("Resend")
-	p.sees("Resend the call of Refund on shop.v1.Auction lamp?")
+	p.sees("Resend the Refund call to shop.v1.Auction lamp?")
 	p.press("Cancel")
 	p.Until(`!document.querySelector("dialog")`)
 	if got := s.Changes(); len(got) > 0 {
@@ -135,14 +135,14 @@ func testOperations(t *testing.T, b *browser) {
 	s := newShop(t)
 	p := b.open(t, desktop, s.address+"/#/nodes")
 	p.press("Drain")
-	p.sees("Drain shop-0?", "hands over 42 shards")
+	p.sees("Drain shop-0?", "hands off 42 shards")
 	p.press("Drain shop-0")
-	p.sees("shop-0 has begun")
+	p.sees("shop-0 has started draining")
 	p.Eval(`location.hash = "#/actors/bank.v1.Account/a%2Fb%20%25"`)
 	p.press("Passivate")
 	p.sees("Passivate a/b %?")
 	p.press("Passivate")
-	p.sees("a/b % leaves the memory")
+	p.sees("a/b % is being passivated")
 	want := []string{"drain session-shop-0", "passivate bank.v1.Account/a/b %"}
 	if got := s.Changes(); !slices.Equal(got, want) {
 		t.Errorf("changes %q, want %q", got, want)
@@ -159,7 +159,7 @@ func testTimers(t *testing.T, b *browser) {
 	p.Eval(`location.hash = "#/actors/bank.v1.Account/acc-001"`)
 	p.sees("paused", "0 2 * * MON-FRI Europe/Berlin")
 	p.press("Resume")
-	p.sees("one call for all of them")
+	p.sees("once for all missed times")
 	p.press("Resume")
 	p.Until(`!document.body.innerText.includes("paused")`)
 	p.press("Skip")
@@ -182,10 +182,10 @@ func testPause(t *testing.T, b *browser) {
 	p := b.open(t, desktop, s.address)
 	for _, view := range []string{"", "nodes", "methods", "actors", "dead-letters", "timers", "events", "actors/bank.v1.Account/a"} {
 		p.Eval(fmt.Sprintf(`location.hash = "#/%s"`, view))
-		p.Until(`document.querySelector("[role=alert] .notice.bad")?.innerText.includes("Timers and stored messages are paused.")`)
+		p.Until(`document.querySelector("[role=alert] .notice.bad")?.innerText.includes("Timers and async messages are paused.")`)
 	}
 	p.press("Resume")
-	p.sees("Resume shop?", "with their effects on other systems")
+	p.sees("Resume shop?", "including their side effects on other systems")
 	p.press("Resume")
 	p.Until(`!document.querySelector("[role=alert]")`)
 	if got := s.Changes(); !slices.Equal(got, []string{"resume"}) {
@@ -206,7 +206,7 @@ func testOverload(t *testing.T, b *browser) {
 		}
 	})
 	p := b.open(t, desktop, s.address)
-	p.sees("shop-1 is overloaded (commits). It refuses calls of", "Auction.Bid, because commits wait: buy disks.")
+	p.sees("shop-1 is overloaded (commits). It rejects calls to", "Auction.Bid, because commits wait: buy disks.")
 	p.Eval(`location.hash = "#/nodes"`)
 	p.sees("overloaded: commits", "Auction.Bid", "345", "Atomically", "processor", "new actors", "memory")
 	p.Until(`!document.body.innerText.includes("Brief")`)
@@ -251,11 +251,11 @@ func testOutage(t *testing.T, b *browser) {
 	p := b.open(t, v, s.address)
 	p.sees("36.3k")
 	s.set(func(s *shop) { s.missing = "shop-2" })
-	p.sees("No answer from node shop-2", "24.1k")
+	p.sees("No response from node shop-2", "24.1k")
 	s.set(func(s *shop) { s.down = http.StatusServiceUnavailable })
-	p.sees("does not answer (HTTP status 503)", "The page shows data from", "24.1k")
+	p.sees("is not responding (HTTP status 503)", "The page shows data from", "24.1k")
 	late := b.open(t, v, s.address)
-	late.sees("does not answer")
+	late.sees("is not responding")
 	late.Until(`[...document.querySelectorAll(".figure strong")].every(e => e.innerText === "–")`)
 	p.Do("Page.bringToFront", nil, nil) // a page behind another one is hidden
 	s.set(func(s *shop) { s.down = http.StatusUnauthorized })
@@ -272,9 +272,9 @@ func testHiddenData(t *testing.T, b *browser) {
 	s := newShop(t)
 	s.set(func(s *shop) { s.blind = true })
 	p := b.open(t, desktop, s.address+"/#/actors")
-	p.sees("You do not have the permission to see keys.", "Account / hidden key")
+	p.sees("You do not have permission to view keys.", "Account / hidden key")
 	p.Eval(`location.hash = "#/actors/bank.v1.Account/acc-003"`)
-	p.sees("you do not have the permission to see it")
+	p.sees("you do not have permission to view it")
 }
 
 // testPolling checks that the page never repeats a request that has no answer yet, and that a hidden page is silent.
@@ -314,7 +314,7 @@ func testPolling(t *testing.T, b *browser) {
 	p.Until("requests > 0")
 	s.awaitStatistics(p, 2)
 	p.sees("36.3k")
-	if text := fmt.Sprint(p.Eval("document.body.innerText")); strings.Contains(text, "does not answer") {
+	if text := fmt.Sprint(p.Eval("document.body.innerText")); strings.Contains(text, "is not responding") {
 		t.Error("the page reports an error after it was hidden")
 	}
 }

@@ -78,7 +78,7 @@ func testHistory(t *testing.T, b *browser) {
 	if _, err := node.Runtime().Admin().DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: auditv1cajun.AccountKind, Key: "busy"}); err != nil {
 		t.Fatal(err)
 	}
-	shows("The actor and the earlier entries were deleted.")
+	shows("The actor and its earlier entries were deleted.")
 }
 
 // writeLifeOfAccount makes the calls of some days.

@@ -133,7 +133,7 @@ func TestManual(t *testing.T) {
 	}{{"actor", "main", 860}, {"rows", "rows-entries", 620}, {"history", "history", 560}} {
 		p := b.open(t, view{1280, c.height, "light", 1}, "http://"+address+"/#/actors/bank.v1.Account/carol")
 		p.sees("openedWith", "rows by number", "Method")
-		p.Until(`document.querySelector("table[aria-label=entries] td") && document.querySelector("table[aria-label=History] td")`)
+		p.Until(`document.querySelector("table[aria-label=entries] td") && document.querySelector("table[aria-label='Audit log'] td")`)
 		p.Eval(fmt.Sprintf(`scrollTo(0, document.getElementById(%q).getBoundingClientRect().top - 74)`, c.top))
 		p.photograph("console-" + c.name)
 	}

@@ -11,7 +11,8 @@ import (
 func testProcesses(t *testing.T, b *browser) {
 	s := newShop(t)
 	p := b.open(t, view{1280, 400, "light", 1}, s.address+"/#/processes?kind=bank.v1.Account")
-	p.sees("refund decision", "the server is away", "waits for an earlier one")
+	p.sees("refund decision", "the server is away")
+	p.Until(`[...document.querySelectorAll("td .badge")].some(b => b.innerText === "queued")`)
 	p.audit("wcag2a", "wcag2aa", "best-practice")
 	p.photograph("processes")
 
@@ -19,7 +20,7 @@ func testProcesses(t *testing.T, b *browser) {
 	p.sees("Remind")
 	p.Until(`!document.body.innerText.includes("Fulfil")`)
 	p.press("Remind")
-	p.sees("not needed", "branch 0 was first", `"receipt":"<b>r-81</b>"`, "48 bytes, not shown", "after 2 failed attempts", "next attempt in")
+	p.sees("not needed", "branch 0 finished first", `"receipt":"<b>r-81</b>"`, "48 bytes, not shown", "after 2 failed attempts", "next attempt in")
 	p.Until(`$("td a[href='#/actors/shop.v1.Auction/lamp']") && $("dd a[href='#/processes/shop.v1.Auction/lamp?id=12']") && true`)
 	p.audit("wcag2a", "wcag2aa", "best-practice")
 	p.photograph("timeline")

@@ -99,7 +99,7 @@ func testWatch(t *testing.T, b *browser) {
 	watch()
 	isRevoked.Store(true)
 	lab.Put(t, c.Node(0), "alice", 8)
-	p.sees("ended", "You do not have the permission")
+	p.sees("ended", "Permission denied")
 	watches(0)
 	if events.Load() > 0 {
 		t.Error("the page of an actor takes a connection for events")

@@ -41,12 +41,12 @@ export class Failure extends Error {
   }
 }
 
-const silent = reason => new Failure("unavailable", `The console at ${location.host} does not answer (${reason}).`)
+const silent = reason => new Failure("unavailable", `The dashboard server at ${location.host} is not responding (${reason}).`)
 
 function failure({ code = "unknown", message = "" } = {}) {
   if (code === "unauthenticated") return new Failure(code, `Sign in first. ${message}`)
-  if (code === "permission_denied") return new Failure(code, `You do not have the permission. ${message}`)
-  return new Failure(code, message || `The API answers with the error ${code}.`)
+  if (code === "permission_denied") return new Failure(code, `Permission denied. ${message}`)
+  return new Failure(code, message || `The API returned the error ${code}.`)
 }
 
 async function refusal(response) {
@@ -84,7 +84,7 @@ export async function call(method, request = {}, signal = undefined) {
     return await response.json()
   } catch (error) {
     if (error instanceof Failure || signal?.aborted) throw error
-    throw silent(limit.aborted ? `no answer within ${answerWithin / 1000} s` : error.message)
+    throw silent(limit.aborted ? `timed out after ${answerWithin / 1000} s` : error.message)
   }
 }
 
@@ -105,17 +105,17 @@ export async function* stream(method, request, signal) {
   let rest = new Uint8Array()
   for (const reader = response.body.getReader(); ;) {
     const { done, value } = await reader.read()
-    if (done) throw silent("the stream has ended")
+    if (done) throw silent("stream closed")
     const bytes = new Uint8Array(rest.length + value.length)
     bytes.set(rest)
     bytes.set(value, rest.length)
     rest = bytes
     while (rest.length >= 5) {
       const size = new DataView(rest.buffer, rest.byteOffset).getUint32(1)
-      if (size > largestMessage) throw new Failure("resource_exhausted", "An answer is too large for this page.")
+      if (size > largestMessage) throw new Failure("resource_exhausted", "The response is too large to display.")
       if (rest.length < 5 + size) break
       const message = JSON.parse(new TextDecoder().decode(rest.subarray(5, 5 + size)))
-      if (rest[0] & 2) throw message.error ? failure(message.error) : silent("the stream has ended")
+      if (rest[0] & 2) throw message.error ? failure(message.error) : silent("stream closed")
       yield message
       rest = rest.subarray(5 + size)
     }

@@ -26,7 +26,7 @@ const views = [
   ["actors", "Actors", Actors],
   ["tables", "Tables", Tables],
   ["approvals", "Approvals", Approvals],
-  ["processes", "Processes", Processes],
+  ["processes", "Workflows", Processes],
   ["queues", "Queues", Queues],
   ["dead-letters", "Dead letters", DeadLetters],
   ["timers", "Timers", Timers],
@@ -65,15 +65,15 @@ function Search({ kinds }) {
     field.current.value = ""
   }
   return html`<form role="search" onSubmit=${submit}>
-    <input ref=${field} type="search" aria-label="Find actors by key, or by kind/key"
-      placeholder="Find actor: kind/key" autocomplete="off" />
+    <input ref=${field} type="search" aria-label="Find actors by key or by type/key"
+      placeholder="Find actor: type/key" autocomplete="off" />
     <kbd aria-hidden="true">/</kbd>
   </form>`
 }
 
 function Header({ view, cluster }) {
   const state = cluster.error ? "bad" : cluster.data ? "good" : ""
-  const text = cluster.error ? "no answer" : cluster.data ? `answered by ${cluster.data.answeredBy}` : "connecting"
+  const text = cluster.error ? "not responding" : cluster.data ? `connected to ${cluster.data.answeredBy}` : "connecting"
   return html`<header class="top">
     <a class="brand" href="#/"><img src="assets/icon.svg" alt="" width="20" height="20" />
       ${cluster.data?.name || "Cajun"}</a>
@@ -99,16 +99,16 @@ function Pause({ cluster }) {
   const question = {
     title: `Resume ${cluster.data.name}?`,
     text: [
-      "Overdue timers and all stored messages run at once, with their effects on other systems.",
-      "This cannot be undone while the nodes run.",
+      "Overdue timers and all async messages run immediately, including their side effects on other systems.",
+      "This cannot be undone while the nodes are running.",
     ],
     action: "Resume",
     danger: true,
     method: "ResumeCluster",
     request: {},
-    done: () => "Timers and stored messages continue.",
+    done: () => "Timers and async messages resumed.",
   }
-  return html`<div role="alert"><${Notice} tone="bad"><b>Timers and stored messages are paused.</b> Calls run.
+  return html`<div role="alert"><${Notice} tone="bad"><b>Timers and async messages are paused.</b> Calls are still served.
     <button onClick=${() => ask(question)}>Resume</button><//></div>${dialog}`
 }
 
@@ -123,7 +123,7 @@ function View({ route: { path, query } }) {
   const [, title, Found] = views.find(([name]) => name === path[0]) ?? []
   return Found
     ? html`<h1 class="hidden">${title}</h1><${Found} query=${query} />`
-    : html`<h1>No such view</h1><p><a href="#/">Go to the overview</a></p>`
+    : html`<h1>Page not found</h1><p><a href="#/">Go to the overview</a></p>`
 }
 
 function useStatistics() {
@@ -171,7 +171,7 @@ function App() {
   useNewPage(route.path.join("/"), main)
   const shared = { cluster, events, statistics, history, say }
   return html`<${Cluster.Provider} value=${shared}>
-    <a class="skip" href="#main" onClick=${e => (e.preventDefault(), main.current.focus())}>Skip to the content</a>
+    <a class="skip" href="#main" onClick=${e => (e.preventDefault(), main.current.focus())}>Skip to content</a>
     <${Header} view=${view} cluster=${cluster} />
     <main id="main" tabindex="-1" ref=${main} class=${cluster.error && "old"}>
       <${Outage} cluster=${cluster} /><${Pause} cluster=${cluster} /><${View} route=${route} />

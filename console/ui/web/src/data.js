@@ -142,7 +142,7 @@ export function useWatch(request) {
       } catch (error) {
         const ended = refusals.includes(error.code)
         if (ended) stop()
-        const why = error instanceof Failure ? error.message : "The connection to the console is lost."
+        const why = error instanceof Failure ? error.message : "Lost the connection to the dashboard server."
         setState({ results, ended, error: !ended && signal.aborted ? undefined : why })
       }
       clearTimeout(timer)

@@ -18,7 +18,7 @@ export const Kind = ({ name }) => {
   return html`<span class="kind"><span class="quiet">${prefix}</span>${last}</span>`
 }
 
-export const Hidden = () => html`<span class="quiet" title="You do not have the permission to see keys.">hidden key</span>`
+export const Hidden = () => html`<span class="quiet" title="You do not have permission to view keys.">hidden key</span>`
 
 // ActorName links to the page of an actor.
 export function ActorName({ kind, actorKey, short }) {
@@ -61,7 +61,7 @@ export function Problem({ of, what }) {
 // Missing shows which nodes did not answer.
 export function Missing({ nodes }) {
   if (!nodes?.length) return null
-  return html`<${Notice}>No answer from ${nodes.join(", ")}. This list is not complete.<//>`
+  return html`<${Notice}>No response from ${nodes.join(", ")}. This list is incomplete.<//>`
 }
 
 export function Section({ title, note, actions, id, children }) {
@@ -119,7 +119,7 @@ export function Table({ label, columns, rows, id, empty, sortBy, mark }) {
 
 // List shows the rows of a reply, and why they are missing or not complete. Table describes the other fields.
 export const List = ({ of, rows, ...table }) => html`
-  <${Problem} of=${of} what="The list is not up to date" />
+  <${Problem} of=${of} what="Could not refresh the list" />
   <${Missing} nodes=${of.data?.missing} />
   ${(of.data || !of.error) && html`<${Table} ...${table} rows=${of.data && (rows ?? [])} />`}`
 
@@ -165,11 +165,11 @@ export function useConfirm(changed) {
 }
 
 // KindSelect is a field for the kind of actors.
-export function KindSelect({ value, change, all = "All kinds" }) {
+export function KindSelect({ value, change, all = "All types" }) {
   const { cluster } = useCluster()
   const names = (cluster.data?.kinds ?? []).map(k => k.name)
   if (value && !names.includes(value)) names.push(value)
-  return html`<label>Kind <select value=${value ?? ""} onChange=${e => change(e.target.value)}>
+  return html`<label>Actor type <select value=${value ?? ""} onChange=${e => change(e.target.value)}>
     ${all && html`<option value="">${all}</option>`}
     ${names.map(name => html`<option value=${name} selected=${name === value}>${name}</option>`)}
   </select></label>`

@@ -23,7 +23,7 @@ function Facts({ reply, actor: a }) {
     <${Fact} name="Calls waiting">${number(a.queued)}${a.queued > 0 && html` <${For} time=${a.waitingSince} />`}<//>
     <${Fact} name="Streams">${number(a.streams)}<//>
     <${Fact} name="Commits">${number(reply.version)}<//>
-    <${Fact} name="Stored replies">${reply.mayRememberMore && "at least "}${number(reply.rememberedCalls)}<//>
+    <${Fact} name="Deduplication records">${reply.mayRememberMore && "at least "}${number(reply.rememberedCalls)}<//>
   </dl>`
 }
 
@@ -39,14 +39,14 @@ function pretty(json) {
 
 function State({ json }) {
   const [copied, setCopied] = useState("")
-  if (!json) return html`<p class="empty">No state. The kind has none, or you do not have the permission to see it.</p>`
+  if (!json) return html`<p class="empty">No state. The actor type has none, or you do not have permission to view it.</p>`
   const text = pretty(json)
   const copy = async () => {
     const done = navigator.clipboard?.writeText(text).then(
       () => "Copied",
-      () => "The browser refuses to copy",
+      () => "The browser blocked copying",
     )
-    setCopied((await done) ?? "The browser copies only from HTTPS or localhost")
+    setCopied((await done) ?? "Copying requires HTTPS or localhost")
   }
   return html`<div class="state"><button onClick=${copy}>${copied || "Copy"}</button>
     <pre tabindex="0">${text.slice(0, largest)}${text.length > largest && "\n…"}</pre>
@@ -56,15 +56,15 @@ function State({ json }) {
 }
 
 const callColumns = [
-  { title: "Began", style: "plain", cell: c => time(c.began) },
+  { title: "Started", style: "plain", cell: c => time(c.began) },
   { title: "Method", style: "plain", cell: c => html`<b>${c.method}</b>` },
   {
     title: "Result",
     style: "breaks",
     cell: c => html`<${Badge} tone=${c.code === "ok" ? "good" : "bad"}>${c.code}<//> ${c.error}`,
   },
-  { title: "Waited", num: true, by: c => seconds(c.waited), cell: c => span(seconds(c.waited)) },
-  { title: "Took", num: true, by: c => seconds(c.took), cell: c => span(seconds(c.took)) },
+  { title: "Wait", num: true, by: c => seconds(c.waited), cell: c => span(seconds(c.waited)) },
+  { title: "Duration", num: true, by: c => seconds(c.took), cell: c => span(seconds(c.took)) },
   { title: "Caller", wide: true, cell: c => c.caller || "–" },
   { title: "Call ID", wide: true, cell: c => html`<code>${c.callId}</code>` },
 ]
@@ -84,10 +84,10 @@ const messageColumns = [
 
 const processColumns = (kind, key, ask) => [
   {
-    title: "Process",
+    title: "Workflow",
     cell: r => (r.step ? html`<span class="step">${r.step.name}</span>` : html`<${ProcessName} of=${{ ...r.process, kind, key }} />`),
   },
-  { title: "Began", cell: r => html`<${Ago} stored time=${r.step ? r.step.began : r.process.started} />` },
+  { title: "Started", cell: r => html`<${Ago} stored time=${r.step ? r.step.began : r.process.started} />` },
   { title: "Status", style: "breaks", cell: r => html`<${r.step ? StepNow : ProcessNow} of=${r.step ?? r.process} />` },
   { title: "Actions", silent: true, cell: r => html`<${ProcessActions} of=${r.process && { ...r.process, kind, key }} ask=${ask} />` },
 ]
@@ -101,13 +101,13 @@ const processRows = processes =>
 const passivate = (kind, key) => ({
   title: `Passivate ${keyText(key)}?`,
   text: [
-    "The node removes the actor from memory after the calls that wait for it. The next call loads it again.",
-    "Stored state, messages and timers stay.",
+    "The node removes the actor from memory once its queued calls finish. The next call activates it again.",
+    "Its persisted state, messages and timers are kept.",
   ],
   action: "Passivate",
   method: "PassivateActor",
   request: { kind, key },
-  done: reply => `${keyText(key)} ${reply.wasInMemory ? "leaves the memory of its node" : "was not in memory"}.`,
+  done: reply => `${keyText(key)} ${reply.wasInMemory ? "is being passivated" : "was not in memory"}.`,
 })
 
 const shownLetters = 100
@@ -123,18 +123,18 @@ function Letters({ reply, kind, actorKey, ask }) {
 }
 
 const ProcessTable = ({ reply, kind, actorKey, ask, pages }) => html`
-  <${Table} label="Processes" columns=${processColumns(kind, actorKey, ask)} rows=${processRows(reply?.processes ?? [])}
-    id=${r => r.id} empty=${reply ? "No processes." : "Loading …"} />
+  <${Table} label="Workflows" columns=${processColumns(kind, actorKey, ask)} rows=${processRows(reply?.processes ?? [])}
+    id=${r => r.id} empty=${reply ? "No workflows." : "Loading …"} />
   ${pages(reply?.earlierProcesses)}`
 
 function EarlierProcesses({ token, ...rest }) {
   const got = useCall("GetActor", { kind: rest.kind, key: rest.actorKey, earlierProcesses: token }, 30_000)
-  return html`<${Problem} of=${got} what="The processes cannot be shown" /><${ProcessTable} ...${rest} reply=${got.data} />`
+  return html`<${Problem} of=${got} what="Could not load the workflows" /><${ProcessTable} ...${rest} reply=${got.data} />`
 }
 
 function Processes(props) {
   const [token, pages] = usePages(`${props.kind}/${props.actorKey}`)
-  return html`<${Section} id="processes" title="Processes">
+  return html`<${Section} id="processes" title="Workflows">
     <${token ? EarlierProcesses : ProcessTable} ...${props} token=${token} pages=${pages} /><//>`
 }
 
@@ -149,17 +149,17 @@ function Details({ reply, kind, actorKey, ask }) {
     ${reply.deadLetters?.length > 0 && html`<${Letters} reply=${reply} kind=${kind} actorKey=${actorKey} ask=${ask} />`}
     ${reply.processes?.length > 0 && html`<${Processes} reply=${reply} kind=${kind} actorKey=${actorKey} ask=${ask} />`}
     <div class="columns uneven">
-      <${Section} id="calls" title="Latest calls">
-        <${Table} label="Latest calls" columns=${callColumns} rows=${reply.recentCalls ?? []}
-          id=${c => c.callId + c.began} empty="The node remembers no calls of this actor." />
+      <${Section} id="calls" title="Recent calls">
+        <${Table} label="Recent calls" columns=${callColumns} rows=${reply.recentCalls ?? []}
+          id=${c => c.callId + c.began} empty="The node has no recent calls for this actor." />
       <//>
       <${Section} id="state" title="State"><${State} json=${reply.stateJson} /><//>
     </div>
     <${Collections} kind=${kind} actorKey=${actorKey} all=${reply.collections} version=${reply.version} />
     ${
       messages.length > 0 &&
-      html`<${Section} id="messages" title="Stored messages">
-      <${Table} label="Stored messages" columns=${messageColumns} rows=${messages} /><//>`
+      html`<${Section} id="messages" title="Async messages">
+      <${Table} label="Async messages" columns=${messageColumns} rows=${messages} /><//>`
     }
     ${
       reply.timers?.length > 0 &&
@@ -187,7 +187,7 @@ export function Actor({ kind, name: key }) {
         <button disabled=${!actor.inMemory} onClick=${() => ask(passivate(kind, key))}>Passivate</button>
       </div>
     </header>
-    <${Problem} of=${got} what="The actor cannot be shown" />
+    <${Problem} of=${got} what="Could not load the actor" />
     ${!got.data && !got.error && html`<p class="empty" aria-busy="true">Loading …</p>`}
     ${got.data && html`<${Facts} reply=${got.data} actor=${actor} />`}
     <${LastError} error=${actor.lastError} />

@@ -10,17 +10,17 @@ const columns = [
   { title: "Node", cell: a => a.node },
   { title: "Shard", num: true, wide: true, cell: a => number(a.shard) },
   {
-    title: "Runs",
+    title: "Running",
     cell: a =>
       a.running
         ? html`${a.running} <span class="quiet">${span(since(a.runningSince))}</span>`
         : a.inMemory
           ? "–"
-          : html`<span class="quiet">stored</span>`,
+          : html`<span class="quiet">not in memory</span>`,
   },
   { title: "Waiting", num: true, cell: a => (a.queued ? number(a.queued) : "–") },
   {
-    title: "Latest error",
+    title: "Last error",
     wide: true,
     style: "breaks",
     cell: a =>
@@ -40,7 +40,7 @@ function Filter({ query }) {
   }
   return html`<form class="filter" onSubmit=${submit}>
     <${KindSelect} value=${query.kind} change=${kind => set({ kind })} />
-    <label>Key begins with 
+    <label>Key prefix 
       <input name="key" type="search" key=${query.key} defaultValue=${query.key ?? ""} autocomplete="off" /></label>
     <label>Node <select onChange=${e => set({ node: e.target.value })}>
       <option value="">All nodes</option>
@@ -50,7 +50,7 @@ function Filter({ query }) {
     </select></label>
     <label class="check"><input type="checkbox" checked=${!!query.busy}
       onChange=${e => set({ busy: e.target.checked ? "1" : "" })} />
-      Only busy</label>
+      Busy only</label>
     <button>Search</button>
   </form>`
 }
@@ -71,15 +71,15 @@ export function Actors({ query }) {
   const list = useCall("ListActors", { ...filter, pageToken }, 5000)
   const actors = list.data?.actors ?? []
   return html`<${Section} id="actors" title="Actors"
-    actions=${query.kind && html`<a href=${link(["tables"], { kind: query.kind })}>Show the states as a table</a>`}>
+    actions=${query.kind && html`<a href=${link(["tables"], { kind: query.kind })}>View state as a table</a>`}>
     <${Filter} query=${query} />
     <${Direct} query=${query} kinds=${cluster.data?.kinds ?? []} actors=${actors} />
-    ${actors.some(a => !a.key) && html`<${Notice}>You do not have the permission to see keys.<//>`}
+    ${actors.some(a => !a.key) && html`<${Notice}>You do not have permission to view keys.<//>`}
     ${list.data?.notStored &&
-    html`<${Notice}>The list has only actors in memory: ${list.data.notStored}<//>`}
+    html`<${Notice}>Only actors in memory are listed: ${list.data.notStored}<//>`}
     <${List} of=${list} label="Actors" columns=${query.busy ? busyColumns : columns} rows=${withoutEffects(actors)}
       id=${a => a.key && a.kind + "/" + a.key} mark=${a => isStuck(a) && "stuck"}
-      empty=${query.busy ? "No handler runs, and no call waits." : "No actor fits."} />
+      empty=${query.busy ? "No running or waiting calls." : "No matching actors."} />
     ${pages(list.data?.nextPageToken)}
   <//>`
 }

@@ -20,7 +20,7 @@ function Approval({ listed, decided }) {
     try {
       const { approval } = await call("DecideApproval", { id: listed.id, reason, ...decision })
       setState({ effect: approval.effect, changed: approval.status === "waiting" })
-      if (approval.status !== "waiting") say(`The call is ${approval.status}.`)
+      if (approval.status !== "waiting") say(`Call ${approval.status}.`)
     } catch (error) {
       setState({ effect, error })
     }
@@ -29,7 +29,7 @@ function Approval({ listed, decided }) {
   return html`<article class="approval" aria-label=${listed.id}>
     <header>
       <${Badge} tone=${tones[listed.status]}>${listed.status}<//>
-      <span><b>${listed.principal || "An agent"}</b> calls <b>${listed.method}</b> of${" "}
+      <span><b>${listed.principal || "An agent"}</b> calls <b>${listed.method}</b> on${" "}
         ${listed.isErased ? listed.kind : html`<${ActorName} kind=${listed.kind} actorKey=${listed.key} short />`}</span>
       <code>${listed.request}</code>
       <span class="quiet end"><${Ago} time=${listed.asked} /> · ${listed.id}</span>
@@ -39,7 +39,7 @@ function Approval({ listed, decided }) {
     ${effect && html`<${Effect} effect=${effect} />`}
     <form class="decision" onSubmit=${e => e.preventDefault()}>
       <p>${listed.operator && html`By <b>${listed.operator}</b>, <${Ago} time=${listed.decided} />. `}${listed.reason}
-        ${listed.isErased && " Its data are erased, because an actor was deleted."}</p>
+        ${listed.isErased && " Its data was erased because an actor was deleted."}</p>
       ${
         waits &&
         html`<label>Reason <input name="reason" maxlength="500" autocomplete="off" /></label>
@@ -56,10 +56,10 @@ export function Approvals({ query }) {
   const list = useCall("ListApprovals", { all: !!query.all, pageSize: 20, pageToken }, 5000)
   const approvals = list.data?.approvals ?? []
   const all = html`<label class="check"><input type="checkbox" checked=${!!query.all}
-    onChange=${e => go(link(["approvals"], { all: e.target.checked ? "1" : "" }))} />Also decided calls</label>`
-  return html`<${Section} id="approvals" title="Approvals" note="Calls of agents wait here for 24 hours." actions=${all}>
-    <${Problem} of=${list} what="The list is not up to date" />
-    ${list.data && !approvals.length && html`<p class="empty">No call waits for an operator.</p>`}
+    onChange=${e => go(link(["approvals"], { all: e.target.checked ? "1" : "" }))} />Include decided calls</label>`
+  return html`<${Section} id="approvals" title="Approvals" note="Agent calls wait up to 24 hours for approval." actions=${all}>
+    <${Problem} of=${list} what="Could not refresh the list" />
+    ${list.data && !approvals.length && html`<p class="empty">No pending approvals.</p>`}
     ${approvals.map(a => html`<${Approval} key=${a.id} listed=${a} decided=${list.refresh} />`)}
     ${pages(list.data?.nextPageToken)}
   <//>`

@@ -13,11 +13,11 @@ export const busyColumns = [
     title: "Actor",
     cell: a => html`<${ActorName} kind=${a.kind} actorKey=${a.key} short />
       ${isStuck(a) && html` <${Badge} tone="bad">stuck<//>`}${a.locked && html` <${Badge}>locked<//>`}
-      ${a.blocks > 0 && html`<div class="detail bad">blocks ${plural(a.blocks, "actor")}</div>`}
-      ${a.waitsFor && html`<div class="detail">waits for <${ActorName} kind=${a.waitsFor.kind} actorKey=${a.waitsFor.key} short /></div>`}`,
+      ${a.blocks > 0 && html`<div class="detail bad">blocking ${plural(a.blocks, "actor")}</div>`}
+      ${a.waitsFor && html`<div class="detail">waiting for <${ActorName} kind=${a.waitsFor.kind} actorKey=${a.waitsFor.key} short /></div>`}`,
   },
   {
-    title: "Runs",
+    title: "Running",
     by: a => since(a.runningSince),
     cell: a => (a.running ? html`${a.running} <span class="quiet">${span(since(a.runningSince))}</span>` : "–"),
   },

@@ -12,7 +12,7 @@ export const Effect = ({ effect }) =>
     .split("\n")
     .map(line => (line.startsWith(" ") || !effect.actors ? `${line}\n` : html`<b>${line}</b>${"\n"}`))}</pre>`
 
-export const changedNotice = html`<${Notice}>Nothing was stored, because the changes are different now. Read them again.<//>`
+export const changedNotice = html`<${Notice}>Nothing was committed because the changes differ from the dry run. Review them again.<//>`
 
 function Outcome({ state: { reply, request, busy }, send }) {
   const { effect, isStored } = reply
@@ -20,12 +20,12 @@ function Outcome({ state: { reply, request, busy }, send }) {
     ${request.effectId && !isStored && changedNotice}
     ${!reply.isReplayed && html`<${Effect} effect=${effect} />`}
     <div class="decision">
-      <p>${isStored && html`<b>The call is stored.</b> `}${reply.replyJson && html`Reply: <code>${reply.replyJson}</code>`}</p>
+      <p>${isStored && html`<b>Call committed.</b> `}${reply.replyJson && html`Reply: <code>${reply.replyJson}</code>`}</p>
       ${
         !isStored &&
         effect.id &&
         html`<button type="button" class="primary" disabled=${busy}
-          onClick=${() => send({ ...request, effectId: effect.id })}>Store exactly these changes</button>`
+          onClick=${() => send({ ...request, effectId: effect.id })}>Commit these changes</button>`
       }
     </div></div>`
 }
@@ -70,7 +70,7 @@ function Form({ kind, name, methods, changed }) {
     const requestJson = event.target.elements.request.value
     const request = { kind, key: name, method: method.name, requestJson }
     if (!requestJson.trim())
-      setState({ error: new Error("Nothing was called, because the request is empty. Write {} for a request without fields.") })
+      setState({ error: new Error("The request is empty, so no call was made. Use {} for a request without fields.") })
     else if (event.submitter?.name === "watch") setState({ watched: request, began: Date.now() })
     else send(request)
   }
@@ -83,7 +83,7 @@ function Form({ kind, name, methods, changed }) {
     <div class="filter">
       <label class="grow">Request <textarea name="request" key=${method.name} rows="3" spellcheck=${false} readonly=${state.busy}
         defaultValue=${method.requestTemplate} /></label>
-      <button disabled=${state.busy}>${method.onlyReads ? "Call" : "Preview"}</button>
+      <button disabled=${state.busy}>${method.onlyReads ? "Call" : "Dry run"}</button>
       ${method.onlyReads && html`<button name="watch" disabled=${state.busy}>Watch</button>`}
     </div>
     ${state.error && html`<div role="alert"><${Notice} tone="bad">${state.error.message}<//></div>`}
@@ -96,8 +96,8 @@ function Form({ kind, name, methods, changed }) {
 export function Call({ kind, name, changed }) {
   const list = useCall("ListMethods", { kind }, 60_000)
   if (!list.error && !list.data?.methods) return null
-  return html`<${Section} id="call" title="Call" note="A preview stores nothing. What its handlers do outside of actors really happens.">
-    <${Problem} of=${list} what="The methods are unknown" />
+  return html`<${Section} id="call" title="Call" note="A dry run commits nothing, but side effects outside actors still happen.">
+    <${Problem} of=${list} what="Could not load the methods" />
     ${list.data?.methods && html`<${Form} kind=${kind} name=${name} methods=${list.data.methods} changed=${changed} />`}
   <//>`
 }

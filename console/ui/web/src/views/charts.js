@@ -35,5 +35,5 @@ export const Plots = ({ points }) => html`<div class="plots">
   <${Plot} title="Calls per second" points=${points} lines=${calls} format=${rate} />
   <${Plot} title="Errors per second" points=${points} lines=${errorLines(points)} format=${rate} />
   <${Plot} title="Latency" points=${points} lines=${latency} format=${span} log />
-  <${Plot} title="Wait in the mailbox" points=${points} lines=${waiting} format=${span} log />
+  <${Plot} title="Mailbox wait" points=${points} lines=${waiting} format=${span} log />
 </div>`

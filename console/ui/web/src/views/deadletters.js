@@ -17,7 +17,7 @@ import {
   usePages,
 } from "../parts.js"
 
-const twice = "A handler may have run although the sender got no answer. Then the call has its effect twice."
+const twice = "A handler may have run even though the sender got no response. In that case, the call takes effect twice."
 
 // inPages makes requests until all selected dead letters are changed. The reply has the sum of one field.
 const inPages = field => async (method, request) => {
@@ -33,7 +33,7 @@ const inPages = field => async (method, request) => {
 
 const resend = (selection, which, maybe) => ({
   title: `Resend ${which}?`,
-  text: ["The cluster makes the calls again at once.", maybe && twice],
+  text: ["The cluster retries the calls immediately.", maybe && twice],
   action: "Resend",
   method: "ResendDeadLetters",
   call: inPages("resent"),
@@ -43,7 +43,7 @@ const resend = (selection, which, maybe) => ({
 
 const discard = (selection, which) => ({
   title: `Discard ${which}?`,
-  text: ["The receivers never get these calls. This cannot be undone."],
+  text: ["These calls will never be delivered. This cannot be undone."],
   action: "Discard",
   danger: true,
   method: "DiscardDeadLetters",
@@ -52,11 +52,11 @@ const discard = (selection, which) => ({
   done: reply => `${plural(reply.discarded ?? 0, "dead letter")} discarded.`,
 })
 
-const one = letter => `the call of ${letter.method} on ${letter.toKind} ${keyText(letter.toKey) || "(hidden key)"}`
+const one = letter => `the ${letter.method} call to ${letter.toKind} ${keyText(letter.toKey) || "(hidden key)"}`
 
 function Actions({ letter, ask }) {
   const selection = { kind: letter.kind, key: letter.key, id: letter.id }
-  const reason = letter.key ? undefined : "You do not have the permission to see keys."
+  const reason = letter.key ? undefined : "You do not have permission to view keys."
   return html`<span class="buttons">
     <button disabled=${!letter.key} title=${reason}
       onClick=${() => ask(resend(selection, one(letter), letter.maybeExecuted))}>Resend</button>
@@ -74,7 +74,7 @@ const columns = ask => [
   {
     title: "Error",
     style: "breaks",
-    cell: l => html`${l.error}${l.maybeExecuted && html` <${Badge} tone="warn">maybe executed<//>`}
+    cell: l => html`${l.error}${l.maybeExecuted && html` <${Badge} tone="warn">may have run<//>`}
       ${l.blocksQueue && html` <${Badge} tone="bad">blocks its queue<//>`}`,
   },
   { title: "Attempts", num: true, by: l => l.attempts, cell: l => number(l.attempts) },
@@ -109,8 +109,8 @@ export function DeadLetters({ query }) {
   const set = change => go(link(["dead-letters"], { ...query, ...change }))
   const which = [
     "all dead letters",
-    query.method && `of calls of ${query.method}`,
-    query.kind && (query.key ? `that ${query.kind} ${keyText(query.key)} stores` : `that actors of ${query.kind} sent`),
+    query.method && `for ${query.method}`,
+    query.kind && (query.key ? `stored by ${query.kind} ${keyText(query.key)}` : `sent by ${query.kind} actors`),
   ]
     .filter(Boolean)
     .join(" ")
@@ -127,20 +127,20 @@ export function DeadLetters({ query }) {
       )}>Resend all</button>
     <button onClick=${() => ask(discard(filter, which))}>Discard all</button>`
   return html`${dialog}<${Section} id="dead" title="Dead letters" actions=${actions}
-    note="The handlers of these stored messages have failed again and again.">
+    note="Async messages whose handlers failed repeatedly. They may still be retried.">
     <div class="filter">
       <${KindSelect} value=${query.kind} change=${kind => set({ kind, key: undefined })} /><${Method} query=${query} set=${set} />
     </div>
     ${query.key && html`<p>Stored by <${ActorName} kind=${query.kind} actorKey=${query.key} /></p>`}
     ${
       letters.some(l => !l.key) &&
-      html`<${Notice}>You do not have the permission to see keys, so you can change only whole lists.<//>`
+      html`<${Notice}>You do not have permission to view keys, so only bulk actions are available.<//>`
     }
     <${List} of=${list} ...${tableOf(ask)} rows=${letters} empty="No dead letters." />
     ${pages(list.data?.nextPageToken)}
     ${
       total > letters.length &&
-      html`<p class="detail">${plural(total, "dead letter")} in all.</p>`
+      html`<p class="detail">${plural(total, "dead letter")} in total.</p>`
     }
   <//>`
 }

@@ -38,7 +38,7 @@ export function Events({ query }) {
     chosen.length > shown ? `The latest ${shown} of ${plural(chosen.length, "event")}.` : ""
   }`
   return html`<${Section} id="events" title="Events" note=${note} actions=${select}>
-    ${error && html`<${Notice} tone="bad">New events do not arrive: ${error.message}<//>`}
-    <${EventList} events=${chosen.slice(0, shown)} empty=${query.type ? "No event of this type yet." : undefined} />
+    ${error && html`<${Notice} tone="bad">Event stream interrupted: ${error.message}<//>`}
+    <${EventList} events=${chosen.slice(0, shown)} empty=${query.type ? "No events of this type yet." : undefined} />
   <//>`
 }

@@ -43,22 +43,22 @@ const columns = [
 const count = (title, field) => ({ title, num: true, cell: work => number(Number(work[field] ?? 0)) })
 
 const unservedColumns = [
-  { title: "Kind", style: "breaks", cell: work => work.kind },
+  { title: "Actor type", style: "breaks", cell: work => work.kind },
   { title: "Method or data", cell: work => work.method || work.data || "" },
   count("Actors", "actors"),
   count("Messages", "messages"),
   count("Timers", "timers"),
   count("Queued", "queued"),
-  count("Processes", "processes"),
+  count("Workflows", "processes"),
   count("Dead letters", "deadLetters"),
 ]
 
 // Unserved shows the stored work and data that no running node can serve.
 function Unserved({ rows }) {
   if (!rows.length) return null
-  const note = "Start a program that declares it. After a rename, add the old name as an alias. cajun drop deletes retired data."
-  return html`<${Section} id="unserved" title="No node can serve this" note=${note}>
-    <${Table} label="Stored work and data without a node" columns=${unservedColumns} rows=${rows} />
+  const note = "No running node can serve these. Deploy a version that declares them, or add the old name as an alias after a rename. cajun drop deletes retired data."
+  return html`<${Section} id="unserved" title="Orphaned work and data" note=${note}>
+    <${Table} label="Orphaned work and data" columns=${unservedColumns} rows=${rows} />
   <//>`
 }
 
@@ -74,7 +74,7 @@ function Failed({ messages, queues }) {
   const failed = messages.filter(m => m.attempts > 0 && !hasFailing(queues, m))
   if (!failed.length) return null
   const rows = groupBy(failed, m => `${m.kind} ${m.method}`).flatMap(method => byReason(method))
-  return html`<${Section} id="failing" title="Failing messages and processes" note="They are tried again.">
-    <${Table} label="Failing messages and processes" columns=${columns} rows=${rows} />
+  return html`<${Section} id="failing" title="Failing messages and workflows" note="These are being retried.">
+    <${Table} label="Failing messages and workflows" columns=${columns} rows=${rows} />
   <//>`
 }

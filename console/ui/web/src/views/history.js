@@ -22,13 +22,13 @@ function Change({ of: c }) {
     ${hasOld && html`<del><${Value} text=${c.old} /></del>`}${hasNew && (hasOld ? " → " : "+ ")}
     ${hasNew && html`<ins><${Value} text=${c.new} /></ins>`}
     ${!hasOld && !hasNew && html`<${Badge}>deleted<//>`}
-    ${c.isCut && html` <${Badge} tone="warn">cut<//>`}</li>`
+    ${c.isCut && html` <${Badge} tone="warn">truncated<//>`}</li>`
 }
 
 function Changes({ of: entry }) {
   const [whole, setWhole] = useState(false)
   const all = entry.changes ?? []
-  if (entry.isDeletion) return html`<${Badge} tone="bad">deleted<//> The actor and the earlier entries were deleted.`
+  if (entry.isDeletion) return html`<${Badge} tone="bad">deleted<//> The actor and its earlier entries were deleted.`
   return html`<ul class="changes">
     ${(whole ? all : all.slice(0, firstChanges)).map(c => html`<${Change} of=${c} />`)}
     ${
@@ -39,7 +39,7 @@ function Changes({ of: entry }) {
 }
 
 const Who = ({ of: e }) =>
-  html`<div class="who" title=${e.principal}>${e.principal ? keyText(e.principal) : html`<span class="quiet">nobody</span>`}</div>
+  html`<div class="who" title=${e.principal}>${e.principal ? keyText(e.principal) : html`<span class="quiet">none</span>`}</div>
     ${e.approver && html`<div class="who quiet" title=${e.approver}>approved by ${keyText(e.approver)}</div>`}`
 
 // Id shows both ends of a long ID, because the calls of one node differ only at the end.
@@ -51,7 +51,7 @@ const Id = ({ name, id }) =>
 const columns = [
   { title: "No.", num: true, cell: e => number(e.number) },
   { title: "Time", style: "plain", cell: e => html`<time datetime=${e.at}>${date(e.at)}</time>` },
-  { title: "Who", cell: e => html`<${Who} of=${e} />` },
+  { title: "Principal", cell: e => html`<${Who} of=${e} />` },
   { title: "Method", cell: e => html`<b>${e.method}</b>` },
   { title: "Changes", style: "breaks", cell: e => html`<${Changes} of=${e} />` },
   {
@@ -70,10 +70,10 @@ export function History({ kind, actorKey: key, version }) {
   const filter = html`<label>Field <input type="search" placeholder="all fields" spellcheck="false"
     onChange=${e => setField(e.target.value.trim())} /></label>`
   const empty = next
-    ? "These entries do not change the field. The next page searches older ones."
-    : "The history has no such entries."
-  return html`<${Section} id="history" title="History" actions=${filter}>
-    <${List} of=${got} label="History" columns=${columns} rows=${got.data?.entries} id=${e => e.number} empty=${empty} />
+    ? "No changes to this field on this page. The next page searches older entries."
+    : "No matching audit log entries."
+  return html`<${Section} id="history" title="Audit log" actions=${filter}>
+    <${List} of=${got} label="Audit log" columns=${columns} rows=${got.data?.entries} id=${e => e.number} empty=${empty} />
     ${buttons(next)}
   <//>`
 }

@@ -26,7 +26,7 @@ export function BusiestHomes({ members = [] }) {
     .slice(0, mostHomes)
   return (
     rows.length > 0 &&
-    html`<${Section} id="homes" title="Busiest homes" note="Calls, messages and timers, as a mean of up to a minute.">
+    html`<${Section} id="homes" title="Busiest homes" note="Calls, messages and timers per home (partition key), averaged over up to a minute.">
       <${Table} label="Busiest homes" columns=${columns} rows=${rows} id=${h => h.id} />
     <//>`
   )

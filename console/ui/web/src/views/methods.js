@@ -44,9 +44,9 @@ export function Methods({ query }) {
   const rows = history.methods.filter(m => !query.kind || m.kind === query.kind)
   return html`
     <${Plots} points=${history.points} />
-    <${Section} id="methods" title="Methods" note="Averages of the last 30 seconds on all nodes."
+    <${Section} id="methods" title="Methods" note="Averaged over the last 30 seconds, across all nodes."
       actions=${html`<${KindSelect} value=${query.kind} change=${kind => go(link(["methods"], { kind }))} />`}>
       <${List} of=${statistics} label="Methods" columns=${methodColumns} sortBy="p99" rows=${rows}
-        id=${m => m.kind + m.method} empty="No node has counted a call." />
+        id=${m => m.kind + m.method} empty="No calls recorded yet." />
     <//>`
 }

@@ -10,7 +10,7 @@ const tones = { JOINING: "warn", DRAINING: "warn", UNREACHABLE: "bad" }
 
 function State({ member: m }) {
   const state = m.state?.replace("MEMBER_STATE_", "")
-  return html`<${Badge} tone=${m.load ? (tones[state] ?? "good") : "bad"}>${m.load ? enumName(state) : "no answer"}<//>
+  return html`<${Badge} tone=${m.load ? (tones[state] ?? "good") : "bad"}>${m.load ? enumName(state) : "not responding"}<//>
     <${OverloadBadge} member=${m} />
     ${m.reason && html`<div class="detail">${m.reason}</div>`}
     ${(m.load?.unreachable ?? []).map(
@@ -44,7 +44,7 @@ const columns = drain => [
   load("Goroutines", compact, "goroutines", true),
   { title: "Lease", num: true, wide: true, cell: m => (m.load?.leaseLeft ? span(seconds(m.load.leaseLeft)) : "–") },
   {
-    title: "Runs for",
+    title: "Uptime",
     num: true,
     wide: true,
     by: m => since(m.load?.started),
@@ -64,8 +64,8 @@ function question(member, members) {
   return {
     title: `Drain ${member.name}?`,
     text: [
-      `The node hands over ${plural(member.load?.shards ?? 0, "shard")} to other nodes, and then stops.`,
-      !member.clientOnly && !hosts.length && "No other node is active. After that, no node can host the actors.",
+      `The node hands off ${plural(member.load?.shards ?? 0, "shard")} to other nodes, and then stops.`,
+      !member.clientOnly && !hosts.length && "No other node is active, so no node will be left to host the actors.",
       "This cannot be undone. Start the node again to bring it back.",
     ],
     action: `Drain ${member.name}`,
@@ -73,13 +73,13 @@ function question(member, members) {
     method: "DrainNode",
     request: { node: member.session },
     done: reply =>
-      `${member.name} ${reply.wasDraining ? "hands over its actors already" : "has begun to hand over its actors"}.`,
+      `${member.name} ${reply.wasDraining ? "is already draining" : "has started draining"}.`,
   }
 }
 
 const title = (shard, names) =>
   `${shard.kind} shard ${shard.number ?? 0}, epoch ${shard.epoch ?? 0}${
-    shard.target ? `, moves to ${names.get(shard.target) ?? shard.target}` : ""
+    shard.target ? `, moving to ${names.get(shard.target) ?? shard.target}` : ""
   }`
 
 // Cells draws a square for each shard. A text beside them has the same information for screen readers.
@@ -128,7 +128,7 @@ function Shards({ kinds, members, shards, moving }) {
 
 function Moves({ moving, members }) {
   const name = session => members.find(m => m.session === session)?.name ?? session
-  if (!moving.length) return html`<p class="moves quiet">No shard moves now.</p>`
+  if (!moving.length) return html`<p class="moves quiet">No shards are moving.</p>`
   return html`<p class="moves"><${Badge} tone="warn">${plural(moving.length, "shard")} moving<//> ${moving
     .slice(0, 6)
     .map(
@@ -162,9 +162,9 @@ export function Nodes({ query }) {
     <${Overload} members=${members} />
     <${Section} id="shards" title="Shards by owner"
       note=${`Each square is a shard. ${unowned ? `${plural(unowned, "shard")} have never had an actor.` : ""}`}
-      actions=${html`<${KindSelect} value=${chosen} all=${kinds.length <= fewKinds && "All kinds"}
+      actions=${html`<${KindSelect} value=${chosen} all=${kinds.length <= fewKinds && "All types"}
         change=${kind => go(link(["nodes"], { kind }))} />`}>
-      <${Problem} of=${map} what="The map is not up to date" />
+      <${Problem} of=${map} what="Could not refresh the shard map" />
       <${Moves} moving=${moving} members=${members} />
       ${
         map.data &&

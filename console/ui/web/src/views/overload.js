@@ -14,7 +14,7 @@ const Work = ({ lane }) => html`${lane.kind && html`<${Kind} name=${lane.kind} /
 
 // OverloadProblem says in one line what a node lacks, and what to do.
 export const OverloadProblem = ({ node, lane }) => html`<b>${node}</b> is <a href="#/nodes">overloaded</a> (${bottleneck(lane)}).
-  ${` It ${lane.refuses ? "refuses" : "delays"} ${lane.method ? "calls of " : ""}`}<${Work} lane=${lane} />, because ${lane.reason}: ${lane.advice}.`
+  ${` It ${lane.refuses ? "rejects" : "delays"} ${lane.method ? "calls to " : ""}`}<${Work} lane=${lane} />, because ${lane.reason}: ${lane.advice}.`
 
 export function OverloadBadge({ member }) {
   const [lane] = overloadOf(member)
@@ -26,7 +26,7 @@ const ofMethod = (title, field) => ({ title, num: true, wide: true, cell: l => (
 
 const columns = [
   { title: "Node", cell: l => html`<b>${l.node}</b>` },
-  { title: "Work", cell: l => html`<${Work} lane=${l} />${l.refuses && html` <${Badge} tone="bad">refused<//>`}` },
+  { title: "Work", cell: l => html`<${Work} lane=${l} />${l.refuses && html` <${Badge} tone="bad">rejected<//>`}` },
   { title: "Bottleneck", style: "breaks", cell: l => html`${bottleneck(l)}<div class="detail">${l.reason}: ${l.advice}</div>` },
   ofMethod("Running", "running"),
   ofMethod("Limit", "limit"),
@@ -39,7 +39,7 @@ export function Overload({ members }) {
   const rows = members.flatMap(m => overloadOf(m).map(lane => ({ ...lane, node: m.name, session: m.session })))
   return (
     rows.length > 0 &&
-    html`<${Section} id="overload" title="Overload" note="New work waits until its node has room for it.">
+    html`<${Section} id="overload" title="Overload" note="Backpressure: new work waits until its node has capacity.">
       <${Table} label="Overload" columns=${columns} rows=${rows} id=${l => `${l.session} ${l.kind} ${l.method}`} />
     <//>`
   )

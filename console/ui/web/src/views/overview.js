@@ -32,7 +32,7 @@ function Figures({ members, latest, dead }) {
 }
 
 function problems({ members = [], missing = [] }) {
-  const list = missing.map(name => html`No answer from node <b>${name}</b>. Figures do not include it.`)
+  const list = missing.map(name => html`No response from node <b>${name}</b>. The metrics below exclude it.`)
   for (const m of members) {
     const [lane] = overloadOf(m)
     if (lane) list.push(html`<${OverloadProblem} node=${m.name} lane=${lane} />`)
@@ -41,7 +41,7 @@ function problems({ members = [], missing = [] }) {
     if (m.state === "MEMBER_STATE_UNREACHABLE") {
       list.push(html`Most nodes cannot reach <b>${m.name}</b>, so it hosts no actors. ${m.reason}`)
     }
-    if (m.state === "MEMBER_STATE_DRAINING") list.push(html`<b>${m.name}</b> hands over its actors, and stops.`)
+    if (m.state === "MEMBER_STATE_DRAINING") list.push(html`<b>${m.name}</b> is draining: it hands off its actors and then stops.`)
     for (const peer of m.load?.unreachable ?? []) {
       list.push(html`<b>${m.name}</b> cannot reach <b>${peer.name}</b> for ${span(since(peer.since))}: ${peer.error}`)
     }
@@ -80,12 +80,12 @@ export function Overview() {
       <${Section} id="busy" title="Busy actors"
         actions=${html`<a href=${link(["actors"], { busy: "1" })}>All busy actors</a>`}>
         <${List} of=${busy} label="Busy actors" columns=${busyColumns} rows=${withoutEffects(busy.data?.actors)}
-          id=${a => a.kind + a.key + a.session + a.waitingSince} empty="No handler runs, and no call waits." />
+          id=${a => a.kind + a.key + a.session + a.waitingSince} empty="No running or waiting calls." />
       <//>
     </div>
     <${BusiestHomes} members=${cluster.data?.members} />
-    <${Section} id="recent" title="Latest events" actions=${html`<a href="#/events">All events</a>`}>
-      <${EventList} events=${events.events.slice(0, 8)} empty=${events.error && "Events do not arrive now."} />
+    <${Section} id="recent" title="Recent events" actions=${html`<a href="#/events">All events</a>`}>
+      <${EventList} events=${events.events.slice(0, 8)} empty=${events.error && "The event stream is unavailable."} />
     <//>`
 }
 

@@ -6,23 +6,23 @@ import { ActorName, Ago, Badge, KindSelect, List, Section, Until, useCluster, us
 import { queueStatus } from "./queues.js"
 
 const changes = {
-  RETRY: ["Retry now", "It continues at the step that has failed."],
-  ALLOW_STEPS: ["Allow new steps", "It runs all new steps at places that it has passed, so they run late. If it has stopped before its compensations, it goes on without those that its code lacks."],
-  SKIP_WAIT: ["Skip wait", "Its next wait ends as if the time were over."],
-  COMPENSATE: ["Cancel and compensate", "It begins no further attempt, and ends when its compensations have run."],
-  CANCEL: ["Cancel", "Its code does not run any more, also not to undo earlier steps. A running step may have had its effect."],
+  RETRY: ["Retry now", "The workflow resumes at the failed step."],
+  ALLOW_STEPS: ["Allow new steps", "The workflow runs all steps that were added at points it has already passed, so they run late. If it stopped before its compensations, it skips those missing from its code."],
+  SKIP_WAIT: ["Skip wait", "The workflow's next wait ends as if it had timed out."],
+  COMPENSATE: ["Cancel and compensate", "The workflow starts no new attempts, and ends when its compensations have run."],
+  CANCEL: ["Cancel", "The workflow stops without running its compensations. A running step may already have taken effect."],
 }
 
 const change = ({ kind, key, id, method }, to) => {
   const [action, effect] = changes[to]
   return {
-    title: `${action}: the process ${method} of ${keyText(key)}?`,
+    title: `${action}: workflow ${method} of ${keyText(key)}?`,
     text: [effect],
     action,
     danger: to === "CANCEL" || to === "COMPENSATE",
     method: "ChangeProcess",
     request: { kind, key, id, change: `PROCESS_CHANGE_${to}` },
-    done: reply => (reply.found ? `${action}: done.` : `The process ${method} has ended meanwhile.`),
+    done: reply => (reply.found ? `${action}: done.` : `Workflow ${method} has already ended.`),
   }
 }
 
@@ -51,7 +51,7 @@ export const ProcessName = ({ of: p }) =>
 const statuses = {
   RUNNING: ["good", "running"],
   WAITING: ["", "waiting"],
-  QUEUED: ["", "waits for an earlier one"],
+  QUEUED: ["", "queued"],
   HELD: ["warn", "held"],
   FAILING: ["bad", "failing"],
   CANCELLING: ["warn", "cancelling"],
@@ -72,18 +72,18 @@ export function ProcessNow({ of: p }) {
 }
 
 function stepText(s) {
-  const text = { TIME_OVER: "its time was over", NOT_NEEDED: "not needed", UNFINISHED: "did not end", RUNNING: "running" }
+  const text = { TIME_OVER: "timed out", NOT_NEEDED: "not needed", UNFINISHED: "unfinished", RUNNING: "running" }
   const status = word(s.status)
   if (status === "FAILED") return html`<${Badge} tone="bad">failed<//> ${s.error}`
-  if (status === "NOT_NEEDED" && s.type === "TYPE_STEP") return "cancelled; it may have had its effect"
+  if (status === "NOT_NEEDED" && s.type === "TYPE_STEP") return "cancelled; it may have taken effect"
   if (status === "DONE") return html`done <${Ago} stored time=${s.ended} />`
   if (status === "FAILING") {
     const next = s.nextAttempt && html`, next attempt <${Until} time=${s.nextAttempt} />`
     return html`<${Badge} tone="bad">failing<//> ${s.failures} × ${s.latestError}${next}`
   }
-  if (text[status] || !s.due) return text[status] ?? "waits"
-  if (s.due.startsWith("2262-04-11T23:47:16")) return "waits without a limit" // the last time that nodes can store
-  return html`waits, and ends at the latest <${Until} time=${s.due} />`
+  if (text[status] || !s.due) return text[status] ?? "waiting"
+  if (s.due.startsWith("2262-04-11T23:47:16")) return "waiting, no timeout" // the last time that nodes can store
+  return html`waiting, deadline <${Until} time=${s.due} />`
 }
 
 export const StepNow = ({ of: s }) => html`${s.isCompensation && html`<${Badge} tone="warn">compensation<//> `}${stepText(s)}
@@ -92,8 +92,8 @@ export const StepNow = ({ of: s }) => html`${s.isCompensation && html`<${Badge} 
 
 const columns = [
   { title: "Actor", cell: p => html`<${ActorName} kind=${p.kind} actorKey=${p.key} short />` },
-  { title: "Process", cell: p => html`<${ProcessName} of=${p} />` },
-  { title: "Began", by: p => p.started, cell: p => html`<${Ago} stored time=${p.started} />` },
+  { title: "Workflow", cell: p => html`<${ProcessName} of=${p} />` },
+  { title: "Started", by: p => p.started, cell: p => html`<${Ago} stored time=${p.started} />` },
   { title: "Steps", style: "cut", cell: p => p.steps?.map(s => s.name ?? "(hidden)").join(", ") },
   { title: "Status", style: "breaks", cell: p => html`<${ProcessNow} of=${p} />` },
 ]
@@ -103,18 +103,18 @@ function ProcessesOf({ kind, status }) {
   const wanted = status ? status.split(",").map(s => `STATUS_${s}`) : []
   const list = useCall("ListProcesses", { kind, statuses: wanted, pageToken }, 30_000)
   const next = list.data?.nextPageToken
-  return html`<${List} of=${list} label="Processes" columns=${columns} rows=${list.data?.processes}
-      empty=${next || pageToken ? "No process matches among the actors of this page." : "No process matches."} />
-    ${list.data?.skipped?.map(a => html`<p><${Badge} tone="bad">not readable<//> ${keyText(a.key)} ${a.error}</p>`)}
+  return html`<${List} of=${list} label="Workflows" columns=${columns} rows=${list.data?.processes}
+      empty=${next || pageToken ? "No matching workflows among the actors on this page." : "No matching workflows."} />
+    ${list.data?.skipped?.map(a => html`<p><${Badge} tone="bad">unreadable<//> ${keyText(a.key)} ${a.error}</p>`)}
     ${pages(next)}`
 }
 
 // filters has the statuses of each choice, with its text.
 const filters = [
-  ["", "not ended"],
+  ["", "open"],
   ...Object.entries(statuses)
     .filter(([name]) => name !== "HELD")
-    .map(([name, [, text]]) => (name === "QUEUED" ? ["QUEUED,HELD", "in line"] : [name, text])),
+    .map(([name, [, text]]) => (name === "QUEUED" ? ["QUEUED,HELD", "queued or held"] : [name, text])),
 ]
 
 export function Processes({ query: { kind, status = "" } }) {
@@ -125,7 +125,7 @@ export function Processes({ query: { kind, status = "" } }) {
     <label>Status <select value=${status} onChange=${e => show({ status: e.target.value })}>
       ${filters.map(([value, text]) => html`<option value=${value}>${text}</option>`)}
     </select></label>`
-  return html`<${Section} id="processes" title="Processes" actions=${selects}>
+  return html`<${Section} id="processes" title="Workflows" actions=${selects}>
     ${kind && html`<${ProcessesOf} kind=${kind} status=${status} />`}
   <//>`
 }

@@ -5,11 +5,11 @@ import { go, link } from "../route.js"
 import { ActorName, Badge, Kind, KindSelect, List, Section, Table, useConfirm } from "../parts.js"
 
 const changes = {
-  RETRY: ["Retry", "The first failing element runs again, as soon as the rate allows it."],
-  SKIP: ["Skip", "The first failing element becomes a dead letter that blocks nothing. Later elements pass it."],
-  PAUSE: ["Pause", "No further run begins. Runs that have begun go on, and the queue still takes elements."],
-  RESUME: ["Resume", "Runs begin again."],
-  CLEAR: ["Clear", "All elements that wait are deleted. Processes that have started and dead letters stay. This cannot be undone."],
+  RETRY: ["Retry", "The first failing element is retried as soon as the rate limit allows."],
+  SKIP: ["Skip", "The first failing element becomes a non-blocking dead letter. Later elements overtake it."],
+  PAUSE: ["Pause", "No new runs start. Runs in progress continue, and the queue still accepts elements."],
+  RESUME: ["Resume", "The queue starts processing again."],
+  CLEAR: ["Clear", "All waiting elements are deleted. Started workflows and dead letters are kept. This cannot be undone."],
 }
 
 function change(queue, to) {
@@ -24,7 +24,7 @@ function change(queue, to) {
     danger: to === "CLEAR" || to === "SKIP",
     method: "ChangeQueue",
     request: { kind, key, method, element, change: `QUEUE_CHANGE_${to}` },
-    done: reply => (reply.changed ? `${action}: done.` : "Nothing was changed, because the queue has changed meanwhile."),
+    done: reply => (reply.changed ? `${action}: done.` : "Nothing was done because the queue changed in the meantime."),
   }
 }
 
@@ -37,7 +37,7 @@ function Actions({ queue: q, ask }) {
     ${Object.keys(changes)
       .filter(to => possible[to])
       .map(
-        to => html`<button key=${to} disabled=${!q.key} title=${q.key ? undefined : "You do not have the permission to see keys."}
+        to => html`<button key=${to} disabled=${!q.key} title=${q.key ? undefined : "You do not have permission to view keys."}
           onClick=${() => ask(change(q, to))}>${changes[to][0]}</button>`,
       )}
   </span>`
@@ -84,7 +84,7 @@ const withActors = ask => [
 ]
 
 const totalColumns = [
-  { title: "Kind", cell: t => html`<${Kind} name=${t.kind} />` },
+  { title: "Actor type", cell: t => html`<${Kind} name=${t.kind} />` },
   { title: "Method", cell: t => html`<b>${t.method}</b>` },
   status,
   { title: "Queues", num: true, by: t => Number(t.queues), cell: t => number(t.queues) },
@@ -102,7 +102,7 @@ export const hasFailing = (list, { kind, method }) =>
 export function UrgentQueues({ list }) {
   const [ask, dialog] = useConfirm(list.refresh)
   if (!list.data?.queues?.length) return dialog
-  return html`${dialog}<${Section} id="queues" title="Queues" note=${`${number(countOf(list))} in all. The most urgent one is first.`}
+  return html`${dialog}<${Section} id="queues" title="Queues" note=${`${number(countOf(list))} in total, most urgent first.`}
     actions=${html`<a href="#/queues">All queues</a>`}>
     <${List} of=${list} label="Queues" columns=${withActors(ask)} rows=${list.data.queues} id=${idOf} />
   <//>`
@@ -112,11 +112,11 @@ export function Queues({ query: { kind } }) {
   const list = useCall("ListQueues", { kind, limit: 100 }, 5000)
   const [ask, dialog] = useConfirm(list.refresh)
   const shown = list.data?.queues?.length ?? 0
-  return html`${dialog}<${Section} id="queues" title="Queues" note="Blocked ones are first, then paused ones, failing ones, and the oldest."
+  return html`${dialog}<${Section} id="queues" title="Queues" note="Blocked queues first, then paused, failing and oldest."
       actions=${html`<${KindSelect} value=${kind} change=${kind => go(link(["queues"], { kind }))} />`}>
       <${List} of=${list} label="Queues" columns=${withActors(ask)} rows=${list.data?.queues} id=${idOf}
-        empty="No queue has elements, and none is paused or blocked." />
-      ${countOf(list) > shown && html`<p class="detail">These are ${number(shown)} of ${number(countOf(list))} queues.</p>`}
+        empty="All queues are empty, and none is paused or blocked." />
+      ${countOf(list) > shown && html`<p class="detail">Showing ${number(shown)} of ${number(countOf(list))} queues.</p>`}
     <//>
     ${
       shown > 0 &&

@@ -75,7 +75,7 @@ function Rows({ name, page: { columns = [], rows = [] }, descending, turn }) {
   const id = (row, i) => JSON.stringify(row.cells?.filter((_, n) => columns[n].isKey)) + twins(i)
   const twins = i => rows.slice(0, i).filter(r => columns.every((c, n) => !c.isKey || r.cells[n] === rows[i].cells[n])).length
   return html`<div class="scroll rows" tabindex="0" role="group" aria-label=${name}><table role="table" aria-label=${name}>
-    <thead><tr role="row">${columns.map(head)}<th scope="col" class="more"><span class="hidden">Whole row</span></th></tr></thead>
+    <thead><tr role="row">${columns.map(head)}<th scope="col" class="more"><span class="hidden">Full row</span></th></tr></thead>
     <tbody>${rows.map((row, i) => html`<${Row} key=${id(row, i)} columns=${columns} row=${row} />`)}</tbody>
   </table></div>`
 }
@@ -91,7 +91,7 @@ function Download({ request }) {
       let [pageToken, size] = ["", 0]
       do {
         const { csv = "", nextPageToken } = await call("ReadRows", { ...request, format: "FORMAT_CSV", pageSize: 1000, pageToken })
-        if ((size += csv.length) > largestFile) throw new Error("A file has at most 256 MiB. Use cajun show with -o csv.")
+        if ((size += csv.length) > largestFile) throw new Error("Downloads are limited to 256 MiB. Use cajun show with -o csv.")
         parts.push(new Blob([csv]))
         pageToken = nextPageToken
       } while (pageToken)
@@ -123,7 +123,7 @@ function Collection({ kind, actorKey, collection, version }) {
   return html`<${Section} id=${`rows-${name}`} title=${name} note=${`rows by ${keyFields.join(", ")}`} actions=${actions}>
     ${got.error && html`<${Notice} tone="bad">${got.error.message}<//>`}
     ${!page && !got.error && html`<p class="empty" aria-busy="true">Loading …</p>`}
-    ${page && !rows && html`<p class="empty">${previousPageToken ? "No rows follow." : "No rows."}</p>`}
+    ${page && !rows && html`<p class="empty">${previousPageToken ? "No more rows." : "No rows."}</p>`}
     ${
       rows &&
       html`<${Rows} name=${name} page=${page} descending=${place.descending}

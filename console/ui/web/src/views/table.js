@@ -40,8 +40,8 @@ function Cell({ kind, column, text }) {
 
 function Rows({ reply: { columns, rows = [], total = 0 }, query, set }) {
   const page = Number(query.page ?? 0)
-  if (!Number(total)) return html`<p class="empty">No actor fits.</p>`
-  if (!rows.length && !page) return html`<${Notice}>You do not have the permission to see the data of actors.<//>`
+  if (!Number(total)) return html`<p class="empty">No matching actors.</p>`
+  if (!rows.length && !page) return html`<${Notice}>You do not have permission to view actor data.<//>`
   const last = page * pageSize + rows.length
   return html`<div class="scroll" tabindex="0" role="group" aria-label="States"><table role="table" aria-label="States">
     <thead><tr role="row">${columns.map(c => html`<${Head} column=${c} query=${query} set=${set} />`)}</tr></thead>
@@ -64,7 +64,7 @@ function Download({ request }) {
     setBusy(true)
     try {
       const { csv, total } = await call("ReadTable", { ...request, limit: allRows, csv: true })
-      if (total > allRows) throw new Error(`A file has at most ${number(allRows)} rows. Add a condition, or use SQL.`)
+      if (total > allRows) throw new Error(`Downloads are limited to ${number(allRows)} rows. Add a filter, or use SQL.`)
       // With the mark at the beginning, spreadsheets read UTF-8.
       const href = URL.createObjectURL(new Blob(["\uFEFF", csv], { type: "text/csv" }))
       Object.assign(document.createElement("a"), { href, download: `${split(request.kind)[1]}.csv` }).click()
@@ -82,7 +82,7 @@ function KindTable({ query, set }) {
   const request = { kind: query.kind, where: query.where, orderBy: query.sort, descending: !!query.down }
   const table = useCall("ReadTable", { ...request, offset: (query.page ?? 0) * pageSize, limit: pageSize }, 300_000)
   const actions = html`<button onClick=${table.refresh}>Refresh</button>${table.data?.rows && html`<${Download} request=${request} />`}`
-  return html`<${Section} id="table" title="Stored states" actions=${actions}>
+  return html`<${Section} id="table" title="Actor state" actions=${actions}>
     <${Filter} query=${query} set=${set} />
     ${table.error && html`<${Notice} tone="bad">${table.error.message}<//>`}
     ${table.data && html`<${Rows} reply=${table.data} query=${query} set=${set} />`}
@@ -95,5 +95,5 @@ export function Tables({ query }) {
   const kind = query.kind ?? cluster.data?.kinds?.find(k => !k.name.startsWith("cajun."))?.name
   const set = change => go(link(["tables"], { ...query, kind, page: "", ...change }))
   if (kind) return html`<${KindTable} query=${{ ...query, kind }} set=${set} />`
-  return html`<${Section} id="table" title="Stored states"><p class="empty">The cluster has no kinds yet.</p><//>`
+  return html`<${Section} id="table" title="Actor state"><p class="empty">The cluster has no actor types yet.</p><//>`
 }

@@ -9,7 +9,7 @@ import { ProcessActions, ProcessNow, StepNow, timelineLink, word } from "./proce
 const Value = ({ of: v }) =>
   v.json
     ? html`<code class="value" tabindex="0">${v.json}${v.isCut && "…"}</code>`
-    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because ${v.isCut ? "it is stored in pieces" : "parts may be secret"}</div>`
+    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because ${v.isCut ? "it is stored in chunks" : "it may contain redacted fields"}</div>`
 
 const tones = { FAILING: "bad", FAILED: "bad", NOT_NEEDED: "quiet", UNFINISHED: "quiet" }
 
@@ -28,7 +28,7 @@ function columns(p) {
     },
     { title: "Type", cell: s => word(s.type).toLowerCase() },
     {
-      title: "Began after",
+      title: "Start offset",
       num: true,
       cell: s => html`<time title=${date(s.began)}>${span((Date.parse(s.began) - Date.parse(p.started)) / 1000)}</time>`,
     },
@@ -43,7 +43,7 @@ function columns(p) {
       title: "Status and result",
       style: "breaks",
       cell: s => html`<${StepNow} of=${s} />
-        ${s.decidingBranch != null && ` · branch ${s.decidingBranch} ${s.type === "TYPE_ALL" ? "has failed" : "was first"}`}
+        ${s.decidingBranch != null && ` · branch ${s.decidingBranch} ${s.type === "TYPE_ALL" ? "failed" : "finished first"}`}
         ${s.result && html`<${Value} of=${s.result} />`}`,
     },
   ]
@@ -52,15 +52,15 @@ function columns(p) {
 function Details({ reply: { process: p, request }, pages }) {
   const { parent, omittedSteps } = p
   return html`<dl class="facts">
-      <${Fact} name="Began"><${Ago} stored time=${p.started} /><//>
+      <${Fact} name="Started"><${Ago} stored time=${p.started} /><//>
       <${Fact} name="Status"><${ProcessNow} of=${p} /><//>
-      ${p.continuations && html`<${Fact} name="Continued">${plural(p.continuations, "time")}<//>`}
+      ${p.continuations && html`<${Fact} name="Continued as new">${plural(p.continuations, "time")}<//>`}
       ${parent && html`<${Fact} name="Parent"><a href=${timelineLink(parent)}>${split(parent.kind)[1]} / ${keyText(parent.key)}</a>, step ${parent.step}<//>`}
       ${p.hasCaller && html`<${Fact} name="Reply">for a caller<//>`}
       ${request && html`<${Fact} name="Request"><${Value} of=${request} /><//>`}
     </dl>
-    <div class="timeline"><${Section} id="steps" title="Steps" note=${omittedSteps && `without ${plural(omittedSteps, "earlier step")}`}>
-      <${Table} label="Steps" columns=${columns(p)} rows=${p.steps ?? []} id=${s => s.name} empty="No step has begun." />
+    <div class="timeline"><${Section} id="steps" title="Steps" note=${omittedSteps && `${plural(omittedSteps, "earlier step")} not shown`}>
+      <${Table} label="Steps" columns=${columns(p)} rows=${p.steps ?? []} id=${s => s.name} empty="No steps have started." />
       ${pages(!p.ended && omittedSteps)}
     <//></div>`
 }
@@ -75,9 +75,9 @@ export function Timeline({ kind, name: key, id }) {
   return html`${dialog}
     <header class="title">
       <p><${ActorName} kind=${kind} actorKey=${key} /></p>
-      <h1>${p?.method ?? "Process"}</h1><span class="quiet">ID ${id}</span>
+      <h1>${p?.method ?? "Workflow"}</h1><span class="quiet">ID ${id}</span>
       <div class="actions"><${ProcessActions} of=${p} ask=${ask} /></div>
     </header>
-    <${Problem} of=${got} what="The process cannot be shown" />
+    <${Problem} of=${got} what="Could not load the workflow" />
     ${p && html`<${Details} reply=${got.data} pages=${pages} />`}`
 }

@@ -5,10 +5,10 @@ import { go, link } from "../route.js"
 import { List, ActorName, Badge, KindSelect, Section, Until, useCluster, useConfirm, usePages } from "../parts.js"
 
 const changes = {
-  PAUSE: ["Pause", "It makes no calls until you resume it, also if the program sets it again."],
-  RESUME: ["Resume", "If due times have passed, it makes one call for all of them at once. To leave it out, skip it first."],
-  SKIP: ["Skip", "It leaves out its next call, or the overdue one. A timer that calls once is removed."],
-  RUN: ["Run now", "It makes its call at once. The later calls are made, too. A timer that calls once is removed."],
+  PAUSE: ["Pause", "The timer does not fire until you resume it, even if the application sets it again."],
+  RESUME: ["Resume", "If the timer is overdue, it fires immediately, once for all missed times. To avoid that, skip it first."],
+  SKIP: ["Skip", "The timer skips its next or overdue call. A one-shot timer is removed."],
+  RUN: ["Run now", "The timer fires immediately. Later calls stay on schedule. A one-shot timer is removed."],
 }
 
 const change = (timer, to) => {
@@ -20,13 +20,13 @@ const change = (timer, to) => {
     action,
     method: "ChangeTimer",
     request: { kind, key, name, change: `TIMER_CHANGE_${to}` },
-    done: reply => (reply.found ? `${action}: done.` : `${keyText(key)} has no timer ${name} any more.`),
+    done: reply => (reply.found ? `${action}: done.` : `${keyText(key)} no longer has the timer ${name}.`),
   }
 }
 
 const Actions = ({ timer, ask }) => html`<span class="buttons">
   ${[timer.paused ? "RESUME" : "PAUSE", "SKIP", "RUN"].map(
-    to => html`<button disabled=${!timer.key} title=${timer.key ? undefined : "You do not have the permission to see keys."}
+    to => html`<button disabled=${!timer.key} title=${timer.key ? undefined : "You do not have permission to view keys."}
       onClick=${() => ask(change(timer, to))}>${changes[to][0]}</button>`,
   )}
 </span>`
@@ -34,7 +34,7 @@ const Actions = ({ timer, ask }) => html`<span class="buttons">
 // timerColumns returns the columns of a table of timers, without their actors.
 export const timerColumns = ask => [
   { title: "Timer", cell: t => html`<b>${t.name}</b> ${t.paused && html`<${Badge} tone="warn">paused<//>`}` },
-  { title: "Calls", cell: t => t.method },
+  { title: "Method", cell: t => t.method },
   { title: "Due", by: t => t.due, cell: t => html`<${Until} time=${t.due} />` },
   { title: "Repeats", cell: t => t.calendar || (t.interval ? `every ${span(seconds(t.interval))}` : "once") },
   { title: "Actions", silent: true, cell: t => html`<${Actions} timer=${t} ask=${ask} />` },
@@ -49,7 +49,7 @@ function TimersOf({ kind }) {
     ...timerColumns(ask),
   ]
   return html`${dialog}<${List} of=${list} label="Timers" columns=${columns} rows=${list.data?.timers}
-      id=${t => t.key && JSON.stringify([t.key, t.name])} empty="The actors of this kind have no timers." />
+      id=${t => t.key && JSON.stringify([t.key, t.name])} empty="No timers for this actor type." />
     ${pages(list.data?.nextPageToken)}`
 }
 
