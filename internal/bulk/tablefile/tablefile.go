@@ -83,21 +83,21 @@ type Flags interface {
 
 // Bind adds a flag for each option. Errors name these flags.
 func (o *Options) Bind(flags Flags) {
-	flags.StringSliceVar(&o.Key, "key", nil, "the `column` with the keys of the actors, if it is not \"key\"; several are joined with a slash")
-	flags.StringArrayVar(&o.Columns, "column", nil, "read a column into a field with another name, as `COLUMN=FIELD`; #3 is the third column")
-	flags.StringArrayVar(&o.Ignore, "ignore", nil, "read this `column` into no field")
-	flags.IntSliceVar(&o.SkipLines, "skip-line", nil, "do not read the `line` with this number, such as a total")
-	flags.StringVar(&o.Format, "format", "", "the `format` of the file: csv, jsonl, or psql for the text format of \\copy")
-	flags.StringVar(&o.Delimiter, "delimiter", "", "the `character` between columns, or tab")
-	flags.StringVar(&o.Encoding, "encoding", "", "the `encoding` of a file that is not UTF-8 or UTF-16, such as windows-1252")
-	flags.StringVar(&o.Dates, "dates", "", "the `order` of day, month and year in 03/04/2026: dmy or mdy")
-	flags.StringVar(&o.Zone, "zone", "", "the `zone` of times that have none, such as UTC or Europe/Berlin")
-	flags.StringVar(&o.Decimal, "decimal", "", "the decimal `mark` of numbers: point or comma")
-	flags.StringVar(&o.Unix, "unix", "", "the `unit` of times that are numbers since 1970: s, ms, us or ns")
-	flags.StringArrayVar(&o.Nulls, "null", nil, "a `text` that stands for no value, such as NULL; repeat it for several")
-	flags.BoolVar(&o.Whole, "whole", false, "the file is not cut off, although its last line has no line break")
-	flags.BoolVar(&o.Exact, "exact", false, "a program has written the file: take values such as '=1, NULL, NaN and 1.2E+15 as they are")
-	flags.BoolVar(&o.Unescape, "unescape", false, "--exact for the CSV of cajun: remove what makes it safe for spreadsheets")
+	flags.StringSliceVar(&o.Key, "key", nil, "actor key `column` (default \"key\"); multiple columns are joined with a slash")
+	flags.StringArrayVar(&o.Columns, "column", nil, "map a column to a field, as `COLUMN=FIELD`; #3 means the third column")
+	flags.StringArrayVar(&o.Ignore, "ignore", nil, "ignore this `column`")
+	flags.IntSliceVar(&o.SkipLines, "skip-line", nil, "skip this `line` number, such as a totals row")
+	flags.StringVar(&o.Format, "format", "", "file `format`: csv, jsonl, or psql (the text format of \\copy)")
+	flags.StringVar(&o.Delimiter, "delimiter", "", "column delimiter: a `character`, or tab")
+	flags.StringVar(&o.Encoding, "encoding", "", "file `encoding` if not UTF-8 or UTF-16, such as windows-1252")
+	flags.StringVar(&o.Dates, "dates", "", "field `order` of dates such as 03/04/2026: dmy or mdy")
+	flags.StringVar(&o.Zone, "zone", "", "time `zone` for timestamps without one, such as UTC or Europe/Berlin")
+	flags.StringVar(&o.Decimal, "decimal", "", "decimal `separator`: point or comma")
+	flags.StringVar(&o.Unix, "unix", "", "`unit` of Unix timestamps: s, ms, us or ns")
+	flags.StringArrayVar(&o.Nulls, "null", nil, "`string` that represents null, such as NULL (repeatable)")
+	flags.BoolVar(&o.Whole, "whole", false, "treat the file as complete even if it has no trailing newline")
+	flags.BoolVar(&o.Exact, "exact", false, "take values such as '=1, NULL, NaN and 1.2E+15 literally (for machine-written files)")
+	flags.BoolVar(&o.Unescape, "unescape", false, "like --exact, but remove the spreadsheet escaping from CSV written by cajun")
 }
 
 // IsZero reports whether no option is set. A command refuses the others for a file that is no table.

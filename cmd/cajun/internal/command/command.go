@@ -32,6 +32,13 @@ const (
 	clusters = "clusters"
 )
 
+// overview introduces the names in the help that differ from the standard terms.
+const overview = `Develop Cajun virtual actors and operate their cluster.
+
+Cluster commands connect to the dashboard (console) of any node, set with --addr. KIND is an actor
+type, and KIND/KEY is one actor, such as Account/alice. Workflows are called processes, and the
+audit log is called history.`
+
 // Run executes the command line and returns the exit code. It is 0 for success, 1 for a failure or
 // for problems that doctor has found, and 2 for invalid arguments. It is 4 if a node refuses the
 // caller, and 130 after an interrupt.
@@ -63,14 +70,15 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 func NewRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:               "cajun",
-		Short:             "Write programs with Cajun actors, and operate their cluster",
+		Short:             "Develop Cajun virtual actors and operate their cluster",
+		Long:              overview,
 		Version:           "v" + protocol.Build(),
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 		PersistentPreRunE: refuseEmpty,
 	}
-	root.AddGroup(&cobra.Group{ID: projects, Title: "Work on a project:"},
-		&cobra.Group{ID: clusters, Title: "See and operate a running cluster:"})
+	root.AddGroup(&cobra.Group{ID: projects, Title: "Project Commands:"},
+		&cobra.Group{ID: clusters, Title: "Cluster Commands:"})
 	for group, commands := range map[string][]*cobra.Command{projects: {newInit(ownVersion()), newGenerate(), newVersion()}, clusters: {newState()}} {
 		for _, cmd := range commands {
 			cmd.GroupID = group
@@ -89,7 +97,7 @@ func NewRoot() *cobra.Command {
 func newVersion() *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
-		Short: "Print the version of this command",
+		Short: "Print the cajun version",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, err := fmt.Fprintln(cmd.OutOrStdout(), "cajun version", cmd.Root().Version)

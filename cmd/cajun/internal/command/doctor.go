@@ -16,42 +16,46 @@ func newDoctor(connect operate.Connector) *cobra.Command {
 	var cluster, strict bool
 	var revision string
 	cmd := &cobra.Command{
-		Use:   "doctor [folder]",
-		Short: "Find common mistakes in a project",
-		Long: `Check the Go module in this folder, or in the given one, for common mistakes: proto
-files that do not compile, missing settings in buf.gen.yaml, missing tools, versions
-of generated code and runtime that do not match, an old options proto, Go code that
-is registered twice, and generated code that does not match its proto file.
+		Use:   "doctor [directory]",
+		Short: "Check a project for common mistakes and breaking changes",
+		Long: `Check the Go module in the current or given directory for common mistakes.
 
-The command warns about methods that can change a state and have no delivery level.
-It gives advice if your release of Go has known vulnerabilities.
+It reports these problems:
+  - proto files that do not compile, or an outdated options proto
+  - missing settings in buf.gen.yaml, or missing tools
+  - a version mismatch between the generated code and the runtime
+  - generated code that is registered twice, or is out of date with its proto file
+  - in workflows (processes): duplicate step names, and variables that a step sets for later code
 
-In the code of processes, the command finds steps with the same name, and variables
-that a step sets for later code. It gives a hint if a step ignores its key.
-docs/rules.md names the other rules for which it gives hints.
+It also gives warnings, hints or advice for:
+  - methods that can change state but declare no delivery guarantee
+  - a Go release with known vulnerabilities
+  - workflow steps that ignore their idempotency key
+  - errors that lose their code in a handler, if the program uses connect-go v1 or gRPC
+  - the other rules in docs/rules.md
 
-If the program uses connect-go v1 or gRPC, the command compiles it, and warns about
-errors that lose their code in a handler. If it names the type cajun.Query, the
-command compiles it to find out whether it needs the generator's signatures=v0.2.
+doctor compiles the program if it uses connect-go v1 or gRPC. It also compiles a program that
+refers to the type cajun.Query, to check whether it needs the generator option signatures=v0.2.
 
-With --cluster or --against, the command prints the plan of a deployment: what is new,
-renamed or removed, what the nodes will build, and what a rollback does not undo.
-An edit that loses or reinterprets stored values, exposes something that was hidden,
-or adds or removes a rule such as unique is a warning, apart from the harmless edits.
---cluster counts the stored data and work that each change concerns. It is a problem
-if nodes would not start, if stored work would wait for ever, or if a kind of the
-project cannot be read. The schemas come from the generated code, and otherwise from
-the proto files, so buf is not needed. A comparison downloads the Go modules that it
-needs and that are not in the cache. With -o json, the output is one object for scripts.
+With --cluster or --against, doctor prints a deployment plan: what is added, renamed or removed,
+what the nodes will build, and what a rollback would not revert. Unless it is harmless, a change
+is a warning if it loses or reinterprets stored values, exposes hidden data, or adds or removes
+a constraint such as unique. It is a problem if nodes would fail to start, if stored work would
+never run, or if an actor type (kind) of the project cannot be read. --cluster also counts the
+stored data and work that each change affects.
 
-The command changes nothing in the project. Each problem is printed with a solution.
-The exit code is 1 if there are problems. Warnings and hints are no problems, but with
---strict, a warning in the plan also makes the exit code 1.`,
+Schemas are read from the generated code, or else from the proto files, so buf is not required.
+A comparison downloads any Go modules that it needs and that are not in the module cache.
+With -o json, the output is a single JSON object.
+
+doctor never modifies the project, and prints each problem with a fix. The exit code is 1 if
+there are problems. Warnings and hints do not affect it, except that --strict also fails on
+warnings in the plan.`,
 		Example: "  cajun doctor\n  cajun doctor ./shop --against v1.2.0\n  cajun doctor --against origin/main --strict",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if strict && !cluster && revision == "" {
-				return errors.New("--strict checks the plan of a deployment: add --against or --cluster")
+				return errors.New("--strict checks the deployment plan: add --against or --cluster")
 			}
 			dir := "."
 			if len(args) > 0 {
@@ -76,11 +80,11 @@ The exit code is 1 if there are problems. Warnings and hints are no problems, bu
 		},
 	}
 	cmd.Flags().BoolVar(&cluster, "cluster", false,
-		"compare the proto files with the data that a running cluster has stored")
+		"compare the proto files with the data stored in a running cluster")
 	cmd.Flags().StringVar(&revision, "against", "",
-		"compare the proto files with those of a git `revision`, such as the tag of the last release")
+		"compare the proto files with a git `revision`, such as the last release tag")
 	cmd.Flags().BoolVar(&strict, "strict", false,
-		"exit with 1 if the plan has a warning, such as an edit that loses or exposes data")
+		"exit with code 1 if the plan has warnings, such as a change that loses or exposes data")
 	return cmd
 }
 
@@ -116,14 +120,14 @@ func printReport(w io.Writer, dir string, report doctor.Report, compared doctor.
 // printAllClear prints the summary of a report that has no problem, and no warning in its plan.
 func printAllClear(w io.Writer, report doctor.Report, compared doctor.Comparison) {
 	if len(compared.Plan) > 0 && canGoBack(compared.Plan) {
-		fmt.Fprintln(w, "a rollback undoes all of this plan")
+		fmt.Fprintln(w, "this plan can be fully rolled back")
 	}
-	fmt.Fprintf(w, "nothing wrong found in the settings, %d proto files and %d generated files\n", report.Protos, report.Generated)
+	fmt.Fprintf(w, "no problems found in the configuration, %d proto files and %d generated files\n", report.Protos, report.Generated)
 	if len(report.Hints) > 0 {
-		fmt.Fprintln(w, "read the warnings and hints above: they can be real mistakes, but do not change the exit code")
+		fmt.Fprintln(w, "review the warnings and hints above: they may be real bugs, but do not affect the exit code")
 	}
 	if compared.Kinds > 0 {
-		fmt.Fprintf(w, "the program can read the stored states of all %d compared kinds\n", compared.Kinds)
+		fmt.Fprintf(w, "the program can read the stored state of all %d compared actor types\n", compared.Kinds)
 	}
 }
 

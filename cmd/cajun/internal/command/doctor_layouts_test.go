@@ -149,7 +149,7 @@ func (l layout) check(t *testing.T, m team) {
 	}
 	doctor += " --against HEAD"
 
-	out := m.want(doctor, true, "nothing wrong found", "the program can read the stored states of all")
+	out := m.want(doctor, true, "no problems found", "the program can read the stored state of all")
 	if strings.Contains(out, "warning") || strings.Contains(out, "Plan") || strings.Contains(out, "could not") {
 		t.Errorf("a false alarm in the unchanged project:\n%s", out)
 	}
@@ -304,7 +304,7 @@ echo 'managed: {enabled: true, disable: [{path: cajun}],
 
 // TestDoctorAgainst has edits that the comparison has to see, and projects that it has to refuse.
 func TestDoctorAgainst(t *testing.T) {
-	const harmless = "Harmless edits, which keep the stored data and need no action:\n  "
+	const harmless = "Safe changes (stored data is kept, no action needed):\n  "
 	const (
 		asActor = `swap 's/durable_actor) = {/actor) = {undo: UNDO_RENEW delivery: DELIVERY_EXACTLY_ONCE /' proto/bank/v1/bank.proto
 `
@@ -312,7 +312,7 @@ func TestDoctorAgainst(t *testing.T) {
 		olderOptions = `swap '/ durable_actor = /d' third_party/cajun/v1/options.proto
 `
 		twoKinds  = "actor shop; echo gen >.gitignore; cajun generate\n"
-		unchanged = "the program can read the stored states of all"
+		unchanged = "the program can read the stored state of all"
 
 		// apis is a module with the kind shop and its own settings.
 		apis = `cajun generate; mkdir apis; (cd apis; project; module example.com/apis; actor shop; rm -r proto/bank

@@ -35,9 +35,9 @@ func printPlan(w io.Writer, dir string, plan []doctor.Step) {
 			n++
 		}
 		fmt.Fprintf(w, "Plan against %s:\n", human.Clean(plan[0].Against))
-		printSteps(w, dir, plan[:n], doctor.Harmless, "Harmless edits, which keep the stored data and need no action:")
-		printSteps(w, dir, plan[:n], doctor.Warning, "Edits to review, which can lose, reinterpret or expose data, or change a rule:")
-		printSteps(w, dir, plan[:n], doctor.Problem, "Edits to fix before the deployment:")
+		printSteps(w, dir, plan[:n], doctor.Harmless, "Safe changes (stored data is kept, no action needed):")
+		printSteps(w, dir, plan[:n], doctor.Warning, "Changes to review (may lose, reinterpret or expose data, or change a constraint):")
+		printSteps(w, dir, plan[:n], doctor.Problem, "Changes to fix before deploying:")
 		fmt.Fprintln(w)
 		plan = plan[n:]
 	}
@@ -61,7 +61,7 @@ func printSteps(w io.Writer, dir string, plan []doctor.Step, severity doctor.Sev
 
 		// A finding has the count in its text, unless that is 0.
 		if s.Stored != nil && (severity == doctor.Harmless || storedwork.Total(s.Stored) == 0) {
-			fmt.Fprintf(w, "%sconcerns: %s\n", indent, cmp.Or(storedwork.Text(s.Stored), "nothing that is stored"))
+			fmt.Fprintf(w, "%saffects: %s\n", indent, cmp.Or(storedwork.Text(s.Stored), "no stored data"))
 		}
 		if s.Back != "" {
 			fmt.Fprintf(w, "%safter a rollback: %s\n", indent, s.Back)

@@ -26,10 +26,10 @@ func TestPlanShowsWarningsApartAndOnce(t *testing.T) {
 
 	const want = `Plan against HEAD:
 
-Harmless edits, which keep the stored data and need no action:
+Safe changes (stored data is kept, no action needed):
   shop.Bill adds State.fee
 
-Edits to review, which can lose, reinterpret or expose data, or change a rule:
+Changes to review (may lose, reinterpret or expose data, or change a constraint):
 shop.proto:3:1: warning: shop.Bill removes State.credit; values are lost
   keep it
 

@@ -35,14 +35,14 @@ func TestDoctorComparesStates(t *testing.T) {
 	if code, stdout, stderr := run(t, "doctor", "--cluster", "--addr", "127.0.0.1:1"); code != 1 || !strings.Contains(stderr, "nothing listens") {
 		t.Errorf("without a cluster: exit code %d, %q, %q", code, stdout, stderr)
 	}
-	if code, stdout, stderr := run(t, "doctor", "--against", "HEAD"); code != 0 || !strings.Contains(stdout, "the program can read the stored states of all ") {
+	if code, stdout, stderr := run(t, "doctor", "--against", "HEAD"); code != 0 || !strings.Contains(stdout, "the program can read the stored state of all ") {
 		t.Errorf("against the last commit: exit code %d, %q, %q", code, stdout, stderr)
 	}
 }
 
 func TestDoctor(t *testing.T) {
 	t.Chdir("../../../..")
-	if code, stdout, stderr := run(t, "doctor"); code != 0 || !strings.HasPrefix(stdout, "nothing wrong found") || stderr != "" {
+	if code, stdout, stderr := run(t, "doctor"); code != 0 || !strings.HasPrefix(stdout, "no problems found") || stderr != "" {
 		t.Errorf("in this repository: exit code %d, %q, %q", code, stdout, stderr)
 	}
 	t.Chdir(t.TempDir())

@@ -15,13 +15,13 @@ func newGenerate() *cobra.Command {
 	var flags generate.Flags
 	cmd := &cobra.Command{
 		Use:   "generate",
-		Short: "Generate Go code, without an installed buf",
-		Long: `Generate code like buf generate, from the buf.gen.yaml and buf.yaml of this folder.
+		Short: "Generate Go code from proto files without installing buf",
+		Long: `Generate code like "buf generate", using buf.gen.yaml and buf.yaml in the current directory.
 The command compiles the proto files itself and runs the same plugins.
 
-It supports local plugins, folders as inputs, and editions up to 2023. Projects with
-managed mode, remote plugins or files of other repositories need buf. The command then
-writes nothing, and names the feature that needs buf.`,
+It supports local plugins, directory inputs, and protobuf editions up to 2023. Managed mode,
+remote plugins and dependencies on other repositories require buf. In that case the command
+writes nothing and names the unsupported feature.`,
 		Example: "  cajun generate\n  cajun generate --path proto/counter",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
@@ -42,12 +42,12 @@ writes nothing, and names the feature that needs buf.`,
 			return err
 		},
 	}
-	cmd.Flags().StringSliceVar(&flags.Paths, "path", nil, "generate code only for this proto file or folder (repeatable)")
+	cmd.Flags().StringSliceVar(&flags.Paths, "path", nil, "limit generation to this proto file or directory (repeatable)")
 	cmd.Flags().StringSliceVar(&flags.ExcludePaths, "exclude-path", nil,
-		"generate no code for this proto file or folder (repeatable)")
-	cmd.Flags().StringVarP(&flags.Output, "output", "o", ".", "folder for the output folders of buf.gen.yaml")
+		"exclude this proto file or directory (repeatable)")
+	cmd.Flags().StringVarP(&flags.Output, "output", "o", ".", "base directory for the out paths in buf.gen.yaml")
 	cmd.Flags().StringVar(&flags.Signatures, "signatures", "",
-		"generate the signatures of an earlier `release`: v0.2, for programs that name cajun.Query")
+		"generate the method signatures of an earlier `release`: v0.2, for code that refers to cajun.Query")
 	cmd.SetFlagErrorFunc(func(_ *cobra.Command, err error) error {
 		unknown := new(pflag.NotExistError)
 		switch {

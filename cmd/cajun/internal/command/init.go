@@ -15,21 +15,21 @@ func newInit(version string) *cobra.Command {
 	var program, store string
 	cmd := &cobra.Command{
 		Use:   "init [module path]",
-		Short: "Write a first actor, with a test and a program",
-		Long: `Write a first actor into this folder: its proto file, the settings for buf, its Go code
-with a test, and a program that calls it. The folder must be the root of your module,
-or empty. In an empty folder, the command also creates a module.
+		Short: "Scaffold a project with an example actor, a test and a main program",
+		Long: `Scaffold an example actor in the current directory: its proto file, the buf configuration, its
+Go implementation, a test, and a program that calls it. The directory must be your module root,
+or empty. In an empty directory, init also creates a Go module.
 
-The program needs no server: it keeps its actors in the folder data. With the environment
-variable DATABASE_URL, it uses PostgreSQL instead. With --store etcd, the variable is
-ETCD_ENDPOINTS, and names an etcd cluster. "cajun state copy" moves the data there.
+The program needs no database server: it uses the embedded store in ./data. If DATABASE_URL is
+set, it uses PostgreSQL instead. With --store etcd, it uses the etcd cluster in ETCD_ENDPOINTS.
+"cajun state copy" migrates the data to either.
 
-If the module already has settings for buf, the command fits the actor to them, and prints
-the edits that they need as a diff. The program is then in cmd/counter, and uses memory
-instead of a folder.
+If the module already has a buf configuration, init adapts the actor to it and prints the
+required configuration changes as a diff. The program then goes in cmd/counter and uses an
+in-memory store instead of the embedded one.
 
-The command never overwrites a file. If a file is in the way, it writes nothing. It adds
-the required modules and tools to go.mod.`,
+init never overwrites a file: if any file conflicts, it writes nothing. It adds the required
+modules and tools to go.mod.`,
 		Example: "  cajun init example.com/hello\n  cajun init --program cmd/counter\n  cajun init | git apply",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -48,8 +48,8 @@ the required modules and tools to go.mod.`,
 		},
 	}
 	cmd.Flags().StringVar(&program, "program", "",
-		"the `folder` of the program (default: this folder, or cmd/counter beside existing settings for buf)")
-	cmd.Flags().StringVar(&store, "store", scaffold.Postgres, "the `store` of the program: postgres or etcd")
+		"`directory` for the main program (default \".\", or cmd/counter if buf is already configured)")
+	cmd.Flags().StringVar(&store, "store", scaffold.Postgres, "production `store`: postgres or etcd")
 	return cmd
 }
 
@@ -68,9 +68,9 @@ func printEdits(w io.Writer, done scaffold.Done) {
 		return
 	}
 	if done.Buf.Diff == "" {
-		fmt.Fprint(w, "\nYour settings for buf need no edits.\n")
+		fmt.Fprint(w, "\nYour buf configuration needs no changes.\n")
 	} else {
-		fmt.Fprintf(w, "\nYour settings for buf need these edits:\n\n%s", done.Buf.Diff)
+		fmt.Fprintf(w, "\nYour buf configuration needs these changes:\n\n%s", done.Buf.Diff)
 	}
 	for _, note := range done.Buf.Notes {
 		fmt.Fprintf(w, "\n%s\n", note)

@@ -51,7 +51,7 @@ func TestInitInBufProjects(t *testing.T) {
 			if changed := f.Run("git diff --name-only -- '*.go'"); changed != "" {
 				t.Errorf("the edits have changed the generated code in\n%s", changed)
 			}
-			if out := f.Run("cajun init"); !strings.HasPrefix(out, "\nYour settings for buf need no edits.\n") {
+			if out := f.Run("cajun init"); !strings.HasPrefix(out, "\nYour buf configuration needs no changes.\n") {
 				t.Errorf("a second init says\n%s", out)
 			}
 			if gomod := f.Run("cat go.mod"); strings.Contains(gomod, "etcd") || strings.Contains(gomod, "cmd/cajun") {

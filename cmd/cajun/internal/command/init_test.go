@@ -38,7 +38,7 @@ func TestInitInAnExistingModule(t *testing.T) {
 	f.Run("go work init .")
 
 	before := f.Run("cat go.mod; ls")
-	if out, err := f.Try("cajun init"); err == nil || !strings.Contains(out, "own.go (the program needs a folder without other Go files)") {
+	if out, err := f.Try("cajun init"); err == nil || !strings.Contains(out, "own.go (the program needs a directory without other Go files)") {
 		t.Errorf("init beside other Go files: %v, %s", err, out)
 	}
 	if after := f.Run("cat go.mod; ls"); after != before {

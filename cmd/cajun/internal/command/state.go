@@ -22,7 +22,7 @@ import (
 func newState() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "state",
-		Short: "Check and copy the data of a stopped cluster",
+		Short: "Verify or copy the data of a stopped cluster",
 		Args:  cobra.NoArgs,
 		RunE:  func(cmd *cobra.Command, _ []string) error { return cmd.Help() }, // without it, an unknown subcommand succeeds
 	}
@@ -35,15 +35,15 @@ func newStateCheck() *cobra.Command {
 	var paused bool
 	cmd := &cobra.Command{
 		Use:   "check URL",
-		Short: "Read all data of a stopped cluster, and print its counts and a hash",
-		Long: `Read all data of a stopped cluster, and print its counts and a hash. Stores with the same
-contents have the same hash. Use it after a restore, before the first node starts: the
-command also waits until the records of the old nodes have expired.
+		Short: "Read all data of a stopped cluster and print record counts and a checksum",
+		Long: `Read all data of a stopped cluster and print record counts and a checksum (hash). Stores with
+the same contents have the same hash. Run it after a restore, before starting the first node: it
+also waits until the records of the old nodes have expired.
 
-With --pause, the next nodes run no timers and deliver no stored messages. So you can try the
-restored data without effects on other systems. cajun resume ends the pause.
+With --pause, the nodes that start next fire no timers and deliver no async messages, so you can
+test the restored data without side effects on other systems. "cajun resume" ends the pause.
 
-The URL has the same form as for "cajun state copy", so it can also be a folder.`,
+URL has the same format as in "cajun state copy", so it can also be a data directory.`,
 		Example: "  cajun state check postgres://cajun@127.0.0.1/app",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -73,8 +73,8 @@ The URL has the same form as for "cajun state copy", so it can also be a folder.
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster")
-	cmd.Flags().BoolVar(&paused, "pause", false, "pause the timers and stored messages of the cluster")
+	cmd.Flags().StringVar(&cluster, "cluster", storecopy.DefaultCluster, "cluster `name`")
+	cmd.Flags().BoolVar(&paused, "pause", false, "pause the cluster's timers and async messages")
 	return consent.Require(cmd)
 }
 
@@ -83,26 +83,27 @@ func newStateCopy() *cobra.Command {
 	homes := make(homeFlag)
 	cmd := &cobra.Command{
 		Use:   "copy --from URL --to URL",
-		Short: "Copy a stopped cluster to another store, or give its kinds homes",
-		Long: `Copy the metadata and the state of a stopped cluster to an empty store. The command reads
-the copy again, and compares its counts and hashes with the source. It changes no data of the source.
+		Short: "Migrate a stopped cluster to another store, or repartition it by home",
+		Long: `Copy the metadata and state of a stopped cluster to an empty store. The command then reads the
+copy back and verifies its counts and hashes against the source. The source data is not modified.
 
-An address is a folder of package cajunlocal, or a URL:
+A store address is the data directory of an embedded store (package cajunlocal), or a URL:
   ./data
   postgres://user@host/database?sslmode=verify-full
   etcd://user:password@host1:2379,host2:2379?cacert=ca.pem&cert=client.pem&key=client-key.pem
 
-For PostgreSQL, each connection string of a node works, also through a pooler. The environment
-variable PGPASSWORD can contain the password. The parameter schema sets the schema, if the
-program uses cajunpg.WithSchema.
+For PostgreSQL, any connection string that works for a node works here, even through a connection
+pooler. You can pass the password in PGPASSWORD. If the application uses cajunpg.WithSchema, set
+the "schema" parameter.
 
-Stop all nodes first, and start them with the new store only after the command has succeeded.
-After an error, empty the target and start again. A folder gets the file "copied" in the end,
-so that no node starts on its outdated data by mistake.
+Stop all nodes first, and start them on the new store only after the copy succeeds. After an
+error, empty the target and start over. A source data directory is finally marked with a file
+named "copied", so that no node starts on its stale data by accident.
 
-With --home, a kind gets the option home, and its actors move to the shards of their homes. Then
-only a program with this option can host the kind in the target. The command refuses while such
-an actor has undelivered messages, or while an index or a refresh of the kind is incomplete.`,
+--home sets the home option (the partition key) of an actor type (kind) and moves its actors to
+the shards of their homes. After that, only an application with this option can host the type in
+the target. The command fails if such an actor has undelivered messages, or if an index build or
+a refresh of the type is incomplete.`,
 		Example: `  cajun state copy --from data --to "$DATABASE_URL"
   cajun state copy --from etcd://127.0.0.1:2379 --to postgres://cajun@127.0.0.1/app
   cajun state copy --from "$OLD_URL" --to "$NEW_URL" --home billing.v1.Invoice=tenant`,
@@ -139,10 +140,10 @@ an actor has undelivered messages, or while an index or a refresh of the kind is
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&from, "from", "", "the `URL` or the folder of the store with the data")
-	f.StringVar(&to, "to", "", "the `URL` or the folder of the empty store")
-	f.StringVar(&cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster")
-	f.Var(homes, "home", "give a kind the option home, as `KIND=OPTION` with its full name; repeat it for each kind")
+	f.StringVar(&from, "from", "", "source store `URL` or data directory")
+	f.StringVar(&to, "to", "", "target store `URL` or data directory (must be empty)")
+	f.StringVar(&cluster, "cluster", storecopy.DefaultCluster, "cluster `name`")
+	f.Var(homes, "home", "set an actor type's home option, as `KIND=OPTION` with the full type name (repeatable)")
 	_ = cmd.MarkFlagRequired("from") // fails only for an unknown flag
 	_ = cmd.MarkFlagRequired("to")
 	return consent.Require(cmd)

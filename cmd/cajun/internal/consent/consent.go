@@ -24,7 +24,7 @@ func Text(format string, args ...any) Question {
 
 // Require adds the flag --yes to a command that changes a cluster, and returns the command.
 func Require(cmd *cobra.Command) *cobra.Command {
-	cmd.Flags().BoolP("yes", "y", false, "do not ask for confirmation")
+	cmd.Flags().BoolP("yes", "y", false, "skip the confirmation prompt")
 	return cmd
 }
 
@@ -52,7 +52,7 @@ func AskWithoutException(cmd *cobra.Command, question Question) error {
 }
 
 func errNoTerminal() error {
-	return errors.New("nothing was changed, because no terminal can confirm it: add --yes")
+	return errors.New("nothing was changed, because there is no terminal to ask for confirmation: add --yes")
 }
 
 // AskUntilCancelled is Ask for a command that has to clean up after Ctrl-C, at the question or later. A read that is cancelled ends only

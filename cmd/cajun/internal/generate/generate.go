@@ -94,7 +94,7 @@ func (p *Project) setSignatures(value string) error {
 // generate returns the output files of all plugins, by their paths below the project.
 func (p *Project) generate(ctx context.Context, stderr io.Writer) (map[string]string, error) {
 	if p.Gen == nil {
-		return nil, fmt.Errorf("there is no %s in this folder: change to the folder that contains it, or create it with cajun init", GenFile)
+		return nil, fmt.Errorf("there is no %s in this directory: change to the directory that contains it, or create it with cajun init", GenFile)
 	}
 	if err := p.supported(); err != nil {
 		return nil, err

@@ -18,9 +18,9 @@ func newApprovals(g *globals) *cobra.Command {
 	request := new(adminv1.ListApprovalsRequest)
 	cmd := &cobra.Command{
 		Use:   "approvals [ID]",
-		Short: "List the calls of agents that wait for an operator",
-		Long: `List the calls that wait for an operator, or show one with its changes. A call waits for
-24 hours. Decisions stay for 90 days.`,
+		Short: "List, approve or refuse agent calls that need human approval",
+		Long: `List the agent calls that are waiting for an operator's approval, or show one with the changes
+it would make. A pending call expires after 24 hours. Decisions are kept for 90 days.`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: g.complete(suggestApprovals),
 		RunE: g.run(func(s *session, args []string) error {
@@ -35,8 +35,8 @@ func newApprovals(g *globals) *cobra.Command {
 		}),
 	}
 	most.add(cmd)
-	cmd.Flags().BoolVar(&request.All, "all", false, "also decided and expired calls, the newest one first")
-	cmd.AddCommand(newDecision(g, "approve", "Show the changes of a call, and store exactly these"), newDecision(g, "refuse", "Refuse a call"))
+	cmd.Flags().BoolVar(&request.All, "all", false, "include decided and expired calls, newest first")
+	cmd.AddCommand(newDecision(g, "approve", "Review a call's changes and commit exactly those"), newDecision(g, "refuse", "Refuse a call"))
 	return cmd
 }
 
@@ -49,7 +49,7 @@ func newDecision(g *globals, verb, short string) *cobra.Command {
 			return decide(s, request)
 		}),
 	}
-	cmd.Flags().StringVar(&request.Reason, "reason", "", "a `text` that is stored with the decision; the agent gets that of a refusal")
+	cmd.Flags().StringVar(&request.Reason, "reason", "", "`text` to record with the decision; sent to the agent on refusal")
 	return consent.Require(cmd)
 }
 

@@ -23,16 +23,16 @@ func newCall(g *globals) *cobra.Command {
 	var onlyShows, watches bool
 	cmd := &cobra.Command{
 		Use:   "call KIND/KEY [METHOD [JSON]]",
-		Short: "Show what a call would change, and store exactly that",
-		Long: `Run a method, show what it would change, ask, and store exactly these changes. If they are
-different by then, it asks again. The handler runs for the preview, too, so what it does outside
-of actors really happens.
+		Short: "Call an actor method, with a dry run before it commits",
+		Long: `Dry-run a method, show what it would change, ask for confirmation, and commit exactly those
+changes. If the changes differ by then, the command asks again. The dry run executes the handler,
+so side effects outside actors still happen.
 
-Without a method, list the methods. Without JSON, print a template of the request. With - as
-JSON, read it from standard input.
+Without METHOD, list the methods. Without JSON, print a request template. If JSON is -, read the
+request from standard input.
 
-With --watch, print the result of a method without side effects, and again whenever it changes.
-A log is followed page by page. With -o json, each line has a field reply or error.`,
+With --watch, run a live query: print the result of a read-only method, and again whenever it
+changes. A log is followed page by page. With -o json, each line has a "reply" or "error" field.`,
 		Example: `  cajun call Account/alice Pay '{"to":"bob","cents":100}'
   cajun call Account/alice Pay '{"to":"bob","cents":100}' --preview
   cajun call Account/alice Statement {} --watch`,
@@ -52,8 +52,8 @@ A log is followed page by page. With -o json, each line has a field reply or err
 		}),
 	}
 	consent.Require(cmd)
-	cmd.Flags().BoolVar(&onlyShows, "preview", false, "only show the changes")
-	cmd.Flags().BoolVarP(&watches, "watch", "w", false, "print each new result of a method without side effects")
+	cmd.Flags().BoolVar(&onlyShows, "preview", false, "dry run: show the changes without committing them")
+	cmd.Flags().BoolVarP(&watches, "watch", "w", false, "live query: print each new result of a read-only method")
 	cmd.MarkFlagsMutuallyExclusive("preview", "yes", "watch")
 	return cmd
 }

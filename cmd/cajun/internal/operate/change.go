@@ -11,14 +11,14 @@ import (
 func newPassivate(g *globals) *cobra.Command {
 	return consent.Require(&cobra.Command{
 		Use:   "passivate KIND/KEY",
-		Short: "Remove an actor from memory",
-		Long: `Remove an actor from memory, after the calls that wait for it. Its state stays stored, and
-the next call loads it again.
+		Short: "Remove an actor from memory, or unblock a stuck one",
+		Long: `Remove an actor from memory once its queued calls finish. Its state stays persisted, and the next
+call activates it again.
 
-This also frees an actor that is stuck. A handler or a hook that nobody waits for is abandoned
-at once: its deadline has passed, or its caller has cancelled the call. Other running code may
-finish until its deadline. No change of abandoned code is stored. Its message, timer, queue
-element or process becomes a dead letter (see cajun dead), and a periodic timer is also paused.`,
+This also unblocks a stuck actor. A handler or hook whose deadline has passed, or whose caller has
+cancelled, is abandoned immediately. Other running code may continue until its deadline. Changes
+made by abandoned code are never committed. Its message, timer, queue element or workflow becomes
+a dead letter (see "cajun dead"), and a periodic timer is also paused.`,
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {
@@ -45,14 +45,15 @@ element or process becomes a dead letter (see cajun dead), and a periodic timer 
 func newResetSchema(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "reset-schema KIND",
-		Short: "Let a program start that cannot read the stored states of a kind",
-		Long: `Forget how earlier programs have declared the state of a kind. Then a node can start whose
-state message is incompatible with the stored states.
+		Short: "Reset an actor type's schema history to allow a breaking change",
+		Long: `Forget the state schemas that earlier deployments declared for an actor type (kind), so that a
+node with an incompatible state message can start.
 
-Use this only if these states are lost or worthless. Actors whose stored state the new
-program cannot read refuse all calls. Nodes of the old program must not run any more.
-The same holds for rows, but their collections must keep their keys. It also holds for
-stored requests and replies: messages, timers, queues and processes may then run with wrong values.`,
+Use this only if the stored state is lost or disposable. Actors whose state the new version cannot
+read reject all calls. Stop all nodes of the old version first.
+
+The same applies to rows, but their collections must keep their keys. It also applies to stored
+requests and replies: messages, timers, queues and workflows may then run with wrong values.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) error {

@@ -28,11 +28,12 @@ func newDead(g *globals) *cobra.Command {
 	sel := new(selection)
 	cmd := &cobra.Command{
 		Use:   "dead [KIND[/KEY]]",
-		Short: "List, resend or discard stored messages whose handlers fail",
-		Long: `List dead letters: stored messages whose handlers have failed again and again. The node
-still tries them from time to time. Resend them after you have solved the cause, or
-discard them. Both also let a queue go on that the dead letter blocks. To keep the dead letter
-and let the queue go on, use cajun queues skip.`,
+		Short: "List, resend or discard dead letters",
+		Long: `List dead letters: async messages whose handlers have failed repeatedly. The node still retries
+them from time to time. Resend them after fixing the cause, or discard them.
+
+Either action unblocks a queue that the dead letter is blocking. To unblock the queue but keep the
+dead letter, use "cajun queues skip".`,
 		Example: `  cajun dead
   cajun dead resend Account --method Refund
   cajun dead discard Account/acc-1 --id 8`,
@@ -54,7 +55,7 @@ and let the queue go on, use cajun queues skip.`,
 		}),
 	}
 	most.add(cmd)
-	cmd.Flags().StringVar(&sel.method, "method", "", "only messages for this `method`")
+	cmd.Flags().StringVar(&sel.method, "method", "", "filter by `method`")
 	cmd.AddCommand(newResend(g), newDiscard(g))
 	return cmd
 }
@@ -112,9 +113,9 @@ func (c clock) deadTable(all []*adminv1.DeadLetter) *human.Table {
 
 // add adds the flags and the checks of a selection to a command.
 func (sel *selection) add(cmd *cobra.Command, g *globals) {
-	cmd.Flags().StringVar(&sel.method, "method", "", "only messages for this `method`")
-	cmd.Flags().Uint64Var(&sel.id, "id", 0, "only the dead letter with this `ID`; it needs KIND/KEY")
-	cmd.Flags().BoolVar(&sel.all, "all", false, "select the dead letters of all kinds")
+	cmd.Flags().StringVar(&sel.method, "method", "", "filter by `method`")
+	cmd.Flags().Uint64Var(&sel.id, "id", 0, "select the dead letter with this `ID` (requires KIND/KEY)")
+	cmd.Flags().BoolVar(&sel.all, "all", false, "select the dead letters of all actor types")
 	cmd.ValidArgsFunction = g.complete(suggestActors)
 	cmd.Args = func(_ *cobra.Command, args []string) error {
 		switch {
@@ -184,7 +185,7 @@ func newResend(g *globals) *cobra.Command {
 	sel := new(selection)
 	cmd := &cobra.Command{
 		Use:   "resend KIND[/KEY] | --all",
-		Short: "Try dead letters again at once",
+		Short: "Retry dead letters immediately",
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
 			n, err := changeDead(s, aboutDead(s, which, "Resend %s? The handlers run at once."), func(token string) (uint32, string, error) {
 				request := &adminv1.ResendDeadLettersRequest{Selection: which, InPages: true, PageToken: token}
@@ -205,10 +206,11 @@ func newDiscard(g *globals) *cobra.Command {
 	sel := new(selection)
 	cmd := &cobra.Command{
 		Use:   "discard KIND[/KEY] | --all",
-		Short: "Delete dead letters, or end a SendAll",
-		Long: `Delete dead letters. Their handlers never run again, and the messages cannot be restored.
+		Short: "Delete dead letters, or cancel a SendAll fan-out",
+		Long: `Delete dead letters. Their handlers never run again, and the messages cannot be recovered.
 
-With --id, it also ends a SendAll that is under way. cajun show of its sender has the ID.`,
+With --id, the command can also cancel a SendAll fan-out in progress. To find its ID, run
+"cajun show" on the sender.`,
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
 			question := aboutDead(s, which, "Discard %s? The messages cannot be restored.")
 			sendAll := selectedSendAll(s, which)

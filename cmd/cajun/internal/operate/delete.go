@@ -14,14 +14,14 @@ import (
 func newDelete(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "delete KIND/KEY",
-		Short: "Delete the state of an actor",
-		Long: `Delete the state, the rows, the timers, the queues and the dead letters of an actor, after the
-call that runs. This cannot be undone. Messages that the actor has sent are still delivered. The
-next call finds an actor with an empty state. The store keeps the key for about a day, because
-calls may be repeated. docs/data.md describes what else may contain the key.
+		Short: "Delete an actor's data",
+		Long: `Delete an actor's state, rows, timers, queues and dead letters, once its current call finishes.
+This cannot be undone. Messages that the actor has already sent are still delivered. The next
+call finds an actor with empty state. The store keeps the key for about a day, because calls may
+be retried. See docs/data.md for other places that may contain the key.
 
-The command fails if the actor has never stored anything. A repeated command succeeds while the
-store keeps the key. With -o json, the field found is false in both cases.`,
+The command fails if the actor has never stored anything. Running it again succeeds as long as the
+store keeps the key. With -o json, "found" is false in both cases.`,
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: g.runOnActor(func(s *session, kind, key string, _ []string) error {

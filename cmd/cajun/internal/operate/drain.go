@@ -14,9 +14,9 @@ import (
 func newDrain(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "drain NODE",
-		Short: "Hand over the actors of a node, and stop it",
-		Long: `Tell a node to hand over its actors to other nodes, and to stop. Calls wait while their
-actor moves, and do not fail. The command returns when the node has begun.`,
+		Short: "Hand off a node's actors and shut it down gracefully",
+		Long: `Tell a node to hand off its actors to other nodes and shut down. Calls wait while their actor
+moves, and do not fail. The command returns as soon as the drain has started.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
 				return errors.New("name one node: cajun status lists them")

@@ -21,16 +21,16 @@ func newDrop(g *globals) *cobra.Command {
 	request := new(adminv1.DropKindRequest)
 	cmd := &cobra.Command{
 		Use:   "drop KIND",
-		Short: "Delete a kind that no node hosts, with its data and views",
-		Long: `Delete a kind that no node hosts: its actors with all their data and stored work, its SQL
-views, and its names. The command first shows what goes. This cannot be undone.
-It needs the rights Data, Changes and Bulk.
+		Short: "Delete a retired actor type with its data and SQL views",
+		Long: `Delete an actor type (kind) that no node hosts: its actors with all their data and pending work,
+its SQL views, and its names. The command first shows what it will delete. This cannot be undone.
+Requires the Data, Changes and Bulk permissions.
 
-Messages that other kinds have for it stay, and become dead letters. No node can host the
-kind meanwhile. If the command is interrupted, run it again.
+Messages that other types have sent to it are kept and become dead letters. No node can host the
+type during the drop. If the command is interrupted, run it again.
 
-With --undeclared, the kind stays. The command deletes only the history and the collections
-that none of its hosts declares.`,
+With --undeclared, the type is kept. Only the audit log (history) and the collections that none
+of its hosts declares are deleted.`,
 		Example:           "  cajun drop shop.v1.Coupon\n  cajun drop Account --undeclared",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: g.complete(suggestKinds),
@@ -44,7 +44,7 @@ that none of its hosts declares.`,
 			return awaitDrop(s, request)
 		}),
 	}
-	cmd.Flags().BoolVar(&request.Undeclared, "undeclared", false, "keep the kind, and delete only the history and the collections that no host declares")
+	cmd.Flags().BoolVar(&request.Undeclared, "undeclared", false, "keep the actor type; delete only the audit log and collections that no host declares")
 	return consent.Require(cmd)
 }
 

@@ -61,7 +61,7 @@ func TestDrop(t *testing.T) {
 		{line: "drop Bill --yes", want: "b.Invoice is dropped", dropped: 1},
 		{line: "drop a.Bill --yes", want: "the drop has not ended", failure: connect.NewError(connect.CodeUnavailable, "broken"), code: 1, dropped: 1},
 		{line: "drop Invoice --undeclared --yes", want: "a running node declares them", code: 1},
-		{line: "drop Bil --yes", want: "the cluster has no kind Bil", code: 1},
+		{line: "drop Bil --yes", want: "the cluster has no actor type Bil", code: 1},
 		{line: "actors --node typo", want: "the cluster has no node typo", code: 1},
 		{line: "call Bill/a Close", want: `{"n":0}`, code: 1},
 		{line: "queues Bill/a --method Close", want: "77"},

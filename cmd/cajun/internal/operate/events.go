@@ -20,9 +20,9 @@ func newEvents(g *globals) *cobra.Command {
 	var last uint32
 	cmd := &cobra.Command{
 		Use:   "events",
-		Short: "Show what has happened in the cluster",
-		Long: `Show the latest events of the cluster: nodes that join and leave, shards that move, panics,
-dead letters, and the changes of operators. With -o json, each line is one event.`,
+		Short: "Show recent cluster events",
+		Long: `Show recent cluster events: nodes joining and leaving, shard moves, panics, dead letters, and
+operator actions. With -o json, each line is one event.`,
 		Args: cobra.NoArgs,
 		RunE: g.run(func(s *session, _ []string) error {
 			if last > maxPage {
@@ -31,8 +31,8 @@ dead letters, and the changes of operators. With -o json, each line is one event
 			return printEvents(s, last, follow)
 		}),
 	}
-	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "wait for new events, and show them")
-	cmd.Flags().Uint32VarP(&last, "last", "n", 20, "begin with this `number` of earlier events")
+	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "stream new events")
+	cmd.Flags().Uint32VarP(&last, "last", "n", 20, "`number` of past events to show")
 	return cmd
 }
 

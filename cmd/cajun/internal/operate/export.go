@@ -35,19 +35,21 @@ func newExport(g *globals) *cobra.Command {
 	e := new(exporting)
 	cmd := &cobra.Command{
 		Use:   "export OPTION/NAME | KIND[,KIND...] | KIND/KEY",
-		Short: "Write a home, kinds or an actor to a file that cajun import reads",
-		Long: `Write all that a home, a kind or an actor has as lines of JSON: states, rows, histories, timers,
-messages, queues, processes, dead letters and idempotency keys. Each actor is as of one moment.
-For a restore, put all kinds that call each other or send each other messages into one file.
+		Short: "Export a home, actor types or one actor to a file",
+		Long: `Export a home (such as a tenant), actor types (kinds) or one actor as JSON Lines: state, rows,
+audit logs, timers, messages, queues, workflows, dead letters and idempotency keys. Each actor is
+a consistent snapshot. For a restore, export all types that call or message each other to one file.
 
-With --from, the command reads a store itself, such as a restored backup, and needs no node. Then
-all actors of a database are as of one moment. The address is written as for cajun state copy.
+With --from, the command reads a store directly, such as a restored backup, and needs no running
+node. All actors in a database then come from one snapshot. The address has the same format as in
+"cajun state copy".
 
-Without --hidden, the file lacks the fields with debug_redact, the results of steps and the headers
-of the program. Such a file replaces no data, and work that needs these values is not imported.
+Without --hidden, the file omits debug_redact fields, step results and application headers. Such
+a file cannot replace existing data, and work that needs these values is not imported.
 
-With --file, the lines go to FILE.part, which becomes FILE if the export is complete. The command
-never replaces a FILE. It fails if nothing matches, or if stored data is damaged.`,
+With --file, the output goes to FILE.part, which is renamed to FILE when the export is complete.
+An existing FILE is never overwritten. The command fails if nothing matches or stored data is
+corrupt.`,
 		Example: `  cajun export tenant/acme --hidden --file acme.jsonl
   cajun export Customer/acme/17
   cajun export Customer,Invoice --from "$RESTORED_DATABASE" --hidden --file billing.jsonl`,
@@ -71,10 +73,10 @@ never replaces a FILE. It fails if nothing matches, or if stored data is damaged
 		},
 	}
 	f := cmd.Flags()
-	f.StringArrayVar(&e.from, "from", nil, "read the store with this `URL` or folder; repeat it for several databases, in their order")
-	f.StringVar(&e.cluster, "cluster", storecopy.DefaultCluster, "the `name` of the cluster in that store")
-	f.BoolVar(&e.withHidden, "hidden", false, "also export the fields with debug_redact, as a restore needs them")
-	f.StringVar(&e.file, "file", "", "write to this new `file`, which exists only after a complete export")
+	f.StringArrayVar(&e.from, "from", nil, "read directly from this store `URL` or data directory (repeat for multiple databases, in order)")
+	f.StringVar(&e.cluster, "cluster", storecopy.DefaultCluster, "cluster `name` in the --from store")
+	f.BoolVar(&e.withHidden, "hidden", false, "include debug_redact fields (required for a restore)")
+	f.StringVar(&e.file, "file", "", "write to a new `file`, created only if the export completes")
 	return cmd
 }
 

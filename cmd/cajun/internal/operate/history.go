@@ -19,14 +19,14 @@ func newHistory(g *globals) *cobra.Command {
 	request := new(adminv1.ReadHistoryRequest)
 	cmd := &cobra.Command{
 		Use:   "history KIND/KEY",
-		Short: "Show who has changed an actor, and how",
-		Long: `Show the history of an actor, the newest entry first: who has changed which field, when,
-by which call, with the old and the new value. The kind needs the option history.`,
+		Short: "Show an actor's audit log",
+		Long: `Show an actor's audit log (history), newest first: who changed which field, when, and in which
+call, with the old and new values. The actor type must have the history option.`,
 		Example:           "  cajun history Account/acc-003 --field limit\n  cajun history Account/acc-003 --before 120 -o json",
 		Args:              oneActor,
 		ValidArgsFunction: g.complete(suggestActors),
 	}
-	before := cmd.Flags().Uint64("before", 0, "only the entries before the one with this `number`")
+	before := cmd.Flags().Uint64("before", 0, "show only entries before this entry `number`")
 	cmd.RunE = g.runOnActor(func(s *session, kind, key string, _ []string) (err error) {
 		list := new(adminv1.ReadHistoryResponse)
 		request.Kind = kind
@@ -51,7 +51,7 @@ by which call, with the old and the new value. The kind needs the option history
 	})
 	most.add(cmd)
 	cmd.AddCommand(newHistoryErase(g))
-	cmd.Flags().StringVar(&request.Field, "field", "", "only the changes of the field with this `name`, such as limit or address.city")
+	cmd.Flags().StringVar(&request.Field, "field", "", "filter by field `name`, such as limit or address.city")
 	return cmd
 }
 

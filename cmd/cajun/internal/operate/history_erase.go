@@ -16,13 +16,13 @@ func newHistoryErase(g *globals) *cobra.Command {
 	var fields []string
 	cmd := &cobra.Command{
 		Use:   "erase KIND/KEY --field NAME...",
-		Short: "Erase the values of fields from the history of an actor",
-		Long: `Erase the old and new values of some fields from all entries of the history of an actor, also
-under the earlier names of the fields. The entries stay, and say who has erased the values. One
-more entry records the erasure. This cannot be undone.
+		Short: "Erase field values from an actor's audit log",
+		Long: `Erase the old and new values of the given fields from every entry of an actor's audit log
+(history), including values under the fields' earlier names. The entries are kept and show who
+erased the values. A new entry records the erasure. This cannot be undone.
 
-The state and the rows do not change. Change them first, because that change is an entry with the
-old values, too. The command needs the right Bulk. You can repeat it.`,
+State and rows are not modified. Change them first, because that change also logs the old values.
+Requires the Bulk permission. The command is safe to run again.`,
 		Example: "  cajun history erase Customer/17 --field email --field address\n  cajun history erase Customer/17 --field entries.note",
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(fields) == 0 || slices.Contains(fields, "") {
@@ -49,6 +49,6 @@ old values, too. The command needs the right Bulk. You can repeat it.`,
 				plural(reply.GetErased(), "entry", "entries"), name)
 		}),
 	}
-	cmd.Flags().StringSliceVar(&fields, "field", nil, "the `name` of a field, such as email, address.city, a collection, or entries.note for a field of its rows")
+	cmd.Flags().StringSliceVar(&fields, "field", nil, "`name` of a field or collection to erase, such as email, address.city, or entries.note for a row field")
 	return consent.Require(cmd)
 }

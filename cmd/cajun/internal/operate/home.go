@@ -25,8 +25,11 @@ func newHome(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "home",
 		Short: "Show, export or delete all actors of a home, such as a tenant",
-		Long: `Show, export or delete all actors of a home. In tenant/acme, tenant is the option home of the
-kinds, and acme is the home. Its actors have the key acme, or one that begins with acme/.`,
+		Long: `Show, export or delete all actors of a home. A home is a partition key that co-locates actors,
+such as those of one tenant.
+
+In tenant/acme, "tenant" is the home option of the actor types and "acme" is the home. Its actors
+have the key acme or a key that starts with acme/.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() }, // without it, an unknown subcommand succeeds
 	}
@@ -109,9 +112,9 @@ func (h homeCalls) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest)
 func newHomeShow(g *globals) *cobra.Command {
 	return &cobra.Command{
 		Use:   "show OPTION/NAME",
-		Short: "Show where a home is, and what its actors have",
-		Long: `Show the database of a home, and for each kind its node and what its actors have. The command
-reads each actor of the home, and activates none.`,
+		Short: "Show where a home is placed and what its actors store",
+		Long: `Show a home's database and, for each actor type (kind), its node and what its actors store. The
+command reads every actor of the home without activating any.`,
 		Example:           "  cajun home show tenant/acme",
 		Args:              oneHome,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -164,23 +167,23 @@ func newHomeExport(g *globals) *cobra.Command {
 	var file string
 	cmd := &cobra.Command{
 		Use:   "export OPTION/NAME",
-		Short: "Write all data of a home as lines of JSON",
-		Long: `Write a line of JSON for each actor of a home, and for each of its rows, entries of the history,
-timers, messages, elements of queues, processes and dead letters. Fields and collections with
-debug_redact are only named. The export is not as of one moment, so stop the requests for the home
-first, and pause its queues.
+		Short: "Export all data of a home as JSON Lines",
+		Long: `Write one JSON line for each actor of a home, and for each of its rows, audit log entries, timers,
+messages, queue elements, workflows and dead letters. Fields and collections with debug_redact are
+listed by name only. The export is not a consistent snapshot, so first stop requests to the home
+and pause its queues.
 
-With --file, the lines go to FILE.part, which becomes FILE if the export is complete. The command
-never replaces a FILE.
+With --file, the output goes to FILE.part, which is renamed to FILE when the export is complete.
+An existing FILE is never overwritten.
 
-Data that cannot be read gets a line with the field error. The command then fails at its end. It
-also fails if the home has no actors.`,
+Unreadable data produces a line with an "error" field, and the command fails at the end. It also
+fails if the home has no actors.`,
 		Example:           "  cajun home export tenant/acme --file acme.jsonl",
 		Args:              oneHome,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              g.runOnHome(func(s homeSession) error { return exportHome(s, file) }),
 	}
-	cmd.Flags().StringVar(&file, "file", "", "write to this new `file`, which exists only after a complete export")
+	cmd.Flags().StringVar(&file, "file", "", "write to a new `file`, created only if the export completes")
 	return cmd
 }
 
@@ -205,12 +208,12 @@ func newHomeDelete(g *globals) *cobra.Command {
 	return consent.Require(&cobra.Command{
 		Use:   "delete OPTION/NAME",
 		Short: "Delete all actors of a home",
-		Long: `Delete each actor of a home like cajun delete. This cannot be undone. Stop the requests for the
-home first, because each call creates its actor again.
+		Long: `Delete every actor of a home, as "cajun delete" does. This cannot be undone. Stop requests to the
+home first, because any call recreates its actor.
 
-Stored messages of the actors are still delivered. The command waits for them, and deletes the
-actors of the home that they create. It succeeds when the home has no actor. After an
-interruption, the same command deletes the rest.`,
+The actors' pending async messages are still delivered. The command waits for them and deletes any
+actors that they create in the home. It succeeds once the home is empty. If it is interrupted, run
+it again to delete the rest.`,
 		Example:           "  cajun home delete tenant/acme",
 		Args:              oneHome,
 		ValidArgsFunction: cobra.NoFileCompletions,

@@ -29,15 +29,17 @@ func newImport(g *globals) *cobra.Command {
 	var f importFlags
 	cmd := consent.Require(&cobra.Command{
 		Use:   "import [KIND[/KEY]] FILE",
-		Short: "Restore an export, or load and repair data from CSV or JSON Lines",
-		Long: `Import a file of cajun export, or with a kind, CSV or JSON Lines of another system. The file -
-is the standard input. The command checks the whole file, shows what it would change, and asks.
-By default, it overwrites nothing. After an interruption, the same command goes on.
+		Short: "Restore an export, or bulk load or repair data from CSV or JSON Lines",
+		Long: `Import a file written by "cajun export". With an actor type (KIND), import CSV or JSON Lines from
+another system instead. If FILE is -, read standard input.
 
-Imported timers, messages, queues and processes wait for cajun release.
+The command validates the whole file, shows what it would change, and asks for confirmation. By
+default it overwrites nothing. If it is interrupted, run the same command again to resume.
 
-Here --key names a column, so set the key of a client certificate in CAJUN_KEY. The command needs
-the right Bulk.`,
+Imported timers, messages, queues and workflows are held until you run "cajun release".
+
+In this command --key names a column, so pass the private key of a client certificate in
+CAJUN_KEY. Requires the Bulk permission.`,
 		Example: "  cajun import acme.jsonl --hidden --replace\n  cajun import acme.jsonl --as tenant/acme-test\n" +
 			"  cajun import Customer customers.csv --key id\n  cajun import Customer payments.csv --key customer --rows payments\n" +
 			"  cajun import Customer fixes.csv --key id --update",
@@ -53,15 +55,15 @@ the right Bulk.`,
 		},
 	})
 	flags := cmd.Flags()
-	flags.BoolVar(&f.Replace, "replace", false, "overwrite what exists; an export also deletes the actors of its home or kind that it lacks")
-	flags.BoolVar(&f.Update, "update", false, "change only what exists, and only if it still has the values of the preview and of columns such as old:cents")
+	flags.BoolVar(&f.Replace, "replace", false, "overwrite existing data; for an export, also delete actors of its home or type that are not in the file")
+	flags.BoolVar(&f.Update, "update", false, "update existing data only, and only if it still matches the dry run and columns such as old:cents")
 	flags.StringVar(&f.as, "as", "", "import a home or an actor under this `name`, such as tenant/acme-test")
-	flags.StringVar(&f.Rows, "rows", "", "the `collection` that gets the lines, in place of the state")
-	flags.StringVar(&f.Call, "call", "", "give each line to this `method`, exactly once")
-	flags.BoolVar(&f.Hidden, "hidden", false, "allow fields with debug_redact, which needs the right for them")
-	flags.BoolVar(&f.isPreview, "preview", false, "only check the file, and list each change")
-	flags.BoolVar(&f.Again, "again", false, "begin anew, although an import of this file was interrupted or has made its calls; if that "+
-		"one had --again for CSV or JSON Lines, go on with it")
+	flags.StringVar(&f.Rows, "rows", "", "import the lines as rows of this `collection` instead of as state")
+	flags.StringVar(&f.Call, "call", "", "call this `method` exactly once per line")
+	flags.BoolVar(&f.Hidden, "hidden", false, "allow debug_redact fields (requires the permission for them)")
+	flags.BoolVar(&f.isPreview, "preview", false, "dry run: validate the file and list each change")
+	flags.BoolVar(&f.Again, "again", false, "start over even if an import of this file was interrupted or already made its calls; "+
+		"resumes a CSV or JSON Lines import that also used --again")
 	f.Table.Bind(flags)
 	return cmd
 }

@@ -15,10 +15,10 @@ import (
 func newIndexes(g *globals) *cobra.Command {
 	return watchable(g, printIndexes, &cobra.Command{
 		Use:   "indexes",
-		Short: "Show which indexes are complete, and the progress of refreshes",
-		Long: `Show the indexes of each kind, and the latest pass over its stored actors. The nodes start
-a pass when a kind has a new index. Queries of the index fail until it contains all
-actors. cajun refresh starts a pass that activates every actor.`,
+		Short: "Show the progress of index builds and refreshes",
+		Long: `Show the indexes of each actor type (kind) and the latest scan of its stored actors. The nodes
+start a scan to backfill each new index. Queries on the index fail until it covers all actors.
+"cajun refresh" starts a scan that activates every actor.`,
 		Args: cobra.NoArgs,
 	})
 }

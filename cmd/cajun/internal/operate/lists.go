@@ -17,7 +17,7 @@ import (
 type limit int
 
 func (l *limit) add(cmd *cobra.Command) {
-	cmd.Flags().IntVarP((*int)(l), "limit", "L", 100, "show at most this `number`")
+	cmd.Flags().IntVarP((*int)(l), "limit", "L", 100, "maximum `number` of results")
 }
 
 // pages calls fetch until it has enough elements. The token next is empty if there are no more elements.
@@ -74,14 +74,16 @@ func newActors(g *globals) *cobra.Command {
 	request := new(adminv1.ListActorsRequest)
 	cmd := &cobra.Command{
 		Use:   "actors [KIND]",
-		Short: "List the actors of the cluster",
-		Long: `List the stored actors, and those in the memory of their nodes, sorted by kind and key.
+		Short: "List actors, or query their state as a table",
+		Long: `List stored and in-memory actors, sorted by actor type (kind) and key.
 
-KIND may be the end of a kind's name, such as Account for bank.v1.Account.
+KIND can be a suffix of the full type name, such as Account for bank.v1.Account.
 
-With --where, --columns, --sort or -o csv, list the stored states of a kind as a table.
-A condition has =, !=, <, <=, >, >=, like, in, is null, and, or, not and parentheses.
-CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would run or change, unless with --exact.`,
+With --where, --columns, --sort or -o csv, show the stored state of one type as a table.
+Conditions support =, !=, <, <=, >, >=, like, in, is null, and, or, not and parentheses.
+
+CSV output is limited to 100,000 rows. Values that a spreadsheet would evaluate or alter are
+prefixed with an apostrophe, unless you pass --exact.`,
 		Example: `  cajun actors Account --prefix acc-1
   cajun actors Account --where 'cents > 100' --columns key,cents --sort -cents -o csv`,
 		Args:              cobra.MaximumNArgs(1),
@@ -103,8 +105,8 @@ CSV has up to 100,000 rows. An apostrophe precedes text that a spreadsheet would
 	}
 	most.add(cmd)
 	table.add(cmd)
-	cmd.Flags().StringVar(&request.KeyPrefix, "prefix", "", "only actors whose keys begin with this `text`")
-	cmd.Flags().StringVar(&request.Node, "node", "", "only actors in the memory of the node with this `name`")
+	cmd.Flags().StringVar(&request.KeyPrefix, "prefix", "", "filter by key `prefix`")
+	cmd.Flags().StringVar(&request.Node, "node", "", "list only actors in memory on the node with this `name`")
 	_ = cmd.RegisterFlagCompletionFunc("node", func(cmd *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		return g.complete(suggestNodes)(cmd, nil, typed)
 	})

@@ -22,11 +22,11 @@ func fullKind(s *session, text string) (string, error) {
 	case len(found) == 1:
 		return found[0], nil
 	case len(found) > 1:
-		return "", fmt.Errorf("several kinds are called %s: write one of %s", human.Clean(text), operator.Enumerate(found, advice))
+		return "", fmt.Errorf("the actor type %s is ambiguous: use one of %s", human.Clean(text), operator.Enumerate(found, advice))
 	case len(all) == 0:
-		return "", fmt.Errorf("the cluster has no kind %s, because no node has hosted actors yet", human.Clean(text))
+		return "", fmt.Errorf("the cluster has no actor type %s, because no node has hosted actors yet", human.Clean(text))
 	default:
-		return "", fmt.Errorf("the cluster has no kind %s: its kinds are %s", human.Clean(text), operator.Enumerate(all, advice))
+		return "", fmt.Errorf("the cluster has no actor type %s: its types are %s", human.Clean(text), operator.Enumerate(all, advice))
 	}
 }
 

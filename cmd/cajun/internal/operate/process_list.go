@@ -25,7 +25,7 @@ type statusFilter struct {
 }
 
 func (f *statusFilter) add(cmd *cobra.Command) {
-	cmd.Flags().Var(f, "status", "only processes with one of these `words`: "+statusWords)
+	cmd.Flags().Var(f, "status", "filter by `status`, comma-separated: "+statusWords)
 	words := cobra.FixedCompletions(strings.Split(statusWords, ", "), cobra.ShellCompDirectiveNoFileComp)
 	_ = cmd.RegisterFlagCompletionFunc("status", words) // fails only for an unknown flag
 }

@@ -197,7 +197,7 @@ func TestTimeline(t *testing.T) {
 		`list step .*result: \[{"owner":"Ada"}\]`, `text step .*"<b>`, "!\u009b", "!1234567890", `race first .*branch 1 was first`,
 		`\n \[0\] slow sleep \S+ \S+ not needed\n \[1\] fast sleep \S+ 1m\S* done`, "rest sleep .*ends at the latest in 4d")
 	c.want(0, "processes show Account/results-1 Work -o json", "!1234567890", `"status": "STATUS_NOT_NEEDED"`)
-	c.want(0, "processes Account/results-1", `slow \S+ ago not needed`, "!time was over", "!Ada")
+	c.want(0, "processes Account/results-1", `slow \S+ ago not needed`, "!timed out", "!Ada")
 	c.want(0, "processes show Account/long-1 Work", `\(131 earlier steps\).*\nis new: 131 `)
 	c.want(0, "processes show Account/long-1 Work -L 220", `\(11 earlier steps\).*\nis new: 11 (?s:.*)is new: 30 .*\nis new: 31 `)
 	list := c.want(0, "processes Account --status dead")

@@ -20,12 +20,12 @@ func newTimeline(g *globals) *cobra.Command {
 	var most limit
 	cmd := &cobra.Command{
 		Use:   "show KIND/KEY METHOD|ID",
-		Short: "Show one process as a timeline, with the results of its steps",
-		Long: `Show the last steps of one process with their times, attempts, branches, children and results. With
-a method, that is its first process that is not over, or else the latest one.
+		Short: "Show a workflow's timeline and step results",
+		Long: `Show the latest steps of a workflow (process) with their times, attempts, branches, child workflows
+and results. With METHOD, show that method's first open workflow, or else its latest one.
 
-Values have no fields with debug_redact. Those that might have some show only their size. A process
-that has ended has no results.`,
+Fields with debug_redact are omitted. Values that might contain such fields show only their size.
+A workflow that has ended has no results.`,
 		Example:           "  cajun processes show Order/17 Fulfil",
 		Args:              actorAndPart(oneProcess),
 		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),

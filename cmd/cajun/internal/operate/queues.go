@@ -32,11 +32,11 @@ func newQueues(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "queues [KIND[/KEY]]",
 		Short: "List, pause, resume or clear queues, or retry or skip a failing element",
-		Long: `List the queues that have elements, or are paused or blocked. Blocked ones are first, then
-paused ones, then failing ones. Within these, the one with the oldest element is first. For one
-actor, the list also has its empty queues.
+		Long: `List the queues that are non-empty, paused or blocked. Blocked queues come first, then paused, then
+failing ones, each group sorted by its oldest element. For a single actor, empty queues are listed
+too.
 
-LENGTH includes the processes that have started. OLDEST is the age of the oldest element.`,
+LENGTH includes workflows that have started. OLDEST is the age of the oldest element.`,
 		Example: `  cajun queues
   cajun queues Endpoint/acme
   cajun queues retry Endpoint/acme Deliver`,
@@ -45,7 +45,7 @@ LENGTH includes the processes that have started. OLDEST is the age of the oldest
 		RunE:              g.run(func(s *session, args []string) error { return printQueues(s, strings.Join(args, ""), method, most) }),
 	}
 	most.add(cmd)
-	cmd.Flags().StringVar(&method, "method", "", "only the queues of this `method`")
+	cmd.Flags().StringVar(&method, "method", "", "filter by `method`")
 	for _, verb := range queueChanges() {
 		cmd.AddCommand(verb.command(g))
 	}

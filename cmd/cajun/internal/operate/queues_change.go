@@ -23,35 +23,35 @@ type queueChange struct {
 func queueChanges() []queueChange {
 	return []queueChange{
 		{
-			use: "pause", short: "Let no further run of a queue begin", change: adminv1.QueueChange_QUEUE_CHANGE_PAUSE,
-			long: `Let no further run of a queue begin until you resume it. Runs that have begun go on, and the queue
-still takes elements.`,
+			use: "pause", short: "Pause a queue", change: adminv1.QueueChange_QUEUE_CHANGE_PAUSE,
+			long: `Pause a queue: no new runs start until you resume it. Runs in progress continue, and the queue
+still accepts elements.`,
 			question: "Pause %s?", done: "Paused %s.", unchanged: "Nothing was changed, because %s is paused already.",
 		},
 		{
-			use: "resume", short: "Let a paused queue go on", change: adminv1.QueueChange_QUEUE_CHANGE_RESUME,
-			long:     "Let a paused queue go on. A blocked queue needs retry or skip.",
+			use: "resume", short: "Resume a paused queue", change: adminv1.QueueChange_QUEUE_CHANGE_RESUME,
+			long:     "Resume a paused queue. To unblock a blocked queue, use retry or skip instead.",
 			question: "Resume %s?", done: "Resumed %s.", unchanged: "Nothing was changed, because %s is not paused.",
 		},
 		{
-			use: "retry", short: "Run the first failing element of a queue again now", change: adminv1.QueueChange_QUEUE_CHANGE_RETRY,
-			long: `Run the first failing element of a queue again, as soon as the rate allows it. This is also
-possible if it is a dead letter that blocks the queue. It ends a pause of cajun.RetryAllIn, too.`,
+			use: "retry", short: "Retry a queue's first failing element now", change: adminv1.QueueChange_QUEUE_CHANGE_RETRY,
+			long: `Retry a queue's first failing element as soon as the rate limit allows. This also works for a dead
+letter that blocks the queue, and it ends a backoff set by cajun.RetryAllIn.`,
 			question: "Retry %s now?", done: "Retried %s.", unchanged: "Nothing was changed, because %s does not fail.",
 		},
 		{
-			use: "skip", short: "Let a queue go on without its first failing element", change: adminv1.QueueChange_QUEUE_CHANGE_SKIP,
-			long: `Make the first failing element of a queue a dead letter that blocks nothing. Later elements pass
-it. cajun dead lists it, and can resend or discard it.
+			use: "skip", short: "Skip a queue's first failing element", change: adminv1.QueueChange_QUEUE_CHANGE_SKIP,
+			long: `Turn a queue's first failing element into a non-blocking dead letter, so that later elements
+overtake it. Use "cajun dead" to list, resend or discard it.
 
-A repeated command skips the next element that fails. So write --element in scripts.`,
+Running the command again skips the next failing element, so pass --element in scripts.`,
 			question: "Skip %s? Later elements pass it.", done: "Skipped %s. It is a dead letter: cajun dead lists it.",
 			unchanged: "Nothing was changed, because %s does not fail.",
 		},
 		{
-			use: "clear", short: "Delete all elements that wait in a queue", change: adminv1.QueueChange_QUEUE_CHANGE_CLEAR,
-			long: `Delete all elements that wait in a queue. This cannot be undone. Processes that have started and
-dead letters stay, also one that blocks the queue.`,
+			use: "clear", short: "Delete all waiting elements from a queue", change: adminv1.QueueChange_QUEUE_CHANGE_CLEAR,
+			long: `Delete all waiting elements from a queue. This cannot be undone. Started workflows and dead letters
+are kept, including a dead letter that blocks the queue.`,
 			question: "Delete all elements that wait in %s? This cannot be undone.", done: "Deleted all elements that waited in %s.",
 			unchanged: "Nothing was changed, because no element waits in %s.",
 		},
@@ -77,9 +77,9 @@ func (c queueChange) command(g *globals) *cobra.Command {
 		}),
 	}
 	if c.isForElement() {
-		cmd.Flags().Uint64Var(&r.Element, "element", 0, "change nothing unless the first failing element has this `number`")
+		cmd.Flags().Uint64Var(&r.Element, "element", 0, "act only if the first failing element has this `number`")
 	} else if c.change == adminv1.QueueChange_QUEUE_CHANGE_PAUSE {
-		cmd.Flags().BoolVar(&r.AllowNew, "new", false, "also for an actor that has never stored anything")
+		cmd.Flags().BoolVar(&r.AllowNew, "new", false, "allow an actor that has never stored anything")
 	}
 	return consent.Require(cmd)
 }

@@ -20,16 +20,16 @@ func newRefresh(g *globals) *cobra.Command {
 	request := new(adminv1.RefreshActorsRequest)
 	cmd := &cobra.Command{
 		Use:   "refresh KIND",
-		Short: "Activate and store all actors of a kind, after a change of the state",
-		Long: `Activate every stored actor of a kind once. An actor whose state changes by that is stored.
-So code that moves values to a new field when an actor is created has run for all
-actors, and you can remove the old field.
+		Short: "Activate every actor of a type to complete a schema migration",
+		Long: `Activate every stored actor of a type (kind) once, and persist those whose state changes. This runs
+migration code in the actor's constructor, such as moving values to a new field, for all actors.
+You can then remove the old field.
 
-The nodes do the work, also when this command has ended. It begins when all nodes that
-host the kind have the same schema of the state. cajun indexes shows the progress.
+The nodes do the work in the background, even after this command exits. They start once all nodes
+that host the type have the same state schema. "cajun indexes" shows the progress.
 
-If a refresh runs already, it goes on. With --wait, it begins again if a node has started
-since it began, because an earlier program may have refreshed some actors.`,
+If a refresh is already running, it continues. With --wait, it restarts if a node has started since
+it began, because an older version may have refreshed some actors.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) (err error) {
@@ -58,7 +58,7 @@ since it began, because an earlier program may have refreshed some actors.`,
 				begun)
 		}),
 	}
-	cmd.Flags().BoolVar(&request.Again, "again", false, "begin from the start if a refresh runs already")
+	cmd.Flags().BoolVar(&request.Again, "again", false, "restart a refresh that is already running")
 	cmd.Flags().BoolVar(&wait, "wait", false, "wait until all actors are refreshed; fail if an actor cannot be refreshed")
 	return consent.Require(cmd)
 }

@@ -25,17 +25,17 @@ import (
 func newRelease(g *globals) *cobra.Command {
 	return consent.Require(&cobra.Command{
 		Use:   "release OPTION/NAME | KIND[,KIND...] | KIND/KEY",
-		Short: "Let the held work of imported actors run",
-		Long: `Release the timers, messages, queues and processes of a home, a kind or an actor. An import
-holds them, because they may have run before, such as a payment. Look at them first with
-cajun show, and remove what must not run again. Overdue timers run at once. Only processes
-that had started at the export keep the keys of their steps, so the command first lists the work
-that can start new ones.
+		Short: "Release the work that an import put on hold",
+		Long: `Release the timers, messages, queues and workflows of a home, an actor type (kind) or an actor.
+An import holds this work because it may already have run, such as a payment. Review it first with
+"cajun show", and remove anything that must not run again. Overdue timers fire immediately. Only
+workflows that had started before the export keep their steps' idempotency keys, so the command
+first lists the work that can start new workflows.
 
-It also opens the actors that an interrupted cajun import --replace has left closed. Prefer to
-run that import again, because only a part of its actors may be restored.
+It also reopens actors that an interrupted "cajun import --replace" left closed. Prefer rerunning
+that import, because only some of its actors may have been restored.
 
-cajun waiting lists what is held. The command needs the right Bulk. You can repeat it.`,
+"cajun waiting" lists held work. Requires the Bulk permission. The command is safe to run again.`,
 		Example: "  cajun release tenant/acme\n  cajun release Account/alice --yes",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {

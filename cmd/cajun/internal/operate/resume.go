@@ -13,10 +13,10 @@ import (
 func newResume(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "resume",
-		Short: "Continue the timers and stored messages of a paused cluster",
-		Long: `Continue the timers and stored messages of a cluster that was started with a pause: with
-the option cajun.WithPause, or after cajun state check --pause. Overdue timers and all
-stored messages run at once. A pause cannot begin again before all nodes have stopped.`,
+		Short: "Resume timers and async messages in a paused cluster",
+		Long: `Resume timers and async messages in a cluster that was started paused, with cajun.WithPause or
+after "cajun state check --pause". Overdue timers and all pending messages run immediately. The
+cluster cannot be paused again until all nodes have stopped.`,
 		Args: cobra.NoArgs,
 		RunE: g.run(func(s *session, _ []string) error {
 			question := func() (string, error) { return whatToResume(s) }

@@ -30,9 +30,9 @@ type rowFlags struct {
 }
 
 func (f *rowFlags) add(cmd *cobra.Command) {
-	cmd.Flags().StringArrayVar(&f.from, "from", nil, "begin at the row with this `key`; repeat the flag for further fields of the key")
-	cmd.Flags().StringVar(&f.token, "page", "", "continue at this `token` of the page before")
-	cmd.Flags().BoolVar(&f.isDescending, "descending", false, "show the row with the greatest key first")
+	cmd.Flags().StringArrayVar(&f.from, "from", nil, "start at the row with this `key` (repeat for each field of a composite key)")
+	cmd.Flags().StringVar(&f.token, "page", "", "page `token` from the previous page")
+	cmd.Flags().BoolVar(&f.isDescending, "descending", false, "sort rows by descending key")
 	cmd.Flags().BoolVar(&f.isExact, "exact", false, exactUsage)
 	f.most.add(cmd)
 }

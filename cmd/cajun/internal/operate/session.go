@@ -53,15 +53,15 @@ type globals struct {
 func (g *globals) add(cmd *cobra.Command) {
 	flags := cmd.PersistentFlags()
 	g.output = asTable
-	flags.VarP(&g.output, "output", "o", "the `format` of the output: table, json, or csv for states and rows")
-	flags.StringVarP(&g.Address, "addr", "a", remote.DefaultAddress, "the `address` of a node's console (CAJUN_ADDR)")
-	flags.DurationVar(&g.Timeout, "timeout", 10*time.Second, "the time limit of each request")
-	flags.BoolVar(&g.TLS, "tls", false, "use TLS; the other flags for TLS imply it")
-	flags.StringVar(&g.Authority, "ca", "", "the `file` of the authority that signed the node's certificate (CAJUN_CA)")
-	flags.StringVar(&g.Certificate, "cert", "", "the `file` of your client certificate (CAJUN_CERT)")
-	flags.StringVar(&g.Key, "key", "", "the `file` of the client certificate's key (CAJUN_KEY)")
-	flags.StringVar(&g.ServerName, "tls-server-name", "", "a `name` in the node's certificate, if the address differs")
-	flags.StringVar(&g.Token, "token", "", "the `token` for the header Authorization (CAJUN_TOKEN)")
+	flags.VarP(&g.output, "output", "o", "output `format`: table, json, or csv (state and rows only)")
+	flags.StringVarP(&g.Address, "addr", "a", remote.DefaultAddress, "`address` of a node's dashboard (env CAJUN_ADDR)")
+	flags.DurationVar(&g.Timeout, "timeout", 10*time.Second, "timeout for each request")
+	flags.BoolVar(&g.TLS, "tls", false, "use TLS (implied by the other TLS flags)")
+	flags.StringVar(&g.Authority, "ca", "", "CA certificate `file` for verifying the node (env CAJUN_CA)")
+	flags.StringVar(&g.Certificate, "cert", "", "client certificate `file` (env CAJUN_CERT)")
+	flags.StringVar(&g.Key, "key", "", "client private key `file` (env CAJUN_KEY)")
+	flags.StringVar(&g.ServerName, "tls-server-name", "", "server `name` to verify in the node's certificate, if it differs from the address")
+	flags.StringVar(&g.Token, "token", "", "`token` for the Authorization header (env CAJUN_TOKEN)")
 }
 
 // connect returns a client with the settings of the flags, and of the environment for flags that are not set.

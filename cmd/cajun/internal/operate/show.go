@@ -19,14 +19,13 @@ func newShow(g *globals) *cobra.Command {
 	var rows rowFlags
 	cmd := &cobra.Command{
 		Use:   "show KIND/KEY [COLLECTION]",
-		Short: "Show an actor: its state, rows, calls, messages and timers",
-		Long: `Show everything about one actor: its state, what it does now, its latest calls, its
-queues, processes, stored messages and timers, and the first rows of its collections. The actor
-need not be in memory, and the command does not load it. The state has no fields with debug_redact.
+		Short: "Inspect an actor's state, rows, calls, messages and timers",
+		Long: `Show an actor's state, current activity, recent calls, queues, workflows, async messages, timers,
+and the first rows of its collections. The actor does not have to be in memory, and the command
+does not activate it. Fields with debug_redact are omitted from state and rows.
 
-With the name of a collection, the command shows only rows, in the order of their keys. They
-have no fields with debug_redact. CSV has all rows, unless you set --limit. It is read page by
-page, so it is not as of one moment.`,
+With COLLECTION, show only that collection's rows, in key order. CSV output includes all rows
+unless you set --limit. It is read page by page, so it is not a consistent snapshot.`,
 		Example: "  cajun show Account/acc-003\n  cajun show Account/acc-003 -o json | jq '.stateJson | fromjson'\n" +
 			"  cajun show Room/go messages --descending --from 5000\n  cajun show Room/go messages -o csv > messages.csv",
 		Args: func(cmd *cobra.Command, args []string) error {

@@ -17,11 +17,13 @@ import (
 func newStatus(g *globals) *cobra.Command {
 	return watchable(g, printStatus, &cobra.Command{
 		Use:   "status",
-		Short: "Show the nodes with their load, the kinds, and problems",
-		Long: `Show the nodes with their load, the kinds with their actors, and the busiest homes.
-Below them are problems: overloaded nodes, paused timers and stored messages, nodes that
-do not answer, nodes that cannot reach each other, shards that move, blocked queues, and actors
-that an import holds or has closed.`,
+		Short: "Show cluster health: nodes, load, actor types and problems",
+		Long: `Show the nodes and their load, the actor types (kinds) and their actor counts, and the busiest
+homes (partition keys).
+
+Problems are listed last: overloaded or unresponsive nodes, paused timers and async messages, nodes
+that cannot reach each other, moving shards, blocked queues, and actors that an import holds or has
+closed.`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -34,7 +36,7 @@ func printStatus(s *session) error {
 	if s.output == asJSON {
 		return printJSON(s.out, c)
 	}
-	fmt.Fprintf(s.out, "Cluster %s: %s, as %s sees it\n\n", human.Clean(c.GetName()),
+	fmt.Fprintf(s.out, "Cluster %s: %s, reported by %s\n\n", human.Clean(c.GetName()),
 		plural(len(c.GetMembers()), "node", "nodes"), human.Clean(c.GetAnsweredBy()))
 	nodes := human.NewTable("NODE", "STATE", "ROLE", "UP", "SHARDS", "ACTORS", "RUNNING", "QUEUED", "HEAP", "VERSION",
 		"ADDRESS")
@@ -71,7 +73,7 @@ func printStatus(s *session) error {
 	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), stalled(failing.GetStalled(), longWait), held,
 		queueLines(readQueues(s).findings(c, queueBlocked, 0)))
 	if len(problems) == 0 {
-		_, err := fmt.Fprintln(s.out, "\nAll nodes answer and reach each other. No shard moves.")
+		_, err := fmt.Fprintln(s.out, "\nAll nodes are responding and can reach each other. No shards are moving.")
 		return err
 	}
 	fmt.Fprintln(s.out, "\nProblems:")

@@ -16,7 +16,7 @@ import (
 // allRows is the number of rows that a node returns at most.
 const allRows = 100_000
 
-const exactUsage = "write CSV for programs, with all texts as they are; do not open it in a spreadsheet"
+const exactUsage = "write raw CSV without formula escaping; do not open it in a spreadsheet"
 
 // tableFlags are the flags with which "cajun actors" shows states.
 type tableFlags struct {
@@ -26,9 +26,9 @@ type tableFlags struct {
 }
 
 func (f *tableFlags) add(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.where, "where", "", "only actors whose states fit this `condition`")
-	cmd.Flags().StringSliceVar(&f.columns, "columns", nil, "show these `fields` of the states, or all for '*'")
-	cmd.Flags().StringVar(&f.sort, "sort", "", "sort by this `column`; with a minus before it, the greatest value is first")
+	cmd.Flags().StringVar(&f.where, "where", "", "filter actors by a `condition` on their state")
+	cmd.Flags().StringSliceVar(&f.columns, "columns", nil, "state `fields` to show, or '*' for all")
+	cmd.Flags().StringVar(&f.sort, "sort", "", "sort by this `column`; prefix it with - for descending order")
 	cmd.Flags().BoolVar(&f.isExact, "exact", false, exactUsage)
 }
 

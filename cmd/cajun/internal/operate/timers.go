@@ -17,9 +17,9 @@ func newTimers(g *globals) *cobra.Command {
 	var most limit
 	cmd := &cobra.Command{
 		Use:   "timers [KIND[/KEY]]",
-		Short: "List, pause, resume, skip or run timers",
-		Long: `List the timers of all actors, of a kind or of one actor. The other commands change one timer.
-Programs that set their timers at each start do not undo these changes.`,
+		Short: "List, pause, resume, skip or run durable timers",
+		Long: `List the durable timers of all actors, of an actor type (kind), or of one actor. The subcommands
+change one timer. Their changes persist even if the application sets its timers on every start.`,
 		Example: `  cajun timers Account
   cajun timers pause Account/acc-1 interest
   cajun timers run Account/acc-1 interest`,
@@ -36,29 +36,28 @@ Programs that set their timers at each start do not undo these changes.`,
 	most.add(cmd)
 	for _, verb := range []timerChange{
 		{
-			use: "pause", short: "Keep a timer from calling", change: adminv1.TimerChange_TIMER_CHANGE_PAUSE,
-			long:     "Keep a timer from calling until you resume it, also if the program sets it again.",
+			use: "pause", short: "Pause a timer", change: adminv1.TimerChange_TIMER_CHANGE_PAUSE,
+			long:     "Pause a timer. It does not fire until you resume it, even if the application sets it again.",
 			question: "Pause %s?", done: "is paused",
 		},
 		{
-			use: "resume", aliases: []string{"continue"}, short: "Let a paused timer call again",
-			long: `Let a paused timer call again. If due times have passed, it makes one call for all of them at once.
-To leave that call out, skip it before.`,
+			use: "resume", aliases: []string{"continue"}, short: "Resume a paused timer",
+			long: `Resume a paused timer. If it is overdue, it fires immediately, once for all missed times. To avoid
+that call, skip it first.`,
 			change: adminv1.TimerChange_TIMER_CHANGE_RESUME, question: "Resume %s? An overdue call is made at once.", done: "goes on",
 		},
 		{
-			use: "skip", short: "Leave out the next call of a timer", change: adminv1.TimerChange_TIMER_CHANGE_SKIP,
-			long: `Leave out the next call of a timer, or the call that is overdue. The later calls are made. A timer
-that calls once is removed.
+			use: "skip", short: "Skip a timer's next call", change: adminv1.TimerChange_TIMER_CHANGE_SKIP,
+			long: `Skip a timer's next or overdue call. Later calls stay on schedule. A one-shot timer is removed.
 
-With a home or kinds in place of KIND/KEY, or without TIMER, it skips the due timers of all these
-actors that an import holds. You can repeat that until they are released. It needs the right Bulk.`,
+With a home or actor types instead of KIND/KEY, or without TIMER, skip the due timers of all
+matching actors that an import holds. This is safe to run again until they are released, and
+requires the Bulk permission.`,
 			question: "Leave out the next call of %s?", done: "has left out its next call",
 		},
 		{
-			use: "run", short: "Make the call of a timer now", change: adminv1.TimerChange_TIMER_CHANGE_RUN,
-			long: `Make the call of a timer now, also if the timer is paused. The later calls are made at their times. A
-timer that calls once is removed.`,
+			use: "run", short: "Fire a timer now", change: adminv1.TimerChange_TIMER_CHANGE_RUN,
+			long:     "Fire a timer now, even if it is paused. Later calls stay on schedule. A one-shot timer is removed.",
 			question: "Make the call of %s now?", done: "calls now",
 		},
 	} {

@@ -138,7 +138,7 @@ func TestStalledBackgroundWork(t *testing.T) {
 func TestNothingWaits(t *testing.T) {
 	start(t, &replies{cluster: new(adminv1.GetClusterResponse), actors: new(adminv1.ListActorsResponse)})
 	for line, want := range map[string]string{
-		"waiting": "Nothing is stuck", "waiting -o json": `"findings": []`, "status": "No shard moves",
+		"waiting": "Nothing is stuck", "waiting -o json": `"findings": []`, "status": "No shards are moving",
 	} {
 		if code, stdout, _ := cajun(t, line); code != 0 || !strings.Contains(stdout, want) {
 			t.Errorf("%s: exit code %d\n%s", line, code, stdout)
@@ -163,8 +163,8 @@ func TestKindNames(t *testing.T) {
 		api.cluster.Kinds = append(api.cluster.Kinds, &adminv1.Kind{Name: name})
 	}
 	for text, want := range map[string]string{
-		"Order": "Order", "v1.order": "b.v1.Order", "a.v1.Cart": "a.v1.Cart", "cart": "write one of a.v1.Cart, b.v1.Cart",
-		"art": "has no kind art",
+		"Order": "Order", "v1.order": "b.v1.Order", "a.v1.Cart": "a.v1.Cart", "cart": "use one of a.v1.Cart, b.v1.Cart",
+		"art": "has no actor type art",
 	} {
 		if _, stdout, stderr := cajun(t, "passivate "+text+"/x"); !strings.Contains(stdout+stderr, want) {
 			t.Errorf("%s: %s%s", text, stdout, stderr)

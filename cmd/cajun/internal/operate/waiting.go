@@ -25,27 +25,27 @@ func newWaiting(g *globals) *cobra.Command {
 	var atLeast time.Duration
 	cmd := watchable(g, func(s *session) error { return printWaiting(s, atLeast) }, &cobra.Command{
 		Use:   "waiting",
-		Short: "Show what is stuck, since when, and why",
-		Long: `Show everything that stops or delays calls, with its reason. The causes are first:
+		Short: "Show what is stuck, for how long, and why",
+		Long: `Show everything that blocks or delays calls, with the reason. Root causes come first:
 
-  1. overloaded nodes with their bottleneck, paused timers and stored messages, nodes that do
-     not answer, nodes that cannot reach each other, shards that move, stored work or data that
-     no running node can serve, background work that fails, such as a table of sql_copy, and
-     actors that an import holds or has closed (see cajun release)
-  2. actors whose handler runs for long, or whose calls wait; the one that keeps the most
-     others waiting is first, and one line below it stands for all of them
-  3. steps of processes that have run for more than a minute
-  4. queues that are blocked, paused or failing, or whose elements wait (see cajun queues)
-  5. stored messages and processes that have failed, and which are tried again
-  6. dead letters: those that fail again and again (see cajun dead)
-  7. paused timers (see cajun timers)
+  1. overloaded nodes and their bottleneck, paused timers and async messages, unresponsive
+     nodes, nodes that cannot reach each other, moving shards, stored work or data that no
+     running node can serve, failing background work (such as an sql_copy table), and actors
+     that an import holds or has closed (see "cajun release")
+  2. actors with a long-running handler or waiting calls; the one that blocks the most actors
+     comes first, followed by one line that summarizes those it blocks
+  3. workflow (process) steps that have been running for more than a minute
+  4. queues that are blocked, paused, failing or backlogged (see "cajun queues")
+  5. async messages and workflows that have failed and are being retried
+  6. dead letters, which have failed repeatedly (see "cajun dead")
+  7. paused timers (see "cajun timers")
 
-Many findings with one reason share a line. With -o json, summary has these lines, and findings
-has each actor.`,
+Many findings with the same reason are grouped into one line. With -o json, "summary" has these
+lines and "findings" has each actor.`,
 		Args: cobra.NoArgs,
 	})
 	cmd.Flags().DurationVar(&atLeast, "longer-than", longWait,
-		"leave out calls that have waited or run for less than this `time`")
+		"hide calls that have waited or run for less than this `duration`")
 	return cmd
 }
 

@@ -16,7 +16,7 @@ import (
 
 // watchable makes print the work of a command, and adds the flag --watch, which repeats it.
 func watchable(g *globals, print func(*session) error, cmd *cobra.Command) *cobra.Command {
-	interval := cmd.Flags().DurationP("watch", "w", 0, "update the output at this `interval`, such as --watch=10s")
+	interval := cmd.Flags().DurationP("watch", "w", 0, "refresh the output at this `interval`, such as --watch=10s")
 	cmd.Flags().Lookup("watch").NoOptDefVal = "2s"
 	cmd.RunE = g.run(func(s *session, _ []string) error { return repeat(s, *interval, print) })
 	return cmd

@@ -32,7 +32,7 @@ func obstacles(dir string, files []file, program, generatedFolder string) ([]str
 		}
 	}
 	if info, err := os.Stat(filepath.Join(dir, generatedFolder)); err == nil && !info.IsDir() {
-		found = append(found, generatedFolder+" (this is a file, but must be a folder)")
+		found = append(found, generatedFolder+" (this is a file, but must be a directory)")
 	}
 	found = append(found, modules(dir, program, generatedFolder)...)
 	others, err := goFiles(dir, program)
@@ -42,7 +42,7 @@ func obstacles(dir string, files []file, program, generatedFolder string) ([]str
 	for _, other := range others {
 		ours := slices.ContainsFunc(files, func(f file) bool { return f.path == other })
 		if !ours {
-			found = append(found, other+" (the program needs a folder without other Go files)")
+			found = append(found, other+" (the program needs a directory without other Go files)")
 		}
 	}
 	slices.Sort(found)
@@ -56,7 +56,7 @@ func modules(dir, program, generatedFolder string) (found []string) {
 		for ; folder != "."; folder = path.Dir(folder) {
 			gomod := path.Join(folder, "go.mod")
 			if _, err := os.Stat(filepath.Join(dir, filepath.FromSlash(gomod))); err == nil {
-				found = append(found, gomod+" (the folder is a module of its own)")
+				found = append(found, gomod+" (the directory is a separate module)")
 			}
 		}
 	}
@@ -68,7 +68,7 @@ func obstacle(dir string, f file) (string, error) {
 	for parent := path.Dir(f.path); parent != "."; parent = path.Dir(parent) {
 		info, err := os.Stat(filepath.Join(dir, filepath.FromSlash(parent)))
 		if err == nil && !info.IsDir() {
-			return parent + " (this is a file, but must be a folder)", nil
+			return parent + " (this is a file, but must be a directory)", nil
 		}
 	}
 	target := filepath.Join(dir, filepath.FromSlash(f.path))
@@ -119,7 +119,7 @@ func write(dir string, files []file) (written []string, err error) {
 				os.Remove(filepath.Join(dir, filepath.FromSlash(name)))
 			}
 			written = nil
-			err = fmt.Errorf("cannot write the files, and has deleted the files that were already written: %w", err)
+			err = fmt.Errorf("cannot write the files (those already written were deleted): %w", err)
 		}
 	}()
 	for _, f := range files {

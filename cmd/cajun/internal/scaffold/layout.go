@@ -57,7 +57,7 @@ func newLayout(plan Plan, module gocmd.Module) (layout, error) {
 	l := standardLayout(module.Module.Path, plan.Store)
 	fit, err := l.fitToSettings(plan.Dir)
 	if err != nil {
-		return layout{}, fmt.Errorf("nothing was written, because init cannot fit an actor to the settings for buf:\n  %w", err)
+		return layout{}, fmt.Errorf("nothing was written, because init cannot adapt the actor to your buf configuration:\n  %w", err)
 	}
 	if fit != nil {
 		l.Fit = *fit

@@ -144,7 +144,7 @@ func startModule(ctx context.Context, dir, modulePath string) error {
 func programFolder(folder, generatedFolder string) (string, error) {
 	clean := path.Clean(filepath.ToSlash(folder))
 	refuse := func(why string) (string, error) {
-		return "", fmt.Errorf("the program cannot be in %q%s: use a folder below this one, such as cmd/counter", folder, why)
+		return "", fmt.Errorf("the program cannot be in %q%s: use a subdirectory, such as cmd/counter", folder, why)
 	}
 	switch {
 	case !filepath.IsLocal(filepath.FromSlash(clean)):
@@ -155,13 +155,13 @@ func programFolder(folder, generatedFolder string) (string, error) {
 	for word := range strings.SplitSeq(clean, "/") {
 		switch {
 		case strings.ContainsAny(word[:1], "._-") || word == "testdata" || word == "vendor":
-			return refuse(", because Go ignores folders with the name " + word)
+			return refuse(", because Go ignores directories named " + word)
 		case !folderName.MatchString(word):
 			return refuse(fmt.Sprintf(", because %q is not valid in a Go import path", word))
 		}
 	}
 	if generatedFolder != "." && generate.Below(clean, generatedFolder) {
-		return refuse(", which is the folder for generated code")
+		return refuse(", which is the directory for generated code")
 	}
 	return clean, nil
 }
@@ -181,12 +181,12 @@ func hasModule(ctx context.Context, plan Plan) (bool, error) {
 	_, err = os.Stat(filepath.Join(plan.Dir, "go.mod"))
 	switch {
 	case err == nil && plan.Module != "":
-		return false, errors.New("this folder already has a go.mod: run cajun init without a module path")
+		return false, errors.New("this directory already has a go.mod: run cajun init without a module path")
 	case err == nil:
 		return true, nil
 	case inside && plan.Module == "":
-		return false, fmt.Errorf("this folder is inside the module of %s: run cajun init in the module's root, with "+
-			"--program for another folder, or create a new module in this folder: cajun init example.com/hello", gomod)
+		return false, fmt.Errorf("this directory is inside the module of %s: run cajun init in the module's root, with "+
+			"--program for another directory, or create a new module here: cajun init example.com/hello", gomod)
 	}
 	return false, nil
 }
@@ -218,7 +218,7 @@ func cajunVersion(module gocmd.Module, own string) (string, error) {
 		return own, nil
 	}
 	return "", fmt.Errorf("this cajun was built from source, so it has no version that your module can require: "+
-		"create the module, and replace Cajun by the source\n  go mod init example.com/hello\n  go mod edit "+
+		"create the module, and add a replace directive for Cajun\n  go mod init example.com/hello\n  go mod edit "+
 		"-replace=%s=../cajun\nand run cajun init again", gocmd.Cajun)
 }
 
@@ -247,16 +247,16 @@ func refuseOtherVersion(ctx context.Context, dir string, module gocmd.Module) er
 func refuseObstacles(dir string, files []file, l layout) error {
 	found, err := obstacles(dir, files, l.program, l.Output)
 	if err != nil {
-		return fmt.Errorf("cannot read the folder: %w", err)
+		return fmt.Errorf("cannot read the directory: %w", err)
 	}
 	if len(found) == 0 {
 		return nil
 	}
-	do := "Move them, use another folder for the program (--program cmd/NAME), or run the command in an empty folder"
+	do := "Move them, use another directory for the program (--program cmd/NAME), or run the command in an empty directory"
 	if slices.Contains(found, l.Options) {
-		do = "Delete the outdated " + l.Options + ", and init writes the present one. Move any other file that is in the way"
+		do = "Delete the outdated " + l.Options + ", and init writes the current one. Move any other conflicting files"
 	}
-	return fmt.Errorf("nothing was written, because these files are in the way:\n  %s\n%s", strings.Join(found, "\n  "),
+	return fmt.Errorf("nothing was written, because of these conflicting files:\n  %s\n%s", strings.Join(found, "\n  "),
 		do)
 }
 
@@ -269,7 +269,7 @@ func require(ctx context.Context, dir string, l layout, version string) error {
 		// In a workspace, the go command would not change go.mod.
 		out, err := gocmd.RunAlone(ctx, dir, args...)
 		if err != nil {
-			err = fmt.Errorf("the files are written, but their requirements could not be added to go.mod: %w\nSolve this "+
+			err = fmt.Errorf("the files are written, but their requirements could not be added to go.mod: %w\nFix this "+
 				"problem and run cajun init again", err)
 		}
 		return string(out), err

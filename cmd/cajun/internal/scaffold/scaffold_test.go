@@ -65,14 +65,14 @@ func TestNothingIsOverwritten(t *testing.T) {
 		"stale options": {map[string]string{"third_party/cajun/v1/options.proto": "old"}, ".", []string{"third_party/cajun/v1/options.proto"}},
 		"a program":     {map[string]string{"main.go": "package main"}, ".", []string{"main.go"}},
 		"another program": {map[string]string{"cmd/x/main.go": "package main", "cmd/x/other.go": "package main", "own.go": "package own"}, "cmd/x",
-			[]string{"cmd/x/main.go", "cmd/x/other.go (the program needs a folder without other Go files)"}},
-		"other Go files": {map[string]string{"own.go": "package own"}, ".", []string{"own.go (the program needs a folder without other Go files)"}},
+			[]string{"cmd/x/main.go", "cmd/x/other.go (the program needs a directory without other Go files)"}},
+		"other Go files": {map[string]string{"own.go": "package own"}, ".", []string{"own.go (the program needs a directory without other Go files)"}},
 		"another module's folder": {map[string]string{"tools/go.mod": "module example.com/m/tools\n", "gen/go.mod": "module example.com/m/gen\n"}, "tools/x",
-			[]string{"gen/go.mod (the folder is a module of its own)", "tools/go.mod (the folder is a module of its own)"}},
-		"a file for the code":      {map[string]string{"gen": "mine"}, ".", []string{"gen (this is a file, but must be a folder)"}},
-		"a file for a folder":      {map[string]string{"proto": "mine"}, ".", []string{"proto (this is a file, but must be a folder)"}},
+			[]string{"gen/go.mod (the directory is a separate module)", "tools/go.mod (the directory is a separate module)"}},
+		"a file for the code":      {map[string]string{"gen": "mine"}, ".", []string{"gen (this is a file, but must be a directory)"}},
+		"a file for a folder":      {map[string]string{"proto": "mine"}, ".", []string{"proto (this is a file, but must be a directory)"}},
 		"a folder for a file":      {map[string]string{"main.go/": ""}, ".", []string{"main.go"}},
-		"a file for the program":   {map[string]string{"cmd": ""}, "cmd/x", []string{"cmd (this is a file, but must be a folder)"}},
+		"a file for the program":   {map[string]string{"cmd": ""}, "cmd/x", []string{"cmd (this is a file, but must be a directory)"}},
 		"one of each, and others":  {map[string]string{"stores.go": "mine", "main.go": "mine", "README.md": "mine"}, ".", []string{"main.go", "stores.go"}},
 		"settings and old options": {map[string]string{"buf.yaml": "version: v2", "cajun/v1/options.proto": "old"}, "", []string{"cajun/v1/options.proto"}},
 	} {
@@ -102,7 +102,7 @@ func TestUnknownBufSettings(t *testing.T) {
 	put(t, dir, map[string]string{"go.mod": gomod, "buf.gen.yaml": "version: v2\nplugins: [{local: ./go.sh, out: gen}]\n"})
 	before := listing(t, dir)
 	_, err := Do(t.Context(), Plan{Dir: dir, Store: Postgres})
-	if err == nil || !strings.Contains(err.Error(), "cannot fit an actor to the settings for buf:\n  buf.gen.yaml runs a program") {
+	if err == nil || !strings.Contains(err.Error(), "cannot adapt the actor to your buf configuration:\n  buf.gen.yaml runs a program") {
 		t.Error(err)
 	}
 	if after := listing(t, dir); after != before {
@@ -199,12 +199,12 @@ func TestInvalidPlans(t *testing.T) {
 	}{
 		{Plan{Dir: filepath.Join(root, "below"), Program: ".", Store: Etcd}, "is inside the module of"},
 		{Plan{Dir: root, Module: "example.com/other", Program: ".", Store: Etcd}, "already has a go.mod"},
-		{Plan{Dir: root, Program: "/abs", Store: Etcd}, "use a folder below this one"},
+		{Plan{Dir: root, Program: "/abs", Store: Etcd}, "use a subdirectory"},
 		{Plan{Dir: root, Program: "cmd/my app", Store: Etcd}, `"my app" is not valid in a Go import path`},
 		{Plan{Dir: root, Program: "cmd/foo.", Store: Etcd}, `"foo." is not valid in a Go import path`},
-		{Plan{Dir: root, Program: "testdata/x", Store: Etcd}, "Go ignores folders with the name testdata"},
-		{Plan{Dir: root, Program: "_x", Store: Etcd}, "Go ignores folders with the name _x"},
-		{Plan{Dir: root, Program: "gen/counter/v1", Store: Etcd}, "the folder for generated code"},
+		{Plan{Dir: root, Program: "testdata/x", Store: Etcd}, "Go ignores directories named testdata"},
+		{Plan{Dir: root, Program: "_x", Store: Etcd}, "Go ignores directories named _x"},
+		{Plan{Dir: root, Program: "gen/counter/v1", Store: Etcd}, "the directory for generated code"},
 		{Plan{Dir: t.TempDir(), Module: "not a path", Version: "v1.0.0", Program: ".", Store: Etcd}, "Set the module path"},
 		{Plan{Dir: root, Program: "cmd/x", Store: "mysql"}, "use postgres or etcd"},
 	} {
