@@ -16,5 +16,5 @@ plugins:
       - Mprobe/v1/auction.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
       - Mprobe/v1/probe.proto=github.com/cajun-go/cajun/runtime/internal/gen/probe/v1;probev1
 inputs:
-  - directory: internal/test/proto
-    paths: [internal/test/proto/probe/v1/auction.proto]
+  - directory: internal/test/support/proto
+    paths: [internal/test/support/proto/probe/v1/auction.proto]

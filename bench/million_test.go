@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/footprint"
+	"github.com/cajun-go/cajun/internal/test/features/footprint"
 )
 
 // BenchmarkMillionActors reports the memory of an idle actor with a state of 100 bytes, after each of several uses. It includes the

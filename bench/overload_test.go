@@ -14,7 +14,7 @@ import (
 	"time"
 
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 )
 
 const (

@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 )
 
 // atSameTime are the numbers of processes that run at the same time in BenchmarkProcesses.

@@ -22,8 +22,8 @@ import (
 	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
 	"github.com/cajun-go/cajun/bench/tpcc"
 	"github.com/cajun-go/cajun/cajunpg"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 )

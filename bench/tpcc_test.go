@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/bench/tpcc"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 )
 
 const (

@@ -18,15 +18,15 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/nobody"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/unreachable"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 
 // refused returns a configuration with an address that refuses connections.
 func refused(t *testing.T) clientv3.Config {
 	t.Helper()
-	return clientv3.Config{Endpoints: []string{nobody.Address(t)}}
+	return clientv3.Config{Endpoints: []string{unreachable.Address(t)}}
 }
 
 // TestNoEtcd checks that the error contains the address and the reason.

@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/cajunlocal"
 	hellov1 "github.com/cajun-go/cajun/examples/gen/hello/v1"
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
 )

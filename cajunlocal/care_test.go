@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunlocal"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )

@@ -21,7 +21,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // launch starts a program on a new folder. The function checks the number of its next visit.

@@ -19,7 +19,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"

@@ -27,9 +27,9 @@ import (
 	"github.com/cajun-go/cajun"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/internal/store/pgclient"
-	"github.com/cajun-go/cajun/internal/test/nobody"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/unreachable"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
@@ -215,7 +215,7 @@ func TestOneStore(t *testing.T) {
 func TestErrors(t *testing.T) {
 	newServer(t)
 	t.Parallel()
-	closed := nobody.Address(t)
+	closed := unreachable.Address(t)
 	encrypted, _ := encrypt(t)
 	for name, c := range map[string]struct{ conn, host, reason string }{
 		"refused":       {"postgres://cajun:hunter2@" + closed + "/app", closed, "connection refused"},

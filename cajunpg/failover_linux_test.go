@@ -9,7 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 

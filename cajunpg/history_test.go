@@ -14,10 +14,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
-	"github.com/cajun-go/cajun/internal/test/audit"
-	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/features/auditlog"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -31,7 +31,7 @@ func TestHistoryInSQL(t *testing.T) {
 	db := pgtest.Connect(t, pgtest.Server(t))
 	meta := memmeta.New()
 	schema := pgtest.Schema(t)
-	program := new(audit.Program)
+	program := new(auditlog.Program)
 	defer meta.Close()
 	store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(schema))
 	if err != nil {
@@ -62,15 +62,15 @@ func TestHistoryInSQL(t *testing.T) {
 		return all
 	}
 	change("ann", "7", &auditv1.Request{Set: &auditv1.AccountState{Limit: 5, Owner: "Änn\x00", Pin: "4711", Tags: []string{"a"}}})
-	change("bob\x00", "7", program.Do(func(_ context.Context, a *audit.Actor) error {
+	change("bob\x00", "7", program.Do(func(_ context.Context, a *auditlog.Actor) error {
 		a.Limit = 6
 		a.Tags = nil
 		return nil
 	}))
 	change("ann", "gone", &auditv1.Request{Set: &auditv1.AccountState{Limit: 1}})
-	change("eve", "gone", program.Do(func(ctx context.Context, a *audit.Actor) error { return a.Self.Delete(ctx) }))
+	change("eve", "gone", program.Do(func(ctx context.Context, a *auditlog.Actor) error { return a.Self.Delete(ctx) }))
 	rows := 0
-	change("ann", "large", program.Do(func(ctx context.Context, a *audit.Actor) error {
+	change("ann", "large", program.Do(func(ctx context.Context, a *auditlog.Actor) error {
 		a.Limit, a.Owner = 1, strings.Repeat("x", 700_000)
 		for rows = 0; a.Bookings.Append(ctx, new(auditv1.Booking)) == nil; {
 			rows++

@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
 // TestRotatingLogins starts nodes with different members of the role that owns the schema, as a secret manager creates them.

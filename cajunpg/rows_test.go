@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"

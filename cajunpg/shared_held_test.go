@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/cajunpg/cajunpgtest"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
 // heldConn sends nothing while its gate is locked.

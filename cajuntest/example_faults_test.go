@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	hellov1 "github.com/cajun-go/cajun/examples/gen/hello/v1"
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/link"
 )
 

@@ -3,7 +3,7 @@ package cajuntest_test
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestMain(m *testing.M) {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestStartOfManyNodes checks that nodes start together. Each one waits about 30 ms for the others.

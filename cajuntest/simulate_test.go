@@ -12,13 +12,13 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/simulation"
-	mistakesv1 "github.com/cajun-go/cajun/internal/test/gen/mistakes/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/mistakes/v1/mistakesv1cajun"
+	mistakesv1 "github.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1/mistakesv1cajun"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-// internal/test/mistakes has most tests of Simulate.
+// internal/test/searches/seededbugs has most tests of Simulate.
 
 type simOrder struct{ state *mistakesv1.Value }
 

@@ -17,8 +17,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

@@ -18,9 +18,9 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/audit"
-	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/auditlog"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/testserver"
 )
 
@@ -31,7 +31,7 @@ func openBank(t *testing.T, opts ...console.Option) (*site, adminv1connect.BulkS
 	t.Helper()
 	addr := testserver.FreeAddress(t)
 	s := &site{Cluster: cajuntest.Start(t, 0), url: "http://" + addr, log: new(records)}
-	n := s.Add(append(new(audit.Program).Host(), console.With(addr, opts...), cajun.WithLogger(slog.New(slog.NewTextHandler(s.log, nil))))...)
+	n := s.Add(append(new(auditlog.Program).Host(), console.With(addr, opts...), cajun.WithLogger(slog.New(slog.NewTextHandler(s.log, nil))))...)
 	_, err := auditv1cajun.NewAccountPid(s.Node(n), "secret-key").Change(t.Context(), &auditv1.Request{Set: &auditv1.AccountState{Owner: "Ann", Pin: "4711"}})
 	check(t, "the first change", err, 0)
 	return s, adminv1connect.NewBulkServiceClient(s.connect("olga", "password"))

@@ -21,7 +21,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )

@@ -16,9 +16,9 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/test/audit"
-	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/auditlog"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -28,7 +28,7 @@ import (
 func TestHistoryNamesOperators(t *testing.T) {
 	const kind = auditv1cajun.AccountKind
 	ctx := t.Context()
-	program := new(audit.Program)
+	program := new(auditlog.Program)
 	addr := testserver.FreeAddress(t)
 	s := &site{Cluster: cajuntest.Start(t, 0), url: "http://" + addr}
 	s.Add(approval.Host(), console.With(addr, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
@@ -54,7 +54,7 @@ func TestHistoryNamesOperators(t *testing.T) {
 	described, err := s.Node(0).Runtime().Kind(ctx, kind)
 	check(t, "the kind", err, 0)
 	for _, principal := range []string{"agent", ""} {
-		c := effect.Proposal{Kind: described, Key: "a", Principal: principal, Name: "tool", Request: program.Do(func(ctx context.Context, a *audit.Actor) error {
+		c := effect.Proposal{Kind: described, Key: "a", Principal: principal, Name: "tool", Request: program.Do(func(ctx context.Context, a *auditlog.Actor) error {
 			a.Limit++
 			_, err := auditv1cajun.NewAccountPid(a.Self, "b").Change(ctx, &auditv1.Request{Set: &auditv1.AccountState{Cents: a.Limit}})
 			return err

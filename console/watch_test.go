@@ -17,9 +17,9 @@ import (
 	"github.com/cajun-go/cajun/console"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/internal/testserver"
 )
 
@@ -35,7 +35,7 @@ func openWatched(t *testing.T) *watched {
 	addr := testserver.FreeAddress(t)
 	s := &watched{site: site{Cluster: cajuntest.Start(t, 0), url: "http://" + addr, log: new(records)}, t: t}
 	s.operator.Store(&console.Operator{Name: "Olga", Data: true, Changes: true})
-	s.Add(new(lab.Lab).Host())
+	s.Add(new(dryrun.Lab).Host())
 	s.Add(cajun.WithLogger(slog.New(slog.NewTextHandler(s.log, nil))), console.With(addr, console.WithAuthorize(
 		func(*http.Request) (console.Operator, error) {
 			if o := s.operator.Load(); o != nil {

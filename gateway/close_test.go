@@ -13,7 +13,7 @@ import (
 	"golang.org/x/net/http2"
 
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // transports returns an HTTP client for each version of HTTP. Over TLS, the certificate is not checked.

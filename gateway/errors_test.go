@@ -22,7 +22,7 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestCurlProgram runs the program curl over HTTP/1.1 and HTTP/2.

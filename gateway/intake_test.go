@@ -20,9 +20,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
@@ -36,7 +36,7 @@ func TestRefusalsGiveWay(t *testing.T) {
 		defer client.Close()
 		othersRun := make(chan struct{})
 		defer close(othersRun)
-		node := cajuntest.Start(t, 1, new(lab.Lab).Host()).Node(0)
+		node := cajuntest.Start(t, 1, new(dryrun.Lab).Host()).Node(0)
 		h, conn := gateway.WithIntake(gateway.NewHandler(node), server, round, func() { <-othersRun }, func() int { return 0 })
 		var read atomic.Int64
 		go func() {

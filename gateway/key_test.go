@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // awkward contains keys that routers and proxies could change.

@@ -25,7 +25,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestWithIdleTimeout waits for the end of a connection after a complete request, where no other limit applies.

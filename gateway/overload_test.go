@@ -18,8 +18,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/lab"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -79,7 +79,7 @@ func sumOf(t *testing.T, node *cajun.Node, name, text string) (sum int) {
 func TestRefusalBeforeDecoding(t *testing.T) {
 	for _, isRemote := range []bool{false, true} {
 		bubble.Test(t, func(t *testing.T) {
-			c := cajuntest.Start(t, 1, new(lab.Lab).Host(), cajun.WithState(lab.SlowStore(memstate.New())), cajun.WithLogger(discard()),
+			c := cajuntest.Start(t, 1, new(dryrun.Lab).Host(), cajun.WithState(dryrun.SlowStore(memstate.New())), cajun.WithLogger(discard()),
 				cajun.WithDelivery(cajun.ExactlyOnce))
 			node := c.Node(0)
 			if isRemote {

@@ -14,30 +14,30 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // openLab returns a gateway for the accounts of a lab. Alice has 500 cents.
 func openLab(t *testing.T, opts ...gateway.Option) (*office, string) {
-	l := &lab.Lab{Scripts: map[string]lab.Script{
-		"book": func(ctx context.Context, a *lab.Account, _ string) error {
+	l := &dryrun.Lab{Scripts: map[string]dryrun.Script{
+		"book": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			_, err := labv1cajun.NewLedgerPid(a.Self, "secret").Deposit(ctx, &labv1.PayRequest{Cents: 1})
 			return errors.Join(err, a.Other("bob").Tell(ctx, &labv1.Script{Text: "secret"}))
 		},
-		"many": func(_ context.Context, a *lab.Account, _ string) error {
+		"many": func(_ context.Context, a *dryrun.Account, _ string) error {
 			a.State.Log = make([]string, 101)
 			return nil
 		},
-		"print": func(ctx context.Context, a *lab.Account, _ string) error {
+		"print": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			_, err := labv1cajun.NewPrinterPid(a.Self, "p").Print(ctx, new(labv1.PrintRequest))
 			return err
 		},
 	}}
 	o := &office{t: t, Cluster: cajuntest.Start(t, 0)}
-	lab.Put(t, o.Node(o.Add(l.Host())), "alice", 500)
+	dryrun.Put(t, o.Node(o.Add(l.Host())), "alice", 500)
 	return o, o.base(o.Add(gateway.With("127.0.0.1:0", opts...)))
 }
 
@@ -63,11 +63,11 @@ func TestPreview(t *testing.T) {
 	if first.Stored || first.Reply.Cents != "400" || !strings.Contains(first.Effect.Text, "cents: 0 → 100") {
 		t.Errorf("%+v", first)
 	}
-	lab.Put(t, o.Node(0), "bob", 1)
+	dryrun.Put(t, o.Node(0), "bob", 1)
 	second := o.curl(base, "/approved/"+first.Effect.ID+payPath, payBob).previewed(t, 409)
 	for _, replayed := range []string{"", "true"} {
 		a := o.curl(base, "/approved/"+second.Effect.ID+"/lab.v1.Account/Pay", payBob, "Cajun-Key", "alice")
-		if p := a.previewed(t, 200); !p.Stored || a.Header.Get(cajun.ReplayedHeader) != replayed || lab.Get(t, o.Node(0), "bob").GetCents() != 101 {
+		if p := a.previewed(t, 200); !p.Stored || a.Header.Get(cajun.ReplayedHeader) != replayed || dryrun.Get(t, o.Node(0), "bob").GetCents() != 101 {
 			t.Errorf("%v %s", a.Header, a.body)
 		}
 	}
@@ -95,7 +95,7 @@ func TestPreviewHidesActors(t *testing.T) {
 	o, base := openLab(t, onlyOwn)
 	o.curl(base, "/preview"+payPath, payBob, "User", "alice").want(t, 404, "unimplemented", "WithPreviews")
 	o, base = openLab(t, onlyOwn, gateway.WithPreviews())
-	lab.Put(t, o.Node(0), "bob", 987654321)
+	dryrun.Put(t, o.Node(0), "bob", 987654321)
 	o.curl(base, "/preview"+payPath, payBob, "User", "bob").want(t, 403, "permission_denied")
 	for _, c := range []struct{ path, body, want string }{
 		{payPath, payBob, "lab.v1.Account/alice\n  cents: 500 → 400\nlab.v1.Account/bob\n  changes, but you may not see how\n"},
@@ -124,7 +124,7 @@ func TestPreviewPage(t *testing.T) {
 	_, script, _ := strings.Cut(string(page), "```sh\n")
 	script, _, _ = strings.Cut(script, "```")
 	out, failure := exec.Command("sh", "-ec", strings.ReplaceAll(script, "http://127.0.0.1:8080", base)).CombinedOutput()
-	if err = cmp.Or(err, failure); err != nil || lab.Get(t, o.Node(0), "bob").GetCents() != 100 {
+	if err = cmp.Or(err, failure); err != nil || dryrun.Get(t, o.Node(0), "bob").GetCents() != 100 {
 		t.Errorf("%v: %s", err, out)
 	}
 }

@@ -18,10 +18,10 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // witnesses notes the principal that each path of a call has brought to its last handler.
@@ -33,7 +33,7 @@ type witnesses struct {
 	node     atomic.Pointer[cajun.Node]
 }
 
-func (w *witnesses) note(ctx context.Context, _ *lab.Account, path string) error {
+func (w *witnesses) note(ctx context.Context, _ *dryrun.Account, path string) error {
 	if call, _ := cajun.CallFrom(ctx); call.Header(gateway.PrincipalHeader) != cajun.Principal(ctx) {
 		path += " has another header"
 	}
@@ -46,37 +46,37 @@ func (w *witnesses) note(ctx context.Context, _ *lab.Account, path string) error
 // relay makes one more nested call, so that each path also has to pass the principal on.
 func relay(path string) *labv1.Script { return &labv1.Script{Name: "relay", Text: path} }
 
-func (w *witnesses) lab() *lab.Lab {
+func (w *witnesses) lab() *dryrun.Lab {
 	run := func(ctx context.Context, to labv1cajun.AccountPid, s *labv1.Script) error {
 		_, err := to.Run(ctx, s)
 		return err
 	}
-	return &lab.Lab{Scripts: map[string]lab.Script{
+	return &dryrun.Lab{Scripts: map[string]dryrun.Script{
 		"note": w.note,
-		"relay": func(ctx context.Context, a *lab.Account, path string) error {
+		"relay": func(ctx context.Context, a *dryrun.Account, path string) error {
 			return run(ctx, a.Other("end of "+path), &labv1.Script{Name: "note", Text: path})
 		},
-		"fail": func(ctx context.Context, a *lab.Account, path string) error {
+		"fail": func(ctx context.Context, a *dryrun.Account, path string) error {
 			if !w.isMended.Load() {
 				return errors.New("not yet")
 			}
 			return run(ctx, a.Other("mended"), relay(path))
 		},
-		"OnActivate b": func(ctx context.Context, a *lab.Account, _ string) error {
+		"OnActivate b": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			return run(ctx, a.Other("c"), relay("hook"))
 		},
-		"Watch": func(ctx context.Context, _ *lab.Account, _ string) error {
+		"Watch": func(ctx context.Context, _ *dryrun.Account, _ string) error {
 			to := labv1cajun.NewAccountPid(w.node.Load(), "d")
 			return errors.Join(w.note(ctx, nil, "events"), run(ctx, to, relay("call of events")),
 				cajun.Atomically(ctx, w.node.Load(), func(ctx context.Context) error {
 					return run(cajun.WithLevel(ctx, cajun.ExactlyOnce), to, relay("Atomically"))
 				}))
 		},
-		"Step": func(ctx context.Context, _ *lab.Account, path string) error {
+		"Step": func(ctx context.Context, _ *dryrun.Account, path string) error {
 			to := labv1cajun.NewAccountPid(w.node.Load(), "k")
 			return errors.Join(w.note(ctx, nil, "step before "+path), run(ctx, to, relay("call of a step before "+path)))
 		},
-		"all": func(ctx context.Context, a *lab.Account, _ string) error {
+		"all": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			once := cajun.WithLevel(ctx, cajun.ExactlyOnce)
 			events, err := a.Other("s").Watch(ctx, new(emptypb.Empty))
 			if err == nil {
@@ -94,7 +94,7 @@ func (w *witnesses) lab() *lab.Lab {
 				cajun.Schedule(ctx, a.Other("i").Tell, relay("timer"), cajun.Timer{Name: "t", After: time.Hour}),
 				cajun.Schedule(ctx, a.Other("j").Ship, relay("process of a timer"), cajun.Timer{Name: "t", After: time.Hour}))
 		},
-		"other": func(ctx context.Context, a *lab.Account, _ string) error {
+		"other": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			return errors.Join(run(ctx, a.Other("b"), relay("without a login")),
 				cajun.Schedule(ctx, a.Other("i").Tell, relay("timer without a login"), cajun.Timer{Name: "u", After: time.Hour}))
 		},

@@ -21,8 +21,8 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/lab"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -116,8 +116,8 @@ func post(ctx context.Context, h http.Handler, key, method string, timeout time.
 
 func TestOverloadedNode(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		node := cajuntest.Start(t, 1, new(lab.Lab).Host(), cajun.WithState(lab.SlowStore(memstate.New())), cajun.WithLogger(discard())).Node(0)
-		defer lab.Flood(node, time.Second)()
+		node := cajuntest.Start(t, 1, new(dryrun.Lab).Host(), cajun.WithState(dryrun.SlowStore(memstate.New())), cajun.WithLogger(discard())).Node(0)
+		defer dryrun.Flood(node, time.Second)()
 		time.Sleep(3 * time.Second)
 		var calls sync.WaitGroup
 		var refused atomic.Int32
@@ -149,7 +149,7 @@ func TestOverloadedNode(t *testing.T) {
 // TestFloodLeavesSlots floods one method with patient callers, which the node does not refuse.
 func TestFloodLeavesSlots(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		l := &lab.Lab{Scripts: map[string]lab.Script{"": func(context.Context, *lab.Account, string) error {
+		l := &dryrun.Lab{Scripts: map[string]dryrun.Script{"": func(context.Context, *dryrun.Account, string) error {
 			time.Sleep(time.Second)
 			return nil
 		}}}

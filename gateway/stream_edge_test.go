@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // outlast waits until the gateway has closed the given number of connections without headers, one

@@ -19,7 +19,7 @@ import (
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/desk/v1/deskv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // follow opens a stream of a desk's Watch.

@@ -22,8 +22,8 @@ import (
 	"github.com/cajun-go/cajun/gateway/internal/board"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // This file tests what happens to watches over time.

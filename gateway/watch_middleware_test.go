@@ -16,7 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/gateway/internal/board"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // These are the writers of middlewares.

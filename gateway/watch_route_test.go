@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/gateway/internal/board"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // doorman is an authorizer whose answers the test changes. By default, the principal is the header Authorization.

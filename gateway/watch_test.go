@@ -21,7 +21,7 @@ import (
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/board/v1/boardv1cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestWatchInAllProtocols has readers of one feed with each form of stream and of reply.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 func TestResolve(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/detector"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"

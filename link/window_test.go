@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 // model is a simple implementation of Window's documentation.

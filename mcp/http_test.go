@@ -17,8 +17,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
@@ -152,7 +152,7 @@ func TestCallWithoutReplyIsNotRepeated(t *testing.T) {
 		}))
 	for range 2 {
 		got := send(t, h, 200, "POST", mcp.Path, `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"`+pay+`","arguments":`+payBob+`}}`, "User", "alice")
-		if cents := lab.Get(t, s.Node(0), "alice").GetCents(); !strings.Contains(got.Body.String(), "The call is done") || cents != 400 {
+		if cents := dryrun.Get(t, s.Node(0), "alice").GetCents(); !strings.Contains(got.Body.String(), "The call is done") || cents != 400 {
 			t.Errorf("got %s and %d cents", got.Body, cents)
 		}
 	}
@@ -249,7 +249,7 @@ func TestOnlyAPersonApproves(t *testing.T) {
 			got := a.call(pay, payBob)
 			isExplained := strings.Contains(got, "has not approved") || (version > "2026" && strings.Contains(got, "schema")) // by the client
 			a.connected.Close()
-			if !isExplained || lab.Get(t, s.Node(0), "alice").GetCents() != 500 ||
+			if !isExplained || dryrun.Get(t, s.Node(0), "alice").GetCents() != 500 ||
 				fmt.Sprint(form) != "map[properties:map[approve:map[title:Store these changes type:boolean]] required:[approve] type:object]" {
 				t.Errorf("%s: the answer %v to %v gives %s", version, answer, form, got)
 			}

@@ -22,9 +22,9 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
@@ -52,20 +52,23 @@ func login(_ context.Context, r gateway.Request) (string, error) {
 }
 
 func start(t *testing.T, options ...mcp.Option) *site {
-	l := &lab.Lab{Scripts: map[string]lab.Script{
-		"many":   func(_ context.Context, a *lab.Account, _ string) error { a.State.Log = make([]string, 101); return nil },
-		"delete": func(ctx context.Context, a *lab.Account, _ string) error { return a.Self.Delete(ctx) },
-		"who": func(ctx context.Context, a *lab.Account, _ string) error {
+	l := &dryrun.Lab{Scripts: map[string]dryrun.Script{
+		"many": func(_ context.Context, a *dryrun.Account, _ string) error {
+			a.State.Log = make([]string, 101)
+			return nil
+		},
+		"delete": func(ctx context.Context, a *dryrun.Account, _ string) error { return a.Self.Delete(ctx) },
+		"who": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			a.State.Log = append(a.State.Log, cajun.Principal(ctx))
 			return nil
 		},
-		"ask who": func(ctx context.Context, a *lab.Account, _ string) error {
+		"ask who": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			_, err := a.Other("alice").Run(ctx, &labv1.Script{Name: "who"})
 			return err
 		},
 	}}
 	s := &site{T: t, Cluster: cajuntest.Start(t, 0)}
-	lab.Put(t, s.Node(s.Add(l.Host())), "alice", 500)
+	dryrun.Put(t, s.Node(s.Add(l.Host())), "alice", 500)
 	for _, store := range []cajun.Option{cajun.Options(), cajun.WithClientOnly()} {
 		n := s.Node(s.Add(store, gateway.With("127.0.0.1:0", gateway.WithAuthorize(login), gateway.WithCORS(page), mcp.Serve(options...)),
 			cajun.WithInbound(reviewsHaveNoPrincipal(t))))
@@ -145,7 +148,7 @@ func (a *agent) call(tool, arguments string) (text string) {
 func (a *agent) wants(tool, arguments, part string, cents int64) {
 	a.Helper()
 	got := a.call(tool, arguments)
-	if has := lab.Get(a.T, a.Node(0), "alice").GetCents(); !strings.Contains(got, part) || has != cents {
+	if has := dryrun.Get(a.T, a.Node(0), "alice").GetCents(); !strings.Contains(got, part) || has != cents {
 		a.Errorf("%s %s: got %q and %d cents, want %q and %d", tool, arguments, got, has, part, cents)
 	}
 }
@@ -163,7 +166,7 @@ func TestUserApproves(t *testing.T) {
 			a := &agent{site: s, user: "alice", version: version, spreads: version > "2026", answer: func(question string) bool {
 				questions <- question
 				if len(questions) == 2 {
-					lab.Put(t, s.Node(0), "alice", 600) // while the user reads
+					dryrun.Put(t, s.Node(0), "alice", 600) // while the user reads
 				}
 				return accepts || len(questions) > 1
 			}}
@@ -195,11 +198,11 @@ func TestEqualCallsHaveOneEffect(t *testing.T) {
 	}
 	all.Wait()
 	(&agent{site: s, user: "bob"}).wants(pay, payBob, `"300"`, 300) // another user
-	lab.Put(t, s.Node(0), "alice", 600)
+	dryrun.Put(t, s.Node(0), "alice", 600)
 	a.wants(pay, tooMuch, `"50"`, 50) // errors are not kept
 	a.wants("Account_Put", `{"account":"alice"}`, "waits for the approval of an operator", 50)
 	a.wants("Account_Put", `{"account":"alice","cents":50}`, "{}", 50) // changes nothing, and is not kept
-	lab.Put(t, s.Node(0), "alice", 60)
+	dryrun.Put(t, s.Node(0), "alice", 60)
 	a.wants("Account_Put", `{"account":"alice","cents":50}`, "waits for", 60)
 }
 
@@ -235,7 +238,7 @@ func TestTools(t *testing.T) {
 	a.wants("Account_Tell", `{"account":"alice","name":"who"}`, "{}", 500)
 	a.wants("Account_Ship", `{"account":"alice","name":"who"}`, "{}", 500)
 	s.Advance(time.Second)
-	if fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice alice]" {
+	if fmt.Sprint(dryrun.Get(t, s.Node(0), "alice").GetLog()) != "[alice alice]" {
 		t.Error("a one-way method or a process has not run for the principal")
 	}
 	a.wants(pay, `{"account":"alice","to":"bob","euros":1}`, "unknown field", 500)

@@ -11,8 +11,8 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/mcp"
 )
 
@@ -74,7 +74,7 @@ func TestOperatorsApprove(t *testing.T) {
 	if asked.GetPrincipal() != "alice" || !strings.Contains(asked.GetEffect().GetText(), "0 → 100") || strings.Contains(s.stored(), "secret") {
 		t.Errorf("the operator sees %v, and the store has %q", asked, s.stored())
 	}
-	lab.Put(t, s.Node(0), "bob", 5)
+	dryrun.Put(t, s.Node(0), "bob", 5)
 	if first, second := s.decide(asked, ""), s.decide(s.latest(), ""); first != "waiting" || second != "approved" {
 		t.Errorf("after a deposit, the old changes are %s, and the new ones %s", first, second)
 	}
@@ -95,7 +95,7 @@ func TestOperatorsApprove(t *testing.T) {
 
 	a.wants("Account_Run", `{"account":"bob","name":"ask who"}`, "waits for", 400)
 	s.decide(s.latest(), "")
-	if fmt.Sprint(lab.Get(t, s.Node(0), "alice").GetLog()) != "[alice]" {
+	if fmt.Sprint(dryrun.Get(t, s.Node(0), "alice").GetLog()) != "[alice]" {
 		t.Error("the nested call has not got the principal of the agent")
 	}
 }

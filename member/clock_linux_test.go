@@ -3,7 +3,7 @@ package member
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestBootID checks that processes of one machine have the same ID, and that a synctest bubble has none.

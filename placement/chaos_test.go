@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/metadata"
 )
 

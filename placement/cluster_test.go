@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func nodes(n int) []Candidate {

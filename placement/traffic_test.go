@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // simulation makes the plans of a leader for homes with known calls.

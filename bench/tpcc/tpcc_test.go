@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	pb "github.com/cajun-go/cajun/bench/gen/wholesale/v1"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
 func TestMain(m *testing.M) {

@@ -22,7 +22,7 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/store/pgclient"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 )
 
 // ServerVariable is the environment variable with the connection string of a server for tests. Its role must be allowed to create

@@ -15,8 +15,8 @@ import (
 	"github.com/cajun-go/cajun/cajunpg/cajunpgtest"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }

@@ -18,7 +18,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // program returns the path of a program from Debian's package prometheus. Without it the test is skipped.

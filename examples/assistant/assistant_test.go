@@ -17,7 +17,7 @@ import (
 	assistantv1 "github.com/cajun-go/cajun/examples/gen/assistant/v1"
 	"github.com/cajun-go/cajun/examples/gen/assistant/v1/assistantv1cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestAudit runs the audit in fake time while nodes are killed. cajuntest also runs each process again after every step.

@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestGateway asks a question that takes longer than a request. Further requests with its key wait for the same process, at any gateway.

@@ -18,7 +18,7 @@ import (
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/link"
 )
 

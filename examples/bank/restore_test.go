@@ -23,7 +23,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"

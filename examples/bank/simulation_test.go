@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestSimulation lets a handler and a client that crashes move money in opposite directions.

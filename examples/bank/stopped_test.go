@@ -17,8 +17,8 @@ import (
 	"github.com/cajun-go/cajun/examples/bank/demo"
 	"github.com/cajun-go/cajun/examples/internal/harness"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/member"
 )
 

@@ -22,7 +22,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	chatv1 "github.com/cajun-go/cajun/examples/gen/chat/v1"
 	"github.com/cajun-go/cajun/examples/gen/chat/v1/chatv1cajun"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // office is a chat in fake time. Its users ann and bob are members of the channel general.

@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/examples/chat/demo"
-	"github.com/cajun-go/cajun/internal/test/chromium"
+	"github.com/cajun-go/cajun/internal/test/support/chromium"
 )
 
 // startCluster starts the nodes of the example in child processes.

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestRun runs the program with its flags for PostgreSQL and for kills, and ends it like Ctrl-C.

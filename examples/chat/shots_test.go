@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/chromium"
+	"github.com/cajun-go/cajun/internal/test/support/chromium"
 )
 
 var shots = flag.String("shots", "", "write pictures of the page into this `folder`")

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/chromium"
+	"github.com/cajun-go/cajun/internal/test/support/chromium"
 )
 
 func check(t *testing.T, err error) {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/chromium"
+	"github.com/cajun-go/cajun/internal/test/support/chromium"
 )
 
 // TestTenTabs has ten users in one browser, which opens six connections to the address of the chat.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/examples/order/demo"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestMain(m *testing.M) {

@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
 	"github.com/cajun-go/cajun/examples/order/demo"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // direct calls the services without a network, so that tests can use fake time.

@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // companies stands in for the other companies. It has the keys of the requests to each path.

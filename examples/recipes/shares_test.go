@@ -15,7 +15,7 @@ import (
 	recipesv1 "github.com/cajun-go/cajun/examples/gen/recipes/v1"
 	"github.com/cajun-go/cajun/examples/gen/recipes/v1/recipesv1cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // places is at_once of the pool, and of a tenant without a plan.

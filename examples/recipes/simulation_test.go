@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	recipesv1 "github.com/cajun-go/cajun/examples/gen/recipes/v1"
 	"github.com/cajun-go/cajun/examples/gen/recipes/v1/recipesv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func succeed(s *cajuntest.Sim, err error) {

@@ -14,8 +14,8 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	recipesv1 "github.com/cajun-go/cajun/examples/gen/recipes/v1"
 	"github.com/cajun-go/cajun/examples/gen/recipes/v1/recipesv1cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // runFile runs the SQL of a file in this folder.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/chromium"
+	"github.com/cajun-go/cajun/internal/test/support/chromium"
 )
 
 // TestBrowser opens testdata/js/page.html, which runs the scenario with the transports for

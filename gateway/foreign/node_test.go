@@ -10,8 +10,8 @@ import (
 
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/mcp"
 )
 
@@ -46,12 +46,12 @@ func TestNode(t *testing.T) {
 func TestTools(t *testing.T) {
 	node := program(t, "node", "nodejs")
 	script := filepath.Join(javascript(t), "mcp.js")
-	n := cajuntest.Start(t, 1, new(lab.Lab).Host(), gateway.With("127.0.0.1:0", mcp.Serve(mcp.SingleUser()))).Node(0)
-	lab.Put(t, n, "alice", 500)
+	n := cajuntest.Start(t, 1, new(dryrun.Lab).Host(), gateway.With("127.0.0.1:0", mcp.Serve(mcp.SingleUser()))).Node(0)
+	dryrun.Put(t, n, "alice", 500)
 	m, _ := n.Member(n.ID())
 	out, err := run(t, node, script, "http://"+m.Gateway+mcp.Path)
 	if err != nil || strings.Count(out, "cents: 500 → 400") != 1 || !strings.Contains(out, "Pay moves money") ||
-		!strings.Contains(out, "not executed again") || lab.Get(t, n, "alice").GetCents() != 400 {
+		!strings.Contains(out, "not executed again") || dryrun.Get(t, n, "alice").GetCents() != 400 {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // root is the root of this repository, relative to the tests.

@@ -24,7 +24,7 @@ import (
 	"github.com/cajun-go/cajun/gateway/internal/board"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/board/v1/boardv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // openBoards starts a node with boards and a gateway, and a node with only a gateway.

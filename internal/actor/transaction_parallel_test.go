@@ -7,7 +7,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // testLine is the scope of a function whose calls go nowhere.

@@ -11,10 +11,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
 	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 )
 
 // A capture makes no call, so these tests need no node. The generator of this version has written WorkerPid, and that of v0.4.0 MailerPid.

@@ -14,9 +14,9 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
 )
 
 // watchBound is the number in docs/limits.md.

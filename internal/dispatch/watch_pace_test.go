@@ -9,7 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestManyReadersGetFewerResults checks the time between the runs of a busy actor, and that a quiet one does not wait.

@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/seam"
-	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
 
 // This file fails the runs that do not end, and those that leave goroutines.

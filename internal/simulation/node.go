@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/faults"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/engine"
 )

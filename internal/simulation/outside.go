@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/faults"
 )
 
 // ErrOutside is the error of a call of a fake service that gets no answer.

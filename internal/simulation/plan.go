@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
 
 // These faults need a point, so package faults does not have them.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
 
 // A point has several names. The shape has a star in place of the part that a program may choose by chance, such as the key of an actor.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 // A timeline of up to wholeLines events is shown whole. Of a longer one, a report has the events around each fault, the last ones, and

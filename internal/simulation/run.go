@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/faults"
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state"
 )
 

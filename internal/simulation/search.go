@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
 
 // The cost of a run is in proportion to its CPU time. A budget in real time would let a slow machine try other plans.

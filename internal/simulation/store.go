@@ -13,7 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/faults"
 )
 
 // The times of faults. Three of them together are shorter than the default timeout of a call.

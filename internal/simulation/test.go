@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 // defaultRuns is the number of runs with random faults.

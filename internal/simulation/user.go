@@ -19,7 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/goroutineid"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/test/faults"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
 
 // An origin is where code runs: a node, or one life of a user.

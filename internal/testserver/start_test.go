@@ -6,7 +6,7 @@ import (
 	"net"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/testserver/servertest"
 )

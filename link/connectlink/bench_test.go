@@ -15,12 +15,12 @@ import (
 
 	"google.golang.org/protobuf/encoding/protowire"
 
-	"github.com/cajun-go/cajun/internal/test/echo"
+	"github.com/cajun-go/cajun/internal/test/support/linkbench"
 	"github.com/cajun-go/cajun/link"
 )
 
 // BenchmarkEcho measures request and response over loopback. It compares this link with plain TCP with the same
-// batches, which is the limit. internal/test/grpclink has the same benchmark with one grpc-go request per call. Both
+// batches, which is the limit. internal/test/features/grpclink has the same benchmark with one grpc-go request per call. Both
 // ends share the process, so only the ratios are meaningful.
 func BenchmarkEcho(b *testing.B) {
 	secure := mutualTLS(b)
@@ -35,7 +35,7 @@ func BenchmarkEcho(b *testing.B) {
 			{"connectlink-grpc", func(b *testing.B, callers int) func(int) error { return startLink(b, callers, nil, WithGRPC()) }},
 		} {
 			b.Run(fmt.Sprintf("callers=%d/%s", callers, impl.name), func(b *testing.B) {
-				echo.Measure(b, callers, impl.start(b, callers))
+				linkbench.Measure(b, callers, impl.start(b, callers))
 			})
 		}
 	}
@@ -88,7 +88,7 @@ func startLink(b *testing.B, callers int, secure *tls.Config, opts ...Option) fu
 	}
 	b.Cleanup(func() { _ = e.Close() })
 	to := link.Peer{Session: "server", Address: server.Address()}
-	rs := echo.Requests(callers)
+	rs := linkbench.Requests(callers)
 	return func(c int) error {
 		if err := e.Send(context.Background(), to, link.Frame{Request: &rs[c]}); err != nil {
 			return err
@@ -135,7 +135,7 @@ func startTCP(b *testing.B, callers int) func(int) error {
 		toNear.close(true)
 		wg.Wait()
 	})
-	rs := echo.Requests(callers)
+	rs := linkbench.Requests(callers)
 	return func(c int) error {
 		if err := toFar.add(context.Background(), &link.Frame{Request: &rs[c]}); err != nil {
 			return err

@@ -20,7 +20,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/internal/base/protocol"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 )
 

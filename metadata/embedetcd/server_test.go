@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"

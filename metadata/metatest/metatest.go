@@ -21,7 +21,7 @@ import (
 	"crypto/rand"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 )
 

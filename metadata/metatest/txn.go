@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/metadata"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/store/pgclient"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
 // TestRevisionsRiseAfterLoss replaces the latest change of a key. Its entry must then be newer than the lost one, or nodes would ignore it.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/store/pgclient"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata"
 )
 

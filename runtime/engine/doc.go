@@ -16,5 +16,5 @@
 //   - internal/cluster knows the members of the cluster and its time. Package leader moves shards between them.
 //   - internal/view shows actors to queries, gateways and operators.
 //
-// docs/architecture.md gives the reasons for this design. The tests of whole nodes are in internal/test/engine.
+// docs/architecture.md gives the reasons for this design. The tests of whole nodes are in internal/test/features/engine.
 package engine

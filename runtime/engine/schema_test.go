@@ -17,8 +17,8 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"

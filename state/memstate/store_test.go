@@ -3,7 +3,7 @@ package memstate_test
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"

@@ -5,7 +5,7 @@ package pgstate
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/statetest"
 )

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/statetest"
 )

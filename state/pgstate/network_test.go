@@ -15,9 +15,9 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/store/pgclient"
-	"github.com/cajun-go/cajun/internal/test/nobody"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/unreachable"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -138,7 +138,7 @@ func TestUnreachable(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { silent.Close() })
-	for name, address := range map[string]string{"silent": silent.Addr().String(), "closed": nobody.Address(t)} {
+	for name, address := range map[string]string{"silent": silent.Addr().String(), "closed": unreachable.Address(t)} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			began := time.Now()

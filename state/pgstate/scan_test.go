@@ -6,7 +6,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 )
 

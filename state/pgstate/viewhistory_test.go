@@ -15,8 +15,8 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
-	"github.com/cajun-go/cajun/internal/test/lineages"
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/internal/test/support/hiddenfields"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -227,7 +227,7 @@ func TestViewOfHistoryFromOlderRelease(t *testing.T) {
 }
 
 func TestViewOfHistoryAfterEdits(t *testing.T) {
-	for name, c := range lineages.Cases() {
+	for name, c := range hiddenfields.Cases() {
 		t.Run(name, func(t *testing.T) {
 			s := newSite(t)
 			table := declareHistory(t, c.Programs[len(c.Programs)-1])

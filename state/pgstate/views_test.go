@@ -23,7 +23,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/store/pgclient"
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )

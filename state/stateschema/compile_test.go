@@ -5,7 +5,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 )
 
 // compile returns the message State of a proto file. Without a syntax, the file has proto3.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/chromium"
+	"github.com/cajun-go/cajun/internal/test/support/chromium"
 )
 
 // browser opens the pages of the console.

@@ -20,15 +20,15 @@ import (
 	"github.com/cajun-go/cajun/console/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // testCalls uses the table, the form for calls and the approvals of a real node.
 func testCalls(t *testing.T, b *browser) {
-	l := &lab.Lab{Scripts: map[string]lab.Script{"order": func(ctx context.Context, a *lab.Account, item string) error {
+	l := &dryrun.Lab{Scripts: map[string]dryrun.Script{"order": func(ctx context.Context, a *dryrun.Account, item string) error {
 		a.State.Items, a.State.Changed = map[string]int32{item: 1}, timestamppb.Now()
 		_, err := a.Pay(ctx, &labv1.PayRequest{To: "shop", Cents: 120})
 		return errors.Join(err, a.Other("shop").Ship(ctx, &labv1.Script{Text: item}),
@@ -36,7 +36,7 @@ func testCalls(t *testing.T, b *browser) {
 	}}}
 	node := cajuntest.Start(t, 1, l.Host(), approval.Host()).Node(0)
 	for i, key := range []string{"alice", "bob", "carol", "dave", "=erin"} {
-		lab.Put(t, node, key, int64(500+i*i*1250))
+		dryrun.Put(t, node, key, int64(500+i*i*1250))
 	}
 	mux := http.NewServeMux()
 	api := connect.NewServer()
@@ -55,7 +55,7 @@ func testCalls(t *testing.T, b *browser) {
 	p.sees("cents: 500 → 400")
 	p.audit("wcag2a", "wcag2aa", "best-practice")
 	p.photograph("call")
-	lab.Put(t, node, "alice", 600)
+	dryrun.Put(t, node, "alice", 600)
 	p.press("Commit these changes")
 	p.sees("the changes differ from the dry run", "cents: 600 → 500")
 	p.press("Commit these changes")

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/console/ui"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func get(t *testing.T, path string, header ...string) *http.Response {

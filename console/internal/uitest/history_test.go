@@ -21,14 +21,14 @@ import (
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/test/audit"
-	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/auditlog"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 )
 
 // testHistory shows the histories of a real node.
 func testHistory(t *testing.T, b *browser) {
-	program := &audit.Program{Construct: func(a *audit.Actor) { a.Limit = max(a.Limit, 50000) }}
+	program := &auditlog.Program{Construct: func(a *auditlog.Actor) { a.Limit = max(a.Limit, 50000) }}
 	cluster := cajuntest.Start(t, 1, program.Host()...)
 	node := cluster.Node(0)
 	change := func(ctx context.Context, key string, r *auditv1.Request) {
@@ -82,7 +82,7 @@ func testHistory(t *testing.T, b *browser) {
 }
 
 // writeLifeOfAccount makes the calls of some days.
-func writeLifeOfAccount(t *testing.T, cluster *cajuntest.Cluster, program *audit.Program, account auditv1cajun.AccountPid) {
+func writeLifeOfAccount(t *testing.T, cluster *cajuntest.Cluster, program *auditlog.Program, account auditv1cajun.AccountPid) {
 	must := func(_ *auditv1.AccountState, err error) {
 		if err != nil {
 			t.Fatal(err)
@@ -94,7 +94,7 @@ func writeLifeOfAccount(t *testing.T, cluster *cajuntest.Cluster, program *audit
 	}
 	set := func(s *auditv1.AccountState) *auditv1.Request { return &auditv1.Request{Set: s} }
 	book := func(text string, cents int64) *auditv1.Request {
-		return program.Do(func(ctx context.Context, a *audit.Actor) error {
+		return program.Do(func(ctx context.Context, a *auditlog.Actor) error {
 			a.Cents += cents
 			_, err := auditv1cajun.NewAccountPid(a.Self, "clearing").Change(ctx, set(&auditv1.AccountState{Cents: -a.Cents}))
 			return errors.Join(err, a.Bookings.Append(ctx, &auditv1.Booking{Text: text, Cents: cents}))

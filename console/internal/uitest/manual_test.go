@@ -23,8 +23,8 @@ import (
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/testserver"
 )
 

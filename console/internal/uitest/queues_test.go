@@ -18,9 +18,9 @@ import (
 	"github.com/cajun-go/cajun/console/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
-	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
-	"github.com/cajun-go/cajun/internal/test/queues"
+	"github.com/cajun-go/cajun/internal/test/features/queues"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 )
 
 // testQueues watches and changes the queues of a real node.

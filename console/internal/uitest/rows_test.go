@@ -20,14 +20,14 @@ import (
 	"github.com/cajun-go/cajun/console/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/test/club"
-	clubv1 "github.com/cajun-go/cajun/internal/test/gen/club/v1"
+	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
+	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 )
 
 // talk fills a room with 1,200 messages.
-func talk(t *testing.T, c *club.Club, node *cajun.Node) {
+func talk(t *testing.T, c *rowadmin.Club, node *cajun.Node) {
 	c.Fill(t, node, "releases", 1190)
-	c.Run(t, node, "releases", func(ctx context.Context, r *club.Room) (err error) {
+	c.Run(t, node, "releases", func(ctx context.Context, r *rowadmin.Room) (err error) {
 		r.State.Topic = "Release 4.2"
 		r.State.PinnedMessage = 1193
 		at := time.Date(2026, 3, 2, 9, 14, 7, 0, time.UTC)
@@ -54,7 +54,7 @@ func talk(t *testing.T, c *club.Club, node *cajun.Node) {
 
 // testRows pages through the collections of a real node.
 func testRows(t *testing.T, b *browser) {
-	c := new(club.Club)
+	c := new(rowadmin.Club)
 	node := cajuntest.Start(t, 1, c.Host()).Node(0)
 	talk(t, c, node)
 	mux := http.NewServeMux()
@@ -94,7 +94,7 @@ func testRows(t *testing.T, b *browser) {
 	p.press("number")
 	begins(1)
 
-	c.Run(t, node, "releases", func(ctx context.Context, r *club.Room) error {
+	c.Run(t, node, "releases", func(ctx context.Context, r *rowadmin.Room) error {
 		return r.Messages.Put(ctx, &clubv1.Message{Number: 11, Text: hostile}, &clubv1.Message{Number: 1100, Text: "=1+1"})
 	})
 	p.press("Next")

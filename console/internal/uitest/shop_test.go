@@ -23,7 +23,7 @@ import (
 	"github.com/cajun-go/cajun/console/ui"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // hostile is a key that runs a script in pages that insert it as HTML.

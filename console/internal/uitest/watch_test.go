@@ -12,10 +12,10 @@ import (
 
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/console"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/testserver"
 )
 
@@ -25,7 +25,7 @@ func testWatch(t *testing.T, b *browser) {
 	var events atomic.Int64
 	address := testserver.FreeAddress(t)
 	c := cajuntest.Start(t, 0)
-	c.Add(new(lab.Lab).Host())
+	c.Add(new(dryrun.Lab).Host())
 	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
 		if strings.HasSuffix(r.URL.Path, "WatchEvents") {
 			events.Add(1)
@@ -45,13 +45,13 @@ func testWatch(t *testing.T, b *browser) {
 			return strings.HasSuffix(line, fmt.Sprint(" ", want))
 		})
 	}
-	lab.Put(t, c.Node(0), "alice", 500)
+	dryrun.Put(t, c.Node(0), "alice", 500)
 	p := b.open(t, desktop, "http://"+address+"/#/actors/lab.v1.Account/alice")
 	p.sees(`"cents": "500"`)
 	p.Eval(`window.polls = []; window.wait = setTimeout
 		window.setTimeout = (f, ms) => ms == 3000 ? (polls.push(f), 0) : wait(f, ms); 0`) // holds the polls back
 	for cents := range int64(3) {
-		lab.Put(t, c.Node(0), "alice", 501+cents)
+		dryrun.Put(t, c.Node(0), "alice", 501+cents)
 		p.sees(fmt.Sprintf(`"cents": "%d"`, 501+cents))
 	}
 	watch := func() {
@@ -73,7 +73,7 @@ func testWatch(t *testing.T, b *browser) {
 	p.photograph("watch-outage")
 	c.Restart(1)
 	watches(1)
-	lab.Put(t, c.Node(0), "alice", 7)
+	dryrun.Put(t, c.Node(0), "alice", 7)
 	p.sees(`{"cents":"7"}`)
 	p.Until(`!$("main.old")`)
 	if text := p.Eval(`document.querySelector(".results").innerText`).(string); strings.Count(text, "{") != 3 || strings.Contains(text, "4711") {
@@ -98,7 +98,7 @@ func testWatch(t *testing.T, b *browser) {
 	}
 	watch()
 	isRevoked.Store(true)
-	lab.Put(t, c.Node(0), "alice", 8)
+	dryrun.Put(t, c.Node(0), "alice", 8)
 	p.sees("ended", "Permission denied")
 	watches(0)
 	if events.Load() > 0 {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun/examples/adapters"
 	"github.com/cajun-go/cajun/examples/adapters/servers"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/connectlink"
 	"github.com/cajun-go/cajun/metadata"

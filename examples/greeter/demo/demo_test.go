@@ -11,8 +11,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/connectlink"
 	"github.com/cajun-go/cajun/metadata/embedetcd"

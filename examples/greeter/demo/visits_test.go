@@ -6,7 +6,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestVisits checks that each method arrives with its declared guarantee, and that the audit finds a wrong level or counter.

@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/commit/delay"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // machine is a node in fake time. Its processors run the goroutines in the order in which they ask. It implements admission.Processors.

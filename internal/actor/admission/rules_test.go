@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // A rule is a part of the limit's computation. Without it, a result of its scenario is beyond the bound. The bound is the least value for

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 type follower struct {

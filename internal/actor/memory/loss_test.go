@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // ballastGauge is the real heap with further data, under a limit of 64 MiB.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // These scenes show what has gone wrong before an actor followed the latest call, and before deadlocks were broken.

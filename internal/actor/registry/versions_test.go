@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state"
 )
 

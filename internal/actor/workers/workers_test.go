@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 type job struct {

@@ -12,7 +12,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/base/patch"
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 )
 
 const source = `syntax = "proto3";

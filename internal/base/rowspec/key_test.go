@@ -16,7 +16,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 	"google.golang.org/protobuf/types/known/timestamppb"
 
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 )
 
 // TestEncodingNeverChanges has the keys as they are stored. Never edit a line, because stored rows would not be found any more.

@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 )
 
 // The command of v0.5.0 refuses an export whose schemas have a field that it does not know.

@@ -9,7 +9,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 func TestParseSelection(t *testing.T) {

@@ -22,8 +22,8 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/internal/base/rowspec"
-	"github.com/cajun-go/cajun/internal/test/protosource"
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 const customerSource = `syntax = "proto3"; import "google/protobuf/timestamp.proto"; import "google/protobuf/duration.proto";

@@ -9,7 +9,7 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 )
 
 // FuzzKeyIn compares the key that is read from the encoding with the key of the decoded request. The requests come

@@ -8,7 +8,7 @@ import (
 	"time"
 	"weak"
 
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/link"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )

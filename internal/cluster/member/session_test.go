@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/cluster/onekey"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 )
 

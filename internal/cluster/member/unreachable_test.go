@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 )
 

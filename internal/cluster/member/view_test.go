@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/base/protocol"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )

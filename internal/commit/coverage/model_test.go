@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 // This file checks the rules of the package with random orders of the steps of all nodes. For each rule, a run without

@@ -6,7 +6,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/commit/delay"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 func TestDurations(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

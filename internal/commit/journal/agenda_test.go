@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestAgendaListsEachJob gives actors a job that the journal does not know. It is due while the state is "work".

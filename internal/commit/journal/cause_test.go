@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestOnlyHandlersCreateActors offers a state with each cause: to an actor that is not stored, and to one that is.

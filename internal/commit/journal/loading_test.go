@@ -12,7 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"

@@ -10,9 +10,9 @@ import (
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
-	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
-	"github.com/cajun-go/cajun/internal/test/lineages"
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/hiddenfields"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
 
@@ -134,7 +134,7 @@ func TestHide(t *testing.T) {
 }
 
 func TestHideAfterEdits(t *testing.T) {
-	for name, c := range lineages.Cases() {
+	for name, c := range hiddenfields.Cases() {
 		t.Run(name, func(t *testing.T) {
 			state, rows, ofState, ofRows := c.Deploy(t)
 			var specs []*rowspec.Spec

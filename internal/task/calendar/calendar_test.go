@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestNext(t *testing.T) {

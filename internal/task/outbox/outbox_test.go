@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 )
 

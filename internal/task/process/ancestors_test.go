@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 
 	"github.com/cajun-go/cajun/internal/base/goroutineid"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 // TestUnrelatedLabelsAreTracedOnce checks that a look stops the program again only if the goroutines with other labels have changed.

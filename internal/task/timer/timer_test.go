@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/calendar"
 	"github.com/cajun-go/cajun/internal/task/timer"
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // Release is a line of .ci/released.

@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/base/protocol"
-	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 func page(t *testing.T) string {

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 )
 

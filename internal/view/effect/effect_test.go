@@ -19,10 +19,10 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
@@ -33,7 +33,7 @@ import (
 type site struct {
 	*testing.T
 	*cajuntest.Cluster
-	lab   *lab.Lab
+	lab   *dryrun.Lab
 	store *countingStore
 }
 
@@ -59,16 +59,16 @@ func (s *countingStore) Limits() state.Limits {
 }
 
 // inLab runs a test in fake time. Alice has 500 cents.
-func inLab(t *testing.T, scripts map[string]lab.Script, test func(*site)) {
+func inLab(t *testing.T, scripts map[string]dryrun.Script, test func(*site)) {
 	bubble.Test(t, func(t *testing.T) {
-		s := &site{T: t, lab: &lab.Lab{Scripts: scripts}, store: &countingStore{Store: memstate.New()}}
+		s := &site{T: t, lab: &dryrun.Lab{Scripts: scripts}, store: &countingStore{Store: memstate.New()}}
 		s.Cluster = cajuntest.Start(t, 0, cajun.WithState(s.store))
 		for range 3 {
 			s.Add(s.lab.Host())
 		}
 		s.Add()
 		time.Sleep(1234567 * time.Microsecond)
-		lab.Put(t, s.Node(0), "alice", 500)
+		dryrun.Put(t, s.Node(0), "alice", 500)
 		test(s)
 	})
 }
@@ -118,30 +118,30 @@ func (s *site) approve(line, id string) effect.TryResult {
 	return result
 }
 
-func (s *site) get(key string) *labv1.State { return lab.Get(s.T, s.Node(3), key) }
+func (s *site) get(key string) *labv1.State { return dryrun.Get(s.T, s.Node(3), key) }
 
 func run(script string) string { return `Account/alice Run {"name":"` + script + `"}` }
 
 const pay = `Account/alice Pay {"to":"bob","cents":100}`
 
-func scripts() map[string]lab.Script {
+func scripts() map[string]dryrun.Script {
 	hello := &labv1.Script{Text: "hello"}
-	return map[string]lab.Script{
-		"fields": func(_ context.Context, a *lab.Account, _ string) error {
+	return map[string]dryrun.Script{
+		"fields": func(_ context.Context, a *dryrun.Account, _ string) error {
 			a.State.Log = []string{"x\nlab.v1.Account/bob"}
 			a.State.Items = map[string]int32{"lamp": 2}
 			a.State.Pin = "4711"
 			a.State.Inner = &labv1.State{Cents: 1, Pin: "4712"}
 			return nil
 		},
-		"calls": func(ctx context.Context, a *lab.Account, _ string) error {
+		"calls": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			_, first := a.Other("bob").Run(ctx, hello)
 			_, second := a.Other("bob").Run(ctx, &labv1.Script{Name: "publish"})
 			_, _ = a.Other("carol").Pay(ctx, &labv1.PayRequest{To: "bob", Cents: 1}) // fails
 			return errors.Join(first, second, a.Other("dave").Tell(ctx, hello), a.Other("dave").Ship(ctx, hello))
 		},
-		"publish": func(ctx context.Context, a *lab.Account, _ string) error { return a.Changes.Publish(ctx, a.State) },
-		"timers": func(ctx context.Context, a *lab.Account, _ string) error {
+		"publish": func(ctx context.Context, a *dryrun.Account, _ string) error { return a.Changes.Publish(ctx, a.State) },
+		"timers": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			tell := a.Other("alice").Tell
 			return errors.Join(cajun.Schedule(ctx, tell, hello, cajun.Timer{Name: "a", After: time.Hour, Every: 90 * time.Minute}),
 				cajun.Schedule(ctx, tell, hello, cajun.Timer{Name: "b", At: time.Now().Add(48 * time.Hour)}),
@@ -149,20 +149,20 @@ func scripts() map[string]lab.Script {
 				cajun.Schedule(ctx, a.Other("bob").Tell, hello, cajun.Timer{Name: "d e", Cron: "0 2 * * *", Zone: "UTC"}),
 				cajun.Unschedule(ctx, a.Other("alice"), "f"))
 		},
-		"delete": func(ctx context.Context, a *lab.Account, _ string) error {
+		"delete": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			return errors.Join(cajun.Schedule(ctx, a.Other("alice").Tell, hello, cajun.Timer{Name: "a"}), a.Self.Delete(ctx))
 		},
-		"now": func(_ context.Context, a *lab.Account, _ string) error {
+		"now": func(_ context.Context, a *dryrun.Account, _ string) error {
 			a.State.Changed, a.State.ExpiresUnix = timestamppb.Now(), time.Now().Add(15*time.Minute).Unix()
 			a.State.Log = []string{time.Now().Format(time.RFC3339), time.Now().Add(-30 * time.Second).Format(time.RFC3339Nano)}
 			return nil
 		},
-		"sql": func(ctx context.Context, a *lab.Account, _ string) error {
+		"sql": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			a.State.Pin = "4711"
 			return actor.Execute(ctx, state.Statement{SQL: "insert into t\n  values ($1, $2, $3, $4)",
 				Args: [][]byte{[]byte("a"), nil, []byte("4711"), []byte(`{"pin":"4711"}`)}})
 		},
-		"OnActivate new": func(ctx context.Context, a *lab.Account, _ string) error {
+		"OnActivate new": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			return cajun.Schedule(ctx, a.Other("new").Tell, hello, cajun.Timer{Name: "welcome", After: time.Second})
 		},
 	}
@@ -225,17 +225,17 @@ func TestStatementsAndLaterWork(t *testing.T) {
 
 // TestRefusals checks what nobody can undo. The handlers ignore the errors.
 func TestRefusals(t *testing.T) {
-	inLab(t, map[string]lab.Script{
-		"print": func(ctx context.Context, a *lab.Account, _ string) error {
+	inLab(t, map[string]dryrun.Script{
+		"print": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			a.State.Cents++
 			_, _ = labv1cajun.NewPrinterPid(a.Self, "p").Print(ctx, new(labv1.PrintRequest))
 			return nil
 		},
-		"watch": func(ctx context.Context, a *lab.Account, _ string) error {
+		"watch": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			_, _ = a.Other("carol").Watch(ctx, new(emptypb.Empty))
 			return nil
 		},
-		"nested": func(ctx context.Context, a *lab.Account, inner string) error {
+		"nested": func(ctx context.Context, a *dryrun.Account, inner string) error {
 			a.State.Cents++
 			_, _ = a.Other("bob").Run(ctx, &labv1.Script{Name: inner})
 			return nil
@@ -275,7 +275,7 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 		if s.approve(`Account/alice Pay {"to":"bob","cents":100,"pin":"1"}`, id).IsStored || s.preview(pay).GetId()[40:] == id[40:] {
 			s.Error("the ID works for another request, or is the same in another preview")
 		}
-		lab.Put(s.T, s.Node(0), "bob", 7)
+		dryrun.Put(s.T, s.Node(0), "bob", 7)
 		again := s.approve(pay, id)
 		if again.IsStored || !strings.Contains(again.Effect.GetText(), "7 → 107") {
 			s.Fatalf("after a deposit: %+v", again)
@@ -284,8 +284,8 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 		if !s.approve(pay, again.Effect.GetId()).IsStored {
 			s.Error("the new ID does not work")
 		}
-		lab.Put(s.T, s.Node(0), "alice", 500)
-		lab.Put(s.T, s.Node(0), "bob", 0)
+		dryrun.Put(s.T, s.Node(0), "alice", 500)
+		dryrun.Put(s.T, s.Node(0), "bob", 0)
 		for _, used := range []string{id, again.Effect.GetId()} {
 			if !s.approve(pay, used).IsReplayed || s.get("alice").GetCents() != 500 {
 				s.Error("an approval works twice")
@@ -301,7 +301,7 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 
 func TestHiddenValuesCount(t *testing.T) {
 	pin := "1"
-	inLab(t, map[string]lab.Script{"pin": func(_ context.Context, a *lab.Account, _ string) error { a.State.Pin = pin; return nil }}, func(s *site) {
+	inLab(t, map[string]dryrun.Script{"pin": func(_ context.Context, a *dryrun.Account, _ string) error { a.State.Pin = pin; return nil }}, func(s *site) {
 		id := s.preview(run("pin")).GetId()
 		pin = "2"
 		if s.approve(run("pin"), id).IsStored {
@@ -312,21 +312,24 @@ func TestHiddenValuesCount(t *testing.T) {
 
 func TestUnapprovable(t *testing.T) {
 	var ids []string
-	inLab(t, map[string]lab.Script{
-		"random": func(_ context.Context, a *lab.Account, _ string) error { a.State.Pin = cryptorand.Text(); return nil },
-		"key": func(ctx context.Context, a *lab.Account, _ string) error {
+	inLab(t, map[string]dryrun.Script{
+		"random": func(_ context.Context, a *dryrun.Account, _ string) error {
+			a.State.Pin = cryptorand.Text()
+			return nil
+		},
+		"key": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			_, err := a.Other(cryptorand.Text()).Run(ctx, new(labv1.Script))
 			return err
 		},
-		"unknown": func(_ context.Context, a *lab.Account, _ string) error {
+		"unknown": func(_ context.Context, a *dryrun.Account, _ string) error {
 			a.State.ProtoReflect().SetUnknown([]byte("\xf8\x07\x01"))
 			return nil
 		},
-		"large": func(_ context.Context, a *lab.Account, _ string) error {
+		"large": func(_ context.Context, a *dryrun.Account, _ string) error {
 			a.State.Log = []string{strings.Repeat("x", 300<<10)}
 			return nil
 		},
-		"derived": func(ctx context.Context, a *lab.Account, _ string) error {
+		"derived": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			call, _ := cajun.CallFrom(ctx)
 			a.State.Pin, ids = call.ID, append(ids, call.ID)
 			return nil

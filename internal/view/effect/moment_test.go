@@ -11,9 +11,9 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -28,7 +28,7 @@ func TestPreviewWithoutStoreShowsOneMoment(t *testing.T) {
 		if engine.PartsOf(s.Node(client).Runtime()).Effects().Calls.State != nil {
 			s.Fatal("the node has a state store")
 		}
-		lab.Put(s, s.Node(0), "bob", 1)
+		dryrun.Put(s, s.Node(0), "bob", 1)
 		alice := labv1cajun.NewAccountPid(s.Node(client), "alice")
 		bob := labv1cajun.NewAccountPid(s.Node(client), "bob")
 		var commits, sum int64

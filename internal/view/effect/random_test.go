@@ -15,10 +15,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/seed"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -27,7 +27,7 @@ const accounts = 6
 
 // step is a random program, which its text describes: an ID, a seed and a depth. Each account that it changes logs the ID with its cents
 // before and after. So the logs are the history of all stored effects.
-func step(ctx context.Context, a *lab.Account, text string) error {
+func step(ctx context.Context, a *dryrun.Account, text string) error {
 	var id, seed, depth int
 	if _, err := fmt.Sscan(text, &id, &seed, &depth); err != nil {
 		return err
@@ -67,7 +67,7 @@ func TestRandomPreviews(t *testing.T) {
 	}
 	for seed := range seed.Range(t, seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			inLab(t, map[string]lab.Script{"step": step}, func(s *site) {
+			inLab(t, map[string]dryrun.Script{"step": step}, func(s *site) {
 				h := &history{approved: make(map[string][][]string), stored: make(map[string]bool)}
 				s.Faults(link.Faults{Seed: seed, Delay: 3 * time.Millisecond, Duplicate: 0.02, Loss: 0.002})
 				var all sync.WaitGroup

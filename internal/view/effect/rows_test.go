@@ -15,10 +15,10 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/club"
-	clubv1 "github.com/cajun-go/cajun/internal/test/gen/club/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/club/v1/clubv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
@@ -28,7 +28,7 @@ import (
 // rooms has a node that hosts rooms, and one that knows them only by their schema.
 type rooms struct {
 	*testing.T
-	club.Club
+	rowadmin.Club
 	host, other *cajun.Node
 	// timeout replaces that of the method, unless it is 0.
 	timeout time.Duration
@@ -91,7 +91,7 @@ func text(number int64, text string) *clubv1.Message {
 }
 
 // post appends a message, notes its number in a row and in the state, and keeps the last 10 messages.
-func post(ctx context.Context, r *club.Room) error {
+func post(ctx context.Context, r *rowadmin.Room) error {
 	m, err := r.Post(ctx, &clubv1.Message{Author: "bob"})
 	r.State.PinnedMessage = m.GetNumber()
 	return errors.Join(err, r.Messages.UpTo(m.GetNumber()-10).DeleteAll(ctx))
@@ -99,54 +99,54 @@ func post(ctx context.Context, r *club.Room) error {
 
 func TestRowsInPreviews(t *testing.T) {
 	inRooms(t, func(s *rooms) {
-		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *club.Room) error {
+		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *rowadmin.Room) error {
 			return errors.Join(r.Written.Put(ctx, &clubv1.Written{Author: "ann", AtNumber: 300}, &clubv1.Written{Author: "b\x01", AtNumber: 1}),
 				r.Invitations.Put(ctx, &clubv1.Invitation{Team: "a", Mail: "secret"}), r.Reports.Put(ctx, text(1, "secret one")),
 				r.Visits.Put(ctx, &clubv1.Visit{At: timestamppb.New(time.Unix(5, 0))}))
 		})
-		for want, f := range map[string]club.Function{
-			`messages[9].text: "m9" → "b"`: func(ctx context.Context, r *club.Room) error {
+		for want, f := range map[string]rowadmin.Function{
+			`messages[9].text: "m9" → "b"`: func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Messages.Put(ctx, text(9, "a"), text(9, "b"), text(10, "x"), text(10, "m10"))
 			},
-			"messages[2]: - {\"number\":\"2\",\"author\":\"ann\",\"text\":\"m2\"}\nmessages[50]: + {\"number\":\"50\"}": func(ctx context.Context, r *club.Room) error {
+			"messages[2]: - {\"number\":\"2\",\"author\":\"ann\",\"text\":\"m2\"}\nmessages[50]: + {\"number\":\"50\"}": func(ctx context.Context, r *rowadmin.Room) error {
 				return errors.Join(r.Messages.Put(ctx, &clubv1.Message{Number: 50}, text(51, ""), text(2, "x")), r.Messages.Delete(ctx, 51),
 					r.Messages.Delete(ctx, 2), r.Messages.Delete(ctx, 99))
 			},
-			"messages[from 3 up to 12]: - (all rows)\nmessages[from 19]: - (all rows)\nmessages[5]: + {\"number\":\"5\"}": func(ctx context.Context, r *club.Room) error {
+			"messages[from 3 up to 12]: - (all rows)\nmessages[from 19]: - (all rows)\nmessages[5]: + {\"number\":\"5\"}": func(ctx context.Context, r *rowadmin.Room) error {
 				return errors.Join(r.Messages.Put(ctx, text(4, "void"), text(5, "void")), r.Messages.After(18).DeleteAll(ctx),
 					r.Messages.From(3).Before(8).DeleteAll(ctx), r.Messages.From(8).UpTo(12).DeleteAll(ctx), r.Messages.Put(ctx, &clubv1.Message{Number: 5}))
 			},
-			`written["ann"]: - (all rows)`:         func(ctx context.Context, r *club.Room) error { return r.Written.Of("ann").DeleteAll(ctx) },
-			`written[up to "b\x01"]: - (all rows)`: func(ctx context.Context, r *club.Room) error { return r.Written.UpTo("b\x01").DeleteAll(ctx) },
-			`written[after "ann" before "c"]: - (all rows)`: func(ctx context.Context, r *club.Room) error {
+			`written["ann"]: - (all rows)`:         func(ctx context.Context, r *rowadmin.Room) error { return r.Written.Of("ann").DeleteAll(ctx) },
+			`written[up to "b\x01"]: - (all rows)`: func(ctx context.Context, r *rowadmin.Room) error { return r.Written.UpTo("b\x01").DeleteAll(ctx) },
+			`written[after "ann" before "c"]: - (all rows)`: func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Written.After("ann").Before("c").DeleteAll(ctx)
 			},
-			`written[from "ann", 256 up to "ann", 511]: - (all rows)`: func(ctx context.Context, r *club.Room) error {
+			`written[from "ann", 256 up to "ann", 511]: - (all rows)`: func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Written.Of("ann").After(255).UpTo(511).DeleteAll(ctx)
 			},
-			"visits[before now-24h]: - (all rows)": func(ctx context.Context, r *club.Room) error {
+			"visits[before now-24h]: - (all rows)": func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Visits.UpTo(cajun.Now(ctx).Add(-24 * time.Hour)).DeleteAll(ctx)
 			},
-			"messages: - (all rows)": func(ctx context.Context, r *club.Room) error { return r.Messages.DeleteAll(ctx) },
+			"messages: - (all rows)": func(ctx context.Context, r *rowadmin.Room) error { return r.Messages.DeleteAll(ctx) },
 			"is deleted, with its timers and processes\nmessages: - (all rows)\nwritten: - (all rows)\ninvitations: - (all rows)\n" +
-				"reports: (hidden) → (hidden)\nvisits: - (all rows)": func(ctx context.Context, r *club.Room) error { return r.Self.Delete(ctx) },
+				"reports: (hidden) → (hidden)\nvisits: - (all rows)": func(ctx context.Context, r *rowadmin.Room) error { return r.Self.Delete(ctx) },
 			"pinned_message: 0 → next\nmessages[up to next-10]: - (all rows)\n" + `messages[next]: + {"number":"next","sent":now,"author":"bob"}` +
 				"\n" + `written["bob", next]: + {"author":"bob","at_number":"next"}`: post,
 			// An amount is no number of a row.
-			"cents: 0 → 21\n" + `messages[next]: + {"number":"next"}` + "\n" + `messages[next+1]: + {"number":"next+1"}`: func(ctx context.Context, r *club.Room) error {
+			"cents: 0 → 21\n" + `messages[next]: + {"number":"next"}` + "\n" + `messages[next+1]: + {"number":"next+1"}`: func(ctx context.Context, r *rowadmin.Room) error {
 				r.State.Cents = 21
 				return errors.Join(r.Messages.Append(ctx, new(clubv1.Message)), r.Messages.Append(ctx, new(clubv1.Message)))
 			},
 			"messages[1].address: (hidden) → (hidden)\n" + `invitations["a", (hidden)].role: ROLE_UNSPECIFIED → ROLE_ADMIN` + "\n" +
 				`invitations["b", (hidden)]: + {"team":"b","mail":(hidden)}` + "\nreports: (hidden) → (hidden)\n" +
-				`runs "insert" with [(hidden), (hidden), (hidden), "open"]`: func(ctx context.Context, r *club.Room) error {
+				`runs "insert" with [(hidden), (hidden), (hidden), "open"]`: func(ctx context.Context, r *rowadmin.Room) error {
 				m := text(1, "m1")
 				m.Address = "10.0.0.1"
 				return errors.Join(r.Messages.Put(ctx, m), r.Invitations.Put(ctx, &clubv1.Invitation{Team: "a", Mail: "secret", Role: 2},
 					&clubv1.Invitation{Team: "b", Mail: "eve@example.com"}), r.Reports.Delete(ctx, 1),
 					actor.Execute(ctx, state.Statement{SQL: "insert", Args: bytes.Split([]byte("10.0.0.1,to eve@example.com,secret one,open"), []byte(","))}))
 			},
-			`invitations[from "a", (hidden) up to "a"]: - (all rows)`: func(ctx context.Context, r *club.Room) error {
+			`invitations[from "a", (hidden) up to "a"]: - (all rows)`: func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Invitations.Of("a").From("sec").DeleteAll(ctx)
 			},
 		} {
@@ -180,22 +180,22 @@ func TestApprovalSurvivesAppends(t *testing.T) {
 func TestOriginOfANumberDecides(t *testing.T) {
 	var chosen int64
 	for want, c := range map[string]struct {
-		set     func(ctx context.Context, r *club.Room, number int64) error
+		set     func(ctx context.Context, r *rowadmin.Room, number int64) error
 		isBound bool
 	}{
-		"cents: 0 → next": {func(_ context.Context, r *club.Room, n int64) error { r.State.Cents = n; return nil }, false},
-		"cents: 0 → now+15m": {func(ctx context.Context, r *club.Room, _ int64) error {
+		"cents: 0 → next": {func(_ context.Context, r *rowadmin.Room, n int64) error { r.State.Cents = n; return nil }, false},
+		"cents: 0 → now+15m": {func(ctx context.Context, r *rowadmin.Room, _ int64) error {
 			r.State.Cents = cajun.Now(ctx).Unix() + 900
 			return nil
 		}, false},
-		"pinned_message: 0 → 21": {func(_ context.Context, r *club.Room, _ int64) error { r.State.PinnedMessage = chosen; return nil }, true},
-		"messages[up to 11]": {func(ctx context.Context, r *club.Room, _ int64) error {
+		"pinned_message: 0 → 21": {func(_ context.Context, r *rowadmin.Room, _ int64) error { r.State.PinnedMessage = chosen; return nil }, true},
+		"messages[up to 11]": {func(ctx context.Context, r *rowadmin.Room, _ int64) error {
 			return r.Messages.UpTo(chosen - 10).DeleteAll(ctx)
 		}, true},
-		`written["b", 21]`: {func(ctx context.Context, r *club.Room, n int64) error {
+		`written["b", 21]`: {func(ctx context.Context, r *rowadmin.Room, n int64) error {
 			return r.Written.Put(ctx, &clubv1.Written{Author: "a", AtNumber: n}, &clubv1.Written{Author: "b", AtNumber: chosen})
 		}, true},
-		"cents: 0 → 21": {func(_ context.Context, r *club.Room, n int64) error {
+		"cents: 0 → 21": {func(_ context.Context, r *rowadmin.Room, n int64) error {
 			r.State.Cents = n
 			if n != chosen {
 				return errors.New("the log has a gap")
@@ -204,7 +204,7 @@ func TestOriginOfANumberDecides(t *testing.T) {
 		}, true},
 	} {
 		inRooms(t, func(s *rooms) {
-			r := s.Request(func(ctx context.Context, r *club.Room) error {
+			r := s.Request(func(ctx context.Context, r *rowadmin.Room) error {
 				m := text(0, "")
 				return errors.Join(r.Messages.Append(ctx, m), c.set(ctx, r, m.GetNumber()))
 			})
@@ -216,7 +216,7 @@ func TestOriginOfANumberDecides(t *testing.T) {
 			if stored := s.try(r, e.GetId()).IsStored; stored == c.isBound || e.GetId() == "" || !strings.Contains(e.GetText(), want) {
 				s.Errorf("stored: %v, with this preview, which should have %s:\n%s", stored, want, e.GetText())
 			}
-			s.Club.Run(s, s.host, "go", func(ctx context.Context, r *club.Room) error {
+			s.Club.Run(s, s.host, "go", func(ctx context.Context, r *rowadmin.Room) error {
 				m := text(0, "")
 				if err := r.Messages.Append(ctx, m); err != nil || m.GetNumber() > 23 {
 					return fmt.Errorf("a probe has left a gap before %d: %v", m.GetNumber(), err)
@@ -230,24 +230,28 @@ func TestOriginOfANumberDecides(t *testing.T) {
 // TestApprovalBindsRows changes one thing between the preview and the approval.
 func TestApprovalBindsRows(t *testing.T) {
 	inRooms(t, func(s *rooms) {
-		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *club.Room) error {
+		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Invitations.Put(ctx, &clubv1.Invitation{Team: "a", Mail: "z"})
 		})
 		var n int64
-		for name, f := range map[string]club.Function{
-			"the value of an appended row": func(ctx context.Context, r *club.Room) error { return r.Messages.Append(ctx, text(0, fmt.Sprint(n))) },
-			"the key of a row":             func(ctx context.Context, r *club.Room) error { return r.Messages.Put(ctx, text(100+n, "")) },
-			"the limit of a range":         func(ctx context.Context, r *club.Room) error { return r.Messages.UpTo(5 + n).DeleteAll(ctx) },
-			"the number of kept rows": func(ctx context.Context, r *club.Room) error {
+		for name, f := range map[string]rowadmin.Function{
+			"the value of an appended row": func(ctx context.Context, r *rowadmin.Room) error {
+				return r.Messages.Append(ctx, text(0, fmt.Sprint(n)))
+			},
+			"the key of a row":     func(ctx context.Context, r *rowadmin.Room) error { return r.Messages.Put(ctx, text(100+n, "")) },
+			"the limit of a range": func(ctx context.Context, r *rowadmin.Room) error { return r.Messages.UpTo(5 + n).DeleteAll(ctx) },
+			"the number of kept rows": func(ctx context.Context, r *rowadmin.Room) error {
 				return errors.Join(r.Messages.Append(ctx, text(0, "")), r.Messages.UpTo(12+n).DeleteAll(ctx))
 			},
-			"a hidden key": func(ctx context.Context, r *club.Room) error {
+			"a hidden key": func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Invitations.Put(ctx, &clubv1.Invitation{Mail: fmt.Sprint(n)})
 			},
-			"a hidden limit": func(ctx context.Context, r *club.Room) error {
+			"a hidden limit": func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Invitations.Of("a").From(fmt.Sprint(n)).DeleteAll(ctx)
 			},
-			"a hidden collection": func(ctx context.Context, r *club.Room) error { return r.Reports.Append(ctx, text(0, fmt.Sprint(n))) },
+			"a hidden collection": func(ctx context.Context, r *rowadmin.Room) error {
+				return r.Reports.Append(ctx, text(0, fmt.Sprint(n)))
+			},
 		} {
 			r := s.Request(f)
 			n = 0
@@ -257,9 +261,9 @@ func TestApprovalBindsRows(t *testing.T) {
 				s.Errorf("the approval %q does not bind %s", id, name)
 			}
 		}
-		r := s.Request(func(ctx context.Context, r *club.Room) error { return r.Messages.Put(ctx, text(7, "mine")) })
+		r := s.Request(func(ctx context.Context, r *rowadmin.Room) error { return r.Messages.Put(ctx, text(7, "mine")) })
 		first := s.try(r, "")
-		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *club.Room) error { return r.Messages.Put(ctx, text(7, "yours")) })
+		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *rowadmin.Room) error { return r.Messages.Put(ctx, text(7, "yours")) })
 		if s.try(r, first.Effect.GetId()).IsStored {
 			s.Error("the approval does not bind the old value of a row")
 		}
@@ -273,7 +277,7 @@ func TestApprovalBindsRows(t *testing.T) {
 // TestLimitFromRequest checks that a limit that the caller has named stays as it is.
 func TestLimitFromRequest(t *testing.T) {
 	inRooms(t, func(s *rooms) {
-		r := s.Request(func(ctx context.Context, r *club.Room) error {
+		r := s.Request(func(ctx context.Context, r *rowadmin.Room) error {
 			return errors.Join(r.Messages.UpTo(r.Argument).DeleteAll(ctx), r.Messages.Append(ctx, text(0, "")))
 		})
 		r.Argument = 15
@@ -287,7 +291,7 @@ func TestLimitFromRequest(t *testing.T) {
 
 func TestPreviewOfManyRows(t *testing.T) {
 	inRooms(t, func(s *rooms) {
-		e := s.try(s.Request(func(ctx context.Context, r *club.Room) (err error) {
+		e := s.try(s.Request(func(ctx context.Context, r *rowadmin.Room) (err error) {
 			for i := 0; i < 20_000 && err == nil; i++ {
 				err = r.Messages.Append(ctx, new(clubv1.Message))
 			}
@@ -302,7 +306,7 @@ func TestPreviewOfManyRows(t *testing.T) {
 func TestEachRunHasTheTimeout(t *testing.T) {
 	inRooms(t, func(s *rooms) {
 		s.timeout = 3 * time.Second
-		e := s.try(s.Request(func(ctx context.Context, r *club.Room) error {
+		e := s.try(s.Request(func(ctx context.Context, r *rowadmin.Room) error {
 			time.Sleep(2 * time.Second)
 			return post(ctx, r)
 		}), "").Effect
@@ -316,7 +320,7 @@ func TestAmountThatLooksLikeATimeIsBound(t *testing.T) {
 	for _, rise := range []int64{0, 7, 8} {
 		inRooms(t, func(s *rooms) {
 			amount := time.Now().Unix() - 3600
-			r := s.Request(func(_ context.Context, r *club.Room) error { r.State.Cents = amount; return nil })
+			r := s.Request(func(_ context.Context, r *rowadmin.Room) error { r.State.Cents = amount; return nil })
 			e := s.try(r, "").Effect
 			if lines(e) != fmt.Sprint("cents: 0 → ", amount) {
 				s.Errorf("the preview is %s", lines(e))

@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 )
 
 // auction stores the states that it gets.

@@ -12,9 +12,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

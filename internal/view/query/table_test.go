@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 )
 
 func TestTable(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 )
 
 // TestSchemaContainsImports checks that an encoded schema also contains the imported files.

@@ -21,10 +21,10 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/club"
-	clubv1 "github.com/cajun-go/cajun/internal/test/gen/club/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/club/v1/clubv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
 	"github.com/cajun-go/cajun/internal/view/table"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -35,7 +35,7 @@ type request = adminv1.ReadRowsRequest
 // site has two nodes that host rooms. Its operator asks a third node, which has neither their code nor a state store.
 type site struct {
 	*testing.T
-	club.Club
+	rowadmin.Club
 	node  *cajun.Node
 	hosts []*cajun.Node
 	admin adminv1connect.AdminServiceHandler
@@ -56,7 +56,7 @@ func inClub(t *testing.T, test func(*site)) {
 	})
 }
 
-func (s *site) run(f club.Function) { s.Helper(); s.Club.Run(s, s.node, "go", f) }
+func (s *site) run(f rowadmin.Function) { s.Helper(); s.Club.Run(s, s.node, "go", f) }
 
 func (s *site) try(r *request) (*adminv1.ReadRowsResponse, error) {
 	r.Kind = clubv1cajun.RoomKind
@@ -94,7 +94,7 @@ func TestPagesInBothDirections(t *testing.T) {
 			s.Errorf("an actor that was never called has the rows %q", got)
 		}
 		s.Fill(s, s.node, "go", 608)
-		s.run(func(ctx context.Context, r *club.Room) error { return r.Messages.After(4).UpTo(604).DeleteAll(ctx) }) // becomes a gap
+		s.run(func(ctx context.Context, r *rowadmin.Room) error { return r.Messages.After(4).UpTo(604).DeleteAll(ctx) }) // becomes a gap
 		for _, c := range []struct {
 			from       []string
 			descending bool
@@ -129,7 +129,7 @@ func TestPagesInBothDirections(t *testing.T) {
 func TestPagesAreBounded(t *testing.T) {
 	inClub(t, func(s *site) {
 		for range 8 {
-			s.run(func(ctx context.Context, r *club.Room) error {
+			s.run(func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Messages.Append(ctx, &clubv1.Message{Text: strings.Repeat("x", 250_000)})
 			})
 		}
@@ -147,7 +147,7 @@ func TestPagesAreBounded(t *testing.T) {
 func TestKeysOfAllTypes(t *testing.T) {
 	inClub(t, func(s *site) {
 		at := timestamppb.New(time.Date(1969, 7, 20, 20, 17, 0, 5, time.UTC))
-		s.run(func(ctx context.Context, r *club.Room) error {
+		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Visits.Put(ctx, &clubv1.Visit{At: at, Seat: 6}, &clubv1.Visit{At: at, Seat: 8},
 				&clubv1.Visit{At: at, Seat: 7, Ticket: math.MaxUint64, IsGuest: true, Role: clubv1.Role_ROLE_ADMIN, Badge: []byte{0, 1, 2}})
 		})
@@ -187,7 +187,7 @@ func TestRefusedRequestsForRows(t *testing.T) {
 
 func TestHiddenFieldsOfRows(t *testing.T) {
 	inClub(t, func(s *site) {
-		s.run(func(ctx context.Context, r *club.Room) error {
+		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return errors.Join(r.Messages.Append(ctx, &clubv1.Message{Address: "secret", Attachment: &clubv1.Attachment{Name: "cat", Token: "secret"}}),
 				r.Invitations.Put(ctx, &clubv1.Invitation{Team: "a", Mail: "secret", Role: 1},
 					&clubv1.Invitation{Team: "a", Mail: "secret and longer", Role: 2}, &clubv1.Invitation{Team: "b", Mail: "secret"}))
@@ -225,7 +225,7 @@ func TestHiddenFieldsOfRows(t *testing.T) {
 
 func TestRowsAsCSV(t *testing.T) {
 	inClub(t, func(s *site) {
-		s.run(func(ctx context.Context, r *club.Room) error {
+		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Written.Put(ctx, &clubv1.Written{Author: "=1+1", AtNumber: -4}, &clubv1.Written{Author: "a,\"b\"\n"})
 		})
 		first := s.read(&request{Collection: "written", PageSize: 1, Format: adminv1.ReadRowsRequest_FORMAT_CSV})

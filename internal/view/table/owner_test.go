@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/club"
-	clubv1 "github.com/cajun-go/cajun/internal/test/gen/club/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/club/v1/clubv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
+	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 )
@@ -56,7 +56,7 @@ func (s *site) passivate() {
 func TestActorWithOnlyRows(t *testing.T) {
 	inClub(t, func(s *site) {
 		s.Fill(s, s.node, "go", 600)
-		s.run(func(ctx context.Context, r *club.Room) error {
+		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Written.Put(ctx, &clubv1.Written{Author: "ann"})
 		})
 		s.passivate()
@@ -111,7 +111,7 @@ func TestMetricsOfRows(t *testing.T) {
 		reads := sum("cajun_rows_reads_total")
 		bytes := sum("cajun_rows_cache_bytes")
 		for range 2 {
-			s.run(func(ctx context.Context, r *club.Room) error { _, err := r.Messages.Get(ctx, 5); return err })
+			s.run(func(ctx context.Context, r *rowadmin.Room) error { _, err := r.Messages.Get(ctx, 5); return err })
 		}
 		if reads, now := sum("cajun_rows_reads_total")-reads, sum("cajun_rows_cache_bytes"); reads != 1 || bytes != 0 || now == 0 {
 			s.Errorf("two calls for one row have %v reads, and the cache grows from %v to %v bytes", reads, bytes, now)

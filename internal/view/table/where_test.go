@@ -3,7 +3,7 @@ package table
 import (
 	"testing"
 
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/view/query"
 )
 

@@ -15,8 +15,8 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 

@@ -19,9 +19,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/state/pgstate"

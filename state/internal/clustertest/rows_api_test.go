@@ -16,8 +16,8 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"

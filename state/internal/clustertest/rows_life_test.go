@@ -15,9 +15,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	earlierv1 "github.com/cajun-go/cajun/internal/test/lab/gen/earlier/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/earlier/v1/earlierv1cajun"
+	earlierv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/earlier/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/earlier/v1/earlierv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

@@ -20,9 +20,9 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/protosource"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"

@@ -15,8 +15,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/base/inflight"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/internal/loads"
 )

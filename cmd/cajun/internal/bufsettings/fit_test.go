@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 var update = flag.Bool("update", false, "write the results into testdata")

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // layoutTools are the shell functions with which the tests build projects.

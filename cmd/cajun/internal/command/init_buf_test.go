@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // TestInitInBufProjects runs init and the commands that it prints, with the real buf, in each project of the

@@ -11,8 +11,8 @@ import (
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -29,9 +29,9 @@ func typing(t *testing.T, answers ...string) {
 }
 
 // startLab serves the API of a real node, on which Alice has 500 cents.
-func startLab(t *testing.T, scripts map[string]lab.Script) *framework.Node {
-	node := cajuntest.Start(t, 1, (&lab.Lab{Scripts: scripts}).Host(), approval.Host()).Node(0)
-	lab.Put(t, node, "alice", 500)
+func startLab(t *testing.T, scripts map[string]dryrun.Script) *framework.Node {
+	node := cajuntest.Start(t, 1, (&dryrun.Lab{Scripts: scripts}).Host(), approval.Host()).Node(0)
+	dryrun.Put(t, node, "alice", 500)
 	start(t, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "Olga" }})
 	return node
 }
@@ -46,7 +46,7 @@ type expectation struct {
 func (e expectation) check(t *testing.T, node *framework.Node) {
 	t.Helper()
 	code, stdout, stderr := cajun(t, e.line)
-	if cents := lab.Get(t, node, "alice").GetCents(); code != e.code || !strings.Contains(stderr+stdout, e.output) || cents != e.cents {
+	if cents := dryrun.Get(t, node, "alice").GetCents(); code != e.code || !strings.Contains(stderr+stdout, e.output) || cents != e.cents {
 		t.Errorf("%s: exit code %d, %d cents\n%s%s", e.line, code, cents, stderr, stdout)
 	}
 }
@@ -54,9 +54,9 @@ func (e expectation) check(t *testing.T, node *framework.Node) {
 func TestCall(t *testing.T) {
 	const pay, changes = `call Account/alice Pay {"to":"bob","cents":100}`, "lab.v1.Account/alice\n  cents: 500 → 400\nlab.v1.Account/bob\n  cents: 0 → 100\n"
 	runs := int64(0)
-	node := startLab(t, map[string]lab.Script{
-		"count": func(_ context.Context, a *lab.Account, _ string) error { runs++; a.State.Cents += runs; return nil },
-		"late": func(_ context.Context, a *lab.Account, _ string) error {
+	node := startLab(t, map[string]dryrun.Script{
+		"count": func(_ context.Context, a *dryrun.Account, _ string) error { runs++; a.State.Cents += runs; return nil },
+		"late": func(_ context.Context, a *dryrun.Account, _ string) error {
 			runs++
 			a.State.Cents = min(runs/6, 1) + 1
 			return nil
@@ -121,7 +121,7 @@ func TestApprovals(t *testing.T) {
 }
 
 func TestCallWithoutStore(t *testing.T) {
-	l := new(lab.Lab)
+	l := new(dryrun.Lab)
 	node := cajuntest.Start(t, 1, framework.WithState(nil), l.HostPrinter()).Node(0)
 	start(t, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "Olga" }})
 	typing(t, "y")

@@ -18,10 +18,10 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	"github.com/cajun-go/cajun/console"
-	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // watchedRoom has a text and a log.

@@ -16,10 +16,10 @@ import (
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // awaitLines runs a command until its output has one line for each pattern, in this order.
@@ -42,8 +42,8 @@ func awaitLines(t *testing.T, line string, patterns ...string) {
 	}
 }
 
-func startNodes(t *testing.T, n int, scripts map[string]lab.Script) *framework.Node {
-	node := cajuntest.Start(t, n, (&lab.Lab{Scripts: scripts}).Host(), framework.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
+func startNodes(t *testing.T, n int, scripts map[string]dryrun.Script) *framework.Node {
+	node := cajuntest.Start(t, n, (&dryrun.Lab{Scripts: scripts}).Host(), framework.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
 	start(t, node.Runtime().Admin())
 	return node
 }
@@ -54,7 +54,7 @@ func TestCauseOfWaits(t *testing.T) {
 	for nodes, callers := range map[int]int{3: 200, 1: 1100} {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-			node := startNodes(t, nodes, map[string]lab.Script{"pass": func(turn context.Context, a *lab.Account, way string) error {
+			node := startNodes(t, nodes, map[string]dryrun.Script{"pass": func(turn context.Context, a *dryrun.Account, way string) error {
 				if way == "" {
 					<-ctx.Done()
 					return nil
@@ -87,9 +87,9 @@ func TestCauseOfWaits(t *testing.T) {
 // TestReasonsOfFailures has many processes that fail for one reason, one with another reason, and a receiver with many senders.
 func TestReasonsOfFailures(t *testing.T) {
 	long := `the step "first" ` + strings.Repeat("is new ", 40) + `before "last"`
-	node := startNodes(t, 2, map[string]lab.Script{
-		"fail": func(_ context.Context, _ *lab.Account, text string) error { return errors.New(text) },
-		"send": func(ctx context.Context, a *lab.Account, _ string) error {
+	node := startNodes(t, 2, map[string]dryrun.Script{
+		"fail": func(_ context.Context, _ *dryrun.Account, text string) error { return errors.New(text) },
+		"send": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			return a.Other("mailer").Tell(framework.WithLevel(ctx, framework.AtLeastOnce), &labv1.Script{Name: "fail", Text: "no mail"})
 		},
 	})

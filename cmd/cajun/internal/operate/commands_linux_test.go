@@ -17,7 +17,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // counting is a cluster that counts the requests for changes.

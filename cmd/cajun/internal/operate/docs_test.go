@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 var update = flag.Bool("update", false, "write the present output into the examples")

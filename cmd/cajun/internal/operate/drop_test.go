@@ -9,7 +9,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // renamed is a cluster whose kind has a new name, a unique field, and nothing undeclared. Its drop ends with failure.

@@ -6,18 +6,18 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
-	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 )
 
 // TestExport runs the command against a cluster. The token of an operator names the rights.
 func TestExport(t *testing.T) {
-	p := new(tenants.Program)
+	p := new(homeadmin.Program)
 	c := cajuntest.Start(t, 1, p.Host())
 	addConsoleWithTokens(t, c, "data,bulk")
 	for _, key := range []string{"acme", "acme/1", "acme-2/1"} {
-		p.Run(t, tenantsv1cajun.NewInvoicePid(c.Client(), key), func(_ context.Context, i *tenants.Invoice) error {
-			i.State.Iban = tenants.Secret
+		p.Run(t, tenantsv1cajun.NewInvoicePid(c.Client(), key), func(_ context.Context, i *homeadmin.Invoice) error {
+			i.State.Iban = homeadmin.Secret
 			return nil
 		})
 	}
@@ -39,7 +39,7 @@ func TestExport(t *testing.T) {
 	} {
 		code, stdout, stderr := cajun(t, tt.line)
 		if code != tt.code || !strings.Contains(stderr, tt.report) || strings.Contains(stdout, `{"type":"end"`) != (code == 0) ||
-			strings.Contains(stdout, tenants.Secret) != strings.Contains(tt.line, ",hidden") {
+			strings.Contains(stdout, homeadmin.Secret) != strings.Contains(tt.line, ",hidden") {
 			t.Errorf("cajun %s: exit code %d, want %d and %q\n%s%s", tt.line, code, tt.code, tt.report, stdout, stderr)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // writePEM writes a file in PEM format into the working directory.

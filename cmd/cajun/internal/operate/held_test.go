@@ -11,12 +11,12 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
-	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
-	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
-	"github.com/cajun-go/cajun/internal/test/queues"
-	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/features/queues"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -28,9 +28,9 @@ func (*imported) ListStored(context.Context, *adminv1.ListStoredRequest) (*admin
 }
 
 // startImports returns a cluster with workers and invoices, and the name for a file.
-func startImports(t *testing.T) (queueCluster, *tenants.Program, string) {
+func startImports(t *testing.T) (queueCluster, *homeadmin.Program, string) {
 	p := new(queues.Program)
-	invoices := new(tenants.Program)
+	invoices := new(homeadmin.Program)
 	c := cajuntest.Start(t, 1, p.Host(), invoices.Host())
 	addConsoleWithTokens(t, c, "data,changes,bulk,hidden")
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
@@ -89,7 +89,7 @@ func TestSeveralKindsAreOneRestore(t *testing.T) {
 
 func TestUnfinishedRestoreIsShown(t *testing.T) {
 	c, invoices, file := startImports(t)
-	invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, "acme/1"), tenants.Add(1))
+	invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, "acme/1"), homeadmin.Add(1))
 	c.want(1, "release tenant/acmee --yes", "no stored actor matches tenant/acmee")
 	c.want(1, "release Invoice/acme/2 --yes", "no stored actor matches")
 	c.want(0, "release tenant/acme --yes", "Nothing of tenant/acme is held")
@@ -112,7 +112,7 @@ func TestMistakesAroundImportsAreNamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.want(1, "history erase Worker/a --field numbers --yes", "keeps no history", "!check its key")
-	if _, err := tenantsv1cajun.NewInvoicePid(c.client, "acme/1").Run(actors.WithIdempotencyKey(t.Context(), "k"), invoices.Request(tenants.Add(1))); err != nil {
+	if _, err := tenantsv1cajun.NewInvoicePid(c.client, "acme/1").Run(actors.WithIdempotencyKey(t.Context(), "k"), invoices.Request(homeadmin.Add(1))); err != nil {
 		t.Fatal(err)
 	}
 	c.want(0, "export tenant/acme --hidden --file "+file+"-copy")
@@ -123,14 +123,14 @@ func TestMistakesAroundImportsAreNamed(t *testing.T) {
 
 func TestDueTimersOfAHomeAreSkipped(t *testing.T) {
 	c, invoices, _ := startImports(t)
-	pid := func(key string) tenants.Pid { return tenantsv1cajun.NewInvoicePid(c.client, key) }
+	pid := func(key string) homeadmin.Pid { return tenantsv1cajun.NewInvoicePid(c.client, key) }
 	keys := []string{"acme/1", "acme/2", "beta/1"}
 	for _, key := range keys {
 		for name, timer := range map[string]struct {
 			cents int64
 			after time.Duration
 		}{"fee": {1, time.Hour}, "interest": {10, time.Hour}, "late": {100, 5 * time.Hour}} {
-			err := actors.Schedule(t.Context(), pid(key).Tell, invoices.Request(tenants.Add(timer.cents)), actors.Timer{Name: name, After: timer.after})
+			err := actors.Schedule(t.Context(), pid(key).Tell, invoices.Request(homeadmin.Add(timer.cents)), actors.Timer{Name: name, After: timer.after})
 			if err != nil {
 				t.Fatal(err)
 			}

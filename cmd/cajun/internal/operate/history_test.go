@@ -8,13 +8,13 @@ import (
 
 	library "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/audit"
-	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/auditlog"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 )
 
 func TestHistory(t *testing.T) {
-	program := new(audit.Program)
+	program := new(auditlog.Program)
 	node := cajuntest.Start(t, 1, program.Host()...).Node(0)
 	start(t, withCollections{node.Runtime().Admin(), node.Runtime().Collections()})
 	for _, call := range []struct {
@@ -23,7 +23,7 @@ func TestHistory(t *testing.T) {
 	}{
 		{"ann", &auditv1.Request{Set: &auditv1.AccountState{Limit: 5, Tags: []string{"new"}}}},
 		{"eve\x1b[2J\n#9 by ann", &auditv1.Request{Set: &auditv1.AccountState{Owner: "\x1b[2J\n\u202e"}}},
-		{"", program.Do(func(ctx context.Context, a *audit.Actor) error {
+		{"", program.Do(func(ctx context.Context, a *auditlog.Actor) error {
 			a.Limit = 7
 			a.Tags = nil
 			_ = a.Bookings.Append(ctx, new(auditv1.Booking))

@@ -12,17 +12,17 @@ import (
 	"github.com/cajun-go/cajun/internal/approval"
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
-	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
-	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 )
 
 // TestHome runs the commands against a cluster. The token of an operator names the rights.
 func TestHome(t *testing.T) {
-	p := new(tenants.Program)
+	p := new(homeadmin.Program)
 	c := cajuntest.Start(t, 1, p.Host(), approval.Host())
 	addConsoleWithTokens(t, c, "data,changes")
 	for _, key := range []string{"acme", "acme/1", "acme-2/1", "a b/1"} {
-		p.Run(t, tenantsv1cajun.NewInvoicePid(c.Client(), key), tenants.Add(7))
+		p.Run(t, tenantsv1cajun.NewInvoicePid(c.Client(), key), homeadmin.Add(7))
 		if _, err := approvalv1cajun.NewApprovalPid(c.Client(), key).Ask(t.Context(), &approvalv1.Record{Status: approvalv1.Status_STATUS_WAITING,
 			Asked: timestamppb.Now(), Kind: tenantsv1cajun.InvoiceKind, Question: &approvalv1.Question{Key: key}}); err != nil {
 			t.Fatal(err)

@@ -10,10 +10,10 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/protofile"
-	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
+	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 )
 
-// This file lets "cajun import" come to its question. Package internal/test/imports runs it against real nodes.
+// This file lets "cajun import" come to its question. Package internal/test/features/imports runs it against real nodes.
 
 func (*counting) PrepareImport(context.Context, *adminv1.PrepareImportRequest) (*adminv1.PrepareImportResponse, error) {
 	set := new(descriptorpb.FileDescriptorSet)

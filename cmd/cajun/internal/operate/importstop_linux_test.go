@@ -13,7 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // failingImport is a cluster whose steps fail.

@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // start serves the API and sets CAJUN_ADDR.

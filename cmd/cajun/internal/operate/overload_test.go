@@ -16,8 +16,8 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/lab"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -26,11 +26,11 @@ import (
 func flooded(t *testing.T, timeout time.Duration) (api *replies, metrics string) {
 	api = new(replies)
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 0, framework.WithState(lab.SlowStore(memstate.New())), framework.WithLogger(slog.New(slog.DiscardHandler)))
-		node := c.Node(c.Add(new(lab.Lab).Host()))
+		c := cajuntest.Start(t, 0, framework.WithState(dryrun.SlowStore(memstate.New())), framework.WithLogger(slog.New(slog.DiscardHandler)))
+		node := c.Node(c.Add(new(dryrun.Lab).Host()))
 		other := c.Node(c.Add())
 		admin := approval.Admin{AdminServiceHandler: other.Runtime().Admin(), Node: other, Operator: func(context.Context) string { return "ada" }}
-		defer lab.Flood(node, timeout)()
+		defer dryrun.Flood(node, timeout)()
 		time.Sleep(4 * time.Second)
 		must := func(_ any, err error) {
 			t.Helper()

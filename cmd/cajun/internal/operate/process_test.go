@@ -19,11 +19,11 @@ import (
 	"github.com/cajun-go/cajun/console"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
-	auditv1 "github.com/cajun-go/cajun/internal/test/gen/audit/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/audit/v1/auditv1cajun"
-	"github.com/cajun-go/cajun/internal/test/tenants"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -97,7 +97,7 @@ type processCluster struct {
 func startProcesses(t *testing.T, keys ...string) processCluster {
 	store := &loadCounter{Store: memstate.New()}
 	address := testserver.FreeAddress(t)
-	c := cajuntest.Start(t, 1, actors.WithState(store), actors.WithProcessReplay(false), new(tenants.Program).Host(),
+	c := cajuntest.Start(t, 1, actors.WithState(store), actors.WithProcessReplay(false), new(homeadmin.Program).Host(),
 		auditv1cajun.HostAccount(func(*actors.Self, *auditv1.AccountState) (account, error) { return account{}, nil }, sagas{}))
 	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
 		return console.Operator{Name: "olga", Data: strings.Contains(r.Header.Get("Authorization"), "data")}, nil

@@ -13,7 +13,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // imported is a cluster after an import. Its accounts have the option home tenant.

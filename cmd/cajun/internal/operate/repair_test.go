@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
-	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 )
 
 func TestRepairListsItsChangesAndOutdatedLines(t *testing.T) {
 	c, invoices, file := startImports(t)
 	add := func(number int, cents int64) {
-		invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, fmt.Sprint("acme/", number)), tenants.Add(cents))
+		invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, fmt.Sprint("acme/", number)), homeadmin.Add(cents))
 	}
 	fixes := "key,old:cents,cents\n"
 	for number := 10; number < 23; number++ {
@@ -37,7 +37,7 @@ func TestRepairListsItsChangesAndOutdatedLines(t *testing.T) {
 
 func TestImportNamesWhatItLeavesOut(t *testing.T) {
 	c, invoices, file := startImports(t)
-	invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, "acme/1"), tenants.Add(1))
+	invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, "acme/1"), homeadmin.Add(1))
 	c.want(0, "export tenant/acme --hidden --file "+file)
 	exported, err := os.ReadFile(file)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
 // listing keeps the last request for a list, and answers with an empty one.

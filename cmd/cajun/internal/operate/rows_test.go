@@ -14,8 +14,8 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/club"
-	clubv1 "github.com/cajun-go/cajun/internal/test/gen/club/v1"
+	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
+	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 )
 
 // withCollections is a node that also serves rows and histories.
@@ -37,10 +37,10 @@ func (b breaking) ReadRows(ctx context.Context, r *adminv1.ReadRowsRequest) (*ad
 }
 
 func TestRows(t *testing.T) {
-	c := new(club.Club)
+	c := new(rowadmin.Club)
 	node := cajuntest.Start(t, 1, c.Host()).Node(0)
 	c.Fill(t, node, "go", 1200)
-	c.Run(t, node, "go", func(ctx context.Context, r *club.Room) error {
+	c.Run(t, node, "go", func(ctx context.Context, r *rowadmin.Room) error {
 		return errors.Join(r.Messages.Put(ctx, &clubv1.Message{Number: 2, Text: "=cmd()\n\x1b[2J\"", Address: "secret"}),
 			r.Reports.Append(ctx, &clubv1.Message{Text: "secret"}),
 			r.Written.Put(ctx, &clubv1.Written{Author: "a,b", AtNumber: 1}, &clubv1.Written{Author: "a,b", AtNumber: 2}))

@@ -6,22 +6,22 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestFreeStuckActor(t *testing.T) {
 	thorough.Slow(t, "it waits for a deadline in real time")
 	isLate := make(chan struct{})
-	node := startNodes(t, 1, map[string]lab.Script{"hang": func(turn context.Context, _ *lab.Account, _ string) error {
+	node := startNodes(t, 1, map[string]dryrun.Script{"hang": func(turn context.Context, _ *dryrun.Account, _ string) error {
 		<-turn.Done()
 		close(isLate)
 		<-t.Context().Done()
 		return nil
 	}})
-	lab.Put(t, node, "a", 1)
+	dryrun.Put(t, node, "a", 1)
 
 	hurried, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()

@@ -6,16 +6,16 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/lab"
-	labv1 "github.com/cajun-go/cajun/internal/test/lab/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/lab/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 )
 
 // TestJSONHasNoControlCharacters checks that a user's text cannot control the terminal of an operator, and keeps its value.
 func TestJSONHasNoControlCharacters(t *testing.T) {
 	const controls = "\x1b\x7f\u009b\u202e\U000e0041"
 	const key = "ä😀\\" + controls
-	c := cajuntest.Start(t, 1, new(lab.Lab).Host())
+	c := cajuntest.Start(t, 1, new(dryrun.Lab).Host())
 	addConsoleWithTokens(t, c, "data,changes")
 	if _, err := labv1cajun.NewAccountPid(c.Client(), key).Put(t.Context(), &labv1.State{Cents: 1}); err != nil {
 		t.Fatal(err)
@@ -32,9 +32,9 @@ func TestJSONHasNoControlCharacters(t *testing.T) {
 }
 
 func TestTableWithoutDataIsNotPermitted(t *testing.T) {
-	c := cajuntest.Start(t, 1, new(lab.Lab).Host())
+	c := cajuntest.Start(t, 1, new(dryrun.Lab).Host())
 	addConsoleWithTokens(t, c, "changes")
-	lab.Put(t, c.Node(0), "alice", 1)
+	dryrun.Put(t, c.Node(0), "alice", 1)
 
 	if code, _, stderr := cajun(t, "actors Account --columns key,cents"); code != 4 {
 		t.Errorf("exit code %d, want 4: %s", code, stderr)

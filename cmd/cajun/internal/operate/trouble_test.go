@@ -16,8 +16,8 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // replies is an API with the replies of a test.

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/adminfake"
-	"github.com/cajun-go/cajun/internal/test/nobody"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
+	"github.com/cajun-go/cajun/internal/test/support/unreachable"
 )
 
 func TestEndpoint(t *testing.T) {
@@ -110,7 +110,7 @@ func TestTLS(t *testing.T) {
 }
 
 func TestErrors(t *testing.T) {
-	err := call(t, Config{Address: nobody.Address(t)})
+	err := call(t, Config{Address: unreachable.Address(t)})
 	if err == nil || !strings.Contains(err.Error(), "nothing listens at") {
 		t.Errorf("closed port: %v", err)
 	}
@@ -184,7 +184,7 @@ func TestToken(t *testing.T) {
 
 // TestOpenChange checks that an error contains a hint if the cluster may have made the change.
 func TestOpenChange(t *testing.T) {
-	refused := nobody.Address(t)
+	refused := unreachable.Address(t)
 	release := make(chan struct{})
 	for name, tt := range map[string]struct {
 		answer http.HandlerFunc

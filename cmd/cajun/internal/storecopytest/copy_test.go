@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"

@@ -15,9 +15,9 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	"github.com/cajun-go/cajun/internal/cluster/pause"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestBackup runs the commands of the section "PostgreSQL" in docs/backup.md, with the roles of docs/postgres.md and without a

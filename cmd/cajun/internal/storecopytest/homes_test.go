@@ -19,12 +19,12 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/commit/coverage"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	"github.com/cajun-go/cajun/internal/test/gen/tenants/before/v1/beforev1cajun"
-	tenantsv1 "github.com/cajun-go/cajun/internal/test/gen/tenants/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/tenants/v1/tenantsv1cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/tenants"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/before/v1/beforev1cajun"
+	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
@@ -38,7 +38,7 @@ import (
 // billing is a cluster of one node with invoices, before and after they get homes.
 type billing struct {
 	*testing.T
-	tenants.Program
+	homeadmin.Program
 	node *cajun.Node
 	// once is the request of the calls with an idempotency key.
 	once *tenantsv1.Request
@@ -66,8 +66,8 @@ func (b *billing) before(key string) beforev1cajun.InvoicePid {
 }
 
 // tell returns a function that sends a message.
-func (b *billing) tell(to string, f tenants.Function) tenants.Function {
-	return func(ctx context.Context, i *tenants.Invoice) error {
+func (b *billing) tell(to string, f homeadmin.Function) homeadmin.Function {
+	return func(ctx context.Context, i *homeadmin.Invoice) error {
 		return beforev1cajun.NewInvoicePid(i.Self, to).Tell(ctx, b.Request(f))
 	}
 }
@@ -118,17 +118,17 @@ func TestAdoptHomes(t *testing.T) {
 // fill gives each invoice 111 cents, and all that an actor can have. It returns the epochs of the invoices.
 func (b *billing) fill() map[string]uint64 {
 	epochs := make(map[string]uint64)
-	b.once = b.Request(tenants.Add(11))
+	b.once = b.Request(homeadmin.Add(11))
 	for _, key := range invoiceKeys() {
 		b.Fill(b, b.before(key))
 		_, err := b.before(key).Run(cajun.WithIdempotencyKey(b.Context(), "once"), b.once)
 		b.check(err)
-		b.Program.Run(b, b.before(key), func(ctx context.Context, i *tenants.Invoice) error {
+		b.Program.Run(b, b.before(key), func(ctx context.Context, i *homeadmin.Invoice) error {
 			epochs[key] = i.Self.Epoch()
-			return b.tell("receiver", tenants.Add(1))(ctx, i)
+			return b.tell("receiver", homeadmin.Add(1))(ctx, i)
 		})
 	}
-	b.Program.Run(b, b.before("/deleted"), func(ctx context.Context, i *tenants.Invoice) error { return i.Self.Delete(ctx) })
+	b.Program.Run(b, b.before("/deleted"), func(ctx context.Context, i *homeadmin.Invoice) error { return i.Self.Delete(ctx) })
 	pgtest.Until(b, "all messages are handled, and all processes wait", func() bool {
 		for _, key := range invoiceKeys() {
 			a, err := b.node.Runtime().Admin().GetActor(b.Context(), &adminv1.GetActorRequest{Kind: beforev1cajun.InvoiceKind, Key: key})
@@ -159,7 +159,7 @@ func (b *billing) checkAdopted(epochs map[string]uint64) {
 			found++
 		}
 	}
-	_, err = tenantsv1cajun.NewInvoicePid(b.node, "new/1").Run(ctx, b.Request(func(_ context.Context, i *tenants.Invoice) error {
+	_, err = tenantsv1cajun.NewInvoicePid(b.node, "new/1").Run(ctx, b.Request(func(_ context.Context, i *homeadmin.Invoice) error {
 		i.State.Number = "acme/1"
 		return nil
 	}))
@@ -170,13 +170,13 @@ func (b *billing) checkAdopted(epochs map[string]uint64) {
 		pid := tenantsv1cajun.NewInvoicePid(b.node, key)
 		_, err := pid.Run(cajun.WithIdempotencyKey(ctx, "once"), b.once)
 		b.check(err)
-		b.Program.Run(b, pid, func(ctx context.Context, i *tenants.Invoice) error {
+		b.Program.Run(b, pid, func(ctx context.Context, i *homeadmin.Invoice) error {
 			lines, err := i.Lines.Collect(ctx)
 			if i.State.GetCents() != 111 || len(lines) != 2 || i.Self.Epoch() <= epochs[key] {
 				b.Errorf("%s has %v and %v, and the epoch %d after %d", key, i.State, lines, i.Self.Epoch(), epochs[key])
 			}
 			i.State.IsPaid = true
-			return errors.Join(err, tenantsv1cajun.NewInvoicePid(i.Self, "receiver").Tell(ctx, b.Request(tenants.Add(1))))
+			return errors.Join(err, tenantsv1cajun.NewInvoicePid(i.Self, "receiver").Tell(ctx, b.Request(homeadmin.Add(1))))
 		})
 	}
 	pgtest.Until(b, "the processes have ended, and the receiver has each message", func() bool {
@@ -219,9 +219,9 @@ func TestAdoptedWorkRuns(t *testing.T) {
 		to, target := inMemory(t)
 		old := state.Shard{Kind: beforev1cajun.InvoiceKind, Number: placement.ShardOf(mover(), 4)}
 		b.start(source, b.HostBefore(), cajun.WithPause())
-		b.check(cajun.Schedule(t.Context(), b.before(mover()).Tell, b.Request(tenants.Add(1)), cajun.Timer{Name: "t", After: time.Minute}))
-		b.check(b.before(mover()).Tell(t.Context(), b.Request(tenants.Add(1))))
-		b.Program.Run(t, b.before("stays"), b.tell(mover(), tenants.Add(1)))
+		b.check(cajun.Schedule(t.Context(), b.before(mover()).Tell, b.Request(homeadmin.Add(1)), cajun.Timer{Name: "t", After: time.Minute}))
+		b.check(b.before(mover()).Tell(t.Context(), b.Request(homeadmin.Add(1))))
+		b.Program.Run(t, b.before("stays"), b.tell(mover(), homeadmin.Add(1)))
 		b.stop()
 		b.check(from.State.Seal(t.Context(), []state.Seal{{Shard: old, Fence: state.Fence{Epoch: epoch, Session: "later"}}})[0])
 		b.check(b.adopt(from, to, map[string]string{beforev1cajun.InvoiceKind: "tenant"}))
@@ -237,7 +237,7 @@ func TestAdoptedWorkRuns(t *testing.T) {
 		if n, err := tenantsv1cajun.InvoicesByCents(b.node).Is(3).Count(t.Context()); n != 1 {
 			t.Errorf("the timer or a message has not run: %v", err)
 		}
-		b.Program.Run(t, tenantsv1cajun.NewInvoicePid(b.node, mover()), func(_ context.Context, i *tenants.Invoice) error {
+		b.Program.Run(t, tenantsv1cajun.NewInvoicePid(b.node, mover()), func(_ context.Context, i *homeadmin.Invoice) error {
 			if i.Self.Epoch() <= epoch {
 				t.Errorf("the epoch is %x", i.Self.Epoch())
 			}
@@ -258,13 +258,13 @@ func TestAdoptionRefuses(t *testing.T) {
 		"are not delivered":    {tenant, true, func(b *billing, _ *storecopy.Stores) { b.Program.Run(b, b.before(mover()), b.tell(mover(), nil)) }},
 		"dead letters for other": {tenant, false, func(b *billing, _ *storecopy.Stores) {
 			for range 200 { // a scan returns only the first ones
-				b.check(b.before(mover()).Tell(b.Context(), b.Request(tenants.Fail)))
+				b.check(b.before(mover()).Tell(b.Context(), b.Request(homeadmin.Fail)))
 			}
 			time.Sleep(time.Minute)
-			b.Program.Run(b, b.before(mover()), b.tell("other", tenants.Fail))
+			b.Program.Run(b, b.before(mover()), b.tell("other", homeadmin.Fail))
 			time.Sleep(time.Minute)
 		}},
-		"empty home": {tenant, false, func(b *billing, _ *storecopy.Stores) { b.Program.Run(b, b.before("/1"), tenants.Add(1)) }},
+		"empty home": {tenant, false, func(b *billing, _ *storecopy.Stores) { b.Program.Run(b, b.before("/1"), homeadmin.Add(1)) }},
 		"refresh is incomplete": {tenant, false, func(b *billing, from *storecopy.Stores) {
 			b.check(b.node.Close())
 			_, err := coverage.Update(b.Context(), from.State, beforev1cajun.InvoiceKind, func(r coverage.Record) bool { return r.Request(true) })
@@ -286,7 +286,7 @@ func TestAdoptionRefuses(t *testing.T) {
 				if test.paused {
 					source = cajun.Options(source, cajun.WithPause())
 				}
-				b.start(source, b.HostBefore(), tenants.Visitors())
+				b.start(source, b.HostBefore(), homeadmin.Visitors())
 				if test.prepare != nil {
 					test.prepare(b, from)
 				}

@@ -15,8 +15,8 @@ import (
 
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
-	"github.com/cajun-go/cajun/internal/test/pgserver"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }

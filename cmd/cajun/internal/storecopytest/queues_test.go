@@ -15,11 +15,11 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	queuesv1 "github.com/cajun-go/cajun/internal/test/gen/queues/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/queues/v1/queuesv1cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/queues"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/features/queues"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestQueues copies a paused queue with a backlog, and works it off from the copy. With a home, its actor changes its shard.

@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/test/club"
+	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -24,14 +24,14 @@ import (
 // chat starts a node with collections, and appends 300 messages to a room that has had the given number of runs.
 func (c *counters) chat(store cajun.Option, runs int64) {
 	c.Helper()
-	rooms := new(club.Club)
+	rooms := new(rowadmin.Club)
 	node, err := cajun.Start(c.Context(), store, cajun.WithCluster(c.cluster), cajun.WithLogger(slog.New(slog.DiscardHandler)), rooms.Host())
 	if err != nil {
 		c.Fatal(err)
 	}
 	defer node.Close()
 	rooms.Fill(c, node, "go", 300)
-	rooms.Run(c, node, "go", func(ctx context.Context, r *club.Room) error {
+	rooms.Run(c, node, "go", func(ctx context.Context, r *rowadmin.Room) error {
 		all, err := r.Messages.Collect(ctx)
 		if want := 300 * runs; int64(len(all)) != want || all[0].GetText() != "m1" || all[want-1].GetText() != fmt.Sprint("m", want) {
 			c.Errorf("the room has %d messages, want %d", len(all), want)

@@ -14,9 +14,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
-	"github.com/cajun-go/cajun/internal/test/bubble"
-	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	crowdv1 "github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/metadata/pgmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"

@@ -13,8 +13,8 @@ import (
 
 	"google.golang.org/protobuf/encoding/prototext"
 
-	"github.com/cajun-go/cajun/internal/test/seed"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // fuzzCompiler is shared, because a process runs one input at a time.

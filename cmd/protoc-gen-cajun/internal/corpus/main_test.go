@@ -5,7 +5,7 @@ package corpus_test
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestMain(m *testing.M) {

@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/seed"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // owner works off an endless queue as package actor does, and may crash at any moment.

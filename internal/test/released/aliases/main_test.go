@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 const public = `package front

@@ -8,8 +8,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
-	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
+	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
+	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 )
 
 // longAfter is longer than any test will open the databases.

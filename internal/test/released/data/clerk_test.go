@@ -14,9 +14,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
-	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
-	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/internal/test/released"
+	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
+	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 

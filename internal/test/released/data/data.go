@@ -44,12 +44,12 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
-	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
 	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
 	travelv1 "github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
+	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
+	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/placement"
 )
 

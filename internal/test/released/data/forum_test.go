@@ -15,11 +15,11 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/forum"
 	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/pgstate"
 )

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
-	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
+	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
+	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 )
 
 // Hosts returns the options for a node that hosts the actors of the databases.

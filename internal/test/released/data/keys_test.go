@@ -10,8 +10,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	keepv1 "github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1"
-	"github.com/cajun-go/cajun/internal/test/crashtest/gen/keep/v1/keepv1cajun"
+	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
+	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )

@@ -17,11 +17,11 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/travel"
 	travelv1 "github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 

@@ -14,8 +14,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 )

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/released"
-	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // TestMain starts PostgreSQL, if it is installed. The programs find it in the variable CAJUN_POSTGRES.

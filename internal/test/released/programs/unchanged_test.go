@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // commit is a script that commits all files.

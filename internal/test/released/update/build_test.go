@@ -14,8 +14,8 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/test/released"
-	"github.com/cajun-go/cajun/internal/test/thorough"
-	"github.com/cajun-go/cajun/internal/test/usermodule"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 const (

@@ -17,9 +17,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	walletv1 "github.com/cajun-go/cajun/internal/test/gen/wallet/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/wallet/v1/walletv1cajun"
 	"github.com/cajun-go/cajun/internal/test/released"
+	walletv1 "github.com/cajun-go/cajun/internal/test/support/gen/wallet/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/wallet/v1/walletv1cajun"
 )
 
 // TestSwitchToDurableActor replaces a host of the newest release, whose kind has (cajun.v1.actor), by one of this version with

@@ -14,8 +14,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/seed"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 // billers has the kind of program/invoices.go. A request names a counter, the actor that inserts the row, a reference and the cents.

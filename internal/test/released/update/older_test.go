@@ -14,14 +14,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/club"
-	crowdv1 "github.com/cajun-go/cajun/internal/test/gen/crowd/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/crowd/v1/crowdv1cajun"
-	probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/forum"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
+	crowdv1 "github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
 	"github.com/cajun-go/cajun/placement"
@@ -212,7 +212,7 @@ func TestCopyWithoutRows(t *testing.T) {
 		if out, err := exec.CommandContext(t.Context(), command, copyToNew()...).CombinedOutput(); err != nil {
 			t.Fatalf("without collections: %v\n%s", err, out)
 		}
-		s.node(new(club.Club).Host()).Close()
+		s.node(new(rowadmin.Club).Host()).Close()
 		wantRefusal(t, "shard cajun.collections/0: the record of an actor is damaged, or a newer version", command, copyToNew()...)
 	})
 }

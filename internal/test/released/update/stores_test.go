@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	staffv1 "github.com/cajun-go/cajun/internal/test/gen/staff/v1"
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
 // TestSeveralUniqueFields lets a released host change an actor whose values a new host has claimed. The released program does not declare

@@ -19,7 +19,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/test/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
 // TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns all of them to the

@@ -18,10 +18,10 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
-	livev1 "github.com/cajun-go/cajun/internal/test/gen/live/v1"
-	"github.com/cajun-go/cajun/internal/test/gen/live/v1/livev1cajun"
 	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
 	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
+	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
 )
 
 // teller is an actor of a new node that reads two accounts.

@@ -1,7 +1,7 @@
 // Package probev1 has the messages that the test in runtime/internal/released needs, under the import path of v0.2.0.
 package probev1
 
-import probev1 "github.com/cajun-go/cajun/internal/test/gen/probe/v1"
+import probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 
 type (
 	AuctionState = probev1.AuctionState

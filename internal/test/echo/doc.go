@@ -1,2 +1,0 @@
-// Package echo measures requests and responses for the benchmarks of links. It needs Unix for the CPU time.
-package echo

@@ -1,0 +1,78 @@
+package applications
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+const nodes = 3
+
+// start starts nodes whose caches are too small for the rows of a test.
+func start(t *testing.T, store state.Store, hosts cajun.Option) *cajuntest.Cluster {
+	return cajuntest.Start(t, nodes, hosts, cajun.WithState(store), cajun.WithRowCache(16<<10), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+}
+
+// slow is a store in memory whose commits take time, so that handlers read rows whose commit is on its way.
+type slow struct {
+	*memstate.Store
+	random seed.Random
+}
+
+func newSlow(t *testing.T) slow { return slow{memstate.New(), seed.For(t)} }
+
+func (slow) AllowsRows(state.Store) bool { return true }
+
+func (s slow) Commit(ctx context.Context, commits []state.Commit) error {
+	time.Sleep(s.random.Below(2 * time.Millisecond))
+	defer time.Sleep(s.random.Below(2 * time.Millisecond))
+	return s.Store.Commit(ctx, commits)
+}
+
+// whileNodesDie lets each client do its work so many times, on a link that repeats and reorders messages. Meanwhile it kills the owner of
+// an actor again and again: always when the first client has made another fifth of its rounds.
+func whileNodesDie(t *testing.T, c *cajuntest.Cluster, owner func() int, clients, rounds int, work func(client, round int)) {
+	random := seed.For(t)
+	c.Faults(link.Faults{Seed: random.Uint64(), Duplicate: 0.02, Reorder: 0.02, Delay: time.Millisecond})
+	defer c.Faults(link.Faults{})
+	var working sync.WaitGroup
+	defer working.Wait()
+	due := make(chan struct{})
+	for client := range clients {
+		working.Go(func() {
+			if client == 0 {
+				defer close(due)
+			}
+			for round := 0; round < rounds && !t.Failed(); round++ {
+				if client == 0 && round > 0 && round%(rounds/5) == 0 {
+					due <- struct{}{}
+				}
+				work(client, round)
+			}
+		})
+	}
+	for range due {
+		sleep.For(t.Context(), random.Below(3*time.Millisecond)) // The kill hits a call at any stage.
+		node := max(0, owner())
+		c.Kill(node)
+		c.Restart(node)
+	}
+}
+
+// must returns the result of a call that cannot fail.
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}

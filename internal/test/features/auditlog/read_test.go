@@ -1,0 +1,75 @@
+package auditlog_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"connectrpc.com/connect/v2"
+
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/features/auditlog"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+)
+
+// pages returns the numbers of the entries and their changed fields, page by page. It asks a node that hosts nothing.
+func (b *bank) pages(r *adminv1.ReadHistoryRequest) (text string) {
+	for r.Kind = account; ; {
+		page, err := b.client.Runtime().Collections().ReadHistory(b.Context(), r)
+		b.must(err)
+		for _, e := range page.GetEntries() {
+			text += fmt.Sprint(" ", e.GetNumber())
+			for _, c := range e.GetChanges() {
+				text += ":" + c.GetField()
+			}
+		}
+		r.PageToken = page.GetNextPageToken()
+		if r.GetPageToken() == "" {
+			return strings.TrimSpace(text)
+		}
+		text += " |"
+	}
+}
+
+func TestReadHistory(t *testing.T) {
+	inBank(t, 2, func(b *bank) {
+		b.change("a", cents(9))
+		b.change("a", b.Do(deleteSelf))
+		for _, set := range []*auditv1.AccountState{{Cents: 1, Address: &auditv1.Address{City: "Ulm"}}, {Address: &auditv1.Address{Street: "Au"}},
+			{Address: &auditv1.Address{City: "Bonn"}, Budgets: map[string]int64{"a": 1}}} {
+			b.change("a", &auditv1.Request{Set: set})
+		}
+		for i := range 20 {
+			b.change("large", b.Do(func(_ context.Context, a *auditlog.Actor) error {
+				a.Owner = strings.Repeat(fmt.Sprint(i%2), 40_000)
+				return nil
+			}))
+		}
+		for r, want := range map[*adminv1.ReadHistoryRequest]string{
+			{Key: "a", PageSize: 2}:                      `5:address.city:budgets["a"] 4:address.street | 3:cents:address 2`,
+			{Key: "a", Field: "address.city"}:            `5:address.city 3:address 2`,
+			{Key: "a", Field: "address", PageToken: "5"}: `4:address.street 3:address 2`,
+			{Key: "a", Field: "budgets", PageSize: 1}:    `5:budgets["a"] | 2`,
+			{Key: "a", PageToken: "1"}:                   ``,
+			{Key: "never"}:                               ``,
+		} {
+			if got := b.pages(r); got != want {
+				b.Errorf("%v: %s, want %s", r, got, want)
+			}
+		}
+		if got := b.pages(&adminv1.ReadHistoryRequest{Key: "large"}); strings.Count(got, "owner") != 20 || strings.Count(got, "|") != 1 {
+			b.Errorf("the large entries are %s", got)
+		}
+		for r, want := range map[*adminv1.ReadHistoryRequest]connect.Code{
+			{Kind: auditv1cajun.PlainKind, Key: "a"}:  connect.CodeFailedPrecondition,
+			{Kind: account, Key: "a", PageToken: "x"}: connect.CodeInvalidArgument,
+			{Kind: account, Key: "a", Field: "cent"}:  connect.CodeInvalidArgument,
+		} {
+			if err := errorOf(b.client.Runtime().Collections().ReadHistory(b.Context(), r)); connect.CodeOf(err) != want {
+				b.Errorf("%v: %v", r, err)
+			}
+		}
+	})
+}

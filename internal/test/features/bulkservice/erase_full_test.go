@@ -1,0 +1,37 @@
+package bulkservice
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/bulk/operator"
+)
+
+// The mark is longer than the erased texts, and the entry is nearly as large as a turn on PostgreSQL makes one.
+func TestErasureOfAFullEntryKeepsTheOtherValues(t *testing.T) {
+	const rows = 2700
+	inWorld(t, func(w *world) {
+		entry := &historyv1.Entry{Number: 1, Method: "Book"}
+		for i := range rows {
+			entry.Changes = append(entry.Changes, &historyv1.Change{Field: fmt.Sprintf(`by_text["Ann", %d]`, i),
+				New: new(fmt.Sprintf(`{"number":"%d","text":"Ann","cents":"47110"}`, i))})
+		}
+		a := only("7", &statev1.ImportStep{Action: statev1.ImportStep_ACTION_CREATE,
+			Rows: []*statev1.ImportedRow{{Collection: rowspec.HistoryNumber, Key: []byte(rowspec.Encode(int64(1))), Value: must(proto.Marshal(entry))}}})
+		a.Kind = accounts
+		w.write(a)
+		for _, want := range []uint64{1, 0} {
+			reply := must(operator.EraseHistory(w.ctx, w.api, accounts, "7", []string{"by_text.text"}))
+			line := w.history()[0]
+			if got := strings.Count(line, `"47110"`); got != rows || strings.Contains(line, "Ann") || reply.GetErased() != want {
+				w.Errorf("the entry has %d of %d amounts after the erasure from %d entries: %.200s", got, rows, reply.GetErased(), line)
+			}
+		}
+	})
+}

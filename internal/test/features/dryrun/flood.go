@@ -1,0 +1,49 @@
+package dryrun
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/state"
+)
+
+// SlowStore returns a store that writes 100 commits per second, one after the other. It is for fake time.
+func SlowStore(s state.Store) state.Store { return slowStore{s, make(chan struct{}, 1)} }
+
+type slowStore struct {
+	state.Store
+	disk chan struct{}
+}
+
+// Commit implements state.Store.
+func (s slowStore) Commit(ctx context.Context, commits []state.Commit) error {
+	s.disk <- struct{}{}
+	defer func() { <-s.disk }()
+	time.Sleep(time.Duration(len(commits)) * 10 * time.Millisecond)
+	return s.Store.Commit(ctx, commits)
+}
+
+// Flood calls Run of 400 new accounts per second, until stop is called.
+func Flood(node *cajun.Node, timeout time.Duration) (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	var calls sync.WaitGroup
+	calls.Go(func() {
+		for i := 0; ctx.Err() == nil; i++ {
+			calls.Go(func() {
+				ctx, cancel := context.WithTimeout(ctx, timeout)
+				defer cancel()
+				_, _ = labv1cajun.NewAccountPid(node, fmt.Sprint("flood-", i)).Run(ctx, new(labv1.Script)) // many are refused
+			})
+			time.Sleep(time.Second / 400)
+		}
+	})
+	return func() {
+		cancel()
+		calls.Wait()
+	}
+}

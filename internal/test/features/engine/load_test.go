@@ -1,0 +1,141 @@
+package engine_test
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// slowReads is a store that counts the loads of counters and the reads of agendas. Each takes a second while isSlow is set.
+type slowReads struct {
+	state.Store
+	isSlow                    atomic.Bool
+	loads, cancelled, agendas atomic.Int64
+}
+
+func (s *slowReads) wait(ctx context.Context, count *atomic.Int64) {
+	if !s.isSlow.Load() {
+		return
+	}
+	count.Add(1)
+	if !sleep.For(ctx, time.Second) {
+		s.cancelled.Add(1)
+	}
+}
+
+func (s *slowReads) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+	if a.Shard.Kind == probev1cajun.CounterKind {
+		s.wait(ctx, &s.loads)
+	}
+	return s.Store.Load(ctx, a, f)
+}
+
+func (s *slowReads) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
+	s.wait(ctx, &s.agendas)
+	return s.Store.Agenda(ctx, shard, after, limit)
+}
+
+func (s *slowReads) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
+	s.wait(ctx, &s.agendas)
+	return s.Store.AgendaShards(ctx, kind, from, limit)
+}
+
+// TestLoadsEndWithCallers calls an actor that is not in memory. Its load takes a second.
+func TestLoadsEndWithCallers(t *testing.T) {
+	const short, long = 300 * time.Millisecond, time.Minute
+	for owner, name := range []string{"local", "remote"} {
+		t.Run(name, func(t *testing.T) {
+			store := &slowReads{Store: memstate.New()}
+			log := new(logBuffer)
+			fakeTimeOnce(t, func(t *testing.T, w *world) {
+				a := w.counterOn(0, owner, "a")
+				call := func(patience time.Duration, cancels bool) {
+					ctx, cancel := context.WithTimeout(t.Context(), patience)
+					if cancels {
+						cancel()
+						ctx, cancel = context.WithCancel(t.Context())
+						time.AfterFunc(patience, cancel)
+					}
+					defer cancel()
+					_, err := a.Add(ctx, &probev1.AddRequest{Amount: 1})
+					// The node of a remote caller cannot know the outcome.
+					if (err == nil) != (patience == long) || (err != nil && owner == 0 && cajun.OutcomeOf(err) != guarantee.NotExecuted) {
+						t.Errorf("a caller with %v got %v", patience, err)
+					}
+				}
+				for _, test := range []struct {
+					callers   []time.Duration
+					cancels   bool
+					cancelled int64
+				}{
+					{callers: []time.Duration{short}, cancelled: 1},
+					{callers: []time.Duration{short}, cancels: true, cancelled: 1},
+					{callers: []time.Duration{2 * short, short, short}, cancelled: 1},
+					{callers: []time.Duration{short, long, short}},
+					{callers: []time.Duration{long, short}, cancels: true},
+				} {
+					during(10 * time.Second) // the actor leaves memory
+					store.isSlow.Store(true)
+					var callers sync.WaitGroup
+					for _, patience := range test.callers {
+						callers.Go(func() { call(patience, test.cancels) })
+						during(time.Millisecond)
+					}
+					callers.Wait()
+					during(time.Second)
+					store.isSlow.Store(false)
+					if loads, cancelled := store.loads.Swap(0), store.cancelled.Swap(0); loads != 1 || cancelled != test.cancelled {
+						t.Errorf("%+v: %d of %d loads were cancelled", test, cancelled, loads)
+					}
+				}
+				w.sumOf(t, a, 2)
+				if lines := log.lines("cannot be read"); len(lines) > 0 {
+					t.Errorf("the log has %q", lines)
+				}
+			}, cajun.WithState(store), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		})
+	}
+}
+
+// TestTakeOverReadsFewAgendas lets a node with a slow store take over many shards, of which three have a timer.
+func TestTakeOverReadsFewAgendas(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		store := &slowReads{Store: memstate.New()}
+		log := new(logBuffer)
+		w := newWorld(t, 1, cajun.WithState(store), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		for i := range 300 {
+			if _, err := counterFrom(w.Node(0), fmt.Sprint(i)).Get(testContext(t), &probev1.GetRequest{}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		for key := range strings.SplitSeq("abc", "") {
+			err := cajun.Schedule(testContext(t), counterFrom(w.Node(0), key).NoteOnce, &probev1.AddRequest{Amount: 1},
+				cajun.Timer{Name: "t", At: time.Now().Add(20 * time.Second)})
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		during(time.Second) // the node would warn about the agendas that it still reads when it is killed
+		w.Kill(0)
+		store.isSlow.Store(true)
+		w.Restart(0)
+		during(30 * time.Second)
+		if _, ticks := w.ticks(); ticks != 3 || store.agendas.Load() > 20 || len(log.lines("cannot be read")) > 0 {
+			t.Errorf("%d of 3 timers have fired after %d reads of agendas: %q", ticks, store.agendas.Load(), log.lines("cannot be read"))
+		}
+	})
+}

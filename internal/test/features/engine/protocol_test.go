@@ -1,0 +1,190 @@
+package engine_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/link/memlink"
+	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// TestStartNextToOtherProtocols starts a node in a cluster with a member of another version. If the two cannot work
+// together, Start fails before it opens the state store. If the member was only killed, Start waits for the end of its
+// lease.
+func TestStartNextToOtherProtocols(t *testing.T) {
+	const up = statev1.MemberPhase_MEMBER_PHASE_UP
+	kinds := []*statev1.HostedKind{{Identity: "shop.v1.Cart", Methods: []string{"Add"}}}
+	for name, test := range map[string]struct {
+		member *statev1.Member
+		timed  bool // the metadata store has the cluster's time
+		want   string
+	}{
+		"host of 1":             {&statev1.Member{Kinds: kinds, Phase: up}, true, "node other runs v0.1.0, this one v0.6.0: stop all nodes first"},
+		"client of 1":           {&statev1.Member{ClientOnly: true, Phase: up}, false, "node other runs v0.1.0, this one v0.6.0"},
+		"client of 1 or 2":      {&statev1.Member{ClientOnly: true, Phase: up}, true, "node other runs v0.2.0, this one v0.6.0"},
+		"host of 2":             {&statev1.Member{Kinds: kinds, Phase: up, Process: "p"}, true, "node other runs v0.2.0, this one v0.6.0"},
+		"client of 2":           {&statev1.Member{ClientOnly: true, Phase: up, Process: "p"}, false, "node other runs v0.2.0, this one v0.6.0"},
+		"host of 3":             {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, true, "node other runs v0.3.0, this one v0.6.0"},
+		"client of 3":           {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 3}, true, "node other runs v0.3.0, this one v0.6.0"},
+		"host of 4":             {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 4}, true, "node other runs v0.4.0, this one v0.6.0"},
+		"client of 4":           {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 4}, true, "node other runs v0.4.0, this one v0.6.0"},
+		"version before":        {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 5}, true, ""},
+		"next version":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 7}, true, ""},
+		"version after that":    {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 8}, true, "(protocol 8), this one v0.6.0"},
+		"with an unknown phase": {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 8}, true, "(protocol 8), this one v0.6.0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				meta := memmeta.New()
+				records := memstate.New()
+				defer meta.Close()
+				defer records.Close()
+				space, err := metadata.NewSpace(cajun.DefaultCluster)
+				if err != nil {
+					t.Fatal(err)
+				}
+				lease, err := meta.Grant(t.Context(), time.Hour)
+				if err != nil {
+					t.Fatal(err)
+				}
+				test.member.Session = "s"
+				test.member.Name = "other"
+				value, err := proto.Marshal(test.member)
+				if err != nil {
+					t.Fatal(err)
+				}
+				writes := []metadata.Op{metadata.Put(space.Member("s"), value, lease.ID)}
+				if test.timed {
+					writes = append(writes, metadata.Put(space.Time(), nil, 0))
+				}
+				if _, err := meta.Commit(t.Context(), metadata.Txn{Then: writes}); err != nil {
+					t.Fatal(err)
+				}
+				opened := false
+				start := func() error {
+					node, err := cajun.Start(context.Background(), cajun.WithMetadata(meta),
+						cajun.WithStores(func(context.Context, string, *slog.Logger) (metadata.Store, state.Store, func() error, error) {
+							opened = true
+							return nil, records, nil, nil
+						}),
+						cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+					if err == nil {
+						err = node.Close()
+					}
+					return err
+				}
+				if test.want == "" {
+					if err := start(); err != nil {
+						t.Error(err)
+					}
+					return
+				}
+				if err := start(); err == nil || !strings.Contains(err.Error(), test.want) || opened {
+					t.Errorf("the start says %v, want %q; it has opened the state store: %t", err, test.want, opened)
+				}
+				time.AfterFunc(3*time.Second, func() { _ = meta.Revoke(context.Background(), lease.ID) })
+				if err := start(); err != nil {
+					t.Errorf("after the end of the other node: %v", err)
+				}
+			})
+		})
+	}
+}
+
+// TestOlderNodeJoinsDuringStart lets a node of v0.4.0 join after the starting node has looked at the members. The older one has seen
+// no reason to stop, so this one must.
+func TestOlderNodeJoinsDuringStart(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		meta := memmeta.New()
+		records := memstate.New()
+		defer meta.Close()
+		defer records.Close()
+		join := func(ctx context.Context, _ string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {
+			_, err := joinWithProtocol(ctx, meta, 4)
+			return nil, records, nil, err
+		}
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(join),
+			cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		if err == nil {
+			node.Close()
+		}
+		if err == nil || !strings.Contains(err.Error(), "node other runs v0.4.0, this one v0.6.0") {
+			t.Errorf("the start returns %v", err)
+		}
+	})
+}
+
+// joinWithProtocol writes the record of a client with the name "other", and returns its key.
+func joinWithProtocol(ctx context.Context, meta metadata.Store, protocol uint32) (key string, err error) {
+	session := fmt.Sprint("s", protocol)
+	space, err := metadata.NewSpace(cajun.DefaultCluster)
+	lease, err2 := meta.Grant(ctx, time.Hour)
+	value, err3 := proto.Marshal(&statev1.Member{Session: session, Name: "other", Phase: statev1.MemberPhase_MEMBER_PHASE_UP,
+		ClientOnly: true, Protocol: protocol})
+	_, err4 := meta.Commit(ctx, metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member(session), value, lease.ID)}})
+	return space.Member(session), errors.Join(err, err2, err3, err4)
+}
+
+// lateRevoker fails the first three calls of Revoke.
+type lateRevoker struct {
+	metadata.Store
+	calls atomic.Int32
+}
+
+func (s *lateRevoker) Revoke(ctx context.Context, id metadata.LeaseID) error {
+	if s.calls.Add(1) <= 3 {
+		return errors.New("the connection was lost")
+	}
+	return s.Store.Revoke(ctx, id)
+}
+
+// TestOutdatedNodeIsExpelled lets nodes join that have not seen the running one. Only those that are too old lose their sessions.
+func TestOutdatedNodeIsExpelled(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		meta := memmeta.New()
+		defer meta.Close()
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(&lateRevoker{Store: meta}),
+			cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer node.Close()
+		for protocol := uint32(2); protocol <= 8; protocol++ {
+			key, err := joinWithProtocol(t.Context(), meta, protocol)
+			<-time.After(time.Second)
+			if _, stays, err2 := meta.Get(t.Context(), key); err != nil || err2 != nil || stays != (protocol >= 5) {
+				t.Errorf("the node with protocol %d is a member: %t (%v, %v)", protocol, stays, err, err2)
+			}
+		}
+	})
+}
+
+// TestListOfDeadLettersIsRefused sends the request that only nodes of v0.3.0 have sent. It must not pass for an empty list.
+func TestListOfDeadLettersIsRefused(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		node := cajuntest.Start(t, 1, hostArchives()).Node(0)
+		_, err := dispatch.Change(t.Context(), node.Runtime(), probev1cajun.ShelfKind, "a", link.Task{Kind: link.TaskListDead})
+		if connect.CodeOf(err) != connect.CodeUnimplemented {
+			t.Errorf("the request returns %v", err)
+		}
+	})
+}

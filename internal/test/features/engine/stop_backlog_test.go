@@ -1,0 +1,134 @@
+package engine_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+)
+
+// runs returns the runs so far.
+func (s *series) runs() []seriesRun {
+	s.lock.Lock()
+	defer s.lock.Unlock()
+	return slices.Clone(s.ran)
+}
+
+// TestLastHostRunsOneWayCallsAfterTheirDeadline has calls whose deadline passes in the mailbox.
+func TestLastHostRunsOneWayCallsAfterTheirDeadline(t *testing.T) {
+	type backlog struct {
+		calls int
+		work  time.Duration
+	}
+	cases := map[string]backlog{"short handlers": {30, 500 * time.Millisecond}, "handlers of 5.5 s": {6, 5500 * time.Millisecond}}
+	inBubbles(t, cases, func(t *testing.T, b backlog) {
+		s := newSeries(t, 1, b.work)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+
+		s.note(ctx, s.Client(), b.calls)
+		during(100 * time.Millisecond)
+		s.wantDrained(s.drain(0, time.Minute))
+		s.wantAll()
+	})
+}
+
+func TestBacklogOfAnOlderSenderDelaysAMoveBriefly(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		s := newSeries(t, 2, 200*time.Millisecond)
+		playProtocol5(t, s.Client())
+		s.note(t.Context(), s.Client(), 300)
+		during(100 * time.Millisecond)
+		drained := s.drain(0, time.Minute)
+		during(200 * time.Millisecond)
+
+		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		defer cancel()
+		_, err := roomyCall.Call(ctx, cajun.NewPid(s.Node(1), roomyEchoes, s.key), &probev1.EchoRequest{})
+		if err != nil {
+			t.Error(err)
+		}
+		s.wantDrained(drained)
+
+		want := fmt.Sprintf("calls=%d", s.sent-len(s.runs()))
+		if len(s.log.lines("one-way calls were dropped", want)) != 1 {
+			t.Errorf("want one warning with %s: %q", want, s.log.lines("one-way"))
+		}
+	})
+}
+
+func TestBacklogOfTheLastHostGoesToANewHost(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		s := newSeries(t, 1, 200*time.Millisecond)
+		s.note(t.Context(), s.Client(), 200)
+		during(100 * time.Millisecond)
+		drained := s.drain(0, 30*time.Second)
+
+		during(5 * time.Second)
+		s.Add()
+		s.wantDrained(drained)
+		s.wantAll()
+	})
+}
+
+// TestQueuedCallAtTheLastHostIsNotExecuted begins the drain in attempts of the caller, and between them.
+func TestQueuedCallAtTheLastHostIsNotExecuted(t *testing.T) {
+	waits := make(map[string]time.Duration)
+	for _, millis := range []time.Duration{100, 502, 1000, 4000, 20_000} {
+		waits[fmt.Sprint(millis*time.Millisecond)] = millis * time.Millisecond
+	}
+	inBubbles(t, waits, func(t *testing.T, wait time.Duration) {
+		s := newSeries(t, 1, wait+2*time.Second)
+		pid := cajun.NewPid(s.Client(), roomyEchoes, s.key)
+		s.note(t.Context(), s.Client(), 1)
+
+		var calls []<-chan answer[*probev1.EchoReply]
+		for _, level := range []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
+			ctx, request := s.next(cajun.WithLevel(t.Context(), level))
+			calls = append(calls, async(func() (*probev1.EchoReply, error) { return roomyCall.Call(ctx, pid, request) }))
+		}
+		during(wait)
+		s.wantDrained(s.drain(0, 30*time.Second))
+
+		for i, call := range calls {
+			err := (<-call).err
+			if err == nil || cajun.OutcomeOf(err) != guarantee.NotExecuted {
+				t.Errorf("call %d has the outcome %v: %v", i, cajun.OutcomeOf(err), err)
+			}
+		}
+		if runs := len(s.runs()); runs != 1 {
+			t.Errorf("%d handlers have run", runs)
+		}
+	})
+}
+
+func TestStopWarnsOfCancelledHandlers(t *testing.T) {
+	type stop struct {
+		run      func(*series)
+		warnings int
+	}
+	stops := map[string]stop{
+		"long drain":  {func(s *series) { s.wantDrained(s.drain(0, 30*time.Second)) }, 0},
+		"short drain": {func(s *series) { s.wantDrained(s.drain(0, 10*time.Second)) }, 1},
+		"close":       {func(s *series) { _ = s.Node(0).Close() }, 1},
+	}
+	inBubbles(t, stops, func(t *testing.T, stop stop) {
+		s := newSeries(t, 1, 8*time.Second)
+		s.note(t.Context(), s.Client(), 1)
+		during(100 * time.Millisecond)
+		stop.run(s)
+
+		if got := s.log.lines("was cancelled", "the handler Note"); len(got) != stop.warnings {
+			t.Errorf("want %d warnings: %q", stop.warnings, got)
+		}
+		during(10 * time.Second)
+	})
+}

@@ -1,0 +1,324 @@
+package exports
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/bulk/export"
+	"github.com/cajun-go/cajun/internal/bulk/exportfile"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
+
+// secret is in all values that an export without hidden fields must not have.
+const secret = "s3cret"
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// function is a handler.
+type function func(ctx context.Context, b *box) error
+
+// program is what the clusters of one test share.
+type program struct {
+	mu        sync.Mutex
+	functions []function
+}
+
+type box struct {
+	boxesv1cajun.BoxCollections
+	self    *cajun.Self
+	state   *boxesv1.BoxState
+	program *program
+}
+
+// order returns the request that calls f.
+func (p *program) order(f function) *boxesv1.Order {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.functions = append(p.functions, f)
+	return &boxesv1.Order{Function: int64(len(p.functions))}
+}
+
+func (b *box) Run(ctx context.Context, o *boxesv1.Order) (*boxesv1.BoxState, error) {
+	b.program.mu.Lock()
+	f := b.program.functions[o.GetFunction()-1]
+	b.program.mu.Unlock()
+	err := f(ctx, b)
+	return &boxesv1.BoxState{Count: b.state.GetCount(), Secret: proto.CloneOf(b.state.GetSecret())}, err
+}
+
+func (b *box) Tell(ctx context.Context, o *boxesv1.Order) error {
+	_, err := b.Run(ctx, o)
+	return err
+}
+
+func (b *box) Work(ctx context.Context, o *boxesv1.Order) error { return b.Tell(ctx, o) }
+
+func (b *box) pid(key string) boxesv1cajun.BoxPid { return boxesv1cajun.NewBoxPid(b.self, key) }
+
+func (p *program) Flow(process *cajun.Process[*box], o *boxesv1.Order) error {
+	_, err := cajun.Step(process, "ask", func(context.Context, string) (string, error) {
+		return secret + process.Key() + strings.Repeat("x", int(o.GetResultBytes())), nil
+	})
+	if err == nil && o.GetChild() != "" {
+		child := boxesv1cajun.NewBoxPid(process, state.HomeOf(process.Key())+o.GetChild())
+		_, err = cajun.Await(process, "child", child.Child, &boxesv1.Order{Function: o.GetFunction()})
+	}
+	if err != nil {
+		return err
+	}
+	cajun.Wait(process, "open", 1000*time.Hour, func(b *box) (bool, bool) { return true, b.state.GetIsOpen() })
+	return process.Turn("run", func(ctx context.Context, b *box) error { return b.Tell(ctx, o) })
+}
+
+func (p *program) Child(process *cajun.Process[*box], o *boxesv1.Order) (*boxesv1.Item, error) {
+	return &boxesv1.Item{Secret: &boxesv1.Secret{Pin: secret}}, p.Flow(process, o)
+}
+
+func add(n int64) function {
+	return func(_ context.Context, b *box) error { b.state.Count += n; return nil }
+}
+
+func open(_ context.Context, b *box) error { b.state.IsOpen = true; return nil }
+
+func fail(context.Context, *box) error { return cajun.Final(errors.New("the test wants this")) }
+
+// world is a cluster with boxes.
+type world struct {
+	*testing.T
+	*cajuntest.Cluster
+	*program
+	store state.Store
+}
+
+func newWorld(t *testing.T, p *program, store state.Store) world {
+	spawn := func(self *cajun.Self, s *boxesv1.BoxState) (*box, error) {
+		return &box{boxesv1cajun.NewBoxCollections(self), self, s, p}, nil
+	}
+	t.Cleanup(func() { store.Close() })
+	return world{t, cajuntest.Start(t, 1, boxesv1cajun.HostBox(spawn, p), cajun.WithState(store), cajun.WithLogger(slog.New(slog.DiscardHandler))), p, store}
+}
+
+func inMemory(t *testing.T) world { return newWorld(t, new(program), memstate.New()) }
+
+func (w world) check(err error) {
+	w.Helper()
+	if err != nil {
+		w.Fatal(err)
+	}
+}
+
+func (w world) box(key string) boxesv1cajun.BoxPid { return boxesv1cajun.NewBoxPid(w.Client(), key) }
+
+// run calls f in a turn, and returns the count after it.
+func (w world) run(key string, f function) int64 {
+	w.Helper()
+	reply, err := w.box(key).Run(w.Context(), w.order(f))
+	w.check(err)
+	return reply.GetCount()
+}
+
+func home(name string) *adminv1.Selection { return &adminv1.Selection{Option: "tenant", Name: name} }
+
+func tryExport(ctx context.Context, s state.Store, of *adminv1.Selection, o export.Options) (string, error) {
+	var text strings.Builder
+	err := export.Write(ctx, s, of, o, &text)
+	return text.String(), err
+}
+
+// export returns the home acme with its hidden fields.
+func (w world) export() string {
+	w.Helper()
+	text, err := tryExport(w.Context(), w.store, home("acme"), export.Options{WithHidden: true})
+	w.check(err)
+	return text
+}
+
+// await waits until an export has a text at least so often.
+func (w world) await(text string, n int) {
+	w.Helper()
+	for pause := 100 * time.Millisecond; ; pause *= 2 {
+		got := strings.Count(w.export(), text)
+		if got >= n {
+			return
+		}
+		if pause > time.Minute {
+			w.Fatalf("the export has %s %d times, want %d", text, got, n)
+		}
+		time.Sleep(pause)
+	}
+}
+
+func boxTarget(string) (exportfile.Target, error) {
+	return exportfile.Target{Identity: boxesv1cajun.BoxKind, Home: "tenant", Service: boxesv1.File_boxes_v1_boxes_proto.Services().Get(0),
+		Types: protoregistry.GlobalTypes}, nil
+}
+
+// read returns the items of a file. Without a target, it is for boxes.
+func read(file string, o exportfile.Options) (items []exportfile.Item, _ exportfile.Summary, _ error) {
+	if o.Target == nil {
+		o.Target = boxTarget
+	}
+	r, err := exportfile.NewReader(strings.NewReader(file), o)
+	if err != nil {
+		return nil, exportfile.Summary{}, err
+	}
+	for {
+		item, err := r.Next()
+		if err == io.EOF {
+			return items, r.Summary(), nil
+		} else if err != nil {
+			return items, r.Summary(), err
+		}
+		items = append(items, item)
+	}
+}
+
+// step makes a step of an import. It waits while the actor is busy.
+func (w world) step(key string, step *statev1.ImportStep) {
+	w.Helper()
+	step.Run = 1
+	result := new(statev1.ImportResult)
+	pgtest.Until(w, "the actor is not busy", func() bool {
+		answer, err := dispatch.Ask(w.Context(), w.Client().Runtime(), boxesv1cajun.BoxKind, key, link.TaskImport, must(proto.Marshal(step)))
+		w.check(errors.Join(err, proto.Unmarshal(answer, result)))
+		return result.GetOutcome() != statev1.ImportResult_OUTCOME_BUSY
+	})
+	if result.GetOutcome() > statev1.ImportResult_OUTCOME_UNCHANGED {
+		w.Fatalf("%v of %s: %v", step.GetAction(), key, result)
+	}
+}
+
+// load gives the actors of a file to their owners, and returns their keys.
+func (w world) load(file string, as *adminv1.Selection) (keys []string, _ exportfile.Summary) {
+	w.Helper()
+	items, summary, err := read(file, exportfile.Options{As: as})
+	w.check(err)
+	for len(items) > 0 {
+		key := items[0].Key
+		last := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_CREATE, State: items[0].State}
+		size := 0
+		for items = items[1:]; len(items) > 0 && items[0].Sort != exportfile.Actor; items = items[1:] {
+			if items[0].Collection != nil {
+				last.Collections = append(last.Collections, items[0].Collection)
+				continue
+			}
+			if size += len(items[0].Row.GetValue()); len(last.Rows) == 100 || size > 300<<10 {
+				w.step(key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_STAGE, Staged: last.GetStaged(), Rows: last.GetRows()})
+				last.Rows, last.Staged, size = nil, last.GetStaged()+1, len(items[0].Row.GetValue())
+			}
+			last.Rows = append(last.Rows, items[0].Row)
+		}
+		w.step(key, last)
+		keys = append(keys, key)
+	}
+	return keys, summary
+}
+
+func (w world) release(keys []string) {
+	w.Helper()
+	for _, key := range keys {
+		w.step(key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_RELEASE})
+	}
+}
+
+func (w world) hold(key string) {
+	w.Helper()
+	w.step(key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_HOLD})
+}
+
+func id(key string) state.Actor {
+	return state.Actor{Shard: state.Shard{Kind: boxesv1cajun.BoxKind, Number: placement.ShardOf(state.HomeOf(key), 4)}, Key: key}
+}
+
+// edit changes a stored actor behind the back of its owner.
+func edit(t *testing.T, s state.Store, a state.Actor, change func(*state.Commit)) {
+	t.Helper()
+	c := state.Commit{Actor: a}
+	stored := must(state.Peek(t.Context(), s, a, &c.Fence))
+	c.Version = stored.Version
+	c.Record = stored.Record
+	change(&c)
+	if err := s.Commit(t.Context(), []state.Commit{c}); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// watched is a store whose functions run around its commits and before its reads of rows.
+type watched struct {
+	*memstate.Store
+	before, after func(state.Commit)
+	reads         func()
+	hasMoments    bool
+}
+
+func (s *watched) AllowsRows(state.Store) bool { return true }
+
+func (s *watched) Commit(ctx context.Context, commits []state.Commit) error {
+	for i := 0; i < len(commits) && s.before != nil; i++ {
+		s.before(commits[i])
+	}
+	err := s.Store.Commit(ctx, commits)
+	for i := 0; i < len(commits) && s.after != nil && err == nil; i++ {
+		s.after(commits[i])
+	}
+	return err
+}
+
+func (s *watched) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	if s.reads != nil {
+		s.reads()
+	}
+	return s.Store.Rows(ctx, q)
+}
+
+func (s *watched) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
+	if s.hasMoments {
+		outer = s.Store
+	}
+	return s.Store.OpenMoment(ctx, outer)
+}
+
+func wantNotes(t *testing.T, notes []exportfile.Note, texts ...string) {
+	t.Helper()
+	for _, text := range texts {
+		if !slices.ContainsFunc(notes, func(n exportfile.Note) bool { return strings.Contains(n.Text, text) && n.Count > 0 && n.Line > 0 }) {
+			t.Errorf("no note has %q: %v", text, notes)
+		}
+	}
+}
+
+func wantError(t *testing.T, err error, text string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), text) {
+		t.Errorf("the error is %v, want one with %q", err, text)
+	}
+}

@@ -1,0 +1,309 @@
+package fanout
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	crowdv1 "github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// The functions in this file make handlers of stages. Each stage notes digits in its state, so that a number shows their order.
+
+func steps(all ...function) function {
+	return func(ctx context.Context, s *stage) error {
+		for _, f := range all {
+			if err := f(ctx, s); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func note(digit int64) function {
+	return func(_ context.Context, s *stage) error { s.state.Songs = 10*s.state.Songs + digit; return nil }
+}
+
+func rest(millis time.Duration) function {
+	return func(context.Context, *stage) error { pass(millis * time.Millisecond); return nil }
+}
+
+func call(key string, f ...function) function {
+	return func(ctx context.Context, s *stage) error {
+		_, err := crowdv1cajun.NewStagePid(s.self, key).Run(ctx, s.crowd.request(steps(f...)))
+		return err
+	}
+}
+
+func tell(key string, f ...function) function {
+	return func(ctx context.Context, s *stage) error {
+		return crowdv1cajun.NewStagePid(s.self, key).Tell(ctx, s.crowd.request(steps(f...)))
+	}
+}
+
+func work(key string, f ...function) function {
+	return func(ctx context.Context, s *stage) error {
+		return crowdv1cajun.NewStagePid(s.self, key).Work(ctx, s.crowd.request(steps(f...)))
+	}
+}
+
+func join(key string) function {
+	return func(ctx context.Context, s *stage) error { return s.Tickets.Put(ctx, &crowdv1.Ticket{Fan: key}) }
+}
+
+// post sends to the stages with a ticket.
+func post(f ...function) function {
+	return func(ctx context.Context, s *stage) error {
+		return cajun.SendAll(ctx, crowdv1cajun.StagePid.Tell, s.crowd.request(steps(f...)), s.Tickets)
+	}
+}
+
+func has(digits ...int64) function {
+	return func(_ context.Context, s *stage) error {
+		if !slices.Contains(digits, s.state.Songs) {
+			return fmt.Errorf("%s has noted %d, want one of %d", s.self.Key(), s.state.Songs, digits)
+		}
+		return nil
+	}
+}
+
+// onNodes runs a test on one node and on three.
+func onNodes(t *testing.T, name string, f func(t *testing.T, c *crowd)) {
+	for _, nodes := range []int{1, 3} {
+		t.Run(fmt.Sprint(name, "/", nodes), func(t *testing.T) { inBubble(t, func(t *testing.T) { f(t, start(t, nodes)) }) })
+	}
+}
+
+// callBehind lets the room send, and then tell bob. Meanwhile, 40 callers run a function, which has to end within a limit.
+func (c *crowd) callBehind(send function, limit time.Duration, caller func(i int) error) {
+	var all sync.WaitGroup
+	c.run("room", steps())
+	began := time.Now()
+	for i := range 40 {
+		all.Go(func() {
+			pass(5 * time.Millisecond)
+			if err := caller(i); err != nil {
+				c.t.Error(err)
+			}
+		})
+	}
+	c.run("room", steps(rest(10), send, tell("bob", note(1))))
+	all.Wait()
+	if time.Since(began) > limit {
+		c.t.Errorf("the calls have taken %v", time.Since(began))
+	}
+}
+
+// TestCallsGiveWay has calls that wait for a message behind a SendAll, which needs their own actor. None may pass the message.
+func TestCallsGiveWay(t *testing.T) {
+	for name, send := range map[string]function{
+		"receiver calls back":        steps(join("ann"), post(call("room"))),
+		"sender receives":            steps(join("ann"), join("room"), post()),
+		"earlier message calls back": steps(tell("cay", call("room")), join("ann"), post()),
+		"end is not stored":          steps(join("ann"), post(rest(50))),
+	} {
+		for way, f := range map[string]function{"first call": call("bob", has(1)), "later call": steps(call("dan"), call("bob", has(1)))} {
+			onNodes(t, name+"/"+way, func(_ *testing.T, c *crowd) {
+				c.callBehind(send, 250*time.Millisecond, func(int) error { return c.try("room", f) })
+			})
+		}
+	}
+}
+
+// TestOlderTransactionsGiveWay has transactions that wait for a message, and are older than the one of its slow handler.
+func TestOlderTransactionsGiveWay(t *testing.T) {
+	send := tell("bob", rest(5), call("room", call("dan")), rest(50))
+	callBob := call("bob", has(1))
+	onNodes(t, "handlers", func(_ *testing.T, c *crowd) {
+		c.callBehind(send, 3*time.Second, func(i int) error { return c.try(fmt.Sprint("root", i), call("room", callBob)) })
+	})
+	onNodes(t, "functions", func(t *testing.T, c *crowd) {
+		c.callBehind(send, 3*time.Second, func(int) error {
+			return cajun.Atomically(t.Context(), c.Node(0), func(ctx context.Context) error {
+				_, err := crowdv1cajun.NewStagePid(c.Node(0), "room").Run(ctx, c.request(callBob))
+				return err
+			})
+		})
+	})
+}
+
+// TestDrainBehindSendAll drains the node of a call that waits through a SendAll for messages to another actor.
+func TestDrainBehindSendAll(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := start(t, 3)
+		c.sell("room", 40) // some are in the shard of the room
+		c.run("room", steps(tell("cay", rest(200)), tell("cay", rest(200)), tell("cay"), post(), tell("bob", note(1))))
+		var draining sync.WaitGroup
+		defer draining.Wait()
+		draining.Go(func() {
+			pass(50 * time.Millisecond)
+			if err := c.Node(c.Owner(crowdv1cajun.NewStagePid(c.Client(), "room"))).Drain(t.Context()); err != nil {
+				t.Error(err)
+			}
+		})
+		began := time.Now()
+		c.run("room", call("bob", has(1)))
+		if time.Since(began) > 2*time.Second {
+			t.Errorf("the call has taken %v", time.Since(began))
+		}
+	})
+}
+
+// TestMessageBehindItsHandler has handlers that wait for a message which needs their end.
+func TestMessageBehindItsHandler(t *testing.T) {
+	callBob := call("bob", note(1))
+	for name, send := range map[string]function{
+		"sender receives":     steps(join("room"), post(callBob)),
+		"receiver calls back": steps(join("ann"), post(call("room", callBob))),
+		"message to itself":   steps(join("ann"), post(), tell("room", callBob), post()),
+	} {
+		onNodes(t, name, func(_ *testing.T, c *crowd) {
+			c.run("room", steps(send, tell("bob", note(2))))
+			pass(time.Second)
+			c.run("bob", has(12))
+		})
+	}
+}
+
+// TestUndoneMessageKeepsItsPlace lets the handler of a message wait for a slow message of its own actor. That is no deadlock.
+func TestUndoneMessageKeepsItsPlace(t *testing.T) {
+	onNodes(t, "", func(_ *testing.T, c *crowd) {
+		c.run("ann", tell("bob", rest(3000)))
+		c.run("room", steps(tell("ann", call("bob"), note(1)), tell("ann", note(2)), join("ann"), post(note(3))))
+		c.run("room", call("ann", has(12, 123)))
+		pass(time.Second)
+		c.run("ann", has(123))
+	})
+}
+
+// TestMessagesThatNeedEachOther has two messages of which each has to be first. Both need the room, so they never wait at the same time.
+func TestMessagesThatNeedEachOther(t *testing.T) {
+	onNodes(t, "", func(_ *testing.T, c *crowd) {
+		c.run("room", steps(tell("ann", call("room", call("bob")), note(1)), tell("bob", call("room", call("ann")), note(1))))
+		pass(time.Minute)
+		c.run("ann", has(1))
+		c.run("bob", has(1))
+	})
+}
+
+// TestHookBehindMessage lets a hook call an actor behind a message. Under a lock, it must not store the deletion, which is undone.
+func TestHookBehindMessage(t *testing.T) {
+	remove := func(ctx context.Context, s *stage) error { return s.self.Delete(ctx) }
+	refuse := func(context.Context, *stage) error { return errors.New("refused") }
+	for name, send := range map[string]function{
+		"slow":              steps(tell("bob", rest(50)), tell("bob", rest(50))),
+		"calls back":        tell("bob", rest(50), call("room")),
+		"end is not stored": steps(join("ann"), post(rest(50)), tell("bob")),
+	} {
+		for _, isLocked := range []bool{false, true} {
+			onNodes(t, fmt.Sprint(name, "/", isLocked), func(t *testing.T, c *crowd) {
+				c.onPassivate.Store("room", call("bob", note(1)))
+				c.run("room", steps(note(7), send))
+				began := time.Now()
+				if !isLocked {
+					c.run("room", remove)
+				} else if c.try("root", steps(call("room", remove), refuse)) != nil {
+					c.run("room", has(7))
+				}
+				c.run("bob", has(1))
+				if time.Since(began) > time.Second {
+					t.Errorf("the hook has taken %v", time.Since(began))
+				}
+			})
+		}
+	}
+}
+
+// pauseQueue stops the queue of a stage, and returns the function that lets it go on.
+func (c *crowd) pauseQueue(key string) (resume func()) {
+	queue := cajun.QueueOf(crowdv1cajun.NewStagePid(c.Client(), key).Work)
+	if err := queue.Pause(c.t.Context()); err != nil {
+		c.t.Fatal(err)
+	}
+	return func() {
+		if err := queue.Resume(c.t.Context()); err != nil {
+			c.t.Fatal(err)
+		}
+		pass(20 * time.Second)
+	}
+}
+
+func TestOrderBehindFullQueue(t *testing.T) {
+	onNodes(t, "", func(_ *testing.T, c *crowd) {
+		resume := c.pauseQueue("ann")
+		c.run("room", steps(work("ann"), work("ann"), tell("ann", note(1)), join("ann"), post(note(2))))
+		pass(time.Second)
+		resume()
+		c.run("ann", has(12))
+	})
+}
+
+// roomlessStore loses the commits of the room while isBroken is true.
+type roomlessStore struct {
+	*memstate.Store
+	isBroken atomic.Bool
+}
+
+func (s *roomlessStore) AllowsRows(outer state.Store) bool { return outer == s }
+
+func (s *roomlessStore) Commit(ctx context.Context, commits []state.Commit) error {
+	if s.isBroken.Load() && commits[0].Actor.Key == "room" {
+		return errors.New("the commit is lost")
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+// TestLateMember kills the sender before the end of its SendAll is stored. The next owner finds a new member.
+func TestLateMember(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		store := &roomlessStore{Store: memstate.New()}
+		c := start(t, 2, cajun.WithState(store))
+		c.run("room", steps(join("ann"), post(rest(100), note(1))))
+		pass(20 * time.Millisecond)
+		c.run("room", steps(join("bob"), tell("bob", note(2))))
+		store.isBroken.Store(true)
+		pass(200 * time.Millisecond)
+		c.Kill(c.Owner(crowdv1cajun.NewStagePid(c.Client(), "room")))
+		store.isBroken.Store(false)
+		pass(time.Minute)
+		c.run("bob", has(12, 2))
+	})
+}
+
+// TestWatchesInADeadlock has two watched handlers that read each other. Whether a search finds that first depends on their durations.
+func TestWatchesInADeadlock(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := start(t, 1)
+		watch := func(key, other string, millis time.Duration) {
+			read := c.request(steps(rest(millis), func(ctx context.Context, s *stage) error {
+				_, err := crowdv1cajun.NewStagePid(s.self, other).Read(ctx, c.request(steps()))
+				return err
+			}))
+			for _, err := range cajun.Watch(t.Context(), crowdv1cajun.NewStagePid(c.Node(0), key).Read, read) {
+				if err != nil {
+					t.Errorf("the watch of %s gets %v", key, err)
+				}
+				break
+			}
+		}
+		for slow := time.Duration(105); slow < 700; slow += 10 {
+			var both sync.WaitGroup
+			a := fmt.Sprint("a", slow)
+			b := fmt.Sprint("b", slow)
+			both.Go(func() { watch(a, b, 10) })
+			both.Go(func() { watch(b, a, slow) })
+			both.Wait()
+		}
+		pass(time.Second)
+	})
+}

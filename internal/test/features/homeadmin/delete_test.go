@@ -1,0 +1,199 @@
+package homeadmin_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// send lets an invoice send a message.
+func (w world) send(from, to string, f homeadmin.Function) {
+	w.Helper()
+	w.run(from, func(ctx context.Context, i *homeadmin.Invoice) error {
+		return tenantsv1cajun.NewInvoicePid(i.Self, to).Tell(ctx, w.program.Request(f))
+	})
+}
+
+// slowly returns a function that adds a cent after a time.
+func slowly(d time.Duration) homeadmin.Function {
+	return func(ctx context.Context, i *homeadmin.Invoice) error {
+		time.Sleep(d)
+		return homeadmin.Add(1)(ctx, i)
+	}
+}
+
+// TestDeleteWaitsForMessages deletes a home whose messages create an actor later. That of another home is still delivered.
+func TestDeleteWaitsForMessages(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 2)
+		w.send("acme/sender", "other/1", slowly(8*time.Second))
+		w.send("acme/sender", "acme/failing", homeadmin.Fail)
+		w.send("acme/sender", "acme/a", func(ctx context.Context, i *homeadmin.Invoice) error {
+			time.Sleep(time.Second)
+			return tenantsv1cajun.NewInvoicePid(i.Self, "acme/b").Tell(ctx, w.program.Request(slowly(time.Second)))
+		})
+		var waited int64
+		if err := w.home("acme").WithProgress(func(p cajun.HomeProgress) { waited = max(waited, p.Messages) }).Delete(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		delivered := sum(t, w.home("other")).GetStateBytes() > 0
+		time.Sleep(time.Minute)
+		if got := sum(t, w.home("acme")); got.GetActors() != 0 || waited == 0 || !delivered {
+			t.Errorf("the home has %v; the deletion has waited for %d messages", got, waited)
+		}
+	})
+}
+
+// afterScan calls a function after each scan of invoices.
+type afterScan struct {
+	*memstate.Store
+	f func()
+}
+
+func (*afterScan) AllowsRows() bool { return true }
+
+func (s *afterScan) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
+	page, err := s.Store.Scan(ctx, shard, after, limit)
+	if shard.Kind == tenantsv1cajun.InvoiceKind && s.f != nil {
+		s.f()
+	}
+	return page, err
+}
+
+// TestDeleteSearchesAgain creates an actor behind the back of the first search, or of each one.
+func TestDeleteSearchesAgain(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		store := &afterScan{Store: memstate.New()}
+		w := newWorld(t, 1, cajun.WithState(store))
+		w.run(neighbour("a"), homeadmin.Add(1))
+		create := func() {
+			if _, err := w.invoice("acme").Run(t.Context(), w.program.Request(homeadmin.Add(1))); err != nil {
+				t.Error(err)
+			}
+		}
+		store.f = sync.OnceFunc(create)
+		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
+			t.Errorf("the home still has an actor, error %v", err)
+		}
+		store.f = func() { visit(t, w.Client(), "acme/ann") }
+		if err := w.home("acme").Delete(t.Context()); connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stop them") {
+			t.Errorf("the deletion of a home in use has the error %v", err)
+		}
+	})
+}
+
+// TestDeleteWhileCallsAreRefused calls an actor after each search. Calls that store nothing must not keep the deletion from its end.
+func TestDeleteWhileCallsAreRefused(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		store := &afterScan{Store: memstate.New()}
+		w := newWorld(t, 1, cajun.WithState(store))
+		w.run("acme/1", homeadmin.Add(1))
+		call := func(f homeadmin.Function) func() {
+			return func() { _, _ = w.invoice("acme").Run(t.Context(), w.program.Request(f)) } // the deletion shows the effect
+		}
+		store.f = call(homeadmin.Add(1))
+		if err := w.home("acme").Delete(t.Context()); !strings.Contains(fmt.Sprint(err), "stop them") {
+			t.Errorf("with calls that store a state, the deletion has the error %v", err)
+		}
+		store.f = call(homeadmin.Fail)
+		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetStateBytes() != 0 {
+			t.Errorf("with refused calls, the home has %v, error %v", sum(t, w.home("acme")), err)
+		}
+	})
+}
+
+// TestDeleteContinues deletes a home of several pages. One actor is stuck at first, a node is killed, and the caller gives up once.
+func TestDeleteContinues(t *testing.T) {
+	const actors = 1100
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 3)
+		add := w.program.Request(homeadmin.Add(1))
+		for i := range actors {
+			if _, err := w.invoice(fmt.Sprint("acme/", i)).Run(t.Context(), add); err != nil {
+				t.Fatal(err)
+			}
+		}
+		var stuck sync.WaitGroup
+		defer stuck.Wait()
+		stuck.Go(func() { _, _ = w.invoice("acme/0").Run(t.Context(), w.program.Request(slowly(9*time.Second))) }) // its node is killed
+		time.Sleep(time.Millisecond)
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		err := w.home("acme").WithProgress(func(cajun.HomeProgress) { cancel() }).Delete(ctx)
+		left := sum(t, w.home("acme")).GetActors()
+		if err == nil || left < 2 || left == actors {
+			t.Fatalf("%d actors are left, error %v", left, err)
+		}
+		w.Kill(w.Owner(w.invoice("acme")))
+		var done cajun.HomeProgress
+		err = w.home("acme").WithProgress(func(p cajun.HomeProgress) { done = p }).Delete(t.Context())
+		if got := sum(t, w.home("acme")); err != nil || got.GetActors() != 0 || done.Actors != int64(left) {
+			t.Errorf("%d of %d actors were deleted, and the home has %v, error %v", done.Actors, left, got, err)
+		}
+	})
+}
+
+// TestDeleteWhilePaused checks that messages which cannot be delivered are an error, because they would create actors later.
+func TestDeleteWhilePaused(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 1, cajun.WithPause())
+		w.run("acme/1", homeadmin.Add(1))
+		w.send("acme/1", "acme/2", homeadmin.Add(1))
+		err := w.home("acme").Delete(t.Context())
+		if got := sum(t, w.home("acme")); err == nil || !strings.Contains(err.Error(), "cajun resume") || got.GetStateBytes() != 0 || got.GetMessages() != 1 {
+			t.Errorf("the home has %v, error %v", got, err)
+		}
+		if export := w.export("acme"); !strings.Contains(export, `"type":"sent"`) {
+			t.Errorf("the export lacks the message:\n%s", export)
+		}
+	})
+}
+
+// TestDeleteKeepsDebts deletes a home whose message to another home fails. Only a person may give that message up.
+func TestDeleteKeepsDebts(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 2)
+		w.send("acme/sender", "other/1", homeadmin.Fail)
+		w.run("acme/2", homeadmin.Add(1))
+		err := w.home("acme").Delete(t.Context())
+		if got := sum(t, w.home("acme")); !strings.Contains(fmt.Sprint(err), "acme/sender has dead letters") || got.GetActors() != 1 || got.GetDeadLetters() != 1 {
+			t.Fatalf("the home has %v, error %v", got, err)
+		}
+		for letter, err := range w.Node(0).DeadLetters(t.Context(), tenantsv1cajun.InvoiceKind) {
+			if err != nil || w.Node(0).Discard(t.Context(), letter) != nil {
+				t.Fatal("the dead letter cannot be discarded", err)
+			}
+		}
+		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
+			t.Errorf("the home still has an actor, error %v", err)
+		}
+	})
+}
+
+// TestDeleteIsNoPartOfTransactions checks the refusal in a handler and in Atomically.
+func TestDeleteIsNoPartOfTransactions(t *testing.T) {
+	w := newWorld(t, 1)
+	w.run("acme/1", homeadmin.Add(1))
+	try := func(ctx context.Context) error {
+		if err := w.Node(0).Home("tenant", "acme").Delete(ctx); !strings.Contains(fmt.Sprint(err), "nothing was deleted") {
+			t.Errorf("the error is %v", err)
+		}
+		return nil
+	}
+	w.run("other/1", func(ctx context.Context, _ *homeadmin.Invoice) error { return try(ctx) })
+	if err := cajun.Atomically(t.Context(), w.Node(0), try); err != nil || sum(t, w.home("acme")).GetActors() != 1 {
+		t.Errorf("the home is deleted, or there is the error %v", err)
+	}
+}

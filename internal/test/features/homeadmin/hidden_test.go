@@ -1,0 +1,83 @@
+package homeadmin_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// earlierEntries has the history that a program without debug_redact would have stored.
+type earlierEntries struct{ *memstate.Store }
+
+func (earlierEntries) AllowsRows() bool { return true }
+
+func (s earlierEntries) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	page, err := s.Store.Rows(ctx, q)
+	for i, row := range page.Rows {
+		page.Rows[i].Value = bytes.ReplaceAll(row.Value, []byte("(hidden)"), []byte(`"before"`)) // the size stays
+	}
+	return page, err
+}
+
+func TestOperatorsSeeNoHiddenField(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const kind, key = tenantsv1cajun.InvoiceKind, "acme/1"
+		w := newWorld(t, 1, cajun.WithState(earlierEntries{memstate.New()}))
+		w.program.Fill(t, w.invoice(key))
+		node := w.Node(0).Runtime()
+		for view, got := range map[string]string{
+			"actor":   fmt.Sprint(node.Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: kind, Key: key})),
+			"history": fmt.Sprint(node.Collections().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: kind, Key: key})),
+			"export":  w.export("acme"),
+		} {
+			if strings.Contains(got, homeadmin.Secret) || strings.Contains(got, "before") || !strings.Contains(got, "cents") {
+				t.Errorf("the %s is %s", view, got)
+			}
+		}
+	})
+}
+
+// fullStore refuses seals while it is full.
+type fullStore struct {
+	*memstate.Store
+	isFull atomic.Bool
+}
+
+func (*fullStore) AllowsRows() bool { return true }
+
+func (s *fullStore) Seal(ctx context.Context, seals []state.Seal) []error {
+	if s.isFull.Load() {
+		return slices.Repeat([]error{errors.New("the store is full")}, len(seals))
+	}
+	return s.Store.Seal(ctx, seals)
+}
+
+func TestHistoryIsReadWithoutSeal(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const kind, key = tenantsv1cajun.InvoiceKind, "acme/1"
+		store := &fullStore{Store: memstate.New()}
+		w := newWorld(t, 1, cajun.WithState(store))
+		w.program.Fill(t, w.invoice(key))
+		store.isFull.Store(true)
+		defer store.isFull.Store(false)
+		for _, field := range []string{"", "cents"} {
+			got, err := w.Node(0).Runtime().Collections().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: kind, Key: key, Field: field})
+			if len(got.GetEntries()) == 0 {
+				t.Errorf("the history of the field %q is empty: %v", field, err)
+			}
+		}
+	})
+}

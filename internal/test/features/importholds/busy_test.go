@@ -1,0 +1,44 @@
+package importholds
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+)
+
+// endless has a process whose step ends only with its run.
+type endless struct{}
+
+func (endless) Collect(p *cajun.Process[*homeadmin.Invoice], _ *tenantsv1.Request) error {
+	_, err := cajun.Step(p, "ask", func(ctx context.Context, _ string) (string, error) {
+		<-ctx.Done()
+		return "", ctx.Err()
+	})
+	return err
+}
+
+// The run can end while the step stores its hold. The actor is not replaced then, so the step must not be done.
+func TestReplacementThatStopsARunIsNotDone(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		spawn := func(*cajun.Self, *tenantsv1.InvoiceState) (*homeadmin.Invoice, error) {
+			return new(homeadmin.Invoice), nil
+		}
+		w := world{T: t, Cluster: cajuntest.Start(t, 1, tenantsv1cajun.HostInvoice(spawn, endless{})), kind: tenantsv1cajun.InvoiceKind}
+		for i := range 200 {
+			key := fmt.Sprint("acme/", i)
+			w.check(w.invoice(key).Collect(t.Context(), new(tenantsv1.Request)))
+			w.pass(time.Millisecond)
+			w.want(busy, key, only(replace))
+			w.pass(time.Millisecond)
+			w.want(done, key, only(replace))
+		}
+	})
+}

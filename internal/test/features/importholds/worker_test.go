@@ -1,0 +1,178 @@
+package importholds
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/features/queues"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file tests what a node keeps outside of an actor. It imports workers, because they have queues, OnActivate and retries without end.
+
+func withWorkers(t *testing.T, code queues.Code) (world, *queues.Program) {
+	p := new(queues.Program)
+	p.Change(func(c *queues.Code) { *c = code })
+	w := worldWith(t, new(homeadmin.Program), p.Host())
+	w.kind = queuesv1cajun.WorkerKind
+	w.shards = 8
+	return w, p
+}
+
+func (w world) worker(key string) queuesv1cajun.WorkerPid {
+	return queuesv1cajun.NewWorkerPid(w.Client(), key)
+}
+
+// wantQueues checks the keys and the lengths of the queues that an operator sees.
+func (w world) wantQueues(want ...string) {
+	w.Helper()
+	w.pass(time.Second)
+	var got []string
+	for _, q := range must(w.Client().Runtime().Queues().ListQueues(w.Context(), new(adminv1.ListQueuesRequest))).GetQueues() {
+		got = append(got, fmt.Sprint(q.GetKey(), " ", q.GetLength()))
+	}
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
+		w.Errorf("the queues are %q, want %q", got, want)
+	}
+}
+
+func TestListOfQueuesFollowsImports(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w, _ := withWorkers(t, queues.Code{})
+		w.want(done, "a", only(hold))
+		for range 3 {
+			w.check(w.worker("a").Strict(t.Context(), new(queuesv1.Job)))
+		}
+		w.wantQueues("a 3")
+		w.want(done, "b", w.dump("a", create)...)
+		w.wantQueues("a 3", "b 3")
+		w.want(done, "a", only(replace))
+		w.wantQueues("b 3")
+	})
+}
+
+// A full queue may never get room: it is blocked here, and its actor is held, as in a restore. So it takes the messages for which a
+// hold waits. After the hold, its limit applies again.
+func TestFullQueueTakesTheMessagesOfAHeldSender(t *testing.T) {
+	for _, sender := range []string{"other", "full"} {
+		t.Run(sender, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				w, _ := withWorkers(t, queues.Code{
+					Job: func(_ context.Context, r queues.Run) error {
+						if r.Method == "Limited" {
+							return errors.New("the test wants this")
+						}
+						return nil
+					},
+					Handler: func(ctx context.Context, from *queues.Worker) error {
+						job := new(queuesv1.Job)
+						to := queuesv1cajun.NewWorkerPid(from.Self, "full")
+						// Behind a SendAll, also the messages of an actor to itself wait at their sender.
+						return errors.Join(cajun.SendAll(ctx, queuesv1cajun.WorkerPid.Plain, job, cajun.Keys{"full"}),
+							to.Limited(ctx, job), to.Limited(ctx, job))
+					},
+				})
+				for range 4 { // the first one becomes the dead letter that blocks the others
+					w.check(w.worker("full").Limited(t.Context(), new(queuesv1.Job)))
+					w.pass(time.Minute)
+				}
+				send := func() {
+					must(w.worker(sender).Run(t.Context(), new(queuesv1.Job)))
+					w.pass(time.Minute)
+				}
+				send()
+				w.wantQueues("full 3")
+				if sender != "full" {
+					w.want(done, "full", only(hold))
+				}
+				w.want(busy, sender, only(hold))
+				w.wantQueues("full 5")
+				w.want(done, sender, only(hold), only(release))
+				send()
+				w.wantQueues("full 5")
+			})
+		})
+	}
+}
+
+// A receiver remembers the numbers of the dead letters that may still come. Only guarantee.MaxOpen fit, and then a message that fails
+// blocks all later ones. So it has to forget those that a replacement has removed.
+func TestReplacementFreesTheNumbersOfDeadLetters(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const failing, good = 1, 2
+		var next atomic.Int64
+		w, _ := withWorkers(t, queues.Code{
+			Job: func(_ context.Context, r queues.Run) error {
+				if r.Number == failing {
+					return errors.New("the test wants this")
+				}
+				return nil
+			},
+			Handler: func(ctx context.Context, sender *queues.Worker) error {
+				return queuesv1cajun.NewWorkerPid(sender.Self, "b").Plain(ctx, &queuesv1.Job{Number: next.Load()})
+			},
+		})
+		send := func(job int64) {
+			next.Store(job)
+			must(w.worker("a").Run(t.Context(), new(queuesv1.Job)))
+			w.pass(2 * time.Minute)
+		}
+		wantRemembered := func(want int) {
+			t.Helper()
+			send(good) // it tells the receiver
+			rows := w.stored("b").Rows
+			caller := new(statev1.CallerRow)
+			name := "c/" + guarantee.ShardCaller(w.kind, w.id("a").Shard.Number)
+			w.check(proto.Unmarshal(rows[slices.IndexFunc(rows, func(r state.Row) bool { return r.Name == name })].Value, caller))
+			if len(caller.GetOpen()) != want {
+				t.Errorf("the receiver remembers the numbers %v, want %d", caller.GetOpen(), want)
+			}
+		}
+		send(failing)
+		wantRemembered(1)
+		w.want(done, "a", only(replace))
+		wantRemembered(0)
+	})
+}
+
+// OnActivate could call actors that are restored already.
+func TestRefreshWaitsForClosedActors(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		var activations atomic.Int32
+		w, p := withWorkers(t, queues.Code{Activate: func(context.Context, *queues.Worker) error { activations.Add(1); return nil }})
+		w.check(w.worker("a").Plain(t.Context(), new(queuesv1.Job)))
+		w.pass(time.Second)
+		w.check(cajun.Schedule(t.Context(), w.worker("a").Plain, new(queuesv1.Job), cajun.Timer{Name: "held", After: time.Second}))
+		w.want(done, "a", only(closeIt))
+		activations.Store(0)
+		admin := w.Client().Runtime().Admin()
+		must(admin.RefreshActors(t.Context(), &adminv1.RefreshActorsRequest{Kind: w.kind}))
+		want := func(when string, activated int32, hasEnded bool) {
+			w.pass(5 * time.Minute)
+			kinds := must(admin.ListIndexes(t.Context(), new(adminv1.ListIndexesRequest))).GetKinds()
+			pass := kinds[slices.IndexFunc(kinds, func(k *adminv1.KindIndexes) bool { return k.GetKind() == w.kind })].GetPass()
+			if activations.Load() != activated || (pass.GetEnded() != nil) != hasEnded || len(p.Runs("Plain")) != 1 {
+				t.Errorf("%s, there are %d activations and the runs %v; the refresh is %v", when, activations.Load(), p.Runs("Plain"), pass)
+			}
+		}
+		want("while the actor is closed", 0, false)
+		w.want(done, "a", only(hold))
+		want("while it is only held", 1, true)
+	})
+}

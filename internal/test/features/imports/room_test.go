@@ -1,0 +1,81 @@
+package imports
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+func (w *world) importOneCall() {
+	w.apply(fmt.Sprintf("key,function\nacme/1,%d\n", w.Request(homeadmin.Add(1)).GetFunction()), bulk.Options{Kind: kind, Call: "Run"})
+	w.wantCents("acme/1", 1)
+}
+
+func TestImportWaitsForFullMailbox(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
+		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithRuntimeConfig(func(c *engine.Config) error {
+			for i, h := range c.Hosts {
+				small := *h.Kind
+				small.MailboxCapacity, c.Hosts[i].Kind = 2, &small
+			}
+			return nil
+		})).Node(0)
+		var calls sync.WaitGroup
+		defer calls.Wait()
+		var isFull atomic.Bool
+		end := time.Now().Add(3 * time.Second)
+		slow := w.Request(func(context.Context, *homeadmin.Invoice) error { time.Sleep(time.Until(end)); return nil })
+		for range 5 {
+			calls.Go(func() {
+				if _, err := w.pid("acme/1").Run(w.Context(), slow); errors.Is(err, cajun.ErrMailboxFull) {
+					isFull.Store(true)
+				}
+			})
+		}
+		time.Sleep(time.Second)
+		if !isFull.Load() {
+			w.Fatal("the mailbox has room")
+		}
+		w.importOneCall()
+	})
+}
+
+type fullStore struct {
+	*memstate.Store
+	isFull atomic.Bool
+}
+
+func (*fullStore) AllowsRows(state.Store) bool { return true }
+
+func (s *fullStore) Commit(ctx context.Context, commits []state.Commit) error {
+	if s.isFull.Load() {
+		return state.ErrFull
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+func TestImportWaitsForFullStore(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
+		store := &fullStore{Store: memstate.New()}
+		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store)).Node(0)
+		w.wantCents("acme/1", 0)
+		store.isFull.Store(true)
+		time.AfterFunc(time.Second, func() { store.isFull.Store(false) })
+		w.importOneCall()
+	})
+}

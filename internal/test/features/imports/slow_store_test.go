@@ -1,0 +1,77 @@
+package imports
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// slowStore takes few rows in a commit, and can be slow to read them. So an actor with slowRows needs as long as one with a million.
+type slowStore struct {
+	*memstate.Store
+	isSlow atomic.Bool
+}
+
+const slowRows = 4000
+
+func (s *slowStore) AllowsRows(state.Store) bool { return true }
+
+func (s *slowStore) Limits() state.Limits {
+	limits := s.Store.Limits()
+	limits.CollectionRows = 100
+	return limits
+}
+
+func (s *slowStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	if s.isSlow.Load() {
+		sleep.For(ctx, 2*time.Second)
+	}
+	return s.Store.Rows(ctx, q)
+}
+
+// testSlowly gives f the checked update of all rows of an actor, whose store is slow from then on.
+func testSlowly(t *testing.T, f func(w *world, update *bulk.Import)) {
+	bubble.Test(t, func(t *testing.T) {
+		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
+		store := &slowStore{Store: memstate.New()}
+		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store)).Node(0)
+		w.apply(lines("key,number,text", "acme/1,%d,old", slowRows), bulk.Options{Kind: kind, Rows: "lines"})
+		m := w.check(lines("key,number,text", "acme/1,%d,new", slowRows), bulk.Options{Kind: kind, Rows: "lines", Update: true})
+		store.isSlow.Store(true)
+		f(w, m)
+	})
+}
+
+func TestImportWaitsWhileItsActorUnpacks(t *testing.T) {
+	testSlowly(t, func(w *world, m *bulk.Import) {
+		began := time.Now()
+		if r, err := m.Apply(w.Context()); err != nil || r.Written != 1 || time.Since(began) < 150*time.Second {
+			w.Fatalf("the import gives %+v and %v after %v", r, err, time.Since(began))
+		}
+		if got := strings.Count(w.export(true), `"text":"new"`); got < slowRows {
+			w.Errorf("%d rows are new", got)
+		}
+	})
+}
+
+// The actor does not store a refusal, so each repeat would check all rows again, and miss the answer again.
+func TestSlowRefusalArrives(t *testing.T) {
+	testSlowly(t, func(w *world, m *bulk.Import) {
+		w.apply("key,number,text\nacme/1,4000,other\n", bulk.Options{Kind: kind, Rows: "lines", Update: true})
+		if r, err := m.Apply(w.Context()); !errors.Is(err, bulk.ErrIncomplete) || r.Problems[0].Line != slowRows+1 {
+			w.Fatalf("the import gives %+v and %v", r, err)
+		}
+	})
+}

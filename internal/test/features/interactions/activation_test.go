@@ -1,0 +1,116 @@
+package interactions
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
+)
+
+// once is a hook that notes in the state that it has run.
+func once(steps ...handler) handler {
+	return func(ctx context.Context, c *cell) error {
+		if c.state.Value != 0 {
+			return nil
+		}
+		c.state.Value = 1
+		return all(steps...)(ctx, c)
+	}
+}
+
+// glance lets an actor enter and leave memory without a handler that succeeds and may have effects.
+func (w *world) glance(key string, isRefused bool) {
+	if isRefused {
+		w.wantError(w.try(w.ctx, key, leave, fail), "planned")
+	} else {
+		w.check(errOf(w.cell(key).Get(w.ctx, w.script(leave))))
+	}
+	time.Sleep(time.Second)
+}
+
+func TestMessagesOfActivationAreStoredWithItsChange(t *testing.T) {
+	for name, isRefused := range map[string]bool{"read": false, "refusal": true} {
+		run(t, name, 1, func(w *world) {
+			w.do("ann", note("exists"), leave)
+			time.Sleep(time.Second)
+			w.onActivate["ann"] = once(tell("welcomes", add(1)))
+			for range 3 {
+				w.glance("ann", isRefused)
+			}
+			w.want("welcomes", 1, "")
+		})
+		run(t, name+" of no actor", 1, func(w *world) {
+			w.onActivate["ann"] = once(tell("welcomes", add(1)))
+			w.glance("ann", isRefused)
+			w.wantWarning("no handler has stored its change")
+			if n, err := seamsv1cajun.CellsByValue(w.Node(0)).Is(1).Count(w.ctx); err != nil || n != 1 {
+				w.t.Errorf("a query counts %d actors (%v), want only the receiver", n, err)
+			}
+		})
+	}
+}
+
+func TestWaitSeesChangeOfActivation(t *testing.T) {
+	for name, c := range map[string]struct {
+		hook  handler
+		store func(*world)
+	}{
+		"row":         {once(), func(w *world) { w.do("a", put("x")) }},
+		"transaction": {once(), func(w *world) { w.do("b", call("a", put("x"))) }},
+		"message":     {once(tell("b")), func(w *world) { w.glance("a", false) }},
+		"refresh": {once(), func(w *world) {
+			w.check(errOf(w.Node(0).Runtime().Admin().RefreshActors(w.ctx, &adminv1.RefreshActorsRequest{Kind: seamsv1cajun.CellKind})))
+		}},
+	} {
+		run(t, name, 1, func(w *world) {
+			w.do("a", note("exists"))
+			w.check(errors.Join(w.cell("a").Await(w.ctx, w.script(call("woken", add(1)))), w.cell("a").Flow(w.ctx, w.script(call("woken", add(1))))))
+			time.Sleep(10 * time.Minute) // the processes sleep, and their actor leaves memory
+			w.onActivate["a"] = c.hook
+			c.store(w)
+			time.Sleep(time.Minute)
+			w.want("woken", 2, "")
+		})
+	}
+}
+
+func TestWaitWithoutStateIsLogged(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.check(seamsv1cajun.NewDeskPid(w.Node(0), "d").Flow(w.ctx, w.script(nil)))
+		time.Sleep(time.Second)
+		w.wantWarning("waits on an actor without a state")
+	})
+}
+
+// TestWaitEndedByActivationHasOneResult lets a process find the change itself, at the end of its wait. A later run must get the same result.
+func TestWaitEndedByActivationHasOneResult(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		var results []bool
+		began := time.Now()
+		w.process = func(p *cajun.Process[*cell]) error {
+			_, ok := cajun.Wait(p, "one", time.Hour, func(c *cell) (bool, bool) { return true, c.state.Value == 1 })
+			if ok || time.Since(began) >= time.Hour {
+				w.mu.Lock()
+				results = append(results, ok)
+				w.mu.Unlock()
+			}
+			p.Sleep("rest", time.Hour)
+			return nil
+		}
+		w.do("a", note("exists"))
+		w.check(w.cell("a").Flow(w.ctx, w.script(nil)))
+		time.Sleep(10 * time.Minute)
+		w.onActivate["a"] = once()
+		time.Sleep(3 * time.Hour)
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		if len(results) < 2 || len(slices.Compact(slices.Clone(results))) != 1 {
+			w.t.Errorf("the runs of the process have got %v", results)
+		}
+	})
+}

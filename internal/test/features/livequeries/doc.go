@@ -1,0 +1,2 @@
+// Package livequeries tests watches, in clusters with fake time. It contains only tests.
+package livequeries

@@ -1,0 +1,259 @@
+// Package memory checks nodes near their memory limits: the rules in fake time, and child processes with real limits. It
+// contains only tests.
+package memory
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/runtime/engine"
+)
+
+const mib = 1 << 20
+
+type (
+	number = wrapperspb.Int64Value
+	text   = wrapperspb.StringValue
+)
+
+// heap is the memory of a process in fake time. It has a limit of 100 MiB, and collects its garbage at twice the live heap.
+type heap struct {
+	mu      sync.Mutex
+	reading memory.Reading
+	// live is the size of the data that the program can reach, and peak its maximum. forced counts the calls of Collect.
+	live, peak int64
+	forced     int
+}
+
+func (h *heap) Read() memory.Reading {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.reading
+}
+
+func (h *heap) Collect(bool) {
+	h.change(func() { h.forced++; h.collect() })
+}
+
+func (h *heap) collect() {
+	h.reading.Cycles++
+	h.reading.Live = h.live
+	h.reading.Heap = h.live
+}
+
+func (h *heap) change(f func()) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	f()
+}
+
+// allocate adds live data. A negative size makes garbage of them.
+func (h *heap) allocate(size int64) {
+	h.change(func() {
+		h.live, h.reading.Allocated = h.live+size, h.reading.Allocated+max(0, size)
+		h.peak, h.reading.Heap = max(h.peak, h.live), h.reading.Heap+max(0, size)
+		if r := h.reading; r.Heap > 2*r.Live || (r.GoLimit > 0 && r.Heap > r.GoLimit) {
+			h.collect()
+		}
+	})
+}
+
+// kind is a kind of cells with its methods.
+type kind struct {
+	*cajun.Kind
+	// add adds 1, and returns the sum. Its request is a script: see cell.add. join does the same in a transaction.
+	add, join     *cajun.Method[*text, *number]
+	note, process *cajun.OneWay[*text]
+	watch         *cajun.Stream[*text, *number]
+}
+
+func newKind(name string) *kind {
+	k := &cajun.Kind{Name: name, Shards: 4, IdleTimeout: 24 * time.Hour}
+	once := cajun.MethodOptions{Delivery: cajun.ExactlyOnce, Retry: guarantee.RetryPolicy{MaxAttempts: 1}}
+	return &kind{k, cajun.NewMethod[*text, *number](k, "Add", cajun.MethodOptions{}),
+		cajun.NewMethod[*text, *number](k, "Join", cajun.MethodOptions{Delivery: cajun.ExactlyOnce}), cajun.NewOneWay[*text](k, "Note", once),
+		cajun.NewOneWay[*text](k, "Process", once), cajun.NewStream[*text, *number](k, "Watch", cajun.MethodOptions{})}
+}
+
+// world is a node with two kinds with a state, and one without.
+type world struct {
+	*heap
+	t                       *testing.T
+	cluster                 *cajuntest.Cluster
+	node                    *cajun.Node
+	stored, other, unstored *kind
+	// size is the size of new cells, and leaving how long their OnPassivate takes.
+	size    int64
+	leaving time.Duration
+	// left lists the keys of the cells that have left memory, and spawnError keeps new ones from being created. The heap's lock guards both.
+	left       []string
+	spawnError error
+}
+
+// inWorld runs a test in fake time, with a heap under GOMEMLIMIT.
+func inWorld(t *testing.T, test func(*testing.T, *world), opts ...cajun.Option) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		w := &world{heap: &heap{reading: memory.Reading{GoLimit: 100 * mib, Percent: 100}}, t: t, size: mib,
+			stored: newKind("test.v1.Stored"), other: newKind("test.v1.Other"), unstored: newKind("test.v1.Unstored")}
+		w.cluster = cajuntest.Start(t, 1, w.hosts(), cajun.WithLeaseTTL(time.Hour), cajun.Options(opts...))
+		w.node = w.cluster.Node(0)
+		test(t, w)
+	})
+}
+
+// hosts returns the options of a node of the world.
+func (w *world) hosts() cajun.Option {
+	spawn := func(self *cajun.Self, sum *number) (_ *cell, err error) {
+		w.change(func() { err = w.spawnError })
+		if err != nil {
+			return nil, err
+		}
+		w.allocate(w.size)
+		return &cell{w, self, sum, w.size}, nil
+	}
+	handlers := func(k *kind) []cajun.Handler[*cell] {
+		return []cajun.Handler[*cell]{cajun.Handle(k.add, (*cell).add), cajun.HandleOneWay(k.note, (*cell).note),
+			cajun.Handle(k.join, (*cell).add), cajun.HandleStream(k.watch, (*cell).watch)}
+	}
+	return cajun.Options(cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		c.Gauge = w.heap
+		c.Rehearsal = nil
+		return nil
+	}),
+		cajun.HostWithState(w.stored.Kind, spawn, append(handlers(w.stored), cajun.HandleProcess(w.stored.process, addLater))...),
+		cajun.HostWithState(w.other.Kind, spawn, append(handlers(w.other), cajun.HandleProcess(w.other.process, addLater))...),
+		cajun.Host(w.unstored.Kind, func(self *cajun.Self) (*cell, error) { return spawn(self, new(number)) }, handlers(w.unstored)...))
+}
+
+// cell is an actor that takes a part of the heap.
+type cell struct {
+	w    *world
+	self *cajun.Self
+	sum  *number
+	size int64
+}
+
+func (c *cell) OnPassivate(context.Context) error {
+	<-time.After(c.w.leaving)
+	c.w.allocate(-c.size)
+	c.w.change(func() { c.w.left = append(c.w.left, c.self.Key()) })
+	return nil
+}
+
+// add runs a script: "grow", "litter", "wait DURATION", "call KEY", or "send KEY SCRIPT".
+func (c *cell) add(ctx context.Context, script *text) (_ *number, err error) {
+	c.sum.Value++
+	verb, rest, _ := strings.Cut(script.GetValue(), " ")
+	key, next, _ := strings.Cut(rest, " ")
+	switch k := c.w.stored; verb {
+	case "grow":
+		c.size += mib
+		c.w.allocate(mib)
+	case "litter":
+		c.w.change(func() { c.w.reading.Allocated += mib })
+	case "wait":
+		d, _ := time.ParseDuration(key)
+		<-time.After(d)
+	case "call":
+		_, err = k.add.Call(ctx, cajun.NewPid(c.self, k.Kind, key), wrapperspb.String(next))
+	case "send":
+		err = k.note.Send(ctx, cajun.NewPid(c.self, k.Kind, key), wrapperspb.String(next))
+	}
+	return c.sum, err
+}
+
+func (c *cell) note(ctx context.Context, script *text) error {
+	_, err := c.add(ctx, script)
+	return err
+}
+
+func (c *cell) watch(ctx context.Context, _ *text) (iter.Seq2[*number, error], error) {
+	return func(func(*number, error) bool) { <-ctx.Done() }, nil
+}
+
+// addLater is a process that runs a script after ten seconds.
+func addLater(p *cajun.Process[*cell], script *text) error {
+	p.Sleep("sleep", 10*time.Second)
+	return p.Turn("add", func(ctx context.Context, c *cell) error { return c.note(ctx, script) })
+}
+
+func (w *world) pid(k *kind, key any) cajun.Pid { return cajun.NewPid(w.node, k.Kind, fmt.Sprint(key)) }
+
+func (w *world) try(ctx context.Context, k *kind, key any, script string) (int64, error) {
+	sum, err := k.add.Call(ctx, w.pid(k, key), wrapperspb.String(script))
+	return sum.GetValue(), err
+}
+
+// add calls a cell, and checks its new sum.
+func (w *world) add(k *kind, key any, script string, want int64) {
+	w.t.Helper()
+	if sum, err := w.try(w.t.Context(), k, key, script); err != nil || sum != want {
+		w.t.Errorf("the cell %v of %s has the sum %d and the error %v, want %d", key, k.Name, sum, err, want)
+	}
+}
+
+// fill opens streams of new cells until the node refuses one. It returns the refusal, and a function that ends the streams.
+func (w *world) fill() (leave func(), refusal error) {
+	w.t.Helper()
+	ctx, leave := context.WithCancel(w.t.Context())
+	w.t.Cleanup(leave)
+	for i := range 200 {
+		if _, err := w.other.watch.Open(ctx, w.pid(w.other, fmt.Sprint("held", i)), new(text)); errors.Is(err, cajun.ErrMemoryFull) {
+			return leave, err
+		} else if err != nil {
+			w.t.Fatal(err)
+		}
+	}
+	w.t.Fatal("the node has taken twice its limit")
+	return nil, nil
+}
+
+// gone returns the keys of the cells that have left memory so far.
+func (w *world) gone() (keys []string) {
+	w.change(func() { keys = slices.Clone(w.left) })
+	return keys
+}
+
+// wantPeak checks the largest live heap so far.
+func (w *world) wantPeak(most int64) {
+	w.t.Helper()
+	w.change(func() {
+		if w.peak > most {
+			w.t.Errorf("the live heap had %d MiB, want at most %d", w.peak/mib, most/mib)
+		}
+	})
+}
+
+// metric returns the sum of the series of a metric.
+func (w *world) metric(name string) (sum float64) {
+	w.t.Helper()
+	var all strings.Builder
+	if err := w.node.WriteMetrics(&all); err != nil {
+		w.t.Fatal(err)
+	}
+	for line := range strings.Lines(all.String()) {
+		if fields := strings.Fields(line); strings.HasPrefix(line, name) {
+			value, _ := strconv.ParseFloat(fields[len(fields)-1], 64)
+			sum += value
+		}
+	}
+	return sum
+}
+
+func during(d time.Duration) { <-time.After(d) }

@@ -1,0 +1,206 @@
+package options
+
+import (
+	"bytes"
+	"context"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"google.golang.org/protobuf/types/known/emptypb"
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/gen/defaults/v1/defaultsv1cajun"
+)
+
+// warnings is the log of nodes from the level Warn on.
+type warnings struct {
+	mu   sync.Mutex
+	text bytes.Buffer
+}
+
+func (w *warnings) Write(line []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.text.Write(line)
+}
+
+func (w *warnings) option() cajun.Option {
+	return cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn})))
+}
+
+// want checks the number of lines that contain all the texts.
+func (w *warnings) want(t *testing.T, count int, texts ...string) {
+	t.Helper()
+	synctest.Wait()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+
+	found := 0
+	for line := range strings.Lines(w.text.String()) {
+		if !slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(line, text) }) {
+			found++
+		}
+	}
+	if found != count {
+		t.Errorf("%d warnings have %q, want %d:\n%s", found, texts, count, &w.text)
+	}
+}
+
+// till is what the generator makes of a kind with a state, whose service declares a level or none.
+type till struct {
+	kind      *cajun.Kind
+	add, read *cajun.Method[*number, *number]
+	tell      *cajun.OneWay[*number]
+}
+
+func newTill(level guarantee.Level) *till {
+	kind := &cajun.Kind{Name: "test.Till", Shards: 8, Delivery: level}
+	return &till{
+		kind: kind,
+		add:  cajun.NewMethod[*number, *number](kind, "Add", cajun.MethodOptions{}),
+		read: cajun.NewMethod[*number, *number](kind, "Read", cajun.MethodOptions{NoSideEffects: true}),
+		tell: cajun.NewOneWay[*number](kind, "Tell", cajun.MethodOptions{}),
+	}
+}
+
+func (k *till) host() cajun.Option {
+	type actor struct{ state *number }
+	reply := func(a *actor, _ context.Context, _ *number) (*number, error) { return a.state, nil }
+	return cajun.HostWithState(k.kind, func(_ *cajun.Self, state *number) (*actor, error) { return &actor{state}, nil },
+		cajun.Handle(k.add, reply), cajun.Handle(k.read, reply),
+		cajun.HandleOneWay(k.tell, func(*actor, context.Context, *number) error { return nil }))
+}
+
+// call calls a method of two actors, so that a warning has the chance to repeat.
+func (k *till) call(ctx context.Context, from cajun.Caller, method string) (err error) {
+	for _, key := range []string{"a", "b"} {
+		pid := cajun.NewPid(from, k.kind, key)
+		request := wrapperspb.Int64(1)
+		switch method {
+		case "Add":
+			_, err = k.add.Call(ctx, pid, request)
+		case "Read":
+			_, err = k.read.Call(ctx, pid, request)
+		case "Tell":
+			err = k.tell.Send(ctx, pid, request)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func TestWarnsOfCallOutsideOfTransaction(t *testing.T) {
+	risks := map[string]string{"Add": "changes stay", "Read": "can be outdated", "Tell": "not stored"}
+	tests := map[string]struct {
+		declared, ofNode, ofCall guarantee.Level
+		warnings                 int
+	}{
+		"undeclared":           {warnings: 1},
+		"declared":             {declared: cajun.AtMostOnce},
+		"declared by the node": {ofNode: cajun.AtMostOnce},
+		"raised by the node":   {ofNode: cajun.ExactlyOnce},
+		"raised by the caller": {ofCall: cajun.AtLeastOnce},
+	}
+	for name, test := range tests {
+		for method, risk := range risks {
+			t.Run(name+"/"+method, func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) {
+					k := newTill(test.declared)
+					log := new(warnings)
+					ws := &wallets{run: func(ctx context.Context, w *wallet) error {
+						return k.call(cajun.WithLevel(ctx, test.ofCall), w.self, method)
+					}}
+					node := cajuntest.Start(t, 1, k.host(), ws.host(), cajun.WithDelivery(test.ofNode), log.option()).Node(0)
+
+					if _, err := defaultsv1cajun.NewWalletPid(node, "w").Run(t.Context(), new(emptypb.Empty)); err != nil {
+						t.Fatal(err)
+					}
+					log.want(t, test.warnings, "guarantee")
+					log.want(t, test.warnings, "method=test.Till/"+method, "caller=defaults.v1.Wallet/Run", risk, "durable_actor")
+				})
+			})
+		}
+	}
+}
+
+func TestWarnsOfCallOutsideOfAtomically(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		k := newTill(guarantee.Unspecified)
+		log := new(warnings)
+		client := cajuntest.Start(t, 1, k.host(), log.option()).Client()
+
+		// Without a transaction, the caller of a failed call gets an error, and so expects no more than it gets.
+		if err := k.call(t.Context(), client, "Add"); err != nil {
+			t.Fatal(err)
+		}
+		log.want(t, 0, "guarantee")
+
+		err := cajun.Atomically(t.Context(), client, func(ctx context.Context) error { return k.call(ctx, client, "Add") })
+		if err != nil {
+			t.Fatal(err)
+		}
+		log.want(t, 1, "method=test.Till/Add", "caller=Atomically")
+	})
+}
+
+func TestWarnsOfMessageThatIsNotStored(t *testing.T) {
+	for declared, want := range map[guarantee.Level]int{guarantee.Unspecified: 1, cajun.AtMostOnce: 0} {
+		bubble.Test(t, func(t *testing.T) {
+			k := newTill(declared)
+			log := new(warnings)
+			c := cajuntest.Start(t, 1, k.host(), log.option())
+
+			if err := k.call(t.Context(), c.Client(), "Tell"); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(time.Second) // for messages
+			log.want(t, want, "method=test.Till/Tell", "not stored")
+		})
+	}
+}
+
+// TestWarnsOfCallerWithLowerGuarantee has a caller that lacks the host's WithDelivery, or that has older generated code.
+func TestWarnsOfCallerWithLowerGuarantee(t *testing.T) {
+	tests := map[string]struct {
+		ofHost, ofHostsNode, ofCaller guarantee.Level
+		warnings                      int
+	}{
+		"default of the host's node": {ofHostsNode: cajun.ExactlyOnce, warnings: 1},
+		"caller without a level":     {ofHost: cajun.ExactlyOnce, warnings: 1},
+		"caller with a lower level":  {ofHost: cajun.ExactlyOnce, ofCaller: cajun.AtLeastOnce, warnings: 1},
+		"caller with the same level": {ofHost: cajun.ExactlyOnce, ofCaller: cajun.ExactlyOnce},
+		"caller with a higher level": {ofHost: cajun.AtMostOnce, ofCaller: cajun.ExactlyOnce},
+	}
+	for name, test := range tests {
+		for _, method := range []string{"Add", "Tell"} {
+			t.Run(name+"/"+method, func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) {
+					log := new(warnings)
+					older := newTill(test.ofCaller)
+					ws := &wallets{run: func(ctx context.Context, w *wallet) error { return older.call(ctx, w.self, method) }}
+					c := cajuntest.Start(t, 1)
+					c.Add(ws.host())
+					c.Add(newTill(test.ofHost).host(), cajun.WithDelivery(test.ofHostsNode), log.option())
+
+					if _, err := defaultsv1cajun.NewWalletPid(c.Node(0), "w").Run(t.Context(), new(emptypb.Empty)); err != nil {
+						t.Fatal(err)
+					}
+					time.Sleep(time.Second) // for messages
+					log.want(t, test.warnings, "guarantee")
+					log.want(t, test.warnings, "lower delivery guarantee", "method=test.Till/"+method, "expected=EXACTLY_ONCE")
+				})
+			})
+		}
+	}
+}

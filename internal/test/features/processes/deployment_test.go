@@ -1,0 +1,118 @@
+package processes
+
+import (
+	"context"
+	"fmt"
+	"hash/fnv"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/stateschema"
+)
+
+// TestStoredValuesOfAnotherType has a release that would read the numbers of requests and replies as zero. No start refuses it,
+// because the store does not know the earlier declarations, as after an update from v0.4.0.
+func TestStoredValuesOfAnotherType(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
+		fulfil2 := cajun.NewOneWay[*wrapperspb.DoubleValue](kind, "Fulfil", cajun.MethodOptions{})
+		approve2 := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.DoubleValue](kind, "Approve", cajun.MethodOptions{})
+		store := memstate.New()
+		c := cajuntest.Start(t, 0, cajun.WithState(store))
+		s := newServices()
+		stop := func(node int) {
+			c.Kill(node)
+			if _, err := stateschema.Forget(t.Context(), store, kind.Name); err != nil {
+				t.Fatal(err)
+			}
+		}
+		first := host(func(p *process, r *wrapperspb.Int64Value) error {
+			p.Sleep("night", day)
+			return s.note(p, fmt.Sprint(r.GetValue()))
+		})
+		node := c.Add(first)
+		pid := cajun.NewPid(c.Client(), orders, "17")
+		keyed := cajun.WithIdempotencyKey(t.Context(), "k")
+		begin(t, pid, 1200)
+		if _, err := approve.Call(keyed, pid, wrapperspb.Bool(true)); err != nil {
+			t.Fatal(err)
+		}
+		sleeps(t, c, pid)
+		stop(node)
+		node = c.Add(cajun.HostWithState(kind, newOrder,
+			cajun.HandleProcess(fulfil2, func(p *process, r *wrapperspb.DoubleValue) error {
+				p.Sleep("night", day)
+				return s.note(p, fmt.Sprint(r.GetValue()))
+			}),
+			cajun.Handle(approve2, func(*order, context.Context, *wrapperspb.BoolValue) (*wrapperspb.DoubleValue, error) {
+				return wrapperspb.Double(1), nil
+			})))
+		const misfit = "the stored value has another type"
+		if reply, err := approve2.Call(keyed, cajun.NewPid(c.Client(), kind, "17"), wrapperspb.Bool(true)); err == nil {
+			t.Errorf("the stored reply is read as %v", reply)
+		}
+		if err := fulfil.Send(t.Context(), cajun.NewPid(c.Client(), orders, "18"), wrapperspb.Int64(5)); !strings.Contains(fmt.Sprint(err), misfit) {
+			t.Errorf("the message of an older program has the error %v", err)
+		}
+		c.Advance(day + time.Second)
+		if !strings.Contains(failure(t, c, pid), misfit) {
+			t.Errorf("the reason is %q", failure(t, c, pid))
+		}
+		stop(node)
+		c.Add(first)
+		until(t, "the step after the rollback", func() bool { return s.count("1200") == 1 })
+		if s.count("0") > 0 {
+			t.Error("the process has run with zero")
+		}
+	})
+}
+
+// sources keeps the field site of the latest stored step.
+type sources struct {
+	*memstate.Store
+	latest atomic.Uint32
+}
+
+func (*sources) AllowsRows() bool { return true }
+
+func (s *sources) Commit(ctx context.Context, commits []state.Commit) error {
+	for _, c := range commits {
+		for _, row := range c.Put {
+			if task := new(statev1.StoredTask); strings.HasPrefix(row.Name, "s/") && proto.Unmarshal(row.Value, task) == nil {
+				s.latest.Store(task.GetStep().GetSite())
+			}
+		}
+	}
+	return s.Store.Commit(ctx, commits)
+}
+
+func sleepInSecondLine(p *process, _ *wrapperspb.Int64Value) error {
+	p.Sleep("night", day)
+	return nil
+}
+
+// TestStepHasNoAddress checks what a stored step knows of its place in the code, because another build has to find the same.
+func TestStepHasNoAddress(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		store := &sources{Store: memstate.New()}
+		t.Cleanup(func() { store.Close() })
+		c, pid := start(t, sleepInSecondLine, cajun.WithState(store))
+		sleeps(t, c, pid)
+		want := fnv.New32a()
+		fmt.Fprintln(want, "github.com/cajun-go/cajun/internal/test/features/processes.sleepInSecondLine", 1)
+		if got := store.latest.Load(); got != want.Sum32() {
+			t.Errorf("the hash is %d, want %d", got, want.Sum32())
+		}
+	})
+}

@@ -1,0 +1,132 @@
+package processes
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
+	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/link/memlink"
+	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// deletable is an order that DecideRefund deletes.
+type deletable struct {
+	shopv1cajun.UnimplementedOrder
+	self *cajun.Self
+}
+
+func (d *deletable) DecideRefund(ctx context.Context, _ *shopv1.DecideRefundRequest) (*shopv1.DecideRefundResponse, error) {
+	return new(shopv1.DecideRefundResponse), d.self.Delete(ctx)
+}
+
+// orderCode is the process of an order.
+type orderCode func(p *cajun.Process[*deletable]) error
+
+func (f orderCode) Fulfil(p *cajun.Process[*deletable], _ *shopv1.FulfilRequest) error { return f(p) }
+
+// runOrder starts the process of an order, lets a minute pass, and calls after.
+func runOrder(t *testing.T, ends *endings, f orderCode, after func(shopv1cajun.OrderPid)) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		meta := memmeta.New()
+		records := memstate.New()
+		defer records.Close()
+		defer meta.Close()
+		ends.Store = records
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(ends), cajun.WithTransport(memlink.NewNetwork().Transport()),
+			shopv1cajun.HostOrder(func(self *cajun.Self, _ *shopv1.OrderState) (*deletable, error) { return &deletable{self: self}, nil }, f))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer node.Close()
+		pid := shopv1cajun.NewOrderPid(node, "1")
+		if err := pid.Fulfil(t.Context(), new(shopv1.FulfilRequest)); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Minute)
+		synctest.Wait()
+		after(pid)
+	})
+}
+
+// TestDeletionEndsStep checks that the context of a running step ends when the actor is deleted.
+func TestDeletionEndsStep(t *testing.T) {
+	ended := false
+	runOrder(t, new(endings), func(p *cajun.Process[*deletable]) error {
+		return p.Step("call", func(ctx context.Context, _ string) error {
+			<-ctx.Done()
+			ended = true
+			return ctx.Err()
+		})
+	}, func(pid shopv1cajun.OrderPid) {
+		if _, err := pid.DecideRefund(context.Background(), new(shopv1.DecideRefundRequest)); err != nil {
+			t.Error(err)
+		}
+		time.Sleep(time.Second)
+		synctest.Wait()
+		if !ended {
+			t.Error("a step goes on although its actor is deleted")
+		}
+	})
+}
+
+// TestNoStepAfterDeletion checks that no step follows the turn that deletes the actor.
+func TestNoStepAfterDeletion(t *testing.T) {
+	deleted := false
+	runOrder(t, new(endings), func(p *cajun.Process[*deletable]) error {
+		if err := p.Turn("delete", func(ctx context.Context, d *deletable) error {
+			deleted = true
+			return d.self.Delete(ctx)
+		}); err != nil {
+			return err
+		}
+		return p.Step("call", func(context.Context, string) error {
+			t.Error("a step has begun after the deletion of its actor")
+			return nil
+		})
+	}, func(shopv1cajun.OrderPid) {
+		if !deleted {
+			t.Error("the process has not run")
+		}
+	})
+}
+
+// endings notes the steps that a commit stores beside the removal of all steps.
+type endings struct {
+	state.Store
+	left []string
+	seen bool
+}
+
+func (e *endings) Commit(ctx context.Context, commits []state.Commit) error {
+	for _, c := range commits {
+		for _, row := range c.Put {
+			if len(c.DeletePrefixes) > 0 && strings.HasPrefix(row.Name, "s/") {
+				e.left = append(e.left, row.Name)
+			}
+		}
+		e.seen = e.seen || len(c.DeletePrefixes) > 0
+	}
+	return e.Store.Commit(ctx, commits)
+}
+
+// TestSleepAtTheEnd checks that nothing remains of a process whose last step is a sleep.
+func TestSleepAtTheEnd(t *testing.T) {
+	store := new(endings)
+	runOrder(t, store, func(p *cajun.Process[*deletable]) error {
+		p.Sleep("night", time.Millisecond)
+		return nil
+	}, func(shopv1cajun.OrderPid) {
+		if !store.seen || len(store.left) > 0 {
+			t.Errorf("the end of the process was stored: %v, and it leaves the steps %q", store.seen, store.left)
+		}
+	})
+}

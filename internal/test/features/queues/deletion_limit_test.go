@@ -1,0 +1,90 @@
+package queues_test
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/test/features/queues"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// inflated returns the name of each row beside a record 5,000 times, if it has a prefix.
+type inflated struct {
+	*memstate.Store
+	prefix journal.TaskSort
+	reads  atomic.Int32
+}
+
+func (*inflated) AllowsRows(state.Store) bool { return true }
+
+func (s *inflated) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	page, err := s.Store.Rows(ctx, q)
+	if q.KeysOnly && q.Collection == state.RecordRows && q.Spans[0].From == string(s.prefix) {
+		s.reads.Add(1)
+		page.Rows = slices.Repeat(page.Rows, 5000)
+	}
+	return page, err
+}
+
+// wantNoDeletion checks that neither a handler nor an operator deletes the worker.
+func (w world) wantNoDeletion() {
+	w.t.Helper()
+	_, ofOperator := w.Node(0).Runtime().Admin().DeleteActor(w.t.Context(), &adminv1.DeleteActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"})
+	for _, err := range []error{ofOperator, w.handle("w", deleteWorker)} {
+		if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "can remove only 500000") {
+			w.t.Fatalf("the deletion has the error %v", err)
+		}
+	}
+}
+
+func deleteWorker(ctx context.Context, a *queues.Worker) error { return a.Delete(ctx) }
+
+// TestDeletionOfManyEndedProcesses is refused, also on the next owner, until their records have left.
+func TestDeletionOfManyEndedProcesses(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
+	store := &inflated{Store: memstate.New(), prefix: journal.EndedProcess}
+	inWorld(t, func(w world) {
+		w.send(w.worker.Wide, 1)
+		w.Advance(time.Second)
+		w.check(w.handle("w", deleteWorker))
+		if store.reads.Load() != 0 {
+			w.t.Error("the deletion of a small actor has read the store")
+		}
+		w.send(w.worker.Wide, span(1, journal.FirstRows)...)
+		w.Advance(time.Second)
+		w.wantNoDeletion()
+		w.crash()
+		w.wantNoDeletion()
+		w.wantDoneInAnyOrder(span(1, journal.FirstRows)...)
+		w.Advance(time.Hour)
+		w.check(w.handle("w", deleteWorker))
+		w.wantDone()
+	}, cajun.WithState(store), cajun.WithProcessHistory(10*time.Minute))
+}
+
+// TestDeletionOfManyDeadProcesses counts the steps of the dead letters in the archive.
+func TestDeletionOfManyDeadProcesses(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
+	inWorld(t, func(w world) {
+		w.failing(cajun.Final(errAway), span(1, 128)...)
+		w.send(w.worker.Wide, span(1, 128)...)
+		w.Advance(time.Second)
+		w.wantNoDeletion()
+		for _, letter := range w.deadLetters() {
+			w.check(w.client.Discard(w.t.Context(), letter))
+		}
+		w.check(w.handle("w", deleteWorker))
+	}, cajun.WithState(&inflated{Store: memstate.New(), prefix: journal.Step}))
+}

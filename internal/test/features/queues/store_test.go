@@ -1,0 +1,207 @@
+package queues_test
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/test/features/queues"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
+	"github.com/cajun-go/cajun/metadata/memmeta"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/etcdstate"
+	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/pgstate"
+	"github.com/cajun-go/cajun/state/spread"
+)
+
+func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
+
+// watchedStore notes what is stored, and lets a test change what is read.
+type watchedStore struct {
+	*memstate.Store
+	mu sync.Mutex
+	// actors has the actors with a queue, and backlogs the IDs of their collections.
+	actors   map[state.Actor]bool
+	backlogs map[uint64]bool
+	damage   func([]state.Row) []state.Row
+}
+
+func newWatchedStore() *watchedStore {
+	return &watchedStore{Store: memstate.New(), actors: make(map[state.Actor]bool), backlogs: make(map[uint64]bool)}
+}
+
+func (s *watchedStore) AllowsRows(state.Store) bool { return true }
+
+func (s *watchedStore) Commit(ctx context.Context, commits []state.Commit) error {
+	s.mu.Lock()
+	for _, c := range commits {
+		for _, change := range c.Collections {
+			if c.Actor.Shard.Kind != collection.GuardKind {
+				s.actors[c.Actor], s.backlogs[change.Collection] = true, true
+			}
+		}
+	}
+	s.mu.Unlock()
+	return s.Store.Commit(ctx, commits)
+}
+
+func (s *watchedStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+	page, err := s.Store.Rows(ctx, q)
+	if s.damage != nil && (collection.Header{ID: q.Collection}).IsBacklog() {
+		page.Rows = s.damage(slices.Clone(page.Rows))
+	}
+	return page, err
+}
+
+// names returns the names of the stored rows of the actors with a backlog. Those in a collection begin with its ID.
+func (s *watchedStore) names(t *testing.T) (names []string) {
+	t.Helper()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for a := range s.actors {
+		for _, id := range append(slices.Sorted(maps.Keys(s.backlogs)), state.RecordRows) {
+			page, err := s.Store.Rows(t.Context(), state.RowQuery{Actor: a, Collection: id, Spans: []state.Span{state.AllKeys()}, Limit: 1000})
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, row := range page.Rows {
+				if id != state.RecordRows {
+					row.Name = fmt.Sprintf("%x:%s", id, row.Name)
+				}
+				names = append(names, row.Name)
+			}
+		}
+	}
+	return names
+}
+
+// The names of rows and collections are a format. Other ones would lose the queues in the stores of users.
+func TestStoredNames(t *testing.T) {
+	for method, want := range map[string]uint32{"Deliver": 0x4955b9ae, "A": 0x440bf6cc} {
+		if got := collection.BacklogOf(method); got != want {
+			t.Errorf("the backlog of %s has the number %#x, want %#x", method, got, want)
+		}
+	}
+	store := newWatchedStore()
+	atSite(t, func(s *site) {
+		s.deploy(queued(cajun.QueueOptions{}))
+		s.pause(s.method(0))
+		s.send(s.method(0), span(1, 67)...)
+		s.want(0)
+		names := store.names(s.t)
+		for _, want := range []string{"q/A", "r/\x44\x0b\xf6\xcc\x00\x00\x00\x00", "440bf6cc00000000:\x00\x00\x00\x00\x00\x00\x00\x01",
+			"440bf6cc00000000:\x00\x00\x00\x00\x00\x00\x00\x02"} {
+			if !slices.Contains(names, want) {
+				s.t.Errorf("the store lacks %q, and has %q", want, names)
+			}
+		}
+		if front := slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, "w/") || len(name) != 10 }); len(front) != 65 {
+			s.t.Errorf("the front has the rows %q", front)
+		}
+	}, cajun.WithState(store))
+}
+
+func TestStoreWithoutCollectionsIsRefused(t *testing.T) {
+	meta := memmeta.New()
+	defer meta.Close()
+	node, err := cajun.Start(t.Context(), new(queues.Program).Host(), cajun.WithMetadata(meta), cajun.WithState(struct{ state.Store }{memstate.New()}))
+	if err == nil {
+		node.Close()
+	}
+	if err == nil || !strings.Contains(err.Error(), "has queues, which are collections") {
+		t.Fatalf("Start returns %v", err)
+	}
+}
+
+// TestRealStores works off backlogs of small and of large elements in each store, with a kill in the middle.
+func TestRealStores(t *testing.T) {
+	thorough.Only(t, "it starts PostgreSQL and etcd")
+	postgres := func(t *testing.T) state.Store {
+		store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return store
+	}
+	for name, open := range map[string]func(*testing.T) state.Store{
+		"postgres": postgres,
+		"spread":   func(t *testing.T) state.Store { return spread.New(postgres(t), postgres(t)) },
+		"etcd": func(t *testing.T) state.Store {
+			server, err := embedetcd.Start(t.Context(), t.TempDir(), embedetcd.WithLogger(slog.New(slog.DiscardHandler)))
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { server.Close() })
+			client, err := clientv3.New(server.Config())
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { client.Close() })
+			store, err := etcdstate.New(client, "/queues/")
+			if err != nil {
+				t.Fatal(err)
+			}
+			return store
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			store := open(t)
+			p := new(queues.Program)
+			t.Cleanup(func() { store.Close() })
+			c := cajuntest.Start(t, 2, p.Host(), cajun.WithState(store))
+			workOffWithKill(world{t, c, p, c.Client(), queuesv1cajun.NewWorkerPid(c.Client(), "w")})
+		})
+	}
+}
+
+func workOffWithKill(w world) {
+	w.pause(w.worker.Strict)
+	w.fill(strict, 5001, 5600)
+	w.check(cajun.QueueOf(w.worker.Strict).Clear(w.t.Context()))
+	w.fill(strict, 1, 1500)
+	for _, n := range span(1501, 1520) {
+		w.check(w.worker.Strict(w.t.Context(), &queuesv1.Job{Number: n, Padding: make([]byte, 110<<10)}))
+	}
+	middle := make(chan struct{})
+	killed := make(chan struct{})
+	reach := sync.OnceFunc(func() { close(middle) })
+	w.Change(func(c *queues.Code) {
+		c.Job = func(ctx context.Context, r queues.Run) error {
+			if r.Number == 700 {
+				reach()
+				select {
+				case <-killed:
+				case <-ctx.Done():
+				}
+			}
+			return nil
+		}
+	})
+	w.resume(w.worker.Strict)
+	<-middle
+	w.crash()
+	close(killed)
+	w.Advance(time.Second)
+	w.wantDone(span(1, 1520)...)
+	w.fill(parallel, 1521, 1700)
+	w.Advance(0)
+	w.wantDoneInAnyOrder(span(1, 1700)...)
+}

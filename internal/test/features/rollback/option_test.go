@@ -1,0 +1,130 @@
+package rollback
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protodesc"
+	"google.golang.org/protobuf/types/descriptorpb"
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+)
+
+const search, renew, keep = cajunv1.Undo_UNDO_UNSPECIFIED, cajunv1.Undo_UNDO_RENEW, cajunv1.Undo_UNDO_KEEP
+
+// declaring returns a kind whose proto file has the option undo.
+func declaring(t testing.TB, undo cajunv1.Undo) *cajun.Kind {
+	options := new(descriptorpb.ServiceOptions)
+	proto.SetExtension(options, cajunv1.E_Actor, &cajunv1.Actor{Undo: undo})
+	file, err := protodesc.NewFile(&descriptorpb.FileDescriptorProto{Name: new("tally.proto"), Package: new("test"),
+		Service: []*descriptorpb.ServiceDescriptorProto{{Name: new("Tally"), Options: options}}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &cajun.Kind{Schema: &file}
+}
+
+// TestRenewNeedsNoSearch keeps a map of the state where no search can find it.
+func TestRenewNeedsNoSearch(t *testing.T) {
+	for name, undo := range undos() {
+		t.Run(name, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				var hidden tally
+				s := openKind(t, declaring(t, renew), 2, func(a *tally) {
+					if a.self.Key() == "a" {
+						hidden.field = a.state.Fields
+					}
+				})
+				stream := s.subscribe("a", "topic")
+				undo(t.Context(), s)
+				s.block = func(context.Context) { hidden.add("after") }
+				s.expect("a", "block publish:later", "map[after:1]")
+				s.expect("a", "runs", "2")
+				for event, err := range stream {
+					if err != nil || event.GetValue() != "later" {
+						t.Errorf("the reader gets %v, %v", event, err)
+					}
+					break
+				}
+			})
+		})
+	}
+}
+
+// mending sets its alias again after an undo.
+type mending struct{ tally }
+
+func (a *mending) OnUndo(context.Context) error { aliasing(&a.tally); return nil }
+
+func TestKeepKeepsAnInstanceWithAliases(t *testing.T) {
+	for name, undo := range undos() {
+		for _, first := range []string{"alias runs", "alias pad:100 runs"} { // a large state is not compared after each read
+			t.Run(name+"/"+first, func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) {
+					s := openKind(t, declaring(t, keep), 2, func(*mending) {}, asInProduction())
+					s.expect("a", first, "1")
+					undo(t.Context(), s)
+					s.expect("a", "after count:after", "1")
+					s.expect("a", "runs", "4")
+				})
+			})
+		}
+	}
+}
+
+// BenchmarkBusyUndo has 32 callers of one actor, a share of whose calls fail after a change. The values of the option take turns, so
+// that other work on the machine slows them alike.
+func BenchmarkBusyUndo(b *testing.B) {
+	const callers, calls = 32, 20
+	for _, entries := range []int{1, 100} {
+		for _, percent := range []int{0, 10, 100} {
+			b.Run(fmt.Sprintf("bytes=%d/undone=%d%%", entries*100, percent), func(b *testing.B) {
+				var shops [3]*shop
+				var took [3]time.Duration
+				for i, undo := range []cajunv1.Undo{search, renew, keep} {
+					shops[i] = openKind(b, declaring(b, undo), 1, plain, asInProduction())
+					shops[i].expect("a", fmt.Sprintf("pad:%d runs", entries), "1")
+				}
+				for b.Loop() {
+					for i, s := range shops {
+						began := time.Now()
+						s.crowd(callers, calls, percent)
+						took[i] += time.Since(began)
+					}
+				}
+				b.ReportMetric(0, "ns/op")
+				for i, name := range []string{"search", "renew", "keep"} {
+					b.ReportMetric(float64(took[i].Microseconds())/float64(b.N*callers*calls), name+"-µs/call")
+				}
+			})
+		}
+	}
+}
+
+// crowd lets several callers make calls of the actor "a", of which a share fails.
+func (s *shop) crowd(callers, calls, percent int) {
+	var all sync.WaitGroup
+	pid := cajun.NewPid(s.Node(0), s.kind, "a")
+	for caller := range callers {
+		all.Go(func() {
+			for i := range calls {
+				words := "x runs"
+				fails := (caller+i)*percent%100 < percent
+				if fails {
+					words = "x fail"
+				}
+				if _, err := s.do.Call(s.t.Context(), pid, wrapperspb.String(words)); fails != (err != nil) {
+					s.t.Errorf("%q returns %v", words, err)
+				}
+			}
+		})
+	}
+	all.Wait()
+}

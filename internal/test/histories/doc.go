@@ -1,3 +1,0 @@
-// Package histories runs random transactions on clusters with faults, and checks their results. It contains only tests.
-// docs/model/scenarios.md describes the checks, and how to run the tests for hours.
-package histories

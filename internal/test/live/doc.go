@@ -1,2 +1,0 @@
-// Package live tests watches, in clusters with fake time. It contains only tests.
-package live

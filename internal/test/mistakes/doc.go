@@ -1,2 +1,0 @@
-// Package mistakes checks that cajuntest.Simulate finds the mistakes of programs, and lets their corrections pass. It contains only tests.
-package mistakes

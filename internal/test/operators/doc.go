@@ -1,2 +1,0 @@
-// Package operators tests the node's side of BulkService: checks, steps, calls, lists, releases and erasures. It contains only tests.
-package operators

@@ -1,0 +1,202 @@
+//go:build unix
+
+package docs
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
+	"github.com/cajun-go/cajun/internal/testserver"
+	"github.com/cajun-go/cajun/metadata/embedetcd"
+)
+
+// maxRequirements bounds the go.mod of the page on PostgreSQL. The page says "about 20".
+const maxRequirements = 23
+
+// trouble matches output that a reader would take for a problem.
+var trouble = regexp.MustCompile(`(?i)\b(warn|warning|error|hint)\b|go\.sum`)
+
+// TestBufPage does what a reader of buf.md does, in the Connect project of testdata, with the real buf. No command may
+// print a warning. After the block with the mark "postgres", the test runs the program on PostgreSQL. The nodes of the blocks with
+// the mark "nodes" run on etcd until the end.
+func TestBufPage(t *testing.T) {
+	thorough.Only(t, "compiling a new program and its tools takes long")
+	f := connectProject(t)
+	page, addresses := withOwnAddresses(t, read(t, "buf.md"))
+	f.Set("CAJUN_ADDR", addresses.Replace("127.0.0.1:9090"))
+	f.Set("CAJUN_TOKEN", "")
+	buy := func(port, count string) string {
+		return f.Run(addresses.Replace(`curl -s --retry 9 --retry-connrefused --json '{"item":"rice","count":` + count +
+			`}' http://127.0.0.1:` + port + "/shop.v1.ShopService/Buy"))
+	}
+
+	var printed string
+	var stops []func()
+	for _, b := range blocks(t, page) {
+		switch {
+		case b.mark == "nodes":
+			stops = append(stops, startNodes(t, f, b.text))
+		case b.language == "sh":
+			printed = f.Run(b.text)
+			if trouble.MatchString(printed) {
+				t.Errorf("line %d: the commands print\n%s", b.line, printed)
+			}
+		case b.language == "json":
+			if printed+"\n" != b.text {
+				t.Errorf("line %d: the commands print\n%s", b.line, printed)
+			}
+		case b.language == "diff":
+			patch(t, f, b)
+		default:
+			f.Write(b.mark, b.text)
+		}
+
+		if b.mark == "postgres" {
+			checkRequirements(t, f, page)
+			f.Set("DATABASE_URL", pgtest.New(t, "").Conn)
+			f.Run("go build -o shop .")
+			stop := startNodes(t, f, "./shop &")
+			if got := buy("8080", "5"); got != `{"sold":"5"}` {
+				t.Errorf("on PostgreSQL, the reply is %s", got)
+			}
+			stop()
+		}
+	}
+
+	if got := buy("8080", "1") + buy("8081", "1") + buy("8082", "1"); got != `{"sold":"1"}{"sold":"2"}{"sold":"3"}` {
+		t.Errorf("the three nodes reply %s", got)
+	}
+	if got := buy("8081", "-1"); !strings.Contains(got, `"invalid_argument"`) || !strings.Contains(got, `"count must be positive"`) {
+		t.Errorf("the error of the actor arrives as %s", got)
+	}
+	if status := f.Run("cajun status"); !strings.Contains(status, ": 3 nodes") {
+		t.Errorf("the status is\n%s", status)
+	}
+	for _, stop := range slices.Backward(stops) {
+		stop()
+	}
+
+	f.Write("convert_test.go", conversionTest(t, page))
+	f.Run("go mod tidy && go test ./...")
+	if out := f.Run("gofmt -l *.go"); out != "" {
+		t.Errorf("run gofmt on %s", out)
+	}
+}
+
+// connectProject returns a folder with the project at which the page begins.
+func connectProject(t *testing.T) *usermodule.Folder {
+	f := usermodule.NewWithRepository(t)
+	f.WithBuf()
+	archive, err := os.ReadFile(filepath.Join("testdata", "connect.txtar"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range usermodule.Files(string(archive)) {
+		f.Write(file.Name, file.Text)
+	}
+	f.Run("git init -q && go mod tidy && buf generate && buf lint")
+	return f
+}
+
+// withOwnAddresses replaces the addresses of the page by free ones, and by that of a new etcd.
+func withOwnAddresses(t *testing.T, page string) (string, *strings.Replacer) {
+	etcd, err := embedetcd.Start(t.Context(), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { etcd.Close() })
+
+	pairs := []string{"127.0.0.1:2379", strings.TrimPrefix(etcd.Config().Endpoints[0], "http://")}
+	for _, port := range []string{"8080", "8081", "8082", "9090", "9091", "9092"} {
+		pairs = append(pairs, "127.0.0.1:"+port, testserver.FreeAddress(t))
+	}
+	addresses := strings.NewReplacer(pairs...)
+	return addresses.Replace(page), addresses
+}
+
+// checkRequirements checks the size of go.mod, and the versions that the page names.
+func checkRequirements(t *testing.T, f *usermodule.Folder, page string) {
+	gomod := f.Run("cat go.mod")
+	count := len(regexp.MustCompile(`(?m)^(require |\t)\S+ v\d`).FindAllString(gomod, -1))
+	t.Logf("go.mod has %d requirements", count)
+	if count < 10 || count > maxRequirements || strings.Contains(gomod, "etcd") {
+		t.Errorf("go.mod has %d requirements, want at most %d, without etcd:\n%s", count, maxRequirements, gomod)
+	}
+
+	for name, module := range map[string]string{"gRPC": "google.golang.org/grpc", "Prometheus client": "github.com/prometheus/client_golang"} {
+		minor := regexp.MustCompile(`(?m)^\t` + module + ` v(\d+\.\d+)`).FindStringSubmatch(read(t, "../go.mod"))[1]
+		if !strings.Contains(page, name+" to "+minor) {
+			t.Errorf("the page does not say that Cajun raises %s to %s", name, minor)
+		}
+	}
+}
+
+// startNodes runs a script that starts programs in the background. stop ends them, and checks their output.
+func startNodes(t *testing.T, f *usermodule.Folder, script string) (stop func()) {
+	ctx, cancel := context.WithTimeout(t.Context(), 9*time.Minute)
+	t.Cleanup(cancel)
+	var output strings.Builder
+	cmd := f.Command(ctx, script+"\nwait")
+	cmd.Stdout = &output
+	cmd.Stderr = &output
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+
+	// Wait returns when all programs have closed the output. The shell ends by the signal.
+	end := func(signal syscall.Signal) {
+		_ = syscall.Kill(-cmd.Process.Pid, signal)
+		_ = cmd.Wait()
+	}
+	var once sync.Once
+	t.Cleanup(func() { once.Do(func() { end(syscall.SIGKILL); t.Log(output.String()) }) })
+	return func() {
+		once.Do(func() { end(syscall.SIGTERM) })
+		if trouble.MatchString(output.String()) {
+			t.Errorf("the nodes print\n%s", &output)
+		}
+	}
+}
+
+// conversionTest returns a test of the conversions of errors that the page does not run.
+func conversionTest(t *testing.T, page string) string {
+	const (
+		toGRPC   = "status.Error(codes.Code(e.Code()), e.Message())"
+		fromGRPC = "connect.NewError(connect.Code(s.Code()), s.Message())"
+	)
+	if !strings.Contains(page, "`"+toGRPC+"`") || !strings.Contains(page, "`"+fromGRPC+"`") {
+		t.Error("the page converts the errors of gRPC in another way than this test")
+	}
+	return `package main
+
+import (
+	"testing"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+func TestConversions(t *testing.T) {
+	e := connect.NewError(connect.CodeNotFound, "no tea")
+	s := status.Convert(` + toGRPC + `)
+	for _, back := range []error{fromV1(toV1(e)), ` + fromGRPC + `} {
+		if s.Code() != codes.NotFound || connect.CodeOf(back) != e.Code() || back.Error() != e.Error() {
+			t.Error(s, back)
+		}
+	}
+}
+`
+}

@@ -1,0 +1,207 @@
+package allfeatures
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
+	"github.com/cajun-go/cajun/runtime/engine"
+)
+
+// An actor is an instance of a cell or of a desk.
+type actor struct {
+	// world is a function that all instances share, so that an undo can keep the instance.
+	world   func() *world
+	machine int
+	self    *cajun.Self
+	// state is nil for a desk.
+	state *promisesv1.CellState
+	rows  promisesv1cajun.CellCollections
+	// defaults is nil, or points into the state. An undo then needs a new instance.
+	defaults *promisesv1.Defaults
+	// first and latest are the runs of its handlers. trace.mu guards them.
+	first, latest moment
+}
+
+func isCell(key string) bool { return strings.Contains(key, "/cell") }
+
+// hosts returns the option that hosts both kinds on a machine.
+func (w *world) hosts(machine int) cajun.Option {
+	shared := func() *world { return w }
+	construct := func(a *actor) (*actor, error) {
+		a.world = shared
+		a.machine = machine
+		for _, f := range w.constructors {
+			f(a)
+		}
+		return a, nil
+	}
+	return cajun.Options(
+		promisesv1cajun.HostCell(func(self *cajun.Self, s *promisesv1.CellState) (*actor, error) {
+			return construct(&actor{self: self, state: s, rows: promisesv1cajun.NewCellCollections(self)})
+		}, processes{w}),
+		promisesv1cajun.HostDesk(func(self *cajun.Self) (*actor, error) { return construct(&actor{self: self}) }),
+		cajun.WithRuntimeConfig(func(c *engine.Config) error {
+			for i, h := range c.Hosts {
+				if kind := *h.Kind; kind.Name == promisesv1cajun.CellKind || kind.Name == promisesv1cajun.DeskKind {
+					for _, change := range w.kinds {
+						change(&kind)
+					}
+					c.Hosts[i].Kind = &kind
+				}
+			}
+			return nil
+		}))
+}
+
+func (a *actor) OnActivate(ctx context.Context) error  { return a.runHooks(ctx, a.world().activators) }
+func (a *actor) OnPassivate(ctx context.Context) error { return a.runHooks(ctx, a.world().passivators) }
+
+func (a *actor) runHooks(ctx context.Context, hooks []func(context.Context, *actor)) error {
+	for _, hook := range hooks {
+		hook(ctx, a)
+	}
+	return nil
+}
+
+// handle runs the plan of a request. It is the code of all handlers.
+func (a *actor) handle(ctx context.Context, m *promisesv1.Request) (*run, error) {
+	w := a.world()
+	r := &run{w: w, caller: a.self, actor: a, key: a.self.Key()}
+	w.locked(func() {
+		r.plan, r.request, r.saw = w.plans[m.GetPlan()], subject[request](&w.trace, m.GetNumber()), subject[run](&w.trace, a.state.GetLast())
+		if r.request != nil && r.request.parts != nil {
+			r.request = r.request.parts[r.key]
+		}
+	})
+	return r, r.execute(ctx)
+}
+
+// work is handle for one-way methods.
+func (a *actor) work(ctx context.Context, m *promisesv1.Request) error {
+	_, err := a.handle(ctx, m)
+	return err
+}
+
+// execute records a run, and follows its plan.
+func (r *run) execute(ctx context.Context) (err error) {
+	w := r.w
+	q := r.request
+	deadline, hasDeadline := ctx.Deadline()
+	r.isHurried = hasDeadline && time.Until(deadline) < time.Second
+	w.locked(func() {
+		r.id, w.runs = w.note("", r), append(w.runs, r)
+		if q != nil {
+			q.runs = append(q.runs, r)
+			w.latest = r
+		}
+		if a := r.actor; a != nil && !r.isHook {
+			a.first = cmp.Or(a.first, r.id)
+			a.latest = r.id
+		}
+	})
+	err = errors.New("a panic")
+	defer w.locked(func() {
+		r.ended = w.note("end of run", r.id)
+		r.err = err
+		if isLate := errors.Is(ctx.Err(), context.DeadlineExceeded); q != nil && (isLate || (err != nil && !isUndo(err))) {
+			q.failures++
+		}
+	})
+	// A quiet run of an empty cell would store the defaults of its constructor, without a trace of the reason.
+	if q != nil && (q.isWork || (isCell(r.key) && (!r.plan.isQuiet || r.saw == nil))) {
+		if err := r.mark(ctx); err != nil {
+			return err
+		}
+	}
+	for _, s := range r.plan.steps {
+		if err := s.do(ctx, r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isUndo reports whether an error tells a handler that Cajun will run it again.
+func isUndo(err error) bool {
+	return connect.CodeOf(err) == connect.CodeAborted || connect.CodeOf(err) == connect.CodeCanceled
+}
+
+// mark lets the store recognize the run. Each step with an effect calls it.
+func (r *run) mark(ctx context.Context) error {
+	if r.isMarked || r.isHook {
+		return nil
+	}
+	if isCell(r.key) {
+		r.actor.state.Last, r.actor.state.Secret = int64(r.id), int64(r.id)
+	} else if err := r.prove(ctx); err != nil {
+		return err
+	}
+	r.w.locked(func() { r.isMarked = true })
+	return nil
+}
+
+// An agent makes requests. It is a client or a run.
+type agent interface {
+	// sign makes it the sender of a request.
+	sign(*request) (*world, cajun.Caller)
+	mark(context.Context) error
+}
+
+func (r *run) sign(q *request) (*world, cajun.Caller) {
+	q.from = r
+	return r.w, r.caller
+}
+
+// submit records work, and lets f pass it to Cajun.
+func submit(ctx context.Context, from agent, q *request, f func(cajun.Caller, *promisesv1.Request) error) error {
+	if err := from.mark(ctx); err != nil {
+		return err
+	}
+	w, caller := from.sign(q)
+	q.isWork = true
+	return w.end(q, nil, f(caller, w.begin(q)))
+}
+
+// oneWay is a one-way method of cells.
+type oneWay = func(promisesv1cajun.CellPid, context.Context, *promisesv1.Request) error
+
+// send sends a message. A desk gets it with Tell.
+func send(ctx context.Context, from agent, q *request, method oneWay) error {
+	return submit(ctx, from, q, func(caller cajun.Caller, m *promisesv1.Request) error {
+		if !isCell(q.to) {
+			return promisesv1cajun.NewDeskPid(caller, q.to).Tell(ctx, m)
+		}
+		return method(promisesv1cajun.NewCellPid(caller, q.to), ctx, m)
+	})
+}
+
+// addWork lets handlers and clients submit a sort of work. draw returns its description, and the function that submits it.
+func (w *world) addWork(weight int, draw func(draft) (string, func(context.Context, agent) error)) {
+	w.addStep(weight, func(d draft) *step {
+		if !d.sends() {
+			return nil
+		}
+		text, do := draw(d)
+		return &step{text: text, do: func(ctx context.Context, r *run) error { return passOn(do(ctx, r)) }}
+	})
+	w.addOperation(weight, func(ctx context.Context, c *client) {
+		_, do := draw(c.draft)
+		_ = do(ctx, c) // the trace has the error
+	})
+}
+
+// passOn returns the errors that a handler returns, too. It goes on after the others, because they could repeat for ever.
+func passOn(err error) error {
+	if isUndo(err) || connect.CodeOf(err) == connect.CodeUnavailable {
+		return err
+	}
+	return nil
+}

@@ -1,0 +1,89 @@
+package allfeatures
+
+import (
+	"context"
+	"math/rand/v2"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
+	"github.com/cajun-go/cajun/runtime/engine"
+)
+
+// Passivation lets actors leave memory by their own wish, or after a short idle_timeout.
+func (catalog) Passivation() feature {
+	return feature{50, nil, func(w *world, r *rand.Rand) {
+		idle := faults.Pick(r, 0, 0, time.Second)
+		w.kinds = append(w.kinds, func(k *cajun.Kind) { k.IdleTimeout = idle })
+		if r.IntN(4) == 0 { // this cell never stays
+			key := faults.Pick(r, w.cells...)
+			w.activators = append(w.activators, func(_ context.Context, a *actor) {
+				if a.self.Key() == key && w.isLoaded.Load() {
+					a.self.Passivate()
+				}
+			})
+		}
+		w.addStep(2, func(d draft) *step {
+			if d.actor == "" {
+				return nil
+			}
+			return &step{text: "passivate", do: func(_ context.Context, r *run) error { r.actor.self.Passivate(); return nil }}
+		})
+	}}
+}
+
+// Eviction gives the nodes a memory that has room for only a few actors.
+func (catalog) Eviction() feature {
+	return feature{25, nil, func(w *world, _ *rand.Rand) {
+		g := &gauge{w: w, actors: map[string]bool{}}
+		w.options = append(w.options, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
+		w.constructors = append(w.constructors, func(a *actor) { g.set(a, true) })
+		w.passivators = append(w.passivators, func(_ context.Context, a *actor) { g.set(a, false) })
+		w.inspections = append(w.inspections, func(context.Context) {
+			for i := range w.nodes {
+				var metrics strings.Builder
+				_ = w.cluster.Node(i).WriteMetrics(&metrics)
+				for line := range strings.Lines(metrics.String()) {
+					if strings.HasPrefix(line, "cajun_memory_evictions") {
+						w.locked(func() { w.numbers["evictions"] += int(numberAfter(line, " ")) })
+					}
+				}
+			}
+		})
+	}}
+}
+
+// A gauge replaces the measurement of the memory, which would depend on other tests.
+type gauge struct {
+	w      *world
+	mu     sync.Mutex
+	actors map[string]bool
+	cycles uint64
+}
+
+func (g *gauge) set(a *actor, isInMemory bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.actors[a.self.Key()] = true
+	if !isInMemory {
+		delete(g.actors, a.self.Key())
+	}
+}
+
+// Read stays below the share of the limit from which a node refuses actors.
+func (g *gauge) Read() memory.Reading {
+	const limit = 32 << 20
+	if !g.w.isLoaded.Load() {
+		return memory.Reading{Percent: 100, GoLimit: 1 << 40}
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.cycles++
+	live := int64(min(len(g.actors), 5)) * limit / 8
+	return memory.Reading{GoLimit: limit, Percent: 100, Cycles: g.cycles, Live: live, Heap: live}
+}
+
+func (*gauge) Collect(bool) {}

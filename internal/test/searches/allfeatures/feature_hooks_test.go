@@ -1,0 +1,98 @@
+package allfeatures
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"sync/atomic"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
+	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/state"
+)
+
+const (
+	wayHookTell way = "Tell of a hook"
+
+	hooksSend   promise = "fields: the messages of hooks are stored, also after a deletion"
+	hookIsWhole promise = "fields: the messages of OnActivate are stored with its change of an existing state"
+)
+
+// Hooks lets OnActivate and OnPassivate call cells, and send messages.
+func (catalog) Hooks() feature {
+	return feature{50, []promise{hooksSend, hookIsWhole}, func(w *world, r *rand.Rand) {
+		// The budget ends chains in which each hook activates the next actor.
+		var budget atomic.Int64
+		budget.Store(150)
+		d := draft{Rand: seed.New(w.seed, r.Uint64()).Rand, w: w, partner: faults.Pick(r, "", w.cells[0], w.cells[2], w.cells[2])}
+		// neighbours has the run of the instance that is next to each hook. If that is stored, no undo has dropped the hook's message.
+		neighbours := map[*run]*moment{}
+		greeted := map[*run]bool{}
+		hook := func(name string, neighbour func(*actor) *moment) func(context.Context, *actor) {
+			calls := r.IntN(4) > 0
+			sends := r.IntN(4) > 0
+			return func(ctx context.Context, a *actor) {
+				if a.self.Key() != notary && w.isLoaded.Load() && (calls || sends) && budget.Add(-1) > 0 {
+					r := &run{w: w, caller: a.self, actor: a, key: a.self.Key(), isHook: true, plan: d.planOf(drawHook(d, name, calls, sends))}
+					w.locked(func() { neighbours[r] = neighbour(a) })
+					_ = r.execute(ctx) // a hook that fails would fail the calls of its actor
+					w.locked(func() {
+						if name == "OnActivate" && a.state.GetLast() != 0 && slices.ContainsFunc(r.requests, isSentByHook) {
+							a.state.Greeting, greeted[r] = int64(r.id), true
+						}
+					})
+				}
+			}
+		}
+		w.activators = append(w.activators, hook("OnActivate", func(a *actor) *moment { return &a.first }))
+		w.passivators = append(w.passivators, hook("OnPassivate", func(a *actor) *moment { return &a.latest }))
+		w.reasons = append(w.reasons, func(q *request) bool { return says(q.err, "is in a deadlock") })
+		w.store.observers = append(w.store.observers, func(c state.Commit, now moment) { w.checkGreetings(c, now, greeted) })
+		w.checks = append(w.checks, func() {
+			for _, q := range w.requests {
+				if q.way != wayHookTell || q.err != nil || !w.isCalm() {
+					continue
+				}
+				if r := subject[run](&w.trace, int64(*neighbours[q.from])); r != nil && r.stored != 0 {
+					w.expect(hooksSend, q.effect() != nil, "%v has had no effect, beside %v", q, r)
+				}
+			}
+		})
+	}}
+}
+
+func isSentByHook(q *request) bool { return q.way == wayHookTell && q.err == nil }
+
+// checkGreetings checks the state in a commit against the messages of the hooks that have changed it.
+func (w *world) checkGreetings(c state.Commit, now moment, greeted map[*run]bool) {
+	for _, row := range c.Put {
+		task := new(statev1.StoredTask)
+		m := new(promisesv1.Request)
+		if proto.Unmarshal(row.Value, task) != nil || task.GetMessage().GetMethod() != "Tell" || proto.Unmarshal(task.GetMessage().GetPayload(), m) != nil {
+			continue
+		}
+		if q := subject[request](&w.trace, m.GetNumber()); q != nil && greeted[q.from] && q.from.key == c.Actor.Key {
+			s := w.store.states[c.Actor.Key]
+			isDeleted := s.GetLast() == 0 || slices.ContainsFunc(w.store.since(c.Actor.Key, q.from.id), func(r *run) bool { return r.saw == nil })
+			w.expect(hookIsWhole, s.GetGreeting() >= int64(q.from.id) || isDeleted, "commit %v has %v, but not the change of its hook", now, q)
+		}
+	}
+}
+
+func drawHook(d draft, name string, calls, sends bool) *step {
+	return &step{text: name, do: func(ctx context.Context, r *run) error {
+		if to := d.cell(); calls && to != r.key && d.IntN(4) > 0 {
+			_ = call(ctx, r, &request{way: faults.Pick(d.Rand, wayGet, wayDo), to: to, plan: d.planOf()})
+		}
+		if !sends || d.IntN(4) == 0 {
+			return nil
+		}
+		q := &request{way: wayHookTell, to: d.cell(), plan: d.planOf(), mayLack: func() bool { return true }}
+		return send(ctx, r, q, promisesv1cajun.CellPid.Tell)
+	}}
+}

@@ -1,0 +1,73 @@
+package allfeatures
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
+)
+
+const (
+	workEnds      promise = "messages: all work ends after the faults have ended"
+	workStays     promise = "messages: accepted work never vanishes"
+	workWaits     promise = "messages: work begins only after the commit of its sender"
+	noDeadLetters promise = "messages: work whose handler succeeds leaves no dead letter"
+)
+
+// Work checks what holds for messages, timers, elements of queues and processes alike.
+func (catalog) Work() feature {
+	return feature{100, []promise{workEnds, workStays, workWaits, noDeadLetters}, func(w *world, _ *rand.Rand) {
+		w.inspections = append(w.inspections, func(ctx context.Context) {
+			letters, err := w.deadLetters(ctx)
+			w.locked(func() { w.expect(noDeadLetters, len(letters) == 0 && err == nil, "%+v, %v", letters, err) })
+		})
+		w.checks = append(w.checks, func() {
+			for _, q := range w.requests {
+				if q.isOwed() {
+					w.expect(workStays, q.effect() != nil, "%v has had no effect", q)
+				}
+				// An actor may handle its own message at once, because both are undone together.
+				if r := q.effect(); q.isWork && r != nil && q.from != nil && !q.from.isHook {
+					w.expect(workWaits, q.isAccepted() && (q.from.stored < r.id || q.from.key == r.key), "%v comes from %v", r, q.from)
+				}
+			}
+		})
+	}}
+}
+
+// isOwed reports whether work must have an effect.
+func (q *request) isOwed() bool {
+	return q.isWork && q.parts == nil && q.isAccepted() && (q.mayLack == nil || !q.mayLack())
+}
+
+// settle waits until the work has ended, and reports whether it has.
+func (w *world) settle() (hasEnded bool) {
+	// quiet is above all pauses of retries and timers. Work that is missing gets the time of limit.
+	const quiet, limit = 6 * time.Second, 3 * time.Minute
+	for began, isOver := time.Now(), false; !isOver; {
+		time.Sleep(2 * time.Second)
+		w.locked(func() {
+			hasEnded = w.latest == nil || (w.latest.ended != 0 && time.Since(w.start)-w.timeOf(w.latest.ended) > quiet)
+			lacks := slices.ContainsFunc(w.requests, func(q *request) bool { return q.effect() == nil && q.isOwed() })
+			if isOver = (hasEnded && !lacks) || time.Since(began) > limit; isOver {
+				w.expect(workEnds, hasEnded, "%v after the load, there is still %v", limit, w.latest)
+			}
+		})
+	}
+	return hasEnded
+}
+
+func (w *world) deadLetters(ctx context.Context) (all []cajun.DeadLetter, err error) {
+	for _, kind := range []string{promisesv1cajun.CellKind, promisesv1cajun.DeskKind} {
+		for letter, err := range w.cluster.Client().DeadLetters(ctx, kind) {
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, letter)
+		}
+	}
+	return all, nil
+}
