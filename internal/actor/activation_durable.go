@@ -31,7 +31,7 @@ type durable struct {
 	// root is the transaction of staged turns that have changed actors on other nodes, or nil. participant guards it.
 	root *rootTransaction
 	// reply waits for the commit of the present turn. It is nil if the turn was not staged.
-	reply *group.HeldReply
+	reply *group.DeferredReply
 	// deletes is true if a turn has deleted the actor. The instance in memory then began with an empty state.
 	deletes bool
 	// isHookSplit is true if the messages or timers of OnActivate were stored without its change of the state.

@@ -105,7 +105,7 @@ func (a *activation) roomToGrow(c *call) (finish func()) {
 func (a *activation) growFor(c *call) {
 	finish := a.roomToGrow(c)
 	if finish != nil {
-		a.holdRoom(finish)
+		a.keepRoom(finish)
 		defer c.leaveRoom()
 	}
 
@@ -113,8 +113,8 @@ func (a *activation) growFor(c *call) {
 	a.runInOrder(c)
 }
 
-// holdRoom keeps the function that returns the room of the current call's turn, where a takeover finds it.
-func (a *activation) holdRoom(finish func()) {
+// keepRoom keeps the function that returns the room of the current call's turn, where a takeover finds it.
+func (a *activation) keepRoom(finish func()) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.background.work().leaveRoom = finish
@@ -281,7 +281,7 @@ func (a *activation) enterFor(c *call) {
 	case c.admit(time.Now()) == nil:
 		c.loadFailure = a.load()
 	}
-	a.holdRoom(a.entered())
+	a.keepRoom(a.entered())
 	defer c.leaveRoom()
 	if isWithdrawn {
 		c.runCall()
@@ -383,9 +383,9 @@ func (s *Shard) WakeDue(key string, done func()) {
 		}
 		return
 	}
-	isInRush := s.joinsRush(key)
+	isInBurst := s.joinsBurst(key)
 	s.inSlot(key, func() {}, func(a *activation, finish func()) {
-		a.background.isInRush = a.background.isInRush || isInRush
+		a.background.isInBurst = a.background.isInBurst || isInBurst
 		a.whenLoaded(finish)
 		if done != nil {
 			w := a.background.work()
@@ -422,7 +422,7 @@ func (a *activation) resident() (memory.Actor, bool) {
 	case a.isPassivating():
 		r.Status = memory.Leaving
 	case len(a.streams) > 0 && !isBusy:
-		r.Status = memory.Held
+		r.Status = memory.Pinned
 	case isBusy && hasState:
 		r.Status = memory.Busy
 	case isBusy:

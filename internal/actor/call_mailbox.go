@@ -156,7 +156,7 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 			"the mailbox of %s is full (%d messages): "+
 				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
 	}
-	a.background.isInRush = false
+	a.background.isInBurst = false
 	quick := c.isQuick() && a.isReady()
 	if quick && inline && c.method.inline.begin(c.began) {
 		c.inline = true
@@ -311,7 +311,7 @@ func (a *activation) rejectQueued(why *rpc.Failure) {
 	a.mu.Lock()
 	gone := a.shard.phase.Load() == shardGone
 	away := a.removeQueued(math.MaxInt, func(c *call) bool { return !c.isOneWay() && (gone || !c.mayPassDrain()) })
-	held := a.holdQueued()
+	held := a.bufferQueued()
 	a.mu.Unlock()
 
 	for _, c := range held {

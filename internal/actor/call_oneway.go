@@ -27,7 +27,7 @@ func (s *Shard) deliverOneWay(key string, c *call) *rpc.Failure {
 	}
 
 	c.acceptedBefore = s.outbox.Sequencer.Last()
-	s.node.handovers.hold(s.id, newHeldCall(key, s.epoch, c))
+	s.node.handovers.buffer(s.id, newBufferedCall(key, s.epoch, c))
 	return nil
 }
 
@@ -38,7 +38,7 @@ func (sys *System) acceptUnserved(to *callee, session string, r *link.Request, n
 		return fail
 	}
 
-	served := sys.handovers.hold(state.Shard{Kind: r.Kind, Number: r.Shard}, newHeldCall(r.Key, r.Epoch, c))
+	served := sys.handovers.buffer(state.Shard{Kind: r.Kind, Number: r.Shard}, newBufferedCall(r.Key, r.Epoch, c))
 	if served != nil {
 		return served.deliverOneWay(r.Key, c)
 	}
@@ -52,7 +52,7 @@ func (s *Shard) open() {
 		if len(early) == 0 {
 			return
 		}
-		s.deliverHeld(early)
+		s.deliverBuffered(early)
 	}
 }
 
@@ -62,8 +62,8 @@ func (s *Shard) withdraw() {
 	s.node.handovers.wake(s.id)
 }
 
-// deliverHeld puts calls that were held for this ownership into their mailboxes.
-func (s *Shard) deliverHeld(calls []heldCall) {
+// deliverBuffered puts calls that were held for this ownership into their mailboxes.
+func (s *Shard) deliverBuffered(calls []bufferedCall) {
 	for _, held := range calls {
 		fail := s.deliverOneWay(held.key, held.call)
 		if fail != nil {
@@ -83,9 +83,9 @@ func (c *call) entersDrainingShard() bool {
 	return c.mayPassDrain()
 }
 
-// holdQueued takes the one-way calls out of the mailbox of a shard that drains or is gone, and returns them. Of the other
+// bufferQueued takes the one-way calls out of the mailbox of a shard that drains or is gone, and returns them. Of the other
 // calls, the mailbox has only those that pass the drain. The caller holds a.mu.
-func (a *activation) holdQueued() []*call {
+func (a *activation) bufferQueued() []*call {
 	s := a.shard
 	isGone := s.phase.Load() == shardGone
 
@@ -100,15 +100,15 @@ func (a *activation) holdQueued() []*call {
 	}
 	leaving := a.removeQueued(math.MaxInt, func(c *call) bool { return c.isOneWay() && (isGone || !mustRunHere(c)) })
 
-	var held []heldCall
+	var held []bufferedCall
 	for _, c := range leaving {
 		if c.attempt > 0 { // its handler has begun once
 			s.node.handovers.noteDropped(1)
 			continue
 		}
-		held = append(held, newHeldCall(a.self.key, s.epoch, c))
+		held = append(held, newBufferedCall(a.self.key, s.epoch, c))
 	}
-	s.node.handovers.holdFirst(s.id, held)
+	s.node.handovers.bufferFirst(s.id, held)
 	return leaving
 }
 

@@ -25,7 +25,7 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 		return true
 	}
 	if !c.mustRetry(r) && (c.transaction == nil || (!c.isLocal() && !c.isStorer)) {
-		r, waits = a.durable.holdReply(c, r)
+		r, waits = a.durable.deferReply(c, r)
 	}
 	switch {
 	case c.mustRetry(r):
@@ -60,10 +60,10 @@ func (c *call) storeFailure(f *rpc.Failure) {
 	c.runAgain(next)
 }
 
-// holdReply keeps the result of a turn until its changes are stored. The result also waits for earlier turns that it may show.
+// deferReply keeps the result of a turn until its changes are stored. The result also waits for earlier turns that it may show.
 // holdReply returns false if the caller can get the returned result at once. d may be nil.
-func (d *durable) holdReply(c *call, r rpc.Result) (rpc.Result, bool) {
-	if l := c.activation.lock; l.holdsResult(c) {
+func (d *durable) deferReply(c *call, r rpc.Result) (rpc.Result, bool) {
+	if l := c.activation.lock; l.defersResult(c) {
 		l.root.answer = d.replyAfterCommit(c, r)
 		return rpc.Result{}, true
 	}
@@ -78,7 +78,7 @@ func (d *durable) holdReply(c *call, r rpc.Result) (rpc.Result, bool) {
 	d.participant.Lock()
 	err := d.participant.Err()
 	if err == nil && d.participant.IsUnstored() {
-		d.participant.Hold(d.replyAfterCommit(c, r))
+		d.participant.DeferReply(d.replyAfterCommit(c, r))
 		d.participant.Unlock()
 		return rpc.Result{}, true
 	}

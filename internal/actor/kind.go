@@ -45,13 +45,13 @@ type Hosted struct {
 	featureSet
 	// aliases inspects the instances. It is nil for kinds without state.
 	aliases func() *alias.Finder
-	// rehearsal is nil unless a test runs the handlers twice.
-	rehearsal *Rehearsal
+	// handlerReplay is nil unless a test runs the handlers twice.
+	handlerReplay *HandlerReplay
 	// unique is the number of unique fields of the state.
 	unique int
 	// canNest reports whether messages of the state's type can contain each other without a limit.
 	canNest func() bool
-	rush    rush
+	burst   burst
 	flood   flood
 	// hasGrown is true after the warning about a large state, and hasLink after that of noteLink.
 	hasGrown, hasLink atomic.Bool

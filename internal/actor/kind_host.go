@@ -44,8 +44,8 @@ type Host struct {
 	State     func() protoreflect.MessageType
 	Handlers  []Handler
 	Processes process.Options
-	// Rehearsal runs the handlers twice, unless it is nil.
-	Rehearsal *Rehearsal
+	// HandlerReplay runs the handlers twice, unless it is nil.
+	HandlerReplay *HandlerReplay
 	// ComparesReads makes the node compare a large state after each read, too. See turn_read.go.
 	ComparesReads bool
 }
@@ -180,7 +180,7 @@ type passivator interface {
 // NewHosted returns what one node has of a kind. Several nodes can share a Host. identity is the name under which the
 // cluster stores the kind, and service has the names of its methods.
 func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Hosted {
-	k := &Hosted{spec: host.Kind, identity: identity, spawn: host.Spawn, rehearsal: host.Rehearsal,
+	k := &Hosted{spec: host.Kind, identity: identity, spawn: host.Spawn, handlerReplay: host.HandlerReplay,
 		methods:    make(map[string]*hostedMethod, len(host.Handlers)),
 		taskMethod: &hostedMethod{Handler: Handler{spec: rpc.TaskMethod(host.Kind)}}, capacity: host.Kind.Mailbox(),
 		processes: host.Processes, shards: make([]atomic.Pointer[Shard], host.Kind.ShardCount())}
@@ -215,7 +215,7 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 	}
 	k.name(service)
 	k.addFeatures(stateType)
-	if host.State != nil && !host.ComparesReads && host.Rehearsal == nil {
+	if host.State != nil && !host.ComparesReads && host.HandlerReplay == nil {
 		k.numberReads()
 	}
 	return k

@@ -144,7 +144,7 @@ type node struct {
 	workers      workers.Pool
 	watchdog     watchdog
 	outboxes     *outbox.Workers
-	suspects     attempt.Line
+	suspects     attempt.Quarantine
 	transactions registry.Registry[Scope, actorLock]
 	waits        waits
 	marks        maphash.Seed // see durable.mark

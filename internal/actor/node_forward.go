@@ -38,7 +38,7 @@ func (hs *handovers) forward(h *handover) {
 		}
 
 		count := len(calls)
-		calls = slices.DeleteFunc(calls, func(c heldCall) bool { return !hs.node.keepsOrderIfForwarded(c.call) })
+		calls = slices.DeleteFunc(calls, func(c bufferedCall) bool { return !hs.node.keepsOrderIfForwarded(c.call) })
 		hs.noteDropped(count - len(calls))
 
 		unsent := hs.send(h, calls)
@@ -48,7 +48,7 @@ func (hs *handovers) forward(h *handover) {
 
 // nextCalls waits until this node will not run the held calls of a shard, and removes them. If there are none, it ends the handover. It
 // also returns none when the node stops.
-func (hs *handovers) nextCalls(h *handover) []heldCall {
+func (hs *handovers) nextCalls(h *handover) []bufferedCall {
 	ctx := hs.node.Context
 	sealEnd := time.Now().Add(forwardTimeout)
 
@@ -63,7 +63,7 @@ func (hs *handovers) nextCalls(h *handover) []heldCall {
 		return nil
 	}
 
-	calls := hs.removeAllLocked(h, func(heldCall) bool { return true })
+	calls := hs.removeAllLocked(h, func(bufferedCall) bool { return true })
 	if len(calls) == 0 {
 		close(h.done)
 		h.done = nil
@@ -86,7 +86,7 @@ func (hs *handovers) mayRunHereLocked(h *handover, sealEnd time.Time) bool {
 }
 
 // send brings calls to the next owner, and returns those that no node has got.
-func (hs *handovers) send(h *handover, calls []heldCall) (unsent []heldCall) {
+func (hs *handovers) send(h *handover, calls []bufferedCall) (unsent []bufferedCall) {
 	ctx, cancel := context.WithTimeout(hs.node.Context, forwardTimeout)
 	defer cancel()
 
@@ -109,7 +109,7 @@ func (hs *handovers) send(h *handover, calls []heldCall) (unsent []heldCall) {
 
 // nextOwner returns where calls go. With keepsRoute, that is where the earlier ones went, although the shard may have moved again. Otherwise
 // they could pass these.
-func (hs *handovers) nextOwner(ctx context.Context, h *handover, calls []heldCall, keepsRoute bool) (Owner, *rpc.Failure) {
+func (hs *handovers) nextOwner(ctx context.Context, h *handover, calls []bufferedCall, keepsRoute bool) (Owner, *rpc.Failure) {
 	var epoch uint64
 	for _, c := range calls {
 		epoch = max(epoch, c.epoch)
@@ -134,14 +134,14 @@ func (hs *handovers) nextOwner(ctx context.Context, h *handover, calls []heldCal
 }
 
 // sendTo brings calls to an owner in their order. It returns the rest if it cannot reach that owner.
-func (hs *handovers) sendTo(ctx context.Context, to Owner, id state.Shard, calls []heldCall) (rest []heldCall) {
+func (hs *handovers) sendTo(ctx context.Context, to Owner, id state.Shard, calls []bufferedCall) (rest []bufferedCall) {
 	n := hs.node
 	if to.Session == n.Session.ID() { // the move was cancelled, or the shard has come back
 		s := n.served(id)
 		if s == nil {
 			return calls
 		}
-		s.deliverHeld(calls)
+		s.deliverBuffered(calls)
 		return nil
 	}
 
@@ -170,7 +170,7 @@ func (hs *handovers) sendTo(ctx context.Context, to Owner, id state.Shard, calls
 }
 
 // outgoing returns the call as its sender has made it. One whose deadline has passed goes, too, because its handler would also have run here.
-func (c heldCall) outgoing(id state.Shard, epoch uint64, defaultTimeout time.Duration) *rpc.Call {
+func (c bufferedCall) outgoing(id state.Shard, epoch uint64, defaultTimeout time.Duration) *rpc.Call {
 	now := time.Now()
 	timeout := defaultTimeout
 	if deadline := c.call.turn.deadline; !deadline.IsZero() {

@@ -20,9 +20,9 @@ import (
 // A sender keeps its order, because it calls System.AwaitHandover at the earlier owner before its first call to the next one.
 
 const (
-	// maxHeldCalls and maxHeldBytes bound what a node holds. Calls from a mailbox are always held, because they are in memory already.
-	maxHeldCalls = 64 << 10
-	maxHeldBytes = 64 << 20
+	// maxBufferedCalls and maxHeldBytes bound what a node holds. Calls from a mailbox are always held, because they are in memory already.
+	maxBufferedCalls = 64 << 10
+	maxBufferedBytes = 64 << 20
 	// reportPause is the time for which dropped calls are counted before the warning.
 	reportPause = time.Second
 )
@@ -33,16 +33,16 @@ type Owner struct {
 	Epoch   uint64
 }
 
-// heldCall is a one-way call that is in no mailbox. epoch is the one for which it has arrived.
-type heldCall struct {
+// bufferedCall is a one-way call that is in no mailbox. epoch is the one for which it has arrived.
+type bufferedCall struct {
 	call  *call
 	key   string
 	epoch uint64
 	size  int
 }
 
-// newHeldCall returns a copy of a call that has not started, without its place in a mailbox and a lane.
-func newHeldCall(key string, epoch uint64, c *call) heldCall {
+// newBufferedCall returns a copy of a call that has not started, without its place in a mailbox and a lane.
+func newBufferedCall(key string, epoch uint64, c *call) bufferedCall {
 	copied := &call{method: c.method, req: c.req, Envelope: c.Envelope, nested: c.nested, storesNothing: c.storesNothing,
 		began: c.began, callExtras: c.callExtras}
 	copied.acceptedBefore = c.acceptedBefore
@@ -52,7 +52,7 @@ func newHeldCall(key string, epoch uint64, c *call) heldCall {
 	for name, value := range c.Headers {
 		size += len(name) + len(value)
 	}
-	return heldCall{call: copied, key: key, epoch: epoch, size: size}
+	return bufferedCall{call: copied, key: key, epoch: epoch, size: size}
 }
 
 // handovers has the held calls of a node. Its mutex comes after that of an activation.
@@ -72,7 +72,7 @@ type handovers struct {
 // handover has the held calls of one shard. handovers.mu guards it.
 type handover struct {
 	id    state.Shard
-	byKey map[string][]heldCall
+	byKey map[string][]bufferedCall
 	// done is nil unless a goroutine forwards the calls, and is closed when that ends. changed wakes it.
 	done    chan struct{}
 	changed sleep.Bell
@@ -97,8 +97,8 @@ func (hs *handovers) ofLocked(id state.Shard) *handover {
 	return h
 }
 
-// hold keeps a call that has just arrived. If the node has begun to serve its epoch meanwhile, hold returns that shard instead.
-func (hs *handovers) hold(id state.Shard, c heldCall) (served *Shard) {
+// buffer keeps a call that has just arrived. If the node has begun to serve its epoch meanwhile, hold returns that shard instead.
+func (hs *handovers) buffer(id state.Shard, c bufferedCall) (served *Shard) {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
 
@@ -109,7 +109,7 @@ func (hs *handovers) hold(id state.Shard, c heldCall) (served *Shard) {
 
 	h := hs.ofLocked(id)
 	isMailboxFull := len(h.byKey[c.key]) >= hs.node.Kinds[id.Kind].capacity
-	isNodeFull := hs.calls >= maxHeldCalls || hs.bytes >= maxHeldBytes
+	isNodeFull := hs.calls >= maxBufferedCalls || hs.bytes >= maxBufferedBytes
 	if isMailboxFull || isNodeFull {
 		hs.noteDroppedLocked(1)
 		return nil
@@ -120,8 +120,8 @@ func (hs *handovers) hold(id state.Shard, c heldCall) (served *Shard) {
 	return nil
 }
 
-// holdFirst keeps the calls from the mailbox of one actor. They come before those that are held already.
-func (hs *handovers) holdFirst(id state.Shard, calls []heldCall) {
+// bufferFirst keeps the calls from the mailbox of one actor. They come before those that are held already.
+func (hs *handovers) bufferFirst(id state.Shard, calls []bufferedCall) {
 	if len(calls) == 0 {
 		return
 	}
@@ -138,11 +138,11 @@ func (hs *handovers) holdFirst(id state.Shard, calls []heldCall) {
 }
 
 // addLocked counts a call, and makes sure that a goroutine takes care of it.
-func (hs *handovers) addLocked(h *handover, c heldCall) {
+func (hs *handovers) addLocked(h *handover, c bufferedCall) {
 	hs.calls++
 	hs.bytes += c.size
 	if h.byKey == nil {
-		h.byKey = make(map[string][]heldCall)
+		h.byKey = make(map[string][]bufferedCall)
 	}
 
 	if h.done != nil {
@@ -159,8 +159,8 @@ func (hs *handovers) addLocked(h *handover, c heldCall) {
 }
 
 // removeLocked removes and returns the calls of an actor that match.
-func (hs *handovers) removeLocked(h *handover, key string, matches func(heldCall) bool) (removed []heldCall) {
-	var kept []heldCall
+func (hs *handovers) removeLocked(h *handover, key string, matches func(bufferedCall) bool) (removed []bufferedCall) {
+	var kept []bufferedCall
 	for _, c := range h.byKey[key] {
 		if !matches(c) {
 			kept = append(kept, c)
@@ -180,7 +180,7 @@ func (hs *handovers) removeLocked(h *handover, key string, matches func(heldCall
 }
 
 // removeAllLocked is removeLocked for all actors of the shard.
-func (hs *handovers) removeAllLocked(h *handover, matches func(heldCall) bool) (removed []heldCall) {
+func (hs *handovers) removeAllLocked(h *handover, matches func(bufferedCall) bool) (removed []bufferedCall) {
 	for _, key := range slices.Sorted(maps.Keys(h.byKey)) {
 		removed = append(removed, hs.removeLocked(h, key, matches)...)
 	}
@@ -188,10 +188,10 @@ func (hs *handovers) removeAllLocked(h *handover, matches func(heldCall) bool) (
 }
 
 // take removes and returns the calls that match, of those which an ownership has held for an actor.
-func (hs *handovers) take(s *Shard, key string, matches func(*call) bool) []heldCall {
+func (hs *handovers) take(s *Shard, key string, matches func(*call) bool) []bufferedCall {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
-	return hs.removeLocked(hs.ofLocked(s.id), key, func(c heldCall) bool { return c.epoch == s.epoch && matches(c.call) })
+	return hs.removeLocked(hs.ofLocked(s.id), key, func(c bufferedCall) bool { return c.epoch == s.epoch && matches(c.call) })
 }
 
 // keys returns the actors for which take would return calls.
@@ -200,7 +200,7 @@ func (hs *handovers) keys(s *Shard, matches func(*call) bool) (keys []string) {
 	defer hs.mu.Unlock()
 
 	for key, calls := range hs.ofLocked(s.id).byKey {
-		if slices.ContainsFunc(calls, func(c heldCall) bool { return c.epoch == s.epoch && matches(c.call) }) {
+		if slices.ContainsFunc(calls, func(c bufferedCall) bool { return c.epoch == s.epoch && matches(c.call) }) {
 			keys = append(keys, key)
 		}
 	}
@@ -209,12 +209,12 @@ func (hs *handovers) keys(s *Shard, matches func(*call) bool) (keys []string) {
 }
 
 // takeOrOpen removes and returns the calls that wait for a new ownership. If there are none, it makes the shard reachable.
-func (hs *handovers) takeOrOpen(s *Shard) []heldCall {
+func (hs *handovers) takeOrOpen(s *Shard) []bufferedCall {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
 
 	h := hs.ofLocked(s.id)
-	early := hs.removeAllLocked(h, func(c heldCall) bool { return c.epoch == s.epoch })
+	early := hs.removeAllLocked(h, func(c bufferedCall) bool { return c.epoch == s.epoch })
 	if len(early) > 0 {
 		return early
 	}
@@ -239,8 +239,8 @@ func (hs *handovers) isActive(id state.Shard) bool {
 	return hs.ofLocked(id).done != nil
 }
 
-// HoldsOneWayCalls reports whether the node has yet to forward one-way calls.
-func (sys *System) HoldsOneWayCalls() bool {
+// BuffersOneWayCalls reports whether the node has yet to forward one-way calls.
+func (sys *System) BuffersOneWayCalls() bool {
 	hs := &sys.handovers
 	hs.mu.Lock()
 	defer hs.mu.Unlock()

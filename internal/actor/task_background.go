@@ -22,8 +22,8 @@ type background struct {
 	isLoaded bool
 	// awaitsRoom is true while the actor waits for room in memory, also for a call.
 	awaitsRoom bool
-	// isInRush is true if the actor was loaded in a rush, and has got no call since then.
-	isInRush bool
+	// isInBurst is true if the actor was loaded in a rush, and has got no call since then.
+	isInBurst bool
 	// pending is nil while the actor is idle, unless work waits for the actor to be loaded.
 	pending *pendingWork
 }
@@ -202,7 +202,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		case taskDelayed:
 			a.retryBackground()
 			return
-		case taskInTheLine:
+		case taskInQuarantine:
 		}
 	}
 	now := a.shard.node.Clock.Now() // a suspect that became due between the two would wait for its mark for ever
@@ -216,7 +216,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
 	next = d.planNext(next, d.startProcesses(now))
 	if c == nil {
-		d.leaveRush(now, next)
+		d.leaveBurst(now, next)
 	}
 	if d.hasQueues() {
 		d.queues().Post(now, c != nil)

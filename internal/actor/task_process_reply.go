@@ -29,8 +29,8 @@ const (
 	maxAwaitTime = 30 * time.Second
 	// maxAwaitingCalls bounds the attempts that wait on a node.
 	maxAwaitingCalls = 1 << 16
-	// maxAwaitedLine is how many processes of one method with a reply an actor has at most. It leaves room for those of other methods.
-	maxAwaitedLine = storedtask.MaxProcesses / 4 * 3
+	// maxAwaitedPerMethod is how many processes of one method with a reply an actor has at most. It leaves room for those of other methods.
+	maxAwaitedPerMethod = storedtask.MaxProcesses / 4 * 3
 )
 
 // awaitsProcess reports whether the caller waits for the reply of a process.
@@ -71,7 +71,7 @@ func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
 	}
 	first := r.FindAnswer(isOwn)
 	for _, name := range append([]string{c.method.identity()}, c.method.otherNames()...) {
-		for _, number := range d.journal.Line(name) {
+		for _, number := range d.journal.InStartOrder(name) {
 			if a := d.journal.Process(number).GetAwaiter(); isOwn(a) {
 				first = a
 			}
@@ -89,11 +89,11 @@ func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
 
 // roomToAwait refuses one more process of a method with a reply. The caller holds d.participant.
 func (c *call) roomToAwait(d *durable, method string) *rpc.Failure {
-	most := maxAwaitedLine
+	most := maxAwaitedPerMethod
 	if limit := int(c.method.queue.Rules.GetMaxLength()); limit > 0 {
 		most = min(most, limit)
 	}
-	if len(d.journal.Line(method)) < most {
+	if len(d.journal.InStartOrder(method)) < most {
 		return nil
 	}
 	return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES, "the process was not started, because %s has %d of them that run or wait: "+

@@ -276,7 +276,7 @@ func (w *attempts) Failed(f *rpc.Failure) {
 	d := w.delivery
 	switch {
 	case w.at == "" || w.at == w.node.Session.ID():
-	case f.Rerun() == rpc.FirstInLine:
+	case f.Rerun() == rpc.FirstInQuarantine:
 		*d.Whereabouts = outbox.Whereabouts{FrontOn: w.at}
 		w.stopped = &attempt.Failure{AtFront: true}
 	case f.Outcome == guarantee.NotExecuted && f.Rerun() != rpc.NoRoom: // for example, because the node has crashed

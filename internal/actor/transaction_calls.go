@@ -87,13 +87,13 @@ func (s *Scope) Next(o *rpc.Call, id string) (*transaction.CallData, *rpc.Failur
 		id = s.nextCallID(o, payload)
 	}
 	c := &transaction.CallData{Info: s.Info, Place: s.place.Below(s.attempts), Relies: s.view.Versions(), CallID: id}
-	if !s.storer.isChosen && !s.line.offersStorer { // otherwise the called actor is locked until the decision, also on this node
+	if !s.storer.isChosen && !s.schedule.offersStorer { // otherwise the called actor is locked until the decision, also on this node
 		if s.callers != nil {
 			c.Local = s.callers
 		}
-		c.AllowsStorer = s.storer.isAllowed && !s.line.overlaps && !s.view.HasLocal()
+		c.AllowsStorer = s.storer.isAllowed && !s.schedule.overlaps && !s.view.HasLocal()
 	}
-	if s.line.overlaps {
+	if s.schedule.overlaps {
 		c.SetParallel(o.StateActor())
 	}
 	return c, nil
@@ -107,7 +107,7 @@ func (s *Scope) Again(o *rpc.Call) *transaction.CallData {
 	c := *o.Transaction
 	s.attempts++
 	c.Place = s.place.Below(s.attempts)
-	if s.line.overlaps {
+	if s.schedule.overlaps {
 		c.SetParallel(o.StateActor())
 	}
 	return &c

@@ -285,7 +285,7 @@ func (w *Wait) describe() *linkv1.Wait {
 	for _, v := range s.view.Versions().All() {
 		m.Called = append(m.Called, v.Actor.Shard.Kind+"/"+v.Actor.Key)
 	}
-	if !w.isJoined && w.follower == nil && len(s.line.running) > 0 { // the call of another goroutine may have locked the actor
+	if !w.isJoined && w.follower == nil && len(s.schedule.running) > 0 { // the call of another goroutine may have locked the actor
 		m.Called = append(m.Called, w.to.Shard.Kind+"/"+w.to.Key)
 	}
 	return m

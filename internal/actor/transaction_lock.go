@@ -86,8 +86,8 @@ func (l *actorLock) admits(c *call) bool {
 	return c.transactionInfo() != nil && c.transactionInfo().ID == l.ID
 }
 
-// holdsResult reports whether the result of the call has to wait for the storer. l may be nil.
-func (l *actorLock) holdsResult(c *call) bool { return l != nil && l.root != nil && l.root.call == c }
+// defersResult reports whether the result of the call has to wait for the storer. l may be nil.
+func (l *actorLock) defersResult(c *call) bool { return l != nil && l.root != nil && l.root.call == c }
 
 // isAtStorer reports whether the actor's state contains a write for which this node is the storer. l may be nil.
 func (l *actorLock) isAtStorer() bool {

@@ -32,8 +32,8 @@ const (
 	maxPassedCalls = 256
 )
 
-// line has the calls of a handler that run or wait. Scope.mu guards it.
-type line struct {
+// callSchedule has the calls of a handler that run or wait. Scope.mu guards it.
+type callSchedule struct {
 	// running has the actors of the running calls. first is its memory until calls overlap.
 	running []rpc.ActorID
 	first   [1]rpc.ActorID
@@ -105,7 +105,7 @@ func (s *Scope) Begin(ctx context.Context, actor rpc.ActorID, habit *Habit) *rpc
 		habit = nil
 	}
 	s.mu.Lock()
-	if l := &s.line; len(l.running) == 0 {
+	if l := &s.schedule; len(l.running) == 0 {
 		l.running, l.period = append(l.first[:0], actor), period{isExclusive: !habit.callsNobody()}
 		s.owner.admitted().Calls(1)
 		s.mu.Unlock()
@@ -151,10 +151,10 @@ func (s *Scope) await(ctx context.Context, w *waitingCall) bool {
 	case <-ctx.Done():
 	}
 	s.mu.Lock()
-	i := slices.Index(s.line.waiting, w)
+	i := slices.Index(s.schedule.waiting, w)
 	if i >= 0 {
-		s.line.remove(i)
-		s.line.admit()
+		s.schedule.remove(i)
+		s.schedule.admit()
 	}
 	s.mu.Unlock()
 	if i < 0 {
@@ -167,7 +167,7 @@ func (s *Scope) await(ctx context.Context, w *waitingCall) bool {
 func (s *Scope) end(actor rpc.ActorID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	l := &s.line
+	l := &s.schedule
 	i := slices.Index(l.running, actor)
 	l.running = slices.Delete(l.running, i, i+1)
 	l.admit()
@@ -177,13 +177,13 @@ func (s *Scope) end(actor rpc.ActorID) {
 }
 
 // has reports whether a call of the actor runs or waits.
-func (l *line) has(actor rpc.ActorID) bool {
+func (l *callSchedule) has(actor rpc.ActorID) bool {
 	return slices.Contains(l.running, actor) || slices.ContainsFunc(l.waiting, func(w *waitingCall) bool { return w.actor == actor })
 }
 
 // admit lets waiting calls begin. They pass a call that must run alone only at the beginning of a period, so that this call does
 // not wait for ever.
-func (l *line) admit() {
+func (l *callSchedule) admit() {
 	isNew := len(l.running) == 0
 	if isNew && len(l.waiting) > 0 {
 		habit := l.waiting[0].habit
@@ -204,7 +204,7 @@ func (l *line) admit() {
 }
 
 // begin lets the i-th waiting call begin.
-func (l *line) begin(i int) {
+func (l *callSchedule) begin(i int) {
 	w := l.waiting[i]
 	l.remove(i)
 	l.running = append(l.running, w.actor)
@@ -212,7 +212,7 @@ func (l *line) begin(i int) {
 }
 
 // remove removes the i-th waiting call. It moves the earlier ones, because they are usually fewer.
-func (l *line) remove(i int) {
+func (l *callSchedule) remove(i int) {
 	copy(l.waiting[1:], l.waiting[:i])
 	l.waiting[0], l.waiting = nil, l.waiting[1:]
 }
@@ -225,7 +225,7 @@ func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool
 		told = *r.Changes
 	}
 	s.mu.Lock()
-	l := &s.line
+	l := &s.schedule
 	isDropped := l.overlaps && told.MustRunAlone
 	isAwaited := len(l.waiting) > 0
 	l.isExclusive = l.isExclusive || !l.overlaps // a call that began now would not know the changes of this one
@@ -248,7 +248,7 @@ func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool
 func (s *Scope) offerStorer() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	l := &s.line
+	l := &s.schedule
 	l.offersStorer = l.offersStorer || !l.overlaps
 	return l.offersStorer
 }

@@ -36,8 +36,8 @@ func (l testLine) wantRunning(want ...string) {
 	l.t.Helper()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !slices.EqualFunc(l.line.running, want, func(a rpc.ActorID, key string) bool { return a.Key == key }) {
-		l.t.Errorf("the calls of %v run, want those of %v", l.line.running, want)
+	if !slices.EqualFunc(l.schedule.running, want, func(a rpc.ActorID, key string) bool { return a.Key == key }) {
+		l.t.Errorf("the calls of %v run, want those of %v", l.schedule.running, want)
 	}
 }
 

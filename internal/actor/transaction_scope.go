@@ -50,8 +50,8 @@ type Scope struct {
 
 	mu   sync.Mutex
 	view *transaction.View
-	// line decides which calls run. See transaction_parallel.go.
-	line line
+	// schedule decides which calls run. See transaction_parallel.go.
+	schedule callSchedule
 	// counts has the number of calls to each method of each actor.
 	counts map[methodOf]uint32
 	// attempts counts the attempts of all calls.
@@ -111,7 +111,7 @@ func (s *Scope) abort(why *rpc.Failure) *rpc.Failure {
 func (s *Scope) contains(o *rpc.Call) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.view.Contains(o.StateActor()) || s.line.has(o.ActorID)
+	return s.view.Contains(o.StateActor()) || s.schedule.has(o.ActorID)
 }
 
 // refuseCalls keeps calls that return from now on out of the transaction, because the handler has returned.

@@ -188,7 +188,7 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 	if wasActive && c.storesNothing { // an activation takes longer than the handler, because it reads the store
 		c.observe(began, ended)
 	}
-	if d := a.durable; (d != nil && (d.reply != nil || d.hasPending())) || a.lock.holdsResult(c) {
+	if d := a.durable; (d != nil && (d.reply != nil || d.hasPending())) || a.lock.defersResult(c) {
 		return r // the owner is checked after the commit
 	}
 	if fail := a.shard.checkOwner(c, ended); fail != nil {

@@ -51,7 +51,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	a.shard.node.workers.Yield(a)
 	joins := t.owns(o)
 	if !joins {
-		t.call.makeFinal(a.shard.kind.rehearsal)
+		t.call.makeFinal(a.shard.kind.handlerReplay)
 	}
 	o.HasWaited = true                                          // the call may first wait for the state store
 	if d := t.call.durable; !joins || (d != nil && d.sends()) { // see followMessages

@@ -31,9 +31,9 @@ type stampedActor struct {
 
 // stamps has the stamps of a node. The zero value is ready to use.
 type stamps struct {
-	mu   sync.Mutex
-	last uint64
-	held map[uint64]*stamp
+	mu    sync.Mutex
+	last  uint64
+	valid map[uint64]*stamp
 	// suspended has the ended stamps whose waiters still wait. See suspendStamp. hasSuspended is true unless it is empty.
 	suspended    map[stampedActor]*stamp
 	hasSuspended atomic.Bool
@@ -46,19 +46,19 @@ func (a *activation) takeStamp() transaction.Stamp {
 	all := &n.stamps
 	s := own.Load()
 	all.mu.Lock()
-	holds := s != nil && all.held[s.number] == s
+	holds := s != nil && all.valid[s.number] == s
 	all.mu.Unlock()
 	if holds {
 		return transaction.Stamp{Session: n.Session.ID(), Number: s.number}
 	}
 	a.endStamp() // it may be suspended
 	all.mu.Lock()
-	if all.held == nil {
-		all.held, all.suspended = make(map[uint64]*stamp), make(map[stampedActor]*stamp)
+	if all.valid == nil {
+		all.valid, all.suspended = make(map[uint64]*stamp), make(map[stampedActor]*stamp)
 	}
 	all.last++
 	s = &stamp{number: all.last, actor: stampedActor{a.shard, a.self.key}, waiters: make(map[sleep.Bell]struct{})}
-	all.held[s.number] = s
+	all.valid[s.number] = s
 	all.mu.Unlock()
 	own.Store(s)
 	if a.shard.phase.Load() == shardGone { // Shard.drop may have missed it
@@ -82,7 +82,7 @@ const fewWaiters = 8
 func (n *node) endStamp(s *stamp) {
 	all := &n.stamps
 	all.mu.Lock()
-	delete(all.held, s.number)
+	delete(all.valid, s.number)
 	all.forgetSuspended(s)
 	waiters := s.waiters
 	s.waiters = nil
@@ -122,7 +122,7 @@ func (a *activation) suspendStamp() *stamp {
 		return nil
 	}
 	rare.stamp.Store(nil)
-	delete(all.held, s.number)
+	delete(all.valid, s.number)
 	all.suspended[s.actor] = s
 	all.hasSuspended.Store(true)
 	return s
@@ -167,7 +167,7 @@ func (a *activation) isWatchedAfter(at int64) bool {
 	s := rare.stamp.Load()
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	return s != nil && all.held[s.number] == s && (len(s.waiters) > 0 || s.lastAwaited > at)
+	return s != nil && all.valid[s.number] == s && (len(s.waiters) > 0 || s.lastAwaited > at)
 }
 
 // AwaitStamps returns those of the node's stamps that have ended. If all hold, it first waits until one ends, but not longer than
@@ -184,7 +184,7 @@ func (sys *System) AwaitStamps(ctx context.Context, numbers []uint64, wait time.
 	}
 	all.mu.Lock()
 	for _, number := range numbers {
-		if all.held[number] == nil {
+		if all.valid[number] == nil {
 			ended = append(ended, number)
 		}
 	}
@@ -200,7 +200,7 @@ func (all *stamps) addWaiter(numbers []uint64, bell sleep.Bell) (awaited []*stam
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	for _, number := range numbers {
-		if s := all.held[number]; s != nil {
+		if s := all.valid[number]; s != nil {
 			s.waiters[bell] = struct{}{}
 			awaited = append(awaited, s)
 		}

@@ -36,7 +36,7 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 	if s != nil && len(w.Statements) > 0 {
 		s.root.isNeeded.Store(true) // a later turn that shared the transaction would be refused with it
 	}
-	reply := new(group.HeldReply)
+	reply := new(group.DeferredReply)
 	if fail := d.stage(w, s, parts, reply); fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -52,7 +52,7 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 
 // stage passes a write to the group. Only its transaction may do that for a locked actor, because each write contains the state, with
 // the changes that are only prepared.
-func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, reply *group.HeldReply) *rpc.Failure {
+func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, reply *group.DeferredReply) *rpc.Failure {
 	a := d.activation
 	after := d.finish(w)
 	if l := a.lock; l != nil && (s == nil || s.ID != l.ID) {
@@ -144,11 +144,11 @@ func notStaged(fail *rpc.Failure, after func(error)) *rpc.Failure {
 	return fail
 }
 
-// BeginFlight implements group.Owner.
-func (d *durable) BeginFlight() { d.activation.shard.enter() }
+// BeginFlush implements group.Owner.
+func (d *durable) BeginFlush() { d.activation.shard.enter() }
 
-// EndFlight implements group.Owner.
-func (d *durable) EndFlight() { d.activation.shard.leave() }
+// EndFlush implements group.Owner.
+func (d *durable) EndFlush() { d.activation.shard.leave() }
 
 // Context implements group.Owner.
 func (d *durable) Context() context.Context { return d.activation.shard.ctx }
@@ -159,8 +159,8 @@ func (d *durable) LocksOthers() bool { return d.root != nil }
 // IsShared implements group.Owner.
 func (d *durable) IsShared() bool { return d.root.inUse() && !d.root.isNeeded.Load() }
 
-// Launched implements group.Owner.
-func (d *durable) Launched() {
+// FlushStarted implements group.Owner.
+func (d *durable) FlushStarted() {
 	d.planLazyJobs()
 	if d.root == nil {
 		return

@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file is the part of an earlier owner in the handover of one-way calls. trail.go is that of their sender.
+// This file is the part of an earlier owner in the handover of one-way calls. last_owner.go is that of their sender.
 
 // NextOwner implements actor.Forwarder.
 func (d *Dispatcher) NextOwner(ctx context.Context, of state.Actor, above uint64) (next actor.Owner, fail *rpc.Failure) {

@@ -20,8 +20,8 @@ import (
 // router finds the owners of actors.
 type router struct {
 	Config
-	routes routeCache
-	trails trails
+	routes     routeCache
+	lastOwners lastOwners
 }
 
 // route is the destination of an attempt: a shard of this node, or another member. With claim, the
@@ -187,8 +187,8 @@ type target struct {
 	needsWarning atomic.Bool
 	// routes holds the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
-	// trails is shared by all methods of the kind.
-	trails []atomic.Pointer[trail]
+	// lastOwners is shared by all methods of the kind.
+	lastOwners []atomic.Pointer[lastOwner]
 }
 
 // cachedRoute is a route to a shard of another node that has the method. It is immutable.
@@ -244,7 +244,7 @@ func (rt *router) target(spec *rpc.Method) *target {
 	}
 	t := &target{kind: kind, local: rt.Actors.Hosted(kind.Identity),
 		level: spec.Declared(rt.Delivery), metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
-		routes: make([]atomic.Pointer[cachedRoute], kind.Shards), trails: rt.trails.of(&kind)}
+		routes: make([]atomic.Pointer[cachedRoute], kind.Shards), lastOwners: rt.lastOwners.of(&kind)}
 	t.generation.Store(generation)
 	t.needsWarning.Store(spec.IsUndeclared(rt.Delivery))
 	cache.mu.Lock()

@@ -13,9 +13,9 @@ import (
 // runs again. The first in the line takes the room of pages that have waited for long, so slow readers stop no others.
 
 const (
-	maxHeldBytes = 2 * actor.MaxPage
-	// holdTime is how long a page keeps its room while other feeds wait.
-	holdTime = 2 * time.Second
+	maxReservedBytes = 2 * actor.MaxPage
+	// reserveTime is how long a page keeps its room while other feeds wait.
+	reserveTime = 2 * time.Second
 )
 
 // largePages has the room of a node's feeds. Its mutex comes before that of a feed.
@@ -24,19 +24,19 @@ type largePages struct {
 	first chan struct{}
 	freed sleep.Bell
 
-	mu   sync.Mutex
-	held map[*feed]heldPage
-	free int
+	mu       sync.Mutex
+	reserved map[*feed]reservedPage
+	free     int
 }
 
-type heldPage struct {
+type reservedPage struct {
 	size int
 	// since is zero until the feed has published the page.
 	since time.Time
 }
 
 func (p *largePages) init() {
-	p.first, p.freed, p.held, p.free = make(chan struct{}, 1), sleep.NewBell(), make(map[*feed]heldPage), maxHeldBytes
+	p.first, p.freed, p.reserved, p.free = make(chan struct{}, 1), sleep.NewBell(), make(map[*feed]reservedPage), maxReservedBytes
 }
 
 func (f *feed) isLarge(u *Update) bool { return f.read.Next != 0 && len(u.Payload) > f.MaxMessage }
@@ -56,12 +56,12 @@ func (f *feed) publishIfRoom(u *Update, isPersonal bool) bool {
 	p := &f.watches.pages
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	page, hasRoom := p.held[f]
+	page, hasRoom := p.reserved[f]
 	page.size = len(u.Payload)
 	if page.since.IsZero() {
 		page.since = time.Now()
 	}
-	if (!hasRoom && len(p.first) > 0) || !p.hold(f, page) {
+	if (!hasRoom && len(p.first) > 0) || !p.replace(f, page) {
 		p.drop(f)
 		return false
 	}
@@ -78,7 +78,7 @@ func (f *feed) awaitRoom(ctx context.Context, size int) {
 		return
 	}
 	for ctx.Err() == nil && !p.reserve(f, size) {
-		p.freed.Sleep(ctx, holdTime/4)
+		p.freed.Sleep(ctx, reserveTime/4)
 	}
 	<-p.first
 }
@@ -86,12 +86,12 @@ func (f *feed) awaitRoom(ctx context.Context, size int) {
 func (p *largePages) reserve(f *feed, size int) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for other, page := range p.held {
-		if size > p.free && !page.since.IsZero() && time.Since(page.since) >= holdTime {
+	for other, page := range p.reserved {
+		if size > p.free && !page.since.IsZero() && time.Since(page.since) >= reserveTime {
 			p.drop(other)
 		}
 	}
-	return p.hold(f, heldPage{size: size})
+	return p.replace(f, reservedPage{size: size})
 }
 
 // releasePage gives back the room of the feed.
@@ -104,20 +104,20 @@ func (f *feed) releasePage() {
 	}
 }
 
-// hold replaces the room of a feed if the page fits. The feed's goroutine calls it, and holds p.mu.
-func (p *largePages) hold(f *feed, page heldPage) bool {
-	page.size = min(page.size, maxHeldBytes) // an interceptor can reply with any size
-	free := p.free + p.held[f].size - page.size
+// replace replaces the room of a feed if the page fits. The feed's goroutine calls it, and holds p.mu.
+func (p *largePages) replace(f *feed, page reservedPage) bool {
+	page.size = min(page.size, maxReservedBytes) // an interceptor can reply with any size
+	free := p.free + p.reserved[f].size - page.size
 	if free >= 0 {
-		p.held[f], p.free, f.mayHaveRoom = page, free, true
+		p.reserved[f], p.free, f.mayHaveRoom = page, free, true
 	}
 	return free >= 0
 }
 
 // drop takes the room and the large page from a feed. A reader that still needs the page asks for an evaluation. The caller holds p.mu.
 func (p *largePages) drop(f *feed) {
-	p.free += p.held[f].size
-	delete(p.held, f)
+	p.free += p.reserved[f].size
+	delete(p.reserved, f)
 	p.freed.Ring()
 	f.mu.Lock()
 	defer f.mu.Unlock()

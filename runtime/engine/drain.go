@@ -129,7 +129,7 @@ func (n *Parts) finishExchange(ctx context.Context) {
 	n.linger(ctx)
 
 	// Later calls do not count, because a program may go on making them.
-	for n.peers.AwaitsReply(handedOver) || n.actors.HoldsOneWayCalls() {
+	for n.peers.AwaitsReply(handedOver) || n.actors.BuffersOneWayCalls() {
 		hasTimeLeft := sleep.For(ctx, lingerStep)
 		if !hasTimeLeft {
 			return

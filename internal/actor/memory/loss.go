@@ -225,7 +225,7 @@ func (k *Keeper) judge(live int64, m marks) {
 		k.meteredSince.Store(t.tick)
 	}
 	rest := each * int64(t.statuses[Unstored]+t.statuses[Running]-t.removed)
-	held := int64(t.statuses[Held])*m.step() + int64(t.statuses[Busy])*loadSize
+	held := int64(t.statuses[Pinned])*m.step() + int64(t.statuses[Busy])*loadSize
 	if t.hasGrown {
 		held += int64(t.escaped) * m.step()
 	}

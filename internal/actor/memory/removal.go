@@ -41,8 +41,8 @@ const (
 	// Busy is an actor with a state that runs or is locked. Running is such an actor without a state.
 	Busy
 	Running
-	// Held is an idle actor that cannot leave, such as one with a stream.
-	Held
+	// Pinned is an idle actor that cannot leave, such as one with a stream.
+	Pinned
 	Leaving
 	// Waiting is an actor that has not entered memory yet.
 	Waiting

@@ -18,9 +18,9 @@ const maxResent = 8
 // reply, and then no node may be left to repeat it. The methods accept a nil LateReply.
 type LateReply struct {
 	method *rpc.Method
-	// holdsStopSince is request.holdsStopSince.
-	holdsStopSince time.Time
-	arrived        sleep.Bell
+	// delaysStopSince is request.holdsStopSince.
+	delaysStopSince time.Time
+	arrived         sleep.Bell
 	// attempts belongs to the goroutine of the call, and to failOverdue while that goroutine waits for it.
 	attempts []resentAttempt
 
@@ -43,7 +43,7 @@ func (p *pending) awaitLate(id uint64, r *request) {
 	}
 
 	if *r.late == nil {
-		*r.late = &LateReply{method: r.call.Method, holdsStopSince: r.holdsStopSince(), arrived: sleep.NewBell()}
+		*r.late = &LateReply{method: r.call.Method, delaysStopSince: r.delaysStopSince(), arrived: sleep.NewBell()}
 	}
 	late := *r.late
 	late.attempts = append(late.attempts, resentAttempt{p, id})

@@ -14,9 +14,9 @@ import (
 
 // This file lets a node that stops finish its exchange with the others.
 
-// holdsStopSince returns the begin of the call if a node that stops waits for its reply, and otherwise zero. It does not wait for the reply
+// delaysStopSince returns the begin of the call if a node that stops waits for its reply, and otherwise zero. It does not wait for the reply
 // of a process, which can take months, or for questions to nodes. The next owner sends a stored message again.
-func (r *request) holdsStopSince() time.Time {
+func (r *request) delaysStopSince() time.Time {
 	c := r.call
 	if c.Method.Name == "" || c.Method.IsSlow() || rpc.IsMessage(c.Task.Kind, c.CallID) {
 		return time.Time{}
@@ -35,12 +35,12 @@ func (p *pending) awaitsReply(upTo time.Time) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, r := range p.requests {
-		if counts(r.holdsStopSince()) {
+		if counts(r.delaysStopSince()) {
 			return true
 		}
 	}
 	for _, late := range p.resent {
-		if counts(late.holdsStopSince) {
+		if counts(late.delaysStopSince) {
 			return true
 		}
 	}

@@ -19,8 +19,8 @@ const (
 	NoPreview
 	// NoRoom means that the node has not run the call, for example because another poison message runs alone.
 	NoRoom
-	// FirstInLine means that a suspected poison message has got to the front of the node's line, and runs at the next attempt.
-	FirstInLine
+	// FirstInQuarantine means that a suspected poison message has got to the front of the node's line, and runs at the next attempt.
+	FirstInQuarantine
 )
 
 // Because returns the failure for a reason other than NoRerun.
@@ -35,7 +35,7 @@ func Because(r Rerun, format string, args ...any) *Failure {
 	case NoRoom:
 		f.Code = connect.CodeResourceExhausted
 		f.Retryable = true
-	case FirstInLine:
+	case FirstInQuarantine:
 		f.Code = connect.CodeAlreadyExists
 		f.Retryable = true
 	default:
@@ -55,7 +55,7 @@ func (f *Failure) Rerun() Rerun {
 	case f.Outcome == guarantee.NotExecuted && f.Code == connect.CodeResourceExhausted:
 		return NoRoom
 	case f.Outcome == guarantee.NotExecuted && f.Code == connect.CodeAlreadyExists && f.Retryable:
-		return FirstInLine
+		return FirstInQuarantine
 	}
 	return NoRerun
 }

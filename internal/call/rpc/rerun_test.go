@@ -11,10 +11,10 @@ import (
 // TestRerunsKeepTheirCodes guards what nodes of released versions send and expect.
 func TestRerunsKeepTheirCodes(t *testing.T) {
 	for reason, want := range map[Rerun]Failure{
-		Conflict:    {Code: connect.CodeAborted, RetryTransaction: true},
-		NoPreview:   {Code: connect.CodeFailedPrecondition, RetryTransaction: true},
-		NoRoom:      {Code: connect.CodeResourceExhausted, Retryable: true},
-		FirstInLine: {Code: connect.CodeAlreadyExists, Retryable: true},
+		Conflict:          {Code: connect.CodeAborted, RetryTransaction: true},
+		NoPreview:         {Code: connect.CodeFailedPrecondition, RetryTransaction: true},
+		NoRoom:            {Code: connect.CodeResourceExhausted, Retryable: true},
+		FirstInQuarantine: {Code: connect.CodeAlreadyExists, Retryable: true},
 	} {
 		f := Because(reason, "why")
 		if f.Code != want.Code || f.RetryTransaction != want.RetryTransaction || f.Retryable != want.Retryable || f.Outcome != guarantee.NotExecuted {

@@ -16,8 +16,8 @@ type Meter struct {
 	// fastest is the duration of the fastest request since Relearn and since the latest one that was alone, or 0.
 	fastest  time.Duration
 	relearns bool
-	// heldUntil is the end of Hold.
-	heldUntil time.Time
+	// markedUntil is the end of MarkBusy.
+	markedUntil time.Time
 	// latest is a moving average of the requests that have succeeded, and lastEnd the end of the last one.
 	latest  time.Duration
 	lastEnd time.Time
@@ -67,7 +67,7 @@ func (m *Meter) Begin() Request {
 		m.origin = now
 	}
 	m.sum += now.Sub(m.origin)
-	return Request{began: now, isAlone: m.count <= 1+fewOthers && now.After(m.heldUntil)}
+	return Request{began: now, isAlone: m.count <= 1+fewOthers && now.After(m.markedUntil)}
 }
 
 // End removes a request that was sent with this number of actors, its own and those of others.
@@ -132,12 +132,12 @@ func (m *Meter) Durations() Durations {
 	return d
 }
 
-// Hold lets no request count as alone for some time. The requests are few then because others, such as those of other nodes, fill
+// MarkBusy lets no request count as alone for some time. The requests are few then because others, such as those of other nodes, fill
 // the queue. Nodes that took these times as the least ones would raise them for each other without end.
-func (m *Meter) Hold(d time.Duration) {
+func (m *Meter) MarkBusy(d time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.heldUntil = time.Now().Add(d)
+	m.markedUntil = time.Now().Add(d)
 }
 
 // Relearn lets the next request replace the fastest one, because requests may take longer now even without others.

@@ -46,12 +46,12 @@ func TestDurations(t *testing.T) {
 			t.Errorf("a request that was alone has not replaced the fastest one: %+v", m.Durations())
 		}
 
-		m.Hold(time.Minute)
+		m.MarkBusy(time.Minute)
 		began = m.Begin()
 		sleep.For(t.Context(), 2*time.Second)
 		m.End(began, 1, true)
 		if m.Durations().Fastest != time.Second {
-			t.Errorf("a request has replaced the fastest one despite Hold: %+v", m.Durations())
+			t.Errorf("a request has replaced the fastest one despite MarkBusy: %+v", m.Durations())
 		}
 	})
 }

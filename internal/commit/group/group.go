@@ -18,12 +18,12 @@ type group struct {
 	order uint64
 	mu    Mutex
 	// next has the participants and their staged turns. It is nil without staged turns, and the actor is then at home.
-	next *flight
+	next *batch
 }
 
 // makeRoom returns nil if the groups of these actors, and more, fit into one commit. Otherwise it launches the groups,
 // and returns a flight to wait for. A transaction without earlier turns always fits, because its size was checked before.
-func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *flight) {
+func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *batch) {
 	var groups []*group
 	for _, m := range joined {
 		if g := m.in.Load(); g.next != nil && !slices.Contains(groups, g) {
@@ -34,7 +34,7 @@ func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *fl
 		return nil
 	}
 	for _, g := range groups {
-		ahead = g.launch()
+		ahead = g.flush()
 	}
 	return ahead
 }
@@ -43,19 +43,19 @@ func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *fl
 func mergeGroups(joined []*Participant, more journal.Size) {
 	first := joined[0]
 	for _, m := range joined[1:] {
-		if len(m.companions()) > len(first.companions()) {
+		if len(m.members()) > len(first.members()) {
 			first = m
 		}
 	}
 	g := first.in.Load()
 	if g.next == nil {
-		g.next = &flight{participants: first.companions(), done: make(chan struct{})}
+		g.next = &batch{participants: first.members(), done: make(chan struct{})}
 		g.next.timer = time.AfterFunc(maxGathering, g.endGathering)
 	}
 	f := g.next
 	for _, m := range joined {
 		if other := m.in.Load(); other != g {
-			moving := m.companions()
+			moving := m.members()
 			if other.next != nil {
 				f.size, f.steps = f.size.Plus(other.next.size), append(f.steps, other.next.steps...)
 			}
@@ -69,8 +69,8 @@ func mergeGroups(joined []*Participant, more journal.Size) {
 	f.size = f.size.Plus(more)
 }
 
-// companions returns the participants of the actor's group, including the actor. The caller holds the lock.
-func (m *Participant) companions() []*Participant {
+// members returns the participants of the actor's group, including the actor. The caller holds the lock.
+func (m *Participant) members() []*Participant {
 	if f := m.in.Load().next; f != nil {
 		return f.participants
 	}
@@ -85,13 +85,13 @@ func (g *group) disband() {
 	}
 }
 
-// sendHome gives each participant a group for itself alone again. The caller holds the lock of their group, and has finished
+// split gives each participant a group for itself alone again. The caller holds the lock of their group, and has finished
 // all changes of the participants.
-func (g *group) sendHome() {
+func (g *group) split() {
 	if f := g.next; f != nil {
 		g.disband()
 		for _, m := range f.participants {
-			m.in.Store(&m.home)
+			m.in.Store(&m.own)
 		}
 	}
 }
@@ -105,7 +105,7 @@ func (g *group) endGathering() {
 	case g.waitsForHandler():
 		g.next.timer.Reset(maxGathering)
 	default:
-		g.launch()
+		g.flush()
 	}
 }
 

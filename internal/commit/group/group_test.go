@@ -252,7 +252,7 @@ func TestRepliesWait(t *testing.T) {
 		read := func(name string) {
 			a.Lock()
 			defer a.Unlock()
-			if !a.Hold(func(group.CommitResult) { replies <- name }) {
+			if !a.DeferReply(func(group.CommitResult) { replies <- name }) {
 				t.Error("a reply does not wait")
 			}
 		}
@@ -268,7 +268,7 @@ func TestRepliesWait(t *testing.T) {
 			t.Errorf("got the %s reply", got)
 		}
 		w.idle()
-		if a.IsPending() || a.Hold(nil) {
+		if a.IsPending() || a.DeferReply(nil) {
 			t.Error("a reply would wait although everything is stored")
 		}
 	})

@@ -6,8 +6,8 @@ import "sync"
 // time does not advance while a goroutine waits for a sync.Mutex, but it does while a goroutine
 // waits for a Mutex. The zero value is unlocked.
 type Mutex struct {
-	mu   sync.Mutex
-	held bool
+	mu       sync.Mutex
+	isLocked bool
 	// free wakes the goroutines that wait in Lock. It is nil until one has to wait, because each actor has a Mutex.
 	free *sync.Cond
 }
@@ -16,20 +16,20 @@ type Mutex struct {
 func (l *Mutex) Lock() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for l.held {
+	for l.isLocked {
 		if l.free == nil {
 			l.free = sync.NewCond(&l.mu)
 		}
 		l.free.Wait()
 	}
-	l.held = true
+	l.isLocked = true
 }
 
 // Unlock implements sync.Locker.
 func (l *Mutex) Unlock() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.held = false
+	l.isLocked = false
 	if l.free != nil {
 		l.free.Signal()
 	}

@@ -15,8 +15,8 @@ type Participant struct {
 	Journal journal.Writer
 	owner   Owner
 	// in is the group that the actor belongs to. Without others, that is home.
-	in   atomic.Pointer[group]
-	home group
+	in  atomic.Pointer[group]
+	own group
 
 	// isOpen is true while the actor may soon add turns to those that are staged, and isPending while turns or replies
 	// wait for a commit. Both are true after a failure. isContended is true if several replies have waited for the last
@@ -26,7 +26,7 @@ type Participant struct {
 	hasFailed atomic.Bool
 
 	// The mutex of the group guards these fields. flight has the turns that are on their way to the store, or is nil.
-	flight *flight
+	flushing *batch
 	// waiting has what waits for the next commit, or is nil.
 	waiting *waiting
 	// failed is nil unless the actor must be loaded again.
@@ -36,22 +36,22 @@ type Participant struct {
 // failure is the reason why an actor must be loaded again. crashed is the flight that was refused then, or nil.
 type failure struct {
 	err     error
-	crashed *flight
+	aborted *batch
 }
 
 // Owner is the actor in package actor. All methods but EndFlight and Context are called while the group is locked.
 type Owner interface {
-	// BeginFlight and EndFlight enclose a flight, so that the owner can wait for it.
-	BeginFlight()
-	EndFlight()
+	// BeginFlush and EndFlight enclose a flight, so that the owner can wait for it.
+	BeginFlush()
+	EndFlush()
 	// Context ends when the node does not own the actor any more.
 	Context() context.Context
 	// LocksOthers reports whether actors of other nodes may be locked until the staged turns of this actor are stored.
 	LocksOthers() bool
 	// IsShared reports whether the running handler adds to the transaction of staged turns. Then they wait for it.
 	IsShared() bool
-	// Launched is called when the staged turns are on their way. A running handler cannot add to their transaction.
-	Launched()
+	// FlushStarted is called when the staged turns are on their way. A running handler cannot add to their transaction.
+	FlushStarted()
 	// Failed is called when the actor must be loaded again.
 	Failed(error)
 }
@@ -64,8 +64,8 @@ type CommitResult struct {
 	Alone bool
 }
 
-// HeldReply is the reply of a turn that was staged. It waits for the commit with this turn, and for no other one.
-type HeldReply struct {
+// DeferredReply is the reply of a turn that was staged. It waits for the commit with this turn, and for no other one.
+type DeferredReply struct {
 	mu      sync.Mutex
 	result  CommitResult
 	isKnown bool
@@ -73,7 +73,7 @@ type HeldReply struct {
 }
 
 // Send calls f with the result of the commit: at once if it is known, and otherwise later.
-func (r *HeldReply) Send(f func(CommitResult)) {
+func (r *DeferredReply) Send(f func(CommitResult)) {
 	r.mu.Lock()
 	result := r.result
 	isKnown := r.isKnown
@@ -85,7 +85,7 @@ func (r *HeldReply) Send(f func(CommitResult)) {
 }
 
 // tell passes the result of the commit on.
-func (r *HeldReply) tell(result CommitResult) {
+func (r *DeferredReply) tell(result CommitResult) {
 	r.mu.Lock()
 	send := r.send
 	r.result = result
@@ -157,8 +157,8 @@ var errGone = errors.New("the actor has left memory")
 // New returns a participant without unstored turns.
 func New(j journal.Writer, owner Owner) *Participant {
 	m := &Participant{Journal: j, owner: owner}
-	m.home.order = j.Number()
-	m.in.Store(&m.home)
+	m.own.order = j.Number()
+	m.in.Store(&m.own)
 	return m
 }
 
@@ -193,7 +193,7 @@ func (m *Participant) HasFailed() bool { return m.hasFailed.Load() }
 func (m *Participant) IsContended() bool { return m.isContended.Load() }
 
 // IsUnstored reports whether the actor has changes that may not be stored. The caller holds the lock.
-func (m *Participant) IsUnstored() bool { return m.Journal.Waiting() > 0 || m.flight != nil }
+func (m *Participant) IsUnstored() bool { return m.Journal.Waiting() > 0 || m.flushing != nil }
 
 // Err returns the reason why the actor must be loaded again, or nil. The caller holds the lock.
 func (m *Participant) Err() error {
@@ -203,9 +203,9 @@ func (m *Participant) Err() error {
 	return m.failed.err
 }
 
-// Hold keeps the reply of a turn without changes until everything that it may show is stored. It returns false if that is
+// DeferReply keeps the reply of a turn without changes until everything that it may show is stored. It returns false if that is
 // the case already. The caller holds the lock, and has checked Err.
-func (m *Participant) Hold(reply func(CommitResult)) bool {
+func (m *Participant) DeferReply(reply func(CommitResult)) bool {
 	if !m.IsUnstored() {
 		return false
 	}
@@ -229,7 +229,7 @@ func (m *Participant) Close() (store func()) {
 	defer g.mu.Unlock()
 	m.isOpen.Store(false)
 	if g.isClosed() {
-		if f, isNew := g.board(); isNew {
+		if f, isNew := g.beginFlush(); isNew {
 			return f.run
 		}
 	}
@@ -242,10 +242,10 @@ func (m *Participant) Close() (store func()) {
 func (m *Participant) Settle() error {
 	for {
 		g := m.lock()
-		ahead := m.flight
+		ahead := m.flushing
 		failed := m.failed
 		if failed == nil && g.next != nil {
-			ahead = g.launch()
+			ahead = g.flush()
 		}
 		g.mu.Unlock()
 		switch {
@@ -254,8 +254,8 @@ func (m *Participant) Settle() error {
 			continue
 		case failed == nil:
 			return nil
-		case failed.crashed != nil:
-			<-failed.crashed.done
+		case failed.aborted != nil:
+			<-failed.aborted.done
 		}
 		return failed.err
 	}
@@ -272,9 +272,9 @@ func (m *Participant) Leave() {
 }
 
 // fail makes the actor load again. The caller holds the lock of its group, which the participant has left.
-func (m *Participant) fail(err error, crashed *flight) {
+func (m *Participant) fail(err error, aborted *batch) {
 	if m.failed == nil {
-		m.failed = &failure{err, crashed}
+		m.failed = &failure{err, aborted}
 		m.hasFailed.Store(true)
 		m.isPending.Store(true)
 		m.isOpen.Store(true)

@@ -122,7 +122,7 @@ func (c *cuts) tellRefusals(rest error) {
 }
 
 // writeRest writes the flight again without each transaction whose statement the store refuses, and sets f.err to the result.
-func (f *flight) writeRest(contexts []context.Context) *cuts {
+func (f *batch) writeRest(contexts []context.Context) *cuts {
 	c := &cuts{back: make(map[int]*journal.Checkpoint)}
 	for {
 		refused, ok := errors.AsType[*state.StatementError](f.err)
@@ -135,14 +135,14 @@ func (f *flight) writeRest(contexts []context.Context) *cuts {
 		}
 		f.cut(c, at, refused)
 		var hasTurns bool
-		if hasTurns, f.err = f.launched.Cut(c.back); f.err == nil && hasTurns {
-			f.err = f.launched.Write(contexts)
+		if hasTurns, f.err = f.commit.Cut(c.back); f.err == nil && hasTurns {
+			f.err = f.commit.Write(contexts)
 		}
 	}
 }
 
 // stepOf returns the step with a refused statement, or -1. A store that shares no statements need not name the transaction.
-func (f *flight) stepOf(refused *state.StatementError) int {
+func (f *batch) stepOf(refused *state.StatementError) int {
 	return slices.IndexFunc(f.steps, func(s step) bool {
 		return !s.isCut && s.transaction != 0 && (s.transaction == refused.Transaction || refused.Transaction == 0)
 	})
@@ -150,7 +150,7 @@ func (f *flight) stepOf(refused *state.StatementError) int {
 
 // cut removes a refused step, and the later ones that depend on it. These are told at once, so that their calls wait in the
 // mailboxes again when the rest is stored.
-func (f *flight) cut(c *cuts, at int, refused *state.StatementError) {
+func (f *batch) cut(c *cuts, at int, refused *state.StatementError) {
 	var lost []*waiting
 	first := f.cutSteps(c, at)
 	root := f.steps[at].changed[0].of
@@ -173,7 +173,7 @@ func (f *flight) cut(c *cuts, at int, refused *state.StatementError) {
 }
 
 // cutSteps marks a step and those that depend on it. It returns the first change of each actor that loses further turns.
-func (f *flight) cutSteps(c *cuts, at int) (first map[*Participant]change) {
+func (f *batch) cutSteps(c *cuts, at int) (first map[*Participant]change) {
 	first = make(map[*Participant]change)
 	isAffected := make(map[*Participant]bool)
 	for n := at; n < len(f.steps); n++ {

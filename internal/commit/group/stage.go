@@ -41,7 +41,7 @@ var ErrOutdated = errors.New("an actor was changed after the transaction had cal
 //
 // Stage returns ErrOutdated, the error of Join, or that of Err if the actor must be loaded again. Then it has staged
 // nothing.
-func (m *Participant) Stage(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) error {
+func (m *Participant) Stage(t journal.Write, called []Called, shared Joiner, after func(error), reply *DeferredReply) error {
 	for {
 		groups := lockGroups(make([]*group, 0, 4), m, called)
 		ahead, err := m.stageLocked(t, called, shared, after, reply)
@@ -56,8 +56,8 @@ func (m *Participant) Stage(t journal.Write, called []Called, shared Joiner, aft
 }
 
 // stageLocked is Stage for a caller that has locked all groups. It returns the flight to wait for if there is no room.
-func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joiner, after func(error), reply *HeldReply) (
-	ahead *flight, err error,
+func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joiner, after func(error), reply *DeferredReply) (
+	ahead *batch, err error,
 ) {
 	if m.failed != nil {
 		return nil, m.failed.err

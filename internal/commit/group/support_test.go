@@ -163,12 +163,12 @@ func (a *actor) Close() {
 	}
 }
 
-func (a *actor) BeginFlight()             { a.world.flights.Add(1) }
-func (a *actor) EndFlight()               { a.world.flights.Done() }
+func (a *actor) BeginFlush()              { a.world.flights.Add(1) }
+func (a *actor) EndFlush()                { a.world.flights.Done() }
 func (a *actor) Context() context.Context { return a.ctx }
 func (a *actor) LocksOthers() bool        { return false }
 func (a *actor) IsShared() bool           { return false }
-func (a *actor) Launched()                {}
+func (a *actor) FlushStarted()            {}
 func (a *actor) Failed(error)             {}
 
 // sees returns the part of an actor that a transaction has read.

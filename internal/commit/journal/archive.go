@@ -56,7 +56,7 @@ func (r *archive) file(c Change) Change {
 	}
 	switch prefix := c.name[:2]; {
 	case c.row == nil:
-	case prefix == deadRow && !isHeld(c.row):
+	case prefix == deadRow && !isResident(c.row):
 		r.archived = r.archived + 1
 		c.row = nil
 	case prefix == pastRow:

@@ -23,7 +23,7 @@ const onlyRows = "\xf8\xff\xff\xff\x0f\x00"
 type collections struct {
 	rows *collection.Rows
 	// headers are those after the staged turns, and launched those of the latest commit.
-	headers, launched collection.Headers
+	headers, flushed collection.Headers
 }
 
 // bare returns a stored state without onlyRows.
@@ -67,7 +67,7 @@ func (a *Actor) openCollections(hs collection.Headers) *collections {
 	if a.collections == nil {
 		j := a.shard.Journal
 		rows := collection.New(a.ReadRows, j.store.Limits(), j.Cache, hs, a.loaded[:])
-		a.own().collections = &collections{rows: rows, headers: hs, launched: hs}
+		a.own().collections = &collections{rows: rows, headers: hs, flushed: hs}
 	}
 	return a.collections
 }
@@ -152,7 +152,7 @@ func (a *Actor) lastNumbers() []*statev1.LastNumber {
 	if a.collections == nil {
 		return nil
 	}
-	return a.collections.launched.LastNumbers()
+	return a.collections.flushed.LastNumbers()
 }
 
 // lastNumbersBytes returns more than the numbers of the logs take in the record after a turn.

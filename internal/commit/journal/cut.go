@@ -66,7 +66,7 @@ func (a *Actor) Checkpoint() *Checkpoint {
 
 // Cut takes actors back to their checkpoints, after Write has returned a *state.StatementError. The keys are the numbers of the
 // actors. They must not be used any more, and get no Land. Call Write again if hasTurns is true.
-func (l *Launched) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
+func (l *Flush) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
 	l.commits = slices.Clone(l.commits[:len(l.actors)])
 	var with, reads []state.Commit
 	for i := range l.actors {
@@ -77,7 +77,7 @@ func (l *Launched) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
 		case p == nil:
 			*c, b.id, l.others[i] = state.Commit{Actor: c.Actor, Fence: c.Fence, Version: b.version, Check: true}, nil, ofOthers{}
 		case p.err != nil:
-			return false, &launchError{l.actors[i], p.err}
+			return false, &flushError{l.actors[i], p.err}
 		default:
 			*c, b.id, l.others[i] = p.commit, p.id, p.ofOthers
 			c.Version = b.version // an earlier commit may have raised it after the checkpoint

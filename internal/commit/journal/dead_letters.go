@@ -23,10 +23,10 @@ func KeepsNumber(row *statev1.StoredTask) bool {
 
 func isRetried(row *statev1.StoredTask) bool { return row.GetRetry().GetRetryNanos() != 0 }
 
-// isHeld reports whether an actor needs a dead letter in memory. That is so if it is retried, if the watermark must not pass its number,
+// isResident reports whether an actor needs a dead letter in memory. That is so if it is retried, if the watermark must not pass its number,
 // if it is one of the latest processes, or if it blocks a queue.
-func isHeld(row *statev1.StoredTask) bool {
-	return isRetried(row) || KeepsNumber(row) || isHeldProcess(row) || row.GetRetry().GetBlocks()
+func isResident(row *statev1.StoredTask) bool {
+	return isRetried(row) || KeepsNumber(row) || isResidentProcess(row) || row.GetRetry().GetBlocks()
 }
 
 // RemoveArchived removes a dead letter that ReadArchived has returned in the same turn.
@@ -36,20 +36,20 @@ func RemoveArchived(sequence uint64, row *statev1.StoredTask) Change {
 
 // deadLetters has the numbers of the dead letters in memory.
 type deadLetters struct {
-	held sequences
+	resident sequences
 	// retried is the number of those that are retried, and stopped of those that are processes.
 	retried, stopped int
 }
 
 // replace notes that a dead letter in memory has changed. Both rows can be nil.
 func (d *deadLetters) replace(sequence uint64, old, row *statev1.StoredTask) {
-	d.held.set(sequence, row != nil)
+	d.resident.set(sequence, row != nil)
 	d.count(old, -1)
 	d.count(row, 1)
 }
 
 func (d *deadLetters) count(row *statev1.StoredTask, n int) {
-	if isHeldProcess(row) {
+	if isResidentProcess(row) {
 		d.stopped += n
 	} else if isRetried(row) {
 		d.retried += n
@@ -61,10 +61,10 @@ func (d *deadLetters) StoppedProcesses() int { return d.stopped }
 
 // deadSummary returns the summary for the record. It is nil if a load can read all dead letters without waste.
 func (it *items) deadSummary() *statev1.DeadSummary {
-	if it.archived == 0 || it.archived+len(it.held) < FirstRows {
+	if it.archived == 0 || it.archived+len(it.resident) < FirstRows {
 		return nil
 	}
-	s := &statev1.DeadSummary{Archived: uint64(it.archived), Held: slices.Clone(it.held)}
+	s := &statev1.DeadSummary{Archived: uint64(it.archived), Held: slices.Clone(it.resident)}
 	for i := len(s.Held) - 1; i > 0; i-- {
 		s.Held[i] -= s.Held[i-1]
 	}
@@ -76,9 +76,9 @@ func deadSummaryIn(record *statev1.ActorRecord) *statev1.DeadSummary {
 	return cmp.Or(record.GetDead(), record.GetDeadWithProcesses())
 }
 
-// heldRows returns the rows of the dead letters that a summary lists. first has the rows that the load has returned. Rows are missing if
+// residentRows returns the rows of the dead letters that a summary lists. first has the rows that the load has returned. Rows are missing if
 // the actor has changed since then.
-func (read source) heldRows(ctx context.Context, s *statev1.DeadSummary, first []state.Row) (rows []state.Row, err error) {
+func (read source) residentRows(ctx context.Context, s *statev1.DeadSummary, first []state.Row) (rows []state.Row, err error) {
 	var others []uint64
 	sequence := uint64(0)
 	for _, step := range s.GetHeld() {
@@ -98,7 +98,7 @@ func (read source) heldRows(ctx context.Context, s *statev1.DeadSummary, first [
 func (a *Actor) loadDead(ctx context.Context, s *statev1.DeadSummary, first []state.Row) error {
 	read := source(a.ReadRows)
 	if s != nil {
-		rows, err := read.heldRows(ctx, s, first)
+		rows, err := read.residentRows(ctx, s, first)
 		if err == nil {
 			err = a.loadItems(rows)
 		}
@@ -137,9 +137,9 @@ func peekItems(ctx context.Context, store state.Store, a state.Actor, fence *sta
 		s, err = state.Peek(withAllRows(ctx, deadRow), store, a, fence)
 		return s, true, err
 	}
-	held, err := sourceOf(store, a).heldRows(ctx, deadSummaryIn(record), first)
-	s.Rows = append(s.Rows, held...)
-	return s, len(held) == len(deadSummaryIn(record).GetHeld()), err
+	resident, err := sourceOf(store, a).residentRows(ctx, deadSummaryIn(record), first)
+	s.Rows = append(s.Rows, resident...)
+	return s, len(resident) == len(deadSummaryIn(record).GetHeld()), err
 }
 
 // withAllRows changes a context of WithFirstRows for a reader that needs all rows with one prefix.
@@ -162,7 +162,7 @@ func (a *Actor) ReadArchived(ctx context.Context, numbers []uint64) (map[uint64]
 		if err != nil {
 			return nil, err
 		}
-		if !isHeld(task) {
+		if !isResident(task) {
 			found[task.GetSequence()] = task
 		}
 	}

@@ -58,12 +58,12 @@ func (a *Actor) Flush(ctx context.Context) error {
 	if a.Waiting() == 0 {
 		return nil
 	}
-	l, err := Launch([]*Actor{a})
+	l, err := BeginFlush([]*Actor{a})
 	if err == nil {
 		err = l.Write([]context.Context{ctx})
 	}
 	if err == nil {
-		l.Land(0)
+		l.Complete(0)
 	}
 	return a.Failure(err)
 }

@@ -39,8 +39,8 @@ type keys struct {
 	// found. See key_reads.go.
 	isPartial bool
 	absent    map[string]struct{}
-	// launched holds the names that the latest commit writes. It may be on its way.
-	launched []string
+	// flushed holds the names that the latest commit writes. It may be on its way.
+	flushed []string
 	// plan tells when expired keys are deleted, see key_sweep.go.
 	plan sweepPlan
 	// mustSweep is true if the plan holds although the store prunes: the record has it, or the actor is about to be removed.
@@ -74,8 +74,8 @@ func (a *Actor) addKey(s *stage, name string, reply *statev1.Reply) {
 	s.keys = appendNew(s.keys, name)
 }
 
-// holds reports whether a row belongs to a key that is in memory.
-func (k *keys) holds(row string) bool { return isKeyRow(row) && k.rows[row[len(keyRow):]] != nil }
+// isCached reports whether a row belongs to a key that is in memory.
+func (k *keys) isCached(row string) bool { return isKeyRow(row) && k.rows[row[len(keyRow):]] != nil }
 
 // isKeyRow reports whether the row with this name belongs to a key.
 func isKeyRow(name string) bool { return strings.HasPrefix(name, keyRow) }

@@ -98,8 +98,8 @@ func (x *indexed) claimed(entries []state.IndexEntry) []state.IndexEntry {
 	})
 }
 
-// hold notes which entries of the present state are not claimed.
-func (x *indexed) hold(encoded []byte) {
+// noteUnclaimed notes which entries of the present state are not claimed.
+func (x *indexed) noteUnclaimed(encoded []byte) {
 	x.unclaimed = nil
 	if x.by == nil || len(encoded) == 0 {
 		return

@@ -16,9 +16,9 @@ import (
 // are on their way during the read. No turn runs between the question and the answer, so no key is added meanwhile.
 
 const (
-	// maxHeldKeys and maxHeldKeyBytes limit the stored keys that an actor keeps in memory, if its store can read single rows.
-	maxHeldKeys     = 1024
-	maxHeldKeyBytes = 1 << 20
+	// maxCachedKeys and maxHeldKeyBytes limit the stored keys that an actor keeps in memory, if its store can read single rows.
+	maxCachedKeys     = 1024
+	maxCachedKeyBytes = 1 << 20
 	// MaxKeysAhead limits the further keys that one read fetches.
 	MaxKeysAhead = 255
 
@@ -72,12 +72,12 @@ func (a *Actor) LearnKeys(q state.RowQuery, page state.RowPage) (err error) {
 
 // trimKeys drops the stored keys from memory if there are too many.
 func (a *Actor) trimKeys() {
-	if (len(a.keys.rows) <= maxHeldKeys && a.keys.bytes <= maxHeldKeyBytes) || !a.shard.Journal.hasCollections {
+	if (len(a.keys.rows) <= maxCachedKeys && a.keys.bytes <= maxCachedKeyBytes) || !a.shard.Journal.hasCollections {
 		return
 	}
 	k := &a.own().keys
 	old := k.rows
-	unstored := slices.Clone(k.launched)
+	unstored := slices.Clone(k.flushed)
 	if a.draft != nil {
 		unstored = slices.Concat(unstored, a.staged.keys, a.prepared.stage.keys)
 	}

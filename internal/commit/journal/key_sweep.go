@@ -139,7 +139,7 @@ func (a *Actor) NextSweep(page state.RowPage) *Sweep {
 	j := a.shard.Journal
 	s := new(Sweep)
 	a.discard(a.keys.expire(j.clock)...)
-	for len(a.obsolete) > 0 && (a.keys.holds(a.obsolete[0]) || s.add(a.obsolete[0], j.store.Limits())) {
+	for len(a.obsolete) > 0 && (a.keys.isCached(a.obsolete[0]) || s.add(a.obsolete[0], j.store.Limits())) {
 		a.obsolete = a.obsolete[1:]
 	}
 	if len(a.keys.rows) > 0 {

@@ -173,7 +173,7 @@ func TestKeysHaveNoLimit(t *testing.T) {
 func TestUnstoredKeysStayInMemory(t *testing.T) {
 	withKeys(t, 3000, "x", func(t *testing.T, b *fixture, a *journal.Actor) {
 		a.Stage(keyed("launched", "x"))
-		if _, err := journal.Launch([]*journal.Actor{a}); err != nil {
+		if _, err := journal.BeginFlush([]*journal.Actor{a}); err != nil {
 			t.Fatal(err)
 		}
 		a.Stage(keyed("staged", "x"))
@@ -276,7 +276,7 @@ func TestExpiredKeyIsUsedAgain(t *testing.T) {
 				b.commit(a, turn(1, "x"))
 				a.Stage(keyed("k19", "x"))
 				a.Stage(keyed("k11", "x"))
-				before, err := journal.Launch([]*journal.Actor{a})
+				before, err := journal.BeginFlush([]*journal.Actor{a})
 				a.Stage(b.step(a))
 				a.Stage(keyed("k10", "x"))
 				a.Stage(keyed("k9", "x"))

@@ -27,8 +27,8 @@ func (s *sequences) set(n uint64, isMember bool) {
 	}
 }
 
-// line has the processes of one method, which take turns.
-type line struct {
+// startOrder has the processes of one method, which take turns.
+type startOrder struct {
 	sequences
 	// ofTimer counts the processes for each result of timerOf.
 	ofTimer map[string]int
@@ -42,35 +42,35 @@ func timerOf(m *statev1.Message) string {
 	return m.GetTimer()
 }
 
-// lineUp replaces a process in the line of its method. Both rows can be nil.
-func (p *processes) lineUp(sequence uint64, old, row *statev1.StoredTask) {
+// replaceInOrder replaces a process in the start order of its method. Both rows can be nil.
+func (p *processes) replaceInOrder(sequence uint64, old, row *statev1.StoredTask) {
 	if m := old.GetMessage(); old != nil {
-		l := p.lines[m.GetMethod()]
+		l := p.orders[m.GetMethod()]
 		if l.ofTimer[timerOf(m)]--; l.ofTimer[timerOf(m)] == 0 {
 			delete(l.ofTimer, timerOf(m))
 		}
 		l.set(sequence, row != nil && row.GetMessage().GetMethod() == m.GetMethod())
 		if len(l.sequences) == 0 {
-			delete(p.lines, m.GetMethod())
+			delete(p.orders, m.GetMethod())
 		}
 	}
 	if m := row.GetMessage(); row != nil {
-		l := p.lines[m.GetMethod()]
+		l := p.orders[m.GetMethod()]
 		if l == nil {
-			if p.lines == nil {
-				p.lines = make(map[string]*line)
+			if p.orders == nil {
+				p.orders = make(map[string]*startOrder)
 			}
-			l = &line{ofTimer: make(map[string]int)}
-			p.lines[m.GetMethod()] = l
+			l = &startOrder{ofTimer: make(map[string]int)}
+			p.orders[m.GetMethod()] = l
 		}
 		l.set(sequence, true)
 		l.ofTimer[timerOf(m)]++
 	}
 }
 
-// Line returns the numbers of the processes of a method, ordered by start. The caller must not modify the list.
-func (p *processes) Line(method string) []uint64 {
-	if l := p.lines[method]; l != nil {
+// InStartOrder returns the numbers of the processes of a method, ordered by start. The caller must not modify the list.
+func (p *processes) InStartOrder(method string) []uint64 {
+	if l := p.orders[method]; l != nil {
 		return l.sequences
 	}
 	return nil
@@ -79,11 +79,11 @@ func (p *processes) Line(method string) []uint64 {
 // NextProcesses calls yield for the processes whose turn it is, ordered by start: the first one of each method, or as many as its
 // queue has at once.
 func (it *items) NextProcesses(yield func(sequence uint64, row *statev1.StoredTask) bool) {
-	if len(it.lines) == 0 {
+	if len(it.orders) == 0 {
 		return
 	}
 	firsts := make([]uint64, 0, 8)
-	for method, l := range it.lines {
+	for method, l := range it.orders {
 		firsts = append(firsts, l.sequences[:min(len(l.sequences), it.Queue(method).AtOnce())]...)
 	}
 	slices.Sort(firsts)
@@ -96,7 +96,7 @@ func (it *items) NextProcesses(yield func(sequence uint64, row *statev1.StoredTa
 
 // WaitsForTurn reports whether a timer has started a process that waits for an earlier one of the same method, and is not cancelled.
 func (p *processes) WaitsForTurn(method, timer string) bool {
-	l := p.lines[method]
+	l := p.orders[method]
 	if l == nil {
 		return false
 	}
@@ -110,7 +110,7 @@ func (it *items) reorder(c Change) {
 	case inboxRow:
 		it.received.set(numberInName(rest), c.row != nil)
 	case processRow:
-		it.lineUp(numberInName(rest), it.bySequence[numberInName(rest)], c.row)
+		it.replaceInOrder(numberInName(rest), it.bySequence[numberInName(rest)], c.row)
 	case frontRow:
 		it.replaceFront(numberInName(rest), it.front[numberInName(rest)], c.row)
 	case timerRow:

@@ -19,33 +19,33 @@ import (
 // Both moves need turns of their own, because Restore cannot undo them.
 
 const (
-	// HeldDeadProcesses is the number of the dead processes that stay in memory. None stays if the items have more than heldDeadBytes.
-	HeldDeadProcesses = 64
-	heldDeadBytes     = 4 << 20
+	// ResidentDeadProcesses is the number of the dead processes that stay in memory. None stays if the items have more than heldDeadBytes.
+	ResidentDeadProcesses = 64
+	residentDeadBytes     = 4 << 20
 )
 
-// isHeldProcess reports whether a dead letter is a process that is loaded with its actor.
-func isHeldProcess(row *statev1.StoredTask) bool {
+// isResidentProcess reports whether a dead letter is a process that is loaded with its actor.
+func isResidentProcess(row *statev1.StoredTask) bool {
 	return row.GetStartedNanos() != 0 && !row.GetIsArchived()
 }
 
 // ArchiveProcesses returns the changes of a turn that moves the oldest dead processes to the archive, or nil if all may stay.
 func (it *items) ArchiveProcesses() (changes []Change) {
-	excess := it.stopped - HeldDeadProcesses
+	excess := it.stopped - ResidentDeadProcesses
 	bytes := 0
-	if it.bytes > heldDeadBytes {
+	if it.bytes > residentDeadBytes {
 		excess = it.stopped
 	}
 	if !it.hasArchive || excess <= 0 {
 		return nil
 	}
-	for _, number := range it.held {
-		if !isHeldProcess(it.dead[number]) {
+	for _, number := range it.resident {
+		if !isResidentProcess(it.dead[number]) {
 			continue
 		}
 		row := proto.CloneOf(it.dead[number])
 		row.IsArchived = true
-		if isHeld(row) { // it blocks a queue
+		if isResident(row) { // it blocks a queue
 			continue
 		}
 		changes, bytes = append(changes, PutDead(number, row)), bytes+proto.Size(row)
@@ -83,7 +83,7 @@ func (a *Actor) ReadArchivedProcesses(ctx context.Context, after uint64) (found 
 		return nil, after, err
 	}
 	for _, row := range page.Rows {
-		if task, err := decodeNumbered(row); err == nil && task.GetIsArchived() && !isHeld(task) {
+		if task, err := decodeNumbered(row); err == nil && task.GetIsArchived() && !isResident(task) {
 			found = append(found, task)
 		}
 	}
@@ -108,7 +108,7 @@ func ReplaceArchived(row *statev1.StoredTask) Change {
 // moveSteps lets the steps in memory follow a change that moves their process.
 func (it *items) moveSteps(c Change) {
 	number := c.name[len(deadRow):]
-	if c.row.GetIsArchived() && !isHeld(c.row) {
+	if c.row.GetIsArchived() && !isResident(c.row) {
 		it.mayHaveProcesses = true
 		it.setStep(number, nil)
 	}
@@ -130,7 +130,7 @@ func (a *Actor) loadSteps(ctx context.Context, first []state.Row) error {
 	if a.mayHaveProcesses {
 		wanted = nil
 		unread = nil
-		numbers := slices.AppendSeq(slices.Clone([]uint64(a.held)), maps.Keys(a.bySequence))
+		numbers := slices.AppendSeq(slices.Clone([]uint64(a.resident)), maps.Keys(a.bySequence))
 		slices.Sort(numbers)
 		for _, number := range numbers {
 			wanted = append(wanted, rowsWith(first, numberedName(stepRow, number))...)

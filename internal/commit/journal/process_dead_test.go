@@ -44,7 +44,7 @@ func TestArchiveOfProcesses(t *testing.T) {
 	}
 	want := a.Counts()
 	f.store.read.Store(0)
-	if got := f.load("a").Counts(); got != want || got.Archived != dead-journal.HeldDeadProcesses || f.store.read.Load() > 600 {
+	if got := f.load("a").Counts(); got != want || got.Archived != dead-journal.ResidentDeadProcesses || f.store.read.Load() > 600 {
 		t.Errorf("a load of %d rows has %+v, want %+v", f.store.read.Load(), got, want)
 	}
 

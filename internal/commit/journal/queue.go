@@ -310,7 +310,7 @@ func (it *items) LeftoverProcess(q *Queue) uint64 {
 		return 0
 	}
 
-	line := it.Line(q.Method)
+	line := it.InStartOrder(q.Method)
 	if len(line) == 0 {
 		return 0
 	}
@@ -325,7 +325,7 @@ func (it *items) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1
 		return 0, nil, 0
 	}
 	opens := q.Opens()
-	if opens == UntilResumed || (q.GetRules().GetIsProcess() && (len(it.Line(q.Method)) >= q.AtOnce() || it.LacksRoomForProcess())) {
+	if opens == UntilResumed || (q.GetRules().GetIsProcess() && (len(it.InStartOrder(q.Method)) >= q.AtOnce() || it.LacksRoomForProcess())) {
 		return 0, nil, 0
 	}
 	var blocked map[string]bool // senders

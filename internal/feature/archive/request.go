@@ -125,7 +125,7 @@ func fetchProcess(a feature.Actor, row *statev1.StoredTask, kind link.TaskKind) 
 		return unread(err)
 	}
 	have := j.Counts()
-	isFull := have.Processes >= storedtask.MaxProcesses-2*journal.HeldDeadProcesses || (have.Processes > 0 && have.Bytes+bytes > storedtask.MaxPending/4*3)
+	isFull := have.Processes >= storedtask.MaxProcesses-2*journal.ResidentDeadProcesses || (have.Processes > 0 && have.Bytes+bytes > storedtask.MaxPending/4*3)
 	if isFull && kind != link.TaskDiscard && kind != link.TaskCancelProcess && kind != link.TaskAnswer {
 		fail := rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES, "the process does not continue, because %s has %d other processes with %d bytes: "+
 			"try again when some have ended", a.Tasks().Kind, have.Processes, have.Bytes)

@@ -30,10 +30,12 @@ type Replied func(to *statev1.Awaiter, reply *statev1.Reply)
 // Send returns the job that sends notices. of returns the function for the callers of an actor.
 func Send(of func(feature.Actor) Replied) feature.Job {
 	return feature.Job{Name: "notices of processes", Sort: feature.Urgent,
-		Due: func(j *journal.Actor) feature.Due { return feature.DueIf(len(j.Line(process.NoticeMethod)) > 0) },
+		Due: func(j *journal.Actor) feature.Due {
+			return feature.DueIf(len(j.InStartOrder(process.NoticeMethod)) > 0)
+		},
 		Step: func(a feature.Actor) error {
 			for i, blocked := 0, 0; i < maxRows; i++ {
-				line := a.Journal().Line(process.NoticeMethod)
+				line := a.Journal().InStartOrder(process.NoticeMethod)
 				if blocked >= len(line) && blocked > 0 {
 					return feature.Pause(time.Second) // the outbox is full
 				} else if blocked >= len(line) {

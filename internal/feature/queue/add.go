@@ -93,7 +93,7 @@ func (r tasks) roomInQueue(changes journal.Pending, rules *statev1.QueueRules, m
 	}
 	front, _ := changes.Count(method)
 	q := r.Journal.Queue(method)
-	length := q.Waiting() + uint64(front+len(r.Journal.Line(method)))
+	length := q.Waiting() + uint64(front+len(r.Journal.InStartOrder(method)))
 	if pending := changes.Queue(method); pending != nil && q != nil {
 		length += pending.GetAdded() - q.GetAdded()
 	} else {

@@ -51,7 +51,7 @@ func limitsOf(own *statev1.OwnLimits) queuespec.Limits {
 
 // lastPlaced returns the number of the last process that has a place in a queue, or 0. Those with a reply wait behind it in the same line.
 func lastPlaced(j *journal.Actor, name string) uint64 {
-	line := j.Line(name)
+	line := j.InStartOrder(name)
 	if len(line) == 0 {
 		return 0
 	}
@@ -122,7 +122,7 @@ func (m *Method) allowsSeveral() bool {
 func (m *Method) rulesToStore(j *journal.Actor, name string, own *statev1.OwnLimits) *statev1.QueueRules {
 	rules := m.rulesWith(own)
 	if own != nil && m.allowsSeveral() {
-		placed, _ := slices.BinarySearch(j.Line(name), own.GetLastPlaced()+1)
+		placed, _ := slices.BinarySearch(j.InStartOrder(name), own.GetLastPlaced()+1)
 		rules.AtOnce = max(rules.GetAtOnce(), uint32(min(placed, j.Queue(name).AtOnce())))
 	}
 	return rules

@@ -66,7 +66,7 @@ func (m *Method) NameInUse(j *journal.Actor) string {
 
 // isInUse reports whether an actor has processes under a name, or a queue that is not at rest.
 func isInUse(j *journal.Actor, name string) bool {
-	return isBusy(j.Queue(name)) || len(j.Line(name)) > 0
+	return isBusy(j.Queue(name)) || len(j.InStartOrder(name)) > 0
 }
 
 // isBusy reports whether a queue exists, and is not at rest.

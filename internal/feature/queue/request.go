@@ -179,7 +179,7 @@ func firstFailing(j *journal.Actor, q *journal.Queue) (number uint64, row *state
 	if number = j.LeftoverProcess(q); number != 0 {
 		return number, j.Process(number)
 	}
-	for _, number := range j.Line(q.Method) {
+	for _, number := range j.InStartOrder(q.Method) {
 		if row := j.Process(number); row.GetRetry().GetAttempts() > 0 || row.GetRetry().GetReason() != "" {
 			return number, row
 		}

@@ -20,7 +20,7 @@ const leftoverReason = "the element has started as a process, and the method is 
 
 // statusOf describes a queue of an actor, without its attempts per second.
 func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
-	line := j.Line(q.Method)
+	line := j.InStartOrder(q.Method)
 	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(line)),
 		Started: uint32(min(len(line), q.AtOnce())), Paused: q.GetPaused(), Blocked: q.Blocker() != 0}
 	if m := k.byName[q.Method]; m != nil && m.IsDeclared {

@@ -65,7 +65,7 @@ func (k *Kind) adoptProcesses(a feature.Actor) {
 	w := journal.Write{Cause: journal.ByUpkeep}
 	for _, m := range k.declared {
 		for _, name := range m.Names {
-			if len(j.Line(name)) > 0 && j.Queue(name) == nil {
+			if len(j.InStartOrder(name)) > 0 && j.Queue(name) == nil {
 				w.Change(journal.PutQueue(name, &statev1.Queue{Rules: m.Rules}))
 			}
 		}

@@ -140,7 +140,7 @@ func find(r storedtask.Rules, wait *linkv1.ProcessWait) (uint64, *statev1.Stored
 
 // holdersOf returns the processes of a method whose turn it is.
 func holdersOf(j *journal.Actor, method string) []uint64 {
-	line := j.Line(method)
+	line := j.InStartOrder(method)
 	return line[:min(len(line), j.Queue(method).AtOnce())]
 }
 

@@ -66,7 +66,7 @@ func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 	}
 	o.Shard.Store(sender, Update{
 		Changes: []journal.Change{change}, DeadLetter: e.sequence,
-		Stored: q.leaveLine(e, func() { q.finishNumber(e.sequence, row) }),
+		Stored: q.leaveQuarantine(e, func() { q.finishNumber(e.sequence, row) }),
 	})
 }
 

@@ -29,8 +29,8 @@ func (q *queue) keepsPlace() bool {
 	return len(q.waiting) > 0 && !journal.HasFailed(q.waiting[0].retry)
 }
 
-// holdsBroadcast reports whether the sender's next broadcast has to wait for the first message of q.
-func (q *queue) holdsBroadcast() bool {
+// blocksBroadcast reports whether the sender's next broadcast has to wait for the first message of q.
+func (q *queue) blocksBroadcast() bool {
 	b := q.broadcasts()
 	if b == nil || len(b.waiting) == 0 || !q.keepsPlace() {
 		return false
@@ -40,14 +40,14 @@ func (q *queue) holdsBroadcast() bool {
 	return next.progress == nil && !next.isEnded && q.waiting[0].sequence < next.sequence && (isListed || next.readsRows())
 }
 
-// holdsOtherMethod reports whether a message for another method waits behind the first one.
-func (q *queue) holdsOtherMethod() bool {
+// blocksOtherMethod reports whether a message for another method waits behind the first one.
+func (q *queue) blocksOtherMethod() bool {
 	return slices.ContainsFunc(q.waiting, func(e *entry) bool { return e.message.GetMethod() != q.waiting[0].message.GetMethod() })
 }
 
-// holdsMany returns Delivery.HoldsMany for the first message.
-func (q *queue) holdsMany() bool {
-	return q.holdsBroadcast() || (q.waits > 0 && q.holdsOtherMethod()) || q.hasBefore(q.urgentBelow)
+// blocksMany returns Delivery.HoldsMany for the first message.
+func (q *queue) blocksMany() bool {
+	return q.blocksBroadcast() || (q.waits > 0 && q.blocksOtherMethod()) || q.hasBefore(q.urgentBelow)
 }
 
 // readsRows reports whether the receivers of a broadcast are rows.
@@ -69,8 +69,8 @@ func (q *queue) mayReadBefore(sequence uint64) bool {
 	return false
 }
 
-// holders returns the other queues with earlier messages that the first one of q waits for.
-func (q *queue) holders() (all []*queue) {
+// blockers returns the other queues with earlier messages that the first one of q waits for.
+func (q *queue) blockers() (all []*queue) {
 	first := q.waiting[0]
 	if b := q.broadcasts(); b != nil && (b.hasBefore(first.sequence) || b.mayReadBefore(first.sequence)) {
 		return []*queue{b}
@@ -79,7 +79,7 @@ func (q *queue) holders() (all []*queue) {
 		return nil
 	}
 	for _, other := range q.outbox.queues {
-		if other.id.sender == q.id.sender && other.broadcasts() == q && other.holdsBroadcast() {
+		if other.id.sender == q.id.sender && other.broadcasts() == q && other.blocksBroadcast() {
 			all = append(all, other)
 		}
 	}
@@ -87,19 +87,19 @@ func (q *queue) holders() (all []*queue) {
 	return all
 }
 
-// isHeld reports whether the first message waits for another queue, which then wakes this one. Otherwise a broadcast begins.
-func (q *queue) isHeld() bool {
-	holders := q.holders()
-	if len(holders) == 0 {
+// isBlocked reports whether the first message waits for another queue, which then wakes this one. Otherwise a broadcast begins.
+func (q *queue) isBlocked() bool {
+	blockers := q.blockers()
+	if len(blockers) == 0 {
 		if first := q.waiting[0]; q.isBroadcast() && first.progress == nil {
 			first.progress = new(progress)
 		}
 		return false
 	}
-	last := holders[len(holders)-1]
-	if q.heldBy != last {
-		q.heldBy, last.held = last, append(last.held, q)
-		for _, h := range holders {
+	last := blockers[len(blockers)-1]
+	if q.blockedBy != last {
+		q.blockedBy, last.blocked = last, append(last.blocked, q)
+		for _, h := range blockers {
 			h.hurry()
 		}
 	}
@@ -122,13 +122,13 @@ func (q *queue) hurry() {
 	}
 }
 
-// wakeHeld schedules the queues that wait for this one.
-func (q *queue) wakeHeld() {
-	held := q.held
-	q.held = nil
-	for _, other := range held {
-		if other.heldBy == q {
-			other.heldBy = nil
+// wakeBlocked schedules the queues that wait for this one.
+func (q *queue) wakeBlocked() {
+	blocked := q.blocked
+	q.blocked = nil
+	for _, other := range blocked {
+		if other.blockedBy == q {
+			other.blockedBy = nil
 		}
 		other.wakeCalls() // their turns may have to store the end of a broadcast
 		other.schedule(0)
@@ -137,7 +137,7 @@ func (q *queue) wakeHeld() {
 
 // isAwaited reports whether a call waits for the first message, also through a broadcast.
 func (q *queue) isAwaited() bool {
-	return q.waits > 0 || (q.holdsBroadcast() && q.broadcasts().waits > 0)
+	return q.waits > 0 || (q.blocksBroadcast() && q.broadcasts().waits > 0)
 }
 
 // Obstacle is what has to happen before a wait can go on: an actor has to handle a message, or a sender has to store its updates.
@@ -158,9 +158,9 @@ func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
 	seen[q] = true
 	o := q.outbox
 	first := q.waiting[0]
-	switch holders := q.holders(); {
-	case len(holders) > 0:
-		for _, h := range holders {
+	switch blockers := q.blockers(); {
+	case len(blockers) > 0:
+		for _, h := range blockers {
 			all = append(all, h.obstaclesBefore(first.sequence, seen)...)
 		}
 		return all

@@ -104,10 +104,10 @@ type Config struct {
 	attempt.Takeover
 	// Context ends with the ownership.
 	Context context.Context
-	// Line is shared by all shards of the node.
-	Line    *attempt.Line
-	Clock   attempt.Clock
-	Workers *Workers
+	// Quarantine is shared by all shards of the node.
+	Quarantine *attempt.Quarantine
+	Clock      attempt.Clock
+	Workers    *Workers
 	// Metrics counts the dead letters. It is nil without metrics.
 	Metrics *telemetry.KindCounters
 	// LogsKeys is true if log lines may contain the keys of actors.

@@ -56,9 +56,9 @@ type queue struct {
 	// waits counts the calls that wait for messages of this queue. changed is nil, or closed after the next attempt.
 	waits   int
 	changed chan struct{}
-	// held has the queues that wait for this one, and heldBy is the queue that this one waits for. See isHeld.
-	held   []*queue
-	heldBy *queue
+	// blocked has the queues that wait for this one, and heldBy is the queue that this one waits for. See isHeld.
+	blocked   []*queue
+	blockedBy *queue
 	// awaitsUpdate is true if the next attempt needs an update that the sender has to store.
 	awaitsUpdate bool
 	// awaitsRoom is true if the receiver was full at the latest attempt, which had no HoldsMany.
@@ -98,7 +98,7 @@ type entry struct {
 // handler of the first message has failed and its next attempt is due later. o.mu is held.
 func (q *queue) schedule(pause time.Duration) {
 	o := q.outbox
-	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.isAwaited()) || q.isHeld() {
+	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.isAwaited()) || q.isBlocked() {
 		return
 	}
 	q.busy = true
@@ -112,7 +112,7 @@ func (q *queue) schedule(pause time.Duration) {
 	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 {
 		pause = max(pause, o.Clock.Until(due))
 	}
-	if pause > 0 && !(q.awaitsRoom && q.holdsMany()) {
+	if pause > 0 && !(q.awaitsRoom && q.blocksMany()) {
 		q.timer = time.AfterFunc(pause, q.start)
 		return
 	}
@@ -139,7 +139,7 @@ func (q *queue) deliver() {
 	first := q.waiting[0]
 	awaited := q.isAwaited()
 	hasCalls := q.waits > 0
-	holdsMany := q.holdsMany()
+	blocksMany := q.blocksMany()
 	q.awaitsUpdate = false
 	o.mu.Unlock()
 	if !o.Shard.Delivers(awaited) {
@@ -165,7 +165,7 @@ func (q *queue) deliver() {
 	q.full = 0
 	d := &Delivery{
 		Sender: q.id.sender, Message: first.message, ID: o.messageID(first.sequence),
-		Repeat: first.repeat, HoldsMany: holdsMany, IsOwn: q.id == queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: o.ID.Kind, Key: q.id.sender}},
+		Repeat: first.repeat, HoldsMany: blocksMany, IsOwn: q.id == queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: o.ID.Kind, Key: q.id.sender}},
 		IsAwaited: func() bool {
 			o.mu.Lock()
 			defer o.mu.Unlock()
@@ -176,7 +176,7 @@ func (q *queue) deliver() {
 	}
 	failure := o.Shard.Send(d)
 	o.mu.Lock()
-	q.awaitsRoom = failure != nil && failure.Waits && !holdsMany
+	q.awaitsRoom = failure != nil && failure.Waits && !blocksMany
 	first.skipped = first.skipped && failure != nil // a call must not pass until the next message is first
 	o.mu.Unlock()
 	switch {
@@ -262,7 +262,7 @@ func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	if o.HasCrashed(first.retry) && !journal.HasFailed(t) {
 		t = o.Marked(t) // at once, because a turn may wait for the next attempt. See MarkedForCall.
 	}
-	q.storeRetry(first, t, q.leaveLine(first, nil))
+	q.storeRetry(first, t, q.leaveQuarantine(first, nil))
 	q.release(0)
 }
 
@@ -272,7 +272,7 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 	o := q.outbox
 	removal := &Update{
 		Changes: []journal.Change{journal.RemoveOutbox(first.sequence)},
-		Stored:  q.leaveLine(first, func() { q.forget(first, deadLetter) }),
+		Stored:  q.leaveQuarantine(first, func() { q.forget(first, deadLetter) }),
 	}
 	if deadLetter != nil {
 		removal.Changes = append(removal.Changes, journal.PutDead(first.sequence, deadLetter))
@@ -298,7 +298,7 @@ func (q *queue) forget(e *entry, deadLetter *statev1.StoredTask) {
 	o := q.outbox
 	o.mu.Lock()
 	delete(q.stored, e.sequence)
-	q.wakeHeld()
+	q.wakeBlocked()
 	q.removeIfEmpty()
 	o.mu.Unlock()
 	q.finishNumber(e.sequence, deadLetter)
@@ -323,7 +323,7 @@ func (q *queue) release(pause time.Duration) {
 	q.busy = false
 	q.wakeCalls()
 	q.schedule(pause) // first, because a held broadcast would schedule the queue without a pause
-	q.wakeHeld()
+	q.wakeBlocked()
 	q.removeIfEmpty()
 }
 

@@ -45,7 +45,7 @@ func (q *queue) prepare(e *entry) {
 		return
 	}
 	s := &attempt.Suspect{ID: q.suspectID(e), Context: o.Context, Retry: e.retry, Timeout: o.Shard.Timeout(e.message), Wake: q.resume}
-	if attempt.IsAlone(e.retry) && !o.Line.Ask(s) {
+	if attempt.IsAlone(e.retry) && !o.Quarantine.Ask(s) {
 		q.unmark(e)
 		q.release(markTime)
 		return
@@ -72,7 +72,7 @@ func (q *queue) awaitUpdate() {
 // unmark removes the mark of a message that does not run.
 func (q *queue) unmark(e *entry) {
 	if attempt.IsMarked(e.retry) {
-		q.storeRetry(e, attempt.Unmarked(e.retry), q.leaveLine(e, nil))
+		q.storeRetry(e, attempt.Unmarked(e.retry), q.leaveQuarantine(e, nil))
 	}
 }
 
@@ -91,13 +91,13 @@ func (q *queue) storeRetry(e *entry, t *statev1.RetryState, stored func()) {
 	o.Shard.Store(q.id.sender, Update{Changes: []journal.Change{change}, DeadLetter: q.id.deadLetter, Stored: stored})
 }
 
-// leaveLine returns the function for the commit that ends the present attempt of a message. That calls then, which may be nil.
-func (q *queue) leaveLine(e *entry, then func()) func() {
+// leaveQuarantine returns the function for the commit that ends the present attempt of a message. That calls then, which may be nil.
+func (q *queue) leaveQuarantine(e *entry, then func()) func() {
 	if !attempt.IsMarked(e.retry) {
 		return then
 	}
 	return func() {
-		q.outbox.Line.Leave(q.suspectID(e))
+		q.outbox.Quarantine.Leave(q.suspectID(e))
 		if then != nil {
 			then()
 		}

@@ -42,7 +42,7 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 // has failed, nor for the messages behind it. They pass elements for a full queue only if no other message is behind them.
 // o.mu is held.
 func (q *queue) blocksCalls() bool {
-	return q.keepsPlace() && (!q.waiting[0].skipped || (q.awaitsRoom && q.holdsOtherMethod()))
+	return q.keepsPlace() && (!q.waiting[0].skipped || (q.awaitsRoom && q.blocksOtherMethod()))
 }
 
 // End ends the wait.

@@ -43,7 +43,7 @@ func (s *Processes) Refuse(key string, number uint64, row *statev1.StoredTask, f
 // NoteStart is called before a process joins the line of its method. If it has to wait there, it may close a cycle. The caller holds
 // the lock of j.
 func (s *Processes) NoteStart(key, method string, j *journal.Actor) {
-	line := j.Line(method)
+	line := j.InStartOrder(method)
 	if len(line) < j.Queue(method).AtOnce() {
 		return
 	}

@@ -203,7 +203,7 @@ func (r Rules) isAnswering(to *statev1.Awaiter) bool {
 
 // FindAnswer returns the first awaiter among the notices for which matches is true, or nil.
 func (r Rules) FindAnswer(matches func(*statev1.Awaiter) bool) *statev1.Awaiter {
-	for _, number := range r.Journal.Line(process.NoticeMethod) {
+	for _, number := range r.Journal.InStartOrder(process.NoticeMethod) {
 		answers := r.Journal.Process(number).GetAnswers()
 		if i := slices.IndexFunc(answers, func(a *statev1.Answer) bool { return matches(a.GetAwaiter()) }); i >= 0 {
 			return answers[i].GetAwaiter()

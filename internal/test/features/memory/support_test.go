@@ -133,7 +133,7 @@ func (w *world) hosts() cajun.Option {
 	}
 	return cajun.Options(cajun.WithRuntimeConfig(func(c *engine.Config) error {
 		c.Gauge = w.heap
-		c.Rehearsal = nil
+		c.HandlerReplay = nil
 		return nil
 	}),
 		cajun.HostWithState(w.stored.Kind, spawn, append(handlers(w.stored), cajun.HandleProcess(w.stored.process, addLater))...),

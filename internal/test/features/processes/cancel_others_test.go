@@ -83,7 +83,7 @@ func TestCancelReachesArchive(t *testing.T) {
 	for _, way := range []string{"program", "handler"} {
 		t.Run(way, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				const n = journal.HeldDeadProcesses + journal.MaxChanges
+				const n = journal.ResidentDeadProcesses + journal.MaxChanges
 				s := newServices()
 				isMended := new(atomic.Bool)
 				c, pid := startOne(t, func(p *process) error {

@@ -26,7 +26,7 @@ func (l *library) rest() {
 func TestRemovalWithArchive(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	fakeTime(t, func(t *testing.T) {
-		const n = journal.HeldDeadProcesses + 150
+		const n = journal.ResidentDeadProcesses + 150
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			return errors.Join(fetch(p, "large", content(1, 120_000)), cajun.Final(errors.New("declined")))
 		}, cajun.WithProcessReplay(false))

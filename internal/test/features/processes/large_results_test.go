@@ -244,7 +244,7 @@ func TestKillWithinValue(t *testing.T) {
 // TestValuesOfDeadLetters has so many that the first ones are in the archive. Some go on, some are discarded, and the others are deleted.
 func TestValuesOfDeadLetters(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		const n, size = journal.HeldDeadProcesses + 4, 120_000
+		const n, size = journal.ResidentDeadProcesses + 4, 120_000
 		var isMended atomic.Bool
 		var fetched atomic.Int64
 		l := startLibrary(t, func(p *process, r *blob) error {

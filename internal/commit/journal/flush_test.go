@@ -19,7 +19,7 @@ import (
 // store launches the turns of actors, and returns the error of each actor.
 func store(t *testing.T, actors ...*journal.Actor) []error {
 	t.Helper()
-	l, err := journal.Launch(actors)
+	l, err := journal.BeginFlush(actors)
 	if err == nil {
 		err = l.Write(slices.Repeat([]context.Context{t.Context()}, len(actors)))
 	}
@@ -27,7 +27,7 @@ func store(t *testing.T, actors ...*journal.Actor) []error {
 	for i, a := range actors {
 		errs[i] = a.Failure(err)
 		if err == nil {
-			l.Land(i)
+			l.Complete(i)
 		}
 	}
 	return errs

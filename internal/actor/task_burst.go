@@ -11,8 +11,8 @@ import (
 // maxWoken is how many actors of a kind the agendas load within one idle timeout, before the others leave after their work.
 const maxWoken = 2048
 
-// rush counts the actors of a kind that the agendas have loaded.
-type rush struct {
+// burst counts the actors of a kind that the agendas have loaded.
+type burst struct {
 	mu sync.Mutex
 	// woken is their number since this time of the cluster.
 	woken int
@@ -20,7 +20,7 @@ type rush struct {
 }
 
 // add counts an actor, and reports whether it belongs to a rush.
-func (r *rush) add(now int64, idle time.Duration) bool {
+func (r *burst) add(now int64, idle time.Duration) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if now-r.since > int64(idle) {
@@ -31,20 +31,20 @@ func (r *rush) add(now int64, idle time.Duration) bool {
 	return r.woken > maxWoken
 }
 
-// joinsRush reports whether an actor that is due should leave memory after its work. One without a state stays, because it would lose
+// joinsBurst reports whether an actor that is due should leave memory after its work. One without a state stays, because it would lose
 // its fields.
-func (s *Shard) joinsRush(key string) bool {
-	return s.kind.newState != nil && s.find(key) == nil && s.kind.rush.add(s.node.Clock.Now(), s.kind.spec.Idle())
+func (s *Shard) joinsBurst(key string) bool {
+	return s.kind.newState != nil && s.find(key) == nil && s.kind.burst.add(s.node.Clock.Now(), s.kind.spec.Idle())
 }
 
-// leaveRush lets an actor of a rush leave memory when its turns are stored, unless it is needed within its idle timeout. next is the time
+// leaveBurst lets an actor of a rush leave memory when its turns are stored, unless it is needed within its idle timeout. next is the time
 // of its next work, or 0. The caller holds d.participant.
-func (d *durable) leaveRush(now, next int64) {
+func (d *durable) leaveBurst(now, next int64) {
 	a := d.activation
 	a.mu.Lock()
-	isInRush := a.background.isInRush
+	isInBurst := a.background.isInBurst
 	a.mu.Unlock()
-	if !isInRush || (next != 0 && next-now < int64(a.shard.kind.spec.Idle())) {
+	if !isInBurst || (next != 0 && next-now < int64(a.shard.kind.spec.Idle())) {
 		return
 	}
 	if have := d.journal.Counts(); have.Outbox+have.Inbox+have.Processes > 0 {
@@ -53,7 +53,7 @@ func (d *durable) leaveRush(now, next int64) {
 	leave := func(error) {
 		a.mu.Lock()
 		defer a.mu.Unlock()
-		if a.background.isInRush && a.departure == departNever && a.phase != phaseRemoved {
+		if a.background.isInBurst && a.departure == departNever && a.phase != phaseRemoved {
 			a.beginPassivation()
 		}
 	}

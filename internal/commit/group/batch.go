@@ -14,8 +14,8 @@ import (
 // CallerSwitches is the number of goroutine switches between the reply to a call and the next call of the same caller.
 const CallerSwitches = 3
 
-// flight is the staged turns of a group: first while they gather, and then on their way to the store.
-type flight struct {
+// batch is the staged turns of a group: first while they gather, and then on their way to the store.
+type batch struct {
 	participants []*Participant
 	// size is that of the turns. timer launches them after maxGathering.
 	size  journal.Size
@@ -23,69 +23,69 @@ type flight struct {
 	// waiting has what waits for the commit, in the order of participants.
 	waiting []*waiting
 	// steps has the stagings since the first one with statements, see refusal.go.
-	steps    []step
-	launched *journal.Launched
-	err      error
-	alone    bool
+	steps  []step
+	commit *journal.Flush
+	err    error
+	alone  bool
 	// done is closed when no participant needs the flight any more.
 	done chan struct{}
 }
 
-// launch begins to store the staged turns of the group. If a participant is still on board of an earlier flight, it returns
+// flush begins to store the staged turns of the group. If a participant is still on board of an earlier flight, it returns
 // that one, which launches the group after its end. The caller holds the lock.
-func (g *group) launch() *flight {
-	f, isNew := g.board()
+func (g *group) flush() *batch {
+	f, isNew := g.beginFlush()
 	if isNew {
 		go f.run()
 	}
 	return f
 }
 
-// board is launch for a caller that runs a new flight itself.
-func (g *group) board() (_ *flight, isNew bool) {
+// beginFlush is launch for a caller that runs a new flight itself.
+func (g *group) beginFlush() (_ *batch, isNew bool) {
 	f := g.next
 	for _, m := range f.participants {
-		if m.flight != nil {
-			return m.flight, false
+		if m.flushing != nil {
+			return m.flushing, false
 		}
 	}
 	f.waiting = make([]*waiting, len(f.participants))
 	f.alone = len(f.participants) == 1 && f.size.Turns == 1 && f.participants[0].waiting.countReplies() <= 1
 	actors := make([]*journal.Actor, len(f.participants))
 	for i, m := range f.participants {
-		m.owner.Launched()
+		m.owner.FlushStarted()
 		actors[i], f.waiting[i] = m.Journal.Actor(), m.take()
-		m.flight = f
+		m.flushing = f
 		m.isOpen.Store(false)
 	}
-	f.launched, f.err = journal.Launch(actors)
-	f.participants[0].owner.BeginFlight()
-	g.sendHome()
+	f.commit, f.err = journal.BeginFlush(actors)
+	f.participants[0].owner.BeginFlush()
+	g.split()
 	return f, true
 }
 
 // run stores the commit, and launches what the participants have staged meanwhile.
-func (f *flight) run() {
-	defer f.participants[0].owner.EndFlight()
+func (f *batch) run() {
+	defer f.participants[0].owner.EndFlush()
 	var cut *cuts
 	if f.err == nil {
 		contexts := make([]context.Context, len(f.participants))
 		for i, m := range f.participants {
 			contexts[i] = m.owner.Context()
 		}
-		if f.err = f.launched.Write(contexts); f.err != nil && len(f.steps) > 0 {
+		if f.err = f.commit.Write(contexts); f.err != nil && len(f.steps) > 0 {
 			cut = f.writeRest(contexts)
 		}
 	}
 	for i, m := range f.participants {
 		switch {
 		case f.err != nil:
-			f.crash(i, m)
+			f.abort(i, m)
 		case cut.has(i):
 			f.waiting[i].tell(CommitResult{})
-			m.disembark()
+			m.leaveBatch()
 		default:
-			f.land(i, m)
+			f.complete(i, m)
 		}
 	}
 	cut.tellRefusals(f.err)
@@ -100,22 +100,22 @@ func (f *flight) run() {
 		if g.next != nil {
 			g.next.timer.Reset(maxGathering)
 			if g.isClosed() {
-				g.launch()
+				g.flush()
 			}
 		}
 		g.mu.Unlock()
 	}
 }
 
-// land answers what has waited for the commit of a participant.
-func (f *flight) land(i int, m *Participant) {
+// complete answers what has waited for the commit of a participant.
+func (f *batch) complete(i int, m *Participant) {
 	for w := f.waiting[i]; ; {
 		w.tell(CommitResult{})
 		g := m.lock()
 		m.isContended.Store(w.countReplies()+m.waiting.countReplies() > 1)
 		if m.Journal.Waiting() > 0 || m.waiting == nil {
-			f.launched.Land(i)
-			m.flight = nil
+			f.commit.Complete(i)
+			m.flushing = nil
 			m.isPending.Store(m.failed != nil || m.Journal.Waiting() > 0)
 			g.mu.Unlock()
 			return
@@ -129,19 +129,19 @@ func (f *flight) land(i int, m *Participant) {
 var errLost = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
 	Err: errors.New("an earlier change could not be stored")}
 
-// crash undoes the turns of a participant, and those of its present group, which have seen them.
-func (f *flight) crash(i int, m *Participant) {
+// abort undoes the turns of a participant, and those of its present group, which have seen them.
+func (f *batch) abort(i int, m *Participant) {
 	lost, reason := f.abandon(m, f.err)
-	f.waiting[i].tell(CommitResult{Err: reason, Alone: f.alone || f.launched.IsAlone(i)})
+	f.waiting[i].tell(CommitResult{Err: reason, Alone: f.alone || f.commit.IsAlone(i)})
 	for _, w := range lost {
 		w.tell(CommitResult{Err: errLost})
 	}
-	m.disembark()
+	m.leaveBatch()
 }
 
 // abandon makes a participant load again because of err, and the others in its present group. It returns what has waited
 // for that group, and the error of the participant.
-func (f *flight) abandon(m *Participant, err error) (lost []*waiting, reason error) {
+func (f *batch) abandon(m *Participant, err error) (lost []*waiting, reason error) {
 	g := m.lock()
 	defer g.mu.Unlock()
 	reason = m.Journal.Failure(err)
@@ -150,17 +150,17 @@ func (f *flight) abandon(m *Participant, err error) (lost []*waiting, reason err
 	if IsCut(err) {
 		ofOthers = errCut
 	}
-	for _, x := range m.companions() {
+	for _, x := range m.members() {
 		lost = append(lost, x.take())
 		x.fail(ofOthers, f)
 	}
-	g.sendHome()
+	g.split()
 	return lost, reason
 }
 
-// disembark ends the flight of a participant that has failed.
-func (m *Participant) disembark() {
+// leaveBatch ends the flight of a participant that has failed.
+func (m *Participant) leaveBatch() {
 	m.Lock()
 	defer m.Unlock()
-	m.flight = nil
+	m.flushing = nil
 }

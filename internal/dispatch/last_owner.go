@@ -28,25 +28,25 @@ const (
 	maxHandoverWait = 30 * time.Second
 )
 
-// trail is an owner that may have one-way calls of this node which have not run.
-type trail struct {
+// lastOwner is an owner that may have one-way calls of this node which have not run.
+type lastOwner struct {
 	actor.Owner
 	// isAsked is set before the owner is asked about its handover. done is closed when the shard has another trail after that, or none.
 	isAsked atomic.Bool
 	done    chan struct{}
 }
 
-func newTrail(o actor.Owner) *trail { return &trail{Owner: o, done: make(chan struct{})} }
+func newLastOwner(o actor.Owner) *lastOwner { return &lastOwner{Owner: o, done: make(chan struct{})} }
 
-// trails has the trail of each shard, by the identity of the kind.
-type trails struct {
+// lastOwners has the trail of each shard, by the identity of the kind.
+type lastOwners struct {
 	mu sync.Mutex
 	// byKind is replaced by a changed copy, so that calls read it without a lock.
-	byKind atomic.Pointer[map[string][]atomic.Pointer[trail]]
+	byKind atomic.Pointer[map[string][]atomic.Pointer[lastOwner]]
 }
 
 // of returns the trails of a kind, which it creates if necessary.
-func (ts *trails) of(kind *placement.KindInfo) []atomic.Pointer[trail] {
+func (ts *lastOwners) of(kind *placement.KindInfo) []atomic.Pointer[lastOwner] {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
 
@@ -55,17 +55,17 @@ func (ts *trails) of(kind *placement.KindInfo) []atomic.Pointer[trail] {
 		return known
 	}
 
-	changed := make(map[string][]atomic.Pointer[trail])
+	changed := make(map[string][]atomic.Pointer[lastOwner])
 	if old := ts.byKind.Load(); old != nil {
 		maps.Copy(changed, *old)
 	}
-	changed[kind.Identity] = make([]atomic.Pointer[trail], kind.Shards)
+	changed[kind.Identity] = make([]atomic.Pointer[lastOwner], kind.Shards)
 	ts.byKind.Store(&changed)
 	return changed[kind.Identity]
 }
 
 // find returns the trails of a kind, or nil.
-func (ts *trails) find(identity string) []atomic.Pointer[trail] {
+func (ts *lastOwners) find(identity string) []atomic.Pointer[lastOwner] {
 	byKind := ts.byKind.Load()
 	if byKind == nil {
 		return nil
@@ -76,20 +76,20 @@ func (ts *trails) find(identity string) []atomic.Pointer[trail] {
 // noteOneWayCall remembers where a one-way call has gone. It must follow the sending, because a question that was asked before does not
 // cover the call.
 func (s *sender) noteOneWayCall(o *outgoing, to actor.Owner) {
-	slot := &o.target.trails[o.Shard]
+	slot := &o.target.lastOwners[o.Shard]
 	t := slot.Load()
 	if t == nil || t.Owner != to || t.isAsked.Load() {
-		slot.Store(newTrail(to))
+		slot.Store(newLastOwner(to))
 	}
 }
 
 // followOneWayCalls waits until the earlier one-way calls of this node to the shard have reached the destination of r.
 func (s *sender) followOneWayCalls(ctx context.Context, o *outgoing, r *route) *rpc.Failure {
-	var ofKind []atomic.Pointer[trail]
+	var ofKind []atomic.Pointer[lastOwner]
 	if o.target != nil {
-		ofKind = o.target.trails
+		ofKind = o.target.lastOwners
 	} else if o.visit == nil {
-		ofKind = s.trails.find(o.Kind)
+		ofKind = s.lastOwners.find(o.Kind)
 	}
 	if int(o.Shard) >= len(ofKind) || r.claim {
 		return nil
@@ -102,7 +102,7 @@ func (s *sender) followOneWayCalls(ctx context.Context, o *outgoing, r *route) *
 
 	slot := &ofKind[o.Shard]
 	for t := slot.Load(); t != nil && t.Epoch < epoch; t = slot.Load() {
-		cause := s.awaitTrail(o.withDeadline(ctx), o.StateActor().Shard, slot, t)
+		cause := s.awaitLastOwner(o.withDeadline(ctx), o.StateActor().Shard, slot, t)
 		o.HasWaited = true
 		if cause != nil {
 			return rpc.Interrupted(cause, guarantee.NotExecuted, "while earlier one-way calls were forwarded to the actor's next node")
@@ -111,17 +111,17 @@ func (s *sender) followOneWayCalls(ctx context.Context, o *outgoing, r *route) *
 	return nil
 }
 
-// awaitTrail waits until t is not the trail in the slot any more. All calls share one question. It returns the reason if the caller stops
+// awaitLastOwner waits until t is not the trail in the slot any more. All calls share one question. It returns the reason if the caller stops
 // waiting.
-func (s *sender) awaitTrail(ctx context.Context, shard state.Shard, slot *atomic.Pointer[trail], t *trail) error {
+func (s *sender) awaitLastOwner(ctx context.Context, shard state.Shard, slot *atomic.Pointer[lastOwner], t *lastOwner) error {
 	wasAsked := t.isAsked.Swap(true)
 	if !wasAsked {
 		s.Tasks.Go(func() {
 			defer close(t.done)
 
-			var next *trail
+			var next *lastOwner
 			if to := s.awaitHandover(shard, t.Owner); to.Epoch > t.Epoch {
-				next = newTrail(to)
+				next = newLastOwner(to)
 			}
 			slot.CompareAndSwap(t, next)
 		})

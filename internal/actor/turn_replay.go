@@ -12,17 +12,17 @@ import (
 
 // This file runs handlers twice in tests, with an undo between.
 
-// Rehearsal makes handlers run twice. The nodes of a test share one, because a handler must not run again after an actor
+// HandlerReplay makes handlers run twice. The nodes of a test share one, because a handler must not run again after an actor
 // that it has called, on any node, has done something that no undo takes back. The zero value is ready to use.
-type Rehearsal struct {
+type HandlerReplay struct {
 	mu sync.Mutex
 	// isFinal has an entry for the path of each actor whose handler is rehearsed. It is true if the present attempt counts.
 	isFinal map[string]bool
 }
 
-// beginRehearsal begins the first attempt of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
+// beginReplay begins the first attempt of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
 // That one undoes it and runs it again, and the attempts would double at each level.
-func (c *call) beginRehearsal(r *Rehearsal) bool {
+func (c *call) beginReplay(r *HandlerReplay) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, path := range c.Chain {
@@ -38,21 +38,21 @@ func (c *call) beginRehearsal(r *Rehearsal) bool {
 }
 
 // canUndo reports whether the first attempt of an actor's handler can be undone.
-func (r *Rehearsal) canUndo(path string) bool {
+func (r *HandlerReplay) canUndo(path string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	isFinal, found := r.isFinal[path]
 	return found && !isFinal
 }
 
-func (r *Rehearsal) end(path string) {
+func (r *HandlerReplay) end(path string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	delete(r.isFinal, path)
 }
 
 // makeFinal makes the present attempt of a call count, and the attempts of the handlers that wait for it. r may be nil.
-func (c *call) makeFinal(r *Rehearsal) {
+func (c *call) makeFinal(r *HandlerReplay) {
 	if r == nil {
 		return
 	}
@@ -68,16 +68,16 @@ func (c *call) makeFinal(r *Rehearsal) {
 // runHandler runs the handler of a call.
 func (c *call) runHandler(ctx context.Context, instance any, req proto.Message) (proto.Message, error) {
 	a := c.activation
-	switch r := a.shard.kind.rehearsal; {
+	switch r := a.shard.kind.handlerReplay; {
 	case r == nil:
 	case a.shard.kind.newState == nil:
 		if !c.method.spec.Options.NoSideEffects {
 			c.makeFinal(r) // nothing of an actor without a state is undone
 		}
 	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isPreview() &&
-		!c.isWatched() && c.beginRehearsal(r):
+		!c.isWatched() && c.beginReplay(r):
 		defer r.end(a.path())
-		if reply, counts, err := c.rehearse(ctx, r, &instance, req); counts {
+		if reply, counts, err := c.runAndRollBack(ctx, r, &instance, req); counts {
 			return reply, err
 		}
 	}
@@ -98,9 +98,9 @@ func (c *call) runInSeam(ctx context.Context, s seam.Seam, instance any, req pro
 	return seam.Result(ctx, s, code, func(ctx context.Context) (proto.Message, error) { return c.method.run(ctx, instance, req) })
 }
 
-// rehearse runs a handler and undoes it. The attempt counts instead if it fails, which undoes it anyway, or if it cannot be undone.
+// runAndRollBack runs a handler and undoes it. The attempt counts instead if it fails, which undoes it anyway, or if it cannot be undone.
 // The undo may replace the instance.
-func (c *call) rehearse(ctx context.Context, r *Rehearsal, instance *any, req proto.Message) (reply proto.Message, counts bool, err error) {
+func (c *call) runAndRollBack(ctx context.Context, r *HandlerReplay, instance *any, req proto.Message) (reply proto.Message, counts bool, err error) {
 	a := c.activation
 	t := &c.turn
 	reply, err = c.runAttempt(ctx, *instance, proto.Clone(req)) // the handler may change its request, or keep it

@@ -15,8 +15,8 @@ import (
 // maxWrites limits how often a commit is written if the store keeps losing it.
 const maxWrites = 5
 
-// Launched is a commit of several actors on its way to the store. The store applies it as a whole, or not at all.
-type Launched struct {
+// Flush is a commit of several actors on its way to the store. The store applies it as a whole, or not at all.
+type Flush struct {
 	journal *Journal
 	// commits has one commit for each actor in the order of actors, and then the commits and checks of other actors.
 	commits []state.Commit
@@ -51,13 +51,13 @@ type stored struct {
 	added   uint64
 }
 
-// Launch begins to store the turns that were added to these actors. From then on, the actors behave as if the turns were
+// BeginFlush begins to store the turns that were added to these actors. From then on, the actors behave as if the turns were
 // stored, and take further ones. An actor without turns must be unchanged when the commit is stored.
 //
 // Call Write next, and then Land for each actor. Launch the actors again only after that. If Launch or Write returns an
 // error, the actors must not be used any more. Failure returns the error of each actor.
-func Launch(actors []*Actor) (*Launched, error) {
-	l := &Launched{journal: actors[0].shard.Journal, actors: actors, before: make([]stored, 0, len(actors))}
+func BeginFlush(actors []*Actor) (*Flush, error) {
+	l := &Flush{journal: actors[0].shard.Journal, actors: actors, before: make([]stored, 0, len(actors))}
 	limits := l.journal.store.Limits()
 	var with, reads []state.Commit
 	left := Size{Rows: limits.Rows, Bytes: limits.Bytes}
@@ -81,11 +81,11 @@ func Launch(actors []*Actor) (*Launched, error) {
 		l.keepsUse = l.keepsUse || (a.draft != nil && a.staged.onlySweeps() && !a.life().hasData(a.staged.state))
 		before := stored{version: a.version, state: a.state, index: a.storedIndex(), used: a.used, birth: a.birth, apart: a.apart, hasRecorded: a.recorded() > 0}
 		if of := a.collections; of != nil {
-			before.headers, before.rows, before.added = of.launched, of.rows, of.rows.Added()
+			before.headers, before.rows, before.added = of.flushed, of.rows, of.rows.Added()
 		}
-		c, id, err := a.launch(left)
+		c, id, err := a.beginFlush(left)
 		if err != nil {
-			return nil, &launchError{a, err}
+			return nil, &flushError{a, err}
 		}
 		before.id, left.Rows = id, left.Rows-len(c.Delete)
 		l.commits, l.before = append(l.commits, c), append(l.before, before)
@@ -97,7 +97,7 @@ func Launch(actors []*Actor) (*Launched, error) {
 }
 
 // complete adds the commits of other actors and the claims to those of the launched actors.
-func (l *Launched) complete(with, reads []state.Commit) error {
+func (l *Flush) complete(with, reads []state.Commit) error {
 	if len(l.actors)+len(with)+len(reads) > 1 {
 		if err := l.addOthers(with, reads); err != nil {
 			return err
@@ -117,7 +117,7 @@ func (l *Launched) complete(with, reads []state.Commit) error {
 
 // taken returns the error of a claim that another actor has. If several turns take values, it is unknown which one is the reason.
 // Then all of them run again, each alone.
-func (l *Launched) taken(c claim) error {
+func (l *Flush) taken(c claim) error {
 	e := &TakenError{Kind: c.kind, Field: c.entry.Index, Entry: c.entry}
 	if l.alone != nil {
 		e.Actor = l.alone.id()
@@ -129,10 +129,10 @@ func (l *Launched) taken(c claim) error {
 }
 
 // IsAlone reports whether the turn of the actor with this number, and what it has called, are the whole commit.
-func (l *Launched) IsAlone(i int) bool { return l != nil && l.alone == l.actors[i] }
+func (l *Flush) IsAlone(i int) bool { return l != nil && l.alone == l.actors[i] }
 
 // addOthers adds the commits and checks of actors that were not launched. Each actor appears once.
-func (l *Launched) addOthers(with, reads []state.Commit) error {
+func (l *Flush) addOthers(with, reads []state.Commit) error {
 	own := len(l.commits)
 	at := make(map[state.Actor]int, own+len(with)+len(reads))
 	for i := range l.commits {
@@ -160,7 +160,7 @@ func (l *Launched) addOthers(with, reads []state.Commit) error {
 
 // Write returns when the outcome of the commit is known: nil if it is stored. The context of each actor limits its part
 // in the search for an unknown outcome, but not the write itself.
-func (l *Launched) Write(contexts []context.Context) error {
+func (l *Flush) Write(contexts []context.Context) error {
 	for n := 1; ; n++ {
 		err := l.write(n > 1)
 		if fenced, ok := errors.AsType[*state.FencedError](err); ok && fenced.Shard.Kind == claimKind {
@@ -189,7 +189,7 @@ func (l *Launched) Write(contexts []context.Context) error {
 }
 
 // write writes the commit once.
-func (l *Launched) write(overdue bool) error {
+func (l *Flush) write(overdue bool) error {
 	for {
 		all := l.commits[:len(l.commits):len(l.commits)]
 		for _, c := range l.claims {
@@ -209,7 +209,7 @@ func (l *Launched) write(overdue bool) error {
 }
 
 // sealClaims makes the store accept the claims. Only the first commit with a claim of a shard needs that, on whichever node.
-func (l *Launched) sealClaims() error {
+func (l *Flush) sealClaims() error {
 	var seals []state.Seal
 	for _, c := range l.claims {
 		if seal := (state.Seal{Shard: c.Actor.Shard, Fence: claimFence}); !slices.Contains(seals, seal) {
@@ -226,7 +226,7 @@ func (l *Launched) sealClaims() error {
 
 // findStored finds out whether the commit was stored. One actor decides for all. If its shard has a new owner, only that
 // owner knows, so the next actor is asked.
-func (l *Launched) findStored(contexts []context.Context) (stored bool, err error) {
+func (l *Flush) findStored(contexts []context.Context) (stored bool, err error) {
 	for i, a := range l.actors {
 		b := &l.before[i]
 		if b.id == nil {
@@ -234,7 +234,7 @@ func (l *Launched) findStored(contexts []context.Context) (stored bool, err erro
 		}
 		// A copy, because a has changed already and is in use.
 		probe := &Actor{shard: a.shard, key: a.key, version: b.version, state: b.state, used: b.used, birth: b.birth,
-			extras: &extras{apart: b.apart, collections: &collections{launched: b.headers}}, draft: &draft{index: indexed{stored: b.index}}}
+			extras: &extras{apart: b.apart, collections: &collections{flushed: b.headers}}, draft: &draft{index: indexed{stored: b.index}}}
 		if b.hasRecorded {
 			probe.sessions = []caller{{isRecorded: true}}
 		}
@@ -253,8 +253,8 @@ func (l *Launched) findStored(contexts []context.Context) (stored bool, err erro
 	return false, err
 }
 
-// Land tells the actor with this number that the commit is stored.
-func (l *Launched) Land(i int) {
+// Complete tells the actor with this number that the commit is stored.
+func (l *Flush) Complete(i int) {
 	b := &l.before[i]
 	l.actors[i].version += b.probes
 	if b.rows != nil && b.id != nil {

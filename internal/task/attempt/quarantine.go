@@ -13,7 +13,7 @@ import (
 const (
 	// shortLead is the longest time for which a suspect is first at the front of the line. The time is shorter in a long line,
 	// which shares lineTime. So thousands of slow suspects delay each other by minutes, and not by hours.
-	shortLead, lineTime = time.Second, 30 * time.Second
+	shortLead, quarantineTime = time.Second, 30 * time.Second
 	// A process that has outlasted its time gets leadFactor times as much after the next crash, up to maxLead. So a step
 	// that crashes its node slowly is at the front in the end.
 	leadFactor = 8
@@ -46,9 +46,9 @@ type Suspect struct {
 	Unmark func()
 }
 
-// Line lets the repeated suspects of a node run one after the other. The one at the front runs. If it takes long, it goes on
+// Quarantine lets the repeated suspects of a node run one after the other. The one at the front runs. If it takes long, it goes on
 // beside the next one. The zero value is an empty line.
-type Line struct {
+type Quarantine struct {
 	mu    sync.Mutex
 	front *place
 	// waiting is ordered by crashes, most first, because these are the most likely causes. It has one place for each ID in ids,
@@ -70,7 +70,7 @@ type place struct {
 }
 
 // Ask reports whether a suspect may run now. Then it must call Leave after its result is stored.
-func (l *Line) Ask(s *Suspect) bool {
+func (l *Quarantine) Ask(s *Suspect) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.front == nil || l.front.ID == s.ID {
@@ -94,14 +94,14 @@ func (l *Line) Ask(s *Suspect) bool {
 }
 
 // IsFront reports whether the suspect with this ID is at the front.
-func (l *Line) IsFront(id SuspectID) bool {
+func (l *Quarantine) IsFront(id SuspectID) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.front != nil && l.front.ID == id
 }
 
 // Leave gives the front to the next suspect, if the one with this ID has it.
-func (l *Line) Leave(id SuspectID) {
+func (l *Quarantine) Leave(id SuspectID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.front != nil && l.front.ID == id {
@@ -110,11 +110,11 @@ func (l *Line) Leave(id SuspectID) {
 }
 
 // leadTime returns how long a suspect stays at the front.
-func (l *Line) leadTime(s *Suspect) time.Duration {
+func (l *Quarantine) leadTime(s *Suspect) time.Duration {
 	if s.Unmark == nil && IsAlone(s.Retry) {
 		return min(s.Timeout, maxLead) + arriveTime
 	}
-	d := min(shortLead, lineTime/time.Duration(len(l.waiting)+1))
+	d := min(shortLead, quarantineTime/time.Duration(len(l.waiting)+1))
 	for range s.Retry.GetOutlasted() {
 		d = min(d*leadFactor, maxLead)
 	}
@@ -122,7 +122,7 @@ func (l *Line) leadTime(s *Suspect) time.Duration {
 }
 
 // lead puts a suspect at the front for the time d. If unmarks is true, its mark is removed after that. l.mu is held.
-func (l *Line) lead(s *Suspect, d time.Duration, unmarks bool) {
+func (l *Quarantine) lead(s *Suspect, d time.Duration, unmarks bool) {
 	l.clear()
 	p := &place{Suspect: s}
 	p.timer = time.AfterFunc(d, func() { l.expire(p, unmarks) })
@@ -131,7 +131,7 @@ func (l *Line) lead(s *Suspect, d time.Duration, unmarks bool) {
 }
 
 // expire ends the time of a suspect at the front.
-func (l *Line) expire(p *place, unmarks bool) {
+func (l *Quarantine) expire(p *place, unmarks bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch {
@@ -148,7 +148,7 @@ func (l *Line) expire(p *place, unmarks bool) {
 }
 
 // advance wakes the next suspect. l.mu is held.
-func (l *Line) advance() {
+func (l *Quarantine) advance() {
 	for l.clear(); l.front == nil && len(l.waiting) > 0; {
 		s := l.waiting[0]
 		l.waiting[0], l.waiting = nil, l.waiting[1:]
@@ -161,7 +161,7 @@ func (l *Line) advance() {
 }
 
 // clear empties the front. l.mu is held.
-func (l *Line) clear() {
+func (l *Quarantine) clear() {
 	if l.front != nil {
 		l.front.timer.Stop()
 		l.front.forget()
