@@ -1,0 +1,113 @@
+//go:build slow
+
+package layout
+
+import (
+	"go/ast"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The ways in which code can depend on details of Go that are no API.
+const (
+	memory   = "unsafe memory access"
+	stacks   = "stack text"
+	frames   = "function names of frames"
+	profiles = "profiles"
+)
+
+// reachIntoGo lists the files that programs can link and that use these ways. Read them before you support a new version of Go.
+// An addition needs a reason, and must not make a result depend on a guess.
+var reachIntoGo = map[string][]string{
+	// A rollback finds the fields of an actor that point into its state. UNDO_RENEW does not need that.
+	"internal/actor/alias/carry.go": {memory},
+	"internal/actor/alias/learn.go": {memory},
+	"internal/actor/alias/shape.go": {memory},
+	"internal/actor/alias/walk.go":  {memory},
+
+	// The results and errors of steps are stored with their private fields.
+	"internal/task/process/cause_value.go": {memory},
+	"internal/task/stepresult/read.go":     {memory},
+	"internal/task/stepresult/types.go":    {memory},
+
+	// Replay finds the goroutines of a workflow, and the call sites of its steps.
+	"internal/base/goroutineid/id.go":    {stacks},
+	"internal/task/process/ancestors.go": {stacks},
+	"internal/task/process/blocked.go":   {frames, profiles},
+	"internal/task/process/goroutine.go": {frames},
+
+	// Old generated code does not list the methods of its Pids.
+	"internal/dispatch/capture_fallback.go": {frames},
+
+	// Reports pick the stack of one goroutine, or the line of the user's code.
+	"internal/actor/node_watchdog.go":        {stacks},
+	"internal/simulation/failure.go":         {frames, stacks},
+	"internal/simulation/faults/watchdog.go": {stacks},
+	"internal/simulation/stacks.go":          {stacks},
+	"link/linktest/linktest.go":              {stacks},
+
+	// These only pass a stack on to a log or an error.
+	"gateway/interceptors.go":              {stacks},
+	"internal/actor/code_aside.go":         {stacks},
+	"internal/base/invariant/invariant.go": {stacks},
+	"internal/call/stream/producer.go":     {stacks},
+	"internal/task/process/run.go":         {stacks},
+}
+
+// TestFilesThatReachIntoGo checks that reachIntoGo is complete, and has nothing else.
+func TestFilesThatReachIntoGo(t *testing.T) {
+	isLinkable := func(name string) bool {
+		isTest := strings.HasSuffix(name, "_test.go") || within(name, "internal/test") || within(name, "bench")
+		return !isTest && !strings.HasSuffix(name, ".pb.go")
+	}
+	found := map[string][]string{}
+	for name, file := range sources(t, isLinkable) {
+		ways := waysOf(file)
+		if len(ways) > 0 {
+			found[name] = ways
+		}
+	}
+
+	for name, ways := range found {
+		if !slices.Equal(ways, reachIntoGo[name]) {
+			t.Errorf("%s uses %q, but reachIntoGo lists %q", name, ways, reachIntoGo[name])
+		}
+	}
+	for name := range reachIntoGo {
+		if found[name] == nil {
+			t.Errorf("remove %s from reachIntoGo", name)
+		}
+	}
+}
+
+// waysOf returns the ways that a file uses, sorted.
+func waysOf(file *ast.File) []string {
+	byImport := map[string]string{`"unsafe"`: memory, `"runtime/pprof"`: profiles}
+	byFunction := map[string]string{
+		"reflect.NewAt": memory, "runtime.Stack": stacks, "debug.Stack": stacks, "runtime.GoroutineProfile": profiles,
+		"runtime.Caller": frames, "runtime.Callers": frames, "runtime.CallersFrames": frames, "runtime.FuncForPC": frames,
+	}
+
+	ways := map[string]bool{}
+	for _, spec := range file.Imports {
+		ways[byImport[spec.Path.Value]] = true
+	}
+	ast.Inspect(file, func(n ast.Node) bool {
+		selector, ok := n.(*ast.SelectorExpr)
+		if !ok {
+			return true
+		}
+		if selector.Sel.Name == "UnsafePointer" {
+			ways[memory] = true
+		}
+		if qualifier, ok := selector.X.(*ast.Ident); ok {
+			ways[byFunction[qualifier.Name+"."+selector.Sel.Name]] = true
+		}
+		return true
+	})
+
+	delete(ways, "")
+	return slices.Sorted(maps.Keys(ways))
+}
