@@ -1,16 +1,19 @@
-# Runs each part of .ci/run in a job of its own.
+# Runs each part of .ci/run in a job of its own. The searches draw new seeds, so they could fail an unrelated change: they run at night.
 name: checks
 
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch: # runs all parts
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -24,13 +27,19 @@ jobs:
           persist-credentials: false
       - id: list
         working-directory: .ci/parts
-        run: echo "parts=$(jq -cn '$ARGS.positional' --args -- *)" >>"$GITHUB_OUTPUT"
+        run: |
+          case $GITHUB_EVENT_NAME in
+          schedule) parts=$(grep -lx new_seed -- *) ;;
+          workflow_dispatch) parts=$(ls) ;;
+          *) parts=$(grep -Lx new_seed -- *) ;;
+          esac
+          echo "parts=$(jq -cRn '[inputs]' <<<"$parts")" >>"$GITHUB_OUTPUT"
 
   part:
     name: ${{ matrix.part }}
     needs: list
     runs-on: ubuntu-latest
-    timeout-minutes: 90 # each job begins with empty caches
+    timeout-minutes: 90 # with empty caches
     strategy:
       fail-fast: false
       matrix:
@@ -45,6 +54,18 @@ jobs:
           fetch-depth: 0 # the releases are earlier commits
           persist-credentials: false
       - run: git config --global --add safe.directory '*'
+      # Parts compile with different flags, so each has its own cache. A cache is only renewed with the dependencies and once a week,
+      # because it would otherwise grow with each commit.
+      - id: week
+        run: echo "number=$(date -u +%G-%V)" >>"$GITHUB_OUTPUT"
+      - uses: actions/cache@v4
+        with:
+          path: |
+            /go/pkg/mod
+            ~/.cache/go-build
+            ~/.cache/staticcheck
+          key: go-${{ matrix.part }}-${{ steps.week.outputs.number }}-${{ hashFiles('**/go.sum') }}
+          restore-keys: go-${{ matrix.part }}-${{ steps.week.outputs.number }}-
       - if: matrix.part == 'postgres' || matrix.part == 'adapters'
         uses: mamba-org/setup-micromamba@v2
         with:
