@@ -2,11 +2,17 @@
 // outcomes, retry backoff, and the window that detects repeated calls. The package starts no goroutine, reads no clock
 // and uses no network, so every rule can be tested by itself.
 //
+// It does not enforce the guarantees. The engine does, with these values: internal/dispatch retries calls, internal/actor
+// (call_recall.go) recognizes the retries, internal/commit/journal stores call IDs and replies with the state, and
+// internal/task/outbox delivers async messages. [The path of a call] links to each of these places.
+//
 // A call can fail after its handler has run. So a program must know whether it may repeat the call:
 //
 //	if _, err := account.Withdraw(ctx, request); err != nil && cajun.OutcomeOf(err) == guarantee.NotExecuted {
 //		// The handler has not run, so another call is safe.
 //	}
+//
+// [The path of a call]: https://github.com/cajun-go/cajun/blob/main/runtime/README.md#the-path-of-a-call
 package guarantee
 
 import (
