@@ -185,7 +185,7 @@ func commitAll(b *testing.B, store state.Store, actors int) float64 {
 				w := journal.Write{Cause: journal.ByHandler}
 				w.SetState(make([]byte, 100))
 				a.Stage(w)
-				commit, err := journal.Launch([]*journal.Actor{a.Actor()})
+				commit, err := journal.BeginFlush([]*journal.Actor{a.Actor()})
 				if err == nil {
 					err = commit.Write([]context.Context{b.Context()})
 				}
@@ -193,7 +193,7 @@ func commitAll(b *testing.B, store state.Store, actors int) float64 {
 					b.Error(err)
 					return
 				}
-				commit.Land(0)
+				commit.Complete(0)
 			}
 		})
 	}

@@ -104,7 +104,7 @@ func (f *feed) releasePage() {
 	}
 }
 
-// replace replaces the room of a feed if the page fits. The feed's goroutine calls it, and holds p.mu.
+// replace changes the room of a feed if the page fits. The feed's goroutine calls it, and holds p.mu.
 func (p *largePages) replace(f *feed, page reservedPage) bool {
 	page.size = min(page.size, maxReservedBytes) // an interceptor can reply with any size
 	free := p.free + p.reserved[f].size - page.size

@@ -198,7 +198,7 @@ func TestFirstBackoff(t *testing.T) {
 	})
 }
 
-// Package crowd tests broadcasts.
+// Package fanout tests broadcasts.
 func (*fakeShard) Broadcast(*linkv1.BroadcastRequest) []*linkv1.BroadcastFailure {
 	panic("no broadcast")
 }

@@ -90,7 +90,7 @@ message Rows { repeated Row a = 1 [(cajun.v1.rows) = {key: "n" sql_copy: true}];
 	})
 }
 
-// TestHistory checks the options history and history_ttl. Package audit tests the entries.
+// TestHistory checks the options history and history_ttl. Package auditlog tests the entries.
 func TestHistory(t *testing.T) {
 	for want, options := range []*cajunv1.Actor{{}, {History: true, HistoryTtl: durationpb.New(90 * time.Minute)}, {History: true}} {
 		bubble.Test(t, func(t *testing.T) {

@@ -26,7 +26,7 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// Groves run the programs of package trees, and have the Go type of orders.
+// Groves run the programs of package randomprocess, and have the Go type of orders.
 var (
 	groves      = &cajun.Kind{Name: "shop.v1.Grove", Delivery: guarantee.ExactlyOnce, Shards: 4}
 	groveRetry  = guarantee.RetryPolicy{MaxBackoff: time.Second}
@@ -211,7 +211,7 @@ func (f *forest) disturb(r *rand.Rand, stores *faults.Stores) {
 var treeSeeds = flag.Int("trees.seeds", 0, "the number of seeds of TestTrees, instead of the default")
 
 // TestTrees runs random programs with branches, children and compensations, while nodes are killed and added, and while processes are
-// cancelled. Package trees has the promises. A seed does not fix the order of goroutines, so repeat a failure with -count.
+// cancelled. Package randomprocess has the promises. A seed does not fix the order of goroutines, so repeat a failure with -count.
 func TestTrees(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	t.Parallel()

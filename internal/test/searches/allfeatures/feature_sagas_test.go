@@ -17,7 +17,7 @@ import (
 
 const waySagaTurn way = "turn of a saga"
 
-// Sagas adds the random programs of package trees: processes with branches, compensations, replies and children. Their turns have plans.
+// Sagas adds the random programs of package randomprocess: processes with branches, compensations, replies and children. Their turns have plans.
 // Clients and handlers cancel them, and handlers set the limits of their queue.
 func (catalog) Sagas() feature {
 	var promises []promise
