@@ -61,7 +61,7 @@ func TestAgentsFollowRules(t *testing.T) {
 			}
 			text += line + "\n"
 		}
-		if err := os.WriteFile(filepath.Join("..", "..", "..", "docs", template), []byte(text), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join("..", "..", "..", "..", "docs", template), []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
