@@ -34,3 +34,14 @@ func (l *Mutex) Unlock() {
 		l.free.Signal()
 	}
 }
+
+// TryLock locks the mutex if it is free, and reports whether it was.
+func (l *Mutex) TryLock() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.isLocked {
+		return false
+	}
+	l.isLocked = true
+	return true
+}

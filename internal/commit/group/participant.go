@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
@@ -167,6 +168,13 @@ func (m *Participant) Lock() { m.lock() }
 
 // Unlock unlocks the actor.
 func (m *Participant) Unlock() { m.in.Load().mu.Unlock() }
+
+// AssertLocked asserts that the actor is locked. See package invariant.
+func (m *Participant) AssertLocked() {
+	if invariant.Enabled {
+		invariant.Held(&m.in.Load().mu)
+	}
+}
 
 // lock locks the group of the actor, and returns it.
 func (m *Participant) lock() *group {
