@@ -1,13 +1,13 @@
-// Package cajun runs stateful objects, called actors, on a cluster of Go programs.
+// Package cajun is a virtual actor framework for Go, with transactions across actors, durable timers and durable workflows.
 //
-// A service that runs on several machines has to load its data for each request, lock it against other requests, and repair
-// half-done work after a crash. With Cajun, each account, order or device is a Go value that lives in the memory of one
-// machine. Cajun finds it, runs its methods one at a time, and stores what they change.
+// You model each account, order or device as an actor: a Go value that lives in the memory of one node of a cluster. Cajun routes calls to
+// it, runs them one at a time, and persists its state in PostgreSQL, etcd or an embedded store. Your code needs no locks, and a crash
+// leaves no half-finished changes to repair.
 //
-// # Actors
+// # Virtual actors
 //
-// An actor is one such object. Its kind is a protobuf service, such as Account. Its key is a string that tells it from the
-// other actors of the kind, such as "alice". Its state is a protobuf message that Cajun loads and stores:
+// An actor type (a kind in the API) is a protobuf service, such as Account. A string key, such as "alice", identifies one actor of that
+// type. Its state is a protobuf message that Cajun loads and persists:
 //
 //	service Account {
 //	  option (cajun.v1.durable_actor) = {state: "bank.v1.AccountState"};
@@ -16,8 +16,8 @@
 //	}
 //	message AccountState { int64 cents = 1 [(cajun.v1.index) = true]; }
 //
-// The plugin protoc-gen-cajun generates an interface from the service. You implement it with a Go type, whose methods are the
-// handlers. The constructor gets the stored state, and a [Self] that stands for this actor:
+// The plugin protoc-gen-cajun generates a Go interface from the service. The methods with which you implement it are the handlers. Your
+// constructor receives the persisted state, and a [Self] that represents the actor:
 //
 //	func newAccount(self *cajun.Self, state *bankv1.AccountState) (*account, error) {
 //		return &account{self: self, state: state}, nil
@@ -28,37 +28,57 @@
 //		return &bankv1.DepositResponse{}, nil
 //	}
 //
-// Nobody creates an actor. The first call of a key loads it into memory, with an empty state if none is stored. An unused
-// actor leaves memory, and its state stays until [Self.Delete], or until the option ttl of its service deletes it.
+// You never create an actor. The first call to a key activates it, with an empty state if none is stored. An idle actor is passivated
+// (removed from memory). Its state stays in the store until [Self.Delete] or the service's ttl option deletes it.
 //
 // # Calls and turns
 //
-// [Start] starts a [Node], which is this program's part of the cluster. A generated [Pid] is the address of an actor. Its
-// methods call the actor, whichever node has it:
+// [Start] starts a [Node], which makes your program a member of the cluster. A generated [Pid] is the typed client of one actor, and
+// reaches it on any node:
 //
 //	node, err := cajun.Start(ctx, cajunpg.With(url), bankv1cajun.HostAccount(newAccount))
 //	...
 //	alice := bankv1cajun.NewAccountPid(node, "alice")
 //	reply, err := alice.Deposit(ctx, &bankv1.DepositRequest{Cents: 100})
 //
-// An actor handles one call at a time, so handlers need no locks. One such attempt is a turn. If the handler returns nil, its
-// changes are stored before the caller gets the reply. If it returns an error, the state is as before. Different actors run
-// at the same time.
+// An actor handles one call at a time, and different actors run concurrently. Each attempt to run a handler is a turn. If the handler
+// succeeds, its changes are durable before the caller gets the reply. If it returns an error, they are rolled back.
 //
-// # Delivery levels and outcomes
+// # Delivery guarantees and errors
 //
-// A node can fail in the middle of a call. The delivery level of the method says what happens then:
+// A method's delivery level decides what happens when a node fails in the middle of a call:
 //
-//   - [AtMostOnce] makes one attempt, so the call may get lost. It is the default of the option (cajun.v1.actor).
-//   - [AtLeastOnce] repeats the call, so its change may be stored twice.
-//   - [ExactlyOnce] repeats the call, and stores its change once. It is the default of (cajun.v1.durable_actor).
+//   - [AtMostOnce] makes one attempt, so the call may be lost. It is the default of the option (cajun.v1.actor).
+//   - [AtLeastOnce] retries the call, so it may commit more than once.
+//   - [ExactlyOnce] retries and deduplicates the call, so it commits exactly once. It is the default of (cajun.v1.durable_actor).
 //
-// After an error, [OutcomeOf] tells whether the call was executed, and so whether you can repeat it. [WithIdempotencyKey]
-// makes your own repeats safe, also after a restart of your program.
+// After an error, [OutcomeOf] reports whether the call was executed, and so whether you can retry it. [WithIdempotencyKey] makes your own
+// retries safe, even across restarts of your program.
 //
 // # Transactions
 //
-// A handler and the calls that it makes above AtMostOnce are one transaction. All changes are stored together, or none:
+// A handler and the calls that it makes are one transaction, except for calls at AtMostOnce. All changes commit together, or none does:
+//
+//	func (a *account) Transfer(ctx context.Context, r *bankv1.TransferRequest) (*bankv1.TransferResponse, error) {
+//		a.state.Cents -= r.GetCents()
+//		_, err := bankv1cajun.NewAccountPid(a.self, r.GetTo()).Deposit(ctx, &bankv1.DepositRequest{Cents: r.GetCents()})
+//		return &bankv1.TransferResponse{}, err // an error rolls back both accounts
+//	}
+//
+// Cajun retries a transaction after a conflict or a node failure, so a handler can run more than once. A rollback restores the state and
+// nothing else (see [Undoer]). Put side effects, such as an email or a payment, into an async message or a workflow. Both start only after
+// the commit.
+//
+// Outside of actors, run a transaction with [Atomically]. [Preview] is a dry run that returns what a transaction would change.
+//
+// # Async messages and timers
+//
+// A method with the option one_way has no reply. Above AtMostOnce, calling it sends a durable async message. As in a transactional outbox,
+// the message commits with the sender's changes and is delivered afterwards. If its handler fails, it is retried, and eventually becomes a
+// [DeadLetter].
+//
+// A durable timer makes such a call later: once, at an interval, or on a cron schedule. It survives the failure of all nodes. See
+// [Schedule]:
 //
 //	func (a *account) Transfer(ctx context.Context, r *bankv1.TransferRequest) (*bankv1.TransferResponse, error) {
 //		a.state.Cents -= r.GetCents()
@@ -66,78 +86,67 @@
 //		return &bankv1.TransferResponse{}, err // an error undoes the changes of both accounts
 //	}
 //
-// A handler may run several times, because a node fails or another transaction is in the way. An undo restores the state and
-// nothing else, see [Undoer]. So put an email or a payment into a message or a process, which begin only after the commit.
+// # Durable workflows
 //
-// Code outside of actors makes a transaction with [Atomically]. [Preview] shows what a transaction would change.
+// A workflow (a process in the API) is a Go function with several steps that can take days: charge a card, wait for an approval, ship a
+// parcel. Declare its method with the option process. It runs alongside its actor, and Cajun records the result of each step. After a
+// crash, Cajun replays the function and skips the completed steps, so the code between steps must be deterministic. See [Process] for the
+// rules.
 //
-// # Messages and timers
-//
-// A method with the option one_way has no reply. Above AtMostOnce, its call is a message: Cajun stores it with the changes of
-// the sender, and delivers it afterwards. A message whose handler fails is retried, and becomes a [DeadLetter] in the end.
-//
-// A timer makes such a call later: once, at an interval, or by the calendar. It survives the failure of all nodes. See [Schedule]:
-//
-//	err := cajun.Schedule(ctx, alice.PayInterest, req, cajun.Timer{Name: "interest", Cron: "0 2 * * *"})
-//
-// # Processes
-//
-// Some work has several steps and takes days: charge a card, wait for a person, send a parcel. A method with the option process
-// is plain Go code that runs beside its actor. Cajun stores the result of each step. After a crash, the code runs again from
-// its top, and skips the stored steps. [Step] calls the outside world, [Turn] changes the actor, [Wait] waits for its state,
-// and [Await] for the reply of another process. [All] and [First] run branches. After a [Cancel], the functions of
-// [Process.Compensate] undo the steps. [Process] has the rules.
+//   - [Step] calls an external service, like an activity in Temporal.
+//   - [Turn] changes the actor's state.
+//   - [Wait] waits for a condition on the state, which a handler can set as a signal.
+//   - [Await] runs a child workflow and returns its reply.
+//   - [All] and [First] run branches concurrently.
+//   - [Process.Compensate] registers a saga compensation, which runs after an error or a [Cancel].
 //
 // # Queues
 //
-// With the option queue, any number of messages or starts of processes wait at their actor. They run in strict order, at a rate, or
-// several at once. [QueueOf] describes and pauses a queue, and [RetryIn] lets a failed attempt name its pause.
+// With the option queue, an actor keeps a backlog of any length of messages or workflow starts. A queue can have strict ordering, a rate
+// limit and a concurrency limit. Use [QueueOf] to inspect or pause a queue, and [RetryIn] to set the delay before a retry.
 //
-// # Live reads
+// # Live queries
 //
-// [Watch] returns the result of a method without side effects at once, and again whenever it changes. It follows all actors that
-// the handler calls, also through failures of nodes. With a field "next" in the reply, it reads a log.
+// [Watch] yields the result of a read-only method immediately, and again whenever it changes. It tracks all actors that the handler calls,
+// and survives node failures. If the reply has a field "next", it tails a log.
 //
 // # Streams
 //
-// A method that returns a stream sends events to its caller, who reads them with a range loop. An actor keeps a [Topic] to
-// tell all such readers what it has changed. They get an event only after the change is stored. Events themselves are not stored.
+// A server-streaming method sends events to its caller, who reads them with a range loop. An actor publishes its changes to all such
+// subscribers through a [Topic]. They receive an event only after the change has committed. Events themselves are not persisted.
 //
 // # Queries
 //
-// A call needs the key of its actor. To find actors by a field of their state, give the field the option index, or unique if no
-// two actors may share a value. The generator then writes a function that returns a [StateQuery]:
+// A call needs its actor's key. To find actors by a field of their state, give that field the option index, or unique for a unique
+// constraint. The generator then writes a function that returns a [StateQuery]:
+//
+//	err := cajun.Schedule(ctx, alice.PayInterest, req, cajun.Timer{Name: "interest", Cron: "0 2 * * *"})
+//
+// # Clusters and stores
+//
+// Nodes that share the same stores form a cluster. The metadata store records which nodes are alive and which actors each one owns. The
+// state store holds states, messages and timers. One PostgreSQL database or one etcd cluster can be both: see
+// [github.com/cajun-go/cajun/cajunpg] and [github.com/cajun-go/cajun/cajunetcd]. A single node can use the embedded store of
+// [github.com/cajun-go/cajun/cajunlocal].
+//
+// The actors of each type are divided into shards, and each shard has one owner. When a node joins, leaves or fails, shards move, and the
+// new owner loads their actors from the store. [Node.Run] hands the shards off before the program exits. For nodes on several machines, set
+// [WithListen] and [WithTLS].
+//
+// External clients call actors through a [github.com/cajun-go/cajun/gateway]. An [Interceptor] wraps all calls of a node, and [Principal]
+// identifies the user on whose behalf a call is made.
+//
+// # Testing
+//
+// Package [github.com/cajun-go/cajun/cajuntest] runs an in-memory cluster inside a test. It can kill nodes, and advance the clock that
+// timers and [Now] use:
 //
 //	for account, err := range bankv1cajun.AccountsByCents(node).From(1000).All(ctx) {
 //
-// # Nodes and stores
+// # Further reading
 //
-// Nodes that use the same stores are one cluster. The metadata store knows which nodes are alive, and which one owns which
-// actors. The state store has states, messages and timers. One PostgreSQL or one etcd can be both: see
-// [github.com/cajun-go/cajun/cajunpg] and [github.com/cajun-go/cajun/cajunetcd].
+// The package examples show a complete program, a transaction and an async message. Other examples appear with the functions and types that
+// they use, and are in the files example_*_test.go. The manual is in the module's docs directory: start with docs/README.md.
 //
-// The actors of a kind are divided into shards, and each shard has one owner. When a node joins, leaves or fails, shards move, and
-// the new owner loads their actors from the store. [Node.Run] hands the shards over before the program ends. For nodes on
-// several machines, set [WithListen] and [WithTLS].
-//
-// Clients outside of the cluster call actors through a [github.com/cajun-go/cajun/gateway]. An [Interceptor] wraps all calls
-// of a node, and [Principal] names the user for whom a call is made.
-//
-// # Tests
-//
-// Package [github.com/cajun-go/cajun/cajuntest] runs a cluster in the memory of a test. It kills nodes, and moves the time that
-// timers and [Now] use:
-//
-//	c := cajuntest.Start(t, 3, bankv1cajun.HostAccount(newAccount))
-//	alice := bankv1cajun.NewAccountPid(c.Client(), "alice")
-//	...
-//	c.Kill(c.Owner(alice))
-//	c.Advance(30 * 24 * time.Hour)
-//
-// # Where to go on
-//
-// The examples of this package show a whole program, a transaction and a message. The other features have their examples at
-// their names, in the files example_*_test.go. The folder docs of the module has the manual: begin with docs/README.md.
-//
-// Programs rarely use [Kind], [Method], [OneWay], [Stream], [Handler], [Host] and their helpers. They are for generated code.
+// [Kind], [Method], [OneWay], [Stream], [Handler], [Host] and their helpers are for generated code. Applications rarely use them directly.
 package cajun

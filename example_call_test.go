@@ -61,7 +61,7 @@ func ExamplePreview() {
 	//   cents: 0 → 100
 }
 
-// A person approves a preview. The changes are stored only if they are still the same.
+// A person approves a dry run. The changes commit only if they are still the same.
 func ExampleAtomicallyIf() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))
@@ -87,13 +87,13 @@ func ExampleAtomicallyIf() {
 	// 100 nobody has approved these changes
 }
 
-// An error of a call has a code and an outcome. An error of a limit also matches a variable of this package.
+// A call's error has a code and an outcome. If the call exceeded a limit, the error also matches a sentinel error of this package.
 func ExampleOutcomeOf() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))
 	defer node.Close()
 
-	// The handler refuses this call.
+	// The handler rejects this call.
 	_, err := bankv1cajun.NewAccountPid(node, "alice").Withdraw(ctx, &bankv1.WithdrawRequest{Cents: 100})
 	fmt.Println(connect.CodeOf(err), cajun.OutcomeOf(err))
 
@@ -143,7 +143,7 @@ func ExampleWithLevel() {
 	// Return EXACTLY_ONCE
 }
 
-// This interceptor runs before each handler, and refuses calls without a header.
+// This interceptor runs before each handler, and rejects calls without a header.
 func ExampleInterceptor() {
 	ctx := context.Background()
 	needTenant := func(next cajun.Invoker) cajun.Invoker {
@@ -167,7 +167,7 @@ func ExampleInterceptor() {
 	// Hello alice, this is visit 1.
 }
 
-// The principal passes on to the calls that a handler makes. Here, Transfer calls Deposit.
+// The principal propagates to the calls that a handler makes. Here, Transfer calls Deposit.
 func ExamplePrincipal() {
 	ctx := context.Background()
 	audit := func(next cajun.Invoker) cajun.Invoker {
@@ -209,7 +209,7 @@ func ExampleDynamicMethod_Call() {
 	// alice has 100
 }
 
-// hooked is an account that reports its hooks, and leaves memory after each deposit.
+// hooked is an account that reports its hooks, and is passivated after each deposit.
 type hooked struct {
 	*account
 	reports chan<- string
@@ -230,7 +230,7 @@ func (h hooked) Deposit(ctx context.Context, r *bankv1.DepositRequest) (*bankv1.
 	return h.account.Deposit(ctx, r)
 }
 
-// This actor reports its balance in OnActivate and OnPassivate. Its handler calls Self.Passivate, so each call loads it again.
+// This actor reports its balance in OnActivate and OnPassivate. Its handler calls Self.Passivate, so each call activates it again.
 func ExampleActivator() {
 	ctx := context.Background()
 	reports := make(chan string, 4)
@@ -252,7 +252,7 @@ func ExampleActivator() {
 	// OnPassivate: 200
 }
 
-// summing is an account that keeps a sum in a field beside its state.
+// summing is an account that keeps a sum in a Go field outside its state.
 type summing struct {
 	bankv1cajun.UnimplementedAccount
 	state *bankv1.AccountState
@@ -284,8 +284,8 @@ func (a *summing) Statement(context.Context, *bankv1.StatementRequest) (*bankv1.
 	return &bankv1.StatementResponse{Account: &bankv1.AccountState{Cents: a.sum}}, nil
 }
 
-// This actor keeps the sum of its money and its interest in a field beside its state. Without this method, the sum would include a
-// deposit that was undone:
+// This actor keeps the sum of its money and its interest in a Go field outside its state. Without this method, the sum would include a
+// deposit that was rolled back:
 //
 //	func (a *summing) OnUndo(context.Context) error {
 //		a.computeSum()

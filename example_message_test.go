@@ -55,7 +55,7 @@ func (b notifyingBook) Lend(ctx context.Context, r *libraryv1.LendRequest) (*lib
 	return b.book.Lend(ctx, r)
 }
 
-// A call of a one-way method is a message. It is stored with the changes of its sender, and is delivered only after the commit.
+// A call of a one-way method is an async message. It commits with its sender's changes, and is delivered only after the commit.
 //
 //	rpc Notify(NotifyRequest) returns (google.protobuf.Empty) {
 //	  option (cajun.v1.method) = {one_way: true};
@@ -119,7 +119,7 @@ func ExampleDeadLetter() {
 	// sent: Welcome
 }
 
-// A timer reminds a reader after two weeks, and then each day until it is removed.
+// A durable timer reminds a reader after two weeks, and then daily until it is removed.
 func ExampleSchedule() {
 	t := new(exampleT) // in a test, this is its *testing.T
 	defer t.end()
@@ -142,7 +142,7 @@ func ExampleSchedule() {
 	// Please return Emma.
 }
 
-// A timer with Cron follows the calendar. CallFrom tells the handler the due time.
+// This timer runs on a cron schedule. CallFrom gives the handler the due time.
 func ExampleSchedule_cron() {
 	t := new(exampleT) // in a test, this is its *testing.T
 	defer t.end()

@@ -18,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// Nodes with the same stores are one cluster. The second node hosts no actors, and calls those of the first one.
+// Nodes with the same stores form a cluster. The second node hosts no actors, and calls those of the first one.
 func ExampleStart() {
 	ctx := context.Background()
 	stores := inMemory() // a real program uses cajunpg.With or cajunetcd.With
@@ -38,7 +38,7 @@ func ExampleStart() {
 	// client []
 }
 
-// An update replaces a node. The actor moves to the new node, and keeps its state.
+// A rolling upgrade replaces a node. The actor is handed off to the new node, and keeps its state.
 func ExampleNode_Drain() {
 	ctx := context.Background()
 	options := cajun.Options(inMemory(), hellov1cajun.HostVisitor(newVisitor))

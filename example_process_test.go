@@ -24,13 +24,13 @@ func (p *purchase) Approve(_ context.Context, r *libraryv1.ApproveRequest) (*lib
 	return &libraryv1.ApproveResponse{}, nil
 }
 
-// buyFunc makes a function the process Buy. So each example can show its own process.
+// buyFunc adapts a function to the workflow Buy, so that each example can show its own workflow.
 type buyFunc func(*cajun.Process[*purchase], *libraryv1.BuyRequest) error
 
 func (f buyFunc) Buy(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error { return f(p, r) }
 
-// A process pays, changes its actor, and sleeps for three days. Package cajuntest runs its code again after each step,
-// as after a crash. The process still pays once, because the result of the step is stored.
+// A workflow pays, changes its actor, and sleeps for three days. Package cajuntest replays it after each step, as after a crash. It still
+// pays only once, because the step's result is recorded.
 //
 //	rpc Buy(BuyRequest) returns (google.protobuf.Empty) {
 //	  option (cajun.v1.method) = {process: true};
@@ -72,7 +72,7 @@ func ExampleProcess() {
 	// fetch the book with receipt 4711
 }
 
-// A step that fails runs again. With Final, it gives up, and the process gets the error.
+// A failed step is retried. Final makes the error non-retryable, so that the workflow receives it.
 func ExampleStep() {
 	buy := func(p *cajun.Process[*purchase], _ *libraryv1.BuyRequest) error {
 		_, failure := cajun.Step(p, "pay", func(ctx context.Context, _ string) (string, error) {
@@ -102,7 +102,7 @@ func ExampleStep() {
 	// unknown: the shop does not answer
 }
 
-// Two processes wait up to a week for a person. The handler Approve sets the field that they wait for.
+// Two workflows wait up to a week for an approval. The handler Approve signals it by setting the field that they wait for.
 func ExampleWait() {
 	const week = 7 * 24 * time.Hour
 	buy := func(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error {
@@ -134,7 +134,7 @@ func ExampleWait() {
 	// nobody has approved Emma
 }
 
-// A process waits for an approval, or for the end of an offer. The offer ends first.
+// A workflow waits for an approval, or for an offer to expire. The offer expires first.
 func ExampleFirst() {
 	buy := func(p *cajun.Process[*purchase], _ *libraryv1.BuyRequest) error {
 		winner, err := cajun.First(p, "approval or end of offer",
@@ -165,7 +165,7 @@ func ExampleFirst() {
 	// Output: the offer has ended
 }
 
-// A process asks three dealers, at most two at the same time. Each branch sets its own element of a slice.
+// A workflow asks three dealers, at most two concurrently. Each branch sets its own element of a slice.
 func ExampleAll() {
 	dealers := []string{"Ash", "Birch", "Chestnut"}
 	buy := func(p *cajun.Process[*purchase], _ *libraryv1.BuyRequest) error {
@@ -204,7 +204,7 @@ func (dealer) Quote(p *cajun.Process[dealer], _ *libraryv1.BuyRequest) (*library
 	return &libraryv1.Offer{Cents: 1250}, nil
 }
 
-// A process waits for the reply of a process in another actor.
+// A workflow waits for the reply of a child workflow in another actor.
 //
 //	rpc Quote(BuyRequest) returns (Offer) {
 //	  option (cajun.v1.method) = {process: true};
@@ -229,7 +229,7 @@ func ExampleAwait() {
 	// Output: Emma costs 1250
 }
 
-// A purchase is cancelled while it waits for the delivery. Its compensation gets the money back.
+// A purchase is cancelled while it waits for the delivery. Its compensation refunds the payment.
 func ExampleProcess_Compensate() {
 	say := func(text string) func(context.Context, string) error {
 		return func(context.Context, string) error {

@@ -44,7 +44,7 @@ func ExampleQuery() {
 	// bank.v1.Account/carol
 }
 
-// AccountsByKey needs no option in the proto file. It finds all actors with a stored state.
+// AccountsByKey needs no option in the proto file. It finds all actors with a persisted state.
 func ExampleQuery_Page() {
 	ctx := context.Background()
 	node := openAccounts(ctx, map[string]int64{"eu/alice": 300, "eu/bob": 100, "eu/carol": 200, "us/dave": 400})

@@ -16,12 +16,12 @@ type endpoint struct{}
 
 func newEndpoint(*cajun.Self) (*endpoint, error) { return &endpoint{}, nil }
 
-// deliverFunc makes a function the process Deliver.
+// deliverFunc adapts a function to the workflow Deliver.
 type deliverFunc func(*cajun.Process[*endpoint], *shopv1.Webhook) error
 
 func (f deliverFunc) Deliver(p *cajun.Process[*endpoint], w *shopv1.Webhook) error { return f(p, w) }
 
-// A webhook fails for good, and blocks those behind it until an operator skips it.
+// A webhook fails permanently, and blocks those behind it until an operator skips it.
 //
 //	rpc Deliver(Webhook) returns (google.protobuf.Empty) {
 //	  option (cajun.v1.method) = {process: true, queue: {strict_order: true, rate: {count: 5, per: {seconds: 1}}}};

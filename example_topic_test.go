@@ -47,7 +47,7 @@ func (b *book) Like(ctx context.Context, _ *libraryv1.LikeRequest) (*libraryv1.L
 	return &libraryv1.LikeResponse{}, b.changes.Publish(ctx, b.state)
 }
 
-// A caller watches an actor with a stream. It gets the present state, and then each change.
+// A caller subscribes to an actor's stream. It receives the current state, and then each change.
 func ExampleTopic() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), libraryv1cajun.HostBook(newBook)))

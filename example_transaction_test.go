@@ -35,7 +35,7 @@ func (a *account) Withdraw(_ context.Context, r *bankv1.WithdrawRequest) (*bankv
 	return &bankv1.WithdrawResponse{}, nil
 }
 
-// Transfer pays first and checks afterwards. That is safe, because an error also undoes the deposit.
+// Transfer pays first and checks afterwards. That is safe, because an error also rolls back the deposit.
 func (a *account) Transfer(ctx context.Context, r *bankv1.TransferRequest) (*bankv1.TransferResponse, error) {
 	to := bankv1cajun.NewAccountPid(a.self, r.GetTo())
 	if _, err := to.Deposit(ctx, &bankv1.DepositRequest{Cents: r.GetCents()}); err != nil {
@@ -53,7 +53,7 @@ func balance(ctx context.Context, a bankv1cajun.AccountPid) int64 {
 	return must(a.Statement(ctx, &bankv1.StatementRequest{})).GetAccount().GetCents()
 }
 
-// A handler and its calls are one transaction. The second transfer fails, so its deposit is undone.
+// A handler and its calls are one transaction. The second transfer fails, so its deposit is rolled back.
 func Example_transaction() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))

@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/bank/v1/bankv1cajun"
 )
 
-// A caller gets the statement of an account, and another one after each deposit.
+// A live query yields an account's statement, and a new one after each deposit.
 func ExampleWatch() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))
@@ -34,7 +34,7 @@ func ExampleWatch() {
 	// alice has 200
 }
 
-// A program without the generated code watches an actor by names, and prints each reply as JSON.
+// A program without the generated code runs a live query by name, and prints each reply as JSON.
 func ExampleDynamicMethod_Watch() {
 	ctx := context.Background()
 	node := must(cajun.Start(ctx, inMemory(), bankv1cajun.HostAccount(newAccount)))

@@ -17,26 +17,25 @@ import (
 
 // This file is for generated code. Programs rarely use it directly.
 
-// GeneratedV1 exists so that code which was generated for another version does not compile.
-// Update the module and its plugin together.
+// GeneratedV1 exists so that code which was generated for another version does not compile. Upgrade the module and its plugin together.
 const GeneratedV1 = true
 
 // GeneratedV2 is [GeneratedV1] for code with the option (cajun.v1.durable_actor). An older runtime would not find the
 // option in the descriptor, and ignore fields such as undo and internal.
 const GeneratedV2 = true
 
-// Kind describes an actor's service. Generated code makes one for each service, and nobody may change it afterwards.
-// A field that is zero stands for the default of its option in cajun/v1/options.proto. The fields are:
+// Kind describes an actor type. Generated code creates one for each service, and it must not be modified afterwards. A zero field selects
+// the default of its option in cajun/v1/options.proto. The fields are:
 //
 //	Name            string                       // the full name of the service
 //	Aliases         []string                     // other full names of the same actors
-//	MethodAliases   map[string][]string          // the earlier names of methods, by their present names
+//	MethodAliases   map[string][]string          // the earlier names of methods, by their current names
 //	Delivery        guarantee.Level              // the level of methods that declare none
-//	IdleTimeout     time.Duration                // how long an unused actor stays in memory
+//	IdleTimeout     time.Duration                // how long an idle actor stays in memory before passivation
 //	TTL             time.Duration                // the time without a call after which an actor is deleted; 0 is never
 //	MailboxCapacity int                          // how many calls can wait for one actor
 //	Shards          int                          // the number of shards
-//	Home            string                       // what the homes of the actors are, such as "tenant"; empty without homes
+//	Home            string                       // the name of the partition key, such as "tenant"; empty without homes
 //	Schema          *protoreflect.FileDescriptor // the file of the service; without it, only generated code can call the kind
 //	Indexes         []Index                      // the indexes over fields of the state
 //	Comments        map[string]string            // the comments of the service, its methods and their requests' fields, by full name
@@ -55,31 +54,31 @@ type Kind = rpc.Kind
 // MethodOptions are the options of a method in its proto file. The fields are:
 //
 //	Delivery      guarantee.Level          // the declared level, or Unspecified
-//	Timeout       time.Duration            // bounds calls whose context has no deadline
-//	Retry         guarantee.RetryPolicy    // the pauses between attempts, and the number of attempts
-//	NoSideEffects bool                     // the method changes nothing
-//	Immutable     bool                     // local calls pass pointers to requests and replies, and no copies
+//	Timeout       time.Duration            // applies to calls whose context has no deadline
+//	Retry         guarantee.RetryPolicy    // the backoff and the maximum number of attempts
+//	NoSideEffects bool                     // the method is read-only
+//	Immutable     bool                     // local calls pass pointers to requests and replies instead of copies
 //	KeyField      protoreflect.FieldNumber // the field of the request with the actor's key, or 0
-//	Queue         *QueueOptions            // the rules of the method's queue, or nil without one
-//	Process       bool                     // the method is a process with a reply
+//	Queue         *QueueOptions            // the settings of the method's queue, or nil without one
+//	Process       bool                     // the method is a workflow with a reply
 type MethodOptions = rpc.MethodOptions
 
-// QueueOptions are the rules of a method's queue in its proto file. The fields are:
+// QueueOptions are the settings of a method's queue in its proto file. The fields are:
 //
-//	StrictOrder bool          // no element passes one that fails
-//	AtOnce      int           // how many processes an actor has at the same time; 0 means 1
-//	Rate        int           // how many attempts begin at most in each period; 0 means no limit
+//	StrictOrder bool          // a failing element blocks those behind it
+//	AtOnce      int           // the concurrency limit: workflows per actor; 0 means 1
+//	Rate        int           // the rate limit: attempts started per period; 0 means no limit
 //	Per         time.Duration // the length of that period
-//	MaxLength   int           // the queue refuses further elements from this length on; 0 means no limit
+//	MaxLength   int           // the length at which the queue rejects new elements; 0 means no limit
 type QueueOptions = queuespec.Options
 
 // Index is an index over fields of an actor's state. Programs read it with a [Query]. The fields are:
 //
 //	Name   string // identifies the index in the state store; the generator makes it from the numbers and types of the fields
-//	Fields string // the names of the fields for people, such as "phase, ends"
+//	Fields string // the human-readable field names, such as "phase, ends"
 //
-// Its method IsUnique() bool reports whether no two actors may have the same value, and IsInHome() bool whether the index begins
-// with the home of the actors.
+// Its method IsUnique() bool reports whether the index is a unique constraint, and IsInHome() bool whether the index begins with the home
+// of the actors.
 type Index = rpc.Index
 
 // Method is a method with one reply.
@@ -117,20 +116,20 @@ func (m *Method[Req, Res]) Call(ctx context.Context, p Pid, req Req) (Res, error
 	return reply.(Res), nil
 }
 
-// Send calls the one-way method of an actor. At AT_MOST_ONCE, nil means that the call was sent,
-// but not that it has arrived. At higher levels, nil means that the call is stored.
+// Send calls a one-way method of an actor. At AT_MOST_ONCE, nil means that the message was sent, not that it has arrived. At higher levels,
+// nil means that the message is durable.
 func (m *OneWay[Req]) Send(ctx context.Context, p Pid, req Req) error {
 	_, err := p.pid.Invoke(ctx, m.method, req)
 	return err
 }
 
-// Open calls the method of an actor, and returns the events after the handler has returned. Range
-// over them once. The deadline of ctx bounds the whole stream. Without a deadline, the call timeout
-// bounds only the opening. Leave the loop or end ctx to free the stream on both sides.
+// Open calls a streaming method of an actor, and returns its events once the handler has returned. Range over them only once. The deadline
+// of ctx applies to the whole stream. Without a deadline, the call timeout applies only to opening it. Break out of the loop or cancel ctx
+// to release the stream on both sides.
 //
-// The stream ends with an error if the handler's iterator does, if the actor moves or leaves
-// memory, or if its node fails. The code is then Unavailable, and a new stream finds the actor. No event before
-// the error is lost or repeated. All errors are a *connect.Error.
+// The stream ends with an error if the handler's iterator does. It also ends if the actor moves, is passivated or evicted, or its node
+// fails. The code is then Unavailable, and a new stream reaches the actor again. No event before the error is lost or duplicated. Every
+// error is a *connect.Error.
 func (m *Stream[Req, Event]) Open(ctx context.Context, p Pid, req Req) (iter.Seq2[Event, error], error) {
 	events, err := p.pid.Open(ctx, m.method, req)
 	if err != nil {
@@ -149,10 +148,10 @@ func typed[M proto.Message](messages iter.Seq2[proto.Message, error]) iter.Seq2[
 	}
 }
 
-// Handler is a method together with the function of the actor type A that handles it.
+// Handler pairs a method with the function that handles it for actors of the Go type A.
 type Handler[A any] struct{ handler actor.Handler }
 
-// Handle has fn handle the calls of m.
+// Handle makes fn the handler of m.
 func Handle[A any, Req, Res proto.Message](m *Method[Req, Res],
 	fn func(A, context.Context, Req) (Res, error)) Handler[A] {
 	return Handler[A]{actor.NewHandler(m.method, func(ctx context.Context, actor any, req proto.Message) (proto.Message,
@@ -161,7 +160,7 @@ func Handle[A any, Req, Res proto.Message](m *Method[Req, Res],
 	})}
 }
 
-// HandleOneWay has fn handle the calls of m.
+// HandleOneWay makes fn the handler of m.
 func HandleOneWay[A any, Req proto.Message](m *OneWay[Req], fn func(A, context.Context, Req) error) Handler[A] {
 	return Handler[A]{actor.NewHandler(m.method, func(ctx context.Context, actor any, req proto.Message) (proto.Message,
 		error) {
@@ -169,9 +168,9 @@ func HandleOneWay[A any, Req proto.Message](m *OneWay[Req], fn func(A, context.C
 	})}
 }
 
-// HandleStream has fn handle the calls of m. The events are read after fn has returned, while the
-// actor handles other calls. So they must not read the actor's fields without a lock: use a [Topic].
-// They have to end when the context of fn ends, which lasts as long as the stream.
+// HandleStream makes fn the handler of m. The events are read after fn has returned, while the actor handles other calls, so the iterator
+// must not read the actor's fields without a lock: use a [Topic]. The iterator must stop when fn's context ends. That context lasts as long
+// as the stream.
 func HandleStream[A any, Req, Event proto.Message](m *Stream[Req, Event],
 	fn func(A, context.Context, Req) (iter.Seq2[Event, error], error)) Handler[A] {
 	return Handler[A]{actor.NewStreamHandler(m.method,
@@ -186,8 +185,7 @@ func HandleStream[A any, Req, Event proto.Message](m *Stream[Req, Event],
 		})}
 }
 
-// Host makes a node host actors that have no stored state. spawn returns a new actor when one
-// enters memory.
+// Host makes a node host actors without persisted state. spawn is called on each activation, and returns the new actor.
 func Host[A any](kind *Kind, spawn func(*Self) (A, error), handlers ...Handler[A]) Option {
 	h := hosting(kind, handlers)
 	if spawn != nil {
@@ -196,8 +194,8 @@ func Host[A any](kind *Kind, spawn func(*Self) (A, error), handlers ...Handler[A
 	return optionFunc(func(c *config) { c.Hosts = append(c.Hosts, h) })
 }
 
-// HostWithState makes a node host actors whose state is a message of type S. spawn gets the
-// stored state, and keeps the pointer. Handlers change the message in place. It is stored before the reply is sent.
+// HostWithState makes a node host actors whose state is a message of type S. spawn receives the persisted state, and keeps the pointer.
+// Handlers modify the message in place, and it is persisted before the reply is sent.
 func HostWithState[A any, S proto.Message](kind *Kind, spawn func(*Self, S) (A, error), handlers ...Handler[A]) Option {
 	h := hosting(kind, handlers)
 	h.State = rpc.TypeOf[S]()
@@ -216,7 +214,7 @@ func hosting[A any](kind *Kind, handlers []Handler[A]) engine.Host {
 	return h
 }
 
-// HostIfPossible is the option host for a node that has a state store and may host actors. Other nodes start without the kind.
+// HostIfPossible applies the option host if the node has a state store and may host actors. Other nodes start without the actor type.
 func HostIfPossible(host Option) Option {
 	return optionFunc(func(c *config) {
 		before := len(c.Hosts)
@@ -239,12 +237,12 @@ func NewStateQuery[V any, S proto.Message, P any](from Caller, kind *Kind, index
 	return StateQuery[P, V, S]{NewQuery[V](from, kind, index, pid, equal...)}
 }
 
-// NewKeyQuery returns a query of all actors of a kind that have a stored state. Their values are their keys.
+// NewKeyQuery returns a query of all actors of a type that have a persisted state. The values of the query are their keys.
 func NewKeyQuery[S proto.Message, P any](from Caller, kind *Kind, pid func(Caller, string) P) StateQuery[P, string, S] {
 	return StateQuery[P, string, S]{Query[P, string]{selectByKey(from, kind), func(key string) P { return pid(from, key) }}}
 }
 
-// List returns the Pids of the stored actors of a kind, in the order of their keys.
+// List returns the Pids of the persisted actors of a type, ordered by key.
 //
 // Deprecated: use a generated function such as AccountsByKey, and [Query.All].
 func List[P any](ctx context.Context, from Caller, kind *Kind, pid func(Caller, string) P,

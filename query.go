@@ -12,15 +12,15 @@ import (
 // The methods of Query and StateQuery are not inlined, because the compiler wraps each of them several times in each package that
 // names the query. A selection does their work.
 
-// Query finds stored actors by an index over fields of their state. Generated functions, such as AccountsByOwner,
-// return it as a part of a [StateQuery]. P is the type of the Pids. V is the type of the last field of the index, which orders the actors:
+// Query finds persisted actors through a secondary index over fields of their state. Generated functions, such as AccountsByOwner, return
+// it as a part of a [StateQuery]. P is the type of the Pids. V is the type of the last field of the index, which orders the actors:
 //
 //	for account, err := range bankv1cajun.AccountsByOwner(node).Is("alice").All(ctx) {
 //
-// A Query is a value: the methods return a changed copy. So a Query can be the start of several others. It has one lower
-// and one upper limit, and a later method replaces the limit of an earlier one. Is and Prefix set both.
+// A Query is a value: its methods return a modified copy, so you can derive several queries from one. It has one lower and one upper bound,
+// and a later method replaces the bound of an earlier one. Is and Prefix set both.
 //
-// The page docs/queries.md describes what a query sees of changes at the same time.
+// See docs/queries.md for what a query sees of concurrent changes.
 type Query[P, V any] struct {
 	query selection
 	pid   func(key string) P
@@ -52,7 +52,7 @@ func (q Query[P, V]) UpTo(v V) Query[P, V] { return Query[P, V]{q.query.to(v, tr
 func (q Query[P, V]) Before(v V) Query[P, V] { return Query[P, V]{q.query.to(v, false), q.pid} }
 
 // Prefix selects the actors whose field begins with v. The field is a string or bytes; otherwise the query fails with the code
-// InvalidArgument. Upper and lower case differ.
+// InvalidArgument. The match is case-sensitive.
 //
 //go:noinline
 func (q Query[P, V]) Prefix(v V) Query[P, V] { return Query[P, V]{q.query.prefix(v), q.pid} }
@@ -68,19 +68,19 @@ func (q Query[P, V]) Descending() Query[P, V] { return Query[P, V]{q.query.desce
 //go:noinline
 func (q Query[P, V]) Limit(n int) Query[P, V] { return Query[P, V]{q.query.limit(n), q.pid} }
 
-// All returns the selected actors in the order of the index. Actors with equal values have the order of their keys. All
-// reads the index in pages, so the result can be large. After an error, the loop ends.
+// All returns the selected actors in the order of the index. Actors with equal values are ordered by key. All reads the index in pages, so
+// the result can be large. After an error, the loop ends.
 //
 //go:noinline
 func (q Query[P, V]) All(ctx context.Context) iter.Seq2[P, error] {
 	return pids(q.query.all(ctx), q.pid)
 }
 
-// Page returns one page of the selected actors, and the token of the next page. Begin with an empty token. An empty
-// next token means that there are no more actors.
+// Page returns one page of the selected actors, and the token of the next page. Begin with an empty token. An empty next token means that
+// there are no more actors.
 //
-// A client may keep the token and send it back, for example as a part of a link. A token from another query is refused
-// with the code InvalidArgument. The token contains the key of an actor in readable form.
+// A client may keep the token and send it back, for example as a part of a link. A token from another query is rejected with the code
+// InvalidArgument. The token contains the key of an actor in readable form.
 //
 //go:noinline
 func (q Query[P, V]) Page(ctx context.Context, token string) (actors []P, next string, err error) {
@@ -91,17 +91,17 @@ func (q Query[P, V]) Page(ctx context.Context, token string) (actors []P, next s
 	return actors, next, err
 }
 
-// Count returns the number of the selected actors, at most the Limit.
+// Count returns the number of selected actors, up to the Limit.
 //
 //go:noinline
 func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.count(ctx) }
 
-// IndexBuildingError is the error of a query whose index is being built, because it was added to a kind that already
-// has data. Find it with errors.As. The error of the query has the code Unavailable, so try again later.
+// IndexBuildingError is the error of a query whose index is being built, because it was added to an actor type that already has data. Test
+// for it with errors.As. The error of the query has the code Unavailable, so retry later.
 //
 // A *IndexBuildingError has the method Error, and these fields:
 //
-//	Kind  string // the full name of the kind
+//	Kind  string // the full name of the actor type
 //	Index string // the indexed fields; empty for a query by keys
 //	Done  int    // the number of shards whose actors are in the index
 //	Total int    // the number of all shards
@@ -122,7 +122,7 @@ func KeyPrefix(prefix string) ListOption { return func(k *ListKeys) { k.Prefix =
 
 // KeyAfter selects the actors whose keys come after key. No actor needs to have this key.
 //
-// Deprecated: use [Query.After], as in AccountsByKey(node).After(key).All(ctx). To go on within a prefix, write
+// Deprecated: use [Query.After], as in AccountsByKey(node).After(key).All(ctx). To continue within a prefix, write
 // Prefix(prefix).After(key), and leave After out if key is less than prefix.
 func KeyAfter(key string) ListOption { return func(k *ListKeys) { k.After = key } }
 
@@ -147,11 +147,11 @@ func pids[P any](keys iter.Seq2[string, error], pid func(string) P) iter.Seq2[P,
 //		total += a.State.GetCents()
 type StateQuery[P, V any, S proto.Message] struct{ Query[P, V] }
 
-// Stored is an actor with its stored state.
+// Stored is an actor with its persisted state.
 type Stored[P any, S proto.Message] struct {
 	// Pid calls the actor.
 	Pid P
-	// State belongs to the reader. Changes of it are not stored.
+	// State belongs to the caller. Changes to it are not persisted.
 	State S
 }
 
@@ -209,10 +209,10 @@ func (q StateQuery[P, V, S]) Limit(n int) StateQuery[P, V, S] {
 	return StateQuery[P, V, S]{q.Query.Limit(n)}
 }
 
-// States returns the selected actors with their states, all as of one moment. It reads the store, and neither calls nor locks an
-// actor. So in a handler, it does not see the changes of the running transaction, and the states can change before its commit.
+// States returns the selected actors with their states, from one consistent snapshot. It reads the store, and neither calls nor locks an
+// actor. In a handler, it therefore does not see the changes of the current transaction, and the states can change before that commits.
 //
-// The loop must end within a minute; then it gets an error with the code DeadlineExceeded. After an error, the loop ends.
+// The loop must finish within a minute, or it gets an error with the code DeadlineExceeded. After an error, the loop ends.
 //
 //go:noinline
 func (q StateQuery[P, V, S]) States(ctx context.Context) iter.Seq2[Stored[P, S], error] {
@@ -225,7 +225,7 @@ func (q StateQuery[P, V, S]) States(ctx context.Context) iter.Seq2[Stored[P, S],
 	}
 }
 
-// StatesPage is [Query.Page] with the states. Each page is as of a moment of its own, and ends early after 3 MiB.
+// StatesPage is [Query.Page] with the states. Each page is a separate snapshot, and ends early after 3 MiB.
 //
 //go:noinline
 func (q StateQuery[P, V, S]) StatesPage(ctx context.Context, token string) (actors []Stored[P, S], next string, err error) {

@@ -15,24 +15,23 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// ErrLogRestarted matches the error with which [Watch] tells that a log has begun anew, for example after the deletion of its actor. The
-// watch goes on with its first request, so drop the entries that you have.
+// ErrLogRestarted matches the error that [Watch] yields when a log has started over, for example because its actor was deleted. The live
+// query continues from its first request, so discard the entries that you have.
 var ErrLogRestarted = dispatch.ErrLogRestarted
 
-// Watch returns the result of a call at once, and again whenever it changes. The method needs the option NO_SIDE_EFFECTS, and no
-// other code. Pass the method of a Pid itself, because Watch refuses a function around it:
+// Watch runs a live query: it yields the result of a call immediately, and again whenever the result changes. The method needs only the
+// option NO_SIDE_EFFECTS. Pass the Pid's method itself, because Watch rejects a wrapper function:
 //
 //	for reply, err := range cajun.Watch(ctx, alice.Balance, req) {
 //
-// If that function is a method or has type parameters, it runs once before the refusal. Its calls with the given context fail.
+// If such a wrapper is a method or has type parameters, it runs once before it is rejected. Its calls with the given context fail.
 //
-// A watch also follows the actors that the handler calls. Each result shows one moment, and no result is older than the one before.
-// A slow loop skips results, and gets the last one. An error is a result, too, so the loop may continue after it. The watch survives
-// moves of actors and failures of nodes. It ends with an error when ctx ends or the node is closed, or if it cannot begin.
+// A live query also tracks the actors that the handler calls. Each result is a consistent snapshot, and never older than the previous one.
+// A slow loop skips intermediate results, and gets the latest. An error is also a result, so the loop may continue after it. The live query
+// survives shard moves and node failures. It ends with an error when ctx ends, when the node is closed, or if it cannot start.
 //
-// If a reply sets a field "next" with the type of the request, the watch continues with that request. So the reader of a log gets
-// each page once, or [ErrLogRestarted].
-// Watch copies req, and each loop over its result begins with that copy. The page docs/live.md has all rules.
+// If a reply sets a field "next" of the request's type, the live query continues with that request. The reader of a log thus gets each page
+// once, or [ErrLogRestarted]. Watch copies req, and each loop over its result starts from that copy. See docs/live.md.
 func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Context, Req) (Res, error), req Req) iter.Seq2[Res, error] {
 	read, err := dispatch.CaptureRead(ctx, method, req)
 	return typed[Res](follow(ctx, read, err))
@@ -67,12 +66,11 @@ func follow(ctx context.Context, read dispatch.Read, refusal error) iter.Seq2[pr
 	}
 }
 
-// DefaultTopicBuffer is how many events a subscriber can be behind.
+// DefaultTopicBuffer is the number of events by which a subscriber can lag.
 const DefaultTopicBuffer = 256
 
-// Topic sends the events that an actor publishes to all subscribers, in order. Keep a Topic in
-// the actor. The zero value is ready to use. A handler publishes what it has done, and a
-// server-streaming method returns a subscription:
+// Topic sends the events that an actor publishes to all subscribers, in order. Keep a Topic in the actor. The zero value is ready to use. A
+// handler publishes what it has done, and a server-streaming method returns a subscription:
 //
 //	func (a *account) Deposit(ctx context.Context, req *bankv1.DepositRequest) (*bankv1.DepositReply, error) {
 //		a.state.Cents += req.GetCents()
@@ -83,20 +81,18 @@ const DefaultTopicBuffer = 256
 //		return a.changes.Subscribe(ctx, &bankv1.Change{Cents: a.state.GetCents()}), nil
 //	}
 //
-// A subscription ends when the actor leaves memory, and survives an undo. Events are lost until the reader subscribes again, so use
-// [Watch] for a reader that has to stay current. The methods are safe for concurrent use.
+// A subscription ends when the actor is passivated or evicted, and survives a rollback. Events are lost until the reader subscribes again,
+// so use [Watch] for a reader that has to stay current. The methods are safe for concurrent use.
 type Topic[E proto.Message] struct {
-	// Buffer is how many events a subscriber can be behind. 0 means DefaultTopicBuffer. Set it
-	// before the first use.
+	// Buffer is the number of events by which a subscriber can lag. 0 means DefaultTopicBuffer. Set it before the first use.
 	Buffer int
 
 	subscribers stream.Topic
 }
 
-// Publish sends a copy of event to the subscribers. In a handler, they get it after the changes of
-// the handler are stored, and never if the handler fails. Handlers that subscribe later do not get it, because
-// the state contains the change already. Outside of handlers, as in a unit test, subscribers get it at once.
-// Publish returns an error if the event is nil, or if the handler has returned already.
+// Publish sends a copy of event to the subscribers. In a handler, they receive it after the handler's changes have committed, and never if
+// the handler fails. Handlers that subscribe later do not receive it, because the state already contains the change. Outside a handler, as
+// in a unit test, subscribers receive it immediately. Publish returns an error if the event is nil, or if the handler has already returned.
 func (t *Topic[E]) Publish(ctx context.Context, event E) error {
 	if proto.Message(event) == nil || !event.ProtoReflect().IsValid() {
 		return rpc.NewError(connect.CodeInvalidArgument, guarantee.NotExecuted,
