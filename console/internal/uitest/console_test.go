@@ -36,6 +36,7 @@ func TestPage(t *testing.T) {
 		"Processes":   testProcesses,
 		"Pause":       testPause,
 		"Overload":    testOverload,
+		"Stalled":     testStalled,
 		"HostileKey":  testHostileKey,
 		"Search":      testSearch,
 		"Outage":      testOutage,
@@ -210,6 +211,16 @@ func testOverload(t *testing.T, b *browser) {
 	p.Eval(`location.hash = "#/nodes"`)
 	p.sees("overloaded: commits", "Auction.Bid", "345", "Atomically", "processor", "new actors", "memory")
 	p.Until(`!document.body.innerText.includes("Brief")`)
+}
+
+func testStalled(t *testing.T, b *browser) {
+	s := newShop(t)
+	s.set(func(s *shop) {
+		s.stalled = []*adminv1.StalledWork{{Work: "sql_copy", Subject: "shop.v1.Auction", Node: "shop-2", Error: "the trigger raised " + hostile}}
+	})
+
+	p := b.open(t, desktop, s.address)
+	p.sees("Stalled background work", "sql_copy", "the trigger raised "+hostile)
 }
 
 // testHostileKey checks that HTML in a key stays text in lists, links, titles and dialogs.

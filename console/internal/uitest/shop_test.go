@@ -44,6 +44,8 @@ type shop struct {
 	paused bool
 	// lanes are those of the node shop-1.
 	lanes []*adminv1.Lane
+	// stalled is the background work that keeps failing.
+	stalled []*adminv1.StalledWork
 	// key is the key of a busy actor.
 	key   string
 	calls map[string]uint64
@@ -97,6 +99,14 @@ func (s *shop) set(change func(*shop)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	change(s)
+}
+
+func (s *shop) ListFailingMessages(ctx context.Context, r *adminv1.ListFailingMessagesRequest) (*adminv1.ListFailingMessagesResponse, error) {
+	reply, err := s.Service.ListFailingMessages(ctx, r)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	reply.Stalled = s.stalled
+	return reply, err
 }
 
 func (s *shop) GetCluster(ctx context.Context, r *adminv1.GetClusterRequest) (*adminv1.GetClusterResponse, error) {

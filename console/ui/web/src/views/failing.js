@@ -62,10 +62,28 @@ function Unserved({ rows }) {
   <//>`
 }
 
+const stalledColumns = [
+  { title: "Work", cell: work => work.work },
+  { title: "For", style: "breaks", cell: work => work.subject ?? "" },
+  { title: "Node", cell: work => work.node },
+  { title: "First failure", wide: true, cell: work => html`<${Ago} time=${work.since} />` },
+  { title: "Error", style: "breaks", cell: work => work.error ?? "" },
+]
+
+// Stalled shows the background work of nodes that keeps failing.
+function Stalled({ rows }) {
+  if (!rows.length) return null
+  return html`<${Section} id="stalled" title="Stalled background work" note="Nodes keep retrying. Calls may still succeed.">
+    <${Table} label="Stalled background work" columns=${stalledColumns} rows=${rows} />
+  <//>`
+}
+
 // Failing shows what no node can serve, and what fails.
 export function Failing({ queues }) {
   const reply = useCall("ListFailingMessages", {}, 15_000).data
-  return html`<${Unserved} rows=${reply?.unserved ?? []} /><${Failed} messages=${reply?.messages ?? []} queues=${queues} />`
+  return html`<${Unserved} rows=${reply?.unserved ?? []} />
+    <${Stalled} rows=${reply?.stalled ?? []} />
+    <${Failed} messages=${reply?.messages ?? []} queues=${queues} />`
 }
 
 // Failed shows the messages and processes whose handlers have failed, with one row for each reason. It leaves out
