@@ -8,8 +8,8 @@
 //	fmt.Println(checked.Preview().Deleted, "actors will be deleted")
 //	result, err := checked.Apply(ctx)
 //
-// The functions need a node with a state store, and check no rights. Those that write refuse the context of a handler. Histories name the
-// principal of the context. Kinds have their full names, such as bank.v1.Account. docs/import.md has the rules.
+// The functions need a node with a state store, and check no permissions. Those that write reject a handler's context. Audit logs record
+// the principal of the context. Actor types (kinds) are given by their full names, such as bank.v1.Account. See docs/import.md.
 package bulk
 
 import (
@@ -26,7 +26,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-// Selection is a home, some kinds or an actor. The zero value selects nothing, and is refused.
+// Selection is a home (a tenant's partition key), some actor types, or one actor. The zero value selects nothing, and is rejected.
 type Selection struct {
 	of      *adminv1.Selection
 	isActor bool
@@ -37,12 +37,12 @@ func Home(option, name string) Selection {
 	return Selection{of: &adminv1.Selection{Option: option, Name: name}}
 }
 
-// Kind selects all actors of a kind, and of further ones. For a restore, name all kinds that call each other or send each other messages.
+// Kind selects all actors of one or more types. For a restore, include all types that call each other or send each other messages.
 func Kind(kind string, further ...string) Selection {
 	return Selection{of: &adminv1.Selection{Kinds: append([]string{kind}, further...)}}
 }
 
-// Actor selects one actor. An empty key is refused.
+// Actor selects one actor. An empty key is rejected.
 func Actor(kind, key string) Selection {
 	return Selection{of: &adminv1.Selection{Kinds: []string{kind}, Key: key}, isActor: true}
 }
@@ -61,12 +61,13 @@ func serviceOf(node *cajun.Node) *bulkapi.Service {
 
 // ExportOptions configures [Export].
 type ExportOptions struct {
-	// Hidden also exports the fields with debug_redact. A file that lacks some cannot replace actors.
+	// Hidden also exports the fields with debug_redact. A file that omits some of them cannot replace actors.
 	Hidden bool
 }
 
-// Export writes all data and stored work of a selection as JSON Lines. Each actor is as of one moment, and none is activated. A selection
-// without actors is an error. After an error, also that of a cancelled context, the lines lack their end mark, so no import takes them.
+// Export writes all data and pending work of a selection as JSON Lines. Each actor is a consistent snapshot, and none is activated. A
+// selection without actors is an error. After any error, including a cancelled context, the output lacks its end marker, so no import
+// accepts it.
 func Export(ctx context.Context, node *cajun.Node, of Selection, w io.Writer, o ExportOptions) error {
 	selection, err := of.message()
 	if err != nil {
@@ -79,8 +80,9 @@ func Export(ctx context.Context, node *cajun.Node, of Selection, w io.Writer, o 
 	return export.Write(ctx, store, selection, export.Options{WithHidden: o.Hidden}, w)
 }
 
-// Release lets the timers, messages, queues and processes run that an import has held. It returns the number of the released actors, also
-// after an error. A repeat is safe. Processes that this work starts get new keys for their steps: the notes of the [Preview] name such work.
+// Release starts the timers, messages, queues and workflows that an import has put on hold. It returns the number of released actors, even
+// after an error, and is safe to retry. Workflows that this work starts get new idempotency keys for their steps. The notes of the
+// [Preview] list such work.
 func Release(ctx context.Context, node *cajun.Node, of Selection) (int, error) {
 	selection, err := of.message()
 	if err != nil {
@@ -89,8 +91,8 @@ func Release(ctx context.Context, node *cajun.Node, of Selection) (int, error) {
 	return operator.Release(ctx, serviceOf(node), selection)
 }
 
-// EraseHistory erases the values of fields, such as "address.city", from the history of an actor. The entries stay, and name who has erased
-// them. It does not change the state. It returns the number of the changed entries, also after an error. A repeat is safe.
+// EraseHistory erases the values of fields, such as "address.city", from an actor's audit log. The entries remain, and record who erased
+// the values. It does not change the state. It returns the number of changed entries, even after an error, and is safe to retry.
 func EraseHistory(ctx context.Context, node *cajun.Node, kind, key string, fields ...string) (int, error) {
 	reply, err := operator.EraseHistory(ctx, serviceOf(node), kind, key, fields)
 	return int(reply.GetErased()), err

@@ -53,8 +53,7 @@ func With(cfg clientv3.Config) cajun.Option {
 	})
 }
 
-// Metadata stores only the metadata in etcd. Use it with cajun.WithState, or for clusters without
-// stored state.
+// Metadata stores only the metadata in etcd. Use it with cajun.WithState, or for clusters without persisted state.
 //
 //go:noinline // see "Compile time" in docs/architecture.md
 func Metadata(cfg clientv3.Config) cajun.Option {

@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 )
 
-// All nodes with the same etcd and the same name of the cluster are one cluster.
+// All nodes with the same etcd and the same cluster name form a cluster.
 func ExampleWith() {
 	node, err := cajun.Start(context.Background(), cajun.WithCluster("shop"), cajunetcd.With(clientv3.Config{
 		Endpoints: []string{"https://etcd-0:2379", "https://etcd-1:2379", "https://etcd-2:2379"},

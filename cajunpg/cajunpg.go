@@ -1,28 +1,25 @@
-// Package cajunpg stores everything that a cluster needs in one PostgreSQL database, version 13 or later: its metadata
-// and the state of its actors.
+// Package cajunpg stores a cluster's metadata and its actors' state in one PostgreSQL database, version 13 or later.
 //
 //	node, err := cajun.Start(ctx, cajunpg.With("postgres://cajun@db.example.com/app?sslmode=verify-full"),
 //		bankv1cajun.HostAccount(newAccount))
 //
 // # Database
 //
-// A database is a connection string or a *pgxpool.Config. The string is a URL or a list of settings for
-// pgxpool.ParseConfig, with TLS, credentials and pool sizes. If it has several hosts, the node uses the host that
-// accepts writes. A config is for what a string cannot contain, such as passwords that change. It comes from
-// pgxpool.ParseConfig, and the options do not modify it.
+// A database is a connection string or a *pgxpool.Config. The string is a URL or a list of settings for pgxpool.ParseConfig, with TLS,
+// credentials and pool sizes. If it has several hosts, the node uses the host that accepts writes. A config is for what a string cannot
+// contain, such as rotating passwords. It comes from pgxpool.ParseConfig, and the options do not modify it.
 //
-// Each node has its own connections and closes them when it stops. It opens them when it needs them, and at most
-// [DefaultMaxConns]. The setting pool_max_conns or the field MaxConns changes this maximum. If MaxConns has the value that
-// pgxpool.ParseConfig has set, it counts as not set. Metadata and state have separate connections, so that a node under
-// load can renew its lease. Behind a pooler, that only holds if its pool is large enough: see docs/stores.md.
+// Each node has its own connections and closes them when it stops. It opens them on demand, up to [DefaultMaxConns]. The setting
+// pool_max_conns or the field MaxConns changes this maximum. If MaxConns has the value that pgxpool.ParseConfig has set, it counts as not
+// set. Metadata and state have separate connections, so that a node under load can renew its lease. Behind a pooler, that holds only if the
+// pooler's pool is large enough: see docs/postgres.md.
 //
 // # Schema
 //
-// Each cluster has its own schema, which the first node creates. It is cajun for a cluster without a name, and
-// cajun_prod for the cluster "prod". A hyphen in the cluster's name becomes an underscore. [WithSchema] sets another
-// schema.
+// Each cluster has its own schema, which the first node creates. It is cajun for a cluster without a name, and cajun_prod for the cluster
+// "prod". A hyphen in the cluster's name becomes an underscore. [WithSchema] sets another schema.
 //
-// docs/stores.md describes rights, replication, poolers and queries.
+// See docs/postgres.md for permissions, replication, connection poolers and SQL views.
 package cajunpg
 
 import (
@@ -44,7 +41,7 @@ import (
 const (
 	// DefaultMaxConns limits the connections of a node if the database does not set a limit.
 	DefaultMaxConns = 16
-	// MinMaxConns is the lowest limit. It replaces lower ones.
+	// MinMaxConns is the lowest connection limit. Lower limits are raised to it.
 	MinMaxConns = 8
 
 	// metadataConns is the part of the connections that is for metadata.
@@ -71,8 +68,7 @@ func With[D Database](db D, opts ...Option) cajun.Option {
 	return cajun.Options(Metadata(db, opts...), State(db, opts...))
 }
 
-// Metadata stores only the metadata in a database. Use it with another option for the state, or for clusters without
-// stored state.
+// Metadata stores only the metadata in a database. Use it with another option for the state, or for clusters without persisted state.
 func Metadata[D Database](db D, opts ...Option) cajun.Option { return withMetadata(db, opts) }
 
 // withMetadata is Metadata without a type parameter, so that programs do not compile it again, with the generic code of pgx.
@@ -152,6 +148,6 @@ func prepare(db any, cluster string, opts []Option) (*pgxpool.Config, string, er
 	return nil, "", errors.New("cajunpg: the configuration is empty: use one that pgxpool.ParseConfig has returned")
 }
 
-// Schema returns the default schema of a cluster. Only names that differ in hyphens and underscores have the same
-// one. The state store then refuses the second cluster.
+// Schema returns the default schema of a cluster. Only names that differ in hyphens and underscores have the same one. The state store then
+// rejects the second cluster.
 func Schema(cluster string) string { return pgmeta.SchemaOf(cluster) }

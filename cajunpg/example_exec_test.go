@@ -19,14 +19,14 @@ func newVisitor(self *cajun.Self, s *hellov1.VisitorState) (*visitor, error) {
 	return &visitor{self, s}, nil
 }
 
-// Greet changes the state and adds a row. The database stores both, or neither.
+// Greet changes the state and adds a row. The database commits both, or neither.
 func (v *visitor) Greet(ctx context.Context, _ *hellov1.GreetRequest) (*hellov1.GreetResponse, error) {
 	v.state.Visits++
 	err := cajunpg.Exec(ctx, "insert into public.visits (visitor, number) values ($1, $2)", v.self.Key(), v.state.GetVisits())
 	return &hellov1.GreetResponse{}, err
 }
 
-// A handler writes to a table of the program, in the commit of its state.
+// A handler writes to an application table, in the same commit as its state.
 func ExampleExec() {
 	ctx := context.Background()
 	node, err := cajun.Start(ctx, cajunpg.With("postgres://cajun@db.example.com/app"), hellov1cajun.HostVisitor(newVisitor))

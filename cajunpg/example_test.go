@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
 )
 
-// All nodes with the same database are one cluster. The first node creates the tables.
+// All nodes with the same database form a cluster. The first node creates the tables.
 func ExampleWith() {
 	node, err := cajun.Start(context.Background(),
 		cajunpg.With("postgres://cajun@db.example.com/app?sslmode=verify-full"),
@@ -24,7 +24,7 @@ func ExampleWith() {
 	defer node.Close()
 }
 
-// A config reads the password for each new connection, so that it can change while the node runs.
+// A config reads the password for each new connection, so that it can be rotated while the node runs.
 func ExampleWith_config() {
 	config, err := pgxpool.ParseConfig("postgres://cajun@db.example.com/app?sslmode=verify-full")
 	if err != nil {

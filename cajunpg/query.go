@@ -20,20 +20,20 @@ const (
 	MaxQueryBytes = 4 << 20
 )
 
-// Query reads your own tables in a handler or a hook, through the connections of the node. ctx is the context of the handler. It returns
-// what row makes of each row:
+// Query reads your own tables in a handler or a hook, through the connections of the node. ctx is the context of the handler. It converts
+// each row with the function row:
 //
 //	invoices, err := cajunpg.Query(ctx, pgx.RowToStructByName[Invoice], "select * from invoices where customer = $1", key)
 //
-// The query sees the statements of all earlier turns of the handler's actor, because it first waits for their commit. It does not see
-// those of its own transaction, which run later. It only gets the settings of the handler's statements that begin with "select
-// set_config(". It locks nothing, so other actors can change the rows before the turn is stored.
+// The query sees the statements of all earlier turns of the handler's actor, because it first waits for their commit. It does not see those
+// of its own transaction, which run later. It only gets the settings of the handler's statements that begin with "select set_config(". It
+// locks nothing, so other actors can change the rows before the turn commits.
 //
-// The query begins with select, with, values or table, and cannot write. It waits at most half a second for a lock, and runs for at
-// most 2 s. Larger results than [MaxQueryRows] and [MaxQueryBytes] are refused with the code resource_exhausted. If the database does not
-// answer, the turn is undone, and its call is retried as far as its level allows.
+// The query begins with select, with, values or table, and cannot write. It waits at most half a second for a lock, and runs for at most 2
+// s. Results that exceed [MaxQueryRows] or [MaxQueryBytes] are rejected with the code resource_exhausted. If the database does not answer,
+// the turn is rolled back, and its call is retried if its delivery level allows.
 //
-// row runs while the query has its connection, so it should only convert the row. The parameters are those of [pgx.Conn.Query].
+// row runs while the query holds its connection, so it should only convert the row. The parameters are those of [pgx.Conn.Query].
 func Query[T any](ctx context.Context, row pgx.RowToFunc[T], sql string, args ...any) ([]T, error) {
 	var all []T
 	err := read(ctx, sql, args, func(rows pgx.Rows) (err error) {

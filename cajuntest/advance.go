@@ -34,20 +34,18 @@ const (
 	firstPause, pauseShare = 100 * time.Microsecond, 8
 )
 
-// Advance moves the cluster's time forwards by d. It jumps from one due time to the next, so a
-// month takes milliseconds. Everything that becomes due in this time has run when Advance returns:
-// timers, also those that handlers set meanwhile, and retries. Idempotency keys and dead letters get
-// older, actors at the end of their ttl are deleted, and idle actors leave memory. If d is longer
-// than the lease of a killed or paused node, this node loses its lease.
+// Advance moves the cluster time forward by d. It jumps from one due time to the next, so a month takes milliseconds. When it returns,
+// everything that became due has run: retries and timers, including timers that handlers set meanwhile. Idempotency keys and dead letters
+// age, actors whose ttl has expired are deleted, and idle actors are passivated. A killed or paused node loses its lease if d is longer
+// than that lease.
 //
-// Work that cannot run because of a [Cluster.Partition] or another fault waits until the fault ends.
-// The test fails if other work takes longer than 20 seconds, and after 100,000 different due times.
+// Work that cannot run because of a [Cluster.Partition] or another injected fault waits until the fault ends. The test fails if other work
+// takes longer than 20 seconds, or after 100,000 distinct due times.
 //
-// The cluster's time ends with the year 2260. While more than 100 retries are planned, they run in groups: each may be
+// The cluster time cannot pass the end of the year 2260. While more than 100 retries are scheduled, they run in batches, and each may be
 // late by an eighth of the time since its first failure.
 //
-// Handlers read this time with cajun.Now. Go's time does not change: time.Now, contexts and the timeouts of calls go on
-// as before.
+// Handlers read this clock with cajun.Now. Go's clock is not affected: time.Now, contexts and call timeouts continue as before.
 func (c *Cluster) Advance(d time.Duration) {
 	c.t.Helper()
 	c.advance(d, maxSteps)
@@ -92,7 +90,7 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 	}
 }
 
-// Now returns the cluster's time, as cajun.Now does in handlers.
+// Now returns the cluster time, as cajun.Now does in handlers.
 func (c *Cluster) Now() time.Time {
 	return time.Unix(0, cmp.Or(c.now(), time.Now().UnixNano()+c.advanced.Load()))
 }

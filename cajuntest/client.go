@@ -7,12 +7,11 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
-// Client returns a node that makes calls but hosts no actors. It is created on first use and closed
-// with the cluster. It has no number, so only Faults affects it. Use it in tests that kill or pause
-// the nodes with actors.
+// Client returns a node that makes calls but hosts no actors. It is created on first use and closed with the cluster. It has no number, so
+// only Faults affects it. Use it in tests that kill or pause the nodes with actors.
 //
-// The client has the options of Start, with its stores, apart from hosted actors, services such as gateways, and addresses.
-// If only Add has set stores or the name of the cluster, the client has those of the first such node.
+// The client has the options of Start, with its stores, except for hosted actors, services such as gateways, and addresses. If only Add has
+// set stores or the cluster name, the client has those of the first such node.
 func (c *Cluster) Client() *cajun.Node {
 	c.t.Helper()
 	c.making <- struct{}{}

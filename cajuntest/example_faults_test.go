@@ -42,7 +42,7 @@ func ExampleCluster_Kill() {
 	}
 }
 
-// An EXACTLY_ONCE method counts each call once, although the network repeats and reorders messages. t is the parameter of your test.
+// An EXACTLY_ONCE method counts each call once, although the network duplicates and reorders messages. t is the parameter of your test.
 func ExampleCluster_Faults() {
 	c := cajuntest.Start(t, 3, hellov1cajun.HostVisitor(newVisitor))
 	alice := hellov1cajun.NewVisitorPid(c.Client(), "alice")

@@ -16,9 +16,9 @@ var _ = testing.Testing() && simulation.DeclareFlags(flag.CommandLine)
 // ErrOutside is the error of [Sim.Outside] if the request or the reply is lost. As in production, the caller cannot tell which.
 var ErrOutside = simulation.ErrOutside
 
-// Simulate looks for mistakes that only a fault shows, such as a payment without an idempotency key. It runs the scenario without
-// faults, then with each fault at each of its points, and then with several, within a budget. It fails the test at the first
-// failure, with a timeline and the command that repeats it. docs/simulation.md lists the faults.
+// Simulate runs a fault simulation, to find bugs that only a failure reveals, such as a payment without an idempotency key. It runs the
+// scenario without faults, then with each fault at each possible point, and then with several faults, within a budget. It fails the test at
+// the first failing run, with a timeline and the command that reproduces it. docs/simulation.md lists the faults.
 //
 //	cajuntest.Simulate(t, func(s *cajuntest.Sim) {
 //		card := &fakeCard{s: s} // its Charge calls s.Outside
@@ -30,10 +30,10 @@ var ErrOutside = simulation.ErrOutside
 //		}
 //	})
 //
-// Each run has a new cluster in a bubble of [testing/synctest]. So make all fakes inside of the scenario, use no sockets, and report
-// failures to s and not to t. A search that passes proves nothing, because it tries only some combinations of faults.
+// Each run has a new cluster in a [testing/synctest] bubble. So create all fakes inside the scenario, use no sockets, and report failures
+// to s instead of t. A passing search is no proof, because it tries only some combinations of faults.
 //
-// go test has these flags for it:
+// It adds these flags to go test:
 //
 //	-cajun.replay PLAN  runs only this plan, and prints its whole timeline
 //	-cajun.runs N       makes up to N runs with random faults instead of 50, and raises the budget in proportion
@@ -44,8 +44,8 @@ func Simulate(t *testing.T, scenario func(*Sim)) {
 	simulation.Test(t, simulation.OptionsIn(flag.CommandLine), simulated(scenario))
 }
 
-// Replay runs the scenario once with a plan from a report of [Simulate], so that a mended mistake keeps its test. It also fails
-// if the run does not reach all faults of the plan.
+// Replay runs the scenario once with a plan from a report of [Simulate], as a regression test for a fixed bug. It also fails if the run
+// does not reach all faults of the plan.
 func Replay(t *testing.T, plan string, scenario func(*Sim)) {
 	t.Helper()
 	simulation.Replay(t, plan, simulated(scenario))
@@ -75,52 +75,49 @@ type simRun interface {
 	LeaveOut(fault string)
 }
 
-// Start starts this number of nodes with the options of the program, and returns a client. Call it once. It refuses options that
-// replace the stores, the link or the clock, or that start a server. It also refuses a lease above 19 s, unless the fault
-// "pause" is left out.
+// Start starts this number of nodes with the program's options, and returns a client. Call it once. It rejects options that replace the
+// stores, the transport or the clock, or that start a server. It also rejects a lease above 19 s, unless the fault "pause" is excluded.
 func (s *Sim) Start(nodes int, program ...cajun.Option) *cajun.Node {
 	return s.run.Start(nodes, program)
 }
 
-// Next names all options of the program that a deployment starts. A run may deploy it at any point, and may go back to the
-// program of Start for a while. Without Next, a deployment starts the same program again.
+// Next sets all options of the program's next version. A run may upgrade to it at any point, and may downgrade to the version of Start for
+// a while. Without Next, a deployment restarts the same version.
 func (s *Sim) Next(program ...cajun.Option) { s.run.Next(program) }
 
-// Go starts a user of the application, with a name for the timeline. Users run at the same time. Pass ctx to all that f calls.
+// Go starts a simulated user, with a name for the timeline. Users run concurrently. Pass ctx to everything that f calls.
 func (s *Sim) Go(name string, f func(ctx context.Context)) { s.run.Go(name, false, f) }
 
-// Worker is Go for code that production starts again after a crash, such as the consumer of a message broker. A run may end f
-// after each of its calls of actors, of Atomically and of Outside, as with [runtime.Goexit], and call it again. f need not return:
-// Settle goes on when it does nothing any more, and its context ends with the run. Without work, f waits for a channel and for its
-// context, or polls with [Sim.Sleep], which ends its goroutine at the end of the run. Other goroutines of f see a crash as the end of
-// their context.
+// Worker is Go for code that production restarts after a crash, such as the consumer of a message broker. A run may terminate f, as with
+// [runtime.Goexit], after each of its calls to actors, to Atomically and to Outside, and then call it again. f need not return: Settle
+// proceeds once it is idle, and its context ends with the run. When it has no work, f should wait on a channel and its context, or poll
+// with [Sim.Sleep], which ends its goroutine when the run ends. Other goroutines of f see a crash as the cancellation of their context.
 func (s *Sim) Worker(name string, f func(ctx context.Context)) { s.run.Go(name, true, f) }
 
-// Outside is one call of a fake service, such as a payment provider. It takes time, and calls effect at most once, before it returns.
-// It returns [ErrOutside] or the error of ctx if the caller gets no answer, also after the effect. Give it the context of the
-// step, the handler or the user, because a killed node must have no further effects.
+// Outside simulates one call to an external service, such as a payment provider. It takes time, and calls effect at most once before it
+// returns. If the caller gets no answer, it returns [ErrOutside] or the error of ctx, possibly after the side effect has happened. Pass the
+// context of the step, the handler or the user, because a killed node must have no further side effects.
 //
-// Effects do not overlap, so fakes need no mutex. They must not call Outside or actors.
+// Effects never overlap, so fakes need no mutex. They must not call Outside or actors.
 func (s *Sim) Outside(ctx context.Context, name string, effect func()) error {
 	return s.run.Outside(ctx, name, effect)
 }
 
-// Sleep lets d of the cluster's time pass for the user that ctx belongs to, or for the scenario with its own context. Other users
-// and all work that is due meanwhile come first. A day costs no more than a second, unlike with [time.Sleep]. If the run has failed, Sleep ends
-// its goroutine, as with [runtime.Goexit].
+// Sleep lets d of cluster time pass for the user that ctx belongs to, or for the scenario with its own context. Other users and all work
+// that becomes due meanwhile run first. A day costs no more than a second, unlike with [time.Sleep]. If the run has failed, Sleep ends its
+// goroutine, as with [runtime.Goexit].
 func (s *Sim) Sleep(ctx context.Context, d time.Duration) { s.run.Sleep(ctx, d) }
 
-// Now returns the cluster's time, as cajun.Now does in handlers.
+// Now returns the cluster time, as cajun.Now does in handlers.
 func (s *Sim) Now() time.Time { return s.run.Now() }
 
-// Settle waits for the users, and lets d of the cluster's time pass. Then it gives retries five more minutes without a fault.
-// It ends the run as failed if there is a dead letter, or work that still fails. Check the results after it: there are no faults until
-// the next Go, Worker, Sleep or Settle, or a call of a method without NO_SIDE_EFFECTS. Only the goroutine
-// of the scenario may call it.
+// Settle waits for the users, and lets d of cluster time pass. Then it gives retries five more minutes without a fault. It ends the run as
+// failed if there is a dead letter, or work that still fails. Check the results after it: there are no faults until the next Go, Worker,
+// Sleep or Settle, or a call of a method without NO_SIDE_EFFECTS. Only the goroutine of the scenario may call it.
 func (s *Sim) Settle(d time.Duration) { s.run.Settle(d) }
 
-// AllowDeadLetters lets Settle accept the dead letters and the failing work of a kind, such as shopv1cajun.OrderKind.
+// AllowDeadLetters lets Settle accept the dead letters and the failing work of an actor type, such as shopv1cajun.OrderKind.
 func (s *Sim) AllowDeadLetters(kind string) { s.run.AllowDeadLetters(kind) }
 
-// LeaveOut takes a fault, such as "pause", out of the search, because you accept its risk. Call it before Start.
+// LeaveOut excludes a fault, such as "pause", from the search, if you accept its risk. Call it before Start.
 func (s *Sim) LeaveOut(fault string) { s.run.LeaveOut(fault) }

@@ -35,8 +35,8 @@ func (c CallID) String() string {
 // shardPrefix is the first character of callers that are shards. No session starts with it.
 const shardPrefix = "@"
 
-// ShardCaller returns the name of a shard as the caller of the messages that its actors send. The shard numbers these
-// messages, because stored messages outlive the session that created them.
+// ShardCaller returns the name of a shard as the caller of the messages that its actors send. The shard numbers these messages, because
+// durable messages outlive the session that created them.
 func ShardCaller(kind string, number uint32) string {
 	return fmt.Sprintf("%s%s/%d", shardPrefix, kind, number)
 }
@@ -51,9 +51,8 @@ func ParseShardCaller(caller string) (kind string, number uint32, ok bool) {
 	return kind, uint32(n), ok && err == nil && IsShardCaller(caller)
 }
 
-// MaxCallTime is the maximum time of an EXACTLY_ONCE call without an idempotency key, with all its repeats. It also
-// limits the time between the first call of a transaction and its commit. After twice this time, the called actor may
-// be removed with everything that it remembers.
+// MaxCallTime is the maximum time of an EXACTLY_ONCE call without an idempotency key, with all its retries. It also limits the time between
+// the first call of a transaction and its commit. After twice this time, the called actor may be removed with everything that it remembers.
 const MaxCallTime = 12 * time.Hour
 
 // sequenceBits is the position of the owner's epoch in the sequences of a shard. So the sequences of every owner are

@@ -18,13 +18,13 @@ func ExampleResolve() {
 	// AT_LEAST_ONCE
 }
 
-// The first attempt has timed out, and the second one was refused. So the handler may have run.
+// The first attempt has timed out, and the second one was rejected. So the handler may have run.
 func ExampleOutcome_After() {
 	fmt.Println(guarantee.MaybeExecuted.After(guarantee.NotExecuted) == guarantee.MaybeExecuted)
 	// Output: true
 }
 
-// The limit of the pause doubles after each attempt. A node passes a random number in place of 0.5.
+// The maximum backoff doubles after each attempt. A node passes a random number instead of 0.5.
 func ExampleRetryPolicy() {
 	policy := guarantee.RetryPolicy{InitialBackoff: time.Second, MaxBackoff: 4 * time.Second, MaxAttempts: 5}
 	for attempt := 1; policy.Allows(attempt + 1); attempt++ {
@@ -37,7 +37,7 @@ func ExampleRetryPolicy() {
 	// 2s
 }
 
-// A repeated call gets its first answer, until the caller has acknowledged that answer.
+// A retried call gets its first answer, until the caller has acknowledged that answer.
 func ExampleWindow() {
 	var window guarantee.Window[string]
 	window.Remember(1, "paid")

@@ -1,12 +1,12 @@
-// Package guarantee defines the delivery guarantees of the framework as plain values and functions: levels, call IDs,
-// outcomes, retry backoff, and the window that detects repeated calls. The package starts no goroutine, reads no clock
-// and uses no network, so every rule can be tested by itself.
+// Package guarantee defines the delivery guarantees of the framework as plain values and functions: levels, call IDs, outcomes, retry
+// backoff, and the window that deduplicates retried calls. The package starts no goroutine, reads no clock and uses no network, so every
+// rule can be tested by itself.
 //
-// It does not enforce the guarantees. The engine does, with these values: internal/dispatch retries calls, internal/actor
-// (call_recall.go) recognizes the retries, internal/commit/journal stores call IDs and replies with the state, and
-// internal/task/outbox delivers async messages. [The path of a call] links to each of these places.
+// It does not enforce the guarantees. The engine does, with these values: internal/dispatch retries calls, internal/actor (call_recall.go)
+// recognizes the retries, internal/commit/journal stores call IDs and replies with the state, and internal/task/outbox delivers async
+// messages. [The path of a call] links to each of these places.
 //
-// A call can fail after its handler has run. So a program must know whether it may repeat the call:
+// A call can fail after its handler has run. So a program must know whether it may retry the call:
 //
 //	if _, err := account.Withdraw(ctx, request); err != nil && cajun.OutcomeOf(err) == guarantee.NotExecuted {
 //		// The handler has not run, so another call is safe.
@@ -31,8 +31,7 @@ const (
 	AtMostOnce
 	// AtLeastOnce retries until the call is answered or its deadline passes.
 	AtLeastOnce
-	// ExactlyOnce commits state, reply and call ID together. So a call takes effect once, even if it is repeated and
-	// either side crashes.
+	// ExactlyOnce commits state, reply and call ID together, so a call commits exactly once, even if it is retried and either side crashes.
 	ExactlyOnce
 )
 

@@ -22,17 +22,17 @@ const (
 // RetryPolicy configures the backoff between the attempts of one call, or between the attempts of a one-way method's
 // handler. Zero fields mean the defaults.
 type RetryPolicy struct {
-	// InitialBackoff is the upper limit of the first pause.
+	// InitialBackoff is the upper bound of the delay before the first retry.
 	InitialBackoff time.Duration
-	// MaxBackoff is the upper limit of every pause.
+	// MaxBackoff is the upper bound of the delay before any retry.
 	MaxBackoff time.Duration
 	// MaxAttempts limits the number of attempts. With 0, only the deadline ends the retries.
 	MaxAttempts int
 }
 
-// Pause returns the time to wait after attempt n (from 1) has failed. random is a random number from [0, 1). The pause
-// has "full jitter": it is uniform between zero and the exponential backoff, which spreads callers that failed together
-// (Brooker, "Exponential Backoff and Jitter", AWS, 2015).
+// Pause returns the delay after attempt n (from 1) has failed. random is a random number from [0, 1). The delay has "full jitter": it is
+// uniform between zero and the exponential backoff, which spreads callers that failed together (Brooker, "Exponential Backoff and Jitter",
+// AWS, 2015).
 func (p RetryPolicy) Pause(n int, random float64) time.Duration {
 	backoff := sleep.Backoff{First: p.InitialBackoff, Longest: p.MaxBackoff, Jitter: sleep.BelowStep}
 	if backoff.First <= 0 {

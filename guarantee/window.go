@@ -22,17 +22,16 @@ const (
 	New Verdict = iota
 	// Known means that the call was answered, and that the window remembers the answer.
 	Known
-	// Forgotten means that the caller has acknowledged the answer or given up the call, so the window has dropped the
-	// answer.
+	// Forgotten means that the caller has acknowledged the answer or abandoned the call, so the window has dropped the answer.
 	Forgotten
 	// Full means that the call may be new, but the window has no room for its answer, because it already remembers
 	// MaxOutstanding answers to earlier calls.
 	Full
 )
 
-// Window remembers the answers that one caller got from one actor and has not acknowledged yet. Each call carries a
-// watermark and a list of exceptions: the caller never repeats a call below the watermark that is not in the list. The
-// window forgets the answers of these calls, which limits its size. The zero value is empty and ready to use.
+// Window deduplicates retries. It remembers the answers that one caller got from one actor and has not acknowledged yet. Each call carries
+// a watermark and a list of exceptions: the caller never retries a call below the watermark that is not in the list. The window forgets the
+// answers of these calls, which limits its size. The zero value is empty and ready to use.
 type Window[A any] struct {
 	watermark uint64
 	open      []uint64   // below the watermark and not forgotten, ascending
@@ -47,7 +46,7 @@ type entry[A any] struct {
 // Watermark returns the sequence below which the window has forgotten all calls except those in Open.
 func (w *Window[A]) Watermark() uint64 { return w.watermark }
 
-// Open returns the sequences below the watermark that the caller may still repeat, ascending.
+// Open returns the sequences below the watermark that the caller may still retry, ascending.
 func (w *Window[A]) Open() []uint64 { return w.open }
 
 // Len returns the number of remembered answers.
@@ -105,7 +104,7 @@ func (w *Window[A]) Remember(sequence uint64, answer A) {
 	w.answers = slices.Insert(w.answers, i, entry[A]{sequence, answer})
 }
 
-// Drop undoes Remember, because the effect of the call was undone.
+// Drop reverts Remember, because the call was rolled back.
 func (w *Window[A]) Drop(sequence uint64) {
 	if i, found := w.find(sequence); found {
 		w.answers = slices.Delete(w.answers, i, i+1)

@@ -70,7 +70,7 @@ func Start(ctx context.Context, cfg Config) *Leader {
 }
 
 // Close stops the leader's work and waits until it has stopped. If this node is the leader, it also resigns, so that
-// another node is elected at once. If ctx ends first, Close returns an error, and the election ends with the session.
+// another node is elected immediately. If ctx ends first, Close returns an error, and the election ends with the session.
 func (l *Leader) Close(ctx context.Context) error {
 	l.stop()
 	l.work.Wait()
@@ -176,7 +176,7 @@ func (l *Leader) startRole(ctx context.Context, r role) (end func()) {
 	}
 }
 
-// Delays of an election. The oldest node tries to become the leader at once, and each further node rankPause later. By
+// Delays of an election. The oldest node tries to become the leader immediately, and each further node rankPause later. By
 // then there usually is a leader. So an election costs one or two transactions, no matter how many nodes there are.
 const (
 	rankPause = 25 * time.Millisecond
@@ -185,7 +185,7 @@ const (
 	storeTimeout = 5 * time.Second
 )
 
-// campaignBackoff gives the pauses between attempts to become the leader. They grow only while the store fails.
+// campaignBackoff gives the delays between attempts to become the leader. They grow only while the store fails.
 var campaignBackoff = sleep.Backoff{First: 250 * time.Millisecond, Longest: time.Second, Jitter: sleep.AboveStep}
 
 // campaign tries to become the leader until ctx ends. That happens as soon as any node is elected.

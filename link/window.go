@@ -7,8 +7,8 @@ const (
 	allSeen     = math.MaxUint64
 )
 
-// Window remembers the frame IDs of one sender, to detect repeated frames. It remembers at least the 4,032 IDs below
-// the highest one, and treats older IDs as repeated. It takes 8 bytes while IDs arrive without gaps, and at most 512
+// Window remembers the frame IDs of one sender, to detect duplicate frames. It remembers at least the 4,032 IDs below
+// the highest one, and treats older IDs as duplicates. It takes 8 bytes while IDs arrive without gaps, and at most 512
 // bytes. The zero Window is ready to use. It is not safe for concurrent use.
 type Window struct {
 	// low is the number of the first remembered word of 64 IDs. All IDs in words below it are refused.

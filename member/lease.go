@@ -23,7 +23,7 @@ var (
 	// ErrSuspended is returned while the node's lease may have expired. The node neither accepts nor answers calls until the
 	// metadata store confirms the lease.
 	ErrSuspended = errors.New("member: the session is suspended: the metadata store did not confirm its lease in time")
-	// ErrLost is returned after the node's session has ended, because its member key or its lease is gone. The node has
-	// dropped its actors. Start a new node. A client node joins again instead, if it can.
+	// ErrLost is returned after the node's session has ended, because its member key or its lease is gone. The node has dropped its actors.
+	// Start a new node. A client node rejoins the cluster instead, if it can.
 	ErrLost = errors.New("member: the session is lost")
 )

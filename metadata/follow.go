@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// followBackoff gives the pauses between two lists. They are random, so that the followers do not all list at once when
+// followBackoff gives the delays between two lists. They are random, so that the followers do not all list at once when
 // a store is available again.
 var followBackoff = sleep.Backoff{First: 50 * time.Millisecond, Longest: 3 * time.Second, Jitter: sleep.AroundStep}
 

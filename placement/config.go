@@ -38,7 +38,7 @@ type Host interface {
 	// ends, Drain cancels running handlers and returns soon after. The shard is handed over after Drain has returned.
 	Drain(ctx context.Context, s state.Shard, epoch uint64)
 	// Drop stops serving a shard, because this node does not own it any more. The host must drop all state of the shard
-	// at once, and must not answer any call. Drop must not block.
+	// immediately, and must not answer any call. Drop must not block.
 	Drop(s state.Shard, epoch uint64)
 }
 

@@ -72,7 +72,7 @@ func (t *Table) WhyUnknown(ctx context.Context, name string) (reason string, isD
 	return "the cluster does not have the kind " + name + " any more", true
 }
 
-// Mark says that a kind is being dropped. It stays until Withdraw or Finish, also if its node stops.
+// Mark says that a kind is being dropped. It stays until Withdraw or Finish, even if its node stops.
 type Mark struct {
 	// IsNew is false if an earlier or a concurrent drop has written the mark.
 	IsNew    bool

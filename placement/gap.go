@@ -64,7 +64,7 @@ func (m *Manager) reviewGapLocked(sl *slot) {
 	sl.answerLocked(rec, nil) // callers do not wait for the end of a move
 }
 
-// yieldsLocked reports whether a move that waits is given up, because another member has begun to leave. That may be the target.
+// yieldsLocked reports whether a move that waits is abandoned, because another member has begun to leave. That may be the target.
 func (m *Manager) yieldsLocked(sl *slot, rec Record) bool {
 	return sl.gap.move == rec.Modified && !m.mustHurryLocked() &&
 		slices.ContainsFunc(m.peers.leaving(), func(session string) bool { return !slices.Contains(sl.gap.leaving, session) })

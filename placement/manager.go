@@ -17,7 +17,7 @@ import (
 )
 
 // Manager manages the shards that one node owns. It claims shards when a caller needs them, and when they are orphaned.
-// It hands over shards that the leader moves, and drops shards that it has lost. Its methods are safe for concurrent
+// It hands off shards that the leader moves, and drops shards that it has lost. Its methods are safe for concurrent
 // use.
 type Manager struct {
 	cfg     Config
@@ -284,7 +284,7 @@ func (m *Manager) reclaim(partition int) {
 	}
 }
 
-// Drain hands over all shards. The leader moves them, for which the member record of this node must have Draining set.
+// Drain hands off all shards. The leader moves them, for which the member record of this node must have Draining set.
 // If no other member can take a shard, Drain releases it to any node. Drain returns nil when this node owns nothing.
 //
 // Handlers may run until handoverTime before the deadline of ctx. If ctx ends first, Drain returns its error, and the

@@ -166,7 +166,7 @@ const (
 	// the node drains, the time that Drain has replaces this limit. The host ends the wait earlier for handlers that do
 	// not return after their deadlines.
 	drainTimeout = 30 * time.Second
-	// handoverTime is the part of Drain's time in which the shards of cancelled handlers are handed over. Handlers have at
+	// handoverTime is the part of Drain's time in which the shards of cancelled handlers are handed off. Handlers have at
 	// least as much time to end.
 	handoverTime = 5 * time.Second
 	// isolatedDrainTimeout replaces drainTimeout at a node that the others cannot reach. Callers get no answers from this

@@ -17,7 +17,7 @@ type Phase uint8
 const (
 	// Open shards belong to their owner.
 	Open Phase = iota + 1
-	// Draining shards belong to their owner, which must hand them over to the target.
+	// Draining shards belong to their owner, which must hand them off to the target.
 	Draining
 	// Released shards have no owner. The target may claim them, or any node if there is no target.
 	Released
@@ -62,7 +62,7 @@ func (r Record) Claimed(by string, floors ...uint64) Record {
 // state store may have a higher epoch.
 func Unowned() Record { return Record{Epoch: 1, Phase: Released} }
 
-// Moving returns the record that asks the owner to hand over the shard to target.
+// Moving returns the record that asks the owner to hand off the shard to target.
 func (r Record) Moving(target string) Record {
 	return Record{Owner: r.Owner, Epoch: r.Epoch, Phase: Draining, Target: target}
 }

@@ -95,7 +95,7 @@ func (r *sealer) sealInTime(s state.Shard, epoch uint64) error {
 
 // floors returns the epochs that the next claim of a shard must exceed, besides the one in the shard's record.
 //
-// The time in the new epoch makes the fence accept it, also if the record is older than the fence. So the number of the
+// The time in the new epoch makes the fence accept it, even if the record is older than the fence. So the number of the
 // latest owner must be known before the claim. It was in the fence at the start, or is in the record. If the record is
 // missing or wrong, recorded is false, and floors reads the fence. If that fails, the epoch gets no time, so that the
 // fence decides.

@@ -38,7 +38,7 @@ const (
 type Sample struct {
 	// Calls contains the calls of all shards with a number, by that number.
 	Calls []float32
-	// Full contains the sessions whose processors or memory are used up.
+	// Full contains the sessions whose CPU or memory are used up.
 	Full []string
 }
 

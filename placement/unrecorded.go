@@ -34,9 +34,9 @@ type unrecorded struct {
 	shards  int
 }
 
-// record writes the records, unless ctx ends first. The oldest member that hosts the kind does this at once. The others
+// record writes the records, unless ctx ends first. The oldest member that hosts the kind does this immediately. The others
 // do it some minutes later, because the oldest one may not reach the state store. Each node retries after errors, with
-// pauses that grow to about 30 seconds.
+// delays that grow to about 30 seconds.
 func (u *unrecorded) record(ctx context.Context) {
 	if !u.awaitOldest(ctx, recordDelay+rand.N(recordDelay)) {
 		return

@@ -15,7 +15,7 @@ type Witness struct {
 }
 
 // Report tells the caller which version the actor has, or 0 if it is not stored. The version must be as of the moment of the entries,
-// or later. A store calls Report before it returns or yields an entry, and also if the range is empty.
+// or later. A store calls Report before it returns or yields an entry, even if the range is empty.
 func (w *Witness) Report(version uint64) {
 	if version == w.Version {
 		w.agrees.Store(true)

@@ -232,7 +232,7 @@ func (s *Store) Close() error {
 
 var _ state.Viewer = (*Store)(nil)
 
-// View implements state.Viewer. docs/queries.md describes the views.
+// View implements state.Viewer. docs/postgres.md describes the views.
 func (s *Store) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
 	newViews(s, log).keep(ctx, tables)
 }
