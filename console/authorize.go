@@ -11,33 +11,32 @@ import (
 	"connectrpc.com/connect/v2"
 )
 
-// Operator is the client of a request.
+// Operator is the client of a request, with its permissions.
 type Operator struct {
-	// Name is in the log and in the event of each change.
+	// Name appears in the log and in the event of each change.
 	Name string
 	// Data allows the operator to see keys, states and errors of actors, and to use keys in requests.
 	Data bool
-	// Changes allows the operator to resend dead letters, to refresh kinds, to resume the cluster and to stop nodes. With Data, the
-	// operator can also call, watch, passivate and delete actors, change their stored work, discard dead letters, decide about approvals,
-	// and reset the declarations of states.
+	// Changes allows the operator to resend dead letters, to refresh actor types, to resume the cluster and to stop nodes. With Data, the
+	// operator can also call, watch, passivate and delete actors, change their pending work, discard dead letters, decide on approvals, and
+	// reset the recorded state schemas.
 	Changes bool
-	// Bulk allows the operator to export, together with Data. With Changes, too, the operator can import, repair, release held work,
-	// erase values from histories, and drop kinds. Only your own Authorizer gives this right.
+	// Bulk allows the operator to export, together with Data. With Changes, too, the operator can import, repair, release held work, erase
+	// values from audit logs, and drop actor types. Only your own Authorizer can grant this permission.
 	Bulk bool
-	// Hidden extends Bulk to the fields with debug_redact. Only your own Authorizer gives this right.
+	// Hidden extends Bulk to the fields with debug_redact. Only your own Authorizer can grant this permission.
 	Hidden bool
 }
 
-// Authorizer returns the operator that has sent a request. If it returns an error, the console refuses the request. The
-// client gets the error if it is a *connect.Error, and otherwise PermissionDenied. After Unauthenticated, a browser
-// asks its user for a name and a password. The Authorizer must not change or read the body of the request. While an operator watches
-// a method, the console asks again before each result, and at least every 5 s. It also asks before each piece of an export.
+// Authorizer authenticates a request, and returns the operator that sent it. If it returns an error, the dashboard rejects the request. The
+// client gets the error if it is a *connect.Error, and otherwise PermissionDenied. After Unauthenticated, a browser prompts for a name and
+// a password. The Authorizer must not modify or read the request body. During a live query, the dashboard calls it again before each
+// result, and at least every 5 s. It also calls it before each chunk of an export.
 type Authorizer func(r *http.Request) (Operator, error)
 
-// Password returns an Authorizer for operators with the rights Data and Changes. Browsers send the password with HTTP Basic
-// authentication, and the name that the user enters is the name of the operator. Programs can also
-// send it as a bearer token. An empty password refuses all requests. Do not give it to Prometheus: an Operator without rights
-// can read /metrics.
+// Password returns an Authorizer for operators with the permissions Data and Changes. Browsers send the password with HTTP Basic
+// authentication, and the name that the user enters is the name of the operator. Programs can also send it as a bearer token. An empty
+// password rejects all requests. Do not give it to Prometheus: an Operator without permissions can read /metrics.
 func Password(password string) Authorizer {
 	return func(r *http.Request) (Operator, error) {
 		name, got, ok := r.BasicAuth()

@@ -28,7 +28,7 @@ func isBulk(procedure string) bool {
 // checkHidden is bulkapi.Service.CheckHidden.
 func checkHidden(ctx context.Context, reason string) error {
 	if o := admissionFrom(ctx).operator; !o.Hidden {
-		return denied(o, "lacks the right Hidden, and %s. "+grantAdvice, reason, "Hidden")
+		return denied(o, "lacks the permission Hidden, and %s. "+grantAdvice, reason, "Hidden")
 	}
 	return nil
 }
@@ -123,7 +123,7 @@ func (b *bulkStream) Send(msg any) error {
 		if a := b.again(); a.err != nil {
 			return a.err
 		} else if a.operator != b.operator {
-			return connect.NewError(connect.CodePermissionDenied, "the operator "+b.operator.Name+" has lost the right to export")
+			return connect.NewError(connect.CodePermissionDenied, "the operator "+b.operator.Name+" has lost the permission to export")
 		}
 	}
 	return b.ServerStream.Send(msg)

@@ -34,9 +34,9 @@ const (
 	closeTimeout = time.Second
 )
 
-// With adds a console to a node. It listens on addr, as "host:port"; port 0 selects a free port. The address must be a
-// loopback address, such as "127.0.0.1:9090", unless the options WithTLS and WithAuthorize protect the console. The
-// node does not start if the console cannot start.
+// With adds the dashboard to a node. It listens on addr, as "host:port"; port 0 selects a free port. The address must be a loopback
+// address, such as "127.0.0.1:9090", unless the options WithTLS and WithAuthorize protect it. The node does not start if the dashboard
+// cannot start.
 //
 //go:noinline // see "Compile time" in docs/architecture.md
 func With(addr string, opts ...Option) cajun.Option {
@@ -161,7 +161,7 @@ func (s *server) ready(w http.ResponseWriter, _ *http.Request) {
 	case err != nil:
 		answer(w, http.StatusServiceUnavailable, err.Error())
 	case s.node.Draining():
-		answer(w, http.StatusServiceUnavailable, "the node hands over its actors, and then stops")
+		answer(w, http.StatusServiceUnavailable, "the node is draining: it hands off its actors, and then stops")
 	default:
 		answer(w, http.StatusOK, "ok")
 	}

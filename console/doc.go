@@ -1,4 +1,4 @@
-// Package console shows and changes a running cluster: in a browser, with the command cajun, and for Prometheus.
+// Package console serves a node's dashboard, the admin API that the cajun CLI uses, Prometheus metrics and health probes.
 //
 // One option of cajun.Start adds it to a node:
 //
@@ -6,12 +6,11 @@
 //
 // The port serves these paths:
 //
-//   - / is the web console.
-//   - The services of cajun.admin.v1, such as /cajun.admin.v1.AdminService/, are the API for operators, with Connect, gRPC and
-//     gRPC-Web.
-//   - /metrics has the metrics of this node in the text format of Prometheus.
+//   - / is the web dashboard.
+//   - The services of cajun.admin.v1, such as /cajun.admin.v1.AdminService/, are the API for operators, with Connect, gRPC and gRPC-Web.
+//   - /metrics has the metrics of this node in the Prometheus text format.
 //   - /livez answers with status 200 while the node runs.
 //   - /readyz answers with status 200 while the node can host and call actors, and otherwise with 503 and the reason.
 //
-// The console of each node answers for the whole cluster, except /metrics and the probes.
+// Each node answers for the whole cluster, except at /metrics and the probes. See docs/cli.md.
 package console

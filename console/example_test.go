@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 
-// A console for this machine. Open http://127.0.0.1:9090 in a browser, or run "cajun status".
+// A dashboard for this machine. Open http://127.0.0.1:9090 in a browser, or run "cajun status".
 func ExampleWith() {
 	node, err := cajun.Start(context.Background(), cajun.WithMetadata(memmeta.New()), console.With("127.0.0.1:9090"))
 	if err != nil {
@@ -24,7 +24,7 @@ func ExampleWith() {
 	defer node.Close()
 }
 
-// A console that other machines can reach needs TLS and a login.
+// A dashboard that other machines can reach needs TLS and authentication.
 func ExampleWithTLS() {
 	certificate, err := tls.LoadX509KeyPair("console.crt", "console.key")
 	if err != nil {
@@ -39,7 +39,7 @@ func ExampleWithTLS() {
 	defer node.Close()
 }
 
-// A proxy on this machine logs users in. All of them may watch the cluster, and only one may see data and change it.
+// A proxy on this machine authenticates users. All of them may monitor the cluster, and only one may see data and change it.
 func ExampleWithAuthorize() {
 	node, err := cajun.Start(context.Background(), cajun.WithMetadata(memmeta.New()), console.With("127.0.0.1:9090",
 		console.WithHosts("ops.example.com"),
@@ -56,7 +56,7 @@ func ExampleWithAuthorize() {
 	defer node.Close()
 }
 
-// Everybody who knows the password is an operator with the rights Data and Changes.
+// Everybody who knows the password is an operator with the permissions Data and Changes.
 func ExamplePassword() {
 	authorize := console.Password("secret") // the argument of WithAuthorize
 

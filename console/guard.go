@@ -130,7 +130,7 @@ func (g *guarded) Send(msg any) error {
 		if a := g.again(); a.err != nil {
 			return a.err
 		} else if a.operator != g.operator {
-			return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" has lost the right to watch")
+			return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" has lost the permission to watch")
 		}
 	}
 	if m, ok := msg.(proto.Message); ok {

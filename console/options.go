@@ -10,7 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/base/servertls"
 )
 
-// Option configures a console.
+// Option configures the dashboard.
 type Option interface{ apply(*config) }
 
 type optionFunc func(*config)
@@ -35,8 +35,8 @@ func newConfig(opts []Option) *config {
 	return c
 }
 
-// WithTLS serves HTTPS only. The config contains the certificate of the console. Use GetCertificate or
-// GetConfigForClient to replace certificates without a restart.
+// WithTLS serves HTTPS only. The config contains the server's certificate. Use GetCertificate or GetConfigForClient to replace certificates
+// without a restart.
 func WithTLS(t *tls.Config) Option {
 	return optionFunc(func(c *config) {
 		if err := servertls.Check(t); err != nil {
@@ -46,8 +46,8 @@ func WithTLS(t *tls.Config) Option {
 	})
 }
 
-// WithAuthorize calls f for each request, except /livez and /readyz. Without this option, each client is an operator
-// with the rights Data and Changes.
+// WithAuthorize calls f for each request, except /livez and /readyz. Without this option, each client is an operator with the permissions
+// Data and Changes.
 func WithAuthorize(f Authorizer) Option {
 	return optionFunc(func(c *config) {
 		if f == nil {
@@ -57,14 +57,14 @@ func WithAuthorize(f Authorizer) Option {
 	})
 }
 
-// WithHosts sets further host names that a console on a loopback address accepts in requests, such as the name of a
-// proxy. It always accepts localhost and IP addresses. The check protects against web pages of others.
+// WithHosts sets further host names that a dashboard on a loopback address accepts in requests, such as the name of a proxy. It always
+// accepts localhost and IP addresses. The check protects against requests from third-party web pages.
 func WithHosts(names ...string) Option {
 	return optionFunc(func(c *config) { c.hosts = append(c.hosts, names...) })
 }
 
-// WithInsecure allows a console without TLS or without WithAuthorize on addresses that other machines can reach. Use it
-// only in a trusted network or behind a proxy, because each client can then see all actors and stop all nodes.
+// WithInsecure allows a dashboard without TLS or without WithAuthorize on addresses that other machines can reach. Use it only in a trusted
+// network or behind a proxy, because each client can then see all actors and stop all nodes.
 func WithInsecure() Option { return optionFunc(func(c *config) { c.insecure = true }) }
 
 // check returns all mistakes.

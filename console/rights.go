@@ -87,13 +87,13 @@ func checkRights(o Operator, procedure string) error {
 	needed, isDeclared := rightsOf(procedure)
 	switch {
 	case !isDeclared:
-		return connect.Errorf(connect.CodeInternal, "nothing was done, because the console declares no rights for %s", procedure)
+		return connect.Errorf(connect.CodeInternal, "nothing was done, because the console declares no permissions for %s", procedure)
 	case needed.changes && !o.Changes:
-		return denied(o, "may not change the cluster: this needs the right Changes")
+		return denied(o, "may not change the cluster: this needs the permission Changes")
 	case needed.data && !o.Data:
-		return denied(o, "may not see the data of actors: this needs the right Data")
+		return denied(o, "may not see the data of actors: this needs the permission Data")
 	case needed.bulk && !o.Bulk:
-		return denied(o, "lacks the right Bulk, which is for exports, imports, releases, erasures and drops. "+grantAdvice, "Bulk")
+		return denied(o, "lacks the permission Bulk, which is for exports, imports, releases, erasures and drops. "+grantAdvice, "Bulk")
 	}
 	return nil
 }

@@ -21,10 +21,9 @@ type Authorizer func(ctx context.Context, r Request) (principal string, err erro
 
 // Request describes a call for the function of WithAuthorize.
 type Request struct {
-	// Kind is the full name of the service. If the client called an alias, Kind is still the
-	// declared name, so that rules for a service cannot be bypassed. Method is the declared name of the
-	// method, or ReadState. Both names change with the first node of a program that renames them, so rules
-	// need the old and the new name until then.
+	// Kind is the full name of the service. If the client called an alias, Kind is still the declared name, so that rules for a service
+	// cannot be bypassed. Method is the declared name of the method, or ReadState. Both names change as soon as the first node of a version
+	// that renames them starts, so rules need both the old and the new name until then.
 	Kind, Method string
 	// Key is the actor's key. It is empty for the reflection and health services of the gateway,
 	// whose names begin with "grpc.".

@@ -51,7 +51,7 @@ func passedLimit(code connect.Code, internal string) string {
 	switch {
 	case code != connect.CodeResourceExhausted:
 	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_SIZE):
-		return ", because the call needs too many actors, rows or bytes: ask for less, because a repeat usually fails, too"
+		return ", because the call needs too many actors, rows or bytes: ask for less, because a retry usually fails, too"
 	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_MESSAGES):
 		return ", because the call sends too many messages, or too many messages wait"
 	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_TIMERS):

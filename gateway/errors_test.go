@@ -133,7 +133,7 @@ func TestPassedLimit(t *testing.T) {
 		o.on(script, func(context.Context) error { return rpc.Exceeded(limit, "secret").Err() })
 	}
 	o.eachGateway(t, func(t *testing.T, base string) {
-		for script, text := range map[string]string{"large": "a repeat usually fails, too (log reference ", "nested": "rows or bytes",
+		for script, text := range map[string]string{"large": "a retry usually fails, too (log reference ", "nested": "rows or bytes",
 			"messages": "too many messages", "timers": "too many timers"} {
 			a := o.curl(base, "/actors/a/desk.v1.Desk/Try", `{"script": "`+script+`"}`)
 			a.want(t, 429, "resource_exhausted", text)

@@ -59,7 +59,7 @@ func postJSON(url, body string, headers ...string) (int, string) {
 	return response.StatusCode, reply.String()
 }
 
-// Any HTTP client calls an actor. A repeated call with the same idempotency key has no second effect.
+// Any HTTP client can call an actor. A retry with the same idempotency key is deduplicated.
 func ExampleWith() {
 	node, url := startVisitors(gateway.With("127.0.0.1:0")) // an option of cajun.Start
 	defer node.Close()
@@ -96,7 +96,7 @@ func ExampleWithAuthorize() {
 	// bob 403
 }
 
-// A client sees what a call would change, and then approves exactly that.
+// A client makes a dry run of a call, and then approves exactly those changes.
 func ExampleWithPreviews() {
 	node, url := startVisitors(gateway.With("127.0.0.1:0", gateway.WithPreviews()))
 	defer node.Close()
@@ -116,7 +116,7 @@ func ExampleWithPreviews() {
 	// 200
 }
 
-// A client reads the stored states of all actors of a kind.
+// A client reads the persisted states of all actors of a type.
 func ExampleWithQueries() {
 	node, url := startVisitors(gateway.With("127.0.0.1:0", gateway.WithQueries(hellov1cajun.VisitorKind)))
 	defer node.Close()
@@ -127,7 +127,7 @@ func ExampleWithQueries() {
 	// 200 {"actors":[{"key":"alice","state":{"@type":"type.googleapis.com/hello.v1.VisitorState","visits":"1"}}]}
 }
 
-// A generated client of Connect takes the base URL. It then calls one actor, whose key may contain any text.
+// A generated Connect client takes the base URL. It then calls one actor, whose key can be any string.
 func ExampleBaseURL() {
 	fmt.Println(gateway.BaseURL("https://api.example.com", "shop/alice"))
 	// Output: https://api.example.com/keys/shop~2Falice

@@ -13,7 +13,7 @@ import (
 
 // Extension serves another protocol at a path of the gateway. It is for package mcp.
 type Extension struct {
-	// Path is refused to web pages, unless WithCORS allows their origin. Headers are added to WithCORSHeaders.
+	// Path is closed to web pages, unless WithCORS allows their origin. Headers are added to WithCORSHeaders.
 	Path    string
 	Headers []string
 	// Documents has further paths, which everybody may read.
@@ -25,12 +25,12 @@ type Extension struct {
 
 // An Extension gets these types of the engine. Their names let a program implement a [Port], or fill a [DetouredCall].
 type (
-	// KindSchema describes a kind. Its fields and methods may change in every release.
+	// KindSchema describes an actor type. Its fields and methods may change in every release.
 	KindSchema = schema.Kind
 	// MethodSchema describes a method. Its fields and methods may change in every release.
 	MethodSchema = schema.Method
-	// Proposal is a call of a client: its Kind, Method, Key, Request, Principal and Headers. Name tells equal calls apart,
-	// Approved is the ID of an effect that a person has approved, and Then makes further calls in the transaction.
+	// Proposal is a call of a client: its Kind, Method, Key, Request, Principal and Headers. Name distinguishes identical calls, Approved
+	// is the ID of an effect that a person has approved, and Then makes further calls in the transaction.
 	Proposal = effect.Proposal
 	// TryResult is what the function Then of a Proposal gets: the Effect and the Reply of the call, and whether it IsStored or
 	// IsReplayed.
@@ -43,11 +43,11 @@ type ExtensionHandler interface {
 	Close()
 }
 
-// Port lets an Extension make calls as a client of the gateway. So interceptors, the authorizer and the option internal hold for it.
+// Port lets an Extension make calls as a client of the gateway, so interceptors, the authorizer and the option internal apply to it.
 type Port interface {
 	HasAuthorizer() bool
 	MaxMessage() int
-	// Methods returns a kind and its public methods. It has none if the kind is internal.
+	// Methods returns an actor type and its public methods. An internal actor type has none.
 	Methods(ctx context.Context, kind string) (*KindSchema, []*MethodSchema, error)
 	// Admit returns the error of a client that may not list the methods. It sets PrincipalHeader of the request to the principal.
 	Admit(*http.Request) error

@@ -18,7 +18,8 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-// These begin the paths of previews. A header would not do, because an old gateway or a proxy could drop it, and so execute the call.
+// These are the path prefixes of dry runs. A header would be unsafe, because an old gateway or a proxy could drop it, and so execute the
+// call.
 const (
 	previewPrefix  = "/preview"   // and the path of the call
 	approvedPrefix = "/approved/" // and the ID of the effect, and the path of the call
@@ -32,11 +33,11 @@ const (
 	ViaTool = "tool"
 )
 
-// WithPreviews serves /preview and /approved, see docs/preview.md. Without the option, only a gateway for its own machine does, if it has
-// neither WithAuthorize nor WithInterceptors.
+// WithPreviews serves dry runs at /preview and their approvals at /approved (see docs/preview.md). Without this option, only a gateway that
+// is restricted to its own machine serves them, and only if it has neither WithAuthorize nor WithInterceptors.
 //
-// A preview shows the changed fields of each actor for which the function of WithAuthorize allows the method ReadState. It also lets a
-// client run handlers without a trace, for example without counting wrong passwords. Refuse such methods if Request.Via is ViaPreview.
+// A dry run shows the changed fields of each actor for which the authorizer allows the method ReadState. It also lets a client run handlers
+// without leaving a trace, for example without counting wrong passwords. Reject such methods if Request.Via is ViaPreview.
 func WithPreviews() Option { return optionFunc(func(c *config) { c.previews = true }) }
 
 // servesPreviews reports whether the gateway serves previews to a request.

@@ -20,11 +20,11 @@ import (
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
-// ReadState is the Method of a Request that reads stored states. The Key is empty for a query, which can read all actors of the
-// Kind. No method of a service has this name.
+// ReadState is the Method of a Request that reads persisted states. The Key is empty for a query, which can read all actors of the Kind. No
+// method of a service has this name.
 const ReadState = "(state)"
 
-// WithQueries serves cajun.query.v1.QueryService for these kinds, such as bankv1cajun.AccountKind. Clients can then read the states
+// WithQueries serves cajun.query.v1.QueryService for these actor types, such as bankv1cajun.AccountKind. Clients can then read the states
 // of all their actors, except for fields with debug_redact. The function of WithAuthorize gets the method ReadState.
 func WithQueries(kinds ...string) Option {
 	return optionFunc(func(c *config) {

@@ -21,7 +21,7 @@ import (
 
 // This file has one watch of a client. A stream serves several (watch_stream.go), and each passes the route of a call (watch_route.go).
 
-// ViaWatch is the value of Request.Via for watches.
+// ViaWatch is the value of Request.Via for live queries.
 const ViaWatch = "watch"
 
 // maxWatchRequest bounds the request of a watch, and also its tag, because the gateway keeps them while the watch lasts.

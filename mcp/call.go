@@ -64,7 +64,7 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 	case err != nil && c.isDone && !isTemporary(err): // for example, JSON cannot express the reply
 		return failed("%v. The call is done, and only its reply is missing. Do not repeat it.", err), nil
 	case err != nil && cajun.OutcomeOf(err) == guarantee.MaybeExecuted && !t.method.NoSideEffects():
-		return failed("%v. The call may have been executed. Repeat it with the same arguments, because it has its effect once.", err), nil
+		return failed("%v. The call may have been executed. Retry it with the same arguments, which is safe because it commits exactly once.", err), nil
 	case cajun.RetryAfter(err) > 0:
 		return failed("%v. This call has changed nothing. Try again in %v.", err, cajun.RetryAfter(err)), nil
 	case err != nil:

@@ -57,7 +57,7 @@ func greetAsAgent(serve gateway.Option) {
 	fmt.Println(text)
 }
 
-// An agent calls a method as a tool. The user of the agent approves the changes before they are stored.
+// An agent calls a method as a tool. The agent's user approves the changes before they commit.
 func ExampleServe() {
 	greetAsAgent(mcp.Serve(mcp.SingleUser(), mcp.Only(hellov1cajun.VisitorKind))) // an option of the gateway
 	// Output:
@@ -65,7 +65,7 @@ func ExampleServe() {
 	// {"text":"visit 1"}
 }
 
-// A rule accepts harmless calls, so that nobody is asked.
+// A rule approves harmless calls automatically.
 func ExamplePermit() {
 	greetAsAgent(mcp.Serve(mcp.SingleUser(), mcp.Permit(func(r gateway.Request, effect *cajun.Effect) bool {
 		return r.Method == "Greet" && len(effect.GetActors()) == 1
@@ -73,7 +73,7 @@ func ExamplePermit() {
 	// Output: {"text":"visit 1"}
 }
 
-// The call waits until an operator approves it in the console. The user of the agent is not asked.
+// The call waits until an operator approves it in the dashboard. The user of the agent is not asked.
 func ExampleAskOperators() {
 	greetAsAgent(mcp.Serve(mcp.SingleUser(), mcp.AskOperators()))
 	// Output: Not done yet: the call waits for the approval of an operator

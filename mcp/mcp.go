@@ -1,9 +1,8 @@
-// Package mcp gives the public methods of all actors to AI agents, as tools of the Model Context Protocol.
+// Package mcp exposes the public methods of all actors to AI agents, as Model Context Protocol (MCP) tools.
 //
 //	node, err := cajun.Start(ctx, store, gateway.With(addr, gateway.WithAuthorize(login), mcp.Serve()))
 //
-// A person approves the changes of each call before they are stored, and an equal call has its effect once. The page docs/preview.md has
-// the rules.
+// A person approves the changes of each call before they commit, and identical calls are deduplicated. See docs/preview.md.
 package mcp
 
 import (

@@ -18,10 +18,10 @@ type config struct {
 	errs                        []error
 }
 
-// SingleUser serves clients without a principal. They all count as one user, so their equal calls have one effect.
+// SingleUser serves clients without a principal. They all count as one user, so identical calls from any of them are deduplicated.
 func SingleUser() Option { return func(c *config) { c.isSingleUser = true } }
 
-// Only serves the methods of these kinds, such as bankv1cajun.AccountKind.
+// Only serves the methods of these actor types, such as bankv1cajun.AccountKind.
 func Only(kinds ...string) Option {
 	return func(c *config) {
 		c.only = append(c.only, kinds...)
@@ -31,7 +31,7 @@ func Only(kinds ...string) Option {
 	}
 }
 
-// Permit stores a call without a question if f returns true. f sees all changed actors, which are locked while it runs. It may be
+// Permit commits a call without asking for approval if f returns true. f sees all changed actors, which are locked while it runs. It may be
 // called several times for one call. The effect of an actor without a state has IsUnknown, and no actors.
 func Permit(f func(gateway.Request, *cajun.Effect) bool) Option {
 	return func(c *config) {
@@ -42,8 +42,8 @@ func Permit(f func(gateway.Request, *cajun.Effect) bool) Option {
 	}
 }
 
-// AskOperators asks operators in the console and in "cajun approvals", and never the user of the client. Use it unless you trust all
-// clients, because a client can approve by itself. The agent repeats its call to get the result.
+// AskOperators asks operators for approval, in the dashboard and in "cajun approvals", instead of the client's user. Use it unless you
+// trust all clients, because a client can approve its own calls. The agent retries its call to get the result.
 func AskOperators() Option { return func(c *config) { c.asksOperators = true } }
 
 // site is what all tools of a gateway share.

@@ -48,8 +48,8 @@ func newServer(shared *site) *server {
 	s := &server{site: shared, sessions: &sessions{node: shared.node, gateway: rand.Text(), byID: make(map[string]*session)}}
 	s.sdk = sdk.NewServer(&sdk.Implementation{Name: "cajun", Version: cajun.Version}, &sdk.ServerOptions{
 		Capabilities: &sdk.ServerCapabilities{Tools: new(sdk.ToolCapabilities)},
-		Instructions: "Each tool calls an actor. A person approves changes before they are stored. It is safe to repeat a call with the " +
-			"same arguments, because it has its effect once.",
+		Instructions: "Each tool calls an actor. A person approves changes before they are stored. It is safe to retry a call with the " +
+			"same arguments, because it commits exactly once.",
 		GetSessionID: s.sessions.newID,
 		// The authorizer decides who may see the tools, so no shared cache may keep them.
 		SetCacheable: func(_ context.Context, _ sdk.Request, c *sdk.Cacheable) { c.CacheScope = "private" },

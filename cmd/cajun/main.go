@@ -4,7 +4,7 @@
 //	cajun generate   generate Go code from the proto files
 //	cajun doctor     find mistakes in the settings and the generated code of a project
 //
-// Other commands show and change a running cluster, such as cajun status. See docs/operations.md.
+// Other commands show and change a running cluster, such as cajun status. See docs/cli.md.
 //
 // Add the tool to a module with this command:
 //

@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// Line is a line of an export. docs/operations.md describes the types.
+// Line is a line of an export. docs/cli.md describes the types.
 type Line struct {
 	Kind           string          `json:"kind"`
 	Key            string          `json:"key"`

@@ -162,7 +162,7 @@ func (t Tables) version(ctx context.Context, q querier) (int, error) {
 	}
 	if Code(err) == insufficientPrivilege {
 		return 0, fmt.Errorf("this role may not read schema %q: a reader, such as cajun export, needs usage on the schema and "+
-			"select on its tables; for nodes, grant the rights in docs/stores.md, or give the tables to a role that all their logins "+
+			"select on its tables; for nodes, grant the permissions in docs/postgres.md, or give the tables to a role that all their logins "+
 			"are members of, with REASSIGN OWNED: %w", t.Schema, err)
 	}
 	if err != nil {

@@ -30,7 +30,7 @@ func TestExport(t *testing.T) {
 		{"export Invoice", 0, "Exported 3 actors in"},
 		{"export Invoice/acme/1", 0, "For a restore, export with --hidden"},
 		{"export tenants.before.v1.Invoice:acme%2F1 --hidden --token data,bulk,hidden", 0, "Exported 1 actor in"},
-		{"export tenant/acme --hidden", 4, "lacks the right Hidden"},
+		{"export tenant/acme --hidden", 4, "lacks the permission Hidden"},
 		{"export tenant/ACME", 1, "has no actors"},
 		{"export tenant/acme/1", 1, "has no slash"},
 		{"export team/acme", 1, `no kind and no option home "team"`},

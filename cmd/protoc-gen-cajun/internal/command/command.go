@@ -38,7 +38,7 @@ func Run(args []string, stdout, stderr io.Writer) int {
 	flags.SetOutput(io.Discard)
 	version := flags.Bool("version", false, "print the version")
 	folder := flags.String("options", "",
-		"write "+cajunproto.OptionsPath+", which actors' proto files import, into this `folder`")
+		"write "+cajunproto.OptionsPath+", which actors' proto files import, into this `directory`")
 	help := func(w io.Writer) {
 		fmt.Fprint(w, usage)
 		flags.SetOutput(w)
@@ -75,7 +75,7 @@ func Run(args []string, stdout, stderr io.Writer) int {
 func writeOptions(folder string) error {
 	path := filepath.Join(folder, filepath.FromSlash(cajunproto.OptionsPath))
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return fmt.Errorf("cannot create the folder for the options: %w", err)
+		return fmt.Errorf("cannot create the directory for the options: %w", err)
 	}
 	if err := os.WriteFile(path, []byte(cajunproto.Options()), 0o644); err != nil {
 		return fmt.Errorf("cannot write the options: %w", err)

@@ -27,7 +27,7 @@ func TestWarnsOfUndeclaredDelivery(t *testing.T) {
 
 	want := []struct{ start, risk string }{
 		{"golden/durable/v1/durable.proto:40:3: warning: Pocket.Add ", "not rolled back"},
-		{"golden/durable/v1/durable.proto:41:3: warning: Pocket.Tip ", "not stored"},
+		{"golden/durable/v1/durable.proto:41:3: warning: Pocket.Tip ", "not durable"},
 	}
 	lines := strings.Split(strings.TrimSpace(warnings.String()), "\n")
 	if len(lines) != len(want) {

@@ -48,7 +48,7 @@ func (w writer) kindConst() {
 // interfaceType writes the interface that the user's type implements.
 func (w writer) interfaceType() {
 	a := w.actor
-	own := commentOr(a.Comment, w.names.Interface()+" is the actor kind "+a.FullName+".")
+	own := commentOr(a.Comment, w.names.Interface()+" is the actor type "+a.FullName+".")
 	implement := "Implement this interface and register the type with [" + w.names.Host() + "]."
 	if a.HasProcesses() {
 		implement = "Implement [" + w.names.Handlers() + "] and [" + w.names.Processes() + "], and register both types with [" +
@@ -77,7 +77,7 @@ func errorHandling(a *schema.Actor) string {
 		return " The runtime runs one call of an actor at a time. An error that a method returns goes to the caller."
 	}
 	return " The runtime runs one call of an actor at a time. If a method returns an error, " +
-		"the runtime undoes the changes of the actor's state and returns the error to the caller."
+		"the runtime rolls back the actor's state and returns the error to the caller."
 }
 
 // host writes the function that returns the option to host the actor.
@@ -85,7 +85,7 @@ func (w writer) host() {
 	a := w.actor
 	param := w.typeParam()
 	text := w.names.Host() + " returns the option for a node that hosts " + a.GoName + " actors. " +
-		"The runtime calls " + localSpawn + " each time it loads an actor into memory. "
+		"The runtime calls " + localSpawn + " each time it activates an actor. "
 	results := jen.Params(jen.Id(param), jen.Error())
 	spawn := jen.Func().Params(jen.Op("*").Qual(cajunPath, "Self"))
 	host := "Host"
@@ -93,7 +93,7 @@ func (w writer) host() {
 		spawn = jen.Func().Params(jen.Op("*").Qual(cajunPath, "Self"), pointer(*a.State))
 		host = "HostWithState"
 		text += "The value that " + localSpawn + " returns must keep the pointer to the state: handlers change this " +
-			"message, and the runtime stores it."
+			"message, and the runtime persists it."
 	} else {
 		text += "The fields of the value that " + localSpawn + " returns are lost when the actor is passivated or moved."
 	}
@@ -164,7 +164,7 @@ func (w writer) pid() {
 		embedded = jen.Id(field)
 	}
 	comment(w.Group,
-		wrap(pid+" is the address of one actor. Its methods call the actor on the node that hosts it. "+
+		wrap(pid+" is the typed client of one actor. Its methods call the actor on the node that hosts it. "+
 			"After an error, [cajun.OutcomeOf] reports whether the call may have been executed. "+
 			"To retry a call yourself, set a key with [cajun.WithIdempotencyKey] before the first attempt. "+
 			"Use [cajun.WithLevel] to raise the delivery level of a call. "+

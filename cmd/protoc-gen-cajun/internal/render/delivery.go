@@ -12,12 +12,12 @@ func deliveryComment(a *schema.Actor, m *schema.Method) string {
 	level := a.EffectiveDelivery(m)
 	switch {
 	case m.Process && !m.OneWay:
-		return "The method starts a process, which runs beside the actor, and returns its reply. If the call ends before, the process " +
-			"goes on, and a call with the same idempotency key waits for it again. Another process uses [cajun.Await]. A handler cannot call it."
+		return "The method starts a durable workflow, and returns its reply. If the call ends first, the workflow " +
+			"continues, and a retry with the same idempotency key waits for it again. A parent workflow uses [cajun.Await]. A handler cannot call it."
 	case m.Queue != nil:
 		return queueComment(m)
 	case m.Process:
-		return "The method starts a process, which runs beside the actor. The call returns when the start is stored."
+		return "The method starts a durable workflow, which runs alongside the actor. The call returns once the start is persisted."
 	case m.OneWay:
 		return oneWayComment(a, m, level)
 	case m.Streams:
@@ -43,16 +43,16 @@ func deliveryComment(a *schema.Actor, m *schema.Method) string {
 
 // queueComment returns the text about a method with a queue.
 func queueComment(m *schema.Method) string {
-	text := "The call returns when its message is stored. The message waits in a queue of the actor; see [cajun.QueueOf]. " +
+	text := "The call returns once its message is persisted. The message waits in a queue of the actor; see [cajun.QueueOf]. " +
 		"The handler may run several times."
 	if m.Process {
-		text = "The call returns when the start of a process is stored. The start waits in a queue of the actor; see [cajun.QueueOf]."
+		text = "The call returns once the start of a workflow is persisted. The start waits in a queue of the actor; see [cajun.QueueOf]."
 	}
 	if m.Queue.StrictOrder {
-		text += " No element passes one that fails."
+		text += " A failing element blocks those behind it."
 	}
 	if m.Queue.Rate > 0 {
-		text += " The rate limits the runs that begin to " + strconv.Itoa(m.Queue.Rate) + " in " + m.Queue.Per.String() + "."
+		text += " The rate limit is " + strconv.Itoa(m.Queue.Rate) + " per " + m.Queue.Per.String() + "."
 	}
 	return text
 }
@@ -66,7 +66,7 @@ func outsideTransaction(a *schema.Actor, m *schema.Method, begin string) string 
 }
 
 func oneWayComment(a *schema.Actor, m *schema.Method, level guarantee.Level) string {
-	const stored = "The call returns when the message is stored. A message from a handler is stored together with that " +
+	const stored = "The call returns once the message is persisted. A message from a handler commits together with that " +
 		"handler's changes. "
 	switch level {
 	case guarantee.AtMostOnce:
@@ -77,15 +77,15 @@ func oneWayComment(a *schema.Actor, m *schema.Method, level guarantee.Level) str
 		return "Delivery: one-way, exactly once. " + stored + onlyOneRun(a) + " " + handlerFails(m)
 	}
 	return "Delivery: one-way, at most once, unless the node sets another level with [cajun.WithDelivery]. " +
-		"At most once, the message may get lost. At the other levels, the call returns when the message is stored."
+		"At most once, the message may get lost. At the other levels, the call returns once the message is persisted."
 }
 
 // onlyOneRun describes the effects of an exactly-once call whose handler runs several times.
 func onlyOneRun(a *schema.Actor) string {
 	if a.State == nil {
-		return "The handler may run several times. This actor has no stored state, so its fields may change several times."
+		return "The handler may run several times. This actor has no persisted state, so its fields may change several times."
 	}
-	return "The handler may run several times, but only one run is stored."
+	return "The handler may run several times, but only one run commits."
 }
 
 // handlerFails describes the retries of a stored message whose handler returns an error.

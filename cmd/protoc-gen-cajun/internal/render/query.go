@@ -35,7 +35,7 @@ func (w writer) queries() {
 // list writes the function that lists all stored actors. It is deprecated if the file has its replacement, keyQuery.
 func (w writer) list(keyQuery string) {
 	list := w.names.List()
-	text := list + " returns the " + w.actor.GoName + " actors with a stored state, in the order of their keys."
+	text := list + " returns the " + w.actor.GoName + " actors with a persisted state, in the order of their keys."
 	if w.file.Signatures == schema.V02 {
 		comment(w.Group, wrap(text+" Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter]."),
 			example("for "+w.one()+", err := range "+w.file.Package.Name+"."+list+"(ctx, node) {"), w.alsoDeprecated())
@@ -52,7 +52,7 @@ func (w writer) list(keyQuery string) {
 
 // keyQuery writes the function that returns a query of all stored actors.
 func (w writer) keyQuery(name string) {
-	comment(w.Group, wrap(name+" finds the "+w.actor.GoName+" actors with a stored state by their keys, and returns them in this order."),
+	comment(w.Group, wrap(name+" finds the "+w.actor.GoName+" actors with a persisted state by their keys, and returns them in this order."),
 		example("for "+w.one()+", err := range "+w.file.Package.Name+"."+name+"(node).States(ctx) {"), w.alsoDeprecated())
 	w.Func().Id(name).Params(jen.Id(localFrom).Qual(cajunPath, "Caller")).
 		Qual(cajunPath, "StateQuery").Types(jen.Id(w.names.Pid()), jen.String(), w.stateType()).

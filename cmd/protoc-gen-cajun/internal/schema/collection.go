@@ -30,7 +30,7 @@ func (p *protoFiles) collections(in where, options *cajunv1.Actor) (*Message, []
 	case len(m.Fields) == 0 && m.Desc.ReservedRanges().Len() == 0:
 		at.refuse("rows %q has no collections: add a repeated field with the option (cajun.v1.rows), or remove rows", name)
 	case len(m.Fields) > rowspec.MaxCollections:
-		at.refuse("rows %q has %d collections: keep at most %d, or divide them among several kinds", name, len(m.Fields),
+		at.refuse("rows %q has %d collections: keep at most %d, or divide them among several actor types", name, len(m.Fields),
 			rowspec.MaxCollections)
 	}
 	var all []Collection
@@ -99,7 +99,7 @@ func (p *protoFiles) filesOfRows(rows *protogen.Message) (used []*protogen.File)
 }
 
 // refuseUnusedCollections refuses the option (cajun.v1.rows) in states and rows, and on other fields that belong to an actor and are
-// no collections. A message in a file without actors can have the collections of an actor in another folder.
+// no collections. A message in a file without actors can have the collections of an actor in another directory.
 func refuseUnusedCollections(protos *protoFiles, found *Problems) {
 	used := make(messageSet)
 	stored := make(messageSet)
@@ -132,7 +132,7 @@ func refuseUnusedCollections(protos *protoFiles, found *Problems) {
 					"names, or remove (cajun.v1.rows)")
 			case suspects[m] && !used[m] && protos.declaring(m).Generate:
 				in.refuse("no actor has this collection: write rows: %q in its actor option, or remove (cajun.v1.rows). "+
-					"If that actor is in another folder, move %s into a file without actors", m.Desc.FullName(), m.Desc.Name())
+					"If that actor is in another directory, move %s into a file without actors", m.Desc.FullName(), m.Desc.Name())
 			}
 		}
 	}

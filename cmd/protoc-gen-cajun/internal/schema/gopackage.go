@@ -87,7 +87,7 @@ func (c packageCheck) checkSuffixed() {
 			c.actors.Name, reservedPackage(c.actors.Name))
 	case reservedElement.MatchString(c.actors.Name) || c.actors.Name == "internal" || c.actors.Name == "testdata":
 		c.refuse(
-			"its actors would be in package %s, whose folder has a special meaning for Go: write another package_suffix",
+			"its actors would be in package %s, whose directory has a special meaning for Go: write another package_suffix",
 			c.actors.Name)
 	case token.IsIdentifier(c.actors.Name) && !plainElement.MatchString(c.actors.Name) &&
 		plainElement.MatchString(path.Base(string(c.file.GoImportPath))):
@@ -146,7 +146,7 @@ func (c packageCheck) checkFolder() {
 	for _, other := range c.protos.gen.Files {
 		if string(other.GoImportPath) == c.actors.Path && string(other.GoPackageName) != c.actors.Name {
 			c.refuse(
-				"go_package: its actors would be in package %s, in the folder of package %s (%s): change go_package in one of "+
+				"go_package: its actors would be in package %s, in the directory of package %s (%s): change go_package in one of "+
 					"the two",
 				c.actors.Name, other.GoPackageName, other.Desc.Path())
 			return
@@ -176,7 +176,7 @@ func (c packageCheck) checkMessages(file *protogen.File) {
 	case isRelative(importPath) && imported:
 		refuse("%q is relative, so the package of the actors cannot import the messages: write the full import path, such "+
 			"as "+such+
-			", and set the plugins' option module or paths to choose the folder of the files", importPath)
+			", and set the plugins' option module or paths to choose the directory of the files", importPath)
 		return
 	case !isRelative(importPath) && !importable:
 		refuse("%q is not a valid Go import path because of the element %q: write a path such as "+such, importPath, fault)

@@ -40,7 +40,7 @@ func checkHomes(protos *protoFiles, found *Problems) {
 			first[home] = service
 		case file.Generate && shardsOf(service) != shardsOf(other):
 			atActor(service, found).at("home").refuse(
-				"kinds with home %q need the same shards, but this one has %d, and %s (%s) has %d: write the same number in both",
+				"actor types with home %q need the same shards, but this one has %d, and %s (%s) has %d: write the same number in both",
 				home, shardsOf(service), other.Desc.FullName(), position(other.Desc.ParentFile(), name(other.Location.Path)), shardsOf(other))
 		}
 	})

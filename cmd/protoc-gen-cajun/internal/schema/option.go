@@ -84,7 +84,7 @@ func (w where) refuse(format string, args ...any) {
 // would ignore them.
 func (w where) refuseUnknown(options proto.Message) {
 	if hasUnknown(options.ProtoReflect()) {
-		w.refuse("(%s) sets a field that this protoc-gen-cajun does not know: update the plugin to the version of "+
+		w.refuse("(%s) sets a field that this protoc-gen-cajun does not know: upgrade the plugin to the version of "+
 			"cajun/v1/options.proto", w.field.FullName())
 	}
 }
@@ -102,7 +102,7 @@ func hasUnknown(m protoreflect.Message) bool {
 // level reads a delivery level. The options and package guarantee have the same numbers for levels.
 func (w where) level(d cajunv1.Delivery) guarantee.Level {
 	if d < 0 || d > cajunv1.Delivery_DELIVERY_EXACTLY_ONCE {
-		w.refuse("delivery %d is unknown to this protoc-gen-cajun: update the plugin to the version of cajun/v1/options.proto", d)
+		w.refuse("delivery %d is unknown to this protoc-gen-cajun: upgrade the plugin to the version of cajun/v1/options.proto", d)
 		return guarantee.Unspecified
 	}
 	return guarantee.Level(d)

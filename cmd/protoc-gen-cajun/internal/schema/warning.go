@@ -20,7 +20,7 @@ func warnOfUndeclaredDelivery(service *protogen.Service, a *Actor) (warnings Pro
 
 		risk := "its change is not rolled back with the caller's transaction, and the call is not retried after a node failure"
 		if m.OneWay {
-			risk = "its message is not stored, so it can get lost, or arrive although its sender was rolled back"
+			risk = "its message is not durable, so it can get lost, or arrive although its sender was rolled back"
 		}
 		warnings.add(service.Desc.ParentFile(), service.Methods[i].Location.Path,
 			"warning: %s.%s can change the state and declares no delivery guarantee, so it is AT_MOST_ONCE: %s. "+

@@ -392,7 +392,7 @@ func (x *ExportHomeRequest) GetFromKey() string {
 
 type ExportHomeResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Whole lines with one JSON object each, ordered by kind and key. See docs/operations.md.
+	// Whole lines with one JSON object each, ordered by kind and key. See docs/cli.md.
 	Lines string `protobuf:"bytes,1,opt,name=lines,proto3" json:"lines,omitempty"`
 	// The number of the actors that begin in these lines.
 	Actors uint64 `protobuf:"varint,2,opt,name=actors,proto3" json:"actors,omitempty"`

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -43,8 +43,8 @@ type Echo interface {
 }
 
 // HostEcho returns the option for a node that hosts Echo actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostEcho(newEcho), ...)
@@ -55,9 +55,9 @@ func HostEcho[A Echo](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// EchoPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// EchoPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -119,22 +119,22 @@ const CounterKind = "bench.v1.Counter"
 //
 // Implement this interface and register the type with [HostCounter]. Call
 // actors with [CounterPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Counter interface {
 	// Add handles calls of the method bench.v1.Counter.Add.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *benchv1.AddRequest) (*benchv1.AddReply, error)
 }
 
 // HostCounter returns the option for a node that hosts Counter actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostCounter(newCounter), ...)
 func HostCounter[A Counter](spawn func(*cajun.Self, *benchv1.CounterState) (A, error)) cajun.Option {
@@ -143,9 +143,9 @@ func HostCounter[A Counter](spawn func(*cajun.Self, *benchv1.CounterState) (A, e
 	)
 }
 
-// CounterPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// CounterPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -169,15 +169,15 @@ func (p CounterPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.
 	return counter_Add.Call(ctx, p.Pid, req)
 }
 
-// ListCounters returns the Counter actors with a stored state, in the order of
-// their keys.
+// ListCounters returns the Counter actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [CountersByKey] and its method All.
 func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
 
-// CountersByKey finds the Counter actors with a stored state by their keys,
+// CountersByKey finds the Counter actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for counter, err := range benchv1cajun.CountersByKey(node).States(ctx) {
@@ -212,29 +212,29 @@ const AccountKind = "bench.v1.Account"
 //
 // Implement this interface and register the type with [HostAccount]. Call
 // actors with [AccountPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Account interface {
 	// Transfer moves money from this account to another one.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Transfer(context.Context, *benchv1.TransferRequest) (*benchv1.AccountState, error)
 
 	// Add changes the balance.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *benchv1.AddRequest) (*benchv1.AccountState, error)
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostAccount(newAccount), ...)
 func HostAccount[A Account](spawn func(*cajun.Self, *benchv1.AccountState) (A, error)) cajun.Option {
@@ -244,9 +244,9 @@ func HostAccount[A Account](spawn func(*cajun.Self, *benchv1.AccountState) (A, e
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -275,15 +275,15 @@ func (p AccountPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.
 	return account_Add.Call(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range benchv1cajun.AccountsByKey(node).States(ctx) {
@@ -327,23 +327,23 @@ const TripKind = "bench.v1.Trip"
 //
 // Implement [TripHandlers] and [TripProcesses], and register both types with
 // [HostTrip]. Call actors with [TripPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Trip interface {
 	// Book handles calls of the method bench.v1.Trip.Book.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Book(context.Context, *benchv1.BookRequest) (*benchv1.TripState, error)
 
 	// Talk is a conversation with many rounds.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Talk(context.Context, *benchv1.TalkRequest) (*benchv1.TripState, error)
 
 	// Show handles calls of the method bench.v1.Trip.Show.
@@ -358,18 +358,18 @@ type TripHandlers interface {
 	Show(context.Context, *benchv1.ShowRequest) (*benchv1.TripState, error)
 }
 
-// TripProcesses has the processes of Trip actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// TripProcesses has the workflows of Trip actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type TripProcesses[A any] interface {
 	Book(*cajun.Process[A], *benchv1.BookRequest) (*benchv1.TripState, error)
 	Talk(*cajun.Process[A], *benchv1.TalkRequest) (*benchv1.TripState, error)
 }
 
 // HostTrip returns the option for a node that hosts Trip actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostTrip(newTrip, processes), ...)
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *benchv1.TripState) (A, error), processes TripProcesses[A]) cajun.Option {
@@ -380,9 +380,9 @@ func HostTrip[A TripHandlers](spawn func(*cajun.Self, *benchv1.TripState) (A, er
 	)
 }
 
-// TripPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// TripPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -415,15 +415,15 @@ func (p TripPid) Show(ctx context.Context, req *benchv1.ShowRequest) (*benchv1.T
 	return trip_Show.Call(ctx, p.Pid, req)
 }
 
-// ListTrips returns the Trip actors with a stored state, in the order of their
-// keys.
+// ListTrips returns the Trip actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [TripsByKey] and its method All.
 func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
 	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
 }
 
-// TripsByKey finds the Trip actors with a stored state by their keys, and
+// TripsByKey finds the Trip actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for trip, err := range benchv1cajun.TripsByKey(node).States(ctx) {
@@ -492,8 +492,8 @@ const VisitKind = "bench.v1.Visit"
 //
 // Implement this interface and register the type with [HostVisit]. Call actors
 // with [VisitPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Visit interface {
 	// Merge merges the request into the state, and returns the result.
 	//
@@ -504,10 +504,10 @@ type Visit interface {
 }
 
 // HostVisit returns the option for a node that hosts Visit actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostVisit(newVisit), ...)
 func HostVisit[A Visit](spawn func(*cajun.Self, *benchv1.VisitState) (A, error)) cajun.Option {
@@ -516,9 +516,9 @@ func HostVisit[A Visit](spawn func(*cajun.Self, *benchv1.VisitState) (A, error))
 	)
 }
 
-// VisitPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// VisitPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -542,7 +542,7 @@ func (p VisitPid) Merge(ctx context.Context, req *benchv1.VisitState) (*benchv1.
 	return visit_Merge.Call(ctx, p.Pid, req)
 }
 
-// ListVisits returns the Visit actors with a stored state, in the order of
+// ListVisits returns the Visit actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [VisitsByKey] and its method All.
@@ -550,7 +550,7 @@ func ListVisits(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, visitKind, NewVisitPid, options...)
 }
 
-// VisitsByKey finds the Visit actors with a stored state by their keys, and
+// VisitsByKey finds the Visit actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for visit, err := range benchv1cajun.VisitsByKey(node).States(ctx) {

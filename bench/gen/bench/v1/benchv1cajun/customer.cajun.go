@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,21 +27,21 @@ const CustomerKind = "bench.v1.Customer"
 //
 // Implement this interface and register the type with [HostCustomer]. Call
 // actors with [CustomerPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Customer interface {
 	// Create handles calls of the method bench.v1.Customer.Create.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Create(context.Context, *benchv1.CustomerState) (*emptypb.Empty, error)
 
 	// Charge counts an order, takes its price from the balance, and returns the rest.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Charge(context.Context, *benchv1.Amount) (*benchv1.Amount, error)
 
 	// Show handles calls of the method bench.v1.Customer.Show.
@@ -53,10 +53,10 @@ type Customer interface {
 }
 
 // HostCustomer returns the option for a node that hosts Customer actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostCustomer(newCustomer), ...)
 func HostCustomer[A Customer](spawn func(*cajun.Self, *benchv1.CustomerState) (A, error)) cajun.Option {
@@ -67,9 +67,9 @@ func HostCustomer[A Customer](spawn func(*cajun.Self, *benchv1.CustomerState) (A
 	)
 }
 
-// CustomerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// CustomerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -103,16 +103,16 @@ func (p CustomerPid) Show(ctx context.Context, req *emptypb.Empty) (*benchv1.Cus
 	return customer_Show.Call(ctx, p.Pid, req)
 }
 
-// ListCustomers returns the Customer actors with a stored state, in the order
-// of their keys.
+// ListCustomers returns the Customer actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [CustomersByKey] and its method All.
 func ListCustomers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CustomerPid, error] {
 	return cajun.List(ctx, from, customerKind, NewCustomerPid, options...)
 }
 
-// CustomersByKey finds the Customer actors with a stored state by their keys,
-// and returns them in this order.
+// CustomersByKey finds the Customer actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for customer, err := range benchv1cajun.CustomersByKey(node).States(ctx) {
 func CustomersByKey(from cajun.Caller) cajun.StateQuery[CustomerPid, string, *benchv1.CustomerState] {

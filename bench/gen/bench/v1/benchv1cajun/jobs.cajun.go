@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -30,27 +30,27 @@ const JobsKind = "bench.v1.Jobs"
 type Jobs interface {
 	// Handle is a job as a message.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Handle(context.Context, *benchv1.Job) error
 
 	// Work is a job as a process with one step.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Work(context.Context, *benchv1.Job) error
 
 	// WorkAlone is Work for many queues, which each run one job at a time.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	WorkAlone(context.Context, *benchv1.Job) error
 
 	// Add adds many jobs to a queue.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times. This actor has no
-	// stored state, so its fields may change several times.
+	// persisted state, so its fields may change several times.
 	Add(context.Context, *benchv1.AddJobsRequest) (*emptypb.Empty, error)
 
 	// Unload removes the actor from memory.
@@ -68,16 +68,16 @@ type JobsHandlers interface {
 	Unload(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 }
 
-// JobsProcesses has the processes of Jobs actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// JobsProcesses has the workflows of Jobs actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type JobsProcesses[A any] interface {
 	Work(*cajun.Process[A], *benchv1.Job) error
 	WorkAlone(*cajun.Process[A], *benchv1.Job) error
 }
 
 // HostJobs returns the option for a node that hosts Jobs actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostJobs(newJobs, processes), ...)
@@ -91,9 +91,9 @@ func HostJobs[A JobsHandlers](spawn func(*cajun.Self) (A, error), processes Jobs
 	)
 }
 
-// JobsPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// JobsPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

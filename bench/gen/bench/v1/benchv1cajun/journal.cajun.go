@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,8 +27,8 @@ const JournalKind = "bench.v1.Journal"
 //
 // Implement this interface and register the type with [HostJournal]. Call
 // actors with [JournalPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Journal interface {
 	// Append adds a line.
 	//
@@ -64,10 +64,10 @@ type Journal interface {
 }
 
 // HostJournal returns the option for a node that hosts Journal actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostJournal(newJournal), ...)
 func HostJournal[A Journal](spawn func(*cajun.Self, *benchv1.JournalState) (A, error)) cajun.Option {
@@ -80,9 +80,9 @@ func HostJournal[A Journal](spawn func(*cajun.Self, *benchv1.JournalState) (A, e
 	)
 }
 
-// JournalPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// JournalPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -126,15 +126,15 @@ func (p JournalPid) Loop(ctx context.Context, req *emptypb.Empty) (*benchv1.Line
 	return journal_Loop.Call(ctx, p.Pid, req)
 }
 
-// ListJournals returns the Journal actors with a stored state, in the order of
-// their keys.
+// ListJournals returns the Journal actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [JournalsByKey] and its method All.
 func ListJournals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[JournalPid, error] {
 	return cajun.List(ctx, from, journalKind, NewJournalPid, options...)
 }
 
-// JournalsByKey finds the Journal actors with a stored state by their keys,
+// JournalsByKey finds the Journal actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for journal, err := range benchv1cajun.JournalsByKey(node).States(ctx) {

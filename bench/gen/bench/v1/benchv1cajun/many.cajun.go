@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,38 +27,38 @@ const ChannelKind = "bench.v1.Channel"
 //
 // Implement this interface and register the type with [HostChannel]. Call
 // actors with [ChannelPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Channel interface {
 	// Follow adds followers to the collection.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Follow(context.Context, *benchv1.Numbers) (*emptypb.Empty, error)
 
 	// Post tells all of them with SendAll.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Post(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Relay tells some followers with ordinary messages. It passes them on to other channels if they are too many for one turn.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Relay(context.Context, *benchv1.Numbers) error
 }
 
 // HostChannel returns the option for a node that hosts Channel actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostChannel(newChannel), ...)
 func HostChannel[A Channel](spawn func(*cajun.Self, *benchv1.Count) (A, error)) cajun.Option {
@@ -69,9 +69,9 @@ func HostChannel[A Channel](spawn func(*cajun.Self, *benchv1.Count) (A, error)) 
 	)
 }
 
-// ChannelPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ChannelPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -106,15 +106,15 @@ func (p ChannelPid) Relay(ctx context.Context, req *benchv1.Numbers) error {
 	return channel_Relay.Send(ctx, p.Pid, req)
 }
 
-// ListChannels returns the Channel actors with a stored state, in the order of
-// their keys.
+// ListChannels returns the Channel actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ChannelsByKey] and its method All.
 func ListChannels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ChannelPid, error] {
 	return cajun.List(ctx, from, channelKind, NewChannelPid, options...)
 }
 
-// ChannelsByKey finds the Channel actors with a stored state by their keys,
+// ChannelsByKey finds the Channel actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for channel, err := range benchv1cajun.ChannelsByKey(node).States(ctx) {
@@ -178,38 +178,38 @@ const FollowerKind = "bench.v1.Follower"
 //
 // Implement this interface and register the type with [HostFollower]. Call
 // actors with [FollowerPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Follower interface {
 	// Raise handles calls of the method bench.v1.Follower.Raise.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Raise(context.Context, *emptypb.Empty) error
 
 	// Plan sets a timer for each number.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Plan(context.Context, *benchv1.Numbers) (*emptypb.Empty, error)
 
 	// Touch handles calls of the method bench.v1.Follower.Touch.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Touch(context.Context, *emptypb.Empty) (*benchv1.Count, error)
 }
 
 // HostFollower returns the option for a node that hosts Follower actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostFollower(newFollower), ...)
 func HostFollower[A Follower](spawn func(*cajun.Self, *benchv1.Count) (A, error)) cajun.Option {
@@ -220,9 +220,9 @@ func HostFollower[A Follower](spawn func(*cajun.Self, *benchv1.Count) (A, error)
 	)
 }
 
-// FollowerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// FollowerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -257,16 +257,16 @@ func (p FollowerPid) Touch(ctx context.Context, req *emptypb.Empty) (*benchv1.Co
 	return follower_Touch.Call(ctx, p.Pid, req)
 }
 
-// ListFollowers returns the Follower actors with a stored state, in the order
-// of their keys.
+// ListFollowers returns the Follower actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [FollowersByKey] and its method All.
 func ListFollowers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[FollowerPid, error] {
 	return cajun.List(ctx, from, followerKind, NewFollowerPid, options...)
 }
 
-// FollowersByKey finds the Follower actors with a stored state by their keys,
-// and returns them in this order.
+// FollowersByKey finds the Follower actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for follower, err := range benchv1cajun.FollowersByKey(node).States(ctx) {
 func FollowersByKey(from cajun.Caller) cajun.StateQuery[FollowerPid, string, *benchv1.Count] {

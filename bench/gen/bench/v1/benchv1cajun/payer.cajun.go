@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,8 +26,8 @@ const PayerKind = "bench.v1.Payer"
 //
 // Implement this interface and register the type with [HostPayer]. Call actors
 // with [PayerPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Payer interface {
 	// Show handles calls of the method bench.v1.Payer.Show.
 	//
@@ -38,10 +38,10 @@ type Payer interface {
 }
 
 // HostPayer returns the option for a node that hosts Payer actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostPayer(newPayer), ...)
 func HostPayer[A Payer](spawn func(*cajun.Self, *benchv1.PayerState) (A, error)) cajun.Option {
@@ -50,9 +50,9 @@ func HostPayer[A Payer](spawn func(*cajun.Self, *benchv1.PayerState) (A, error))
 	)
 }
 
-// PayerPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// PayerPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -76,7 +76,7 @@ func (p PayerPid) Show(ctx context.Context, req *emptypb.Empty) (*benchv1.PayerS
 	return payer_Show.Call(ctx, p.Pid, req)
 }
 
-// ListPayers returns the Payer actors with a stored state, in the order of
+// ListPayers returns the Payer actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [PayersByKey] and its method All.
@@ -100,7 +100,7 @@ func PayersByCountry(from cajun.Caller) cajun.StateQuery[PayerPid, string, *benc
 	return cajun.NewStateQuery[string, *benchv1.PayerState](from, payerKind, 1, NewPayerPid)
 }
 
-// PayersByKey finds the Payer actors with a stored state by their keys, and
+// PayersByKey finds the Payer actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for payer, err := range benchv1cajun.PayersByKey(node).States(ctx) {

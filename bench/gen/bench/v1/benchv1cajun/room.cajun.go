@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,21 +26,21 @@ const RoomKind = "bench.v1.Room"
 //
 // Implement this interface and register the type with [HostRoom]. Call actors
 // with [RoomPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Room interface {
 	// Write returns the post with its number.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Write(context.Context, *benchv1.Post) (*benchv1.Post, error)
 
 	// Fill replaces the archive.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Fill(context.Context, *benchv1.RoomState) (*emptypb.Empty, error)
 
 	// Last returns the last post.
@@ -69,10 +69,10 @@ type Room interface {
 }
 
 // HostRoom returns the option for a node that hosts Room actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, benchv1cajun.HostRoom(newRoom), ...)
 func HostRoom[A Room](spawn func(*cajun.Self, *benchv1.RoomState) (A, error)) cajun.Option {
@@ -85,9 +85,9 @@ func HostRoom[A Room](spawn func(*cajun.Self, *benchv1.RoomState) (A, error)) ca
 	)
 }
 
-// RoomPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// RoomPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -130,15 +130,15 @@ func (p RoomPid) Events(ctx context.Context, req *benchv1.Look) (iter.Seq2[*benc
 	return room_Events.Open(ctx, p.Pid, req)
 }
 
-// ListRooms returns the Room actors with a stored state, in the order of their
-// keys.
+// ListRooms returns the Room actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [RoomsByKey] and its method All.
 func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
 	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
-// RoomsByKey finds the Room actors with a stored state by their keys, and
+// RoomsByKey finds the Room actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for room, err := range benchv1cajun.RoomsByKey(node).States(ctx) {

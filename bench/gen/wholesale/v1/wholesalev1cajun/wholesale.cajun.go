@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,28 +27,28 @@ const WarehouseKind = "wholesale.v1.Warehouse"
 //
 // Implement this interface and register the type with [HostWarehouse]. Call
 // actors with [WarehousePid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Warehouse interface {
 	// Pay is the transaction Payment.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Pay(context.Context, *wholesalev1.Payment) (*wholesalev1.Receipt, error)
 
 	// Deliver is the transaction Delivery.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Deliver(context.Context, *wholesalev1.Delivery) (*wholesalev1.Delivered, error)
 
 	// Import handles calls of the method wholesale.v1.Warehouse.Import.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Import(context.Context, *wholesalev1.WarehouseState) (*emptypb.Empty, error)
 
 	// Export handles calls of the method wholesale.v1.Warehouse.Export.
@@ -60,10 +60,10 @@ type Warehouse interface {
 }
 
 // HostWarehouse returns the option for a node that hosts Warehouse actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, wholesalev1cajun.HostWarehouse(newWarehouse), ...)
 func HostWarehouse[A Warehouse](spawn func(*cajun.Self, *wholesalev1.WarehouseState) (A, error)) cajun.Option {
@@ -75,9 +75,9 @@ func HostWarehouse[A Warehouse](spawn func(*cajun.Self, *wholesalev1.WarehouseSt
 	)
 }
 
-// WarehousePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// WarehousePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -116,7 +116,7 @@ func (p WarehousePid) Export(ctx context.Context, req *emptypb.Empty) (*wholesal
 	return warehouse_Export.Call(ctx, p.Pid, req)
 }
 
-// ListWarehouses returns the Warehouse actors with a stored state, in the
+// ListWarehouses returns the Warehouse actors with a persisted state, in the
 // order of their keys.
 //
 // Deprecated: use [WarehousesByKey] and its method All.
@@ -124,7 +124,7 @@ func ListWarehouses(ctx context.Context, from cajun.Caller, options ...cajun.Lis
 	return cajun.List(ctx, from, warehouseKind, NewWarehousePid, options...)
 }
 
-// WarehousesByKey finds the Warehouse actors with a stored state by their
+// WarehousesByKey finds the Warehouse actors with a persisted state by their
 // keys, and returns them in this order.
 //
 //	for warehouse, err := range wholesalev1cajun.WarehousesByKey(node).States(ctx) {
@@ -191,14 +191,14 @@ const DistrictKind = "wholesale.v1.District"
 //
 // Implement this interface and register the type with [HostDistrict]. Call
 // actors with [DistrictPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type District interface {
 	// NewOrder is the transaction New-Order.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	NewOrder(context.Context, *wholesalev1.Order) (*wholesalev1.Confirmation, error)
 
 	// OrderStatus is the transaction Order-Status.
@@ -219,28 +219,28 @@ type District interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Receive(context.Context, *wholesalev1.Payment) (*wholesalev1.Receipt, error)
 
 	// Charge books a payment of a customer of this district.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Charge(context.Context, *wholesalev1.Payment) (*wholesalev1.Customer, error)
 
 	// Deliver delivers the oldest order that waits, if there is one.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Deliver(context.Context, *wholesalev1.Delivery) (*wholesalev1.Delivered, error)
 
 	// Import handles calls of the method wholesale.v1.District.Import.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Import(context.Context, *wholesalev1.DistrictData) (*emptypb.Empty, error)
 
 	// Export handles calls of the method wholesale.v1.District.Export.
@@ -252,10 +252,10 @@ type District interface {
 }
 
 // HostDistrict returns the option for a node that hosts District actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, wholesalev1cajun.HostDistrict(newDistrict), ...)
 func HostDistrict[A District](spawn func(*cajun.Self, *wholesalev1.DistrictState) (A, error)) cajun.Option {
@@ -271,9 +271,9 @@ func HostDistrict[A District](spawn func(*cajun.Self, *wholesalev1.DistrictState
 	)
 }
 
-// DistrictPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// DistrictPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -332,16 +332,16 @@ func (p DistrictPid) Export(ctx context.Context, req *wholesalev1.PageRequest) (
 	return district_Export.Call(ctx, p.Pid, req)
 }
 
-// ListDistricts returns the District actors with a stored state, in the order
-// of their keys.
+// ListDistricts returns the District actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [DistrictsByKey] and its method All.
 func ListDistricts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DistrictPid, error] {
 	return cajun.List(ctx, from, districtKind, NewDistrictPid, options...)
 }
 
-// DistrictsByKey finds the District actors with a stored state by their keys,
-// and returns them in this order.
+// DistrictsByKey finds the District actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for district, err := range wholesalev1cajun.DistrictsByKey(node).States(ctx) {
 func DistrictsByKey(from cajun.Caller) cajun.StateQuery[DistrictPid, string, *wholesalev1.DistrictState] {
@@ -467,14 +467,14 @@ const StockKind = "wholesale.v1.Stock"
 //
 // Implement this interface and register the type with [HostStock]. Call actors
 // with [StockPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Stock interface {
 	// Take takes the lines of an order, which are sorted by item.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Take(context.Context, *wholesalev1.Order) (*wholesalev1.Taken, error)
 
 	// CountLow counts the items whose quantity is below the threshold.
@@ -488,7 +488,7 @@ type Stock interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Import(context.Context, *wholesalev1.StockRows) (*emptypb.Empty, error)
 
 	// Export handles calls of the method wholesale.v1.Stock.Export.
@@ -500,10 +500,10 @@ type Stock interface {
 }
 
 // HostStock returns the option for a node that hosts Stock actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, wholesalev1cajun.HostStock(newStock), ...)
 func HostStock[A Stock](spawn func(*cajun.Self, *wholesalev1.StockState) (A, error)) cajun.Option {
@@ -515,9 +515,9 @@ func HostStock[A Stock](spawn func(*cajun.Self, *wholesalev1.StockState) (A, err
 	)
 }
 
-// StockPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// StockPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -556,7 +556,7 @@ func (p StockPid) Export(ctx context.Context, req *wholesalev1.PageRequest) (*wh
 	return stock_Export.Call(ctx, p.Pid, req)
 }
 
-// ListStocks returns the Stock actors with a stored state, in the order of
+// ListStocks returns the Stock actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [StocksByKey] and its method All.
@@ -564,7 +564,7 @@ func ListStocks(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, stockKind, NewStockPid, options...)
 }
 
-// StocksByKey finds the Stock actors with a stored state by their keys, and
+// StocksByKey finds the Stock actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for stock, err := range wholesalev1cajun.StocksByKey(node).States(ctx) {
@@ -649,14 +649,14 @@ const CatalogKind = "wholesale.v1.Catalog"
 //
 // Implement this interface and register the type with [HostCatalog]. Call
 // actors with [CatalogPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Catalog interface {
 	// Publish fills an empty page.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Publish(context.Context, *wholesalev1.CatalogPage) (*emptypb.Empty, error)
 
 	// Get fails while the page is empty.
@@ -668,10 +668,10 @@ type Catalog interface {
 }
 
 // HostCatalog returns the option for a node that hosts Catalog actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, wholesalev1cajun.HostCatalog(newCatalog), ...)
 func HostCatalog[A Catalog](spawn func(*cajun.Self, *wholesalev1.CatalogPage) (A, error)) cajun.Option {
@@ -681,9 +681,9 @@ func HostCatalog[A Catalog](spawn func(*cajun.Self, *wholesalev1.CatalogPage) (A
 	)
 }
 
-// CatalogPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// CatalogPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -712,15 +712,15 @@ func (p CatalogPid) Get(ctx context.Context, req *emptypb.Empty) (*wholesalev1.C
 	return catalog_Get.Call(ctx, p.Pid, req)
 }
 
-// ListCatalogs returns the Catalog actors with a stored state, in the order of
-// their keys.
+// ListCatalogs returns the Catalog actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [CatalogsByKey] and its method All.
 func ListCatalogs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CatalogPid, error] {
 	return cajun.List(ctx, from, catalogKind, NewCatalogPid, options...)
 }
 
-// CatalogsByKey finds the Catalog actors with a stored state by their keys,
+// CatalogsByKey finds the Catalog actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for catalog, err := range wholesalev1cajun.CatalogsByKey(node).States(ctx) {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -28,29 +28,29 @@ const ConversationKind = "assistant.v1.Conversation"
 // Implement [ConversationHandlers] and [ConversationProcesses], and register
 // both types with [HostConversation]. Call actors with [ConversationPid]. The
 // runtime runs one call of an actor at a time. If a method returns an error,
-// the runtime undoes the changes of the actor's state and returns the error to
-// the caller.
+// the runtime rolls back the actor's state and returns the error to the
+// caller.
 type Conversation interface {
 	// Ask replies with the whole answer. Watch Show to see it grow.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Ask(context.Context, *assistantv1.Question) (*assistantv1.Text, error)
 
 	// Stop cancels the questions that have no answer yet.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Stop(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Write adds a piece to the draft.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Write(context.Context, *assistantv1.Piece) (*emptypb.Empty, error)
 
 	// Show handles calls of the method assistant.v1.Conversation.Show.
@@ -69,17 +69,17 @@ type ConversationHandlers interface {
 	Show(context.Context, *emptypb.Empty) (*assistantv1.Draft, error)
 }
 
-// ConversationProcesses has the processes of Conversation actors of the Go
-// type A. They run beside the actor: see [cajun.Process].
+// ConversationProcesses has the workflows of Conversation actors of the Go
+// type A. They run alongside the actor: see [cajun.Process].
 type ConversationProcesses[A any] interface {
 	Ask(*cajun.Process[A], *assistantv1.Question) (*assistantv1.Text, error)
 }
 
 // HostConversation returns the option for a node that hosts Conversation
-// actors. The runtime calls spawn each time it loads an actor into memory. The
-// value that spawn returns must keep the pointer to the state: handlers change
-// this message, and the runtime stores it. If spawn returns an error, no
-// handler runs, and the next call runs spawn again.
+// actors. The runtime calls spawn each time it activates an actor. The value
+// that spawn returns must keep the pointer to the state: handlers change this
+// message, and the runtime persists it. If spawn returns an error, no handler
+// runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, assistantv1cajun.HostConversation(newConversation, processes), ...)
 func HostConversation[A ConversationHandlers](spawn func(*cajun.Self, *assistantv1.Draft) (A, error), processes ConversationProcesses[A]) cajun.Option {
@@ -91,8 +91,8 @@ func HostConversation[A ConversationHandlers](spawn func(*cajun.Self, *assistant
 	)
 }
 
-// ConversationPid is the address of one actor. Its methods call the actor on
-// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// ConversationPid is the typed client of one actor. Its methods call the actor
+// on the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
 // the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
@@ -132,7 +132,7 @@ func (p ConversationPid) Show(ctx context.Context, req *emptypb.Empty) (*assista
 	return conversation_Show.Call(ctx, p.Pid, req)
 }
 
-// ListConversations returns the Conversation actors with a stored state, in
+// ListConversations returns the Conversation actors with a persisted state, in
 // the order of their keys.
 //
 // Deprecated: use [ConversationsByKey] and its method All.
@@ -140,7 +140,7 @@ func ListConversations(ctx context.Context, from cajun.Caller, options ...cajun.
 	return cajun.List(ctx, from, conversationKind, NewConversationPid, options...)
 }
 
-// ConversationsByKey finds the Conversation actors with a stored state by
+// ConversationsByKey finds the Conversation actors with a persisted state by
 // their keys, and returns them in this order.
 //
 //	for conversation, err := range assistantv1cajun.ConversationsByKey(node).States(ctx) {
@@ -219,27 +219,26 @@ const ResearcherKind = "assistant.v1.Researcher"
 type Researcher interface {
 	// Research handles calls of the method assistant.v1.Researcher.Research.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Research(context.Context, *assistantv1.Topic) (*assistantv1.Text, error)
 }
 
 // ResearcherHandlers has the methods of [Researcher] that run in the actor.
 type ResearcherHandlers interface{}
 
-// ResearcherProcesses has the processes of Researcher actors of the Go type A.
-// They run beside the actor: see [cajun.Process].
+// ResearcherProcesses has the workflows of Researcher actors of the Go type A.
+// They run alongside the actor: see [cajun.Process].
 type ResearcherProcesses[A any] interface {
 	Research(*cajun.Process[A], *assistantv1.Topic) (*assistantv1.Text, error)
 }
 
 // HostResearcher returns the option for a node that hosts Researcher actors.
-// The runtime calls spawn each time it loads an actor into memory. The fields
-// of the value that spawn returns are lost when the actor is passivated or
-// moved. If spawn returns an error, no handler runs, and the next call runs
-// spawn again.
+// The runtime calls spawn each time it activates an actor. The fields of the
+// value that spawn returns are lost when the actor is passivated or moved. If
+// spawn returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, assistantv1cajun.HostResearcher(newResearcher, processes), ...)
 func HostResearcher[A ResearcherHandlers](spawn func(*cajun.Self) (A, error), processes ResearcherProcesses[A]) cajun.Option {
@@ -248,9 +247,9 @@ func HostResearcher[A ResearcherHandlers](spawn func(*cajun.Self) (A, error), pr
 	)
 }
 
-// ResearcherPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ResearcherPid is the typed client of one actor. Its methods call the actor
+// on the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -317,21 +316,21 @@ const BudgetKind = "assistant.v1.Budget"
 //
 // Implement this interface and register the type with [HostBudget]. Call
 // actors with [BudgetPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Budget interface {
 	// Reserve sets tokens aside for a conversation, or fails with failed_precondition.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Reserve(context.Context, *assistantv1.Tokens) (*emptypb.Empty, error)
 
 	// Settle spends tokens of the reservation, and gives the others back. Without a reservation, it does nothing.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Settle(context.Context, *assistantv1.Tokens) (*emptypb.Empty, error)
 
 	// Show handles calls of the method assistant.v1.Budget.Show.
@@ -343,10 +342,10 @@ type Budget interface {
 }
 
 // HostBudget returns the option for a node that hosts Budget actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, assistantv1cajun.HostBudget(newBudget), ...)
 func HostBudget[A Budget](spawn func(*cajun.Self, *assistantv1.BudgetState) (A, error)) cajun.Option {
@@ -357,9 +356,9 @@ func HostBudget[A Budget](spawn func(*cajun.Self, *assistantv1.BudgetState) (A, 
 	)
 }
 
-// BudgetPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// BudgetPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -393,16 +392,16 @@ func (p BudgetPid) Show(ctx context.Context, req *emptypb.Empty) (*assistantv1.B
 	return budget_Show.Call(ctx, p.Pid, req)
 }
 
-// ListBudgets returns the Budget actors with a stored state, in the order of
-// their keys.
+// ListBudgets returns the Budget actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [BudgetsByKey] and its method All.
 func ListBudgets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BudgetPid, error] {
 	return cajun.List(ctx, from, budgetKind, NewBudgetPid, options...)
 }
 
-// BudgetsByKey finds the Budget actors with a stored state by their keys, and
-// returns them in this order.
+// BudgetsByKey finds the Budget actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for budget, err := range assistantv1cajun.BudgetsByKey(node).States(ctx) {
 func BudgetsByKey(from cajun.Caller) cajun.StateQuery[BudgetPid, string, *assistantv1.BudgetState] {

@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -26,70 +26,70 @@ const AccountKind = "bank.v1.Account"
 //
 // Implement this interface and register the type with [HostAccount]. Call
 // actors with [AccountPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Account interface {
 	// Open puts the first money into the account and starts its interest timer.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Open(context.Context, *bankv1.OpenRequest) (*bankv1.OpenResponse, error)
 
 	// Transfer moves money from this account to another one.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Transfer(context.Context, *bankv1.TransferRequest) (*bankv1.TransferResponse, error)
 
 	// Withdraw takes money out. It fails if there is not enough.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Withdraw(context.Context, *bankv1.WithdrawRequest) (*bankv1.WithdrawResponse, error)
 
 	// Deposit puts money in. It fails if the account is not open.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Deposit(context.Context, *bankv1.DepositRequest) (*bankv1.DepositResponse, error)
 
 	// AccrueInterest is called by the account's timer. It asks the treasury for
 	// the interest on the money in the account.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	AccrueInterest(context.Context, *bankv1.AccrueInterestRequest) error
 
 	// PayInterest takes interest out of the treasury and sends it to an account.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	PayInterest(context.Context, *bankv1.PayInterestRequest) error
 
 	// ReceiveInterest puts in the interest that the treasury has sent.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	ReceiveInterest(context.Context, *bankv1.ReceiveInterestRequest) error
 
 	// StopInterest removes the account's timer.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	StopInterest(context.Context, *bankv1.StopInterestRequest) (*bankv1.StopInterestResponse, error)
 
 	// Statement returns the account's state, and a page of its entries.
@@ -101,10 +101,10 @@ type Account interface {
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, bankv1cajun.HostAccount(newAccount), ...)
 func HostAccount[A Account](spawn func(*cajun.Self, *bankv1.AccountState) (A, error)) cajun.Option {
@@ -121,9 +121,9 @@ func HostAccount[A Account](spawn func(*cajun.Self, *bankv1.AccountState) (A, er
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -190,8 +190,8 @@ func (p AccountPid) Statement(ctx context.Context, req *bankv1.StatementRequest)
 	return account_Statement.Call(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
@@ -206,7 +206,7 @@ func AccountsByCents(from cajun.Caller) cajun.StateQuery[AccountPid, int64, *ban
 	return cajun.NewStateQuery[int64, *bankv1.AccountState](from, accountKind, 0, NewAccountPid)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range bankv1cajun.AccountsByKey(node).States(ctx) {
@@ -324,16 +324,16 @@ const MailboxKind = "bank.v1.Mailbox"
 //
 // Implement this interface and register the type with [HostMailbox]. Call
 // actors with [MailboxPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Mailbox interface {
 	// Notify adds an order that has moved money out of the account or into it.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Notify(context.Context, *bankv1.NotifyRequest) error
 
 	// Inbox returns all notifications.
@@ -345,10 +345,10 @@ type Mailbox interface {
 }
 
 // HostMailbox returns the option for a node that hosts Mailbox actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, bankv1cajun.HostMailbox(newMailbox), ...)
 func HostMailbox[A Mailbox](spawn func(*cajun.Self, *bankv1.MailboxState) (A, error)) cajun.Option {
@@ -358,9 +358,9 @@ func HostMailbox[A Mailbox](spawn func(*cajun.Self, *bankv1.MailboxState) (A, er
 	)
 }
 
-// MailboxPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// MailboxPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -390,16 +390,16 @@ func (p MailboxPid) Inbox(ctx context.Context, req *bankv1.InboxRequest) (*bankv
 	return mailbox_Inbox.Call(ctx, p.Pid, req)
 }
 
-// ListMailboxes returns the Mailbox actors with a stored state, in the order
-// of their keys.
+// ListMailboxes returns the Mailbox actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [MailboxesByKey] and its method All.
 func ListMailboxes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MailboxPid, error] {
 	return cajun.List(ctx, from, mailboxKind, NewMailboxPid, options...)
 }
 
-// MailboxesByKey finds the Mailbox actors with a stored state by their keys,
-// and returns them in this order.
+// MailboxesByKey finds the Mailbox actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for mailbox, err := range bankv1cajun.MailboxesByKey(node).States(ctx) {
 func MailboxesByKey(from cajun.Caller) cajun.StateQuery[MailboxPid, string, *bankv1.MailboxState] {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -27,14 +27,14 @@ const ChannelKind = "chat.v1.Channel"
 //
 // Implement this interface and register the type with [HostChannel]. Call
 // actors with [ChannelPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Channel interface {
 	// Post adds a message of the caller, who must be a member.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Post(context.Context, *chatv1.PostRequest) (*emptypb.Empty, error)
 
 	// Messages returns the newest messages to a member. A watch then gets each later one.
@@ -55,14 +55,14 @@ type Channel interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *chatv1.Member) (*chatv1.Summary, error)
 
 	// Remove is a part of User.Leave.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Remove(context.Context, *chatv1.Member) (*emptypb.Empty, error)
 
 	// Summarize is a part of User.Unread.
@@ -81,10 +81,10 @@ type Channel interface {
 }
 
 // HostChannel returns the option for a node that hosts Channel actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, chatv1cajun.HostChannel(newChannel), ...)
 func HostChannel[A Channel](spawn func(*cajun.Self, *chatv1.ChannelState) (A, error)) cajun.Option {
@@ -99,9 +99,9 @@ func HostChannel[A Channel](spawn func(*cajun.Self, *chatv1.ChannelState) (A, er
 	)
 }
 
-// ChannelPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ChannelPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -155,15 +155,15 @@ func (p ChannelPid) CheckMember(ctx context.Context, req *emptypb.Empty) (*empty
 	return channel_CheckMember.Call(ctx, p.Pid, req)
 }
 
-// ListChannels returns the Channel actors with a stored state, in the order of
-// their keys.
+// ListChannels returns the Channel actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ChannelsByKey] and its method All.
 func ListChannels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ChannelPid, error] {
 	return cajun.List(ctx, from, channelKind, NewChannelPid, options...)
 }
 
-// ChannelsByKey finds the Channel actors with a stored state by their keys,
+// ChannelsByKey finds the Channel actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for channel, err := range chatv1cajun.ChannelsByKey(node).States(ctx) {
@@ -272,21 +272,21 @@ const UserKind = "chat.v1.User"
 //
 // Implement this interface and register the type with [HostUser]. Call actors
 // with [UserPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type User interface {
 	// Join makes the user a member of a channel. It creates the channel if the name is new.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Join(context.Context, *chatv1.JoinRequest) (*emptypb.Empty, error)
 
 	// Leave ends the membership.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Leave(context.Context, *chatv1.LeaveRequest) (*emptypb.Empty, error)
 
 	// MarkRead marks the messages up to a number as read. A repeated call changes nothing.
@@ -304,10 +304,10 @@ type User interface {
 }
 
 // HostUser returns the option for a node that hosts User actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, chatv1cajun.HostUser(newUser), ...)
 func HostUser[A User](spawn func(*cajun.Self, *chatv1.UserState) (A, error)) cajun.Option {
@@ -319,9 +319,9 @@ func HostUser[A User](spawn func(*cajun.Self, *chatv1.UserState) (A, error)) caj
 	)
 }
 
-// UserPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// UserPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -359,15 +359,15 @@ func (p UserPid) Unread(ctx context.Context, req *emptypb.Empty) (*chatv1.Unread
 	return user_Unread.Call(ctx, p.Pid, req)
 }
 
-// ListUsers returns the User actors with a stored state, in the order of their
-// keys.
+// ListUsers returns the User actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [UsersByKey] and its method All.
 func ListUsers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[UserPid, error] {
 	return cajun.List(ctx, from, userKind, NewUserPid, options...)
 }
 
-// UsersByKey finds the User actors with a stored state by their keys, and
+// UsersByKey finds the User actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for user, err := range chatv1cajun.UsersByKey(node).States(ctx) {
@@ -437,14 +437,14 @@ const DirectoryKind = "chat.v1.Directory"
 //
 // Implement this interface and register the type with [HostDirectory]. Call
 // actors with [DirectoryPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Directory interface {
 	// Add is a part of User.Join. It changes nothing if the channel exists.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *chatv1.JoinRequest) (*emptypb.Empty, error)
 
 	// List returns all channels.
@@ -456,10 +456,10 @@ type Directory interface {
 }
 
 // HostDirectory returns the option for a node that hosts Directory actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, chatv1cajun.HostDirectory(newDirectory), ...)
 func HostDirectory[A Directory](spawn func(*cajun.Self, *chatv1.DirectoryState) (A, error)) cajun.Option {
@@ -469,9 +469,9 @@ func HostDirectory[A Directory](spawn func(*cajun.Self, *chatv1.DirectoryState) 
 	)
 }
 
-// DirectoryPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// DirectoryPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -500,7 +500,7 @@ func (p DirectoryPid) List(ctx context.Context, req *emptypb.Empty) (*chatv1.Lis
 	return directory_List.Call(ctx, p.Pid, req)
 }
 
-// ListDirectories returns the Directory actors with a stored state, in the
+// ListDirectories returns the Directory actors with a persisted state, in the
 // order of their keys.
 //
 // Deprecated: use [DirectoriesByKey] and its method All.
@@ -508,7 +508,7 @@ func ListDirectories(ctx context.Context, from cajun.Caller, options ...cajun.Li
 	return cajun.List(ctx, from, directoryKind, NewDirectoryPid, options...)
 }
 
-// DirectoriesByKey finds the Directory actors with a stored state by their
+// DirectoriesByKey finds the Directory actors with a persisted state by their
 // keys, and returns them in this order.
 //
 //	for directory, err := range chatv1cajun.DirectoriesByKey(node).States(ctx) {
@@ -589,10 +589,9 @@ type Typing interface {
 }
 
 // HostTyping returns the option for a node that hosts Typing actors. The
-// runtime calls spawn each time it loads an actor into memory. The fields of
-// the value that spawn returns are lost when the actor is passivated or moved.
-// If spawn returns an error, no handler runs, and the next call runs spawn
-// again.
+// runtime calls spawn each time it activates an actor. The fields of the value
+// that spawn returns are lost when the actor is passivated or moved. If spawn
+// returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, chatv1cajun.HostTyping(newTyping), ...)
 func HostTyping[A Typing](spawn func(*cajun.Self) (A, error)) cajun.Option {
@@ -603,9 +602,9 @@ func HostTyping[A Typing](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// TypingPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// TypingPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -26,8 +26,8 @@ const GreeterKind = "greeter.v1.Greeter"
 //
 // Implement this interface and register the type with [HostGreeter]. Call
 // actors with [GreeterPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Greeter interface {
 	// Greet returns a greeting. Callers choose the delivery level.
 	//
@@ -60,10 +60,10 @@ type Greeter interface {
 }
 
 // HostGreeter returns the option for a node that hosts Greeter actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, greeterv1cajun.HostGreeter(newGreeter), ...)
 func HostGreeter[A Greeter](spawn func(*cajun.Self, *greeterv1.GreeterState) (A, error)) cajun.Option {
@@ -75,9 +75,9 @@ func HostGreeter[A Greeter](spawn func(*cajun.Self, *greeterv1.GreeterState) (A,
 	)
 }
 
-// GreeterPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// GreeterPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -117,15 +117,15 @@ func (p GreeterPid) Wave(ctx context.Context, req *greeterv1.WaveRequest) error 
 	return greeter_Wave.Send(ctx, p.Pid, req)
 }
 
-// ListGreeters returns the Greeter actors with a stored state, in the order of
-// their keys.
+// ListGreeters returns the Greeter actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [GreetersByKey] and its method All.
 func ListGreeters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GreeterPid, error] {
 	return cajun.List(ctx, from, greeterKind, NewGreeterPid, options...)
 }
 
-// GreetersByKey finds the Greeter actors with a stored state by their keys,
+// GreetersByKey finds the Greeter actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for greeter, err := range greeterv1cajun.GreetersByKey(node).States(ctx) {

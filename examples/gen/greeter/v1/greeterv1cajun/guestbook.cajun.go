@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -26,8 +26,8 @@ const GuestbookKind = "greeter.v1.Guestbook"
 //
 // Implement this interface and register the type with [HostGuestbook]. Call
 // actors with [GuestbookPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Guestbook interface {
 	// View counts a page view. A lost view does no harm.
 	//
@@ -46,7 +46,7 @@ type Guestbook interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Sign(context.Context, *greeterv1.Visit) (*greeterv1.Receipt, error)
 
 	// Read returns the counters.
@@ -58,10 +58,10 @@ type Guestbook interface {
 }
 
 // HostGuestbook returns the option for a node that hosts Guestbook actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, greeterv1cajun.HostGuestbook(newGuestbook), ...)
 func HostGuestbook[A Guestbook](spawn func(*cajun.Self, *greeterv1.GuestbookState) (A, error)) cajun.Option {
@@ -73,9 +73,9 @@ func HostGuestbook[A Guestbook](spawn func(*cajun.Self, *greeterv1.GuestbookStat
 	)
 }
 
-// GuestbookPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// GuestbookPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -114,7 +114,7 @@ func (p GuestbookPid) Read(ctx context.Context, req *greeterv1.Visit) (*greeterv
 	return guestbook_Read.Call(ctx, p.Pid, req)
 }
 
-// ListGuestbooks returns the Guestbook actors with a stored state, in the
+// ListGuestbooks returns the Guestbook actors with a persisted state, in the
 // order of their keys.
 //
 // Deprecated: use [GuestbooksByKey] and its method All.
@@ -122,7 +122,7 @@ func ListGuestbooks(ctx context.Context, from cajun.Caller, options ...cajun.Lis
 	return cajun.List(ctx, from, guestbookKind, NewGuestbookPid, options...)
 }
 
-// GuestbooksByKey finds the Guestbook actors with a stored state by their
+// GuestbooksByKey finds the Guestbook actors with a persisted state by their
 // keys, and returns them in this order.
 //
 //	for guestbook, err := range greeterv1cajun.GuestbooksByKey(node).States(ctx) {

@@ -14,7 +14,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -25,22 +25,22 @@ const VisitorKind = "hello.v1.Visitor"
 //
 // Implement this interface and register the type with [HostVisitor]. Call
 // actors with [VisitorPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Visitor interface {
 	// Greet counts a visit and returns a greeting.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Greet(context.Context, *hellov1.GreetRequest) (*hellov1.GreetResponse, error)
 }
 
 // HostVisitor returns the option for a node that hosts Visitor actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, hellov1cajun.HostVisitor(newVisitor), ...)
 func HostVisitor[A Visitor](spawn func(*cajun.Self, *hellov1.VisitorState) (A, error)) cajun.Option {
@@ -49,9 +49,9 @@ func HostVisitor[A Visitor](spawn func(*cajun.Self, *hellov1.VisitorState) (A, e
 	)
 }
 
-// VisitorPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// VisitorPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -75,15 +75,15 @@ func (p VisitorPid) Greet(ctx context.Context, req *hellov1.GreetRequest) (*hell
 	return visitor_Greet.Call(ctx, p.Pid, req)
 }
 
-// ListVisitors returns the Visitor actors with a stored state, in the order of
-// their keys.
+// ListVisitors returns the Visitor actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [VisitorsByKey] and its method All.
 func ListVisitors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VisitorPid, error] {
 	return cajun.List(ctx, from, visitorKind, NewVisitorPid, options...)
 }
 
-// VisitorsByKey finds the Visitor actors with a stored state by their keys,
+// VisitorsByKey finds the Visitor actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for visitor, err := range hellov1cajun.VisitorsByKey(node).States(ctx) {

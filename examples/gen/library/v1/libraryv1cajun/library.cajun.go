@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -27,21 +27,21 @@ const BookKind = "library.v1.Book"
 //
 // Implement this interface and register the type with [HostBook]. Call actors
 // with [BookPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Book interface {
 	// Lend gives the book to a reader.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Lend(context.Context, *libraryv1.LendRequest) (*libraryv1.LendResponse, error)
 
 	// Return takes the book back.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Return(context.Context, *libraryv1.ReturnRequest) (*libraryv1.ReturnResponse, error)
 
 	// Like counts a person who likes the book. Such a call may get lost.
@@ -62,10 +62,10 @@ type Book interface {
 }
 
 // HostBook returns the option for a node that hosts Book actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostBook(newBook), ...)
 func HostBook[A Book](spawn func(*cajun.Self, *libraryv1.BookState) (A, error)) cajun.Option {
@@ -77,9 +77,9 @@ func HostBook[A Book](spawn func(*cajun.Self, *libraryv1.BookState) (A, error)) 
 	)
 }
 
-// BookPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// BookPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -117,15 +117,15 @@ func (p BookPid) Watch(ctx context.Context, req *libraryv1.WatchRequest) (iter.S
 	return book_Watch.Open(ctx, p.Pid, req)
 }
 
-// ListBooks returns the Book actors with a stored state, in the order of their
-// keys.
+// ListBooks returns the Book actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [BooksByKey] and its method All.
 func ListBooks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BookPid, error] {
 	return cajun.List(ctx, from, bookKind, NewBookPid, options...)
 }
 
-// BooksByKey finds the Book actors with a stored state by their keys, and
+// BooksByKey finds the Book actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for book, err := range libraryv1cajun.BooksByKey(node).States(ctx) {
@@ -182,38 +182,38 @@ const ReaderKind = "library.v1.Reader"
 //
 // Implement this interface and register the type with [HostReader]. Call
 // actors with [ReaderPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Reader interface {
 	// Register stores the email address of the reader.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Register(context.Context, *libraryv1.RegisterRequest) (*libraryv1.RegisterResponse, error)
 
 	// Leave deletes the reader.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Leave(context.Context, *libraryv1.LeaveRequest) (*libraryv1.LeaveResponse, error)
 
 	// Notify sends the reader an email. If it fails twice, the message becomes a dead letter.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it, with at most 2 attempts in total.
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it, with at most 2 attempts in total.
 	// After that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Notify(context.Context, *libraryv1.NotifyRequest) error
 }
 
 // HostReader returns the option for a node that hosts Reader actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostReader(newReader), ...)
 func HostReader[A Reader](spawn func(*cajun.Self, *libraryv1.ReaderState) (A, error)) cajun.Option {
@@ -224,9 +224,9 @@ func HostReader[A Reader](spawn func(*cajun.Self, *libraryv1.ReaderState) (A, er
 	)
 }
 
-// ReaderPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ReaderPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -261,8 +261,8 @@ func (p ReaderPid) Notify(ctx context.Context, req *libraryv1.NotifyRequest) err
 	return reader_Notify.Send(ctx, p.Pid, req)
 }
 
-// ListReaders returns the Reader actors with a stored state, in the order of
-// their keys.
+// ListReaders returns the Reader actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ReadersByKey] and its method All.
 func ListReaders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ReaderPid, error] {
@@ -277,8 +277,8 @@ func ReadersByEmail(from cajun.Caller) cajun.StateQuery[ReaderPid, string, *libr
 	return cajun.NewStateQuery[string, *libraryv1.ReaderState](from, readerKind, 0, NewReaderPid)
 }
 
-// ReadersByKey finds the Reader actors with a stored state by their keys, and
-// returns them in this order.
+// ReadersByKey finds the Reader actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for reader, err := range libraryv1cajun.ReadersByKey(node).States(ctx) {
 func ReadersByKey(from cajun.Caller) cajun.StateQuery[ReaderPid, string, *libraryv1.ReaderState] {
@@ -333,19 +333,19 @@ const PurchaseKind = "library.v1.Purchase"
 // Implement [PurchaseHandlers] and [PurchaseProcesses], and register both
 // types with [HostPurchase]. Call actors with [PurchasePid]. The runtime runs
 // one call of an actor at a time. If a method returns an error, the runtime
-// undoes the changes of the actor's state and returns the error to the caller.
+// rolls back the actor's state and returns the error to the caller.
 type Purchase interface {
 	// Buy is the process of the purchase.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Buy(context.Context, *libraryv1.BuyRequest) error
 
 	// Approve stores that a librarian agrees.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Approve(context.Context, *libraryv1.ApproveRequest) (*libraryv1.ApproveResponse, error)
 }
 
@@ -354,17 +354,17 @@ type PurchaseHandlers interface {
 	Approve(context.Context, *libraryv1.ApproveRequest) (*libraryv1.ApproveResponse, error)
 }
 
-// PurchaseProcesses has the processes of Purchase actors of the Go type A.
-// They run beside the actor: see [cajun.Process].
+// PurchaseProcesses has the workflows of Purchase actors of the Go type A.
+// They run alongside the actor: see [cajun.Process].
 type PurchaseProcesses[A any] interface {
 	Buy(*cajun.Process[A], *libraryv1.BuyRequest) error
 }
 
 // HostPurchase returns the option for a node that hosts Purchase actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostPurchase(newPurchase, processes), ...)
 func HostPurchase[A PurchaseHandlers](spawn func(*cajun.Self, *libraryv1.PurchaseState) (A, error), processes PurchaseProcesses[A]) cajun.Option {
@@ -374,9 +374,9 @@ func HostPurchase[A PurchaseHandlers](spawn func(*cajun.Self, *libraryv1.Purchas
 	)
 }
 
-// PurchasePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// PurchasePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -406,16 +406,16 @@ func (p PurchasePid) Approve(ctx context.Context, req *libraryv1.ApproveRequest)
 	return purchase_Approve.Call(ctx, p.Pid, req)
 }
 
-// ListPurchases returns the Purchase actors with a stored state, in the order
-// of their keys.
+// ListPurchases returns the Purchase actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [PurchasesByKey] and its method All.
 func ListPurchases(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[PurchasePid, error] {
 	return cajun.List(ctx, from, purchaseKind, NewPurchasePid, options...)
 }
 
-// PurchasesByKey finds the Purchase actors with a stored state by their keys,
-// and returns them in this order.
+// PurchasesByKey finds the Purchase actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for purchase, err := range libraryv1cajun.PurchasesByKey(node).States(ctx) {
 func PurchasesByKey(from cajun.Caller) cajun.StateQuery[PurchasePid, string, *libraryv1.PurchaseState] {
@@ -474,27 +474,26 @@ const DealerKind = "library.v1.Dealer"
 type Dealer interface {
 	// Quote is a process with a reply.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Quote(context.Context, *libraryv1.BuyRequest) (*libraryv1.Offer, error)
 }
 
 // DealerHandlers has the methods of [Dealer] that run in the actor.
 type DealerHandlers interface{}
 
-// DealerProcesses has the processes of Dealer actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// DealerProcesses has the workflows of Dealer actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type DealerProcesses[A any] interface {
 	Quote(*cajun.Process[A], *libraryv1.BuyRequest) (*libraryv1.Offer, error)
 }
 
 // HostDealer returns the option for a node that hosts Dealer actors. The
-// runtime calls spawn each time it loads an actor into memory. The fields of
-// the value that spawn returns are lost when the actor is passivated or moved.
-// If spawn returns an error, no handler runs, and the next call runs spawn
-// again.
+// runtime calls spawn each time it activates an actor. The fields of the value
+// that spawn returns are lost when the actor is passivated or moved. If spawn
+// returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostDealer(newDealer, processes), ...)
 func HostDealer[A DealerHandlers](spawn func(*cajun.Self) (A, error), processes DealerProcesses[A]) cajun.Option {
@@ -503,9 +502,9 @@ func HostDealer[A DealerHandlers](spawn func(*cajun.Self) (A, error), processes 
 	)
 }
 
-// DealerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// DealerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

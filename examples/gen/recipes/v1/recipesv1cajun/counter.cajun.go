@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -27,14 +27,14 @@ const CounterPartKind = "recipes.v1.CounterPart"
 //
 // Implement this interface and register the type with [HostCounterPart]. Call
 // actors with [CounterPartPid]. The runtime runs one call of an actor at a
-// time. If a method returns an error, the runtime undoes the changes of the
-// actor's state and returns the error to the caller.
+// time. If a method returns an error, the runtime rolls back the actor's state
+// and returns the error to the caller.
 type CounterPart interface {
 	// Add handles calls of the method recipes.v1.CounterPart.Add.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *recipesv1.Count) (*emptypb.Empty, error)
 
 	// Get handles calls of the method recipes.v1.CounterPart.Get.
@@ -46,9 +46,9 @@ type CounterPart interface {
 }
 
 // HostCounterPart returns the option for a node that hosts CounterPart actors.
-// The runtime calls spawn each time it loads an actor into memory. The value
-// that spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
+// The runtime calls spawn each time it activates an actor. The value that
+// spawn returns must keep the pointer to the state: handlers change this
+// message, and the runtime persists it. If spawn returns an error, no handler
 // runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostCounterPart(newCounterPart), ...)
@@ -59,8 +59,8 @@ func HostCounterPart[A CounterPart](spawn func(*cajun.Self, *recipesv1.Count) (A
 	)
 }
 
-// CounterPartPid is the address of one actor. Its methods call the actor on
-// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// CounterPartPid is the typed client of one actor. Its methods call the actor
+// on the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
 // the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
@@ -90,16 +90,16 @@ func (p CounterPartPid) Get(ctx context.Context, req *emptypb.Empty) (*recipesv1
 	return counterPart_Get.Call(ctx, p.Pid, req)
 }
 
-// ListCounterParts returns the CounterPart actors with a stored state, in the
-// order of their keys.
+// ListCounterParts returns the CounterPart actors with a persisted state, in
+// the order of their keys.
 //
 // Deprecated: use [CounterPartsByKey] and its method All.
 func ListCounterParts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPartPid, error] {
 	return cajun.List(ctx, from, counterPartKind, NewCounterPartPid, options...)
 }
 
-// CounterPartsByKey finds the CounterPart actors with a stored state by their
-// keys, and returns them in this order.
+// CounterPartsByKey finds the CounterPart actors with a persisted state by
+// their keys, and returns them in this order.
 //
 //	for counterPart, err := range recipesv1cajun.CounterPartsByKey(node).States(ctx) {
 func CounterPartsByKey(from cajun.Caller) cajun.StateQuery[CounterPartPid, string, *recipesv1.Count] {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -27,14 +27,14 @@ const MeterKind = "recipes.v1.Meter"
 //
 // Implement this interface and register the type with [HostMeter]. Call actors
 // with [MeterPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Meter interface {
 	// Record handles calls of the method recipes.v1.Meter.Record.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Record(context.Context, *recipesv1.Event) (*recipesv1.RecordResponse, error)
 
 	// Usage handles calls of the method recipes.v1.Meter.Usage.
@@ -46,10 +46,10 @@ type Meter interface {
 }
 
 // HostMeter returns the option for a node that hosts Meter actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostMeter(newMeter), ...)
 func HostMeter[A Meter](spawn func(*cajun.Self, *recipesv1.MeterState) (A, error)) cajun.Option {
@@ -59,9 +59,9 @@ func HostMeter[A Meter](spawn func(*cajun.Self, *recipesv1.MeterState) (A, error
 	)
 }
 
-// MeterPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// MeterPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -90,7 +90,7 @@ func (p MeterPid) Usage(ctx context.Context, req *emptypb.Empty) (*recipesv1.Met
 	return meter_Usage.Call(ctx, p.Pid, req)
 }
 
-// ListMeters returns the Meter actors with a stored state, in the order of
+// ListMeters returns the Meter actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [MetersByKey] and its method All.
@@ -98,7 +98,7 @@ func ListMeters(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, meterKind, NewMeterPid, options...)
 }
 
-// MetersByKey finds the Meter actors with a stored state by their keys, and
+// MetersByKey finds the Meter actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for meter, err := range recipesv1cajun.MetersByKey(node).States(ctx) {

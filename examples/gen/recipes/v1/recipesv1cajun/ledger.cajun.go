@@ -18,7 +18,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -29,28 +29,28 @@ const LedgerKind = "recipes.v1.Ledger"
 //
 // Implement this interface and register the type with [HostLedger]. Call
 // actors with [LedgerPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Ledger interface {
 	// Open handles calls of the method recipes.v1.Ledger.Open.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Open(context.Context, *recipesv1.OpenRequest) (*emptypb.Empty, error)
 
 	// Pay handles calls of the method recipes.v1.Ledger.Pay.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Pay(context.Context, *recipesv1.Payment) (*recipesv1.Entry, error)
 
 	// Book handles calls of the method recipes.v1.Ledger.Book.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Book(context.Context, *recipesv1.Entry) (*recipesv1.Entry, error)
 
 	// Statement handles calls of the method recipes.v1.Ledger.Statement.
@@ -69,10 +69,10 @@ type Ledger interface {
 }
 
 // HostLedger returns the option for a node that hosts Ledger actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostLedger(newLedger), ...)
 func HostLedger[A Ledger](spawn func(*cajun.Self, *recipesv1.LedgerState) (A, error)) cajun.Option {
@@ -85,9 +85,9 @@ func HostLedger[A Ledger](spawn func(*cajun.Self, *recipesv1.LedgerState) (A, er
 	)
 }
 
-// LedgerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// LedgerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -131,16 +131,16 @@ func (p LedgerPid) BalanceAt(ctx context.Context, req *timestamppb.Timestamp) (*
 	return ledger_BalanceAt.Call(ctx, p.Pid, req)
 }
 
-// ListLedgers returns the Ledger actors with a stored state, in the order of
-// their keys.
+// ListLedgers returns the Ledger actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [LedgersByKey] and its method All.
 func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
 	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
 
-// LedgersByKey finds the Ledger actors with a stored state by their keys, and
-// returns them in this order.
+// LedgersByKey finds the Ledger actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for ledger, err := range recipesv1cajun.LedgersByKey(node).States(ctx) {
 func LedgersByKey(from cajun.Caller) cajun.StateQuery[LedgerPid, string, *recipesv1.LedgerState] {

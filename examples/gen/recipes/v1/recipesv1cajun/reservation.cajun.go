@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -26,52 +26,52 @@ const StockKind = "recipes.v1.Stock"
 //
 // Implement this interface and register the type with [HostStock]. Call actors
 // with [StockPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Stock interface {
 	// Restock handles calls of the method recipes.v1.Stock.Restock.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Restock(context.Context, *recipesv1.RestockRequest) (*recipesv1.StockState, error)
 
 	// Reserve handles calls of the method recipes.v1.Stock.Reserve.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Reserve(context.Context, *recipesv1.ReserveRequest) (*recipesv1.Reservation, error)
 
 	// Confirm handles calls of the method recipes.v1.Stock.Confirm.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Confirm(context.Context, *recipesv1.ReservationID) (*recipesv1.Reservation, error)
 
 	// Cancel handles calls of the method recipes.v1.Stock.Cancel.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Cancel(context.Context, *recipesv1.ReservationID) (*recipesv1.Reservation, error)
 
 	// Expire handles calls of the method recipes.v1.Stock.Expire.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Expire(context.Context, *recipesv1.ReservationID) error
 }
 
 // HostStock returns the option for a node that hosts Stock actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostStock(newStock), ...)
 func HostStock[A Stock](spawn func(*cajun.Self, *recipesv1.StockState) (A, error)) cajun.Option {
@@ -84,9 +84,9 @@ func HostStock[A Stock](spawn func(*cajun.Self, *recipesv1.StockState) (A, error
 	)
 }
 
-// StockPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// StockPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -131,7 +131,7 @@ func (p StockPid) Expire(ctx context.Context, req *recipesv1.ReservationID) erro
 	return stock_Expire.Send(ctx, p.Pid, req)
 }
 
-// ListStocks returns the Stock actors with a stored state, in the order of
+// ListStocks returns the Stock actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [StocksByKey] and its method All.
@@ -139,7 +139,7 @@ func ListStocks(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, stockKind, NewStockPid, options...)
 }
 
-// StocksByKey finds the Stock actors with a stored state by their keys, and
+// StocksByKey finds the Stock actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for stock, err := range recipesv1cajun.StocksByKey(node).States(ctx) {

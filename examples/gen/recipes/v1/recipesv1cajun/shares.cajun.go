@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -30,17 +30,17 @@ const ShareKind = "recipes.v1.Share"
 type Share interface {
 	// Run handles calls of the method recipes.v1.Share.Run.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Run(context.Context, *recipesv1.Job) (*recipesv1.JobResult, error)
 
 	// SetPlan handles calls of the method recipes.v1.Share.SetPlan.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times. This actor has no
-	// stored state, so its fields may change several times.
+	// persisted state, so its fields may change several times.
 	SetPlan(context.Context, *recipesv1.Plan) (*emptypb.Empty, error)
 }
 
@@ -49,15 +49,15 @@ type ShareHandlers interface {
 	SetPlan(context.Context, *recipesv1.Plan) (*emptypb.Empty, error)
 }
 
-// ShareProcesses has the processes of Share actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// ShareProcesses has the workflows of Share actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type ShareProcesses[A any] interface {
 	Run(*cajun.Process[A], *recipesv1.Job) (*recipesv1.JobResult, error)
 }
 
 // HostShare returns the option for a node that hosts Share actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostShare(newShare, processes), ...)
@@ -68,9 +68,9 @@ func HostShare[A ShareHandlers](spawn func(*cajun.Self) (A, error), processes Sh
 	)
 }
 
-// SharePid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// SharePid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -151,25 +151,25 @@ const PoolKind = "recipes.v1.Pool"
 type Pool interface {
 	// Work handles calls of the method recipes.v1.Pool.Work.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Work(context.Context, *recipesv1.Job) (*recipesv1.JobResult, error)
 }
 
 // PoolHandlers has the methods of [Pool] that run in the actor.
 type PoolHandlers interface{}
 
-// PoolProcesses has the processes of Pool actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// PoolProcesses has the workflows of Pool actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type PoolProcesses[A any] interface {
 	Work(*cajun.Process[A], *recipesv1.Job) (*recipesv1.JobResult, error)
 }
 
 // HostPool returns the option for a node that hosts Pool actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostPool(newPool, processes), ...)
@@ -179,9 +179,9 @@ func HostPool[A PoolHandlers](spawn func(*cajun.Self) (A, error), processes Pool
 	)
 }
 
-// PoolPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// PoolPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -17,7 +17,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -28,14 +28,14 @@ const TenantKind = "recipes.v1.Tenant"
 //
 // Implement this interface and register the type with [HostTenant]. Call
 // actors with [TenantPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Tenant interface {
 	// Set handles calls of the method recipes.v1.Tenant.Set.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Set(context.Context, *recipesv1.TenantState) (*emptypb.Empty, error)
 
 	// Get handles calls of the method recipes.v1.Tenant.Get.
@@ -47,10 +47,10 @@ type Tenant interface {
 }
 
 // HostTenant returns the option for a node that hosts Tenant actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostTenant(newTenant), ...)
 func HostTenant[A Tenant](spawn func(*cajun.Self, *recipesv1.TenantState) (A, error)) cajun.Option {
@@ -60,9 +60,9 @@ func HostTenant[A Tenant](spawn func(*cajun.Self, *recipesv1.TenantState) (A, er
 	)
 }
 
-// TenantPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// TenantPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -91,16 +91,16 @@ func (p TenantPid) Get(ctx context.Context, req *emptypb.Empty) (*recipesv1.Tena
 	return tenant_Get.Call(ctx, p.Pid, req)
 }
 
-// ListTenants returns the Tenant actors with a stored state, in the order of
-// their keys.
+// ListTenants returns the Tenant actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [TenantsByKey] and its method All.
 func ListTenants(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TenantPid, error] {
 	return cajun.List(ctx, from, tenantKind, NewTenantPid, options...)
 }
 
-// TenantsByKey finds the Tenant actors with a stored state by their keys, and
-// returns them in this order.
+// TenantsByKey finds the Tenant actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for tenant, err := range recipesv1cajun.TenantsByKey(node).States(ctx) {
 func TenantsByKey(from cajun.Caller) cajun.StateQuery[TenantPid, string, *recipesv1.TenantState] {
@@ -153,13 +153,12 @@ const DepartureKind = "recipes.v1.Departure"
 // Implement [DepartureHandlers] and [DepartureProcesses], and register both
 // types with [HostDeparture]. Call actors with [DeparturePid]. The runtime
 // runs one call of an actor at a time. If a method returns an error, the
-// runtime undoes the changes of the actor's state and returns the error to the
-// caller.
+// runtime rolls back the actor's state and returns the error to the caller.
 type Departure interface {
 	// Run handles calls of the method recipes.v1.Departure.Run.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Run(context.Context, *emptypb.Empty) error
 
 	// Progress handles calls of the method recipes.v1.Departure.Progress.
@@ -175,17 +174,17 @@ type DepartureHandlers interface {
 	Progress(context.Context, *emptypb.Empty) (*recipesv1.DepartureState, error)
 }
 
-// DepartureProcesses has the processes of Departure actors of the Go type A.
-// They run beside the actor: see [cajun.Process].
+// DepartureProcesses has the workflows of Departure actors of the Go type A.
+// They run alongside the actor: see [cajun.Process].
 type DepartureProcesses[A any] interface {
 	Run(*cajun.Process[A], *emptypb.Empty) error
 }
 
 // HostDeparture returns the option for a node that hosts Departure actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostDeparture(newDeparture, processes), ...)
 func HostDeparture[A DepartureHandlers](spawn func(*cajun.Self, *recipesv1.DepartureState) (A, error), processes DepartureProcesses[A]) cajun.Option {
@@ -195,9 +194,9 @@ func HostDeparture[A DepartureHandlers](spawn func(*cajun.Self, *recipesv1.Depar
 	)
 }
 
-// DeparturePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// DeparturePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -227,7 +226,7 @@ func (p DeparturePid) Progress(ctx context.Context, req *emptypb.Empty) (*recipe
 	return departure_Progress.Call(ctx, p.Pid, req)
 }
 
-// ListDepartures returns the Departure actors with a stored state, in the
+// ListDepartures returns the Departure actors with a persisted state, in the
 // order of their keys.
 //
 // Deprecated: use [DeparturesByKey] and its method All.
@@ -235,7 +234,7 @@ func ListDepartures(ctx context.Context, from cajun.Caller, options ...cajun.Lis
 	return cajun.List(ctx, from, departureKind, NewDeparturePid, options...)
 }
 
-// DeparturesByKey finds the Departure actors with a stored state by their
+// DeparturesByKey finds the Departure actors with a persisted state by their
 // keys, and returns them in this order.
 //
 //	for departure, err := range recipesv1cajun.DeparturesByKey(node).States(ctx) {
@@ -292,29 +291,29 @@ const ProjectKind = "recipes.v1.Project"
 //
 // Implement [ProjectHandlers] and [ProjectProcesses], and register both types
 // with [HostProject]. Call actors with [ProjectPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Project interface {
 	// AddTask handles calls of the method recipes.v1.Project.AddTask.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	AddTask(context.Context, *recipesv1.Task) (*recipesv1.Task, error)
 
 	// Remind handles calls of the method recipes.v1.Project.Remind.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Remind(context.Context, *recipesv1.Task) error
 
 	// Mail handles calls of the method recipes.v1.Project.Mail.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Mail(context.Context, *recipesv1.Task) error
 }
 
@@ -324,17 +323,17 @@ type ProjectHandlers interface {
 	Remind(context.Context, *recipesv1.Task) error
 }
 
-// ProjectProcesses has the processes of Project actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// ProjectProcesses has the workflows of Project actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type ProjectProcesses[A any] interface {
 	Mail(*cajun.Process[A], *recipesv1.Task) error
 }
 
 // HostProject returns the option for a node that hosts Project actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostProject(newProject, processes), ...)
 func HostProject[A ProjectHandlers](spawn func(*cajun.Self, *recipesv1.ProjectState) (A, error), processes ProjectProcesses[A]) cajun.Option {
@@ -345,9 +344,9 @@ func HostProject[A ProjectHandlers](spawn func(*cajun.Self, *recipesv1.ProjectSt
 	)
 }
 
-// ProjectPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ProjectPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -383,15 +382,15 @@ func (p ProjectPid) Mail(ctx context.Context, req *recipesv1.Task) error {
 	return project_Mail.Send(ctx, p.Pid, req)
 }
 
-// ListProjects returns the Project actors with a stored state, in the order of
-// their keys.
+// ListProjects returns the Project actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ProjectsByKey] and its method All.
 func ListProjects(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ProjectPid, error] {
 	return cajun.List(ctx, from, projectKind, NewProjectPid, options...)
 }
 
-// ProjectsByKey finds the Project actors with a stored state by their keys,
+// ProjectsByKey finds the Project actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for project, err := range recipesv1cajun.ProjectsByKey(node).States(ctx) {

@@ -17,7 +17,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -29,14 +29,13 @@ const SubscriberKind = "recipes.v1.Subscriber"
 // Implement [SubscriberHandlers] and [SubscriberProcesses], and register both
 // types with [HostSubscriber]. Call actors with [SubscriberPid]. The runtime
 // runs one call of an actor at a time. If a method returns an error, the
-// runtime undoes the changes of the actor's state and returns the error to the
-// caller.
+// runtime rolls back the actor's state and returns the error to the caller.
 type Subscriber interface {
 	// SetTarget handles calls of the method recipes.v1.Subscriber.SetTarget.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	SetTarget(context.Context, *recipesv1.Target) (*emptypb.Empty, error)
 
 	// GetTarget handles calls of the method recipes.v1.Subscriber.GetTarget.
@@ -48,8 +47,9 @@ type Subscriber interface {
 
 	// Deliver handles calls of the method recipes.v1.Subscriber.Deliver.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf]. No element passes one that fails.
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. A failing element blocks those
+	// behind it.
 	Deliver(context.Context, *recipesv1.Webhook) error
 }
 
@@ -59,16 +59,16 @@ type SubscriberHandlers interface {
 	GetTarget(context.Context, *emptypb.Empty) (*recipesv1.Target, error)
 }
 
-// SubscriberProcesses has the processes of Subscriber actors of the Go type A.
-// They run beside the actor: see [cajun.Process].
+// SubscriberProcesses has the workflows of Subscriber actors of the Go type A.
+// They run alongside the actor: see [cajun.Process].
 type SubscriberProcesses[A any] interface {
 	Deliver(*cajun.Process[A], *recipesv1.Webhook) error
 }
 
 // HostSubscriber returns the option for a node that hosts Subscriber actors.
-// The runtime calls spawn each time it loads an actor into memory. The value
-// that spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
+// The runtime calls spawn each time it activates an actor. The value that
+// spawn returns must keep the pointer to the state: handlers change this
+// message, and the runtime persists it. If spawn returns an error, no handler
 // runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostSubscriber(newSubscriber, processes), ...)
@@ -80,9 +80,9 @@ func HostSubscriber[A SubscriberHandlers](spawn func(*cajun.Self, *recipesv1.Tar
 	)
 }
 
-// SubscriberPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// SubscriberPid is the typed client of one actor. Its methods call the actor
+// on the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -117,7 +117,7 @@ func (p SubscriberPid) Deliver(ctx context.Context, req *recipesv1.Webhook) erro
 	return subscriber_Deliver.Send(ctx, p.Pid, req)
 }
 
-// ListSubscribers returns the Subscriber actors with a stored state, in the
+// ListSubscribers returns the Subscriber actors with a persisted state, in the
 // order of their keys.
 //
 // Deprecated: use [SubscribersByKey] and its method All.
@@ -125,7 +125,7 @@ func ListSubscribers(ctx context.Context, from cajun.Caller, options ...cajun.Li
 	return cajun.List(ctx, from, subscriberKind, NewSubscriberPid, options...)
 }
 
-// SubscribersByKey finds the Subscriber actors with a stored state by their
+// SubscribersByKey finds the Subscriber actors with a persisted state by their
 // keys, and returns them in this order.
 //
 //	for subscriber, err := range recipesv1cajun.SubscribersByKey(node).States(ctx) {

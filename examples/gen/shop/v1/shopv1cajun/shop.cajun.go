@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -27,20 +27,20 @@ const OrderKind = "shop.v1.Order"
 //
 // Implement [OrderHandlers] and [OrderProcesses], and register both types with
 // [HostOrder]. Call actors with [OrderPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Order interface {
 	// Fulfil takes the money, sends mails, and gives the money back if a person approves that.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Fulfil(context.Context, *shopv1.FulfilRequest) error
 
 	// DecideRefund is the answer of a person to a customer who returns the order. It fails if the return period is over.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	DecideRefund(context.Context, *shopv1.DecideRefundRequest) (*shopv1.DecideRefundResponse, error)
 
 	// Show returns the state of the order.
@@ -57,17 +57,17 @@ type OrderHandlers interface {
 	Show(context.Context, *shopv1.ShowRequest) (*shopv1.OrderState, error)
 }
 
-// OrderProcesses has the processes of Order actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// OrderProcesses has the workflows of Order actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type OrderProcesses[A any] interface {
 	Fulfil(*cajun.Process[A], *shopv1.FulfilRequest) error
 }
 
 // HostOrder returns the option for a node that hosts Order actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, shopv1cajun.HostOrder(newOrder, processes), ...)
 func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *shopv1.OrderState) (A, error), processes OrderProcesses[A]) cajun.Option {
@@ -78,9 +78,9 @@ func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *shopv1.OrderState) (A, 
 	)
 }
 
-// OrderPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// OrderPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -115,7 +115,7 @@ func (p OrderPid) Show(ctx context.Context, req *shopv1.ShowRequest) (*shopv1.Or
 	return order_Show.Call(ctx, p.Pid, req)
 }
 
-// ListOrders returns the Order actors with a stored state, in the order of
+// ListOrders returns the Order actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [OrdersByKey] and its method All.
@@ -123,7 +123,7 @@ func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
-// OrdersByKey finds the Order actors with a stored state by their keys, and
+// OrdersByKey finds the Order actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for order, err := range shopv1cajun.OrdersByKey(node).States(ctx) {
@@ -191,22 +191,22 @@ const SalesKind = "shop.v1.Sales"
 //
 // Implement [SalesHandlers] and [SalesProcesses], and register both types with
 // [HostSales]. Call actors with [SalesPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Sales interface {
 	// Add adds a payment, a refund with a negative amount, or a declined card with the amount 0.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Add(context.Context, *shopv1.AddRequest) error
 
 	// Report sends the sales since the last report to the owner of the shop. A timer calls it each night.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Report(context.Context, *shopv1.ReportRequest) error
 }
 
@@ -215,17 +215,17 @@ type SalesHandlers interface {
 	Add(context.Context, *shopv1.AddRequest) error
 }
 
-// SalesProcesses has the processes of Sales actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// SalesProcesses has the workflows of Sales actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type SalesProcesses[A any] interface {
 	Report(*cajun.Process[A], *shopv1.ReportRequest) error
 }
 
 // HostSales returns the option for a node that hosts Sales actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, shopv1cajun.HostSales(newSales, processes), ...)
 func HostSales[A SalesHandlers](spawn func(*cajun.Self, *shopv1.SalesState) (A, error), processes SalesProcesses[A]) cajun.Option {
@@ -235,9 +235,9 @@ func HostSales[A SalesHandlers](spawn func(*cajun.Self, *shopv1.SalesState) (A, 
 	)
 }
 
-// SalesPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// SalesPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -268,7 +268,7 @@ func (p SalesPid) Report(ctx context.Context, req *shopv1.ReportRequest) error {
 	return sales_Report.Send(ctx, p.Pid, req)
 }
 
-// ListSales returns the Sales actors with a stored state, in the order of
+// ListSales returns the Sales actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [SalesByKey] and its method All.
@@ -276,7 +276,7 @@ func ListSales(ctx context.Context, from cajun.Caller, options ...cajun.ListOpti
 	return cajun.List(ctx, from, salesKind, NewSalesPid, options...)
 }
 
-// SalesByKey finds the Sales actors with a stored state by their keys, and
+// SalesByKey finds the Sales actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for sales, err := range shopv1cajun.SalesByKey(node).States(ctx) {
@@ -341,26 +341,25 @@ const EndpointKind = "shop.v1.Endpoint"
 type Endpoint interface {
 	// Deliver posts a webhook until the endpoint accepts it. Later ones wait for that.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf]. No element passes one that fails.
-	// The rate limits the runs that begin to 5 in 1s.
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. A failing element blocks those
+	// behind it. The rate limit is 5 per 1s.
 	Deliver(context.Context, *shopv1.Webhook) error
 }
 
 // EndpointHandlers has the methods of [Endpoint] that run in the actor.
 type EndpointHandlers interface{}
 
-// EndpointProcesses has the processes of Endpoint actors of the Go type A.
-// They run beside the actor: see [cajun.Process].
+// EndpointProcesses has the workflows of Endpoint actors of the Go type A.
+// They run alongside the actor: see [cajun.Process].
 type EndpointProcesses[A any] interface {
 	Deliver(*cajun.Process[A], *shopv1.Webhook) error
 }
 
 // HostEndpoint returns the option for a node that hosts Endpoint actors. The
-// runtime calls spawn each time it loads an actor into memory. The fields of
-// the value that spawn returns are lost when the actor is passivated or moved.
-// If spawn returns an error, no handler runs, and the next call runs spawn
-// again.
+// runtime calls spawn each time it activates an actor. The fields of the value
+// that spawn returns are lost when the actor is passivated or moved. If spawn
+// returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, shopv1cajun.HostEndpoint(newEndpoint, processes), ...)
 func HostEndpoint[A EndpointHandlers](spawn func(*cajun.Self) (A, error), processes EndpointProcesses[A]) cajun.Option {
@@ -369,9 +368,9 @@ func HostEndpoint[A EndpointHandlers](spawn func(*cajun.Self) (A, error), proces
 	)
 }
 
-// EndpointPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// EndpointPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -26,14 +26,14 @@ const AccountKind = "travel.v1.Account"
 //
 // Implement this interface and register the type with [HostAccount]. Call
 // actors with [AccountPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Account interface {
 	// Pay moves money to another account.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Pay(context.Context, *travelv1.PayRequest) (*travelv1.Balance, error)
 
 	// GetBalance returns the money in the account.
@@ -47,15 +47,15 @@ type Account interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Deposit(context.Context, *travelv1.DepositRequest) (*travelv1.Balance, error)
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, travelv1cajun.HostAccount(newAccount), ...)
 func HostAccount[A Account](spawn func(*cajun.Self, *travelv1.AccountState) (A, error)) cajun.Option {
@@ -66,9 +66,9 @@ func HostAccount[A Account](spawn func(*cajun.Self, *travelv1.AccountState) (A, 
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -102,15 +102,15 @@ func (p AccountPid) Deposit(ctx context.Context, req *travelv1.DepositRequest) (
 	return account_Deposit.Call(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range travelv1cajun.AccountsByKey(node).States(ctx) {
@@ -173,22 +173,22 @@ const HotelKind = "travel.v1.Hotel"
 //
 // Implement this interface and register the type with [HostHotel]. Call actors
 // with [HotelPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Hotel interface {
 	// Book books a room, and pays it from the account of the guest.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Book(context.Context, *travelv1.BookRequest) (*travelv1.Booking, error)
 }
 
 // HostHotel returns the option for a node that hosts Hotel actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, travelv1cajun.HostHotel(newHotel), ...)
 func HostHotel[A Hotel](spawn func(*cajun.Self, *travelv1.HotelState) (A, error)) cajun.Option {
@@ -197,9 +197,9 @@ func HostHotel[A Hotel](spawn func(*cajun.Self, *travelv1.HotelState) (A, error)
 	)
 }
 
-// HotelPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// HotelPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -223,7 +223,7 @@ func (p HotelPid) Book(ctx context.Context, req *travelv1.BookRequest) (*travelv
 	return hotel_Book.Call(ctx, p.Pid, req)
 }
 
-// ListHotels returns the Hotel actors with a stored state, in the order of
+// ListHotels returns the Hotel actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [HotelsByKey] and its method All.
@@ -231,7 +231,7 @@ func ListHotels(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, hotelKind, NewHotelPid, options...)
 }
 
-// HotelsByKey finds the Hotel actors with a stored state by their keys, and
+// HotelsByKey finds the Hotel actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for hotel, err := range travelv1cajun.HotelsByKey(node).States(ctx) {

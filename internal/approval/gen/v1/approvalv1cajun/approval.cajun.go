@@ -17,25 +17,25 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
 // ApprovalKind is the full name of the service Approval.
 const ApprovalKind = "cajun.approval.v1.Approval"
 
-// Approval is the actor kind cajun.approval.v1.Approval.
+// Approval is the actor type cajun.approval.v1.Approval.
 //
 // Implement this interface and register the type with [HostApproval]. Call
 // actors with [ApprovalPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Approval interface {
 	// Ask stores a question, unless the actor has one.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Ask(context.Context, *approvalv1.Record) (*emptypb.Empty, error)
 
 	// Get handles calls of the method cajun.approval.v1.Approval.Get.
@@ -49,31 +49,31 @@ type Approval interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Decide(context.Context, *approvalv1.Record) (*emptypb.Empty, error)
 
 	// Erase removes all data of actors.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Erase(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Review ends what is too old, and erases the data of deleted actors.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Review(context.Context, *emptypb.Empty) error
 }
 
 // HostApproval returns the option for a node that hosts Approval actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, approvalv1cajun.HostApproval(newApproval), ...)
 func HostApproval[A Approval](spawn func(*cajun.Self, *approvalv1.Record) (A, error)) cajun.Option {
@@ -86,9 +86,9 @@ func HostApproval[A Approval](spawn func(*cajun.Self, *approvalv1.Record) (A, er
 	)
 }
 
-// ApprovalPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ApprovalPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -133,8 +133,8 @@ func (p ApprovalPid) Review(ctx context.Context, req *emptypb.Empty) error {
 	return approval_Review.Send(ctx, p.Pid, req)
 }
 
-// ListApprovals returns the Approval actors with a stored state, in the order
-// of their keys.
+// ListApprovals returns the Approval actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [ApprovalsByKey] and its method All.
 func ListApprovals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ApprovalPid, error] {
@@ -157,8 +157,8 @@ func ApprovalsByStatusAndAsked(from cajun.Caller, status approvalv1.Status) caju
 	return cajun.NewStateQuery[time.Time, *approvalv1.Record](from, approvalKind, 1, NewApprovalPid, status)
 }
 
-// ApprovalsByKey finds the Approval actors with a stored state by their keys,
-// and returns them in this order.
+// ApprovalsByKey finds the Approval actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for approval, err := range approvalv1cajun.ApprovalsByKey(node).States(ctx) {
 func ApprovalsByKey(from cajun.Caller) cajun.StateQuery[ApprovalPid, string, *approvalv1.Record] {

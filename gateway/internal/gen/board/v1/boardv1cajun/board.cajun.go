@@ -14,7 +14,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -25,14 +25,14 @@ const BoardKind = "board.v1.Board"
 //
 // Implement this interface and register the type with [HostBoard]. Call actors
 // with [BoardPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Board interface {
 	// Post handles calls of the method board.v1.Board.Post.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Post(context.Context, *boardv1.Note) (*boardv1.CountResponse, error)
 
 	// Count fails while the last note is "fail" or "break".
@@ -55,10 +55,10 @@ type Board interface {
 }
 
 // HostBoard returns the option for a node that hosts Board actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, boardv1cajun.HostBoard(newBoard), ...)
 func HostBoard[A Board](spawn func(*cajun.Self, *boardv1.BoardState) (A, error)) cajun.Option {
@@ -70,9 +70,9 @@ func HostBoard[A Board](spawn func(*cajun.Self, *boardv1.BoardState) (A, error))
 	)
 }
 
-// BoardPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// BoardPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -111,7 +111,7 @@ func (p BoardPid) Secret(ctx context.Context, req *boardv1.CountRequest) (*board
 	return board_Secret.Call(ctx, p.Pid, req)
 }
 
-// ListBoards returns the Board actors with a stored state, in the order of
+// ListBoards returns the Board actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [BoardsByKey] and its method All.
@@ -119,7 +119,7 @@ func ListBoards(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, boardKind, NewBoardPid, options...)
 }
 
-// BoardsByKey finds the Board actors with a stored state by their keys, and
+// BoardsByKey finds the Board actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for board, err := range boardv1cajun.BoardsByKey(node).States(ctx) {

@@ -14,7 +14,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -25,14 +25,14 @@ const DeskKind = "desk.v1.Desk"
 //
 // Implement this interface and register the type with [HostDesk]. Call actors
 // with [DeskPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Desk interface {
 	// Add adds to the sum, exactly once.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *deskv1.AddRequest) (*deskv1.AddResponse, error)
 
 	// Try runs a script of the test, at most once.
@@ -62,24 +62,24 @@ type Desk interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	Tell(context.Context, *deskv1.AddRequest) error
 
 	// TellOnce adds to the sum without a reply, exactly once.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	TellOnce(context.Context, *deskv1.AddRequest) error
 }
 
 // HostDesk returns the option for a node that hosts Desk actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, deskv1cajun.HostDesk(newDesk), ...)
 func HostDesk[A Desk](spawn func(*cajun.Self, *deskv1.DeskState) (A, error)) cajun.Option {
@@ -93,9 +93,9 @@ func HostDesk[A Desk](spawn func(*cajun.Self, *deskv1.DeskState) (A, error)) caj
 	)
 }
 
-// DeskPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// DeskPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -144,15 +144,15 @@ func (p DeskPid) TellOnce(ctx context.Context, req *deskv1.AddRequest) error {
 	return desk_TellOnce.Send(ctx, p.Pid, req)
 }
 
-// ListDesks returns the Desk actors with a stored state, in the order of their
-// keys.
+// ListDesks returns the Desk actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [DesksByKey] and its method All.
 func ListDesks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DeskPid, error] {
 	return cajun.List(ctx, from, deskKind, NewDeskPid, options...)
 }
 
-// DesksByKey finds the Desk actors with a stored state by their keys, and
+// DesksByKey finds the Desk actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for desk, err := range deskv1cajun.DesksByKey(node).States(ctx) {

@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,14 +26,14 @@ const VaultKind = "vault.v1.Vault"
 //
 // Implement this interface and register the type with [HostVault]. Call actors
 // with [VaultPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Vault interface {
 	// Put stores the request and returns it.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Put(context.Context, *vaultv1.Values) (*vaultv1.Values, error)
 
 	// Get returns the stored values.
@@ -51,10 +51,10 @@ type Vault interface {
 }
 
 // HostVault returns the option for a node that hosts Vault actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, vaultv1cajun.HostVault(newVault), ...)
 func HostVault[A Vault](spawn func(*cajun.Self, *vaultv1.Values) (A, error)) cajun.Option {
@@ -65,9 +65,9 @@ func HostVault[A Vault](spawn func(*cajun.Self, *vaultv1.Values) (A, error)) caj
 	)
 }
 
-// VaultPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// VaultPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -101,7 +101,7 @@ func (p VaultPid) Empty(ctx context.Context, req *vaultv1.GetRequest) (*vaultv1.
 	return vault_Empty.Call(ctx, p.Pid, req)
 }
 
-// ListVaults returns the Vault actors with a stored state, in the order of
+// ListVaults returns the Vault actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [VaultsByKey] and its method All.
@@ -133,7 +133,7 @@ func VaultsByOwnerAndFloor(from cajun.Caller, owner string) cajun.StateQuery[Vau
 	return cajun.NewStateQuery[int32, *vaultv1.Values](from, vaultKind, 2, NewVaultPid, owner)
 }
 
-// VaultsByKey finds the Vault actors with a stored state by their keys, and
+// VaultsByKey finds the Vault actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for vault, err := range vaultv1cajun.VaultsByKey(node).States(ctx) {
@@ -210,8 +210,8 @@ type Guard interface {
 }
 
 // HostGuard returns the option for a node that hosts Guard actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, vaultv1cajun.HostGuard(newGuard), ...)
@@ -221,9 +221,9 @@ func HostGuard[A Guard](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// GuardPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// GuardPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

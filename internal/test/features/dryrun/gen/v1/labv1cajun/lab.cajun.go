@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,8 +27,8 @@ const AccountKind = "lab.v1.Account"
 //
 // Implement [AccountHandlers] and [AccountProcesses], and register both types
 // with [HostAccount]. Call actors with [AccountPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Account interface {
 	// Pay moves money to another account.
 	//
@@ -68,13 +68,13 @@ type Account interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	Tell(context.Context, *labv1.Script) error
 
 	// Ship handles calls of the method lab.v1.Account.Ship.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Ship(context.Context, *labv1.Script) error
 
 	// Watch handles calls of the method lab.v1.Account.Watch.
@@ -98,17 +98,17 @@ type AccountHandlers interface {
 	Watch(context.Context, *emptypb.Empty) (iter.Seq2[*labv1.State, error], error)
 }
 
-// AccountProcesses has the processes of Account actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// AccountProcesses has the workflows of Account actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type AccountProcesses[A any] interface {
 	Ship(*cajun.Process[A], *labv1.Script) error
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, labv1cajun.HostAccount(newAccount, processes), ...)
 func HostAccount[A AccountHandlers](spawn func(*cajun.Self, *labv1.State) (A, error), processes AccountProcesses[A]) cajun.Option {
@@ -124,9 +124,9 @@ func HostAccount[A AccountHandlers](spawn func(*cajun.Self, *labv1.State) (A, er
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -186,15 +186,15 @@ func (p AccountPid) Watch(ctx context.Context, req *emptypb.Empty) (iter.Seq2[*l
 	return account_Watch.Open(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range labv1cajun.AccountsByKey(node).States(ctx) {
@@ -293,10 +293,9 @@ type Printer interface {
 }
 
 // HostPrinter returns the option for a node that hosts Printer actors. The
-// runtime calls spawn each time it loads an actor into memory. The fields of
-// the value that spawn returns are lost when the actor is passivated or moved.
-// If spawn returns an error, no handler runs, and the next call runs spawn
-// again.
+// runtime calls spawn each time it activates an actor. The fields of the value
+// that spawn returns are lost when the actor is passivated or moved. If spawn
+// returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, labv1cajun.HostPrinter(newPrinter), ...)
 func HostPrinter[A Printer](spawn func(*cajun.Self) (A, error)) cajun.Option {
@@ -305,9 +304,9 @@ func HostPrinter[A Printer](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// PrinterPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// PrinterPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -355,12 +354,12 @@ var (
 // LedgerKind is the full name of the service Ledger.
 const LedgerKind = "lab.v1.Ledger"
 
-// Ledger is the actor kind lab.v1.Ledger.
+// Ledger is the actor type lab.v1.Ledger.
 //
 // Implement this interface and register the type with [HostLedger]. Call
 // actors with [LedgerPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Ledger interface {
 	// Deposit handles calls of the method lab.v1.Ledger.Deposit.
 	//
@@ -371,10 +370,10 @@ type Ledger interface {
 }
 
 // HostLedger returns the option for a node that hosts Ledger actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, labv1cajun.HostLedger(newLedger), ...)
 func HostLedger[A Ledger](spawn func(*cajun.Self, *labv1.State) (A, error)) cajun.Option {
@@ -383,9 +382,9 @@ func HostLedger[A Ledger](spawn func(*cajun.Self, *labv1.State) (A, error)) caju
 	)
 }
 
-// LedgerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// LedgerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -409,16 +408,16 @@ func (p LedgerPid) Deposit(ctx context.Context, req *labv1.PayRequest) (*emptypb
 	return ledger_Deposit.Call(ctx, p.Pid, req)
 }
 
-// ListLedgers returns the Ledger actors with a stored state, in the order of
-// their keys.
+// ListLedgers returns the Ledger actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [LedgersByKey] and its method All.
 func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
 	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
 
-// LedgersByKey finds the Ledger actors with a stored state by their keys, and
-// returns them in this order.
+// LedgersByKey finds the Ledger actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for ledger, err := range labv1cajun.LedgersByKey(node).States(ctx) {
 func LedgersByKey(from cajun.Caller) cajun.StateQuery[LedgerPid, string, *labv1.State] {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,14 +27,14 @@ const ChainKind = "histories.v1.Chain"
 //
 // Implement this interface and register the type with [HostChain]. Call actors
 // with [ChainPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Chain interface {
 	// Run is EXACTLY_ONCE.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Run(context.Context, *historiesv1.Request) (*historiesv1.Reply, error)
 
 	// RunLoose is AT_MOST_ONCE.
@@ -53,19 +53,19 @@ type Chain interface {
 
 	// Tell handles messages and timers.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *historiesv1.Request) error
 }
 
 // HostChain returns the option for a node that hosts Chain actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, historiesv1cajun.HostChain(newChain), ...)
 func HostChain[A Chain](spawn func(*cajun.Self, *historiesv1.State) (A, error)) cajun.Option {
@@ -77,9 +77,9 @@ func HostChain[A Chain](spawn func(*cajun.Self, *historiesv1.State) (A, error)) 
 	)
 }
 
-// ChainPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// ChainPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -119,7 +119,7 @@ func (p ChainPid) Tell(ctx context.Context, req *historiesv1.Request) error {
 	return chain_Tell.Send(ctx, p.Pid, req)
 }
 
-// ListChains returns the Chain actors with a stored state, in the order of
+// ListChains returns the Chain actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [ChainsByKey] and its method All.
@@ -127,7 +127,7 @@ func ListChains(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, chainKind, NewChainPid, options...)
 }
 
-// ChainsByKey finds the Chain actors with a stored state by their keys, and
+// ChainsByKey finds the Chain actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for chain, err := range historiesv1cajun.ChainsByKey(node).States(ctx) {
@@ -226,24 +226,24 @@ const MirrorKind = "histories.v1.Mirror"
 //
 // Implement this interface and register the type with [HostMirror]. Call
 // actors with [MirrorPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Mirror interface {
 	// Note appends the values.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Note(context.Context, *historiesv1.State) error
 }
 
 // HostMirror returns the option for a node that hosts Mirror actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, historiesv1cajun.HostMirror(newMirror), ...)
 func HostMirror[A Mirror](spawn func(*cajun.Self, *historiesv1.State) (A, error)) cajun.Option {
@@ -252,9 +252,9 @@ func HostMirror[A Mirror](spawn func(*cajun.Self, *historiesv1.State) (A, error)
 	)
 }
 
-// MirrorPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// MirrorPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -279,16 +279,16 @@ func (p MirrorPid) Note(ctx context.Context, req *historiesv1.State) error {
 	return mirror_Note.Send(ctx, p.Pid, req)
 }
 
-// ListMirrors returns the Mirror actors with a stored state, in the order of
-// their keys.
+// ListMirrors returns the Mirror actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [MirrorsByKey] and its method All.
 func ListMirrors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MirrorPid, error] {
 	return cajun.List(ctx, from, mirrorKind, NewMirrorPid, options...)
 }
 
-// MirrorsByKey finds the Mirror actors with a stored state by their keys, and
-// returns them in this order.
+// MirrorsByKey finds the Mirror actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for mirror, err := range historiesv1cajun.MirrorsByKey(node).States(ctx) {
 func MirrorsByKey(from cajun.Caller) cajun.StateQuery[MirrorPid, string, *historiesv1.State] {
@@ -337,7 +337,7 @@ type Boss interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times. This actor has no
-	// stored state, so its fields may change several times.
+	// persisted state, so its fields may change several times.
 	Run(context.Context, *historiesv1.Request) (*historiesv1.Reply, error)
 
 	// Look only reads.
@@ -349,8 +349,8 @@ type Boss interface {
 }
 
 // HostBoss returns the option for a node that hosts Boss actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, historiesv1cajun.HostBoss(newBoss), ...)
@@ -361,9 +361,9 @@ func HostBoss[A Boss](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// BossPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// BossPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -17,7 +17,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -28,28 +28,28 @@ const AccountKind = "audit.v1.Account"
 //
 // Implement [AccountHandlers] and [AccountProcesses], and register both types
 // with [HostAccount]. Call actors with [AccountPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Account interface {
 	// Change handles calls of the method audit.v1.Account.Change.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Change(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
 
 	// Book and SetLimit are other names of Change, for the picture in the manual.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Book(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
 
 	// SetLimit handles calls of the method audit.v1.Account.SetLimit.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	SetLimit(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
 
 	// Get handles calls of the method audit.v1.Account.Get.
@@ -61,17 +61,17 @@ type Account interface {
 
 	// Tell handles calls of the method audit.v1.Account.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *auditv1.Request) error
 
 	// Work handles calls of the method audit.v1.Account.Work.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Work(context.Context, *auditv1.Request) error
 }
 
@@ -84,17 +84,17 @@ type AccountHandlers interface {
 	Tell(context.Context, *auditv1.Request) error
 }
 
-// AccountProcesses has the processes of Account actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// AccountProcesses has the workflows of Account actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type AccountProcesses[A any] interface {
 	Work(*cajun.Process[A], *auditv1.Request) error
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, auditv1cajun.HostAccount(newAccount, processes), ...)
 func HostAccount[A AccountHandlers](spawn func(*cajun.Self, *auditv1.AccountState) (A, error), processes AccountProcesses[A]) cajun.Option {
@@ -108,9 +108,9 @@ func HostAccount[A AccountHandlers](spawn func(*cajun.Self, *auditv1.AccountStat
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -161,15 +161,15 @@ func (p AccountPid) Work(ctx context.Context, req *auditv1.Request) error {
 	return account_Work.Send(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range auditv1cajun.AccountsByKey(node).States(ctx) {
@@ -272,8 +272,8 @@ const CardKind = "audit.v1.Card"
 //
 // Implement this interface and register the type with [HostCard]. Call actors
 // with [CardPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Card interface {
 	// Change handles calls of the method audit.v1.Card.Change.
 	//
@@ -284,10 +284,10 @@ type Card interface {
 }
 
 // HostCard returns the option for a node that hosts Card actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, auditv1cajun.HostCard(newCard), ...)
 func HostCard[A Card](spawn func(*cajun.Self, *auditv1.AccountState) (A, error)) cajun.Option {
@@ -296,9 +296,9 @@ func HostCard[A Card](spawn func(*cajun.Self, *auditv1.AccountState) (A, error))
 	)
 }
 
-// CardPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// CardPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -321,15 +321,15 @@ func (p CardPid) Change(ctx context.Context, req *auditv1.Request) (*auditv1.Acc
 	return card_Change.Call(ctx, p.Pid, req)
 }
 
-// ListCards returns the Card actors with a stored state, in the order of their
-// keys.
+// ListCards returns the Card actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [CardsByKey] and its method All.
 func ListCards(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CardPid, error] {
 	return cajun.List(ctx, from, cardKind, NewCardPid, options...)
 }
 
-// CardsByKey finds the Card actors with a stored state by their keys, and
+// CardsByKey finds the Card actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for card, err := range auditv1cajun.CardsByKey(node).States(ctx) {
@@ -370,8 +370,8 @@ const PlainKind = "audit.v1.Plain"
 //
 // Implement this interface and register the type with [HostPlain]. Call actors
 // with [PlainPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Plain interface {
 	// Change handles calls of the method audit.v1.Plain.Change.
 	//
@@ -382,10 +382,10 @@ type Plain interface {
 }
 
 // HostPlain returns the option for a node that hosts Plain actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, auditv1cajun.HostPlain(newPlain), ...)
 func HostPlain[A Plain](spawn func(*cajun.Self, *auditv1.AccountState) (A, error)) cajun.Option {
@@ -394,9 +394,9 @@ func HostPlain[A Plain](spawn func(*cajun.Self, *auditv1.AccountState) (A, error
 	)
 }
 
-// PlainPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// PlainPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -420,7 +420,7 @@ func (p PlainPid) Change(ctx context.Context, req *auditv1.Request) (*auditv1.Ac
 	return plain_Change.Call(ctx, p.Pid, req)
 }
 
-// ListPlains returns the Plain actors with a stored state, in the order of
+// ListPlains returns the Plain actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [PlainsByKey] and its method All.
@@ -428,7 +428,7 @@ func ListPlains(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, plainKind, NewPlainPid, options...)
 }
 
-// PlainsByKey finds the Plain actors with a stored state by their keys, and
+// PlainsByKey finds the Plain actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for plain, err := range auditv1cajun.PlainsByKey(node).States(ctx) {

@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,44 +26,44 @@ const BoxKind = "boxes.v1.Box"
 //
 // Implement [BoxHandlers] and [BoxProcesses], and register both types with
 // [HostBox]. Call actors with [BoxPid]. The runtime runs one call of an actor
-// at a time. If a method returns an error, the runtime undoes the changes of
-// the actor's state and returns the error to the caller.
+// at a time. If a method returns an error, the runtime rolls back the actor's
+// state and returns the error to the caller.
 type Box interface {
 	// Run runs a function of the test.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Run(context.Context, *boxesv1.Order) (*boxesv1.BoxState, error)
 
 	// Tell is Run as a message, which is given up after two failures.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it, with at most 2 attempts in total.
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it, with at most 2 attempts in total.
 	// After that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *boxesv1.Order) error
 
 	// Work is Run in a queue, once in a day.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. The rate
-	// limits the runs that begin to 1 in 24h0m0s.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. The
+	// rate limit is 1 per 24h0m0s.
 	Work(context.Context, *boxesv1.Order) error
 
 	// Flow is a process that makes a step, may wait for a child, waits until the box is open, and calls Run.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Flow(context.Context, *boxesv1.Order) error
 
 	// Child is Flow with a reply.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Child(context.Context, *boxesv1.Order) (*boxesv1.Item, error)
 }
 
@@ -74,18 +74,18 @@ type BoxHandlers interface {
 	Work(context.Context, *boxesv1.Order) error
 }
 
-// BoxProcesses has the processes of Box actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// BoxProcesses has the workflows of Box actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type BoxProcesses[A any] interface {
 	Flow(*cajun.Process[A], *boxesv1.Order) error
 	Child(*cajun.Process[A], *boxesv1.Order) (*boxesv1.Item, error)
 }
 
 // HostBox returns the option for a node that hosts Box actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, boxesv1cajun.HostBox(newBox, processes), ...)
 func HostBox[A BoxHandlers](spawn func(*cajun.Self, *boxesv1.BoxState) (A, error), processes BoxProcesses[A]) cajun.Option {
@@ -98,9 +98,9 @@ func HostBox[A BoxHandlers](spawn func(*cajun.Self, *boxesv1.BoxState) (A, error
 	)
 }
 
-// BoxPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// BoxPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -146,8 +146,8 @@ func (p BoxPid) Child(ctx context.Context, req *boxesv1.Order) (*boxesv1.Item, e
 	return box_Child.Call(ctx, p.Pid, req)
 }
 
-// ListBoxes returns the Box actors with a stored state, in the order of their
-// keys.
+// ListBoxes returns the Box actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [BoxesByKey] and its method All.
 func ListBoxes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BoxPid, error] {
@@ -162,7 +162,7 @@ func BoxesByCount(from cajun.Caller) cajun.StateQuery[BoxPid, int64, *boxesv1.Bo
 	return cajun.NewStateQuery[int64, *boxesv1.BoxState](from, boxKind, 0, NewBoxPid)
 }
 
-// BoxesByKey finds the Box actors with a stored state by their keys, and
+// BoxesByKey finds the Box actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for box, err := range boxesv1cajun.BoxesByKey(node).States(ctx) {

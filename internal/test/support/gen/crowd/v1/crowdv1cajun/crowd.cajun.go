@@ -17,7 +17,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -28,14 +28,14 @@ const StageKind = "crowd.v1.Stage"
 //
 // Implement this interface and register the type with [HostStage]. Call actors
 // with [StagePid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Stage interface {
 	// Run runs a function of the test.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Run(context.Context, *crowdv1.RunRequest) (*crowdv1.RunRequest, error)
 
 	// Read handles calls of the method crowd.v1.Stage.Read.
@@ -47,26 +47,26 @@ type Stage interface {
 
 	// Tell handles calls of the method crowd.v1.Stage.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *crowdv1.RunRequest) error
 
 	// Work handles calls of the method crowd.v1.Stage.Work.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. No
-	// element passes one that fails.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. A
+	// failing element blocks those behind it.
 	Work(context.Context, *crowdv1.RunRequest) error
 }
 
 // HostStage returns the option for a node that hosts Stage actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, crowdv1cajun.HostStage(newStage), ...)
 func HostStage[A Stage](spawn func(*cajun.Self, *crowdv1.StageState) (A, error)) cajun.Option {
@@ -78,9 +78,9 @@ func HostStage[A Stage](spawn func(*cajun.Self, *crowdv1.StageState) (A, error))
 	)
 }
 
-// StagePid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// StagePid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -121,7 +121,7 @@ func (p StagePid) Work(ctx context.Context, req *crowdv1.RunRequest) error {
 	return stage_Work.Send(ctx, p.Pid, req)
 }
 
-// ListStages returns the Stage actors with a stored state, in the order of
+// ListStages returns the Stage actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [StagesByKey] and its method All.
@@ -129,7 +129,7 @@ func ListStages(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, stageKind, NewStagePid, options...)
 }
 
-// StagesByKey finds the Stage actors with a stored state by their keys, and
+// StagesByKey finds the Stage actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for stage, err := range crowdv1cajun.StagesByKey(node).States(ctx) {
@@ -220,16 +220,16 @@ const FanKind = "crowd.v1.Fan"
 //
 // Implement this interface and register the type with [HostFan]. Call actors
 // with [FanPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Fan interface {
 	// Hear handles calls of the method crowd.v1.Fan.Hear.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Hear(context.Context, *crowdv1.Song) error
 
 	// Glance handles calls of the method crowd.v1.Fan.Glance.
@@ -240,9 +240,9 @@ type Fan interface {
 
 	// Learn handles calls of the method crowd.v1.Fan.Learn.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. The rate
-	// limits the runs that begin to 1 in 1m0s.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. The
+	// rate limit is 1 per 1m0s.
 	Learn(context.Context, *crowdv1.Song) error
 
 	// Get handles calls of the method crowd.v1.Fan.Get.
@@ -254,10 +254,10 @@ type Fan interface {
 }
 
 // HostFan returns the option for a node that hosts Fan actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, crowdv1cajun.HostFan(newFan), ...)
 func HostFan[A Fan](spawn func(*cajun.Self, *crowdv1.FanState) (A, error)) cajun.Option {
@@ -269,9 +269,9 @@ func HostFan[A Fan](spawn func(*cajun.Self, *crowdv1.FanState) (A, error)) cajun
 	)
 }
 
-// FanPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// FanPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -312,15 +312,15 @@ func (p FanPid) Get(ctx context.Context, req *emptypb.Empty) (*crowdv1.FanState,
 	return fan_Get.Call(ctx, p.Pid, req)
 }
 
-// ListFans returns the Fan actors with a stored state, in the order of their
-// keys.
+// ListFans returns the Fan actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [FansByKey] and its method All.
 func ListFans(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[FanPid, error] {
 	return cajun.List(ctx, from, fanKind, NewFanPid, options...)
 }
 
-// FansByKey finds the Fan actors with a stored state by their keys, and
+// FansByKey finds the Fan actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for fan, err := range crowdv1cajun.FansByKey(node).States(ctx) {

@@ -17,32 +17,32 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "live.v1.Account"
 
-// Account is the actor kind live.v1.Account.
+// Account is the actor type live.v1.Account.
 //
 // Implement this interface and register the type with [HostAccount]. Call
 // actors with [AccountPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Account interface {
 	// Add handles calls of the method live.v1.Account.Add.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *livev1.Amount) (*emptypb.Empty, error)
 
 	// Pay handles calls of the method live.v1.Account.Pay.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Pay(context.Context, *livev1.Amount) (*livev1.Amount, error)
 
 	// Read returns the states of the actor and of others. It is AT_MOST_ONCE.
@@ -53,10 +53,10 @@ type Account interface {
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, livev1cajun.HostAccount(newAccount), ...)
 func HostAccount[A Account](spawn func(*cajun.Self, *livev1.AccountState) (A, error)) cajun.Option {
@@ -67,9 +67,9 @@ func HostAccount[A Account](spawn func(*cajun.Self, *livev1.AccountState) (A, er
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -103,15 +103,15 @@ func (p AccountPid) Read(ctx context.Context, req *livev1.Keys) (*livev1.States,
 	return account_Read.Call(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range livev1cajun.AccountsByKey(node).States(ctx) {
@@ -173,36 +173,36 @@ const RoomKind = "live.v1.Room"
 //
 // Implement [RoomHandlers] and [RoomProcesses], and register both types with
 // [HostRoom]. Call actors with [RoomPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Room interface {
 	// Write handles calls of the method live.v1.Room.Write.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Write(context.Context, *livev1.Text) (*livev1.Text, error)
 
 	// Tell handles calls of the method live.v1.Room.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *livev1.Text) error
 
 	// Enqueue handles calls of the method live.v1.Room.Enqueue.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. The rate
-	// limits the runs that begin to 1 in 10s.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. The
+	// rate limit is 1 per 10s.
 	Enqueue(context.Context, *livev1.Text) error
 
 	// Work handles calls of the method live.v1.Room.Work.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Work(context.Context, *livev1.Text) error
 
 	// Get handles calls of the method live.v1.Room.Get.
@@ -234,17 +234,17 @@ type RoomHandlers interface {
 	Indexed(context.Context, *livev1.After) (*livev1.Page, error)
 }
 
-// RoomProcesses has the processes of Room actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// RoomProcesses has the workflows of Room actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type RoomProcesses[A any] interface {
 	Work(*cajun.Process[A], *livev1.Text) error
 }
 
 // HostRoom returns the option for a node that hosts Room actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, livev1cajun.HostRoom(newRoom, processes), ...)
 func HostRoom[A RoomHandlers](spawn func(*cajun.Self, *livev1.RoomState) (A, error), processes RoomProcesses[A]) cajun.Option {
@@ -259,9 +259,9 @@ func HostRoom[A RoomHandlers](spawn func(*cajun.Self, *livev1.RoomState) (A, err
 	)
 }
 
-// RoomPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// RoomPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -317,8 +317,8 @@ func (p RoomPid) Indexed(ctx context.Context, req *livev1.After) (*livev1.Page, 
 	return room_Indexed.Call(ctx, p.Pid, req)
 }
 
-// ListRooms returns the Room actors with a stored state, in the order of their
-// keys.
+// ListRooms returns the Room actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [RoomsByKey] and its method All.
 func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
@@ -333,7 +333,7 @@ func RoomsByNumber(from cajun.Caller) cajun.StateQuery[RoomPid, int64, *livev1.R
 	return cajun.NewStateQuery[int64, *livev1.RoomState](from, roomKind, 0, NewRoomPid)
 }
 
-// RoomsByKey finds the Room actors with a stored state by their keys, and
+// RoomsByKey finds the Room actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for room, err := range livev1cajun.RoomsByKey(node).States(ctx) {
@@ -464,8 +464,8 @@ type Draft interface {
 }
 
 // HostDraft returns the option for a node that hosts Draft actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, livev1cajun.HostDraft(newDraft), ...)
@@ -476,9 +476,9 @@ func HostDraft[A Draft](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// DraftPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// DraftPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -15,32 +15,32 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
 // OrderKind is the full name of the service Order.
 const OrderKind = "mistakes.v1.Order"
 
-// Order is the actor kind mistakes.v1.Order.
+// Order is the actor type mistakes.v1.Order.
 //
 // Implement [OrderHandlers] and [OrderProcesses], and register both types with
 // [HostOrder]. Call actors with [OrderPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Order interface {
 	// Fulfil handles calls of the method mistakes.v1.Order.Fulfil.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Fulfil(context.Context, *mistakesv1.Value) error
 
 	// Quote handles calls of the method mistakes.v1.Order.Quote.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Quote(context.Context, *mistakesv1.Value) (*mistakesv1.Value, error)
 
 	// Get handles calls of the method mistakes.v1.Order.Get.
@@ -56,18 +56,18 @@ type OrderHandlers interface {
 	Get(context.Context, *mistakesv1.Value) (*mistakesv1.Value, error)
 }
 
-// OrderProcesses has the processes of Order actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// OrderProcesses has the workflows of Order actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type OrderProcesses[A any] interface {
 	Fulfil(*cajun.Process[A], *mistakesv1.Value) error
 	Quote(*cajun.Process[A], *mistakesv1.Value) (*mistakesv1.Value, error)
 }
 
 // HostOrder returns the option for a node that hosts Order actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, mistakesv1cajun.HostOrder(newOrder, processes), ...)
 func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *mistakesv1.Value) (A, error), processes OrderProcesses[A]) cajun.Option {
@@ -78,9 +78,9 @@ func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *mistakesv1.Value) (A, e
 	)
 }
 
-// OrderPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// OrderPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -115,7 +115,7 @@ func (p OrderPid) Get(ctx context.Context, req *mistakesv1.Value) (*mistakesv1.V
 	return order_Get.Call(ctx, p.Pid, req)
 }
 
-// ListOrders returns the Order actors with a stored state, in the order of
+// ListOrders returns the Order actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [OrdersByKey] and its method All.
@@ -123,7 +123,7 @@ func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
-// OrdersByKey finds the Order actors with a stored state by their keys, and
+// OrdersByKey finds the Order actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for order, err := range mistakesv1cajun.OrdersByKey(node).States(ctx) {
@@ -180,18 +180,18 @@ func (orderPidMethods) List() []any {
 // ThingKind is the full name of the service Thing.
 const ThingKind = "mistakes.v1.Thing"
 
-// Thing is the actor kind mistakes.v1.Thing.
+// Thing is the actor type mistakes.v1.Thing.
 //
 // Implement this interface and register the type with [HostThing]. Call actors
 // with [ThingPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Thing interface {
 	// Change handles calls of the method mistakes.v1.Thing.Change.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Change(context.Context, *mistakesv1.Value) (*mistakesv1.Value, error)
 
 	// Count handles calls of the method mistakes.v1.Thing.Count.
@@ -202,24 +202,24 @@ type Thing interface {
 
 	// Tell handles calls of the method mistakes.v1.Thing.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *mistakesv1.Value) error
 
 	// Enqueue handles calls of the method mistakes.v1.Thing.Enqueue.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Enqueue(context.Context, *mistakesv1.Value) error
 
 	// EnqueueInOrder handles calls of the method mistakes.v1.Thing.EnqueueInOrder.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. No
-	// element passes one that fails.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. A
+	// failing element blocks those behind it.
 	EnqueueInOrder(context.Context, *mistakesv1.Value) error
 
 	// Get handles calls of the method mistakes.v1.Thing.Get.
@@ -231,10 +231,10 @@ type Thing interface {
 }
 
 // HostThing returns the option for a node that hosts Thing actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, mistakesv1cajun.HostThing(newThing), ...)
 func HostThing[A Thing](spawn func(*cajun.Self, *mistakesv1.Value) (A, error)) cajun.Option {
@@ -248,9 +248,9 @@ func HostThing[A Thing](spawn func(*cajun.Self, *mistakesv1.Value) (A, error)) c
 	)
 }
 
-// ThingPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// ThingPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -302,7 +302,7 @@ func (p ThingPid) Get(ctx context.Context, req *mistakesv1.Value) (*mistakesv1.V
 	return thing_Get.Call(ctx, p.Pid, req)
 }
 
-// ListThings returns the Thing actors with a stored state, in the order of
+// ListThings returns the Thing actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [ThingsByKey] and its method All.
@@ -310,7 +310,7 @@ func ListThings(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, thingKind, NewThingPid, options...)
 }
 
-// ThingsByKey finds the Thing actors with a stored state by their keys, and
+// ThingsByKey finds the Thing actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for thing, err := range mistakesv1cajun.ThingsByKey(node).States(ctx) {

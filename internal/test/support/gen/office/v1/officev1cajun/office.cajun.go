@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,14 +27,14 @@ const OfficeKind = "office.v1.Office"
 //
 // Implement this interface and register the type with [HostOffice]. Call
 // actors with [OfficePid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Office interface {
 	// Add handles calls of the method office.v1.Office.Add.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *officev1.AddRequest) (*officev1.Count, error)
 
 	// Get handles calls of the method office.v1.Office.Get.
@@ -46,19 +46,19 @@ type Office interface {
 
 	// Tell is Add as a message.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *officev1.AddRequest) error
 }
 
 // HostOffice returns the option for a node that hosts Office actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, officev1cajun.HostOffice(newOffice), ...)
 func HostOffice[A Office](spawn func(*cajun.Self, *officev1.Count) (A, error)) cajun.Option {
@@ -69,9 +69,9 @@ func HostOffice[A Office](spawn func(*cajun.Self, *officev1.Count) (A, error)) c
 	)
 }
 
-// OfficePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// OfficePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -106,8 +106,8 @@ func (p OfficePid) Tell(ctx context.Context, req *officev1.AddRequest) error {
 	return office_Tell.Send(ctx, p.Pid, req)
 }
 
-// ListOffices returns the Office actors with a stored state, in the order of
-// their keys.
+// ListOffices returns the Office actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [OfficesByKey] and its method All.
 func ListOffices(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OfficePid, error] {
@@ -122,8 +122,8 @@ func OfficesByN(from cajun.Caller) cajun.StateQuery[OfficePid, int64, *officev1.
 	return cajun.NewStateQuery[int64, *officev1.Count](from, officeKind, 0, NewOfficePid)
 }
 
-// OfficesByKey finds the Office actors with a stored state by their keys, and
-// returns them in this order.
+// OfficesByKey finds the Office actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for office, err := range officev1cajun.OfficesByKey(node).States(ctx) {
 func OfficesByKey(from cajun.Caller) cajun.StateQuery[OfficePid, string, *officev1.Count] {
@@ -187,14 +187,14 @@ const DeskKind = "office.v1.Desk"
 //
 // Implement [DeskHandlers] and [DeskProcesses], and register both types with
 // [HostDesk]. Call actors with [DeskPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Desk interface {
 	// Add appends a line, and calls the office.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *officev1.AddRequest) (*officev1.Count, error)
 
 	// Get handles calls of the method office.v1.Desk.Get.
@@ -206,24 +206,24 @@ type Desk interface {
 
 	// Tell is Add as a message.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *officev1.AddRequest) error
 
 	// Forward sends the request to the desk with the key in other.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Forward(context.Context, *officev1.AddRequest) (*emptypb.Empty, error)
 
 	// Work is a process that calls Add.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Work(context.Context, *officev1.AddRequest) error
 }
 
@@ -235,17 +235,17 @@ type DeskHandlers interface {
 	Forward(context.Context, *officev1.AddRequest) (*emptypb.Empty, error)
 }
 
-// DeskProcesses has the processes of Desk actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// DeskProcesses has the workflows of Desk actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type DeskProcesses[A any] interface {
 	Work(*cajun.Process[A], *officev1.AddRequest) error
 }
 
 // HostDesk returns the option for a node that hosts Desk actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, officev1cajun.HostDesk(newDesk, processes), ...)
 func HostDesk[A DeskHandlers](spawn func(*cajun.Self, *officev1.Count) (A, error), processes DeskProcesses[A]) cajun.Option {
@@ -258,9 +258,9 @@ func HostDesk[A DeskHandlers](spawn func(*cajun.Self, *officev1.Count) (A, error
 	)
 }
 
-// DeskPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// DeskPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -305,8 +305,8 @@ func (p DeskPid) Work(ctx context.Context, req *officev1.AddRequest) error {
 	return desk_Work.Send(ctx, p.Pid, req)
 }
 
-// ListDesks returns the Desk actors with a stored state, in the order of their
-// keys.
+// ListDesks returns the Desk actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [DesksByKey] and its method All.
 func ListDesks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DeskPid, error] {
@@ -321,7 +321,7 @@ func DesksByN(from cajun.Caller) cajun.StateQuery[DeskPid, int64, *officev1.Coun
 	return cajun.NewStateQuery[int64, *officev1.Count](from, deskKind, 0, NewDeskPid)
 }
 
-// DesksByKey finds the Desk actors with a stored state by their keys, and
+// DesksByKey finds the Desk actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for desk, err := range officev1cajun.DesksByKey(node).States(ctx) {
@@ -413,22 +413,22 @@ const BoardKind = "office.v1.Board"
 //
 // Implement this interface and register the type with [HostBoard]. Call actors
 // with [BoardPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Board interface {
 	// Add handles calls of the method office.v1.Board.Add.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *officev1.AddRequest) (*officev1.Count, error)
 }
 
 // HostBoard returns the option for a node that hosts Board actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, officev1cajun.HostBoard(newBoard), ...)
 func HostBoard[A Board](spawn func(*cajun.Self, *officev1.Count) (A, error)) cajun.Option {
@@ -437,9 +437,9 @@ func HostBoard[A Board](spawn func(*cajun.Self, *officev1.Count) (A, error)) caj
 	)
 }
 
-// BoardPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// BoardPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -463,7 +463,7 @@ func (p BoardPid) Add(ctx context.Context, req *officev1.AddRequest) (*officev1.
 	return board_Add.Call(ctx, p.Pid, req)
 }
 
-// ListBoards returns the Board actors with a stored state, in the order of
+// ListBoards returns the Board actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [BoardsByKey] and its method All.
@@ -479,7 +479,7 @@ func BoardsByN(from cajun.Caller) cajun.StateQuery[BoardPid, int64, *officev1.Co
 	return cajun.NewStateQuery[int64, *officev1.Count](from, boardKind, 0, NewBoardPid)
 }
 
-// BoardsByKey finds the Board actors with a stored state by their keys, and
+// BoardsByKey finds the Board actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for board, err := range officev1cajun.BoardsByKey(node).States(ctx) {

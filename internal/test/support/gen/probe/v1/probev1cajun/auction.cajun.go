@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,22 +26,22 @@ const AuctionKind = "probe.v1.Auction"
 //
 // Implement this interface and register the type with [HostAuction]. Call
 // actors with [AuctionPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Auction interface {
 	// Put replaces the state.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Put(context.Context, *probev1.PutRequest) (*probev1.PutResponse, error)
 }
 
 // HostAuction returns the option for a node that hosts Auction actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, probev1cajun.HostAuction(newAuction), ...)
 func HostAuction[A Auction](spawn func(*cajun.Self, *probev1.AuctionState) (A, error)) cajun.Option {
@@ -50,9 +50,9 @@ func HostAuction[A Auction](spawn func(*cajun.Self, *probev1.AuctionState) (A, e
 	)
 }
 
-// AuctionPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AuctionPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -76,8 +76,8 @@ func (p AuctionPid) Put(ctx context.Context, req *probev1.PutRequest) (*probev1.
 	return auction_Put.Call(ctx, p.Pid, req)
 }
 
-// ListAuctions returns the Auction actors with a stored state, in the order of
-// their keys.
+// ListAuctions returns the Auction actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AuctionsByKey] and its method All.
 func ListAuctions(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AuctionPid, error] {
@@ -133,7 +133,7 @@ func AuctionsBySellerAndItemColorAndPrice(from cajun.Caller, seller string, item
 	return cajun.NewStateQuery[int64, *probev1.AuctionState](from, auctionKind, 5, NewAuctionPid, seller, itemColor)
 }
 
-// AuctionsByKey finds the Auction actors with a stored state by their keys,
+// AuctionsByKey finds the Auction actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for auction, err := range probev1cajun.AuctionsByKey(node).States(ctx) {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,8 +27,8 @@ const NoteKind = "probe.v1.Note"
 //
 // Implement this interface and register the type with [HostNote]. Call actors
 // with [NotePid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Note interface {
 	// Read handles calls of the method probe.v1.Note.Read.
 	//
@@ -46,15 +46,15 @@ type Note interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	EditOnce(context.Context, *probev1.NoteRequest) (*probev1.NoteReply, error)
 }
 
 // HostNote returns the option for a node that hosts Note actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, probev1cajun.HostNote(newNote), ...)
 func HostNote[A Note](spawn func(*cajun.Self, *probev1.NoteState) (A, error)) cajun.Option {
@@ -65,9 +65,9 @@ func HostNote[A Note](spawn func(*cajun.Self, *probev1.NoteState) (A, error)) ca
 	)
 }
 
-// NotePid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// NotePid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -100,15 +100,15 @@ func (p NotePid) EditOnce(ctx context.Context, req *probev1.NoteRequest) (*probe
 	return note_EditOnce.Call(ctx, p.Pid, req)
 }
 
-// ListNotes returns the Note actors with a stored state, in the order of their
-// keys.
+// ListNotes returns the Note actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [NotesByKey] and its method All.
 func ListNotes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[NotePid, error] {
 	return cajun.List(ctx, from, noteKind, NewNotePid, options...)
 }
 
-// NotesByKey finds the Note actors with a stored state by their keys, and
+// NotesByKey finds the Note actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for note, err := range probev1cajun.NotesByKey(node).States(ctx) {
@@ -166,8 +166,8 @@ const ListedNoteKind = "probe.v1.ListedNote"
 //
 // Implement this interface and register the type with [HostListedNote]. Call
 // actors with [ListedNotePid]. The runtime runs one call of an actor at a
-// time. If a method returns an error, the runtime undoes the changes of the
-// actor's state and returns the error to the caller.
+// time. If a method returns an error, the runtime rolls back the actor's state
+// and returns the error to the caller.
 type ListedNote interface {
 	// Edit handles calls of the method probe.v1.ListedNote.Edit.
 	//
@@ -177,9 +177,9 @@ type ListedNote interface {
 }
 
 // HostListedNote returns the option for a node that hosts ListedNote actors.
-// The runtime calls spawn each time it loads an actor into memory. The value
-// that spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
+// The runtime calls spawn each time it activates an actor. The value that
+// spawn returns must keep the pointer to the state: handlers change this
+// message, and the runtime persists it. If spawn returns an error, no handler
 // runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, probev1cajun.HostListedNote(newListedNote), ...)
@@ -189,9 +189,9 @@ func HostListedNote[A ListedNote](spawn func(*cajun.Self, *probev1.NoteState) (A
 	)
 }
 
-// ListedNotePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ListedNotePid is the typed client of one actor. Its methods call the actor
+// on the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -215,7 +215,7 @@ func (p ListedNotePid) Edit(ctx context.Context, req *probev1.NoteRequest) (*pro
 	return listedNote_Edit.Call(ctx, p.Pid, req)
 }
 
-// ListListedNotes returns the ListedNote actors with a stored state, in the
+// ListListedNotes returns the ListedNote actors with a persisted state, in the
 // order of their keys.
 //
 // Deprecated: use [ListedNotesByKey] and its method All.
@@ -231,7 +231,7 @@ func ListedNotesByEdits(from cajun.Caller) cajun.StateQuery[ListedNotePid, int64
 	return cajun.NewStateQuery[int64, *probev1.NoteState](from, listedNoteKind, 0, NewListedNotePid)
 }
 
-// ListedNotesByKey finds the ListedNote actors with a stored state by their
+// ListedNotesByKey finds the ListedNote actors with a persisted state by their
 // keys, and returns them in this order.
 //
 //	for listedNote, err := range probev1cajun.ListedNotesByKey(node).States(ctx) {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,8 +27,8 @@ const CounterKind = "probe.v1.Counter"
 //
 // Implement this interface and register the type with [HostCounter]. Call
 // actors with [CounterPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Counter interface {
 	// Add handles calls of the method probe.v1.Counter.Add.
 	//
@@ -47,7 +47,7 @@ type Counter interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	AddOnce(context.Context, *probev1.AddRequest) (*probev1.AddReply, error)
 
 	// Get handles calls of the method probe.v1.Counter.Get.
@@ -70,13 +70,13 @@ type Counter interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	Note(context.Context, *probev1.AddRequest) error
 
 	// NoteSure handles calls of the method probe.v1.Counter.NoteSure.
 	//
-	// Delivery: one-way, at least once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
+	// Delivery: one-way, at least once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
 	// changes. The handler may run several times. If the handler fails, the
 	// runtime retries it, with at most 3 attempts in total. After that, the
 	// message becomes a dead letter; see [cajun.Node.DeadLetters].
@@ -84,27 +84,26 @@ type Counter interface {
 
 	// NoteOnce handles calls of the method probe.v1.Counter.NoteOnce.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it, with at most 10 attempts in
-	// total. After that, the message becomes a dead letter; see
-	// [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it, with at most 10 attempts in total.
+	// After that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	NoteOnce(context.Context, *probev1.AddRequest) error
 
 	// NoteSlow is retried with long pauses.
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	NoteSlow(context.Context, *probev1.AddRequest) error
 }
 
 // HostCounter returns the option for a node that hosts Counter actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, probev1cajun.HostCounter(newCounter), ...)
 func HostCounter[A Counter](spawn func(*cajun.Self, *probev1.CounterState) (A, error)) cajun.Option {
@@ -121,9 +120,9 @@ func HostCounter[A Counter](spawn func(*cajun.Self, *probev1.CounterState) (A, e
 	)
 }
 
-// CounterPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// CounterPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -189,15 +188,15 @@ func (p CounterPid) NoteSlow(ctx context.Context, req *probev1.AddRequest) error
 	return counter_NoteSlow.Send(ctx, p.Pid, req)
 }
 
-// ListCounters returns the Counter actors with a stored state, in the order of
-// their keys.
+// ListCounters returns the Counter actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [CountersByKey] and its method All.
 func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
 
-// CountersByKey finds the Counter actors with a stored state by their keys,
+// CountersByKey finds the Counter actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for counter, err := range probev1cajun.CountersByKey(node).States(ctx) {
@@ -319,7 +318,7 @@ type Echo interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times. This actor has no
-	// stored state, so its fields may change several times.
+	// persisted state, so its fields may change several times.
 	EchoOnce(context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error)
 
 	// EchoShared handles calls of the method probe.v1.Echo.EchoShared.
@@ -356,13 +355,13 @@ type Echo interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	Note(context.Context, *probev1.EchoRequest) error
 
 	// NoteSure handles calls of the method probe.v1.Echo.NoteSure.
 	//
-	// Delivery: one-way, at least once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
+	// Delivery: one-way, at least once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
 	// changes. The handler may run several times. If the handler fails, the
 	// runtime retries it, with at most 10 attempts in total. After that, the
 	// message becomes a dead letter; see [cajun.Node.DeadLetters].
@@ -370,8 +369,8 @@ type Echo interface {
 }
 
 // HostEcho returns the option for a node that hosts Echo actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, probev1cajun.HostEcho(newEcho), ...)
@@ -390,9 +389,9 @@ func HostEcho[A Echo](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// EchoPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// EchoPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

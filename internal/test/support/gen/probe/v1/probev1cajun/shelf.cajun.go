@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,14 +27,14 @@ const ShelfKind = "probe.v1.Shelf"
 //
 // Implement [ShelfHandlers] and [ShelfProcesses], and register both types with
 // [HostShelf]. Call actors with [ShelfPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Shelf interface {
 	// Write handles calls of the method probe.v1.Shelf.Write.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Write(context.Context, *probev1.ShelfRequest) (*probev1.ShelfReply, error)
 
 	// Read handles calls of the method probe.v1.Shelf.Read.
@@ -46,17 +46,17 @@ type Shelf interface {
 
 	// Tell handles calls of the method probe.v1.Shelf.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *probev1.ShelfRequest) error
 
 	// Work handles calls of the method probe.v1.Shelf.Work.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Work(context.Context, *probev1.ShelfRequest) error
 }
 
@@ -67,17 +67,17 @@ type ShelfHandlers interface {
 	Tell(context.Context, *probev1.ShelfRequest) error
 }
 
-// ShelfProcesses has the processes of Shelf actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// ShelfProcesses has the workflows of Shelf actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type ShelfProcesses[A any] interface {
 	Work(*cajun.Process[A], *probev1.ShelfRequest) error
 }
 
 // HostShelf returns the option for a node that hosts Shelf actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, probev1cajun.HostShelf(newShelf, processes), ...)
 func HostShelf[A ShelfHandlers](spawn func(*cajun.Self, *probev1.ShelfState) (A, error), processes ShelfProcesses[A]) cajun.Option {
@@ -89,9 +89,9 @@ func HostShelf[A ShelfHandlers](spawn func(*cajun.Self, *probev1.ShelfState) (A,
 	)
 }
 
-// ShelfPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// ShelfPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -132,7 +132,7 @@ func (p ShelfPid) Work(ctx context.Context, req *probev1.ShelfRequest) error {
 	return shelf_Work.Send(ctx, p.Pid, req)
 }
 
-// ListShelfs returns the Shelf actors with a stored state, in the order of
+// ListShelfs returns the Shelf actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [ShelfsByKey] and its method All.
@@ -140,7 +140,7 @@ func ListShelfs(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, shelfKind, NewShelfPid, options...)
 }
 
-// ShelfsByKey finds the Shelf actors with a stored state by their keys, and
+// ShelfsByKey finds the Shelf actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for shelf, err := range probev1cajun.ShelfsByKey(node).States(ctx) {
@@ -231,8 +231,8 @@ const TrayKind = "probe.v1.Tray"
 //
 // Implement this interface and register the type with [HostTray]. Call actors
 // with [TrayPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Tray interface {
 	// Write handles calls of the method probe.v1.Tray.Write.
 	//
@@ -243,10 +243,10 @@ type Tray interface {
 }
 
 // HostTray returns the option for a node that hosts Tray actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, probev1cajun.HostTray(newTray), ...)
 func HostTray[A Tray](spawn func(*cajun.Self, *probev1.ShelfState) (A, error)) cajun.Option {
@@ -255,9 +255,9 @@ func HostTray[A Tray](spawn func(*cajun.Self, *probev1.ShelfState) (A, error)) c
 	)
 }
 
-// TrayPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// TrayPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -280,15 +280,15 @@ func (p TrayPid) Write(ctx context.Context, req *probev1.ShelfRequest) (*probev1
 	return tray_Write.Call(ctx, p.Pid, req)
 }
 
-// ListTrays returns the Tray actors with a stored state, in the order of their
-// keys.
+// ListTrays returns the Tray actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [TraysByKey] and its method All.
 func ListTrays(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TrayPid, error] {
 	return cajun.List(ctx, from, trayKind, NewTrayPid, options...)
 }
 
-// TraysByKey finds the Tray actors with a stored state by their keys, and
+// TraysByKey finds the Tray actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for tray, err := range probev1cajun.TraysByKey(node).States(ctx) {

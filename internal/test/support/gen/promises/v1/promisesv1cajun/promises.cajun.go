@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -27,14 +27,14 @@ const CellKind = "promises.v1.Cell"
 //
 // Implement [CellHandlers] and [CellProcesses], and register both types with
 // [HostCell]. Call actors with [CellPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Cell interface {
 	// The methods with an alias store their work and their replies under another name than their own.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Do(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
 
 	// Get handles calls of the method promises.v1.Cell.Get.
@@ -53,11 +53,11 @@ type Cell interface {
 
 	// Tell handles calls of the method promises.v1.Cell.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *promisesv1.Request) error
 
 	// Hint handles calls of the method promises.v1.Cell.Hint.
@@ -68,66 +68,66 @@ type Cell interface {
 
 	// Try handles calls of the method promises.v1.Cell.Try.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it, with at most 2 attempts in total.
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it, with at most 2 attempts in total.
 	// After that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Try(context.Context, *promisesv1.Request) error
 
 	// Work handles calls of the method promises.v1.Cell.Work.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Work(context.Context, *promisesv1.Request) error
 
 	// Line handles calls of the method promises.v1.Cell.Line.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. No
-	// element passes one that fails.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. A
+	// failing element blocks those behind it.
 	Line(context.Context, *promisesv1.Request) error
 
 	// Flow handles calls of the method promises.v1.Cell.Flow.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Flow(context.Context, *promisesv1.Request) error
 
 	// Job handles calls of the method promises.v1.Cell.Job.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Job(context.Context, *promisesv1.Request) error
 
 	// These run the programs of package trees. Request.plan is the number of the program.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Saga(context.Context, *promisesv1.Request) error
 
 	// Tree handles calls of the method promises.v1.Cell.Tree.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Tree(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
 
 	// Twig handles calls of the method promises.v1.Cell.Twig.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Twig(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
 
 	// Leaf handles calls of the method promises.v1.Cell.Leaf.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Leaf(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
 }
 
@@ -143,8 +143,8 @@ type CellHandlers interface {
 	Line(context.Context, *promisesv1.Request) error
 }
 
-// CellProcesses has the processes of Cell actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// CellProcesses has the workflows of Cell actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type CellProcesses[A any] interface {
 	Flow(*cajun.Process[A], *promisesv1.Request) error
 	Job(*cajun.Process[A], *promisesv1.Request) error
@@ -155,10 +155,10 @@ type CellProcesses[A any] interface {
 }
 
 // HostCell returns the option for a node that hosts Cell actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, promisesv1cajun.HostCell(newCell, processes), ...)
 func HostCell[A CellHandlers](spawn func(*cajun.Self, *promisesv1.CellState) (A, error), processes CellProcesses[A]) cajun.Option {
@@ -180,9 +180,9 @@ func HostCell[A CellHandlers](spawn func(*cajun.Self, *promisesv1.CellState) (A,
 	)
 }
 
-// CellPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// CellPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -278,8 +278,8 @@ func (p CellPid) Leaf(ctx context.Context, req *promisesv1.Request) (*promisesv1
 	return cell_Leaf.Call(ctx, p.Pid, req)
 }
 
-// ListCells returns the Cell actors with a stored state, in the order of their
-// keys.
+// ListCells returns the Cell actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [CellsByKey] and its method All.
 func ListCells(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CellPid, error] {
@@ -294,7 +294,7 @@ func CellsByLast(from cajun.Caller) cajun.StateQuery[CellPid, int64, *promisesv1
 	return cajun.NewStateQuery[int64, *promisesv1.CellState](from, cellKind, 0, NewCellPid)
 }
 
-// CellsByKey finds the Cell actors with a stored state by their keys, and
+// CellsByKey finds the Cell actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for cell, err := range promisesv1cajun.CellsByKey(node).States(ctx) {
@@ -490,33 +490,33 @@ type Desk interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times. This actor has no
-	// stored state, so its fields may change several times.
+	// persisted state, so its fields may change several times.
 	Do(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
 
 	// Tell handles calls of the method promises.v1.Desk.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times. This actor has no stored state,
-	// so its fields may change several times. If the handler fails, the runtime
-	// retries it for [cajun.RetryPeriod]. After that, the message becomes a dead
-	// letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times. This actor has no persisted
+	// state, so its fields may change several times. If the handler fails, the
+	// runtime retries it for [cajun.RetryPeriod]. After that, the message becomes
+	// a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *promisesv1.Request) error
 
 	// Note does nothing. Its message shows the test that a run without a state was stored.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times. This actor has no stored state,
-	// so its fields may change several times. If the handler fails, the runtime
-	// retries it for [cajun.RetryPeriod]. After that, the message becomes a dead
-	// letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times. This actor has no persisted
+	// state, so its fields may change several times. If the handler fails, the
+	// runtime retries it for [cajun.RetryPeriod]. After that, the message becomes
+	// a dead letter; see [cajun.Node.DeadLetters].
 	Note(context.Context, *promisesv1.Proof) error
 }
 
 // HostDesk returns the option for a node that hosts Desk actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, promisesv1cajun.HostDesk(newDesk), ...)
@@ -528,9 +528,9 @@ func HostDesk[A Desk](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// DeskPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// DeskPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -17,7 +17,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -28,76 +28,75 @@ const WorkerKind = "queues.v1.Worker"
 //
 // Implement [WorkerHandlers] and [WorkerProcesses], and register both types
 // with [HostWorker]. Call actors with [WorkerPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Worker interface {
 	// Loose handles calls of the method queues.v1.Worker.Loose.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Loose(context.Context, *queuesv1.Job) error
 
 	// Strict handles calls of the method queues.v1.Worker.Strict.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. No
-	// element passes one that fails.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. A
+	// failing element blocks those behind it.
 	Strict(context.Context, *queuesv1.Job) error
 
 	// Limited handles calls of the method queues.v1.Worker.Limited.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. No
-	// element passes one that fails.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. A
+	// failing element blocks those behind it.
 	Limited(context.Context, *queuesv1.Job) error
 
 	// Rated handles calls of the method queues.v1.Worker.Rated.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. The rate
-	// limits the runs that begin to 5 in 1m0s.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. The
+	// rate limit is 5 per 1m0s.
 	Rated(context.Context, *queuesv1.Job) error
 
 	// StrictProcess handles calls of the method queues.v1.Worker.StrictProcess.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf]. No element passes one that fails.
-	// The rate limits the runs that begin to 10 in 1s.
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. A failing element blocks those
+	// behind it. The rate limit is 10 per 1s.
 	StrictProcess(context.Context, *queuesv1.Job) error
 
 	// Parallel handles calls of the method queues.v1.Worker.Parallel.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Parallel(context.Context, *queuesv1.Job) error
 
 	// Wide handles calls of the method queues.v1.Worker.Wide.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Wide(context.Context, *queuesv1.Job) error
 
 	// RatedProcess handles calls of the method queues.v1.Worker.RatedProcess.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf]. The rate limits the runs that begin
-	// to 5 in 1m0s.
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. The rate limit is 5 per 1m0s.
 	RatedProcess(context.Context, *queuesv1.Job) error
 
 	// Plain handles calls of the method queues.v1.Worker.Plain.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Plain(context.Context, *queuesv1.Job) error
 
 	// Run runs code that the test has chosen.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Run(context.Context, *queuesv1.Job) (*queuesv1.Done, error)
 
 	// Get handles calls of the method queues.v1.Worker.Get.
@@ -119,8 +118,8 @@ type WorkerHandlers interface {
 	Get(context.Context, *emptypb.Empty) (*queuesv1.Done, error)
 }
 
-// WorkerProcesses has the processes of Worker actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// WorkerProcesses has the workflows of Worker actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type WorkerProcesses[A any] interface {
 	StrictProcess(*cajun.Process[A], *queuesv1.Job) error
 	Parallel(*cajun.Process[A], *queuesv1.Job) error
@@ -129,10 +128,10 @@ type WorkerProcesses[A any] interface {
 }
 
 // HostWorker returns the option for a node that hosts Worker actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, queuesv1cajun.HostWorker(newWorker, processes), ...)
 func HostWorker[A WorkerHandlers](spawn func(*cajun.Self, *queuesv1.Done) (A, error), processes WorkerProcesses[A]) cajun.Option {
@@ -151,9 +150,9 @@ func HostWorker[A WorkerHandlers](spawn func(*cajun.Self, *queuesv1.Done) (A, er
 	)
 }
 
-// WorkerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// WorkerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -236,16 +235,16 @@ func (p WorkerPid) Get(ctx context.Context, req *emptypb.Empty) (*queuesv1.Done,
 	return worker_Get.Call(ctx, p.Pid, req)
 }
 
-// ListWorkers returns the Worker actors with a stored state, in the order of
-// their keys.
+// ListWorkers returns the Worker actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [WorkersByKey] and its method All.
 func ListWorkers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WorkerPid, error] {
 	return cajun.List(ctx, from, workerKind, NewWorkerPid, options...)
 }
 
-// WorkersByKey finds the Worker actors with a stored state by their keys, and
-// returns them in this order.
+// WorkersByKey finds the Worker actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for worker, err := range queuesv1cajun.WorkersByKey(node).States(ctx) {
 func WorkersByKey(from cajun.Caller) cajun.StateQuery[WorkerPid, string, *queuesv1.Done] {
@@ -386,15 +385,15 @@ const RelayKind = "queues.v1.Relay"
 type Relay interface {
 	// Pass handles calls of the method queues.v1.Relay.Pass.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. The rate
-	// limits the runs that begin to 2 in 168h0m0s.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. The
+	// rate limit is 2 per 168h0m0s.
 	Pass(context.Context, *queuesv1.Job) error
 }
 
 // HostRelay returns the option for a node that hosts Relay actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, queuesv1cajun.HostRelay(newRelay), ...)
@@ -404,9 +403,9 @@ func HostRelay[A Relay](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// RelayPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// RelayPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -17,7 +17,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -28,23 +28,23 @@ const GameKind = "reported.v1.Game"
 //
 // Implement this interface and register the type with [HostGame]. Call actors
 // with [GamePid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Game interface {
 	// BeginMove handles calls of the method reported.v1.Game.BeginMove.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	BeginMove(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// EndMove handles calls of the method reported.v1.Game.EndMove.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	EndMove(context.Context, *emptypb.Empty) error
 
 	// Get handles calls of the method reported.v1.Game.Get.
@@ -56,10 +56,10 @@ type Game interface {
 }
 
 // HostGame returns the option for a node that hosts Game actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostGame(newGame), ...)
 func HostGame[A Game](spawn func(*cajun.Self, *reportedv1.GameState) (A, error)) cajun.Option {
@@ -70,9 +70,9 @@ func HostGame[A Game](spawn func(*cajun.Self, *reportedv1.GameState) (A, error))
 	)
 }
 
-// GamePid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// GamePid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -106,15 +106,15 @@ func (p GamePid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.GameS
 	return game_Get.Call(ctx, p.Pid, req)
 }
 
-// ListGames returns the Game actors with a stored state, in the order of their
-// keys.
+// ListGames returns the Game actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [GamesByKey] and its method All.
 func ListGames(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GamePid, error] {
 	return cajun.List(ctx, from, gameKind, NewGamePid, options...)
 }
 
-// GamesByKey finds the Game actors with a stored state by their keys, and
+// GamesByKey finds the Game actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for game, err := range reportedv1cajun.GamesByKey(node).States(ctx) {
@@ -171,23 +171,23 @@ const RentalKind = "reported.v1.Rental"
 //
 // Implement this interface and register the type with [HostRental]. Call
 // actors with [RentalPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Rental interface {
 	// Begin handles calls of the method reported.v1.Rental.Begin.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Begin(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Tick handles calls of the method reported.v1.Rental.Tick.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tick(context.Context, *emptypb.Empty) error
 
 	// Get handles calls of the method reported.v1.Rental.Get.
@@ -199,10 +199,10 @@ type Rental interface {
 }
 
 // HostRental returns the option for a node that hosts Rental actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostRental(newRental), ...)
 func HostRental[A Rental](spawn func(*cajun.Self, *reportedv1.RentalState) (A, error)) cajun.Option {
@@ -213,9 +213,9 @@ func HostRental[A Rental](spawn func(*cajun.Self, *reportedv1.RentalState) (A, e
 	)
 }
 
-// RentalPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// RentalPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -250,16 +250,16 @@ func (p RentalPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Ren
 	return rental_Get.Call(ctx, p.Pid, req)
 }
 
-// ListRentals returns the Rental actors with a stored state, in the order of
-// their keys.
+// ListRentals returns the Rental actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [RentalsByKey] and its method All.
 func ListRentals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RentalPid, error] {
 	return cajun.List(ctx, from, rentalKind, NewRentalPid, options...)
 }
 
-// RentalsByKey finds the Rental actors with a stored state by their keys, and
-// returns them in this order.
+// RentalsByKey finds the Rental actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for rental, err := range reportedv1cajun.RentalsByKey(node).States(ctx) {
 func RentalsByKey(from cajun.Caller) cajun.StateQuery[RentalPid, string, *reportedv1.RentalState] {
@@ -315,26 +315,27 @@ const ProductKind = "reported.v1.Product"
 //
 // Implement [ProductHandlers] and [ProductProcesses], and register both types
 // with [HostProduct]. Call actors with [ProductPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Product interface {
 	// Rename handles calls of the method reported.v1.Product.Rename.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Rename(context.Context, *reportedv1.Name) (*emptypb.Empty, error)
 
 	// Index handles calls of the method reported.v1.Product.Index.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Index(context.Context, *reportedv1.Name) error
 
 	// IndexInOrder handles calls of the method reported.v1.Product.IndexInOrder.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf]. No element passes one that fails.
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. A failing element blocks those
+	// behind it.
 	IndexInOrder(context.Context, *reportedv1.Name) error
 }
 
@@ -343,18 +344,18 @@ type ProductHandlers interface {
 	Rename(context.Context, *reportedv1.Name) (*emptypb.Empty, error)
 }
 
-// ProductProcesses has the processes of Product actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// ProductProcesses has the workflows of Product actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type ProductProcesses[A any] interface {
 	Index(*cajun.Process[A], *reportedv1.Name) error
 	IndexInOrder(*cajun.Process[A], *reportedv1.Name) error
 }
 
 // HostProduct returns the option for a node that hosts Product actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostProduct(newProduct, processes), ...)
 func HostProduct[A ProductHandlers](spawn func(*cajun.Self, *reportedv1.ProductState) (A, error), processes ProductProcesses[A]) cajun.Option {
@@ -365,9 +366,9 @@ func HostProduct[A ProductHandlers](spawn func(*cajun.Self, *reportedv1.ProductS
 	)
 }
 
-// ProductPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ProductPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -403,15 +404,15 @@ func (p ProductPid) IndexInOrder(ctx context.Context, req *reportedv1.Name) erro
 	return product_IndexInOrder.Send(ctx, p.Pid, req)
 }
 
-// ListProducts returns the Product actors with a stored state, in the order of
-// their keys.
+// ListProducts returns the Product actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ProductsByKey] and its method All.
 func ListProducts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ProductPid, error] {
 	return cajun.List(ctx, from, productKind, NewProductPid, options...)
 }
 
-// ProductsByKey finds the Product actors with a stored state by their keys,
+// ProductsByKey finds the Product actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for product, err := range reportedv1cajun.ProductsByKey(node).States(ctx) {
@@ -475,20 +476,20 @@ const CourseKind = "reported.v1.Course"
 //
 // Implement [CourseHandlers] and [CourseProcesses], and register both types
 // with [HostCourse]. Call actors with [CoursePid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Course interface {
 	// RequestImport handles calls of the method reported.v1.Course.RequestImport.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	RequestImport(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Import handles calls of the method reported.v1.Course.Import.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Import(context.Context, *emptypb.Empty) error
 
 	// Get handles calls of the method reported.v1.Course.Get.
@@ -505,17 +506,17 @@ type CourseHandlers interface {
 	Get(context.Context, *emptypb.Empty) (*reportedv1.CourseState, error)
 }
 
-// CourseProcesses has the processes of Course actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// CourseProcesses has the workflows of Course actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type CourseProcesses[A any] interface {
 	Import(*cajun.Process[A], *emptypb.Empty) error
 }
 
 // HostCourse returns the option for a node that hosts Course actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostCourse(newCourse, processes), ...)
 func HostCourse[A CourseHandlers](spawn func(*cajun.Self, *reportedv1.CourseState) (A, error), processes CourseProcesses[A]) cajun.Option {
@@ -526,9 +527,9 @@ func HostCourse[A CourseHandlers](spawn func(*cajun.Self, *reportedv1.CourseStat
 	)
 }
 
-// CoursePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// CoursePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -563,16 +564,16 @@ func (p CoursePid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Cou
 	return course_Get.Call(ctx, p.Pid, req)
 }
 
-// ListCourses returns the Course actors with a stored state, in the order of
-// their keys.
+// ListCourses returns the Course actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [CoursesByKey] and its method All.
 func ListCourses(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CoursePid, error] {
 	return cajun.List(ctx, from, courseKind, NewCoursePid, options...)
 }
 
-// CoursesByKey finds the Course actors with a stored state by their keys, and
-// returns them in this order.
+// CoursesByKey finds the Course actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for course, err := range reportedv1cajun.CoursesByKey(node).States(ctx) {
 func CoursesByKey(from cajun.Caller) cajun.StateQuery[CoursePid, string, *reportedv1.CourseState] {
@@ -632,22 +633,22 @@ const HubKind = "reported.v1.Hub"
 //
 // Implement this interface and register the type with [HostHub]. Call actors
 // with [HubPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Hub interface {
 	// Connect handles calls of the method reported.v1.Hub.Connect.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Connect(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 }
 
 // HostHub returns the option for a node that hosts Hub actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostHub(newHub), ...)
 func HostHub[A Hub](spawn func(*cajun.Self, *reportedv1.HubState) (A, error)) cajun.Option {
@@ -656,9 +657,9 @@ func HostHub[A Hub](spawn func(*cajun.Self, *reportedv1.HubState) (A, error)) ca
 	)
 }
 
-// HubPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// HubPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -681,15 +682,15 @@ func (p HubPid) Connect(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty
 	return hub_Connect.Call(ctx, p.Pid, req)
 }
 
-// ListHubs returns the Hub actors with a stored state, in the order of their
-// keys.
+// ListHubs returns the Hub actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [HubsByKey] and its method All.
 func ListHubs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[HubPid, error] {
 	return cajun.List(ctx, from, hubKind, NewHubPid, options...)
 }
 
-// HubsByKey finds the Hub actors with a stored state by their keys, and
+// HubsByKey finds the Hub actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for hub, err := range reportedv1cajun.HubsByKey(node).States(ctx) {
@@ -725,24 +726,24 @@ const SensorKind = "reported.v1.Sensor"
 //
 // Implement this interface and register the type with [HostSensor]. Call
 // actors with [SensorPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Sensor interface {
 	// Attach handles calls of the method reported.v1.Sensor.Attach.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Attach(context.Context, *reportedv1.Name) error
 }
 
 // HostSensor returns the option for a node that hosts Sensor actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostSensor(newSensor), ...)
 func HostSensor[A Sensor](spawn func(*cajun.Self, *reportedv1.SensorState) (A, error)) cajun.Option {
@@ -751,9 +752,9 @@ func HostSensor[A Sensor](spawn func(*cajun.Self, *reportedv1.SensorState) (A, e
 	)
 }
 
-// SensorPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// SensorPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -778,16 +779,16 @@ func (p SensorPid) Attach(ctx context.Context, req *reportedv1.Name) error {
 	return sensor_Attach.Send(ctx, p.Pid, req)
 }
 
-// ListSensors returns the Sensor actors with a stored state, in the order of
-// their keys.
+// ListSensors returns the Sensor actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [SensorsByKey] and its method All.
 func ListSensors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SensorPid, error] {
 	return cajun.List(ctx, from, sensorKind, NewSensorPid, options...)
 }
 
-// SensorsByKey finds the Sensor actors with a stored state by their keys, and
-// returns them in this order.
+// SensorsByKey finds the Sensor actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for sensor, err := range reportedv1cajun.SensorsByKey(node).States(ctx) {
 func SensorsByKey(from cajun.Caller) cajun.StateQuery[SensorPid, string, *reportedv1.SensorState] {
@@ -822,32 +823,32 @@ const JournalKind = "reported.v1.Journal"
 //
 // Implement this interface and register the type with [HostJournal]. Call
 // actors with [JournalPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Journal interface {
 	// Open handles calls of the method reported.v1.Journal.Open.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Open(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// OpenLater handles calls of the method reported.v1.Journal.OpenLater.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	OpenLater(context.Context, *emptypb.Empty) error
 
 	// Record handles calls of the method reported.v1.Journal.Record.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Record(context.Context, *emptypb.Empty) error
 
 	// Get handles calls of the method reported.v1.Journal.Get.
@@ -859,10 +860,10 @@ type Journal interface {
 }
 
 // HostJournal returns the option for a node that hosts Journal actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostJournal(newJournal), ...)
 func HostJournal[A Journal](spawn func(*cajun.Self, *reportedv1.JournalState) (A, error)) cajun.Option {
@@ -874,9 +875,9 @@ func HostJournal[A Journal](spawn func(*cajun.Self, *reportedv1.JournalState) (A
 	)
 }
 
-// JournalPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// JournalPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -917,15 +918,15 @@ func (p JournalPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Jo
 	return journal_Get.Call(ctx, p.Pid, req)
 }
 
-// ListJournals returns the Journal actors with a stored state, in the order of
-// their keys.
+// ListJournals returns the Journal actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [JournalsByKey] and its method All.
 func ListJournals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[JournalPid, error] {
 	return cajun.List(ctx, from, journalKind, NewJournalPid, options...)
 }
 
-// JournalsByKey finds the Journal actors with a stored state by their keys,
+// JournalsByKey finds the Journal actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for journal, err := range reportedv1cajun.JournalsByKey(node).States(ctx) {
@@ -987,22 +988,22 @@ const LetterKind = "reported.v1.Letter"
 //
 // Implement [LetterHandlers] and [LetterProcesses], and register both types
 // with [HostLetter]. Call actors with [LetterPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Letter interface {
 	// Send handles calls of the method reported.v1.Letter.Send.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Send(context.Context, *emptypb.Empty) error
 
 	// Receipt handles calls of the method reported.v1.Letter.Receipt.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Receipt(context.Context, *emptypb.Empty) error
 
 	// Get handles calls of the method reported.v1.Letter.Get.
@@ -1019,17 +1020,17 @@ type LetterHandlers interface {
 	Get(context.Context, *emptypb.Empty) (*reportedv1.LetterState, error)
 }
 
-// LetterProcesses has the processes of Letter actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// LetterProcesses has the workflows of Letter actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type LetterProcesses[A any] interface {
 	Send(*cajun.Process[A], *emptypb.Empty) error
 }
 
 // HostLetter returns the option for a node that hosts Letter actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostLetter(newLetter, processes), ...)
 func HostLetter[A LetterHandlers](spawn func(*cajun.Self, *reportedv1.LetterState) (A, error), processes LetterProcesses[A]) cajun.Option {
@@ -1040,9 +1041,9 @@ func HostLetter[A LetterHandlers](spawn func(*cajun.Self, *reportedv1.LetterStat
 	)
 }
 
-// LetterPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// LetterPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -1078,16 +1079,16 @@ func (p LetterPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Let
 	return letter_Get.Call(ctx, p.Pid, req)
 }
 
-// ListLetters returns the Letter actors with a stored state, in the order of
-// their keys.
+// ListLetters returns the Letter actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [LettersByKey] and its method All.
 func ListLetters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LetterPid, error] {
 	return cajun.List(ctx, from, letterKind, NewLetterPid, options...)
 }
 
-// LettersByKey finds the Letter actors with a stored state by their keys, and
-// returns them in this order.
+// LettersByKey finds the Letter actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for letter, err := range reportedv1cajun.LettersByKey(node).States(ctx) {
 func LettersByKey(from cajun.Caller) cajun.StateQuery[LetterPid, string, *reportedv1.LetterState] {
@@ -1144,14 +1145,14 @@ const ParcelKind = "reported.v1.Parcel"
 //
 // Implement this interface and register the type with [HostParcel]. Call
 // actors with [ParcelPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Parcel interface {
 	// Advance handles calls of the method reported.v1.Parcel.Advance.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Advance(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Get handles calls of the method reported.v1.Parcel.Get.
@@ -1163,10 +1164,10 @@ type Parcel interface {
 }
 
 // HostParcel returns the option for a node that hosts Parcel actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostParcel(newParcel), ...)
 func HostParcel[A Parcel](spawn func(*cajun.Self, *reportedv1.ParcelState) (A, error)) cajun.Option {
@@ -1176,9 +1177,9 @@ func HostParcel[A Parcel](spawn func(*cajun.Self, *reportedv1.ParcelState) (A, e
 	)
 }
 
-// ParcelPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ParcelPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -1207,16 +1208,16 @@ func (p ParcelPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Par
 	return parcel_Get.Call(ctx, p.Pid, req)
 }
 
-// ListParcels returns the Parcel actors with a stored state, in the order of
-// their keys.
+// ListParcels returns the Parcel actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ParcelsByKey] and its method All.
 func ListParcels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ParcelPid, error] {
 	return cajun.List(ctx, from, parcelKind, NewParcelPid, options...)
 }
 
-// ParcelsByKey finds the Parcel actors with a stored state by their keys, and
-// returns them in this order.
+// ParcelsByKey finds the Parcel actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for parcel, err := range reportedv1cajun.ParcelsByKey(node).States(ctx) {
 func ParcelsByKey(from cajun.Caller) cajun.StateQuery[ParcelPid, string, *reportedv1.ParcelState] {
@@ -1267,13 +1268,13 @@ const TripKind = "reported.v1.Trip"
 //
 // Implement [TripHandlers] and [TripProcesses], and register both types with
 // [HostTrip]. Call actors with [TripPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Trip interface {
 	// Book handles calls of the method reported.v1.Trip.Book.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Book(context.Context, *emptypb.Empty) error
 
 	// Get handles calls of the method reported.v1.Trip.Get.
@@ -1289,17 +1290,17 @@ type TripHandlers interface {
 	Get(context.Context, *emptypb.Empty) (*reportedv1.TripState, error)
 }
 
-// TripProcesses has the processes of Trip actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// TripProcesses has the workflows of Trip actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type TripProcesses[A any] interface {
 	Book(*cajun.Process[A], *emptypb.Empty) error
 }
 
 // HostTrip returns the option for a node that hosts Trip actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostTrip(newTrip, processes), ...)
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *reportedv1.TripState) (A, error), processes TripProcesses[A]) cajun.Option {
@@ -1309,9 +1310,9 @@ func HostTrip[A TripHandlers](spawn func(*cajun.Self, *reportedv1.TripState) (A,
 	)
 }
 
-// TripPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// TripPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -1340,15 +1341,15 @@ func (p TripPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.TripS
 	return trip_Get.Call(ctx, p.Pid, req)
 }
 
-// ListTrips returns the Trip actors with a stored state, in the order of their
-// keys.
+// ListTrips returns the Trip actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [TripsByKey] and its method All.
 func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
 	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
 }
 
-// TripsByKey finds the Trip actors with a stored state by their keys, and
+// TripsByKey finds the Trip actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for trip, err := range reportedv1cajun.TripsByKey(node).States(ctx) {
@@ -1401,13 +1402,13 @@ const ExportKind = "reported.v1.Export"
 //
 // Implement [ExportHandlers] and [ExportProcesses], and register both types
 // with [HostExport]. Call actors with [ExportPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Export interface {
 	// Run handles calls of the method reported.v1.Export.Run.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Run(context.Context, *emptypb.Empty) error
 
 	// Get handles calls of the method reported.v1.Export.Get.
@@ -1423,17 +1424,17 @@ type ExportHandlers interface {
 	Get(context.Context, *emptypb.Empty) (*reportedv1.ExportState, error)
 }
 
-// ExportProcesses has the processes of Export actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// ExportProcesses has the workflows of Export actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type ExportProcesses[A any] interface {
 	Run(*cajun.Process[A], *emptypb.Empty) error
 }
 
 // HostExport returns the option for a node that hosts Export actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostExport(newExport, processes), ...)
 func HostExport[A ExportHandlers](spawn func(*cajun.Self, *reportedv1.ExportState) (A, error), processes ExportProcesses[A]) cajun.Option {
@@ -1443,9 +1444,9 @@ func HostExport[A ExportHandlers](spawn func(*cajun.Self, *reportedv1.ExportStat
 	)
 }
 
-// ExportPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ExportPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -1475,16 +1476,16 @@ func (p ExportPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Exp
 	return export_Get.Call(ctx, p.Pid, req)
 }
 
-// ListExports returns the Export actors with a stored state, in the order of
-// their keys.
+// ListExports returns the Export actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ExportsByKey] and its method All.
 func ListExports(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ExportPid, error] {
 	return cajun.List(ctx, from, exportKind, NewExportPid, options...)
 }
 
-// ExportsByKey finds the Export actors with a stored state by their keys, and
-// returns them in this order.
+// ExportsByKey finds the Export actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for export, err := range reportedv1cajun.ExportsByKey(node).States(ctx) {
 func ExportsByKey(from cajun.Caller) cajun.StateQuery[ExportPid, string, *reportedv1.ExportState] {
@@ -1536,23 +1537,23 @@ const SubscriptionKind = "reported.v1.Subscription"
 //
 // Implement this interface and register the type with [HostSubscription]. Call
 // actors with [SubscriptionPid]. The runtime runs one call of an actor at a
-// time. If a method returns an error, the runtime undoes the changes of the
-// actor's state and returns the error to the caller.
+// time. If a method returns an error, the runtime rolls back the actor's state
+// and returns the error to the caller.
 type Subscription interface {
 	// Subscribe handles calls of the method reported.v1.Subscription.Subscribe.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Subscribe(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Bill handles calls of the method reported.v1.Subscription.Bill.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Bill(context.Context, *reportedv1.BillRequest) error
 
 	// Get handles calls of the method reported.v1.Subscription.Get.
@@ -1564,10 +1565,10 @@ type Subscription interface {
 }
 
 // HostSubscription returns the option for a node that hosts Subscription
-// actors. The runtime calls spawn each time it loads an actor into memory. The
-// value that spawn returns must keep the pointer to the state: handlers change
-// this message, and the runtime stores it. If spawn returns an error, no
-// handler runs, and the next call runs spawn again.
+// actors. The runtime calls spawn each time it activates an actor. The value
+// that spawn returns must keep the pointer to the state: handlers change this
+// message, and the runtime persists it. If spawn returns an error, no handler
+// runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostSubscription(newSubscription), ...)
 func HostSubscription[A Subscription](spawn func(*cajun.Self, *reportedv1.SubscriptionState) (A, error)) cajun.Option {
@@ -1578,8 +1579,8 @@ func HostSubscription[A Subscription](spawn func(*cajun.Self, *reportedv1.Subscr
 	)
 }
 
-// SubscriptionPid is the address of one actor. Its methods call the actor on
-// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// SubscriptionPid is the typed client of one actor. Its methods call the actor
+// on the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
 // the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
@@ -1615,7 +1616,7 @@ func (p SubscriptionPid) Get(ctx context.Context, req *emptypb.Empty) (*reported
 	return subscription_Get.Call(ctx, p.Pid, req)
 }
 
-// ListSubscriptions returns the Subscription actors with a stored state, in
+// ListSubscriptions returns the Subscription actors with a persisted state, in
 // the order of their keys.
 //
 // Deprecated: use [SubscriptionsByKey] and its method All.
@@ -1623,7 +1624,7 @@ func ListSubscriptions(ctx context.Context, from cajun.Caller, options ...cajun.
 	return cajun.List(ctx, from, subscriptionKind, NewSubscriptionPid, options...)
 }
 
-// SubscriptionsByKey finds the Subscription actors with a stored state by
+// SubscriptionsByKey finds the Subscription actors with a persisted state by
 // their keys, and returns them in this order.
 //
 //	for subscription, err := range reportedv1cajun.SubscriptionsByKey(node).States(ctx) {
@@ -1680,14 +1681,14 @@ const WalletKind = "reported.v1.Wallet"
 //
 // Implement this interface and register the type with [HostWallet]. Call
 // actors with [WalletPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Wallet interface {
 	// TopUp handles calls of the method reported.v1.Wallet.TopUp.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	TopUp(context.Context, *reportedv1.TopUpRequest) (*emptypb.Empty, error)
 
 	// Get handles calls of the method reported.v1.Wallet.Get.
@@ -1699,10 +1700,10 @@ type Wallet interface {
 }
 
 // HostWallet returns the option for a node that hosts Wallet actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, reportedv1cajun.HostWallet(newWallet), ...)
 func HostWallet[A Wallet](spawn func(*cajun.Self, *reportedv1.WalletState) (A, error)) cajun.Option {
@@ -1712,9 +1713,9 @@ func HostWallet[A Wallet](spawn func(*cajun.Self, *reportedv1.WalletState) (A, e
 	)
 }
 
-// WalletPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// WalletPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -1743,16 +1744,16 @@ func (p WalletPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Wal
 	return wallet_Get.Call(ctx, p.Pid, req)
 }
 
-// ListWallets returns the Wallet actors with a stored state, in the order of
-// their keys.
+// ListWallets returns the Wallet actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [WalletsByKey] and its method All.
 func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
 	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
-// WalletsByKey finds the Wallet actors with a stored state by their keys, and
-// returns them in this order.
+// WalletsByKey finds the Wallet actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for wallet, err := range reportedv1cajun.WalletsByKey(node).States(ctx) {
 func WalletsByKey(from cajun.Caller) cajun.StateQuery[WalletPid, string, *reportedv1.WalletState] {

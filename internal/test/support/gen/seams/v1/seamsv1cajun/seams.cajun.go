@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,14 +27,14 @@ const CellKind = "seams.v1.Cell"
 //
 // Implement [CellHandlers] and [CellProcesses], and register both types with
 // [HostCell]. Call actors with [CellPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Cell interface {
 	// Do handles calls of the method seams.v1.Cell.Do.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Do(context.Context, *seamsv1.Script) (*seamsv1.State, error)
 
 	// Try handles calls of the method seams.v1.Cell.Try.
@@ -53,11 +53,11 @@ type Cell interface {
 
 	// Tell handles calls of the method seams.v1.Cell.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *seamsv1.Script) error
 
 	// Hint handles calls of the method seams.v1.Cell.Hint.
@@ -68,33 +68,32 @@ type Cell interface {
 
 	// Work handles calls of the method seams.v1.Cell.Work.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Work(context.Context, *seamsv1.Script) error
 
 	// Single handles calls of the method seams.v1.Cell.Single.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Single(context.Context, *seamsv1.Script) error
 
 	// Await waits for the value 1, and then runs its function in a turn. Its condition panics at -1.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Await(context.Context, *seamsv1.Script) error
 
 	// Flow is Await without a queue.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Flow(context.Context, *seamsv1.Script) error
 
 	// Run runs its function in a turn, once in a minute.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf]. The rate limits the runs that begin
-	// to 1 in 1m0s.
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. The rate limit is 1 per 1m0s.
 	Run(context.Context, *seamsv1.Script) error
 }
 
@@ -109,8 +108,8 @@ type CellHandlers interface {
 	Single(context.Context, *seamsv1.Script) error
 }
 
-// CellProcesses has the processes of Cell actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// CellProcesses has the workflows of Cell actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type CellProcesses[A any] interface {
 	Await(*cajun.Process[A], *seamsv1.Script) error
 	Flow(*cajun.Process[A], *seamsv1.Script) error
@@ -118,10 +117,10 @@ type CellProcesses[A any] interface {
 }
 
 // HostCell returns the option for a node that hosts Cell actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, seamsv1cajun.HostCell(newCell, processes), ...)
 func HostCell[A CellHandlers](spawn func(*cajun.Self, *seamsv1.State) (A, error), processes CellProcesses[A]) cajun.Option {
@@ -139,9 +138,9 @@ func HostCell[A CellHandlers](spawn func(*cajun.Self, *seamsv1.State) (A, error)
 	)
 }
 
-// CellPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// CellPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -216,8 +215,8 @@ func (p CellPid) Run(ctx context.Context, req *seamsv1.Script) error {
 	return cell_Run.Send(ctx, p.Pid, req)
 }
 
-// ListCells returns the Cell actors with a stored state, in the order of their
-// keys.
+// ListCells returns the Cell actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [CellsByKey] and its method All.
 func ListCells(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CellPid, error] {
@@ -232,7 +231,7 @@ func CellsByValue(from cajun.Caller) cajun.StateQuery[CellPid, int64, *seamsv1.S
 	return cajun.NewStateQuery[int64, *seamsv1.State](from, cellKind, 0, NewCellPid)
 }
 
-// CellsByKey finds the Cell actors with a stored state by their keys, and
+// CellsByKey finds the Cell actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for cell, err := range seamsv1cajun.CellsByKey(node).States(ctx) {
@@ -369,13 +368,13 @@ type Desk interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times. This actor has no
-	// stored state, so its fields may change several times.
+	// persisted state, so its fields may change several times.
 	Do(context.Context, *seamsv1.Script) (*seamsv1.State, error)
 
 	// Flow handles calls of the method seams.v1.Desk.Flow.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Flow(context.Context, *seamsv1.Script) error
 }
 
@@ -384,15 +383,15 @@ type DeskHandlers interface {
 	Do(context.Context, *seamsv1.Script) (*seamsv1.State, error)
 }
 
-// DeskProcesses has the processes of Desk actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// DeskProcesses has the workflows of Desk actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type DeskProcesses[A any] interface {
 	Flow(*cajun.Process[A], *seamsv1.Script) error
 }
 
 // HostDesk returns the option for a node that hosts Desk actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, seamsv1cajun.HostDesk(newDesk, processes), ...)
@@ -403,9 +402,9 @@ func HostDesk[A DeskHandlers](spawn func(*cajun.Self) (A, error), processes Desk
 	)
 }
 
-// DeskPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// DeskPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,22 +27,22 @@ const EmployeeKind = "staff.v1.Employee"
 //
 // Implement this interface and register the type with [HostEmployee]. Call
 // actors with [EmployeePid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Employee interface {
 	// Set handles calls of the method staff.v1.Employee.Set.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Set(context.Context, *staffv1.Person) (*emptypb.Empty, error)
 }
 
 // HostEmployee returns the option for a node that hosts Employee actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, staffv1cajun.HostEmployee(newEmployee), ...)
 func HostEmployee[A Employee](spawn func(*cajun.Self, *staffv1.Person) (A, error)) cajun.Option {
@@ -51,9 +51,9 @@ func HostEmployee[A Employee](spawn func(*cajun.Self, *staffv1.Person) (A, error
 	)
 }
 
-// EmployeePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// EmployeePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -77,8 +77,8 @@ func (p EmployeePid) Set(ctx context.Context, req *staffv1.Person) (*emptypb.Emp
 	return employee_Set.Call(ctx, p.Pid, req)
 }
 
-// ListEmployees returns the Employee actors with a stored state, in the order
-// of their keys.
+// ListEmployees returns the Employee actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [EmployeesByKey] and its method All.
 func ListEmployees(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[EmployeePid, error] {
@@ -117,8 +117,8 @@ func EmployeesByHomeAndFloorAndDesk(from cajun.Caller, home string, floor int32)
 	return cajun.NewStateQuery[int32, *staffv1.Person](from, employeeKind, 3, NewEmployeePid, home, floor)
 }
 
-// EmployeesByKey finds the Employee actors with a stored state by their keys,
-// and returns them in this order.
+// EmployeesByKey finds the Employee actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for employee, err := range staffv1cajun.EmployeesByKey(node).States(ctx) {
 func EmployeesByKey(from cajun.Caller) cajun.StateQuery[EmployeePid, string, *staffv1.Person] {
@@ -161,22 +161,22 @@ const GuestKind = "staff.v1.Guest"
 //
 // Implement this interface and register the type with [HostGuest]. Call actors
 // with [GuestPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Guest interface {
 	// Set handles calls of the method staff.v1.Guest.Set.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Set(context.Context, *staffv1.Person) (*emptypb.Empty, error)
 }
 
 // HostGuest returns the option for a node that hosts Guest actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, staffv1cajun.HostGuest(newGuest), ...)
 func HostGuest[A Guest](spawn func(*cajun.Self, *staffv1.Person) (A, error)) cajun.Option {
@@ -185,9 +185,9 @@ func HostGuest[A Guest](spawn func(*cajun.Self, *staffv1.Person) (A, error)) caj
 	)
 }
 
-// GuestPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// GuestPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -211,7 +211,7 @@ func (p GuestPid) Set(ctx context.Context, req *staffv1.Person) (*emptypb.Empty,
 	return guest_Set.Call(ctx, p.Pid, req)
 }
 
-// ListGuests returns the Guest actors with a stored state, in the order of
+// ListGuests returns the Guest actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [GuestsByKey] and its method All.
@@ -243,7 +243,7 @@ func GuestsByEmailAndFloor(from cajun.Caller, email string) cajun.StateQuery[Gue
 	return cajun.NewStateQuery[int32, *staffv1.Person](from, guestKind, 2, NewGuestPid, email)
 }
 
-// GuestsByKey finds the Guest actors with a stored state by their keys, and
+// GuestsByKey finds the Guest actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for guest, err := range staffv1cajun.GuestsByKey(node).States(ctx) {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,21 +27,21 @@ const AccountKind = "ledger.v1.Account"
 //
 // Implement this interface and register the type with [HostAccount]. Call
 // actors with [AccountPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Account interface {
 	// Book handles calls of the method ledger.v1.Account.Book.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Book(context.Context, *ledgerv1.BookRequest) (*ledgerv1.Entry, error)
 
 	// Transfer handles calls of the method ledger.v1.Account.Transfer.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Transfer(context.Context, *ledgerv1.TransferRequest) (*ledgerv1.Entry, error)
 
 	// Statement handles calls of the method ledger.v1.Account.Statement.
@@ -53,10 +53,10 @@ type Account interface {
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, ledgerv1cajun.HostAccount(newAccount), ...)
 func HostAccount[A Account](spawn func(*cajun.Self, *ledgerv1.AccountState) (A, error)) cajun.Option {
@@ -67,9 +67,9 @@ func HostAccount[A Account](spawn func(*cajun.Self, *ledgerv1.AccountState) (A, 
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -103,15 +103,15 @@ func (p AccountPid) Statement(ctx context.Context, req *ledgerv1.StatementReques
 	return account_Statement.Call(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range ledgerv1cajun.AccountsByKey(node).States(ctx) {

@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,42 +26,42 @@ const RoomKind = "room.v1.Room"
 //
 // Implement this interface and register the type with [HostRoom]. Call actors
 // with [RoomPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Room interface {
 	// Join handles calls of the method room.v1.Room.Join.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Join(context.Context, *roomv1.JoinRequest) (*emptypb.Empty, error)
 
 	// Post handles calls of the method room.v1.Room.Post.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Post(context.Context, *roomv1.PostRequest) (*roomv1.Message, error)
 
 	// Edit handles calls of the method room.v1.Room.Edit.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Edit(context.Context, *roomv1.EditRequest) (*roomv1.Message, error)
 
 	// MarkRead handles calls of the method room.v1.Room.MarkRead.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	MarkRead(context.Context, *roomv1.MarkReadRequest) (*emptypb.Empty, error)
 
 	// Close handles calls of the method room.v1.Room.Close.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Close(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// History handles calls of the method room.v1.Room.History.
@@ -82,10 +82,10 @@ type Room interface {
 }
 
 // HostRoom returns the option for a node that hosts Room actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, roomv1cajun.HostRoom(newRoom), ...)
 func HostRoom[A Room](spawn func(*cajun.Self, *roomv1.RoomState) (A, error)) cajun.Option {
@@ -100,9 +100,9 @@ func HostRoom[A Room](spawn func(*cajun.Self, *roomv1.RoomState) (A, error)) caj
 	)
 }
 
-// RoomPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// RoomPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -155,15 +155,15 @@ func (p RoomPid) Watch(ctx context.Context, req *roomv1.WatchRequest) (iter.Seq2
 	return room_Watch.Open(ctx, p.Pid, req)
 }
 
-// ListRooms returns the Room actors with a stored state, in the order of their
-// keys.
+// ListRooms returns the Room actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [RoomsByKey] and its method All.
 func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
 	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
-// RoomsByKey finds the Room actors with a stored state by their keys, and
+// RoomsByKey finds the Room actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for room, err := range roomv1cajun.RoomsByKey(node).States(ctx) {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,21 +27,21 @@ const DistrictKind = "tpcc.v1.District"
 //
 // Implement this interface and register the type with [HostDistrict]. Call
 // actors with [DistrictPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type District interface {
 	// NewOrder handles calls of the method tpcc.v1.District.NewOrder.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	NewOrder(context.Context, *tpccv1.NewOrderRequest) (*tpccv1.Order, error)
 
 	// Deliver handles calls of the method tpcc.v1.District.Deliver.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Deliver(context.Context, *tpccv1.DeliverRequest) (*tpccv1.Order, error)
 
 	// OrderStatus handles calls of the method tpcc.v1.District.OrderStatus.
@@ -60,10 +60,10 @@ type District interface {
 }
 
 // HostDistrict returns the option for a node that hosts District actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, tpccv1cajun.HostDistrict(newDistrict), ...)
 func HostDistrict[A District](spawn func(*cajun.Self, *tpccv1.DistrictState) (A, error)) cajun.Option {
@@ -75,9 +75,9 @@ func HostDistrict[A District](spawn func(*cajun.Self, *tpccv1.DistrictState) (A,
 	)
 }
 
-// DistrictPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// DistrictPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -116,16 +116,16 @@ func (p DistrictPid) StockLevel(ctx context.Context, req *tpccv1.StockLevelReque
 	return district_StockLevel.Call(ctx, p.Pid, req)
 }
 
-// ListDistricts returns the District actors with a stored state, in the order
-// of their keys.
+// ListDistricts returns the District actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [DistrictsByKey] and its method All.
 func ListDistricts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DistrictPid, error] {
 	return cajun.List(ctx, from, districtKind, NewDistrictPid, options...)
 }
 
-// DistrictsByKey finds the District actors with a stored state by their keys,
-// and returns them in this order.
+// DistrictsByKey finds the District actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for district, err := range tpccv1cajun.DistrictsByKey(node).States(ctx) {
 func DistrictsByKey(from cajun.Caller) cajun.StateQuery[DistrictPid, string, *tpccv1.DistrictState] {
@@ -214,21 +214,21 @@ const WarehouseKind = "tpcc.v1.Warehouse"
 //
 // Implement this interface and register the type with [HostWarehouse]. Call
 // actors with [WarehousePid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Warehouse interface {
 	// Fill handles calls of the method tpcc.v1.Warehouse.Fill.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Fill(context.Context, *tpccv1.FillRequest) (*emptypb.Empty, error)
 
 	// Take handles calls of the method tpcc.v1.Warehouse.Take.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Take(context.Context, *tpccv1.Lines) (*tpccv1.Lines, error)
 
 	// CountLow handles calls of the method tpcc.v1.Warehouse.CountLow.
@@ -240,10 +240,10 @@ type Warehouse interface {
 }
 
 // HostWarehouse returns the option for a node that hosts Warehouse actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, tpccv1cajun.HostWarehouse(newWarehouse), ...)
 func HostWarehouse[A Warehouse](spawn func(*cajun.Self, *tpccv1.WarehouseState) (A, error)) cajun.Option {
@@ -254,9 +254,9 @@ func HostWarehouse[A Warehouse](spawn func(*cajun.Self, *tpccv1.WarehouseState) 
 	)
 }
 
-// WarehousePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// WarehousePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -290,7 +290,7 @@ func (p WarehousePid) CountLow(ctx context.Context, req *tpccv1.CountLowRequest)
 	return warehouse_CountLow.Call(ctx, p.Pid, req)
 }
 
-// ListWarehouses returns the Warehouse actors with a stored state, in the
+// ListWarehouses returns the Warehouse actors with a persisted state, in the
 // order of their keys.
 //
 // Deprecated: use [WarehousesByKey] and its method All.
@@ -298,7 +298,7 @@ func ListWarehouses(ctx context.Context, from cajun.Caller, options ...cajun.Lis
 	return cajun.List(ctx, from, warehouseKind, NewWarehousePid, options...)
 }
 
-// WarehousesByKey finds the Warehouse actors with a stored state by their
+// WarehousesByKey finds the Warehouse actors with a persisted state by their
 // keys, and returns them in this order.
 //
 //	for warehouse, err := range tpccv1cajun.WarehousesByKey(node).States(ctx) {

@@ -14,7 +14,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -25,8 +25,8 @@ const ShelfKind = "lab.earlier.v1.Shelf"
 //
 // Implement this interface and register the type with [HostShelf]. Call actors
 // with [ShelfPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Shelf interface {
 	// Put handles calls of the method lab.earlier.v1.Shelf.Put.
 	//
@@ -37,10 +37,10 @@ type Shelf interface {
 }
 
 // HostShelf returns the option for a node that hosts Shelf actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, earlierv1cajun.HostShelf(newShelf), ...)
 func HostShelf[A Shelf](spawn func(*cajun.Self, *earlierv1.ShelfState) (A, error)) cajun.Option {
@@ -49,9 +49,9 @@ func HostShelf[A Shelf](spawn func(*cajun.Self, *earlierv1.ShelfState) (A, error
 	)
 }
 
-// ShelfPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// ShelfPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -75,7 +75,7 @@ func (p ShelfPid) Put(ctx context.Context, req *earlierv1.ShelfRow) (*earlierv1.
 	return shelf_Put.Call(ctx, p.Pid, req)
 }
 
-// ListShelfs returns the Shelf actors with a stored state, in the order of
+// ListShelfs returns the Shelf actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [ShelfsByKey] and its method All.
@@ -83,7 +83,7 @@ func ListShelfs(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, shelfKind, NewShelfPid, options...)
 }
 
-// ShelfsByKey finds the Shelf actors with a stored state by their keys, and
+// ShelfsByKey finds the Shelf actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for shelf, err := range earlierv1cajun.ShelfsByKey(node).States(ctx) {

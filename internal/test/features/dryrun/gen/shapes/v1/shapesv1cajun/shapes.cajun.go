@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,8 +27,8 @@ const MirrorKind = "lab.shapes.v1.Mirror"
 //
 // Implement this interface and register the type with [HostMirror]. Call
 // actors with [MirrorPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Mirror interface {
 	// Keep handles calls of the method lab.shapes.v1.Mirror.Keep.
 	//
@@ -53,10 +53,10 @@ type Mirror interface {
 }
 
 // HostMirror returns the option for a node that hosts Mirror actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, shapesv1cajun.HostMirror(newMirror), ...)
 func HostMirror[A Mirror](spawn func(*cajun.Self, *shapesv1.Shape) (A, error)) cajun.Option {
@@ -67,9 +67,9 @@ func HostMirror[A Mirror](spawn func(*cajun.Self, *shapesv1.Shape) (A, error)) c
 	)
 }
 
-// MirrorPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// MirrorPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -103,16 +103,16 @@ func (p MirrorPid) Count(ctx context.Context, req *wrapperspb.Int64Value) (*wrap
 	return mirror_Count.Call(ctx, p.Pid, req)
 }
 
-// ListMirrors returns the Mirror actors with a stored state, in the order of
-// their keys.
+// ListMirrors returns the Mirror actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [MirrorsByKey] and its method All.
 func ListMirrors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MirrorPid, error] {
 	return cajun.List(ctx, from, mirrorKind, NewMirrorPid, options...)
 }
 
-// MirrorsByKey finds the Mirror actors with a stored state by their keys, and
-// returns them in this order.
+// MirrorsByKey finds the Mirror actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for mirror, err := range shapesv1cajun.MirrorsByKey(node).States(ctx) {
 func MirrorsByKey(from cajun.Caller) cajun.StateQuery[MirrorPid, string, *shapesv1.Shape] {
@@ -167,8 +167,8 @@ type Echo interface {
 }
 
 // HostEcho returns the option for a node that hosts Echo actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, shapesv1cajun.HostEcho(newEcho), ...)
@@ -178,9 +178,9 @@ func HostEcho[A Echo](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// EchoPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// EchoPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -28,8 +28,8 @@ const ScribeKind = "failpoint.v1.Scribe"
 //
 // Implement this interface and register the type with [HostScribe]. Call
 // actors with [ScribePid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Scribe interface {
 	// Enter makes one entry.
 	//
@@ -55,11 +55,11 @@ type Scribe interface {
 
 	// Note is a numbered message.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Note(context.Context, *failpointv1.NoteRequest) error
 
 	// Ring is called by timers. It sends a note to a witness, because reading the scribe itself would
@@ -67,7 +67,7 @@ type Scribe interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	Ring(context.Context, *failpointv1.RingRequest) error
 
 	// Read returns the whole state.
@@ -78,10 +78,10 @@ type Scribe interface {
 }
 
 // HostScribe returns the option for a node that hosts Scribe actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, failpointv1cajun.HostScribe(newScribe), ...)
 func HostScribe[A Scribe](spawn func(*cajun.Self, *failpointv1.ScribeState) (A, error)) cajun.Option {
@@ -95,9 +95,9 @@ func HostScribe[A Scribe](spawn func(*cajun.Self, *failpointv1.ScribeState) (A, 
 	)
 }
 
-// ScribePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ScribePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -147,16 +147,16 @@ func (p ScribePid) Read(ctx context.Context, req *failpointv1.ReadRequest) (*fai
 	return scribe_Read.Call(ctx, p.Pid, req)
 }
 
-// ListScribes returns the Scribe actors with a stored state, in the order of
-// their keys.
+// ListScribes returns the Scribe actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ScribesByKey] and its method All.
 func ListScribes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ScribePid, error] {
 	return cajun.List(ctx, from, scribeKind, NewScribePid, options...)
 }
 
-// ScribesByKey finds the Scribe actors with a stored state by their keys, and
-// returns them in this order.
+// ScribesByKey finds the Scribe actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for scribe, err := range failpointv1cajun.ScribesByKey(node).States(ctx) {
 func ScribesByKey(from cajun.Caller) cajun.StateQuery[ScribePid, string, *failpointv1.ScribeState] {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,28 +27,28 @@ const KeeperKind = "keep.v1.Keeper"
 //
 // Implement this interface and register the type with [HostKeeper]. Call
 // actors with [KeeperPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Keeper interface {
 	// Add adds a number to the sum.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *keepv1.AddRequest) (*keepv1.AddResponse, error)
 
 	// Tell sends messages, and sets two timers.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Tell(context.Context, *keepv1.AddRequest) (*keepv1.AddResponse, error)
 
 	// Move moves a number to another keeper.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Move(context.Context, *keepv1.AddRequest) (*keepv1.AddResponse, error)
 
 	// Get handles calls of the method keep.v1.Keeper.Get.
@@ -59,37 +59,37 @@ type Keeper interface {
 
 	// Later adds a number, for a message or a timer.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Later(context.Context, *keepv1.AddRequest) error
 
 	// Broken always fails.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Broken(context.Context, *keepv1.AddRequest) error
 
 	// Hopeless always fails, and is not retried.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the message becomes a dead letter; see
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the message becomes a dead letter; see
 	// [cajun.Node.DeadLetters].
 	Hopeless(context.Context, *keepv1.AddRequest) error
 }
 
 // HostKeeper returns the option for a node that hosts Keeper actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, keepv1cajun.HostKeeper(newKeeper), ...)
 func HostKeeper[A Keeper](spawn func(*cajun.Self, *keepv1.KeeperState) (A, error)) cajun.Option {
@@ -104,9 +104,9 @@ func HostKeeper[A Keeper](spawn func(*cajun.Self, *keepv1.KeeperState) (A, error
 	)
 }
 
-// KeeperPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// KeeperPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -163,8 +163,8 @@ func (p KeeperPid) Hopeless(ctx context.Context, req *keepv1.AddRequest) error {
 	return keeper_Hopeless.Send(ctx, p.Pid, req)
 }
 
-// ListKeepers returns the Keeper actors with a stored state, in the order of
-// their keys.
+// ListKeepers returns the Keeper actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [KeepersByKey] and its method All.
 func ListKeepers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[KeeperPid, error] {
@@ -179,8 +179,8 @@ func KeepersBySum(from cajun.Caller) cajun.StateQuery[KeeperPid, int64, *keepv1.
 	return cajun.NewStateQuery[int64, *keepv1.KeeperState](from, keeperKind, 0, NewKeeperPid)
 }
 
-// KeepersByKey finds the Keeper actors with a stored state by their keys, and
-// returns them in this order.
+// KeepersByKey finds the Keeper actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for keeper, err := range keepv1cajun.KeepersByKey(node).States(ctx) {
 func KeepersByKey(from cajun.Caller) cajun.StateQuery[KeeperPid, string, *keepv1.KeeperState] {
@@ -270,22 +270,22 @@ const GuestKind = "keep.v1.Guest"
 //
 // Implement this interface and register the type with [HostGuest]. Call actors
 // with [GuestPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Guest interface {
 	// Greet handles calls of the method keep.v1.Guest.Greet.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Greet(context.Context, *keepv1.GreetRequest) (*keepv1.GuestState, error)
 }
 
 // HostGuest returns the option for a node that hosts Guest actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, keepv1cajun.HostGuest(newGuest), ...)
 func HostGuest[A Guest](spawn func(*cajun.Self, *keepv1.GuestState) (A, error)) cajun.Option {
@@ -294,9 +294,9 @@ func HostGuest[A Guest](spawn func(*cajun.Self, *keepv1.GuestState) (A, error)) 
 	)
 }
 
-// GuestPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// GuestPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -320,7 +320,7 @@ func (p GuestPid) Greet(ctx context.Context, req *keepv1.GreetRequest) (*keepv1.
 	return guest_Greet.Call(ctx, p.Pid, req)
 }
 
-// ListGuests returns the Guest actors with a stored state, in the order of
+// ListGuests returns the Guest actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [GuestsByKey] and its method All.
@@ -328,7 +328,7 @@ func ListGuests(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, guestKind, NewGuestPid, options...)
 }
 
-// GuestsByKey finds the Guest actors with a stored state by their keys, and
+// GuestsByKey finds the Guest actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for guest, err := range keepv1cajun.GuestsByKey(node).States(ctx) {
@@ -365,36 +365,36 @@ const ClerkKind = "keep.v1.Clerk"
 //
 // Implement [ClerkHandlers] and [ClerkProcesses], and register both types with
 // [HostClerk]. Call actors with [ClerkPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Clerk interface {
 	// Rename sets the name.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Rename(context.Context, *keepv1.GreetRequest) (*keepv1.ClerkState, error)
 
 	// Order adds a number in a process, which then waits for Approve. It fails for good with a negative number.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Order(context.Context, *keepv1.AddRequest) error
 
 	// Approve handles calls of the method keep.v1.Clerk.Approve.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Approve(context.Context, *keepv1.GetRequest) (*keepv1.ClerkState, error)
 
 	// Ring logs the call of a timer.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Ring(context.Context, *keepv1.AddRequest) error
 
 	// Get handles calls of the method keep.v1.Clerk.Get.
@@ -413,17 +413,17 @@ type ClerkHandlers interface {
 	Get(context.Context, *keepv1.GetRequest) (*keepv1.ClerkState, error)
 }
 
-// ClerkProcesses has the processes of Clerk actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// ClerkProcesses has the workflows of Clerk actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type ClerkProcesses[A any] interface {
 	Order(*cajun.Process[A], *keepv1.AddRequest) error
 }
 
 // HostClerk returns the option for a node that hosts Clerk actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, keepv1cajun.HostClerk(newClerk, processes), ...)
 func HostClerk[A ClerkHandlers](spawn func(*cajun.Self, *keepv1.ClerkState) (A, error), processes ClerkProcesses[A]) cajun.Option {
@@ -436,9 +436,9 @@ func HostClerk[A ClerkHandlers](spawn func(*cajun.Self, *keepv1.ClerkState) (A, 
 	)
 }
 
-// ClerkPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// ClerkPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -484,7 +484,7 @@ func (p ClerkPid) Get(ctx context.Context, req *keepv1.GetRequest) (*keepv1.Cler
 	return clerk_Get.Call(ctx, p.Pid, req)
 }
 
-// ListClerks returns the Clerk actors with a stored state, in the order of
+// ListClerks returns the Clerk actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [ClerksByKey] and its method All.
@@ -500,7 +500,7 @@ func ClerksByName(from cajun.Caller) cajun.StateQuery[ClerkPid, string, *keepv1.
 	return cajun.NewStateQuery[string, *keepv1.ClerkState](from, clerkKind, 0, NewClerkPid)
 }
 
-// ClerksByKey finds the Clerk actors with a stored state by their keys, and
+// ClerksByKey finds the Clerk actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for clerk, err := range keepv1cajun.ClerksByKey(node).States(ctx) {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,29 +27,29 @@ const InvoiceKind = "tenants.before.v1.Invoice"
 //
 // Implement [InvoiceHandlers] and [InvoiceProcesses], and register both types
 // with [HostInvoice]. Call actors with [InvoicePid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Invoice interface {
 	// Run handles calls of the method tenants.before.v1.Invoice.Run.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Run(context.Context, *tenantsv1.Request) (*tenantsv1.InvoiceState, error)
 
 	// Tell handles calls of the method tenants.before.v1.Invoice.Tell.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it, with at most 2 attempts in total.
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it, with at most 2 attempts in total.
 	// After that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tell(context.Context, *tenantsv1.Request) error
 
 	// Collect handles calls of the method tenants.before.v1.Invoice.Collect.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Collect(context.Context, *tenantsv1.Request) error
 }
 
@@ -59,17 +59,17 @@ type InvoiceHandlers interface {
 	Tell(context.Context, *tenantsv1.Request) error
 }
 
-// InvoiceProcesses has the processes of Invoice actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// InvoiceProcesses has the workflows of Invoice actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type InvoiceProcesses[A any] interface {
 	Collect(*cajun.Process[A], *tenantsv1.Request) error
 }
 
 // HostInvoice returns the option for a node that hosts Invoice actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, beforev1cajun.HostInvoice(newInvoice, processes), ...)
 func HostInvoice[A InvoiceHandlers](spawn func(*cajun.Self, *tenantsv1.InvoiceState) (A, error), processes InvoiceProcesses[A]) cajun.Option {
@@ -80,9 +80,9 @@ func HostInvoice[A InvoiceHandlers](spawn func(*cajun.Self, *tenantsv1.InvoiceSt
 	)
 }
 
-// InvoicePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// InvoicePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -118,8 +118,8 @@ func (p InvoicePid) Collect(ctx context.Context, req *tenantsv1.Request) error {
 	return invoice_Collect.Send(ctx, p.Pid, req)
 }
 
-// ListInvoices returns the Invoice actors with a stored state, in the order of
-// their keys.
+// ListInvoices returns the Invoice actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [InvoicesByKey] and its method All.
 func ListInvoices(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[InvoicePid, error] {
@@ -142,7 +142,7 @@ func InvoicesByNumber(from cajun.Caller) cajun.StateQuery[InvoicePid, string, *t
 	return cajun.NewStateQuery[string, *tenantsv1.InvoiceState](from, invoiceKind, 1, NewInvoicePid)
 }
 
-// InvoicesByKey finds the Invoice actors with a stored state by their keys,
+// InvoicesByKey finds the Invoice actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for invoice, err := range beforev1cajun.InvoicesByKey(node).States(ctx) {

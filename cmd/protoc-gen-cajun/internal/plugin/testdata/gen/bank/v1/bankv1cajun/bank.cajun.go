@@ -21,7 +21,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -40,14 +40,14 @@ const AccountKind = "golden.bank.v1.Account"
 //
 // Implement this interface and register the type with [HostAccount]. Call
 // actors with [AccountPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Account interface {
 	// Deposit adds money.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes, with at most 7 attempts in total. The handler may
-	// run several times, but only one run is stored.
+	// run several times, but only one run commits.
 	Deposit(context.Context, *bankv1.DepositRequest) (*bankv1.DepositResponse, error)
 
 	// Balance tells how much there is.
@@ -71,11 +71,11 @@ type Account interface {
 
 	// Accrue books the interest of a day.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Accrue(context.Context, *bankv1.NotifyRequest) error
 
 	// Watch follows the balance.
@@ -108,10 +108,10 @@ type Account interface {
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, bankv1cajun.HostAccount(newAccount), ...)
 func HostAccount[A Account](spawn func(*cajun.Self, *bankv1.AccountState) (A, error)) cajun.Option {
@@ -127,9 +127,9 @@ func HostAccount[A Account](spawn func(*cajun.Self, *bankv1.AccountState) (A, er
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -195,15 +195,15 @@ func (p AccountPid) Debit(ctx context.Context, req *bankv1.DepositRequest) (*ban
 	return account_Debit.Call(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys.
+// ListAccounts returns the Account actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [AccountsByKey] and its method All.
 func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
 	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range bankv1cajun.AccountsByKey(node).States(ctx) {
@@ -316,7 +316,7 @@ func (accountPidMethods) List() []any {
 // VaultKind is the full name of the service Vault.
 const VaultKind = "golden.bank.v1.Vault"
 
-// Vault is the actor kind golden.bank.v1.Vault.
+// Vault is the actor type golden.bank.v1.Vault.
 //
 // Implement this interface and register the type with [HostVault]. Call actors
 // with [VaultPid]. The runtime runs one call of an actor at a time. An error
@@ -328,7 +328,7 @@ type Vault interface {
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times. This actor has no
-	// stored state, so its fields may change several times.
+	// persisted state, so its fields may change several times.
 	Open(context.Context, *bankv1.BalanceRequest) (*bankv1.BalanceResponse, error)
 
 	// go:generate is no directive here, though it looks like one.
@@ -340,18 +340,18 @@ type Vault interface {
 
 	// Ring handles calls of the method golden.bank.v1.Vault.Ring.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times. This actor has no stored state,
-	// so its fields may change several times. If the handler fails, the runtime
-	// retries it for [cajun.RetryPeriod]. After that, the message becomes a dead
-	// letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times. This actor has no persisted
+	// state, so its fields may change several times. If the handler fails, the
+	// runtime retries it for [cajun.RetryPeriod]. After that, the message becomes
+	// a dead letter; see [cajun.Node.DeadLetters].
 	Ring(context.Context, *bankv1.BalanceRequest) error
 
 	// Knock handles calls of the method golden.bank.v1.Vault.Knock.
 	//
-	// Delivery: one-way, at least once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
+	// Delivery: one-way, at least once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
 	// changes. The handler may run several times. If the handler fails, the
 	// runtime retries it for [cajun.RetryPeriod]. After that, the message becomes
 	// a dead letter; see [cajun.Node.DeadLetters].
@@ -359,8 +359,8 @@ type Vault interface {
 }
 
 // HostVault returns the option for a node that hosts Vault actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, bankv1cajun.HostVault(newVault), ...)
@@ -375,9 +375,9 @@ func HostVault[A Vault](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// VaultPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// VaultPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV2
 
@@ -26,14 +26,14 @@ const WalletKind = "golden.durable.v1.Wallet"
 //
 // Implement this interface and register the type with [HostWallet]. Call
 // actors with [WalletPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Wallet interface {
 	// Add handles calls of the method golden.durable.v1.Wallet.Add.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *durablev1.Coins) (*durablev1.Coins, error)
 
 	// Count handles calls of the method golden.durable.v1.Wallet.Count.
@@ -45,11 +45,11 @@ type Wallet interface {
 
 	// Tip handles calls of the method golden.durable.v1.Wallet.Tip.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tip(context.Context, *durablev1.Coins) error
 
 	// Shake handles calls of the method golden.durable.v1.Wallet.Shake.
@@ -61,10 +61,10 @@ type Wallet interface {
 }
 
 // HostWallet returns the option for a node that hosts Wallet actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, durablev1cajun.HostWallet(newWallet), ...)
 func HostWallet[A Wallet](spawn func(*cajun.Self, *durablev1.Coins) (A, error)) cajun.Option {
@@ -76,9 +76,9 @@ func HostWallet[A Wallet](spawn func(*cajun.Self, *durablev1.Coins) (A, error)) 
 	)
 }
 
-// WalletPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// WalletPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -118,16 +118,16 @@ func (p WalletPid) Shake(ctx context.Context, req *durablev1.Coins) (*durablev1.
 	return wallet_Shake.Call(ctx, p.Pid, req)
 }
 
-// ListWallets returns the Wallet actors with a stored state, in the order of
-// their keys.
+// ListWallets returns the Wallet actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [WalletsByKey] and its method All.
 func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
 	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
-// WalletsByKey finds the Wallet actors with a stored state by their keys, and
-// returns them in this order.
+// WalletsByKey finds the Wallet actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for wallet, err := range durablev1cajun.WalletsByKey(node).States(ctx) {
 func WalletsByKey(from cajun.Caller) cajun.StateQuery[WalletPid, string, *durablev1.Coins] {
@@ -188,8 +188,8 @@ const JarKind = "golden.durable.v1.Jar"
 //
 // Implement this interface and register the type with [HostJar]. Call actors
 // with [JarPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Jar interface {
 	// Set handles calls of the method golden.durable.v1.Jar.Set.
 	//
@@ -199,10 +199,10 @@ type Jar interface {
 }
 
 // HostJar returns the option for a node that hosts Jar actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, durablev1cajun.HostJar(newJar), ...)
 func HostJar[A Jar](spawn func(*cajun.Self, *durablev1.Coins) (A, error)) cajun.Option {
@@ -211,9 +211,9 @@ func HostJar[A Jar](spawn func(*cajun.Self, *durablev1.Coins) (A, error)) cajun.
 	)
 }
 
-// JarPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// JarPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -236,15 +236,15 @@ func (p JarPid) Set(ctx context.Context, req *durablev1.Coins) (*durablev1.Coins
 	return jar_Set.Call(ctx, p.Pid, req)
 }
 
-// ListJars returns the Jar actors with a stored state, in the order of their
-// keys.
+// ListJars returns the Jar actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [JarsByKey] and its method All.
 func ListJars(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[JarPid, error] {
 	return cajun.List(ctx, from, jarKind, NewJarPid, options...)
 }
 
-// JarsByKey finds the Jar actors with a stored state by their keys, and
+// JarsByKey finds the Jar actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for jar, err := range durablev1cajun.JarsByKey(node).States(ctx) {
@@ -280,8 +280,8 @@ const PocketKind = "golden.durable.v1.Pocket"
 //
 // Implement [PocketHandlers] and [PocketProcesses], and register both types
 // with [HostPocket]. Call actors with [PocketPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Pocket interface {
 	// Add handles calls of the method golden.durable.v1.Pocket.Add.
 	//
@@ -294,7 +294,7 @@ type Pocket interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	Tip(context.Context, *durablev1.Coins) error
 
 	// Count handles calls of the method golden.durable.v1.Pocket.Count.
@@ -321,14 +321,14 @@ type Pocket interface {
 
 	// Sort handles calls of the method golden.durable.v1.Pocket.Sort.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Sort(context.Context, *durablev1.Coins) error
 
 	// Spend handles calls of the method golden.durable.v1.Pocket.Spend.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Spend(context.Context, *durablev1.Coins) error
 }
 
@@ -342,17 +342,17 @@ type PocketHandlers interface {
 	Sort(context.Context, *durablev1.Coins) error
 }
 
-// PocketProcesses has the processes of Pocket actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// PocketProcesses has the workflows of Pocket actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type PocketProcesses[A any] interface {
 	Spend(*cajun.Process[A], *durablev1.Coins) error
 }
 
 // HostPocket returns the option for a node that hosts Pocket actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, durablev1cajun.HostPocket(newPocket, processes), ...)
 func HostPocket[A PocketHandlers](spawn func(*cajun.Self, *durablev1.Coins) (A, error), processes PocketProcesses[A]) cajun.Option {
@@ -367,9 +367,9 @@ func HostPocket[A PocketHandlers](spawn func(*cajun.Self, *durablev1.Coins) (A, 
 	)
 }
 
-// PocketPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// PocketPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -425,16 +425,16 @@ func (p PocketPid) Spend(ctx context.Context, req *durablev1.Coins) error {
 	return pocket_Spend.Send(ctx, p.Pid, req)
 }
 
-// ListPockets returns the Pocket actors with a stored state, in the order of
-// their keys.
+// ListPockets returns the Pocket actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [PocketsByKey] and its method All.
 func ListPockets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[PocketPid, error] {
 	return cajun.List(ctx, from, pocketKind, NewPocketPid, options...)
 }
 
-// PocketsByKey finds the Pocket actors with a stored state by their keys, and
-// returns them in this order.
+// PocketsByKey finds the Pocket actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for pocket, err := range durablev1cajun.PocketsByKey(node).States(ctx) {
 func PocketsByKey(from cajun.Caller) cajun.StateQuery[PocketPid, string, *durablev1.Coins] {
@@ -524,8 +524,8 @@ type Hand interface {
 }
 
 // HostHand returns the option for a node that hosts Hand actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, durablev1cajun.HostHand(newHand), ...)
@@ -535,9 +535,9 @@ func HostHand[A Hand](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// HandPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// HandPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

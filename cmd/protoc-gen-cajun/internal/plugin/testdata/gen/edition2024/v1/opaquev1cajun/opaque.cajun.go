@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,14 +26,14 @@ const CounterKind = "golden.edition2024.v1.Counter"
 //
 // Implement this interface and register the type with [HostCounter]. Call
 // actors with [CounterPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Counter interface {
 	// Add counts on.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *opaquev1.AddRequest) (*opaquev1.AddResponse, error)
 
 	// Total tells the sum.
@@ -45,10 +45,10 @@ type Counter interface {
 }
 
 // HostCounter returns the option for a node that hosts Counter actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, opaquev1cajun.HostCounter(newCounter), ...)
 func HostCounter[A Counter](spawn func(*cajun.Self, *opaquev1.CounterState) (A, error)) cajun.Option {
@@ -58,9 +58,9 @@ func HostCounter[A Counter](spawn func(*cajun.Self, *opaquev1.CounterState) (A, 
 	)
 }
 
-// CounterPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// CounterPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -89,15 +89,15 @@ func (p CounterPid) Total(ctx context.Context, req *opaquev1.TotalRequest) (*opa
 	return counter_Total.Call(ctx, p.Pid, req)
 }
 
-// ListCounters returns the Counter actors with a stored state, in the order of
-// their keys.
+// ListCounters returns the Counter actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [CountersByKey] and its method All.
 func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
 	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
 
-// CountersByKey finds the Counter actors with a stored state by their keys,
+// CountersByKey finds the Counter actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for counter, err := range opaquev1cajun.CountersByKey(node).States(ctx) {

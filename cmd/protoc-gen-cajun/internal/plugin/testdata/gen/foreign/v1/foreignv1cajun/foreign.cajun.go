@@ -21,7 +21,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -32,8 +32,8 @@ const ForeignKind = "golden.foreign.v1.Foreign"
 //
 // Implement this interface and register the type with [HostForeign]. Call
 // actors with [ForeignPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Foreign interface {
 	// Known handles calls of the method golden.foreign.v1.Foreign.Known.
 	//
@@ -57,10 +57,10 @@ type Foreign interface {
 }
 
 // HostForeign returns the option for a node that hosts Foreign actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, foreignv1cajun.HostForeign(newForeign), ...)
 func HostForeign[A Foreign](spawn func(*cajun.Self, *structpb.Struct) (A, error)) cajun.Option {
@@ -71,9 +71,9 @@ func HostForeign[A Foreign](spawn func(*cajun.Self, *structpb.Struct) (A, error)
 	)
 }
 
-// ForeignPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ForeignPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -107,15 +107,15 @@ func (p ForeignPid) Request(ctx context.Context, req *req2.Req) (*structpb.Value
 	return foreign_Request.Call(ctx, p.Pid, req)
 }
 
-// ListForeigns returns the Foreign actors with a stored state, in the order of
-// their keys.
+// ListForeigns returns the Foreign actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ForeignsByKey] and its method All.
 func ListForeigns(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ForeignPid, error] {
 	return cajun.List(ctx, from, foreignKind, NewForeignPid, options...)
 }
 
-// ForeignsByKey finds the Foreign actors with a stored state by their keys,
+// ForeignsByKey finds the Foreign actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for foreign, err := range foreignv1cajun.ForeignsByKey(node).States(ctx) {

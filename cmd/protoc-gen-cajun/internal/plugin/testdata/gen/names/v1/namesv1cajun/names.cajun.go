@@ -14,7 +14,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -25,8 +25,8 @@ const AKind = "golden.names.v1.A"
 //
 // Implement this interface and register the type with [HostA]. Call actors
 // with [APid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type A interface {
 	// Not the method C of A_B.
 	//
@@ -44,10 +44,10 @@ type A interface {
 }
 
 // HostA returns the option for a node that hosts A actors. The runtime calls
-// spawn each time it loads an actor into memory. The value that spawn returns
-// must keep the pointer to the state: handlers change this message, and the
-// runtime stores it. If spawn returns an error, no handler runs, and the next
-// call runs spawn again.
+// spawn each time it activates an actor. The value that spawn returns must
+// keep the pointer to the state: handlers change this message, and the runtime
+// persists it. If spawn returns an error, no handler runs, and the next call
+// runs spawn again.
 //
 //	node, err := cajun.Start(ctx, namesv1cajun.HostA(newA), ...)
 func HostA[U A](spawn func(*cajun.Self, *namesv1.T) (U, error)) cajun.Option {
@@ -57,9 +57,9 @@ func HostA[U A](spawn func(*cajun.Self, *namesv1.T) (U, error)) cajun.Option {
 	)
 }
 
-// APid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// APid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -87,14 +87,15 @@ func (p APid) Kind(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 	return a_Kind.Call(ctx, p.Pid, req)
 }
 
-// ListAs returns the A actors with a stored state, in the order of their keys.
+// ListAs returns the A actors with a persisted state, in the order of their
+// keys.
 //
 // Deprecated: use [AsByKey] and its method All.
 func ListAs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[APid, error] {
 	return cajun.List(ctx, from, aKind, NewAPid, options...)
 }
 
-// AsByKey finds the A actors with a stored state by their keys, and returns
+// AsByKey finds the A actors with a persisted state by their keys, and returns
 // them in this order.
 //
 //	for a, err := range namesv1cajun.AsByKey(node).States(ctx) {
@@ -134,7 +135,7 @@ var (
 // A_BKind is the full name of the service A_B.
 const A_BKind = "golden.names.v1.A_B"
 
-// A_B is the actor kind golden.names.v1.A_B.
+// A_B is the actor type golden.names.v1.A_B.
 //
 // Implement this interface and register the type with [HostA_B]. Call actors
 // with [A_BPid]. The runtime runs one call of an actor at a time. An error
@@ -148,8 +149,8 @@ type A_B interface {
 }
 
 // HostA_B returns the option for a node that hosts A_B actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, namesv1cajun.HostA_B(newA_B), ...)
@@ -159,9 +160,9 @@ func HostA_B[A A_B](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// A_BPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// A_BPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -220,8 +221,8 @@ type A_B_ interface {
 }
 
 // HostA_B_ returns the option for a node that hosts A_B_ actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, namesv1cajun.HostA_B_(newA_B_), ...)
@@ -231,9 +232,9 @@ func HostA_B_[A A_B_](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	)
 }
 
-// A_B_Pid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// A_B_Pid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -307,7 +308,7 @@ type Lower interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns when the message is stored.
+	// levels, the call returns once the message is persisted.
 	Error(context.Context, *namesv1.T) error
 
 	// Key handles calls of the method golden.names.v1.lower.Key.
@@ -360,8 +361,8 @@ type Lower interface {
 }
 
 // HostLower returns the option for a node that hosts Lower actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, namesv1cajun.HostLower(newLower), ...)
@@ -386,9 +387,9 @@ func HostLower[A Lower](spawn func(*cajun.Self) (A, error)) cajun.Option {
 // Pid.
 type lowerPid = cajun.Pid
 
-// LowerPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// LowerPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -555,8 +556,8 @@ const MuteKind = "golden.names.v1.Mute"
 type Mute interface{}
 
 // HostMute returns the option for a node that hosts Mute actors. The runtime
-// calls spawn each time it loads an actor into memory. The fields of the value
-// that spawn returns are lost when the actor is passivated or moved. If spawn
+// calls spawn each time it activates an actor. The fields of the value that
+// spawn returns are lost when the actor is passivated or moved. If spawn
 // returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, namesv1cajun.HostMute(newMute), ...)
@@ -564,9 +565,9 @@ func HostMute[A Mute](spawn func(*cajun.Self) (A, error)) cajun.Option {
 	return cajun.Host(muteKind, spawn)
 }
 
-// MutePid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// MutePid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

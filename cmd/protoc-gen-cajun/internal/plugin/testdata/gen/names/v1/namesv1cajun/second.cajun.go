@@ -14,7 +14,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -25,8 +25,8 @@ const SecondKind = "golden.names.v1.Second"
 //
 // Implement this interface and register the type with [HostSecond]. Call
 // actors with [SecondPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Second interface {
 	// Run handles calls of the method golden.names.v1.Second.Run.
 	//
@@ -37,10 +37,10 @@ type Second interface {
 }
 
 // HostSecond returns the option for a node that hosts Second actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, namesv1cajun.HostSecond(newSecond), ...)
 func HostSecond[A Second](spawn func(*cajun.Self, *namesv1.LowerPid) (A, error)) cajun.Option {
@@ -49,9 +49,9 @@ func HostSecond[A Second](spawn func(*cajun.Self, *namesv1.LowerPid) (A, error))
 	)
 }
 
-// SecondPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// SecondPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -75,16 +75,16 @@ func (p SecondPid) Run(ctx context.Context, req *namesv1.T) (*namesv1.T, error) 
 	return second_Run.Call(ctx, p.Pid, req)
 }
 
-// ListSeconds returns the Second actors with a stored state, in the order of
-// their keys.
+// ListSeconds returns the Second actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [SecondsByKey] and its method All.
 func ListSeconds(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SecondPid, error] {
 	return cajun.List(ctx, from, secondKind, NewSecondPid, options...)
 }
 
-// SecondsByKey finds the Second actors with a stored state by their keys, and
-// returns them in this order.
+// SecondsByKey finds the Second actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for second, err := range namesv1cajun.SecondsByKey(node).States(ctx) {
 func SecondsByKey(from cajun.Caller) cajun.StateQuery[SecondPid, string, *namesv1.LowerPid] {

@@ -16,7 +16,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,13 +27,13 @@ const OrderKind = "process.v1.Order"
 //
 // Implement [OrderHandlers] and [OrderProcesses], and register both types with
 // [HostOrder]. Call actors with [OrderPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Order interface {
 	// Fulfil charges the card and sends the goods.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Fulfil(context.Context, *processv1.FulfilRequest) error
 
 	// Status handles calls of the method process.v1.Order.Status.
@@ -44,16 +44,16 @@ type Order interface {
 
 	// Remind handles calls of the method process.v1.Order.Remind.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Remind(context.Context, *processv1.FulfilRequest) error
 
 	// Quote asks the suppliers.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Quote(context.Context, *processv1.FulfilRequest) (*processv1.OrderState, error)
 }
 
@@ -62,8 +62,8 @@ type OrderHandlers interface {
 	Status(context.Context, *processv1.StatusRequest) (*processv1.OrderState, error)
 }
 
-// OrderProcesses has the processes of Order actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// OrderProcesses has the workflows of Order actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type OrderProcesses[A any] interface {
 	Fulfil(*cajun.Process[A], *processv1.FulfilRequest) error
 	Remind(*cajun.Process[A], *processv1.FulfilRequest) error
@@ -71,10 +71,10 @@ type OrderProcesses[A any] interface {
 }
 
 // HostOrder returns the option for a node that hosts Order actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, processv1cajun.HostOrder(newOrder, processes), ...)
 func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *processv1.OrderState) (A, error), processes OrderProcesses[A]) cajun.Option {
@@ -86,9 +86,9 @@ func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *processv1.OrderState) (
 	)
 }
 
-// OrderPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// OrderPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -129,7 +129,7 @@ func (p OrderPid) Quote(ctx context.Context, req *processv1.FulfilRequest) (*pro
 	return order_Quote.Call(ctx, p.Pid, req)
 }
 
-// ListOrders returns the Order actors with a stored state, in the order of
+// ListOrders returns the Order actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [OrdersByKey] and its method All.
@@ -137,7 +137,7 @@ func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
-// OrdersByKey finds the Order actors with a stored state by their keys, and
+// OrdersByKey finds the Order actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for order, err := range processv1cajun.OrdersByKey(node).States(ctx) {
@@ -218,25 +218,24 @@ const ReportKind = "process.v1.Report"
 type Report interface {
 	// Build handles calls of the method process.v1.Report.Build.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Build(context.Context, *processv1.BuildRequest) error
 }
 
 // ReportHandlers has the methods of [Report] that run in the actor.
 type ReportHandlers interface{}
 
-// ReportProcesses has the processes of Report actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// ReportProcesses has the workflows of Report actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type ReportProcesses[A any] interface {
 	Build(*cajun.Process[A], *processv1.BuildRequest) error
 }
 
 // HostReport returns the option for a node that hosts Report actors. The
-// runtime calls spawn each time it loads an actor into memory. The fields of
-// the value that spawn returns are lost when the actor is passivated or moved.
-// If spawn returns an error, no handler runs, and the next call runs spawn
-// again.
+// runtime calls spawn each time it activates an actor. The fields of the value
+// that spawn returns are lost when the actor is passivated or moved. If spawn
+// returns an error, no handler runs, and the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, processv1cajun.HostReport(newReport, processes), ...)
 func HostReport[A ReportHandlers](spawn func(*cajun.Self) (A, error), processes ReportProcesses[A]) cajun.Option {
@@ -245,9 +244,9 @@ func HostReport[A ReportHandlers](spawn func(*cajun.Self) (A, error), processes 
 	)
 }
 
-// ReportPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ReportPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].

@@ -14,7 +14,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -26,8 +26,8 @@ const OldKind = "golden.proto2.v1.Old"
 //
 // Implement this interface and register the type with [HostOld]. Call actors
 // with [OldPid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 //
 // Deprecated: declared so in golden/proto2/v1/old.proto.
 type Old interface {
@@ -40,10 +40,10 @@ type Old interface {
 }
 
 // HostOld returns the option for a node that hosts Old actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, oldv1cajun.HostOld(newOld), ...)
 //
@@ -54,9 +54,9 @@ func HostOld[A Old](spawn func(*cajun.Self, *oldv1.Outer_State) (A, error)) caju
 	)
 }
 
-// OldPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// OldPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -83,15 +83,15 @@ func (p OldPid) Get(ctx context.Context, req *oldv1.GetRequest) (*oldv1.Outer_St
 	return old_Get.Call(ctx, p.Pid, req)
 }
 
-// ListOlds returns the Old actors with a stored state, in the order of their
-// keys.
+// ListOlds returns the Old actors with a persisted state, in the order of
+// their keys.
 //
 // Deprecated: use [OldsByKey] and its method All.
 func ListOlds(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OldPid, error] {
 	return cajun.List(ctx, from, oldKind, NewOldPid, options...)
 }
 
-// OldsByKey finds the Old actors with a stored state by their keys, and
+// OldsByKey finds the Old actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for old, err := range oldv1cajun.OldsByKey(node).States(ctx) {

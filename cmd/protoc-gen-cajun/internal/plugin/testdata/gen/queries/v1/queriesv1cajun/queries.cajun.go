@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -29,19 +29,19 @@ const LibraryKind = "golden.queries.v1.Library"
 type Library interface{}
 
 // HostLibrary returns the option for a node that hosts Library actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, queriesv1cajun.HostLibrary(newLibrary), ...)
 func HostLibrary[A Library](spawn func(*cajun.Self, *queriesv1.LibraryState) (A, error)) cajun.Option {
 	return cajun.HostWithState(libraryKind, spawn)
 }
 
-// LibraryPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// LibraryPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -58,8 +58,8 @@ func NewLibraryPid(from cajun.Caller, key string) LibraryPid {
 	return LibraryPid{cajun.NewPid(from, libraryKind, key)}
 }
 
-// ListLibraries returns the Library actors with a stored state, in the order
-// of their keys.
+// ListLibraries returns the Library actors with a persisted state, in the
+// order of their keys.
 //
 // Deprecated: use [LibrariesByKey] and its method All.
 func ListLibraries(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LibraryPid, error] {
@@ -132,8 +132,8 @@ func LibrariesByLibraryKindAndFromAndNameValue(from cajun.Caller, libraryKindVal
 	return cajun.NewStateQuery[string, *queriesv1.LibraryState](from, libraryKind, 8, NewLibraryPid, libraryKindValue, fromValue)
 }
 
-// LibrariesByKey finds the Library actors with a stored state by their keys,
-// and returns them in this order.
+// LibrariesByKey finds the Library actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for library, err := range queriesv1cajun.LibrariesByKey(node).States(ctx) {
 func LibrariesByKey(from cajun.Caller) cajun.StateQuery[LibraryPid, string, *queriesv1.LibraryState] {
@@ -176,19 +176,19 @@ const BranchKind = "golden.queries.v1.Branch"
 type Branch interface{}
 
 // HostBranch returns the option for a node that hosts Branch actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, queriesv1cajun.HostBranch(newBranch), ...)
 func HostBranch[A Branch](spawn func(*cajun.Self, *queriesv1.BranchState) (A, error)) cajun.Option {
 	return cajun.HostWithState(branchKind, spawn)
 }
 
-// BranchPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// BranchPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -205,8 +205,8 @@ func NewBranchPid(from cajun.Caller, key string) BranchPid {
 	return BranchPid{cajun.NewPid(from, branchKind, key)}
 }
 
-// ListBranches returns the Branch actors with a stored state, in the order of
-// their keys.
+// ListBranches returns the Branch actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [BranchesByKey] and its method All.
 func ListBranches(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BranchPid, error] {
@@ -253,8 +253,8 @@ func BranchesByNumberAndOwnerTime(from cajun.Caller, number int32) cajun.StateQu
 	return cajun.NewStateQuery[float64, *queriesv1.BranchState](from, branchKind, 5, NewBranchPid, number)
 }
 
-// BranchesByKey finds the Branch actors with a stored state by their keys, and
-// returns them in this order.
+// BranchesByKey finds the Branch actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for branch, err := range queriesv1cajun.BranchesByKey(node).States(ctx) {
 func BranchesByKey(from cajun.Caller) cajun.StateQuery[BranchPid, string, *queriesv1.BranchState] {
@@ -295,19 +295,19 @@ const ReaderKind = "golden.queries.v1.Reader"
 type Reader interface{}
 
 // HostReader returns the option for a node that hosts Reader actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, queriesv1cajun.HostReader(newReader), ...)
 func HostReader[A Reader](spawn func(*cajun.Self, *queriesv1.ReaderState) (A, error)) cajun.Option {
 	return cajun.HostWithState(readerKind, spawn)
 }
 
-// ReaderPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ReaderPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -324,8 +324,8 @@ func NewReaderPid(from cajun.Caller, key string) ReaderPid {
 	return ReaderPid{cajun.NewPid(from, readerKind, key)}
 }
 
-// ListReaders returns the Reader actors with a stored state, in the order of
-// their keys.
+// ListReaders returns the Reader actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ReadersByKey] and its method All.
 func ListReaders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ReaderPid, error] {
@@ -348,8 +348,8 @@ func ReadersByHomeAndName(from cajun.Caller, home string) cajun.StateQuery[Reade
 	return cajun.NewStateQuery[string, *queriesv1.ReaderState](from, readerKind, 1, NewReaderPid, home)
 }
 
-// ReadersByKey finds the Reader actors with a stored state by their keys, and
-// returns them in this order.
+// ReadersByKey finds the Reader actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for reader, err := range queriesv1cajun.ReadersByKey(node).States(ctx) {
 func ReadersByKey(from cajun.Caller) cajun.StateQuery[ReaderPid, string, *queriesv1.ReaderState] {

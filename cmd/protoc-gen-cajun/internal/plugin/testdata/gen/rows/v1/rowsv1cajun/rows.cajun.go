@@ -17,7 +17,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -28,8 +28,8 @@ const ArchiveKind = "golden.rows.v1.Archive"
 //
 // Implement this interface and register the type with [HostArchive]. Call
 // actors with [ArchivePid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Archive interface {
 	// Run handles calls of the method golden.rows.v1.Archive.Run.
 	//
@@ -40,10 +40,10 @@ type Archive interface {
 }
 
 // HostArchive returns the option for a node that hosts Archive actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, rowsv1cajun.HostArchive(newArchive), ...)
 func HostArchive[A Archive](spawn func(*cajun.Self, *emptypb.Empty) (A, error)) cajun.Option {
@@ -52,9 +52,9 @@ func HostArchive[A Archive](spawn func(*cajun.Self, *emptypb.Empty) (A, error)) 
 	)
 }
 
-// ArchivePid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ArchivePid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -78,15 +78,15 @@ func (p ArchivePid) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty
 	return archive_Run.Call(ctx, p.Pid, req)
 }
 
-// ListArchives returns the Archive actors with a stored state, in the order of
-// their keys.
+// ListArchives returns the Archive actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [ArchivesByKey] and its method All.
 func ListArchives(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ArchivePid, error] {
 	return cajun.List(ctx, from, archiveKind, NewArchivePid, options...)
 }
 
-// ArchivesByKey finds the Archive actors with a stored state by their keys,
+// ArchivesByKey finds the Archive actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for archive, err := range rowsv1cajun.ArchivesByKey(node).States(ctx) {
@@ -170,8 +170,8 @@ const GuestKind = "golden.rows.v1.Guest"
 //
 // Implement this interface and register the type with [HostGuest]. Call actors
 // with [GuestPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Guest interface {
 	// Run handles calls of the method golden.rows.v1.Guest.Run.
 	//
@@ -182,10 +182,10 @@ type Guest interface {
 }
 
 // HostGuest returns the option for a node that hosts Guest actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, rowsv1cajun.HostGuest(newGuest), ...)
 func HostGuest[A Guest](spawn func(*cajun.Self, *emptypb.Empty) (A, error)) cajun.Option {
@@ -194,9 +194,9 @@ func HostGuest[A Guest](spawn func(*cajun.Self, *emptypb.Empty) (A, error)) caju
 	)
 }
 
-// GuestPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// GuestPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -220,7 +220,7 @@ func (p GuestPid) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, 
 	return guest_Run.Call(ctx, p.Pid, req)
 }
 
-// ListGuests returns the Guest actors with a stored state, in the order of
+// ListGuests returns the Guest actors with a persisted state, in the order of
 // their keys.
 //
 // Deprecated: use [GuestsByKey] and its method All.
@@ -228,7 +228,7 @@ func ListGuests(ctx context.Context, from cajun.Caller, options ...cajun.ListOpt
 	return cajun.List(ctx, from, guestKind, NewGuestPid, options...)
 }
 
-// GuestsByKey finds the Guest actors with a stored state by their keys, and
+// GuestsByKey finds the Guest actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for guest, err := range rowsv1cajun.GuestsByKey(node).States(ctx) {

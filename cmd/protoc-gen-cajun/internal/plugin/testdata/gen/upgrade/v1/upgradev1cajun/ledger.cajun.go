@@ -15,7 +15,7 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
 const _ = cajun.GeneratedV1
 
@@ -27,29 +27,29 @@ const LedgerKind = "golden.upgrade.v1.Ledger"
 //
 // Implement this interface and register the type with [HostLedger]. Call
 // actors with [LedgerPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Ledger interface {
 	// Add handles calls of the method golden.upgrade.v1.Ledger.Add.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Add(context.Context, *upgradev1.AddRequest) (*upgradev1.AddReply, error)
 
 	// Audit handles calls of the method golden.upgrade.v1.Ledger.Audit.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Audit(context.Context, *upgradev1.AuditRequest) (*upgradev1.AuditReply, error)
 }
 
 // HostLedger returns the option for a node that hosts Ledger actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, upgradev1cajun.HostLedger(newLedger), ...)
 func HostLedger[A Ledger](spawn func(*cajun.Self, *upgradev1.LedgerState) (A, error)) cajun.Option {
@@ -59,9 +59,9 @@ func HostLedger[A Ledger](spawn func(*cajun.Self, *upgradev1.LedgerState) (A, er
 	)
 }
 
-// LedgerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// LedgerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -90,16 +90,16 @@ func (p LedgerPid) Audit(ctx context.Context, req *upgradev1.AuditRequest) (*upg
 	return ledger_Audit.Call(ctx, p.Pid, req)
 }
 
-// ListLedgers returns the Ledger actors with a stored state, in the order of
-// their keys.
+// ListLedgers returns the Ledger actors with a persisted state, in the order
+// of their keys.
 //
 // Deprecated: use [LedgersByKey] and its method All.
 func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
 	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
 
-// LedgersByKey finds the Ledger actors with a stored state by their keys, and
-// returns them in this order.
+// LedgersByKey finds the Ledger actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for ledger, err := range upgradev1cajun.LedgersByKey(node).States(ctx) {
 func LedgersByKey(from cajun.Caller) cajun.StateQuery[LedgerPid, string, *upgradev1.LedgerState] {
