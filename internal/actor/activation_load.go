@@ -111,7 +111,7 @@ func (d *durable) flush() error {
 	if d == nil {
 		return nil
 	}
-	err := d.participant.Settle()
+	err := d.settle()
 	if err != nil {
 		d.activation.dropFailed()
 	}
@@ -148,7 +148,7 @@ func (a *activation) dropInstance() {
 // are the reason, or what the turn wanted to store, unless a turn has deleted the actor. Then the instance began with an empty state.
 func (a *activation) dropFailed() {
 	d := a.durable
-	err := d.participant.Settle()
+	err := d.settle()
 	if group.IsCut(err) {
 		a.pace.refused()
 	}
@@ -187,6 +187,7 @@ func (a *activation) reload() {
 func (a *activation) dropMemory() {
 	a.endStamp()
 	if a.durable != nil {
+		a.shard.node.workers.Yield(a) // Leave waits for the unstored turns
 		a.durable.participant.Leave()
 		a.durable.journal.ReleaseRows()
 	}

@@ -192,6 +192,7 @@ func (d *durable) admitCaller(c *call) *rpc.Failure {
 		session = c.peer.Session()
 	}
 	if !known {
+		n.workers.Yield(a)
 		if err := n.refreshMembers(a.shard.ctx, a.shard.ownership); err != nil {
 			return rpc.Unavailable("the list of members cannot be read now, and the actor needs it to deduplicate the call: %v",
 				err).WithCause(err)

@@ -102,6 +102,7 @@ func (a *activation) runBackground() {
 		}
 		a.endDueWork()
 	}()
+	a.shard.node.workers.Yield(a) // the node may be suspended
 	if !a.shard.node.Session.UntilActive(a.shard.ctx) {
 		return
 	}

@@ -188,6 +188,7 @@ func (l *actorLock) resolve() (stored int, err error) {
 		ids[i] = w.id[:]
 	}
 	a := l.activation
+	a.shard.node.workers.Yield(a)
 	id, err := a.durable.journal.Resolve(a.shard.ctx, ids...)
 	if id == nil {
 		return 0, err

@@ -54,6 +54,7 @@ func EncodeArgs(ctx context.Context, sql string, args []any, otherwise func([]an
 	}
 	ctx, cancel := context.WithTimeout(shard.ctx, loadTimeout) // as for a load: pgx closes the connection of a cancelled request
 	defer cancel()
+	shard.node.workers.Yield(t.call.activation) // the encoder may ask the database
 	texts, err := encoder.EncodeArgs(ctx, shard.id, earlier, sql, args)
 	if err == nil {
 		return texts, nil
