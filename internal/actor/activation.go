@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/actor/workers"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/commit/group"
@@ -125,6 +126,25 @@ func (a *activation) markIdle() {
 	a.lastUsed = a.shard.node.coarseClock.Load()
 	if w := a.background.pending; w != nil && !a.background.hasWork() && len(w.due) == 0 {
 		a.background.pending = nil
+	}
+}
+
+// yieldRule is the rule of package workers.
+const yieldRule = "no worker waits without yielding"
+
+// assertYielded comes before a wait for a store, a commit, memory or another actor. Only the activation's own goroutine calls it.
+// The wait for code of the program in runAside is exempt, like a handler that runs on the worker itself.
+func (a *activation) assertYielded() {
+	if invariant.Enabled {
+		invariant.Check(a.HasYielded(), yieldRule)
+	}
+}
+
+// assertYielded is that of the activation for any goroutine of a handler or a hook. t may be nil. After the end of the turn, such a
+// goroutine blocks no worker, and the activation may be in its next run.
+func (t *Turn) assertYielded() {
+	if invariant.Enabled && t != nil {
+		invariant.Check(t.call.activation.HasYielded() || t.IsOver(), yieldRule)
 	}
 }
 
@@ -251,6 +271,9 @@ func (a *activation) runTurns(running **call) (store func()) {
 		case nextClose:
 			if !a.durable.gatherCalls() {
 				store = a.durable.closeGroup()
+			}
+			if store != nil {
+				a.assertYielded() // here, because another worker may have the activation when store runs
 			}
 		case nextPassivation:
 			if a.awaitStatements() != nil {

@@ -52,6 +52,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
 	}
 	n.workers.Yield(a)
+	a.assertYielded()
 	writer, err := a.shard.stored.Open(ctx, a.self.key)
 	if err != nil {
 		a.shard.noteFence(err)
@@ -69,7 +70,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 	j := writer.Actor()
 	if j.HasCallers() {
 		// Sessions that are not in the view yet would count as ended.
-		if err := n.refreshMembers(a.shard.ctx, a.shard.ownership); err != nil {
+		if err := a.refreshMembers(); err != nil {
 			return rpc.Unavailable("the list of members cannot be read now, and the actor needs it to deduplicate calls: %v",
 				err).WithCause(err)
 		}
@@ -95,6 +96,12 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 		a.wakeBackground()
 	}
 	return nil
+}
+
+// refreshMembers waits until the node's list of members is younger than the fence of the shard. See durable.admitCaller.
+func (a *activation) refreshMembers() error {
+	a.assertYielded()
+	return a.shard.node.refreshMembers(a.shard.ctx, a.shard.ownership)
 }
 
 // loadAgain is load for an actor whose commit may have failed. Then its data in memory are dropped first.
@@ -188,6 +195,7 @@ func (a *activation) dropMemory() {
 	a.endStamp()
 	if a.durable != nil {
 		a.shard.node.workers.Yield(a) // Leave waits for the unstored turns
+		a.assertYielded()
 		a.durable.participant.Leave()
 		a.durable.journal.ReleaseRows()
 	}

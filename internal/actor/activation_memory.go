@@ -59,11 +59,14 @@ func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admi
 	}()
 	a.setAwaitsRoom(true)
 	defer a.setAwaitsRoom(false)
-	return a.shard.enterRoom(r, deadline)
+	return a.enterRoom(r, deadline)
 }
 
 // enterRoom waits for room while the node has the shard, at most until the deadline unless that is zero.
-func (s *Shard) enterRoom(r memory.Request, deadline time.Time) error {
+func (a *activation) enterRoom(r memory.Request, deadline time.Time) error {
+	a.assertYielded()
+
+	s := a.shard
 	ctx := s.ctx
 	if !deadline.IsZero() {
 		var cancel context.CancelFunc
@@ -94,7 +97,7 @@ func (a *activation) roomToGrow(c *call) (finish func()) {
 		if d := a.durable; d != nil {
 			_ = d.participant.Settle() // its earlier turns may have the room. The next turn finds the error.
 		}
-		if a.shard.enterRoom(r, deadline) != nil {
+		if a.enterRoom(r, deadline) != nil {
 			return nil // the turn finds that its time is over, or that the shard is gone
 		}
 	}

@@ -110,6 +110,7 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 		d.participant.Lock()
 		q := d.journal.KeyQuery(own[0], append(following, own[1:]...))
 		d.participant.Unlock()
+		a.assertYielded()
 		page, err := d.journal.ReadRows(a.shard.ctx, q)
 		if err != nil {
 			fail = a.unreadRows(err)
@@ -193,7 +194,7 @@ func (d *durable) admitCaller(c *call) *rpc.Failure {
 	}
 	if !known {
 		n.workers.Yield(a)
-		if err := n.refreshMembers(a.shard.ctx, a.shard.ownership); err != nil {
+		if err := a.refreshMembers(); err != nil {
 			return rpc.Unavailable("the list of members cannot be read now, and the actor needs it to deduplicate the call: %v",
 				err).WithCause(err)
 		}

@@ -123,6 +123,7 @@ func (ws *waits) beginBroadcast(b *receivers) (end func()) {
 }
 
 func (n *node) beginWait(w *Wait) *Wait {
+	w.turn.assertYielded()
 	w.node, w.id, w.began = n, rand.Uint64(), time.Now()
 	ws := &n.waits
 	key := w.waiter()

@@ -189,6 +189,7 @@ func (l *actorLock) resolve() (stored int, err error) {
 	}
 	a := l.activation
 	a.shard.node.workers.Yield(a)
+	a.assertYielded()
 	id, err := a.durable.journal.Resolve(a.shard.ctx, ids...)
 	if id == nil {
 		return 0, err

@@ -231,6 +231,7 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 		d.participant.Lock()
 		if d.root != nil && (t.call.attempt > 0 || d.root.isNeeded.Load()) {
 			d.participant.Unlock()
+			t.assertYielded()
 			if d.participant.Settle() != nil {
 				return t.callNotMade()
 			}

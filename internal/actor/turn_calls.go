@@ -107,6 +107,7 @@ func (t *Turn) keepInside(o *rpc.Call) *rpc.Failure {
 // storeEarlierTurns stores the changes that a handler has seen before it calls an actor outside of its transaction, because
 // the call can depend on them.
 func (t *Turn) storeEarlierTurns() *rpc.Failure {
+	t.assertYielded()
 	if t.IsOver() {
 		return turnHasEnded()
 	}

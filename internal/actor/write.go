@@ -64,6 +64,7 @@ func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, re
 	if s != nil {
 		shared, called = &joining{durable: d, scope: s, parts: remoteParts(parts)}, calledParts(parts)
 	}
+	a.assertYielded()
 	if err := d.participant.Stage(*w, called, shared, after, reply); err != nil {
 		fail := undoneBy(err)
 		if s != nil {
@@ -133,6 +134,7 @@ func (d *durable) afterCommit(f func(error)) {
 // settle frees the worker, and waits until the writes of the actor are stored. After an error, the actor must be loaded again.
 func (d *durable) settle() error {
 	d.activation.shard.node.workers.Yield(d.activation)
+	d.activation.assertYielded()
 	return d.participant.Settle()
 }
 

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 const (
@@ -28,6 +30,9 @@ const (
 // be quick share workers, which run them one after the other. If a turn blocks nevertheless, the
 // others wait for at most two periods, because each period has other workers. The list of shared
 // activations contains each activation in memory at most once.
+//
+// The periods are only a safeguard against the program's code. The engine knows when it waits, and
+// calls [Pool.Yield] before. [Link.HasYielded] lets it assert that.
 type Pool struct {
 	mu     sync.Mutex
 	closed bool
@@ -60,6 +65,23 @@ type Job interface {
 type Link struct {
 	next   Job
 	shared atomic.Bool
+	// mustYield is true from the start of a run until its first Yield. It is only set if invariant.Enabled. It fits into the padding.
+	mustYield atomic.Bool
+}
+
+// HasYielded reports whether the job may wait, because it has called Yield since a worker last began to run it. It is for assertions,
+// and always true unless invariant.Enabled.
+//
+// It does not matter whether that worker is shared. A shared worker goes on with whatever work the job finds, so each path
+// can run on one. Tests would seldom see that happen.
+func (l *Link) HasYielded() bool { return !invariant.Enabled || !l.mustYield.Load() }
+
+// begin notes that a worker begins to run the job.
+func (l *Link) begin(isShared bool) {
+	l.shared.Store(isShared)
+	if invariant.Enabled {
+		l.mustYield.Store(true)
+	}
 }
 
 // JobLink implements Job.
@@ -191,9 +213,16 @@ func (p *Pool) beginPeriod() {
 // Yield passes the shared activations to another worker, because the turn of a will wait for
 // another actor or for the state store.
 func (p *Pool) Yield(a Job) {
-	if !a.JobLink().shared.Swap(false) {
+	link := a.JobLink()
+	if invariant.Enabled {
+		link.mustYield.Store(false)
+	}
+
+	wasShared := link.shared.Swap(false)
+	if !wasShared {
 		return
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.beginPeriod()
@@ -203,11 +232,11 @@ func (p *Pool) Yield(a Job) {
 func (p *Pool) loop(w *worker) {
 	for a := range w.work {
 		if a != nil {
-			a.JobLink().shared.Store(false)
+			a.JobLink().begin(false)
 			a.Run()
 		} else {
 			for a = p.take(w); a != nil; a = p.take(w) {
-				a.JobLink().shared.Store(true)
+				a.JobLink().begin(true)
 				a.Run()
 			}
 		}
