@@ -4,3 +4,13 @@ package invariant
 
 // Enabled reports whether this build checks the invariants.
 const Enabled = false
+
+// Value is a variable that only assertions need. Without [Enabled], it has no bytes, Get returns the zero value, and Set does nothing.
+// Do not make it the last field of a struct, because Go pads an empty field there.
+type Value[T any] struct{}
+
+// Get returns the value.
+func (*Value[T]) Get() (zero T) { return zero }
+
+// Set replaces the value.
+func (*Value[T]) Set(T) {}
