@@ -62,7 +62,10 @@ type activatedState struct{ before, after []byte }
 
 // storedState returns the stored state as the present instance of the actor would have it after its activation.
 func (d *durable) storedState() []byte {
+	d.participant.Lock()
 	stored := d.journal.State()
+	d.participant.Unlock()
+
 	if d.activated != nil && bytes.Equal(stored, d.activated.before) {
 		return d.activated.after
 	}
@@ -79,6 +82,20 @@ func (d *durable) latestState() []byte {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	return d.journal.Latest()
+}
+
+// inheritRows takes the cached rows of an earlier load of the actor, if they are still valid.
+func (d *durable) inheritRows(old *durable) {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	d.journal.InheritRows(old.journal) // old stages nothing any more, so it needs no lock
+}
+
+// releaseRows frees the cached rows of a load that is not used any more.
+func (d *durable) releaseRows() {
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	d.journal.ReleaseRows()
 }
 
 // rebase makes the state after the activation the one that a failed turn goes back to. It returns a

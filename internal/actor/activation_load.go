@@ -95,6 +95,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 	if have := j.Counts(); !a.inBackground && (have.Inbox+have.Timers+have.Processes+len(j.Queues()) > 0 || j.Hold() != nil || d.jobsDue(feature.Prompt) != 0) {
 		a.wakeBackground()
 	}
+	d.participant.GuardJournal()
 	return nil
 }
 
@@ -173,13 +174,13 @@ func (a *activation) reload() {
 	a.endStamp()
 	old := a.durable
 	a.durable = nil
-	defer old.journal.ReleaseRows()
+	defer old.releaseRows()
 	if a.actor == nil || a.load() != nil {
 		a.dropMemory()
 		return
 	}
 	d := a.durable
-	d.journal.InheritRows(old.journal)
+	d.inheritRows(old)
 	d.state = old.state
 	d.activated = old.activated
 	d.fitting = old.fitting
@@ -197,7 +198,7 @@ func (a *activation) dropMemory() {
 		a.shard.node.workers.Yield(a) // Leave waits for the unstored turns
 		a.assertYielded()
 		a.durable.participant.Leave()
-		a.durable.journal.ReleaseRows()
+		a.durable.releaseRows()
 	}
 	if a.actor != nil {
 		a.shard.kind.metrics.Count(telemetry.Passivation)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"unsafe"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 )
 
@@ -28,6 +29,9 @@ func TestDurableSize(t *testing.T) {
 
 // TestCallSize does the same for a call, which each request allocates.
 func TestCallSize(t *testing.T) {
+	if invariant.Enabled {
+		t.Skip("a call has further fields for assertions")
+	}
 	const class = 416
 	if size := unsafe.Sizeof(call{}); size > class {
 		t.Errorf("a call has %d bytes, more than %d: group small fields, or move a field into callExtras", size, class)

@@ -210,6 +210,7 @@ func (c *call) isWithdrawn() bool { return c.state.Load() == callWithdrawn }
 
 // answer sends the result to the caller.
 func (c *call) answer(r rpc.Result) {
+	c.assertStored(r)
 	if c.awaitedReply != nil && r.Fail == nil {
 		c.answerWhenEnded()
 		return

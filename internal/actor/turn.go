@@ -184,6 +184,8 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 	if r.Changes != nil || !wasActive {
 		c.reportWaits(r.Changes, !wasActive && a.durable != nil)
 	}
+	c.noteOwnTurns(a.durable)
+
 	ended := time.Now()
 	if wasActive && c.storesNothing { // an activation takes longer than the handler, because it reads the store
 		c.observe(began, ended)

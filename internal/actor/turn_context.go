@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -18,6 +19,9 @@ import (
 // values, so that local and remote callers look the same to a handler. It creates a real context
 // when the handler first asks for Done, because most handlers never do.
 type Turn struct {
+	// dependencies is for assertStored.
+	dependencies invariant.Value[dependencies]
+
 	call     *call
 	deadline time.Time
 	// caller is the context of a local caller, which also ends the turn's context. It is nil for

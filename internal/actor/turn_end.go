@@ -88,6 +88,7 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	if e != nil {
 		if s = e.scope.Load(); s != nil {
 			parts = s.close(fail != nil)
+			c.noteCalledTurns(parts)
 		}
 	}
 	if fail != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -40,6 +41,7 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 	if fail := d.stage(w, s, parts, reply); fail != nil {
 		return rpc.Failed(fail)
 	}
+	d.noteStagedTurn()
 	d.reply = reply
 	if w.Alone {
 		_ = d.participant.Settle() // the reply gets the error
@@ -72,6 +74,8 @@ func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, re
 		}
 		return notStaged(fail, after)
 	}
+	invariant.Check(a.durable == d, "only the latest load of an actor stages a write")
+
 	if w.ChangesItems() {
 		d.participant.Lock()
 		d.updateFlags()
@@ -83,6 +87,8 @@ func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, re
 // finish does for each write what its cause and its contents ask for. It returns the function for the result of the commit, or nil if
 // nothing waits for that.
 func (d *durable) finish(w *journal.Write) func(error) {
+	d.assertOwnersEpoch()
+
 	a := d.activation
 	d.record(w)
 	if w.Cause.WakesWatches() {
@@ -163,6 +169,9 @@ func (d *durable) IsShared() bool { return d.root.inUse() && !d.root.isNeeded.Lo
 
 // FlushStarted implements group.Owner.
 func (d *durable) FlushStarted() {
+	d.participant.AssertLocked()
+	d.assertOwnersEpoch()
+
 	d.planLazyJobs()
 	if d.root == nil {
 		return

@@ -85,7 +85,9 @@ func TestLockedReadIsCompared(t *testing.T) {
 		earlier := w.next("a")
 		locked := read.sees()
 		locked.IsLocked = true
+		read.Lock()
 		sent, err := read.Journal.Prepare(change("1"))
+		read.Unlock()
 		result := root.stage("2", locked)
 		err = errors.Join(err, other.Stage(journal.Write{Cause: journal.ByUpkeep, With: []state.Commit{sent.Commit}}, nil, nil, nil, nil))
 		other.Close()
@@ -268,6 +270,8 @@ func TestRepliesWait(t *testing.T) {
 			t.Errorf("got the %s reply", got)
 		}
 		w.idle()
+		a.Lock()
+		defer a.Unlock()
 		if a.IsPending() || a.DeferReply(nil) {
 			t.Error("a reply would wait although everything is stored")
 		}

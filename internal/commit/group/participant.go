@@ -176,6 +176,10 @@ func (m *Participant) AssertLocked() {
 	}
 }
 
+// GuardJournal makes the methods of Journal assert the lock from now on. The load of an actor calls it last: until then, no other
+// goroutine knows the participant.
+func (m *Participant) GuardJournal() { m.Journal.GuardWith(m) }
+
 // lock locks the group of the actor, and returns it.
 func (m *Participant) lock() *group {
 	for {

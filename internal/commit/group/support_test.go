@@ -74,7 +74,7 @@ type world struct {
 	t       *testing.T
 	journal *journal.Journal
 	store   *gate
-	flights sync.WaitGroup
+	flushes sync.WaitGroup
 }
 
 // inWorld runs a test with fake time.
@@ -89,7 +89,7 @@ func inWorld(t *testing.T, test func(w *world)) {
 			w.seal(n, fence)
 		}
 		test(w)
-		w.flights.Wait()
+		w.flushes.Wait()
 	})
 }
 
@@ -144,6 +144,7 @@ func (w *world) actor(key string) *actor {
 	}
 	a.ctx, a.cancel = context.WithCancel(w.t.Context())
 	a.Participant = group.New(w.load(key, a.shard), a)
+	a.GuardJournal()
 	return a
 }
 
@@ -163,8 +164,8 @@ func (a *actor) Close() {
 	}
 }
 
-func (a *actor) BeginFlush()              { a.world.flights.Add(1) }
-func (a *actor) EndFlush()                { a.world.flights.Done() }
+func (a *actor) BeginFlush()              { a.world.flushes.Add(1) }
+func (a *actor) EndFlush()                { a.world.flushes.Done() }
 func (a *actor) Context() context.Context { return a.ctx }
 func (a *actor) LocksOthers() bool        { return false }
 func (a *actor) IsShared() bool           { return false }

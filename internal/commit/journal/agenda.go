@@ -150,4 +150,7 @@ func (a *Actor) doubtAgenda() {
 }
 
 // ReplaceAgenda makes the next commit replace the agenda in the store.
-func (a *Actor) ReplaceAgenda() { a.storedAgenda.Due = -1 }
+func (a *Actor) ReplaceAgenda() {
+	a.assertLocked()
+	a.storedAgenda.Due = -1
+}

@@ -77,6 +77,7 @@ type ArchiveSize struct {
 // MeasureArchive returns a function that counts the rows of the archive until they are more than most. That function may read the store,
 // and may be called beside the other methods. It is nil if the archive is certainly smaller.
 func (a *Actor) MeasureArchive(most int) func(context.Context) (ArchiveSize, error) {
+	a.assertLocked()
 	size := ArchiveSize{Dead: a.archived}
 	hasSteps := a.MayHaveArchivedProcesses()
 	hasPast := a.pastSeen >= FirstRows && a.HasPast()

@@ -28,6 +28,7 @@ func IsDeletedBetween(before, now uint32) bool { return now == NoBirth || before
 
 // Birth returns a number that stays the same from the actor's first data until it has none any more. It counts the staged turns.
 func (a *Actor) Birth() uint32 {
+	a.assertLocked()
 	if a.Waiting() > 0 {
 		return a.staged.birth
 	}

@@ -58,6 +58,7 @@ func isBroadcastCaller(session string) bool {
 // HasReceived reports whether the actor has got a broadcast of the sender with this hash. It forgets the receipts that it does not need.
 // The actor must have no prepared turns.
 func (a *Actor) HasReceived(call guarantee.CallID, sender []byte, watermark uint64) bool {
+	a.assertLocked()
 	w := a.window(call.Session)
 	w.Advance(watermark)
 	if call.Sequence < w.Watermark() {
@@ -103,6 +104,7 @@ func BroadcastCollections(rows []state.Row) (ids []uint64) {
 
 // KeepsRows returns a function for collection.Turn.IsKept, which takes the lock of the actor. It returns nil if no rows are kept.
 func (a *Actor) KeepsRows(lock sync.Locker) func(id uint64, span state.Span) bool {
+	a.assertLocked()
 	if len(a.outbox) == 0 {
 		return nil
 	}

@@ -90,6 +90,7 @@ func (j *Journal) RowReads() int64 { return j.rowReads.Load() }
 
 // Headers returns the headers of the collections after all turns, including the prepared ones.
 func (a *Actor) Headers() collection.Headers {
+	a.assertLocked()
 	if a.collections == nil {
 		return nil
 	}
@@ -101,6 +102,7 @@ func (a *Actor) Headers() collection.Headers {
 
 // UsedCollections returns the numbers of the collections that may have rows before the prepared turns.
 func (a *Actor) UsedCollections() (numbers []uint32) {
+	a.assertLocked()
 	if a.collections == nil {
 		return nil
 	}
@@ -121,6 +123,7 @@ func (a *Actor) preparedRows() []*collection.Changes {
 
 // BeginRows returns the collections for the next turn. beforeWait is called before each read of the store.
 func (a *Actor) BeginRows(beforeWait func()) *collection.Turn {
+	a.assertLocked()
 	return a.openCollections(nil).rows.Begin(a.Headers(), a.preparedRows(), beforeWait)
 }
 
@@ -135,6 +138,7 @@ func (a *Actor) addRows(c *collection.Changes) {
 
 // InheritRows takes the cached rows of an earlier load of the actor, if they are still valid. Call it before the first turn.
 func (a *Actor) InheritRows(old *Actor) {
+	a.assertLocked()
 	if a.collections != nil && old.collections != nil {
 		a.collections.rows.Inherit(old.collections.rows)
 	}
@@ -142,6 +146,7 @@ func (a *Actor) InheritRows(old *Actor) {
 
 // ReleaseRows frees the cached rows of an actor that leaves memory.
 func (a *Actor) ReleaseRows() {
+	a.assertLocked()
 	if a.collections != nil {
 		a.collections.rows.Release()
 	}

@@ -3,6 +3,7 @@ package journal
 import (
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -11,6 +12,7 @@ import (
 // NumberStatements marks the statements of a turn as one transaction, which runs after all that were marked before. It returns
 // the number of this transaction, or 0 without statements.
 func (a *Actor) NumberStatements(t *Write) uint64 {
+	a.assertLocked()
 	if len(t.Statements) == 0 {
 		return 0
 	}
@@ -25,6 +27,7 @@ func (a *Actor) NumberStatements(t *Write) uint64 {
 // Checkpoint is the commit of the first turns of an actor, which can take the place of its whole commit. The nil Checkpoint has no
 // turns.
 type Checkpoint struct {
+	turns  invariant.Value[Dependency]
 	commit state.Commit
 	id     []byte
 	ofOthers
@@ -53,6 +56,7 @@ func othersOf(actors []*Actor) []ofOthers {
 
 // Checkpoint returns the commit of the turns that are staged now. It has to be encoded now, because later turns change the actor.
 func (a *Actor) Checkpoint() *Checkpoint {
+	a.assertLocked()
 	if a.Waiting() == 0 {
 		return nil
 	}
@@ -60,6 +64,7 @@ func (a *Actor) Checkpoint() *Checkpoint {
 		defer a.showPrepared(a.hidePrepared())
 	}
 	p := &Checkpoint{ofOthers: a.staged.ofOthers()}
+	p.turns.Set(a.allTurns())
 	p.commit, p.id, p.err = a.encode(&a.staged)
 	return p
 }
@@ -76,10 +81,12 @@ func (l *Flush) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
 		case !isCut:
 		case p == nil:
 			*c, b.id, l.others[i] = state.Commit{Actor: c.Actor, Fence: c.Fence, Version: b.version, Check: true}, nil, ofOthers{}
+			b.turns.Set(Dependency{})
 		case p.err != nil:
 			return false, &flushError{l.actors[i], p.err}
 		default:
 			*c, b.id, l.others[i] = p.commit, p.id, p.ofOthers
+			b.turns = p.turns
 			c.Version = b.version // an earlier commit may have raised it after the checkpoint
 		}
 		with, reads = append(with, l.others[i].with...), append(reads, l.others[i].reads...)

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
 )
@@ -33,6 +34,9 @@ type Flush struct {
 
 // stored is what the store has about an actor until a commit is applied.
 type stored struct {
+	// turns has those that the store has after the commit.
+	turns invariant.Value[Dependency]
+
 	version uint64
 	state   []byte
 	index   []state.IndexEntry
@@ -80,6 +84,7 @@ func BeginFlush(actors []*Actor) (*Flush, error) {
 		}
 		l.keepsUse = l.keepsUse || (a.draft != nil && a.staged.onlySweeps() && !a.life().hasData(a.staged.state))
 		before := stored{version: a.version, state: a.state, index: a.storedIndex(), used: a.used, birth: a.birth, apart: a.apart, hasRecorded: a.recorded() > 0}
+		before.turns.Set(a.auditFlush())
 		if of := a.collections; of != nil {
 			before.headers, before.rows, before.added = of.flushed, of.rows, of.rows.Added()
 		}
@@ -161,6 +166,17 @@ func (l *Flush) addOthers(with, reads []state.Commit) error {
 // Write returns when the outcome of the commit is known: nil if it is stored. The context of each actor limits its part
 // in the search for an unknown outcome, but not the write itself.
 func (l *Flush) Write(contexts []context.Context) error {
+	err := l.writeUntilKnown(contexts)
+	if invariant.Enabled && err == nil {
+		for i := range l.before {
+			l.before[i].turns.Get().confirm()
+		}
+	}
+	return err
+}
+
+// writeUntilKnown writes the commit, and writes it again each time that the store has certainly lost it.
+func (l *Flush) writeUntilKnown(contexts []context.Context) error {
 	for n := 1; ; n++ {
 		err := l.write(n > 1)
 		if fenced, ok := errors.AsType[*state.FencedError](err); ok && fenced.Shard.Kind == claimKind {
@@ -255,6 +271,7 @@ func (l *Flush) findStored(contexts []context.Context) (stored bool, err error) 
 
 // Complete tells the actor with this number that the commit is stored.
 func (l *Flush) Complete(i int) {
+	l.actors[i].assertLocked()
 	b := &l.before[i]
 	l.actors[i].version += b.probes
 	if b.rows != nil && b.id != nil {

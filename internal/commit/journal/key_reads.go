@@ -32,6 +32,7 @@ type KeyedCall struct{ Method, Key string }
 // KeyQuery returns the query for ReadRows after the verdict Unread. It also asks for the keys of other calls that will follow. Pass
 // the result to LearnKeys before the next turn.
 func (a *Actor) KeyQuery(call KeyedCall, following []KeyedCall) state.RowQuery {
+	a.assertLocked()
 	names := []string{keyName(call.Method, call.Key)}
 	for _, c := range following {
 		if name := keyName(c.Method, c.Key); a.keys.rows[name] == nil {
@@ -50,6 +51,7 @@ func (a *Actor) KeyQuery(call KeyedCall, following []KeyedCall) state.RowQuery {
 // LearnKeys takes the result of a KeyQuery. If a page has ended early, later keys stay Unread. The error wraps ErrCorrupt, and tells
 // that one of the keys stays Unread because its row cannot be decoded.
 func (a *Actor) LearnKeys(q state.RowQuery, page state.RowPage) (err error) {
+	a.assertLocked()
 	k := &a.own().keys
 	k.absent = make(map[string]struct{}, len(q.Spans))
 	for _, span := range q.Spans {
@@ -99,4 +101,7 @@ func (a *Actor) leaveKeysToStore() {
 }
 
 // HasUnreadKeys reports whether the store may have keys that Remembered does not count.
-func (a *Actor) HasUnreadKeys() bool { return a.keys.isPartial }
+func (a *Actor) HasUnreadKeys() bool {
+	a.assertLocked()
+	return a.keys.isPartial
+}

@@ -98,6 +98,7 @@ func AgendaIn(to state.Store, stored state.Snapshot, agenda state.Agenda) state.
 // SweepDue returns the time of the next step in Unix nanoseconds, or 0. If needsWake is false, the search for due upkeep is enough to
 // start it. So most actors with keys take no memory until then.
 func (a *Actor) SweepDue() (at int64, needsWake bool) {
+	a.assertLocked()
 	k := &a.keys
 	if a.sweepAt() == 0 {
 		return 0, false
@@ -124,6 +125,7 @@ func (s *Sweep) add(name string, limits state.Limits) bool {
 
 // SweepQuery returns what the next step needs from ReadRows. It returns false if all keys are in memory.
 func (a *Actor) SweepQuery() (state.RowQuery, bool) {
+	a.assertLocked()
 	span := state.PrefixSpan(keyRow)
 	span.From = max(span.From, a.keys.plan.from)
 	// A longer page would be read in vain if most of its rows have expired.
@@ -133,6 +135,7 @@ func (a *Actor) SweepQuery() (state.RowQuery, bool) {
 
 // NextSweep returns the next step for the result of SweepQuery. No turn may run from that call until the step is staged.
 func (a *Actor) NextSweep(page state.RowPage) *Sweep {
+	a.assertLocked()
 	if a.keys.isPartial {
 		return a.sweepPage(page)
 	}

@@ -71,6 +71,7 @@ func (a *Actor) IsForgotten(row *statev1.StoredTask, now int64) bool {
 
 // ForgetPast returns changes that remove old records in memory, at most so many, before another one is added.
 func (a *Actor) ForgetPast(now int64, most int) (changes []Change) {
+	a.assertLocked()
 	left := len(a.past)
 	for _, sequence := range slices.Sorted(maps.Keys(a.past)) {
 		if len(changes) == most || (left < MaxPast && !a.IsForgotten(a.past[sequence], now)) {
@@ -102,6 +103,7 @@ func (it *items) PastSearch(now int64) (q state.RowQuery, isDue bool) {
 // ForgetArchived returns the changes that remove the old records of a page. Stage a turn also if there are none, because the time of
 // the next search is stored. A record that cannot be read counts as old.
 func (a *Actor) ForgetArchived(page state.RowPage, now int64) (changes []Change) {
+	a.assertLocked()
 	it := &a.own().items
 	if it.search.after == 0 {
 		it.search.kept = ends{}

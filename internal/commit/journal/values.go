@@ -76,7 +76,7 @@ func (v *values) relist() {
 const forCallers = 1 << 63
 
 // OwnerOfReply returns the ValueID.Process of a reply for callers. It outlives their key, also if that is stored some time later.
-// Replies of the same hour expire together.
+// Replies of the same hour expire together. It reads only the clock, so it needs no lock.
 func (a *Actor) OwnerOfReply() uint64 {
 	const hour = int64(time.Hour / time.Second)
 	return forCallers | uint64((keyExpiry(a.shard.Journal.clock)/hour+2)*hour)
@@ -173,6 +173,7 @@ func valueInRow(encoded []byte) (collection.ValueID, bool) {
 
 // ValuesDue returns the time of the next ValueSearch in Unix nanoseconds, AtOnce, or 0 for never.
 func (a *Actor) ValuesDue() int64 {
+	a.assertLocked()
 	switch _, exists := a.Headers().Live(collection.ValuesNumber); {
 	case !exists:
 		return 0

@@ -45,6 +45,7 @@ type ValueSearch struct {
 
 // SearchValues begins a step.
 func (a *Actor) SearchValues() *ValueSearch {
+	a.assertLocked()
 	v := a.own().ownValues()
 	if v.listAgain != 0 && v.listAgain <= a.shard.Journal.clock.Now() {
 		v.listAgain = 0
@@ -128,6 +129,7 @@ func (s *ValueSearch) readPlace(ctx context.Context) error {
 
 // EndSearch returns the changes of rows that remove unused values, or nil. The caller must submit a write, because the agenda changes.
 func (a *Actor) EndSearch(s *ValueSearch) *collection.Changes {
+	a.assertLocked()
 	v := a.values
 	hs := a.Headers()
 	v.endWalk(s)

@@ -123,6 +123,7 @@ func (w *Write) Callback() func(error) { return w.then }
 
 // StateAfter returns the encoded state that the actor has after a write. The caller must not modify it.
 func (a *Actor) StateAfter(w *Write) []byte {
+	a.assertLocked()
 	if w.deletes {
 		return nil
 	}
@@ -136,6 +137,7 @@ func (a *Actor) StateAfter(w *Write) []byte {
 
 // Latest returns the encoded state after all writes, including the prepared ones. The caller must not modify it.
 func (a *Actor) Latest() []byte {
+	a.assertLocked()
 	switch {
 	case a.draft != nil && len(a.prepared.steps) > 0:
 		return bare(a.prepared.stage.state)
@@ -170,6 +172,7 @@ func (a Writer) Actor() *Actor { return a.actor }
 // Stage adds a write to those that the next commit stores. From then on all methods except State take it into account. Call HasRoom
 // before.
 func (a Writer) Stage(t Write) {
+	a.assertLocked()
 	a.open()
 	a.resolve(&t)
 	a.add(&a.staged, t, a.size(&a.staged, t))
