@@ -72,7 +72,8 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAler
 	isConfirmed := c.equal(b.last)
 	b.last = c
 	if c != nil {
-		b.found, b.hadSharedCommit = time.Now(), slices.ContainsFunc(c, func(x step) bool { return x.holdsCommit })
+		b.found = time.Now()
+		b.hadSharedCommit = slices.ContainsFunc(c, func(x step) bool { return x.blocksCommit })
 		if b.Follower != nil {
 			b.breakOrder(ctx, ask, c, isConfirmed)
 		} else if !slices.ContainsFunc(c, step.isFollower) { // otherwise that call breaks it
@@ -98,13 +99,16 @@ func (b *Breaker) breakDeadlock(ctx context.Context, ask Ask, c cycle, isConfirm
 		parties[i].unlock(ctx, ask)
 		return
 	}
-	if p, found := undo(ctx, ask, parties, isAlone); found {
+
+	p, found := undo(ctx, ask, parties, isAlone)
+	if found {
 		// Nobody needs the result of the party, but it may have made its call with a context that does not end with its own.
 		if isConfirmed && !p.followsMessages() {
 			c.refuse(ctx, ask, p)
 		}
 		return
 	}
+
 	if b.hopeless.IsZero() {
 		b.hopeless = time.Now()
 	}
@@ -124,9 +128,12 @@ func undo(ctx context.Context, ask Ask, parties []party, isAlone bool) (_ party,
 		return parties[i], true
 	}
 	for _, p := range parties {
+		if !p.isWorthUndoing(isAlone, parties) {
+			continue
+		}
 		id := p.held.holder.GetTransaction()
-		if p.isWorthUndoing(isAlone, parties) &&
-			ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: p.held.wait}) != nil {
+		answer := ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Action: linkv1.WaitQuestion_ACTION_UNDO, Transaction: id, Wait: p.held.wait})
+		if answer != nil {
 			return p, true
 		}
 	}

@@ -1,4 +1,4 @@
-// Package deadlock finds deadlocks, which are calls that wait for each other in a cycle, and breaks them.
+// Package deadlock finds deadlocks, which are cycles in the wait-for graph of calls, and breaks them.
 //
 // Transactions avoid most deadlocks by their age, because the younger one is undone (wound-wait). That rule does not see calls
 // outside of transactions, and cannot undo a transaction whose handlers have returned. So each call that has waited for a while
@@ -33,44 +33,50 @@ type Ask func(ctx context.Context, session string, q *linkv1.WaitQuestion) *link
 // cycle is the calls of a deadlock. The holder of each one's actor waits for the next call, and that of the last one for the first.
 type cycle []step
 
-// step is a call with the holder of its actor.
+// step is an edge of the wait-for graph: a call with the holder of its actor. That is the running turn, or the transaction with the lock.
 type step struct {
 	wait *linkv1.Wait
 	// isQueued is true if the holder keeps the call waiting, usually in the mailbox. Otherwise holder is its own handler.
 	isQueued bool
 	holder   *linkv1.Holder
-	// holdsCommit is true if the actor's node has named the holder as a turn that shares a commit, and not as a holder of the actor.
-	holdsCommit bool
+	// blocksCommit is true if the actor's node has named the holder as a turn that shares a commit, and not as a holder of the actor.
+	blocksCommit bool
 }
 
 // find returns a deadlock that contains the call, or nil.
 func find(ctx context.Context, ask Ask, call *linkv1.Wait) cycle {
 	s := search{ask: ask, seen: make(map[uint64]bool)}
-	if !s.leadsBack(ctx, call) || !slices.ContainsFunc(s.way, func(x step) bool { return x.isQueued || x.isFollower() }) {
+	isCycle := s.leadsBack(ctx, call)
+	if !isCycle {
 		return nil
 	}
-	return s.way
+	hasBlockedCall := slices.ContainsFunc(s.path, func(x step) bool { return x.isQueued || x.isFollower() })
+	if !hasBlockedCall {
+		return nil
+	}
+	return s.path
 }
 
 // search follows the waits, depth first.
 type search struct {
 	ask  Ask
-	way  cycle
+	path cycle
 	seen map[uint64]bool
 }
 
-// leadsBack reports whether a call waits for the first one of the search. If so, s.way is the deadlock.
+// leadsBack reports whether a call waits for the first one of the search. If so, s.path is the deadlock.
 func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 	if s.seen[w.GetId()] || len(s.seen) == maxWaits {
-		return w.GetId() == s.way[0].wait.GetId()
+		return w.GetId() == s.path[0].wait.GetId()
 	}
 	s.seen[w.GetId()] = true
+
 	answer := s.ask(ctx, w.GetSession(), &linkv1.WaitQuestion{Wait: w})
 	for _, h := range answer.GetHolders() {
-		if !IsRelay(w) && s.isOnWay(w, h) {
+		if !IsRelay(w) && s.isOnPath(w, h) {
 			continue // a holder with several calls would appear twice in one deadlock
 		}
-		holdsCommit := h.GetRootTurn().GetIsShared() // the root does not know that after an undo
+		blocksCommit := h.GetRootTurn().GetIsShared() // the root does not know that after an undo
 		if id := h.GetTransaction(); id != nil && answer.GetIsQueued() {
 			for _, root := range s.ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Transaction: id}).GetHolders() {
 				h.RootTurn = root.GetRootTurn()
@@ -79,19 +85,23 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 				}
 			}
 		}
-		s.way = append(s.way, step{w, answer.GetIsQueued(), h, holdsCommit})
-		if slices.ContainsFunc(h.GetWaits(), func(next *linkv1.Wait) bool { return s.leadsBack(ctx, next) }) {
-			return true
+
+		s.path = append(s.path, step{w, answer.GetIsQueued(), h, blocksCommit})
+		for _, next := range h.GetWaits() {
+			isCycle := s.leadsBack(ctx, next)
+			if isCycle {
+				return true
+			}
 		}
-		s.way = s.way[:len(s.way)-1]
+		s.path = s.path[:len(s.path)-1]
 	}
 	return false
 }
 
-// isOnWay reports whether the search has come to w through this holder of its actor. The actor alone does not tell that, because a call
-// that waits for its commit is held by a handler of another actor.
-func (s *search) isOnWay(w *linkv1.Wait, h *linkv1.Holder) bool {
-	return slices.ContainsFunc(s.way, func(x step) bool {
+// isOnPath reports whether the search has come to w through this holder of its actor. The actor alone does not tell that, because a call
+// that waits for its commit is blocked by a handler of another actor.
+func (s *search) isOnPath(w *linkv1.Wait, h *linkv1.Holder) bool {
+	return slices.ContainsFunc(s.path, func(x step) bool {
 		if h.GetIsLock() {
 			return x.holder.GetIsLock() && proto.Equal(x.holder.GetTransaction(), h.GetTransaction())
 		}

@@ -53,10 +53,14 @@ func (b *Breaker) breakOrder(ctx context.Context, ask Ask, c cycle, isConfirmed 
 			return // one is enough
 		}
 	}
-	if b.tryGiveWay(ctx, ask, c) {
+
+	givesWay := b.tryGiveWay(ctx, ask, c)
+	if givesWay {
 		return
 	}
-	if c.equal(find(ctx, ask, c[0].wait)) { // so all its waits have existed at one moment
+
+	again := find(ctx, ask, c[0].wait)
+	if c.equal(again) { // so all its waits have existed at one moment
 		b.Follower.Pass()
 	}
 }
@@ -75,14 +79,18 @@ func (b *Breaker) tryGiveWay(ctx context.Context, ask Ask, c cycle) bool {
 	if b.count.Deadlocks > b.count.Limit || lasts >= passAfter {
 		return false
 	}
+
 	tell := func(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 		answer := ask(ctx, session, q)
 		isLost = isLost || answer == nil
 		return answer
 	}
-	if !c.giveWay(ctx, tell, b.count.Deadlocks/triesOfParty+int(lasts/timeOfParty)) {
+	inVain := b.count.Deadlocks/triesOfParty + int(lasts/timeOfParty)
+	givesWay := c.giveWay(ctx, tell, inVain)
+	if !givesWay {
 		return false
 	}
+
 	if isFirst || !b.isHeard {
 		b.gaveWay = time.Now()
 		b.isHeard = !isLost
@@ -103,7 +111,9 @@ func (c cycle) giveWay(ctx context.Context, ask Ask, inVain int) bool {
 		return 1
 	})
 	for i := range parties {
-		if parties[(inVain+i)%len(parties)].giveWay(ctx, ask) {
+		p := parties[(inVain+i)%len(parties)]
+		givesWay := p.giveWay(ctx, ask)
+		if givesWay {
 			return true
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
@@ -13,13 +14,13 @@ import (
 // node remembers ended transactions, so that late calls are refused and do not lock their actors.
 const maxTransactions = 4096
 
-// A Registry holds the transactions of a node. Root is what decides about a transaction, and Lock is an actor that one has
+// A Registry has the transactions of a node. Root is the coordinator of a transaction, and Lock is an actor that one has
 // locked. The zero value is ready for use.
 type Registry[Root, Lock any] struct {
 	last  atomic.Uint64 // the number of the latest transaction that this node began
 	mu    sync.Mutex
 	known map[transaction.ID]*membership[Root, Lock]
-	// order holds the IDs of the known transactions, mostly with the oldest one first.
+	// order has the IDs of the known transactions, mostly with the oldest one first.
 	order []transaction.ID
 	// lastList is the number of the latest list of versions that this node has sent.
 	lastList uint64
@@ -47,6 +48,8 @@ func (r *Registry[Root, Lock]) NextNumber() uint64 { return r.last.Add(1) }
 // get returns the membership in a transaction, which it creates if necessary. The caller holds
 // r.mu.
 func (r *Registry[Root, Lock]) get(id transaction.ID) *membership[Root, Lock] {
+	invariant.Held(&r.mu)
+
 	m := r.known[id]
 	if m == nil {
 		if r.known == nil {
@@ -54,7 +57,8 @@ func (r *Registry[Root, Lock]) get(id transaction.ID) *membership[Root, Lock] {
 		}
 		m = new(membership[Root, Lock])
 		r.known[id] = m
-		if r.order = append(r.order, id); len(r.order) > maxTransactions {
+		r.order = append(r.order, id)
+		if len(r.order) > maxTransactions {
 			r.forgetOldest()
 		}
 	}
@@ -64,6 +68,8 @@ func (r *Registry[Root, Lock]) get(id transaction.ID) *membership[Root, Lock] {
 // forgetOldest forgets the oldest transaction, unless this node still needs it. The caller holds
 // r.mu.
 func (r *Registry[Root, Lock]) forgetOldest() {
+	invariant.Held(&r.mu)
+
 	oldest := r.order[0]
 	r.order = r.order[1:]
 	if m := r.known[oldest]; m.root != nil || len(m.locks) > 0 {

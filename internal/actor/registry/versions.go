@@ -31,6 +31,7 @@ func (r *Registry[Root, Lock]) DeltaFor(c *transaction.CallData, to string, isRe
 	if c.Relies == nil {
 		return nil
 	}
+
 	r.mu.Lock()
 	r.lastList++
 	e := r.get(c.ID).with(to)
@@ -38,6 +39,7 @@ func (r *Registry[Root, Lock]) DeltaFor(c *transaction.CallData, to string, isRe
 	known := e.sent
 	e.sent = next
 	r.mu.Unlock()
+
 	if isRetry {
 		known = transaction.Sent{}
 	}

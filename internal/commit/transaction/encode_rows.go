@@ -41,6 +41,7 @@ func decodeCollections(m *linkv1.TransactionPart, c *state.Commit) {
 		for _, key := range of.GetDelete() {
 			out.Delete = append(out.Delete, string(key))
 		}
-		c.Version, c.Collections = m.GetVersion(), append(c.Collections, out)
+		c.Version = m.GetVersion()
+		c.Collections = append(c.Collections, out)
 	}
 }

@@ -7,7 +7,7 @@ import "encoding/binary"
 //
 // A handler begins a call only after the one before has returned or was given up. So nobody waits for a call any more once a
 // later one exists, except for the calls that contain the later one. Calls from goroutines can overlap, but they count only if they
-// have no actor in common. So the same holds for all calls that reach one actor.
+// have no actor in common. So the same is true for all calls that reach one actor.
 //
 // The empty place is unknown. Nodes before protocol 4 send it, and all places below it are unknown, too.
 type Place string

@@ -1,9 +1,9 @@
 // Package transaction defines the data of transactions across actors: their IDs and ages, the versions of actors that a call
 // depends on, and the prepared commits of the participants.
 //
-// A transaction consists of the outermost handler, which is the root, and of all calls that joined it. The root's node
-// writes the commits of all participants in one atomic transaction of the state store. A storer can do that instead: see
-// Part.IsAtStorer.
+// A transaction consists of the outermost handler, which is the root, and of all calls that joined it. The root's node is the
+// coordinator, and writes the commits of all participants in one atomic transaction of the state store. It can delegate that to
+// the node of a participant, the storer: see Part.IsAtStorer. internal/actor/transaction.go explains the protocol.
 package transaction
 
 import (

@@ -48,7 +48,8 @@ func (l *Versions) All() []Version {
 	seen := make(map[state.Actor]bool)
 	for ; l != nil; l = l.earlier {
 		if !seen[l.last.Actor] {
-			all, seen[l.last.Actor] = append(all, l.last), true
+			all = append(all, l.last)
+			seen[l.last.Actor] = true
 		}
 	}
 	slices.Reverse(all)
@@ -66,10 +67,14 @@ func (l *Versions) first(n int) *Versions {
 // commonLength returns the number of entries with which both lists begin, as another node sees them.
 func commonLength(a, b *Versions) int {
 	n := min(a.Len(), b.Len())
-	for a, b = a.first(n), b.first(n); a != b; a, b = a.earlier, b.earlier {
+	a = a.first(n)
+	b = b.first(n)
+	for a != b { // equal pointers share all earlier entries
 		if a.last.remote() != b.last.remote() {
 			n = a.length - 1
 		}
+		a = a.earlier
+		b = b.earlier
 	}
 	return n
 }
@@ -112,7 +117,8 @@ func (s Sent) DeltaTo(next Sent) *Delta {
 
 // Apply returns the list that d describes. ok is false if that needs another list than s.
 func (s Sent) Apply(d *Delta) (next Sent, ok bool) {
-	if d.Kept != 0 && (d.Base != s.Number || d.Kept < 0 || d.Kept > s.List.Len()) {
+	hasBase := d.Base == s.Number && d.Kept >= 0 && d.Kept <= s.List.Len()
+	if d.Kept != 0 && !hasBase {
 		return next, false
 	}
 	return Sent{Number: d.Number, List: s.List.first(d.Kept).With(d.Added...)}, true

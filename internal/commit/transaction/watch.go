@@ -37,7 +37,8 @@ type Seen struct {
 
 // Add adds what a call has seen.
 func (s *Seen) Add(other Seen) {
-	s.Stamps, s.Lives = append(s.Stamps, other.Stamps...), append(s.Lives, other.Lives...)
+	s.Stamps = append(s.Stamps, other.Stamps...)
+	s.Lives = append(s.Lives, other.Lives...)
 	s.IsPolled = s.IsPolled || other.IsPolled
 	s.IsPersonal = s.IsPersonal || other.IsPersonal
 }
