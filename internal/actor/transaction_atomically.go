@@ -21,7 +21,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file has the transactions whose root is a function, and no actor.
+// This file has the transactions whose root is a function, and no actor. Such a root has nothing to commit with, so it delegates the
+// commit to the node of one of its actors (Scope.storeParts).
 
 // Atomically runs fn, and stores the changes of all its calls together. If fn returns an error,
 // nothing is stored. The calls must use the context that fn gets. Calls at AT_MOST_ONCE do not take
@@ -53,11 +54,13 @@ func (sys *System) transact(ctx context.Context, preview transaction.Preview, na
 		return rpc.FailedPrecondition("Atomically was called within a transaction: " +
 			"make the calls directly, because a transaction stores them together already").Err()
 	}
+
 	if _, bounded := ctx.Deadline(); !bounded {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, sys.CallTimeout)
 		defer cancel()
 	}
+
 	var entry *admission.Entry
 	if preview == transaction.NoPreview {
 		var fail *rpc.Failure
@@ -67,15 +70,19 @@ func (sys *System) transact(ctx context.Context, preview transaction.Preview, na
 			return rpc.CallerError(ctx, time.Time{}, fail.Err())
 		}
 	}
+
 	age := transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}
 	name = cmp.Or(name, fmt.Sprintf("atomically/%d/%x", age.Began, age.Random))
-	for attempt, refusesStorer := 0, false; ; attempt++ {
+	refusesStorer := false
+	for attempt := 0; ; attempt++ {
 		id := transaction.ID{Session: sys.Session.ID(), Number: sys.transactions.NextNumber()}
 		locksReads := attempt > 0 || preview != transaction.NoPreview
 		f := &function{name: name, entry: entry}
 		s := newScope(transaction.Info{ID: id, Age: age, LockReads: locksReads, Preview: preview}, sys.node, f, nil)
-		f.scope, s.place = s, transaction.RootPlace(1)
+		f.scope = s
+		s.place = transaction.RootPlace(1)
 		s.storer.isAllowed = !s.IsPreview() && mayHaveStorer(attempt, refusesStorer)
+
 		retry, err := f.run(ctx, fn)
 		if retry == nil {
 			return err
@@ -83,11 +90,17 @@ func (sys *System) transact(ctx context.Context, preview transaction.Preview, na
 		if retry.Rerun() == rpc.NoPreview {
 			return rpc.FailedPrecondition("%s", retry.Message).WithCause(ErrNoPreview).WithOutcome(guarantee.NotCommitted).Err()
 		}
-		age, refusesStorer = s.nextAge(), refusesStorer || s.refusesStorer()
+
+		age = s.nextAge()
+		refusesStorer = refusesStorer || s.refusesStorer()
 		if pause := retry.Pause(); pause > 0 {
 			sleep.For(ctx, pause)
 		}
-		if ctx.Err() != nil || (attempt > 0 && !turnBackoff.Wait(ctx, attempt)) {
+		hasTime := ctx.Err() == nil
+		if hasTime && attempt > 0 { // the first retry has no backoff
+			hasTime = turnBackoff.Wait(ctx, attempt)
+		}
+		if !hasTime {
 			late := rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotCommitted,
 				"while other transactions were in the way: "+retry.Message)
 			return rpc.CallerError(ctx, time.Time{}, late.Err())
@@ -118,8 +131,10 @@ func (f *function) run(ctx context.Context, fn func(context.Context) error) (ret
 	f.Context, f.stop = context.WithCancelCause(ctx)
 	defer f.stop(rpc.ErrTurnEnded)
 	f.began = time.Now()
+
 	s.node.transactions.Open(s.ID, s)
 	defer func() { s.node.Decide(s.ID, f.decision) }()
+
 	returned := false
 	defer func() {
 		if returned {
@@ -127,12 +142,15 @@ func (f *function) run(ctx context.Context, fn func(context.Context) error) (ret
 		}
 		checking, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
 		defer cancel()
-		if retry, _ = f.store(checking, errPanicked); retry != nil {
+		retry, _ = f.store(checking, errPanicked)
+		if retry != nil {
 			_ = recover() // fn may have seen only a part of another transaction
 		}
 	}()
+
 	func() {
-		defer f.entry.EndHandler(f.entry.BeginHandler())
+		began := f.entry.BeginHandler()
+		defer f.entry.EndHandler(began)
 		err = fn(f)
 	}()
 	returned = true
@@ -153,18 +171,24 @@ func (f *function) store(ctx context.Context, err error) (retry *rpc.Failure, _ 
 	if err != nil && s.IsPreview() {
 		return f.checkPreview(ctx, parts, err)
 	}
+
 	statements, refusal := f.takeStatements(err, parts)
 	if refusal != nil {
 		return nil, refusal.Err()
 	}
-	if retry := f.retried(); retry != nil || (!mustStore(parts) && len(statements) == 0) {
+	if retry := f.retried(); retry != nil {
 		return retry, err
+	}
+	if !mustStore(parts) && len(statements) == 0 {
+		return nil, err
 	}
 	if time.Since(f.began) > guarantee.MaxCallTime {
 		return retryTransaction("%v", errTooOld), nil // see rootTransaction.isTooOld
 	}
+
 	// The error of the function may depend on the state that its calls have read, so this state is checked, too.
-	switch fail := s.storeParts(ctx, guarantee.ExactlyOnce, parts, statements...); {
+	fail := s.storeParts(ctx, guarantee.ExactlyOnce, parts, statements...)
+	switch {
 	case fail == nil:
 		f.decision = decisionOf(parts)
 	case fail.Rerun() == rpc.Conflict && fail.Outcome != guarantee.MaybeExecuted:
@@ -223,7 +247,8 @@ func (f *function) retried() *rpc.Failure {
 // callID implements scopeOwner.
 func (f *function) callID() string { return f.name }
 
-// changeStatements implements scopeOwner.
+// changeStatements implements scopeOwner. It runs without scope.mu, because it only passes the address on: its one caller is Scope.accept,
+// whose function takes that lock before it uses the statements.
 func (f *function) changeStatements(change func(*[]state.Statement) *rpc.Failure) *rpc.Failure {
 	return change(&f.statements)
 }
@@ -240,7 +265,7 @@ func (*function) earlierResult(context.Context, *rpc.Call) (r rpc.Result, known 
 	return r, false
 }
 
-// storeRequest is a transaction that an actor stores for a function of Atomically.
+// storeRequest is a delegated commit: a transaction that an actor stores for a function of Atomically, or as the storer.
 type storeRequest struct {
 	transaction.Info
 	parts      []transaction.Part
@@ -264,26 +289,32 @@ func storeRequestOf(req proto.Message) *storeRequest {
 	return &storeRequest{Info: call.Info, parts: reply.Parts, statements: reply.Statements}
 }
 
-// storeTransaction stores a transaction of Atomically with this actor as the root. The changes that
-// the actor has prepared are stored with the reply, which retries get.
+// storeTransaction stages a storeRequest as a turn of this actor. The changes that the actor has prepared are stored with the reply,
+// which retries get.
 func (c *call) storeTransaction() rpc.Result {
 	a := c.activation
 	c.stores.isNew = true
 	if c.checksPreview() {
 		return c.checkForPreview()
 	}
+
 	own := c.stores.parts[0]
 	parts := c.stores.parts[1:]
 	if fail := a.follow("", own.ID); fail != nil {
 		return rpc.Failed(fail)
 	}
 	d := a.durable
-	if !own.IsAtStorer() && !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
-		return rpc.Failed(retryTransaction("%s was changed after the transaction had read it", a.self.Kind()))
+	var earlierErr error
+	if !own.IsAtStorer() { // then the part is based on a stored version
+		if !d.hasStill(transaction.Version{Number: own.Commit.Version}) {
+			return rpc.Failed(retryTransaction("%s was changed after the transaction had read it", a.self.Kind()))
+		}
+		earlierErr = d.flush()
 	}
-	if (!own.IsAtStorer() && d.flush() != nil) || d == nil {
+	if earlierErr != nil || d == nil {
 		return rpc.Failed(rpc.Unavailable("an earlier turn of the actor could not be stored"))
 	}
+
 	if a.lock != nil { // also without a change, because the staging ends the lock
 		parts = append(parts, transaction.Part{ID: own.ID, Local: newCalledActor(d)})
 	}
@@ -291,6 +322,7 @@ func (c *call) storeTransaction() rpc.Result {
 	if c.isDeduplicated {
 		c.addReply(turn, rpc.Result{})
 	}
+
 	s := newScope(c.stores.Info, a.shard.node, &c.turn, nil)
 	s.root = &rootTransaction{Info: c.stores.Info, began: time.Now(), view: new(transaction.View), complete: true}
 	turn.Others = d.commitsWith(s, parts)

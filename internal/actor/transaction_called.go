@@ -3,31 +3,39 @@ package actor
 import (
 	"cmp"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file runs the calls that belong to the transaction of another actor.
+// This file is the side of a participant: it runs the calls that belong to the transaction of another actor.
 
 // join makes the actor ready for a call that belongs to the transaction of another actor.
 func (c *call) join() *rpc.Failure {
 	a := c.activation
+	if invariant.Enabled {
+		invariant.Check(a.lock == nil || a.lock.admits(c), "a locked actor runs only the calls of its transaction")
+	}
 	if a.shard.node.isOver(c.transaction.ID) {
 		return retryTransaction("it has ended before the call, or its node has left the cluster")
 	}
+
 	relied, isKnown := c.transaction.Relies.Of(a.stateActor())
 	if fail := a.follow(c.transaction.Place, relied.Commit); fail != nil {
 		return fail
 	}
 	if c.isWatched() {
-		return nil // the actor goes on, and holdReply keeps the reply until the earlier turns are stored
+		return nil // the actor goes on, and deferReply keeps the reply until the earlier turns are stored
 	}
+
 	c.isStorer = c.becomesStorer()
 	if fail := c.storeForOtherNode(); fail != nil {
 		return fail
 	}
-	if isKnown && relied.Commit == (transaction.CommitID{}) && !a.durable.hasStill(relied) {
+
+	wasOnlyRead := isKnown && relied.Commit == (transaction.CommitID{})
+	if wasOnlyRead && !a.durable.hasStill(relied) {
 		return retryTransaction("%s was changed after the transaction had read it", a.self.Kind())
 	}
 	return nil
@@ -36,10 +44,15 @@ func (c *call) join() *rpc.Failure {
 // storeForOtherNode stores the turns of the actor if another node stores the transaction of the call, because its commit names the stored
 // version.
 func (c *call) storeForOtherNode() *rpc.Failure {
-	if c.transaction == nil || c.isStorer || c.isLocal() || c.isWatched() {
+	if c.transaction == nil || c.isWatched() {
 		return nil
 	}
-	switch err := c.activation.durable.flush(); {
+	if c.isStorer || c.isLocal() { // this node stores the transaction
+		return nil
+	}
+
+	err := c.activation.durable.flush()
+	switch {
 	case isOutdated(err):
 		return earlierTurnConflicted()
 	case err != nil:
@@ -57,15 +70,18 @@ func (c *call) storeForOtherNode() *rpc.Failure {
 // has overtaken, because it would undo the change of that one.
 func (a *activation) follow(place transaction.Place, relied transaction.CommitID) *rpc.Failure {
 	l := a.lock
-	n := 0
+	n := 0 // the number of the write that the call relies on
 	if l != nil {
 		if place.Before(l.latest) {
 			return retryTransaction("a later call has reached %s before this one", a.self.Kind())
 		}
-		l.latest, n = max(l.latest, place), l.numberOf(relied)
+		l.latest = max(l.latest, place)
+		n = l.numberOf(relied)
 	}
+
+	reliesOnChange := relied != (transaction.CommitID{})
 	switch {
-	case relied != (transaction.CommitID{}) && (n == 0 || a.durable == nil):
+	case reliesOnChange && (n == 0 || a.durable == nil):
 		return retryTransaction("%s has lost the changes of the transaction", a.self.Kind())
 	case l == nil || a.durable == nil || l.present == n:
 		return nil
@@ -76,7 +92,9 @@ func (a *activation) follow(place transaction.Place, relied transaction.CommitID
 // joinedScope returns the scope of a handler in the transaction of another actor.
 func (c *call) joinedScope() *Scope {
 	s := newScope(c.transaction.Info, c.activation.shard.node, &c.turn, c.transaction.Relies)
-	s.place, s.earlierReceivers = c.transaction.Place, c.activation.lock.earlierReceivers(c.transaction.Place)
+	s.place = c.transaction.Place
+	s.earlierReceivers = c.activation.lock.earlierReceivers(c.transaction.Place)
+
 	if callers, ok := c.transaction.Local.([]*durable); ok {
 		s.callers = callers[:len(callers):len(callers)]
 		if c.durable != nil {
@@ -92,10 +110,12 @@ func (c *call) endJoined(r rpc.Result) rpc.Result {
 	e, retry := c.turn.end()
 	s := e.scope.Load()
 	fail := cmp.Or(retry, r.Fail)
+
 	if fail == nil {
 		parts := s.close(false)
 		var own []transaction.Part
-		if own, fail = c.ownParts(r, e, parts); fail == nil && e.deletion.wanted {
+		own, fail = c.ownParts(r, e, parts)
+		if fail == nil && e.deletion.wanted {
 			own, fail = c.retireJoined(own)
 		}
 		if fail == nil {
@@ -103,6 +123,8 @@ func (c *call) endJoined(r rpc.Result) rpc.Result {
 			return r
 		}
 	}
+
+	// The caller may act on the error, so the versions that have led to it are validated, too.
 	parts := s.close(true)
 	if !fail.RetryTransaction { // first, because the undo of an activation drops an actor without a lock from memory
 		parts = append(parts, c.readParts()...)
@@ -115,8 +137,10 @@ func (c *call) endJoined(r rpc.Result) rpc.Result {
 func (c *call) changesWith(s *Scope, parts []transaction.Part, statements []state.Statement) *transaction.Changes {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return &transaction.Changes{Parts: parts, Statements: statements, HasCalled: s.hasCalled.Load(),
-		MustRunAlone: s.attempts > 0 || (s.hasCalled.Load() && c.transaction.IsParallel)}
+
+	hasCalled := s.hasCalled.Load()
+	mustRunAlone := s.attempts > 0 || (hasCalled && c.transaction.IsParallel)
+	return &transaction.Changes{Parts: parts, Statements: statements, HasCalled: hasCalled, MustRunAlone: mustRunAlone}
 }
 
 // ownParts returns the part of the called actor in the transaction, if it has one. An actor that has changed is locked.
@@ -124,9 +148,12 @@ func (c *call) changesWith(s *Scope, parts []transaction.Part, statements []stat
 func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]transaction.Part, *rpc.Failure) {
 	// The next turn of the actor may read what these turns have written elsewhere, so it has to wait for them as for a change.
 	isAwaited := len(e.statements) > 0 || (e.hasQueried && c.canBeStoredWith(called))
-	if isAwaited && c.activation.load() != nil {
-		return nil, retryTransaction("%s cannot be loaded", c.activation.self.Kind())
+	if isAwaited {
+		if fail := c.activation.load(); fail != nil {
+			return nil, retryTransaction("%s cannot be loaded", c.activation.self.Kind())
+		}
 	}
+
 	d := c.activation.durable
 	publishes := len(c.turn.afterCommit) > 0
 	if d == nil {
@@ -135,13 +162,17 @@ func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]
 		}
 		return nil, nil
 	}
+
 	turn := new(encodedTurn)
 	if unstorable := d.encodeTurn(turn, c, r, e); unstorable != nil {
 		return nil, unstorable
 	}
-	if !turn.mustBeStored && !publishes && !isAwaited && (!c.isPreview() || len(e.previewTasks) == 0) {
+	showsTasks := c.isPreview() && len(e.previewTasks) > 0
+	writes := turn.mustBeStored || publishes || isAwaited || showsTasks
+	if !writes {
 		return c.readParts(), nil
 	}
+
 	if fail := d.stopSharingIfCut(e.scope.Load(), &turn.Write); fail != nil {
 		return nil, fail
 	}
@@ -157,10 +188,12 @@ func (c *call) writeParts(turn *encodedTurn, e *effects) ([]transaction.Part, *r
 	if fail != nil {
 		return nil, fail
 	}
+
 	if c.isPreview() {
 		part.Preview = c.describeWrite(l, publishes)
 	}
 	l.writes[l.present-1].isAtStorer = c.isStorer
+
 	switch {
 	case c.isLocal():
 		d.describeLocally(&part)

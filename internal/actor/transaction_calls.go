@@ -14,6 +14,7 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -32,6 +33,7 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 			return nil, fail
 		}
 	}
+
 	switch {
 	case s.Watch != nil:
 		if fail := joinWatched(o); fail != nil {
@@ -40,9 +42,12 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 	case o.Task.Kind != link.TaskCall:
 		return nil, rpc.FailedPrecondition("%s sends a stored message, which cannot be part of Atomically: send it after "+
 			"Atomically has returned, or let a handler send it", o.Method.Path())
-	case o.Method.OneWay, o.Method.Streams, o.Level == guarantee.AtMostOnce && !s.IsPreview() && !s.contains(o):
+	case o.Method.OneWay, o.Method.Streams:
+		return nil, s.storeSeen()
+	case o.Level == guarantee.AtMostOnce && !s.IsPreview() && !s.contains(o): // see Turn.owns
 		return nil, s.storeSeen()
 	}
+
 	o.Nested = true
 	return s, nil
 }
@@ -60,11 +65,12 @@ func (s *Scope) storeSeen() *rpc.Failure {
 		}
 	}
 	s.mu.Unlock()
+
 	if seesStorer {
 		return s.abort(s.retryWithoutStorer("it has seen changes of another node that may not be stored"))
 	}
 	for _, d := range seen {
-		if d.participant.Settle() != nil {
+		if err := d.participant.Settle(); err != nil {
 			return s.abort(retryTransaction("an actor that it has called could not be stored"))
 		}
 	}
@@ -77,17 +83,21 @@ func (s *Scope) Next(o *rpc.Call, id string) (*transaction.CallData, *rpc.Failur
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
 		return nil, turnHasEnded()
 	}
+
 	s.attempts++
 	if id == "" {
 		id = s.nextCallID(o, payload)
 	}
 	c := &transaction.CallData{Info: s.Info, Place: s.place.Below(s.attempts), Relies: s.view.Versions(), CallID: id}
-	if !s.storer.isChosen && !s.schedule.offersStorer { // otherwise the called actor is locked until the decision, also on this node
+
+	mayBeStoredElsewhere := s.storer.isChosen || s.schedule.offersStorer
+	if !mayBeStoredElsewhere { // otherwise the called actor is locked until the decision, also on this node
 		if s.callers != nil {
 			c.Local = s.callers
 		}
@@ -104,6 +114,7 @@ func (s *Scope) Next(o *rpc.Call, id string) (*transaction.CallData, *rpc.Failur
 func (s *Scope) Again(o *rpc.Call) *transaction.CallData {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	c := *o.Transaction
 	s.attempts++
 	c.Place = s.place.Below(s.attempts)
@@ -116,11 +127,14 @@ func (s *Scope) Again(o *rpc.Call) *transaction.CallData {
 // nextCallID returns the ID of a call with this request. It is the same in all attempts and in all releases. The caller holds
 // s.mu.
 func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
+	invariant.Held(&s.mu)
+
 	key := methodOf{o.ActorID, o.Method.FirstName()}
 	if s.counts == nil {
 		s.counts = make(map[methodOf]uint32)
 	}
 	s.counts[key]++
+
 	text := make([]byte, 0, 256)
 	for _, word := range [...]string{s.owner.callID(), o.Path(), o.Method.FirstName()} {
 		text = append(strconv.AppendQuote(text, word), ' ')
@@ -139,14 +153,20 @@ func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, k
 // GoesTo prepares an attempt of a call for another node. isRetry is true if an earlier attempt went to any other node. GoesTo returns
 // a failure if the transaction has ended, because nobody would tell that node the decision.
 func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failure {
-	switch {
-	case s.IsWatchWithoutLocks():
+	if s.IsWatchWithoutLocks() {
 		return nil // no actor waits for a decision, and the call relies on no version
-	case !s.node.transactions.AddCalled(s.ID, to.Session):
+	}
+	isOpen := s.node.transactions.AddCalled(s.ID, to.Session)
+	if !isOpen {
 		return retryTransaction("it has ended before the call")
 	}
+
 	c := *o.Transaction // an earlier attempt on this node may still use it
-	o.Transaction, c.Delta, c.AllowsStorer = &c, nil, c.AllowsStorer && s.offerStorer()
+	o.Transaction = &c
+	c.Delta = nil
+	if c.AllowsStorer {
+		c.AllowsStorer = s.offerStorer()
+	}
 	if !c.IsParallel { // parallel calls may arrive in any order, and their lists are short
 		c.Delta = s.node.transactions.DeltaFor(&c, to.Session, isRetry)
 	}
@@ -157,7 +177,8 @@ func (s *Scope) GoesTo(to *member.Member, o *rpc.Call, isRetry bool) *rpc.Failur
 // the failure of the call.
 func (s *Scope) Returned(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	defer s.end(o.ActorID)
-	return s.stopSharingAfter(s.addResult(o, r))
+	fail := s.addResult(o, r)
+	return s.stopSharingAfter(fail)
 }
 
 // addResult is the part of Returned that changes the transaction.
@@ -167,13 +188,16 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	if s.Watch != nil {
 		return s.addSeen(changes.Seen, fail)
 	}
-	if fail != nil && s.IsPreview() && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted {
+
+	isUnimplemented := fail != nil && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted
+	if isUnimplemented && s.IsPreview() {
 		fail = noPreview("%s: update all nodes", fail.Message)
 	}
+
 	switch {
 	case fail == nil:
-		if fail = s.accept(changes.Parts, changes.Statements); fail != nil {
-			return undoneCall(o, fail)
+		if refused := s.accept(changes.Parts, changes.Statements); refused != nil {
+			return undoneCall(o, refused)
 		}
 		return nil
 	case fail.RetryTransaction:
@@ -184,6 +208,7 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	case s.owner.mustNotSee(fail):
 		s.abort(retryTransaction("the call of %s had no answer in time", o.Method.Path()))
 	}
+
 	if len(changes.Parts) > 0 { // the error may depend on what the call has read
 		if refused := s.accept(changes.Parts, nil); refused != nil {
 			return undoneCall(o, refused)
@@ -200,7 +225,8 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 // undoneCall returns the failure of a call that has run, and whose changes its transaction has not accepted.
 func undoneCall(o *rpc.Call, why *rpc.Failure) *rpc.Failure {
 	undone := *why // it may be the reason why the whole turn runs again
-	undone.Outcome, undone.Message = guarantee.NotCommitted, "the call of "+o.Method.Path()+" is undone: "+why.Message
+	undone.Outcome = guarantee.NotCommitted
+	undone.Message = "the call of " + o.Method.Path() + " is undone: " + why.Message
 	return &undone
 }
 
@@ -216,6 +242,7 @@ func (s *Scope) accept(parts []transaction.Part, statements []state.Statement) *
 func (s *Scope) acceptInto(own *[]state.Statement, parts []transaction.Part, statements []state.Statement) *rpc.Failure {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.closed {
 		return rpc.FailedPrecondition("its caller has returned without waiting for it")
 	}
@@ -232,9 +259,11 @@ func (s *Scope) acceptInto(own *[]state.Statement, parts []transaction.Part, sta
 // add adds the parts of a call to the transaction. It returns a failure if the state store could not store them
 // together. The caller holds s.mu.
 func (s *Scope) add(parts []transaction.Part) *rpc.Failure {
+	invariant.Held(&s.mu)
 	if len(parts) == 0 {
 		return nil
 	}
+
 	limits, fail := s.owner.limitsWith(s, parts[0].Commit.Actor)
 	if fail != nil {
 		return fail
@@ -244,13 +273,16 @@ func (s *Scope) add(parts []transaction.Part) *rpc.Failure {
 			return notTogether(err)
 		}
 	}
+
 	if err := s.view.Add(parts, limits); err != nil {
 		if many, ok := errors.AsType[*transaction.ActorsError](err); ok {
 			return tooManyActors(many, s.node.transactionLimits().Commits)
 		}
 		return notTogether(err)
 	}
-	s.storer.isChosen = s.storer.isChosen || (s.storer.isAllowed && slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsAtStorer() }))
+	if s.storer.isAllowed && !s.storer.isChosen {
+		s.storer.isChosen = slices.ContainsFunc(parts, func(p transaction.Part) bool { return p.IsAtStorer() })
+	}
 	return nil
 }
 
@@ -284,7 +316,9 @@ func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Fail
 		return limits, rpc.FailedPrecondition("it stores a state, and node %s, which makes the call, has no state store: "+
 			"start it with WithState", s.node.Node)
 	}
-	if stored := s.root != nil || (a.durable != nil && a.durable.state != nil); stored {
+
+	isInCommit := s.root != nil || (a.durable != nil && a.durable.state != nil)
+	if isInCommit {
 		if err := s.node.together(limits, a.stateActor(), called); err != nil {
 			return limits, notTogether(err)
 		}
@@ -297,5 +331,8 @@ func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Fail
 
 // mustNotSee implements scopeOwner. A timeout of another actor does not count as a failed attempt of a message's handler.
 func (t *Turn) mustNotSee(fail *rpc.Failure) bool {
-	return t.call.unfinished.waitsFor(fail) || (t.call.durableOneWay() && fail.IsTransient() && t.interruption() != nil)
+	if t.call.unfinished.waitsFor(fail) {
+		return true
+	}
+	return t.call.durableOneWay() && fail.IsTransient() && t.interruption() != nil
 }

@@ -124,7 +124,10 @@ func (ws *waits) beginBroadcast(b *receivers) (end func()) {
 
 func (n *node) beginWait(w *Wait) *Wait {
 	w.turn.assertYielded()
-	w.node, w.id, w.began = n, rand.Uint64(), time.Now()
+	w.node = n
+	w.id = rand.Uint64()
+	w.began = time.Now()
+
 	ws := &n.waits
 	key := w.waiter()
 	ws.mu.Lock()
@@ -171,11 +174,13 @@ func (w *Wait) End() {
 	key := w.waiter()
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
+
 	w.timer.Stop()
 	w.timer = nil
 	delete(ws.sharing, w)
 	delete(ws.followers, w.id)
-	if ws.of[key] = slices.DeleteFunc(ws.of[key], func(other *Wait) bool { return other == w }); len(ws.of[key]) == 0 {
+	ws.of[key] = slices.DeleteFunc(ws.of[key], func(other *Wait) bool { return other == w })
+	if len(ws.of[key]) == 0 {
 		delete(ws.of, key)
 	}
 }
@@ -186,20 +191,23 @@ func (w *Wait) search() {
 	ws := &w.node.waits
 	w.searches++
 	pause := w.pause()
-	if (pause > searchInside && w.turn != nil) || w.follower != nil {
+	isLongWaitOfHandler := pause > searchInside && w.turn != nil
+	if isLongWaitOfHandler || w.follower != nil {
 		ws.noteSharing(w, w.turn.scope())
 	}
-	if own := w.describe(); own != nil && ws.searches.Try() {
-		if w.breaker.Break(n.Context, w.ask, own) {
-			pause = deadlock.AlertPause
-			if w.refused != nil && w.breaker.MayComeBack() {
-				if w.alerts++; w.alerts > maxAlertsForNumber && w.breaker.IsInDeadlock() {
-					w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
-				}
+
+	if own := w.describe(); own != nil {
+		hasSlot := ws.searches.Try()
+		if hasSlot {
+			isAlert := w.breaker.Break(n.Context, w.ask, own)
+			if isAlert {
+				pause = deadlock.AlertPause
+				w.countAlert()
 			}
+			ws.searches.Release()
 		}
-		ws.searches.Release()
 	}
+
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if w.timer != nil {
@@ -207,11 +215,24 @@ func (w *Wait) search() {
 	}
 }
 
+// countAlert counts a search soon after a deadlock. It refuses a call that waits for its number if its deadlocks keep coming back.
+func (w *Wait) countAlert() {
+	if w.refused == nil || !w.breaker.MayComeBack() {
+		return
+	}
+	w.alerts++
+	if w.alerts > maxAlertsForNumber && w.breaker.IsInDeadlock() {
+		w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
+	}
+}
+
 // noteSharing adds a long wait to ws.sharing if it belongs there. s is its transaction, or nil.
 func (ws *waits) noteSharing(w *Wait, s *Scope) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if s.followsTurns() && s.root != nil && w.timer != nil && len(ws.sharing) < maxToldWaits {
+	isSharingRoot := s.followsTurns() && s.root != nil
+	hasReturned := w.timer == nil
+	if isSharingRoot && !hasReturned && len(ws.sharing) < maxToldWaits {
 		ws.sharing[w] = s
 	}
 }
@@ -261,15 +282,20 @@ func (w *Wait) describe() *linkv1.Wait {
 	session := w.session
 	hasReturned := w.timer == nil
 	w.node.waits.mu.Unlock()
-	if hasReturned || (w.turn != nil && (w.turn.IsOver() || w.turn.hasEnded())) {
+	if hasReturned {
 		return nil
 	}
+	if w.turn != nil && (w.turn.IsOver() || w.turn.hasEnded()) {
+		return nil
+	}
+
 	m := &linkv1.Wait{Id: w.id, Actor: &linkv1.ActorVersion{Kind: w.to.Shard.Kind, Shard: w.to.Shard.Number, Key: w.to.Key},
 		Session: session, CallSession: w.call.Session, CallSequence: w.call.Sequence, CallKey: w.call.Key,
 		IsJoined: w.isJoined, Stores: w.stores, OnlyReads: w.onlyReads, FollowsMessages: w.follower != nil}
 	if w.follower != nil {
 		m.Actor.Key = "" // see deadlock.IsRelay
 	}
+
 	s := w.scope
 	if w.turn != nil {
 		s = w.turn.scope()
@@ -277,6 +303,7 @@ func (w *Wait) describe() *linkv1.Wait {
 	if s == nil {
 		return m
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed && !w.stores {
@@ -303,7 +330,8 @@ func (ws *waits) all(of waiter) []*Wait {
 func (ws *waits) describe(of waiter) (described []*linkv1.Wait) {
 	for _, w := range ws.all(of) {
 		if m := w.describe(); m != nil {
-			if described = append(described, m); len(described) == maxToldWaits {
+			described = append(described, m)
+			if len(described) == maxToldWaits {
 				break
 			}
 		}
@@ -317,6 +345,7 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 	w := q.GetWait()
 	to := w.GetActor()
 	a := n.find(state.Actor{Shard: state.Shard{Kind: to.GetKind(), Number: to.GetShard()}, Key: to.GetKey()})
+
 	if q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO && q.GetTransaction() != nil {
 		if s := n.transactions.RootOf(id); s != nil {
 			if t, isHandler := s.owner.(*Turn); isHandler && w != nil {
@@ -331,16 +360,19 @@ func (n *node) AnswerAboutWait(q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 		}
 		return new(linkv1.WaitAnswer)
 	}
+
 	if w == nil {
 		return &linkv1.WaitAnswer{Holders: []*linkv1.Holder{n.describeTransaction(id)}}
 	}
 	if deadlock.IsRelay(w) {
 		return &linkv1.WaitAnswer{Holders: []*linkv1.Holder{{Waits: n.describeRelay(w)}}}
 	}
+
 	switch {
 	case a == nil:
 	case q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO:
-		return &linkv1.WaitAnswer{IsQueued: !a.giveWay(w)}
+		hasGivenWay := a.giveWay(w)
+		return &linkv1.WaitAnswer{IsQueued: !hasGivenWay}
 	case q.GetAction() == linkv1.WaitQuestion_ACTION_UNLOCK:
 		a.giveUpLock(id)
 	case q.GetAction() == linkv1.WaitQuestion_ACTION_REFUSE:
@@ -387,14 +419,23 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 	a.mu.Lock()
 	running := a.current
 	l := a.lock
-	isQueued := isOutside || a.hasQueuedLocked(func(c *call) bool { queued = c; return c.isCallOf(w) })
-	isLocked := isQueued && l != nil && l.decision == nil && (isOutside || !l.admits(queued))
+	isQueued := isOutside
+	if !isOutside {
+		isQueued = a.hasQueuedLocked(func(c *call) bool {
+			queued = c
+			return c.isCallOf(w)
+		})
+	}
+	hasUndecidedLock := l != nil && l.decision == nil
+	isLocked := isQueued && hasUndecidedLock && (isOutside || !l.admits(queued))
 	a.mu.Unlock()
+
 	answer := &linkv1.WaitAnswer{IsQueued: isQueued}
 	if !isQueued && (running == nil || !running.isCallOf(w)) {
 		// The call is on its way, or waits for its commit. That commit may wait for a handler that shares it.
 		return &linkv1.WaitAnswer{IsQueued: true, Holders: a.shard.node.waits.describeSharing()}
 	}
+
 	h := new(linkv1.Holder)
 	if running != nil { // otherwise OnPassivate may run
 		if info := running.transactionInfo(); info != nil {
@@ -406,9 +447,11 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 	}
 	h.Waits = a.shard.node.waits.describe(waiter{actor: a})
 	answer.Holders = append(answer.Holders, h)
+
 	if isLocked {
 		h = holderOf(l.Info)
-		h.IsLock, h.HasChanges = true, l.hasWrites.Load()
+		h.IsLock = true
+		h.HasChanges = l.hasWrites.Load()
 		answer.Holders = append(answer.Holders, h)
 	}
 	if isOutside && !w.GetFollowsMessages() { // it waits for its number, and the earlier calls may wait for their commit

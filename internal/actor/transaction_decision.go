@@ -6,13 +6,14 @@ import (
 	"slices"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file tells the decision about a transaction to its actors. Each ends its lock, and undoes the changes that are not stored.
+// This file tells the decision about a transaction to its participants. Each ends its lock, and rolls back the changes that are not stored.
 
 // Decide ends a transaction. It sends the decision to the locked actors of this node, and to the other nodes that take
 // part. It waits for no answers, because a node that misses the decision asks for it.
@@ -52,7 +53,8 @@ func (n *node) inquire(ctx context.Context, id transaction.ID, contended bool) (
 	return n.Network.Inquire(ctx, id, contended)
 }
 
-// end tells the actors of a transaction whether it is stored.
+// end tells the actors of a transaction whether it is stored. It reads r.view without the lock of the root's group, because no turn can
+// add to a transaction whose flush has begun or failed.
 func (r *rootTransaction) end(n *node, err error) {
 	d := transaction.Decision{}
 	refused := new(journal.Error)
@@ -60,6 +62,7 @@ func (r *rootTransaction) end(n *node, err error) {
 	case err == nil:
 		d = decisionOf(r.view.Parts())
 	case errors.As(err, &refused) && refused.Outcome == guarantee.NotCommitted:
+		// The empty decision rolls all changes back.
 	default:
 		d.Unknown = true
 	}
@@ -79,27 +82,29 @@ func decisionOf(parts []transaction.Part) (d transaction.Decision) {
 // end ends the lock of an actor after the decision about its transaction.
 func (l *actorLock) end() {
 	a := l.activation
-	if a.durable == nil && l.isOpen() && a.load() != nil {
-		a.mu.Lock()
-		defer a.mu.Unlock()
-		l.decision = nil
-		l.timer.Reset(inquireAfter)
-		return
+	if a.durable == nil && l.isInDoubt() {
+		if fail := a.load(); fail != nil {
+			l.inquireAgain() // only the store can tell the result, so the actor stays locked
+			return
+		}
 	}
+
 	var err error
 	if a.durable != nil {
 		err = l.settle()
 	} else {
 		stored := l.decided()
-		l.endEffects(stored)
+		l.endEffects(stored, l.isStaged)
 		if stored == 0 {
 			err = errNotKnown
 		}
 	}
+
 	a.mu.Lock()
 	l.timer.Stop()
 	a.lock = nil
 	a.mu.Unlock()
+
 	if j := a.shard.node.journal; j != nil && l.isSent {
 		j.NoteCommit(state.Actor{Shard: a.shard.id, Key: a.self.key})
 	}
@@ -110,17 +115,45 @@ func (l *actorLock) end() {
 	a.shard.leave()
 }
 
+// inquireAgain discards the decision, so that the node asks for it again later.
+func (l *actorLock) inquireAgain() {
+	a := l.activation
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	l.decision = nil
+	l.timer.Reset(inquireAfter)
+}
+
+// decisionWithoutMutex returns the decision while the activation's goroutine ends the lock. That goroutine needs no mutex: it has seen
+// the decision in nextWork, decide never replaces one, and only the goroutine itself discards it.
+func (l *actorLock) decisionWithoutMutex() *transaction.Decision {
+	invariant.Check(l.decision != nil, "a lock ends only after its decision")
+	return l.decision
+}
+
+// assertGroupLockedUnlessDropped asserts that the caller may read isStaged and stored. An actor whose memory is dropped has no group to
+// lock. It needs none, because it has left its group, which refuses to stage its writes from then on.
+func (l *actorLock) assertGroupLockedUnlessDropped() {
+	if invariant.Enabled && l.activation.durable != nil {
+		l.activation.durable.participant.AssertLocked()
+	}
+}
+
 // decided returns the number of the write that is staged or stored, as far as the decision says, or 0.
 func (l *actorLock) decided() int {
+	l.assertGroupLockedUnlessDropped()
 	if l.isStaged {
 		return l.stored
 	}
-	return l.numberOf(l.decision.Stored...)
+	return l.numberOf(l.decisionWithoutMutex().Stored...)
 }
 
-// isOpen reports whether another node may still store a prepared write.
-func (l *actorLock) isOpen() bool {
-	return l.decision.Unknown && l.isSent && !l.isStaged && l.activation.shard.ctx.Err() == nil
+// isInDoubt reports whether another node may have stored a prepared write, or may still store it. It is false after the loss of the
+// shard, because the next owner loads the result.
+func (l *actorLock) isInDoubt() bool {
+	l.assertGroupLockedUnlessDropped()
+	mayBeStoredElsewhere := l.isSent && !l.isStaged
+	return l.decisionWithoutMutex().Unknown && mayBeStoredElsewhere && l.activation.shard.ctx.Err() == nil
 }
 
 // settle keeps the stored or staged write and the writes that it is based on, and undoes the others. It returns an error if
@@ -128,25 +161,30 @@ func (l *actorLock) isOpen() bool {
 func (l *actorLock) settle() error {
 	a := l.activation
 	d := a.durable
+
 	d.participant.Lock()
+	isStaged := l.isStaged
 	stored := l.decided()
 	known := true
-	err := error(nil)
-	if l.isOpen() {
+	var err error
+	if l.isInDoubt() {
 		stored, err = l.resolve()
 	}
-	if l.isStaged || err != nil {
+	if isStaged || err != nil {
 		d.journal.End(nil) // a late call may have prepared another write
 	} else {
 		known = d.journal.End(l.commitID(stored))
 	}
 	d.updateFlags()
 	d.participant.Unlock()
-	if l.isStaged {
+
+	if isStaged {
 		a.noteStatements(l.statements())
 	}
+
+	// Make the state in memory that of the journal.
 	inMemory := stored
-	if l.isStaged && l.writes[stored-1].of != d {
+	if isStaged && l.writes[stored-1].of != d {
 		inMemory = 0 // the actor was loaded after the staging, so it has what has become of the write
 	}
 	switch {
@@ -158,36 +196,41 @@ func (l *actorLock) settle() error {
 	case l.present != inMemory:
 		_ = l.setStateTo(inMemory)
 	}
-	l.endEffects(stored)
+
+	l.endEffects(stored, isStaged)
 	if err == nil && stored == 0 {
 		err = errNotStored
 	}
 	return err
 }
 
-// endEffects lets the effects of the stored write, and of those that it is based on, begin, and drops the others.
-func (l *actorLock) endEffects(stored int) {
-	if !l.isStaged {
+// endEffects lets the effects of the stored write, and of those that it is based on, begin, and drops the others. The effects of a
+// write that is staged on this node begin after its commit instead: see afterStored.
+func (l *actorLock) endEffects(stored int, isStaged bool) {
+	if !isStaged {
 		deliverLatest(l.effectsUpTo(stored))
 	}
+
 	chain := l.chain(stored)
 	for i, w := range l.writes {
 		if !slices.Contains(chain, i+1) {
 			w.effect.cancel(l.activation.shard.outbox)
-		} else if !l.isStaged && w.after != nil {
+		} else if !isStaged && w.after != nil {
 			w.after(nil)
 		}
 	}
 }
 
 // resolve finds out in the state store which prepared write is stored, and prevents the others. If
-// another node owns the actor now, that node has the stored state, and resolve returns an error.
+// another node owns the actor now, that node has the stored state, and resolve returns an error. The caller holds the lock of the actor's group.
 func (l *actorLock) resolve() (stored int, err error) {
+	a := l.activation
+	a.durable.participant.AssertLocked()
+
 	ids := make([][]byte, len(l.writes))
 	for i, w := range l.writes {
 		ids[i] = w.id[:]
 	}
-	a := l.activation
 	a.shard.node.workers.Yield(a)
 	a.assertYielded()
 	id, err := a.durable.journal.Resolve(a.shard.ctx, ids...)
@@ -219,6 +262,7 @@ func (l *actorLock) setStateTo(n int) *rpc.Failure {
 	if n > 0 {
 		d.base = l.writes[n-1].base
 	}
+
 	if err := d.rollback(); err != nil {
 		a.dropMemory()
 		return retryTransaction("the earlier state of %s cannot be restored: %v", a.self.Kind(), err)
@@ -233,7 +277,10 @@ func (l *actorLock) setStateTo(n int) *rpc.Failure {
 // actor, or the messages and timers of OnActivate are undone.
 func (l *actorLock) needsNewInstance() bool {
 	for i, w := range l.writes {
-		if w.effect.deletes() || (w.effect.hasActivated && !slices.Contains(l.chain(l.present), i+1)) {
+		if w.effect.deletes() {
+			return true
+		}
+		if w.effect.hasActivated && !slices.Contains(l.chain(l.present), i+1) {
 			return true
 		}
 	}

@@ -8,13 +8,14 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
-// This file locks a called actor for a transaction, until the root has decided.
+// This file locks a participant for a transaction, until the coordinator has decided. See transaction.go.
 
 const (
 	// inquireAfter is how long an actor stays locked before its node asks the root for the decision.
@@ -25,7 +26,7 @@ const (
 	inquiryTimeout = 2 * time.Second
 )
 
-// actorLock reserves an actor for one transaction until the decision of its root.
+// actorLock reserves an actor for one transaction until the decision of its root. It is no mutex: the calls of others wait in the mailbox.
 type actorLock struct {
 	transaction.Info
 	activation *activation
@@ -48,12 +49,13 @@ type actorLock struct {
 	// root is set if the transaction has a storer, and the actor is the root. See transaction_storer.go.
 	root *remoteRoot
 	// isStaged is true after the staging on this node, and stored is the number of the write that belongs to the
-	// transaction. The actor's group guards both.
+	// transaction. The lock of the actor's group guards both. They are final once settle has ended the prepared commits in the journal,
+	// because the staging needs one of those.
 	isStaged bool
 	stored   int
 
 	// decision is nil until the root has decided. contended is true if an older transaction waits for
-	// the actor. The activation's mutex guards decision, contended and timer.
+	// the actor. The activation's mutex guards decision, contended and timer. See decisionWithoutMutex for the exception.
 	decision  *transaction.Decision
 	contended bool
 	timer     *time.Timer
@@ -118,14 +120,17 @@ func (l *actorLock) numberOf(ids ...transaction.CommitID) int {
 // lockFor locks the actor for the call of a transaction at this place, unless it is locked already.
 func (a *activation) lockFor(info transaction.Info, place transaction.Place) *actorLock {
 	if a.lock != nil {
+		invariant.Check(a.lock.ID == info.ID, "only one transaction locks an actor")
 		return a.lock
 	}
+
 	l := &actorLock{Info: info, activation: a, latest: place, began: time.Now()}
 	if a.durable != nil {
 		l.base = a.durable.base
 	}
 	a.shard.enter() // a drain waits for the decision
 	decided := a.shard.node.transactions.AddLock(info.ID, l)
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if decided == nil && a.shard.phase.Load() == shardGone {
@@ -154,6 +159,7 @@ func (d *durable) lockWith(info transaction.Info, place transaction.Place, turn 
 	if err != nil {
 		return nil, transaction.Part{}, notCommitted(err)
 	}
+
 	l := d.activation.lockFor(info, place)
 	id := transaction.CommitID(p.ID)
 	l.writes = append(l.writes, preparedWrite{id: id, previous: l.present, place: place, of: d, effect: e,
@@ -178,6 +184,7 @@ func (l *actorLock) decide(d transaction.Decision) {
 // contend marks that an older transaction waits for the actor, so that the node soon asks for the
 // decision. The caller holds a.mu.
 func (l *actorLock) contend() {
+	invariant.Held(&l.activation.mu)
 	if !l.contended && l.decision == nil {
 		l.contended = true
 		l.timer.Reset(inquireEarly)
@@ -196,16 +203,20 @@ func (l *actorLock) inquire() {
 		if decided || a.shard.ctx.Err() != nil {
 			return
 		}
+
 		ctx, cancel := context.WithTimeout(a.shard.ctx, inquiryTimeout)
 		defer cancel()
 		d, err := n.inquire(ctx, l.ID, contended)
-		if err == nil && d.Open && a.shard.phase.Load() == shardServing {
+		isUndecided := err == nil && d.Open
+		if isUndecided && a.shard.phase.Load() == shardServing {
 			n.Logger.Debug("an actor is locked by a transaction that is not decided", a.logFields("root", l.Root)...)
 			a.mu.Lock()
 			l.timer.Reset(inquireAfter)
 			a.mu.Unlock()
 			return
 		}
+
+		// The coordinator does not answer, or the shard cannot wait for it. So the state store has to tell the result.
 		if err != nil || d.Open {
 			d = transaction.Decision{Unknown: true}
 		}
@@ -225,6 +236,7 @@ func (l *actorLock) afterStored() func(error) {
 	if told == nil {
 		return nil
 	}
+
 	turns := l.presentEffects()
 	return func(err error) {
 		if err == nil {
@@ -261,7 +273,8 @@ func (r *remoteRoot) end(err error) {
 func (a *activation) woundYounger(c *call) {
 	older := c.transactionInfo()
 	a.mu.Lock()
-	if a.lock != nil && !a.lock.admits(c) && older.Age.Before(a.lock.Age) {
+	isLockedByOther := a.lock != nil && !a.lock.admits(c)
+	if isLockedByOther && older.Age.Before(a.lock.Age) {
 		a.lock.contend()
 	}
 	running := a.current
@@ -269,7 +282,10 @@ func (a *activation) woundYounger(c *call) {
 	if running == nil || running == c {
 		return
 	}
-	if s := running.turn.scope(); s != nil && s.ID != older.ID && older.Age.Before(s.Age) {
+
+	s := running.turn.scope()
+	runsYounger := s != nil && s.ID != older.ID && older.Age.Before(s.Age)
+	if runsYounger {
 		running.turn.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
 	} else if c.overtakes(running) {
 		running.turn.retry(retryTransaction("a later call of the transaction needs %s", a.self.Kind()))
@@ -293,6 +309,7 @@ func (c *call) overtakes(other *call) bool {
 // isNeededByOlder reports whether a call of an older transaction waits in the mailbox. The caller
 // holds a.mu.
 func (a *activation) isNeededByOlder(age transaction.Age) bool {
+	invariant.Held(&a.mu)
 	return a.hasQueuedLocked(func(c *call) bool {
 		t := c.transactionInfo()
 		return t != nil && t.Age.Before(age) && !t.IsWatchWithoutLocks()

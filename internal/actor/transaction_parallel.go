@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
@@ -32,7 +33,7 @@ const (
 	maxPassedCalls = 256
 )
 
-// callSchedule has the calls of a handler that run or wait. Scope.mu guards it.
+// callSchedule has the calls of a handler that run or wait. Scope.mu guards it, so its methods are reached through Scope.lockedSchedule.
 type callSchedule struct {
 	// running has the actors of the running calls. first is its memory until calls overlap.
 	running []rpc.ActorID
@@ -41,7 +42,13 @@ type callSchedule struct {
 	period
 }
 
-// period describes the calls of a line since it last had no running call.
+// lockedSchedule returns the schedule of the handler's calls. The caller holds s.mu.
+func (s *Scope) lockedSchedule() *callSchedule {
+	invariant.Held(&s.mu)
+	return &s.schedule
+}
+
+// period describes the calls of a schedule since it last had no running call.
 type period struct {
 	// isExclusive is true if no further call may begin. overlaps is true if one has.
 	isExclusive, overlaps bool
@@ -58,8 +65,8 @@ type waitingCall struct {
 	admitted chan struct{}
 }
 
-// Habit is what a node has learned about the handlers of a method that its transactions call. It only saves attempts of handlers, and
-// no result depends on it. The zero value knows nothing. The calls of a nil *Habit run alone.
+// Habit predicts whether the handler of a method calls other actors, from the calls that the transactions of a node have made. It only saves
+// attempts of handlers, and no result depends on it. The zero value has no prediction. The calls of a nil *Habit run alone.
 type Habit struct {
 	// alone is the number of calls that still run alone, because a handler has called an actor. It is 0 before the first result, and
 	// callsNobody if calls may overlap.
@@ -104,21 +111,27 @@ func (s *Scope) Begin(ctx context.Context, actor rpc.ActorID, habit *Habit) *rpc
 	if s.isSequential {
 		habit = nil
 	}
+
 	s.mu.Lock()
-	if l := &s.schedule; len(l.running) == 0 {
-		l.running, l.period = append(l.first[:0], actor), period{isExclusive: !habit.callsNobody()}
+	calls := s.lockedSchedule()
+	if len(calls.running) == 0 {
+		calls.running = append(calls.first[:0], actor)
+		calls.period = period{isExclusive: !habit.callsNobody()}
 		s.owner.admitted().Calls(1)
 		s.mu.Unlock()
 	} else {
 		w := &waitingCall{actor: actor, habit: habit, admitted: make(chan struct{})}
-		l.waiting = append(l.waiting, w)
-		l.admit()
+		calls.waiting = append(calls.waiting, w)
+		calls.admit()
 		s.mu.Unlock()
-		if !s.await(ctx, w) {
+
+		isAdmitted := s.await(ctx, w)
+		if !isAdmitted {
 			return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while another call of the handler was running: calls of one actor, "+
 				"and of methods that have lately called other actors, run one after the other")
 		}
 	}
+
 	retry := s.owner.retried()
 	if retry != nil {
 		s.end(actor)
@@ -129,7 +142,10 @@ func (s *Scope) Begin(ctx context.Context, actor rpc.ActorID, habit *Habit) *rpc
 // ContainsAfterCalls waits for the running calls of the handler, and reports whether the transaction then contains the actor of o. The scope
 // may be nil.
 func (s *Scope) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
-	if s == nil || s.Begin(ctx, o.ActorID, nil) != nil {
+	if s == nil {
+		return false
+	}
+	if fail := s.Begin(ctx, o.ActorID, nil); fail != nil {
 		return false
 	}
 	s.end(o.ActorID)
@@ -138,10 +154,13 @@ func (s *Scope) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
 
 // ContainsAfterCalls is that of the turn's transaction, which may not exist.
 func (t *Turn) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
-	return t.call.sort() != hookTurn && t.scope().ContainsAfterCalls(ctx, o)
+	if t.call.sort() == hookTurn {
+		return false
+	}
+	return t.scope().ContainsAfterCalls(ctx, o)
 }
 
-// await waits until a call is admitted. If ctx ends first, it removes the call from the line, and returns false.
+// await waits until a call is admitted. If ctx ends first, it removes the call from the schedule, and returns false.
 func (s *Scope) await(ctx context.Context, w *waitingCall) bool {
 	select {
 	case <-w.admitted:
@@ -150,14 +169,16 @@ func (s *Scope) await(ctx context.Context, w *waitingCall) bool {
 		}
 	case <-ctx.Done():
 	}
+
 	s.mu.Lock()
-	i := slices.Index(s.schedule.waiting, w)
+	calls := s.lockedSchedule()
+	i := slices.Index(calls.waiting, w)
 	if i >= 0 {
-		s.schedule.remove(i)
-		s.schedule.admit()
+		calls.remove(i)
+		calls.admit()
 	}
 	s.mu.Unlock()
-	if i < 0 {
+	if i < 0 { // the call was admitted meanwhile
 		s.end(w.actor)
 	}
 	return false
@@ -167,54 +188,62 @@ func (s *Scope) await(ctx context.Context, w *waitingCall) bool {
 func (s *Scope) end(actor rpc.ActorID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	l := &s.schedule
-	i := slices.Index(l.running, actor)
-	l.running = slices.Delete(l.running, i, i+1)
-	l.admit()
-	if len(l.running) == 0 {
+	calls := s.lockedSchedule()
+	i := slices.Index(calls.running, actor)
+	calls.running = slices.Delete(calls.running, i, i+1)
+	calls.admit()
+	if len(calls.running) == 0 {
 		s.owner.admitted().Calls(-1)
 	}
 }
 
 // has reports whether a call of the actor runs or waits.
-func (l *callSchedule) has(actor rpc.ActorID) bool {
-	return slices.Contains(l.running, actor) || slices.ContainsFunc(l.waiting, func(w *waitingCall) bool { return w.actor == actor })
+func (calls *callSchedule) has(actor rpc.ActorID) bool {
+	return slices.Contains(calls.running, actor) || slices.ContainsFunc(calls.waiting, func(w *waitingCall) bool { return w.actor == actor })
 }
 
 // admit lets waiting calls begin. They pass a call that must run alone only at the beginning of a period, so that this call does
 // not wait for ever.
-func (l *callSchedule) admit() {
-	isNew := len(l.running) == 0
-	if isNew && len(l.waiting) > 0 {
-		habit := l.waiting[0].habit
-		l.period = period{isExclusive: habit.mustRunAlone() || (len(l.waiting) == 1 && !habit.callsNobody())}
-		l.begin(0)
+func (calls *callSchedule) admit() {
+	isNew := len(calls.running) == 0
+	if isNew && len(calls.waiting) > 0 {
+		habit := calls.waiting[0].habit
+		isExclusive := habit.mustRunAlone() || (len(calls.waiting) == 1 && !habit.callsNobody())
+		calls.period = period{isExclusive: isExclusive}
+		calls.begin(0)
 	}
-	for i := 0; !l.isExclusive && len(l.running) < maxParallelCalls && i < min(len(l.waiting), maxPassedCalls); {
-		switch w := l.waiting[i]; {
+	if calls.isExclusive {
+		return
+	}
+
+	i := 0 // the number of waiting calls that are passed
+	for len(calls.running) < maxParallelCalls && i < min(len(calls.waiting), maxPassedCalls) {
+		w := calls.waiting[i]
+		switch {
 		case w.habit.mustRunAlone() && !isNew:
 			return
-		case w.habit.mustRunAlone() || slices.Contains(l.running, w.actor):
+		case w.habit.mustRunAlone() || slices.Contains(calls.running, w.actor):
 			i++
 		default:
-			l.overlaps = true
-			l.begin(i)
+			calls.overlaps = true
+			calls.begin(i)
 		}
 	}
 }
 
 // begin lets the i-th waiting call begin.
-func (l *callSchedule) begin(i int) {
-	w := l.waiting[i]
-	l.remove(i)
-	l.running = append(l.running, w.actor)
+func (calls *callSchedule) begin(i int) {
+	w := calls.waiting[i]
+	calls.remove(i)
+	calls.running = append(calls.running, w.actor)
 	close(w.admitted)
 }
 
 // remove removes the i-th waiting call. It moves the earlier ones, because they are usually fewer.
-func (l *callSchedule) remove(i int) {
-	copy(l.waiting[1:], l.waiting[:i])
-	l.waiting[0], l.waiting = nil, l.waiting[1:]
+func (calls *callSchedule) remove(i int) {
+	copy(calls.waiting[1:], calls.waiting[:i])
+	calls.waiting[0] = nil
+	calls.waiting = calls.waiting[1:]
 }
 
 // MustRunAlone takes the result of a call. It returns true if the call has ended without an effect on the transaction, and has to
@@ -224,15 +253,17 @@ func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool
 	if r.Changes != nil {
 		told = *r.Changes
 	}
-	s.mu.Lock()
-	l := &s.schedule
-	isDropped := l.overlaps && told.MustRunAlone
-	isAwaited := len(l.waiting) > 0
-	l.isExclusive = l.isExclusive || !l.overlaps // a call that began now would not know the changes of this one
 
-	waited := max(0, told.Waited-l.longestWait) // the waits of calls that overlap do not add up
-	l.longestWait += waited
+	s.mu.Lock()
+	calls := s.lockedSchedule()
+	isDropped := calls.overlaps && told.MustRunAlone
+	isAwaited := len(calls.waiting) > 0
+	calls.isExclusive = calls.isExclusive || !calls.overlaps // a call that began now would not know the changes of this one
+
+	waited := max(0, told.Waited-calls.longestWait) // the waits of calls that overlap do not add up
+	calls.longestWait += waited
 	s.mu.Unlock()
+
 	s.noteWaits(actor, r.Changes, waited)
 	if told.HasCalled || r.Fail == nil {
 		habit.learn(told.HasCalled, isAwaited)
@@ -248,9 +279,9 @@ func (s *Scope) MustRunAlone(actor rpc.ActorID, habit *Habit, r rpc.Result) bool
 func (s *Scope) offerStorer() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	l := &s.schedule
-	l.offersStorer = l.offersStorer || !l.overlaps
-	return l.offersStorer
+	calls := s.lockedSchedule()
+	calls.offersStorer = calls.offersStorer || !calls.overlaps
+	return calls.offersStorer
 }
 
 // noteCall notes that the handler of a joined call is about to call an actor. It returns a failure if the call is parallel. That

@@ -13,6 +13,7 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
@@ -51,9 +52,11 @@ func (c *call) skippedNumbers(log string) int64 {
 // actor gives up its lock if it moves, or cannot reach this node. So the attempt may have seen only a part of another transaction, unless
 // the store still has the versions that it has read. A node without the store lets the node of one of the actors ask it.
 func (f *function) checkPreview(ctx context.Context, reads []transaction.Part, err error) (retry *rpc.Failure, _ error) {
-	if retry = f.retried(); retry != nil || len(reads) < 2 {
+	retry = f.retried()
+	if retry != nil || len(reads) < 2 {
 		return retry, err
 	}
+
 	var fail *rpc.Failure
 	if s := f.scope; s.node.State != nil {
 		fail = checkVersions(ctx, s.node.State, reads)
@@ -90,10 +93,12 @@ func checkVersions(ctx context.Context, store state.Store, reads []transaction.P
 		n := store.Limits().Partition(p.Commit.Actor.Shard)
 		partitions[n] = append(partitions[n], p.Commit)
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
 	for _, checks := range partitions {
-		switch refusal := store.Commit(ctx, checks); {
+		refusal := store.Commit(ctx, checks)
+		switch {
 		case errors.As(refusal, new(*state.ConflictError)), errors.As(refusal, new(*state.FencedError)):
 			return retryTransaction("an actor was changed after the preview had read it")
 		case refusal != nil:
@@ -127,13 +132,15 @@ func (s *Scope) joinPreview(o *rpc.Call) *rpc.Failure {
 
 // previewOneWay implements scopeOwner. The call becomes a stored message.
 func (t *Turn) previewOneWay(o *rpc.Call) {
-	o.Task.Kind, o.Level = link.TaskAccept, max(o.Level, guarantee.AtLeastOnce)
+	o.Task.Kind = link.TaskAccept
+	o.Level = max(o.Level, guarantee.AtLeastOnce)
 }
 
 // previewOneWay implements scopeOwner. The function waits for the handler, because a person wants to see what that does.
 func (f *function) previewOneWay(o *rpc.Call) {
 	waits := *o.Method
-	waits.OneWay, waits.Reply = false, rpc.TypeOf[*emptypb.Empty]()
+	waits.OneWay = false
+	waits.Reply = rpc.TypeOf[*emptypb.Empty]()
 	o.Method = &waits
 	o.Task.Kind = link.TaskCall
 }
@@ -150,12 +157,15 @@ func (c *call) refuseUnstored() *rpc.Failure {
 
 // noteTask notes a message, a timer or a process of a turn, if a person may see it. The caller holds e.mu.
 func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
+	invariant.Held(&e.mu)
 	if !c.isPreview() && c.sort() != hookTurn {
 		return
 	}
+
 	previewed := &linkv1.ShownTask{Message: proto.CloneOf(m)}
 	if task.Kind == link.TaskSchedule && task.Due == 0 {
-		previewed.Message.DueNanos, previewed.AfterNanos = 0, int64(task.After)
+		previewed.Message.DueNanos = 0
+		previewed.AfterNanos = int64(task.After)
 	}
 	e.previewTasks = append(e.previewTasks, previewed)
 }
@@ -167,7 +177,8 @@ func (c *call) adoptHook(hook *effects, replaces bool) {
 	e.durable = hook.durable
 	e.hasActivated = !replaces
 	e.hasReplaced = replaces
-	e.reserved, e.outbox = append(e.reserved, hook.reserved...), append(e.outbox, hook.outbox...)
+	e.reserved = append(e.reserved, hook.reserved...)
+	e.outbox = append(e.outbox, hook.outbox...)
 	e.endless = append(e.endless, hook.endless...)
 	if hook.stateOfHook != nil {
 		e.stateOfHook = hook.stateOfHook
@@ -189,8 +200,11 @@ func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 		defer d.participant.Unlock()
 		w.preview = &linkv1.ShownPart{Before: d.journal.State(), UsedCollections: d.journal.UsedCollections(), BeganNanos: c.began.UnixNano()}
 	}
+
 	p := w.preview
-	p.After, p.EndedNanos, p.Publishes = w.state, time.Now().UnixNano(), p.Publishes || publishes
+	p.After = w.state
+	p.EndedNanos = time.Now().UnixNano()
+	p.Publishes = p.Publishes || publishes
 	p.Rows = append(p.Rows, w.effect.previewRows...)
 	p.Tasks = append(p.Tasks, w.effect.previewTasks...)
 	if w.effect.deletion.wanted {

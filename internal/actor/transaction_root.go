@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -17,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file has the root of a transaction. It adds the actors that its handler has called to the commit of its turn.
+// This file is the side of the root, which is the coordinator. It adds the participants to the commit of its turn. See transaction.go.
 
 // rootTransaction is a transaction that this node stores. If it has changed actors on other nodes, they stay locked until
 // the commit is stored. Until then, later turns of the root share the transaction.
@@ -25,23 +26,23 @@ type rootTransaction struct {
 	transaction.Info
 	// began is the time before the first call.
 	began time.Time
-	// view holds the changes of other nodes that ended turns have added. running is the scope of the running turn, or
-	// nil. The lock of the root guards both.
+	// view has the changes of other nodes that ended turns have added. running is the scope of the running turn, or
+	// nil. The lock of the root's group guards both. Scope.isShared and rootTransaction.end say why they read view without it.
 	view    *transaction.View
 	running *Scope
 	// turns counts the turns that have begun with this transaction.
 	turns uint32
-	// complete is true for a transaction of Atomically. Later turns cannot share it, because the node
-	// of Atomically tells the other actors which of their changes are stored.
+	// complete is true for a delegated commit (storeRequest). Later turns cannot share it, because the
+	// coordinator tells the other actors which of their changes are stored.
 	complete bool
-	// ended is true when the commit is on its way. A turn that still belongs to the transaction is retried.
+	// ended is true once the flush of its commit has begun. A turn that still belongs to the transaction is retried.
 	ended bool
 	// isNeeded is true if another transaction waits for an actor of this one. Then no further turn shares it.
 	isNeeded atomic.Bool
 }
 
 // inUse reports whether a running turn can still add changes to the transaction. A turn that will
-// be retried cannot.
+// be retried cannot. Only the methods of group.Owner call it, so the root's group is locked.
 func (r *rootTransaction) inUse() bool {
 	return r != nil && r.running != nil && r.running.owner.retried() == nil
 }
@@ -52,9 +53,9 @@ func (r *rootTransaction) isTooOld() bool {
 	return r != nil && time.Since(r.began) > guarantee.MaxCallTime
 }
 
-// with returns the view of the transaction after a turn with these parts. The caller must hold the
-// lock of the root.
-func (r *rootTransaction) with(parts []transaction.Part, limits state.Limits) (transaction.View, error) {
+// viewWith returns the view of a transaction of this root after a turn with these parts. The caller holds d.participant.
+func (d *durable) viewWith(r *rootTransaction, parts []transaction.Part, limits state.Limits) (transaction.View, error) {
+	d.participant.AssertLocked()
 	view := r.view.Clone()
 	err := view.Add(parts, limits)
 	return view, err
@@ -71,8 +72,9 @@ type joining struct {
 // isShared reports whether the commit of the turn has parts of other nodes, from this turn or from earlier ones.
 func (j *joining) isShared() bool { return len(j.parts) > 0 || j.scope.isShared() }
 
-// Join implements group.Joiner.
+// Join implements group.Joiner. The caller holds j.participant.
 func (j *joining) Join() (with []state.Commit, err error) {
+	j.participant.AssertLocked()
 	root := j.scope.root
 	if !j.isShared() {
 		return nil, nil
@@ -83,27 +85,33 @@ func (j *joining) Join() (with []state.Commit, err error) {
 	if root.complete {
 		return nil, root.view.Add(j.parts, j.scope.node.transactionLimits())
 	}
-	if root.ended || (j.root != nil && j.root != root) {
+
+	hasOtherTransaction := j.root != nil && j.root != root
+	if root.ended || hasOtherTransaction {
 		return nil, errors.New("the turns before this one were stored")
 	}
-	if j.view, err = root.with(j.parts, j.scope.node.transactionLimits()); err != nil {
+	j.view, err = j.viewWith(root, j.parts, j.scope.node.transactionLimits())
+	if err != nil {
 		return nil, fmt.Errorf("it leaves no room for the turns before it: %w", err)
 	}
 	return j.view.Commits(), nil
 }
 
-// Staged implements group.Joiner.
+// Staged implements group.Joiner. The caller holds j.participant.
 func (j *joining) Staged() {
+	j.participant.AssertLocked()
 	root := j.scope.root
 	root.running = nil
 	j.scope.isStaged = true
 	if !j.isShared() {
 		return
 	}
+
 	if !root.complete {
+		invariant.Check(!root.ended, "no turn joins a transaction whose flush has begun")
 		*root.view = j.view
 	}
-	if root.complete || j.root == nil {
+	if root.complete || j.root == nil { // otherwise an earlier turn has arranged the decision
 		j.participant.After(func(err error) { root.end(j.scope.node, err) })
 	}
 	if !root.complete {
@@ -118,9 +126,11 @@ func (d *durable) commitsWith(s *Scope, parts []transaction.Part) []state.Commit
 	if len(remote) == 0 && !s.isShared() {
 		return nil
 	}
+
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	view, _ := s.root.with(remote, state.Limits{Commits: math.MaxInt, Rows: math.MaxInt, Bytes: math.MaxInt, CollectionRows: math.MaxInt})
+	unlimited := state.Limits{Commits: math.MaxInt, Rows: math.MaxInt, Bytes: math.MaxInt, CollectionRows: math.MaxInt}
+	view, _ := d.viewWith(s.root, remote, unlimited)
 	return view.Commits()
 }
 
@@ -147,7 +157,9 @@ func (c *call) checkReads() *rpc.Failure {
 	if a.durable == nil {
 		return nil
 	}
-	switch err := a.durable.settle(); {
+
+	err := a.durable.settle()
+	switch {
 	case isOutdated(err):
 		return earlierTurnConflicted()
 	case err != nil:
@@ -161,12 +173,18 @@ func (c *call) stageReads(s *Scope) *rpc.Failure {
 	if s.hasStorer() {
 		return s.retryWithoutStorer("its failure may depend on changes that are not stored")
 	}
+
 	a := c.activation
 	parts := s.close(true)
-	if !mustStore(parts) && (len(parts) == 0 || a.durable == nil || !a.durable.hasPending()) {
+	if len(parts) == 0 {
 		return nil
 	}
-	if a.load() != nil {
+	needsValidation := mustStore(parts) || (a.durable != nil && a.durable.hasPending())
+	if !needsValidation {
+		return nil
+	}
+
+	if fail := a.load(); fail != nil {
 		return retryTransaction("%s cannot be loaded", a.self.Kind())
 	}
 	d := a.durable
@@ -189,7 +207,7 @@ func (s *Scope) afterStaging(parts []transaction.Part) {
 			c.lock.decide(d)
 		}
 	}
-	if !remote {
+	if !remote { // otherwise rootTransaction.end decides after the commit
 		s.node.Decide(s.ID, d)
 	}
 }
@@ -212,11 +230,13 @@ type calledActor struct {
 func newCalledActor(d *durable) *calledActor {
 	d.participant.Lock()
 	defer d.participant.Unlock()
+
 	// The handler may have seen a change whose commit has failed meanwhile.
 	isUnstored := d.participant.IsUnstored() || d.participant.Err() != nil
 	c := &calledActor{durable: d, position: d.journal.Position(), isUnstored: isUnstored, lock: d.activation.lock}
 	if c.lock != nil {
-		c.write, c.after = c.lock.present, c.lock.afterStored()
+		c.write = c.lock.present
+		c.after = c.lock.afterStored()
 	}
 	return c
 }
@@ -224,11 +244,12 @@ func newCalledActor(d *durable) *calledActor {
 // describeLocally adds to the actor's part what a transaction of this node needs to know about its present state.
 func (d *durable) describeLocally(p *transaction.Part) {
 	c := newCalledActor(d)
-	p.Local, p.Mark = c, d.mark(c.position)
+	p.Local = c
+	p.Mark = d.mark(c.position)
 }
 
 // mark returns a number for the state at a position of the actor's journal. It differs from those of other positions, of other
-// loads and of other nodes, and is not 0.
+// loads and of other nodes, and is not 0. It needs no lock, because the number of a journal never changes.
 func (d *durable) mark(position uint64) uint64 {
 	return maphash.Comparable(d.activation.shard.node.marks, [2]uint64{d.journal.Number(), position}) | 1
 }
@@ -278,6 +299,7 @@ func calledParts(parts []transaction.Part) (called []group.Called) {
 
 // staged notes that the latest write belongs to the transaction. The caller holds the lock of the group.
 func (c *calledActor) staged() {
+	c.participant.AssertLocked()
 	c.lock.isStaged = true
 	c.lock.stored = c.write
 }
@@ -287,12 +309,18 @@ func (c *calledActor) staged() {
 // idempotency keys. It locks the actor if the transaction locks what it reads, also after an error of the handler.
 func (c *call) readParts() []transaction.Part {
 	a := c.activation
-	if _, known := c.transaction.Relies.Of(a.stateActor()); known || a.durable == nil || (a.durable.state == nil && !c.isDeduplicated) {
+	if _, known := c.transaction.Relies.Of(a.stateActor()); known {
 		return nil
 	}
+	hasReadStored := a.durable != nil && (a.durable.state != nil || c.isDeduplicated)
+	if !hasReadStored {
+		return nil
+	}
+
 	if c.transaction.LockReads {
 		a.lockFor(c.transaction.Info, c.transaction.Place)
 	}
+
 	d := a.durable
 	d.participant.Lock()
 	p := transaction.Part{Commit: d.journal.Check()}
@@ -300,6 +328,7 @@ func (c *call) readParts() []transaction.Part {
 		p.Commit.Version = math.MaxInt64 // another node must not take a later state with the same number for this one
 	}
 	d.participant.Unlock()
+
 	if c.isLocal() {
 		d.describeLocally(&p)
 	}

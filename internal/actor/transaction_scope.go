@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
@@ -31,7 +32,7 @@ type Scope struct {
 	earlierReceivers []rpc.ActorID
 	// root is the transaction that this node stores. It is nil for the handler of a called actor.
 	root *rootTransaction
-	// isStaged is true after the staging of the turn. The lock of the root guards it.
+	// isStaged is true after the staging of the turn. The lock of the root's group guards it.
 	isStaged bool
 	// isSequential is true if no calls of the handler may overlap.
 	isSequential bool
@@ -48,6 +49,7 @@ type Scope struct {
 	// loads counts the actors that were loaded for them.
 	waited, nodeWait, loads atomic.Int64
 
+	// mu guards the fields below, once calls can reach the scope.
 	mu   sync.Mutex
 	view *transaction.View
 	// schedule decides which calls run. See transaction_parallel.go.
@@ -111,7 +113,7 @@ func (s *Scope) abort(why *rpc.Failure) *rpc.Failure {
 func (s *Scope) contains(o *rpc.Call) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.view.Contains(o.StateActor()) || s.schedule.has(o.ActorID)
+	return s.view.Contains(o.StateActor()) || s.lockedSchedule().has(o.ActorID)
 }
 
 // refuseCalls keeps calls that return from now on out of the transaction, because the handler has returned.
@@ -143,6 +145,7 @@ func (s *Scope) leave(d *durable) {
 		s.node.Decide(s.ID, transaction.Decision{})
 		return
 	}
+
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	if s.isStaged {
@@ -170,16 +173,19 @@ func (c *call) newTransaction() transaction.Info {
 	return info
 }
 
-// isShared reports whether the commit of the turn also stores earlier turns.
+// isShared reports whether the commit of the turn also stores earlier turns. The goroutine that ends the turn may call it without the lock
+// of the root's group: only the staging of the root's turns writes the view, and an actor ends one turn at a time.
 func (s *Scope) isShared() bool { return !s.root.view.IsEmpty() }
 
 // owns reports whether a call of a handler belongs to the transaction of its turn. A call at
 // AT_MOST_ONCE belongs to it only if the transaction contains the called actor already. That actor
 // may be locked, and the call would wait for its own transaction.
 func (t *Turn) owns(o *rpc.Call) bool {
-	if o.Method.OneWay || o.Method.Streams || o.Task.Kind != link.TaskCall || t.call.sort() == hookTurn {
+	hasOneReply := !o.Method.OneWay && !o.Method.Streams && o.Task.Kind == link.TaskCall
+	if !hasOneReply || t.call.sort() == hookTurn {
 		return false
 	}
+
 	s := t.scope()
 	return alwaysJoins(o) || (s != nil && (s.IsPreview() || s.contains(o)))
 }
@@ -196,6 +202,7 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but the call of %s can have side effects: remove "+
 			"the option from the method", c.method.spec.Path(), o.Method.Path())
 	}
+
 	e := t.effects()
 	if e == nil {
 		return nil, turnHasEnded()
@@ -208,10 +215,12 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 		}
 	}
 	s := e.scope.Load()
+
 	// woundYounger interrupts the turn only for transactions that arrive after the scope exists.
 	a := c.activation
 	a.mu.Lock()
-	needed := (c.isWatchWithoutLocks() && a.hasQueuedLocked((*call).passesWatches)) || a.isNeededByOlder(s.Age)
+	mustLetCallPass := c.isWatchWithoutLocks() && a.hasQueuedLocked((*call).passesWatches)
+	needed := mustLetCallPass || a.isNeededByOlder(s.Age)
 	a.mu.Unlock()
 	if needed {
 		t.retry(retryTransaction("an older transaction needs %s", a.self.Kind()))
@@ -222,6 +231,8 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 // openScope begins the transaction of a turn. If earlier turns have changed actors on other nodes and are not on their way
 // to the store, the turn shares their transaction. The caller holds e.mu.
 func (t *Turn) openScope(e *effects) *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	info := t.call.newTransaction()
 	root := &rootTransaction{Info: info, began: time.Now(), view: new(transaction.View)}
 	d := e.durable
@@ -229,10 +240,11 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 	if d != nil {
 		callers = append(callers, d)
 		d.participant.Lock()
-		if d.root != nil && (t.call.attempt > 0 || d.root.isNeeded.Load()) {
+		mustStoreEarlierTurns := d.root != nil && (t.call.attempt > 0 || d.root.isNeeded.Load())
+		if mustStoreEarlierTurns {
 			d.participant.Unlock()
 			t.assertYielded()
-			if d.participant.Settle() != nil {
+			if err := d.participant.Settle(); err != nil {
 				return t.callNotMade()
 			}
 			d.participant.Lock()
@@ -242,11 +254,17 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 			root = d.root
 		}
 	}
+
+	// Without d, root is new, and no other goroutine knows it. Otherwise the group is locked.
 	s := newScope(root.Info, t.call.activation.shard.node, t, root.view.Versions())
 	root.turns++
-	s.root, root.running, s.callers, s.place = root, s, callers, transaction.RootPlace(root.turns)
+	root.running = s
+	s.root = root
+	s.callers = callers
+	s.place = transaction.RootPlace(root.turns)
 	s.storer.isAllowed = root.view.IsEmpty() && t.call.allowsStorer()
 	s.isSequential = t.call.unfinished != nil // earlierResult counts the calls in their order
+
 	t.call.activation.shard.node.transactions.Open(root.ID, s)
 	e.scope.Store(s)
 	return nil

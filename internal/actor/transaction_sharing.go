@@ -49,7 +49,10 @@ func (s *Scope) stopSharingAfter(fail *rpc.Failure) *rpc.Failure {
 // stopSharingBefore is stopSharing before a call that may be outside of the transaction, or that follows a message of an earlier turn.
 func (t *Turn) stopSharingBefore(o *rpc.Call) *rpc.Failure {
 	s := t.scope()
-	if !s.followsTurns() || (alwaysJoins(o) && !slices.Contains(s.earlierReceivers, o.ActorID)) {
+	if !s.followsTurns() {
+		return nil
+	}
+	if alwaysJoins(o) && !slices.Contains(s.earlierReceivers, o.ActorID) {
 		return nil
 	}
 	return s.stopSharing()
@@ -57,7 +60,13 @@ func (t *Turn) stopSharingBefore(o *rpc.Call) *rpc.Failure {
 
 // earlierReceivers returns the actors to which other turns of the root than the one above place have prepared messages. l may be nil.
 func (l *actorLock) earlierReceivers(place transaction.Place) (to []rpc.ActorID) {
-	for i := 0; l != nil && i < len(l.writes) && l.writes[i].place.Root() != place.Root(); i++ {
+	if l == nil {
+		return nil
+	}
+	for i := range l.writes {
+		if l.writes[i].place.Root() == place.Root() {
+			break
+		}
 		for _, r := range l.writes[i].effect.reserved {
 			to = append(to, r.To)
 		}

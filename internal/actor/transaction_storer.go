@@ -16,8 +16,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file contains transactions with a storer. That is the node of a busy called actor, which stores the transaction instead
-// of the root's node. So the busy actor is locked until the root's handler has returned, and not until the commit is stored.
+// This file has the transactions with a storer, which is the commit delegate of transaction.go. Their messages are:
 //
 //	node of the root                      storer
 //	  | call, allows a storer ------------->| the handler runs, and may see changes that are not stored
@@ -47,8 +46,11 @@ func mayHaveStorer(attempt int, isRefused bool) bool {
 
 // allowsStorer reports whether the transaction that the call begins may have a storer.
 func (c *call) allowsStorer() bool {
-	return c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams && c.unfinished == nil &&
-		c.durable != nil && mayHaveStorer(c.attempt, c.refusesStorer)
+	isPlainCall := c.origin == originCaller && c.task.Kind == link.TaskCall && !c.method.spec.Streams
+	if !isPlainCall || c.unfinished != nil {
+		return false
+	}
+	return c.durable != nil && mayHaveStorer(c.attempt, c.refusesStorer)
 }
 
 // becomesStorer reports whether a joined call makes this node the storer. A change that is based on another one goes the same way.
@@ -57,7 +59,12 @@ func (c *call) becomesStorer() bool {
 	if a.lock != nil && a.lock.present > 0 {
 		return a.lock.isAtStorer()
 	}
-	return c.transaction.AllowsStorer && !c.isLocal() && a.durable != nil && (a.hasQueuedCalls() || a.durable.hasPending())
+	if !c.transaction.AllowsStorer || c.isLocal() || a.durable == nil {
+		return false
+	}
+
+	isHot := a.hasQueuedCalls() || a.durable.hasPending()
+	return isHot
 }
 
 // storeRead stores the changes that a call at the storer has seen, unless the call has changed the actor itself. The root's node
@@ -67,11 +74,15 @@ func (c *call) storeRead(r rpc.Result) rpc.Result {
 	if a.lock.isAtStorer() || (r.Fail != nil && r.Fail.RetryTransaction) {
 		return r
 	}
-	if a.durable.flush() != nil {
+	if err := a.durable.flush(); err != nil {
 		return rpc.Result{Fail: retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())}
 	}
-	for i := 0; r.Changes != nil && i < len(r.Changes.Parts); i++ {
-		if p := &r.Changes.Parts[i]; p.Commit.Actor == a.stateActor() && a.durable != nil {
+	if r.Changes == nil || a.durable == nil {
+		return r
+	}
+
+	for i := range r.Changes.Parts {
+		if p := &r.Changes.Parts[i]; p.Commit.Actor == a.stateActor() {
 			a.durable.participant.Lock()
 			p.Commit = a.durable.journal.Check()
 			a.durable.participant.Unlock()
@@ -114,10 +125,11 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	if r.Fail != nil || e.deletion.wanted || s.root.isTooOld() {
 		return undo(s.retryWithoutStorer("only the node of its first actor can store this result"))
 	}
+
 	turn := new(encodedTurn)
 	unstorable := d.encodeTurn(turn, c, r, e)
 	if unstorable == nil {
-		if d.flush() != nil { // the other node must not store turns that may still fail
+		if err := d.flush(); err != nil { // the other node must not store turns that may still fail
 			return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
 		}
 		unstorable = d.checkSize(&turn.Write)
@@ -125,16 +137,19 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	if unstorable != nil {
 		return undo(s.retryWithoutStorer(unstorable.Message))
 	}
+
 	turn.Then(c.turn.span.Commit())
 	c.awaitCommit(&turn.Write, e, true)
 	l, own, fail := d.lockWith(s.Info, s.place, turn, e)
 	if fail != nil {
 		return undo(s.retryWithoutStorer(fail.Message))
 	}
+
 	d.participant.Lock()
 	s.isStaged = true
 	s.root.running = nil
 	d.participant.Unlock()
+
 	l.isSent = true
 	l.root = &remoteRoot{call: c}
 	a.shard.node.workers.Run(&storerRequest{scope: s, parts: append(parts, own), statements: e.statements, root: l.root})
@@ -142,7 +157,7 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 }
 
 // storerRequest is a transaction on its way to its storer. It is a job of the workers, because
-// the busy actor is locked meanwhile, and a new goroutine would first have to grow its stack.
+// the hot actor is locked meanwhile, and a new goroutine would first have to grow its stack.
 type storerRequest struct {
 	workers.Link
 	scope      *Scope
@@ -158,8 +173,10 @@ func (st *storerRequest) Run() {
 	parts := st.parts
 	ctx := &deadline.Context{Context: n.Context, At: time.Now().Add(storeTimeout)}
 	defer ctx.Release()
+	fail := s.storeParts(ctx, guarantee.AtMostOnce, parts, st.statements...)
+
 	end := transaction.Decision{}
-	switch fail := s.storeParts(ctx, guarantee.AtMostOnce, parts, st.statements...); {
+	switch {
 	case fail == nil:
 		end = decisionOf(parts)
 		n.transactions.RemoveCalled(s.ID, parts[0].Commit.Fence.Session)
@@ -176,8 +193,8 @@ func (st *storerRequest) Run() {
 // isRefusal reports whether the storer has answered that the store refuses the contents of the transaction. After other failures,
 // the transaction runs again, because the root's node may be able to store it.
 func isRefusal(f *rpc.Failure) bool {
-	return f.Outcome == guarantee.NotCommitted && !f.Retryable &&
-		(f.Code == connect.CodeAlreadyExists || f.Code == connect.CodeFailedPrecondition || f.Code == connect.CodeInvalidArgument)
+	isAboutContents := f.Code == connect.CodeAlreadyExists || f.Code == connect.CodeFailedPrecondition || f.Code == connect.CodeInvalidArgument
+	return isAboutContents && f.Outcome == guarantee.NotCommitted && !f.Retryable
 }
 
 // refusedAtStorer is the error of the commit of a root after such an answer.
@@ -199,6 +216,7 @@ func (s *Scope) storeParts(ctx context.Context, level guarantee.Level,
 		first = max(0, slices.IndexFunc(parts, func(p transaction.Part) bool { return p.Writes() }))
 	}
 	parts[0], parts[first] = parts[first], parts[0]
+
 	payload, err := transaction.EncodeReply(transaction.Changes{Parts: parts, Statements: statements}, nil)
 	if err == nil {
 		payload, err = transaction.EncodeCall(&transaction.CallData{Info: s.Info}, payload)

@@ -13,7 +13,7 @@ import (
 // protect their actors and nodes, by beginning fewer transactions.
 
 // reportWaits adds to the changes of a joined call how long it has waited, with the calls of its handler. Other calls have no
-// changes, and only tell their lane whether their actor was loaded for them.
+// changes, and only tell admission control whether their actor was loaded for them.
 func (c *call) reportWaits(to *transaction.Changes, loaded bool) {
 	if to == nil {
 		if loaded {
@@ -21,11 +21,13 @@ func (c *call) reportWaits(to *transaction.Changes, loaded bool) {
 		}
 		return
 	}
+
 	if loaded {
 		to.Loads = 1
 	} else {
 		to.Waited = time.Duration(c.turn.timing.waited * 1e9)
 	}
+
 	if s := c.turn.scope(); s != nil {
 		to.Waited += time.Duration(s.waited.Load())
 		to.Loads += int(s.loads.Load())
@@ -41,11 +43,13 @@ func (s *Scope) noteWaits(called rpc.ActorID, from *transaction.Changes, waited 
 	if from == nil {
 		return
 	}
+
 	s.waited.Add(int64(waited))
 	s.loads.Add(int64(from.Loads))
 	if int64(from.NodeWait) > s.nodeWait.Load() {
 		s.nodeWait.Store(int64(from.NodeWait))
 	}
+
 	e := s.owner.admitted()
 	e.Loaded(from.Loads)
 	if e != nil && max(waited, from.NodeWait) >= admission.ShortWait {

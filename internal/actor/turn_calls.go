@@ -23,13 +23,15 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if t.IsOver() {
 		return nil, turnHasEnded()
 	}
-	if k := o.Task.Kind; k != link.TaskCall && k != link.TaskChildRequest && t.call.activation.shard.kind.isForOperators(k) {
+	isCallOrChild := o.Task.Kind == link.TaskCall || o.Task.Kind == link.TaskChildRequest
+	if !isCallOrChild && t.call.activation.shard.kind.isForOperators(o.Task.Kind) {
 		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters or queues, or delete other actors: use another " +
 			"context than the handler's, such as that of a step")
 	}
 	if fail := t.keepInside(o); fail != nil {
 		return nil, fail
 	}
+
 	o.Headers = rpc.ForwardTrace(t.call.Headers, o.Headers)
 	if o.Task.Kind != link.TaskCall {
 		if o.CallID.Key != "" {
@@ -39,6 +41,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		}
 		return nil, nil // the message is sent after the turn, so no actor of the chain waits for it
 	}
+
 	if t.call.transaction != nil {
 		if fail := t.noteCall(); fail != nil {
 			return nil, fail
@@ -47,21 +50,28 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if fail := t.stopSharingBefore(o); fail != nil {
 		return nil, fail
 	}
+
 	a := t.call.activation
 	a.shard.node.workers.Yield(a)
 	joins := t.owns(o)
 	if !joins {
 		t.call.makeFinal(a.shard.kind.handlerReplay)
 	}
-	o.HasWaited = true                                          // the call may first wait for the state store
-	if d := t.call.durable; !joins || (d != nil && d.sends()) { // see followMessages
+
+	// Store the earlier turns first if the call could otherwise make their changes visible.
+	o.HasWaited = true // the call may first wait for the state store
+	d := t.call.durable
+	if !joins || (d != nil && d.sends()) { // see followMessages
 		if fail := t.storeEarlierTurns(); fail != nil {
 			return nil, fail
 		}
 	}
-	if t.call.isStorer && t.call.durable.participant.Settle() != nil { // the called actor is perhaps on another node
-		return nil, t.callNotMade()
+	if t.call.isStorer { // the called actor is perhaps on another node
+		if err := d.participant.Settle(); err != nil {
+			return nil, t.callNotMade()
+		}
 	}
+
 	o.Hops = t.call.Hops
 	o.Nested = true
 	caller := a.path()
@@ -69,6 +79,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	if o.Method.OneWay {
 		o.CallID.Session = rpc.ActorSender(a.shard.node.Session.ID(), caller) // it has no chain
 	}
+
 	isDeadlock := called == caller || slices.Contains(t.call.Chain, called)
 	switch {
 	case o.Method.OneWay && isDeadlock:
@@ -83,6 +94,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, rpc.Refuse(connect.CodeFailedPrecondition, "calls can nest at most %d deep: %s", maxCallDepth,
 			strings.Join(t.call.Chain, " → "))
 	}
+
 	if fail := t.followMessages(ctx, o); fail != nil {
 		return nil, fail
 	}
@@ -111,8 +123,10 @@ func (t *Turn) storeEarlierTurns() *rpc.Failure {
 	if t.IsOver() {
 		return turnHasEnded()
 	}
-	if d := t.call.durable; d != nil && d.participant.Settle() != nil {
-		return t.callNotMade()
+	if d := t.call.durable; d != nil {
+		if err := d.participant.Settle(); err != nil {
+			return t.callNotMade()
+		}
 	}
 	if s := t.scope(); s != nil {
 		return s.storeSeen()
@@ -127,13 +141,19 @@ func (t *Turn) BeforeQuery() *rpc.Failure {
 		return nil // the query of a stream or a goroutine has no order with the turns
 	}
 	if c.transaction != nil {
-		_ = t.withEffects(func(e *effects) *rpc.Failure { e.hasQueried = true; return nil })
+		_ = t.withEffects(func(e *effects) *rpc.Failure {
+			e.hasQueried = true
+			return nil
+		})
 	}
-	if t.scope().stopSharing() == nil && c.durable != nil && c.durable.participant.IsPending() {
-		if c.durable.settle() != nil {
+
+	retry := t.scope().stopSharing()
+	if retry == nil && c.durable != nil && c.durable.participant.IsPending() {
+		if err := c.durable.settle(); err != nil {
 			t.retry(retryTransaction("an earlier turn of %s could not be stored", c.activation.self.Kind()))
 		}
 	}
+
 	if t.retried() != nil {
 		return rpc.Unavailable("the query was not run, because the handler has to run again: return this error")
 	}
@@ -143,6 +163,9 @@ func (t *Turn) BeforeQuery() *rpc.Failure {
 // canBeStoredWith reports whether the calls of a handler have changed an actor, and one commit can contain its own actor, too.
 func (c *call) canBeStoredWith(called []transaction.Part) bool {
 	n := c.activation.shard.node
-	return n.journal != nil && slices.ContainsFunc(called, func(p transaction.Part) bool { return p.Writes() }) &&
-		n.together(n.transactionLimits(), c.activation.stateActor(), called[0].Commit.Actor) == nil
+	hasWrites := slices.ContainsFunc(called, func(p transaction.Part) bool { return p.Writes() })
+	if n.journal == nil || !hasWrites {
+		return false
+	}
+	return n.together(n.transactionLimits(), c.activation.stateActor(), called[0].Commit.Actor) == nil
 }

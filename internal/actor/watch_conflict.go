@@ -1,6 +1,10 @@
 package actor
 
-import "time"
+import (
+	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
+)
 
 // This file keeps evaluations of watches out of the way of other work. A writer wakes the watches of its actor before its handler runs. If
 // that handler then calls an actor whose watched handler waits for the writer's actor, both would wait for ever.
@@ -18,6 +22,7 @@ func (c *call) passesWatches() bool {
 
 // callingWatch returns the running call if it is of a watch without locks, and its handler has called an actor. The caller holds a.mu.
 func (a *activation) callingWatch() *call {
+	invariant.Held(&a.mu)
 	if c := a.current; c != nil && c.isWatchWithoutLocks() {
 		if s := c.turn.scope(); s != nil && s.hasCalled.Load() {
 			return c
@@ -29,9 +34,13 @@ func (a *activation) callingWatch() *call {
 // meetWatches lets a new call pass a turn of a watch without locks. Turn.enlist does that for the calls that have come earlier. The caller
 // holds a.mu.
 func (a *activation) meetWatches(c *call) {
-	if c.isWatchWithoutLocks() && (a.phase == phaseRunning || a.lock != nil) {
+	invariant.Held(&a.mu)
+	mustWait := a.phase == phaseRunning || a.lock != nil
+	if mustWait && c.isWatchWithoutLocks() {
 		a.woundLater(c, nil)
-	} else if running := a.callingWatch(); running != nil && c.passesWatches() {
+		return
+	}
+	if running := a.callingWatch(); running != nil && c.passesWatches() {
 		running.turn.retry(retryTransaction("another call needs %s", a.self.Kind()))
 	}
 }
@@ -46,10 +55,13 @@ func (a *activation) woundLater(c, before *call) {
 		if c.state.Load() != callQueued || c.original.Load() != nil || a.shard.ctx.Err() != nil {
 			return
 		}
+
 		a.mu.Lock()
 		running := a.callingWatch()
 		a.mu.Unlock()
-		if running != nil && running == before && (c.transaction.Age.Before(running.transaction.Age) || c.overtakes(running)) {
+
+		isStuck := running != nil && running == before
+		if isStuck && (c.transaction.Age.Before(running.transaction.Age) || c.overtakes(running)) {
 			running.turn.retry(retryTransaction("an older watch needs %s", a.self.Kind()))
 		}
 		if c.turn.interruption() == nil {

@@ -41,17 +41,22 @@ func (sys *System) Evaluate(ctx context.Context, eval Evaluation) (r WatchResult
 	id := transaction.ID{Session: sys.Session.ID(), Number: sys.transactions.NextNumber()}
 	f := &function{name: fmt.Sprintf("watch/%d/%x", eval.Age.Began, eval.Age.Random)}
 	s := newScope(transaction.Info{ID: id, Age: eval.Age, LockReads: eval.Locks, Watch: &eval.Watch}, sys.node, f, nil)
-	f.scope, s.place = s, transaction.RootPlace(1)
+	f.scope = s
+	s.place = transaction.RootPlace(1)
 	f.Context, f.stop = context.WithCancelCause(ctx)
 	defer f.stop(rpc.ErrTurnEnded)
 	if eval.Locks {
 		sys.transactions.Open(id, s)
 		defer sys.Decide(id, transaction.Decision{})
 	}
+
 	eval.Call(f)
 	r.Seen = *s.closeWatched()
-	r.Waited, r.NodeWait = time.Duration(s.waited.Load()), max(time.Duration(s.nodeWait.Load()), sys.gate.NodeWait())
-	if r.Fail = f.retried(); r.Fail == nil {
+	r.Waited = time.Duration(s.waited.Load())
+	r.NodeWait = max(time.Duration(s.nodeWait.Load()), sys.gate.NodeWait())
+
+	r.Fail = f.retried()
+	if r.Fail == nil {
 		r.Fail = eval.Check(ctx, r.Seen)
 	}
 	return r
@@ -87,7 +92,9 @@ func (c *call) endWatched(r rpc.Result) rpc.Result {
 	s := e.scope.Load()
 	seen := s.closeWatched()
 	seen.IsPolled = seen.IsPolled || e.hasQueried
-	if d := a.durable; e.hasReplaced || e.hasActivated {
+
+	d := a.durable
+	if e.hasReplaced || e.hasActivated {
 		a.undoTurn(e) // nothing stores the messages of the hooks
 	} else if d != nil && d.state != nil && a.actor != nil {
 		if _, _, fail := d.stateAfter(c); fail != nil {
@@ -95,21 +102,27 @@ func (c *call) endWatched(r rpc.Result) rpc.Result {
 			r = rpc.Failed(fail)
 		}
 	}
-	if c.transaction.LockReads && a.lock == nil && a.durable.flush() != nil { // a locked actor would not store its earlier turns
-		retry = cmp.Or(retry, retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
+	if c.transaction.LockReads && a.lock == nil { // a locked actor would not store its earlier turns
+		err := a.durable.flush()
+		if err != nil && retry == nil {
+			retry = retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())
+		}
 	}
+
 	if cause := c.turn.interruption(); cause != nil && r.Fail != nil {
 		r.Fail = c.interruptedTurn(cause) // the error of the handler may be that of its context
 	}
 	r.Changes = c.changesWith(s, nil, nil)
 	r.Changes.Seen = seen
-	switch fail := cmp.Or(retry, r.Fail); {
+	fail := cmp.Or(retry, r.Fail)
+	switch {
 	case fail != nil && !fail.IsAnswer():
 		seen.IsPolled = true
 		return rpc.Result{Fail: fail, Changes: r.Changes}
 	case fail == nil && len(c.turn.afterCommit) > 0:
 		c.runAfterCommit()
 	}
+
 	if c.transaction.LockReads {
 		a.lockFor(c.transaction.Info, c.transaction.Place)
 	}
@@ -184,7 +197,8 @@ func watchedScope(ctx context.Context) *Scope {
 // NoteFailedCall tells a watch about a call that has returned err, because the call may have failed before Scope.Returned. fail is nil
 // if the error comes from an outbound interceptor.
 func NoteFailedCall(ctx context.Context, fail *rpc.Failure, err error) {
-	switch s := watchedScope(ctx); {
+	s := watchedScope(ctx)
+	switch {
 	case s == nil:
 	case fail != nil && !fail.IsAnswer():
 		s.noteFailure(fail)

@@ -30,6 +30,7 @@ type parcels struct {
 	bytes    int
 }
 
+// parcel is an encoded reply that is too large for a frame. Its caller fetches it with System.Piece.
 type parcel struct {
 	payload []byte
 	expiry  *time.Timer
@@ -52,18 +53,23 @@ func (c *call) packReply(r rpc.Result) rpc.Result {
 	if c.peer == nil || len(r.Payload) <= n.MaxMessage {
 		return r
 	}
+
 	all := &n.parcels
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.bytes+len(r.Payload) > maxParcelBytes {
 		return rpc.Result{Changes: r.Changes, Fail: rpc.Unavailable("node %s sends too many large pages of logs now", n.Node)}
 	}
+
 	if all.byNumber == nil {
 		all.byNumber = make(map[uint64]parcel)
 	}
-	all.last, all.bytes = all.last+1, all.bytes+len(r.Payload)
+	all.last++
+	all.bytes += len(r.Payload)
 	number := all.last
-	all.byNumber[number] = parcel{r.Payload, time.AfterFunc(parcelTime, func() { all.drop(number) })}
+	expiry := time.AfterFunc(parcelTime, func() { all.drop(number) })
+	all.byNumber[number] = parcel{payload: r.Payload, expiry: expiry}
+
 	r.Changes.Seen.Parcel = &linkv1.Parcel{Session: n.Session.ID(), Number: number, Size: uint32(len(r.Payload))}
 	r.Payload = nil
 	return r

@@ -6,13 +6,14 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file tells watches when an actor may have changed. Each actor that an evaluation reads gives it a stamp, which ends before the next turn
-// that may change the actor. A transaction has run a turn at each of its actors before its commit. So if all stamps of an evaluation hold after
-// its last call, the evaluation has seen one moment, and no part of a transaction without the rest.
+// This file tells watches when an actor may have changed. Each actor that an evaluation reads gives it a stamp: a version number in memory, which
+// ends before the next turn that may change the actor. A transaction has run a turn at each of its actors before its commit. So if all stamps of
+// an evaluation are valid after its last call, the evaluation has seen a consistent snapshot, and no part of a transaction without the rest.
 
 // stamp names the present state of an actor. The mutex of stamps guards the fields that change.
 type stamp struct {
@@ -46,20 +47,23 @@ func (a *activation) takeStamp() transaction.Stamp {
 	all := &n.stamps
 	s := own.Load()
 	all.mu.Lock()
-	holds := s != nil && all.valid[s.number] == s
+	isValid := s != nil && all.valid[s.number] == s
 	all.mu.Unlock()
-	if holds {
+	if isValid {
 		return transaction.Stamp{Session: n.Session.ID(), Number: s.number}
 	}
+
 	a.endStamp() // it may be suspended
 	all.mu.Lock()
 	if all.valid == nil {
-		all.valid, all.suspended = make(map[uint64]*stamp), make(map[stampedActor]*stamp)
+		all.valid = make(map[uint64]*stamp)
+		all.suspended = make(map[stampedActor]*stamp)
 	}
 	all.last++
 	s = &stamp{number: all.last, actor: stampedActor{a.shard, a.self.key}, waiters: make(map[sleep.Bell]struct{})}
 	all.valid[s.number] = s
 	all.mu.Unlock()
+
 	own.Store(s)
 	if a.shard.phase.Load() == shardGone { // Shard.drop may have missed it
 		a.endStamp()
@@ -70,7 +74,8 @@ func (a *activation) takeStamp() transaction.Stamp {
 // endStamp tells the watches that the actor may change. It costs one load if no watch has ever read the actor.
 func (a *activation) endStamp() {
 	if rare := a.rare.Load(); rare != nil {
-		if s := rare.stamp.Swap(nil); s != nil {
+		s := rare.stamp.Swap(nil)
+		if s != nil {
 			a.shard.node.endStamp(s)
 		}
 	}
@@ -87,6 +92,7 @@ func (n *node) endStamp(s *stamp) {
 	waiters := s.waiters
 	s.waiters = nil
 	all.mu.Unlock()
+
 	ring := func() {
 		for bell := range waiters {
 			bell.Ring()
@@ -101,6 +107,7 @@ func (n *node) endStamp(s *stamp) {
 
 // forgetSuspended removes a stamp from all.suspended, if it is there. The caller holds all.mu.
 func (all *stamps) forgetSuspended(s *stamp) {
+	invariant.Held(&all.mu)
 	if all.suspended[s.actor] == s {
 		delete(all.suspended, s.actor)
 		all.hasSuspended.Store(len(all.suspended) > 0)
@@ -167,10 +174,11 @@ func (a *activation) isWatchedAfter(at int64) bool {
 	s := rare.stamp.Load()
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	return s != nil && all.valid[s.number] == s && (len(s.waiters) > 0 || s.lastAwaited > at)
+	isValid := s != nil && all.valid[s.number] == s
+	return isValid && (len(s.waiters) > 0 || s.lastAwaited > at)
 }
 
-// AwaitStamps returns those of the node's stamps that have ended. If all hold, it first waits until one ends, but not longer than
+// AwaitStamps returns those of the node's stamps that have ended. If all are valid, it first waits until one ends, but not longer than
 // wait. A node whose lease is not confirmed returns all of them, because another node may have changed the actors.
 func (sys *System) AwaitStamps(ctx context.Context, numbers []uint64, wait time.Duration) (ended []uint64) {
 	all := &sys.stamps
@@ -182,6 +190,7 @@ func (sys *System) AwaitStamps(ctx context.Context, numbers []uint64, wait time.
 		}
 		all.removeWaiter(awaited, bell, sys.coarseClock.Load())
 	}
+
 	all.mu.Lock()
 	for _, number := range numbers {
 		if all.valid[number] == nil {
@@ -189,13 +198,14 @@ func (sys *System) AwaitStamps(ctx context.Context, numbers []uint64, wait time.
 		}
 	}
 	all.mu.Unlock()
+
 	if sys.Session.Check() != nil || sys.Context.Err() != nil {
 		return numbers
 	}
 	return ended
 }
 
-// addWaiter makes the stamps that hold ring the bell at their end, and returns them.
+// addWaiter makes the valid stamps ring the bell at their end, and returns them.
 func (all *stamps) addWaiter(numbers []uint64, bell sleep.Bell) (awaited []*stamp) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
