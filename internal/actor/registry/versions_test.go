@@ -131,7 +131,9 @@ func (n *network) disturb(f frame) (isGivenUp bool) {
 		n.receive(n.late[n.IntN(len(n.late))], 3)
 	case fault == 5:
 		if r := &n.nodes[n.IntN(3)]; len(r.order) > 0 {
+			r.mu.Lock()
 			r.forgetOldest()
+			r.mu.Unlock()
 		}
 	}
 	return false
