@@ -230,7 +230,7 @@ func TestReadiness(t *testing.T) {
 	go func() { done <- s.Node(0).Drain(ctx) }()
 	for deadline := time.Now().Add(time.Minute); ; {
 		status, text := s.get(t, "/readyz", nil)
-		if status == http.StatusServiceUnavailable && strings.Contains(text, "hands over") {
+		if status == http.StatusServiceUnavailable && strings.Contains(text, "hands off") {
 			break
 		}
 		if time.Now().After(deadline) {

@@ -41,7 +41,7 @@ func TestOptionsCannotBeWritten(t *testing.T) {
 	if err := os.WriteFile(file, nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if code, _, stderr := run("-options", file); code != 1 || !strings.Contains(stderr, "cannot create the folder") {
+	if code, _, stderr := run("-options", file); code != 1 || !strings.Contains(stderr, "cannot create the directory") {
 		t.Errorf("into a file: exit code %d, %q", code, stderr)
 	}
 }
@@ -54,9 +54,9 @@ func TestAnswers(t *testing.T) {
 	}{
 		{[]string{"-version"}, 0, "protoc-gen-cajun v" + protocol.Release, ""},
 		{[]string{"--version"}, 0, "protoc-gen-cajun v" + protocol.Release, ""},
-		{[]string{"-help"}, 0, "-options folder", ""},
+		{[]string{"-help"}, 0, "-options directory", ""},
 		{[]string{"-options"}, 2, "", "flag needs an argument"},
-		{[]string{"-options="}, 2, "", "-options folder"},
+		{[]string{"-options="}, 2, "", "-options directory"},
 		{[]string{"-nonsense"}, 2, "", "-nonsense"},
 		{[]string{"bank.proto"}, 2, "", `"bank.proto" is not a flag`},
 	} {
