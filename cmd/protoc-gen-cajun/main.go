@@ -13,7 +13,7 @@
 //   - signatures=v0.2 gives the declarations of release v0.2, for programs that name the type
 //     cajun.Query. Functions of indexes then return this type, and not a cajun.StateQuery.
 //
-// The command `protoc-gen-cajun -options folder` writes cajun/v1/options.proto into a folder, in
+// The command `protoc-gen-cajun -options directory` writes cajun/v1/options.proto into a directory, in
 // the version that fits the plugin. The proto files of actors import this file.
 //
 // A Pid type embeds [cajun.Pid] as the field Pid. If the actor has a proto method named Pid, the
