@@ -46,6 +46,10 @@ func checkOrigin(c *config, r *http.Request) error {
 		(len(c.cors.origins) > 0 && cors.New(cors.Options{AllowedOrigins: c.cors.origins}).OriginAllowed(r)) {
 		return nil
 	}
+	return foreignOrigin(origin)
+}
+
+func foreignOrigin(origin string) error {
 	return refuse(connect.CodePermissionDenied, "the gateway does not accept web pages from %.100q: allow them with gateway.WithCORS", origin)
 }
 

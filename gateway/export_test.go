@@ -46,6 +46,20 @@ func Limits(opts ...Option) (streams, connections int) {
 	return c.maxStreams, c.maxConnections
 }
 
+// ParseFrame returns the answer of a socket to a valid frame, without further members.
+func ParseFrame(data []byte) ([]byte, error) {
+	f, err := parseFrame(data)
+	if err != nil {
+		return nil, closeWith(statusInvalidFrame, "invalid frame: %v", err)
+	}
+	return f.answer(), nil
+}
+
+// FrameBytes returns how many bytes of frames a handler of NewHandler holds.
+func FrameBytes(h http.Handler) int64 {
+	return frameMemory(h.(*handler).config) - h.(*handler).freeFrameBytes.Load()
+}
+
 // MaxDecisions is how many calls of the authorizer for watches run at once.
 const MaxDecisions = maxDecisions
 

@@ -156,6 +156,7 @@ func (g *gateway) Close() error {
 		g.handler.close() // ends all streams
 		g.finishRequests(ctx)
 		err := g.shutdown(ctx)
+		g.handler.sockets.wait(ctx)
 		// First, because the handlers of actors on other nodes continue with this cause. A closed connection cancels them.
 		g.abort(cajun.ErrClosed)
 		if err != nil {

@@ -18,6 +18,8 @@ type inbound struct {
 	detour   Detour
 	// pass is set if the call is for a watch.
 	pass *pass
+	// opened is called when the actor has opened the stream. It may be nil.
+	opened func()
 	// noCallStatus leaves the CallStatus out of errors.
 	noCallStatus bool
 	// calledNext reports whether the user's interceptors have passed the call on. nextError is the

@@ -82,6 +82,22 @@ func (ks *kindServers) server(ctx context.Context, name string) (*kindServer, er
 	return d, nil
 }
 
+// method returns a public method and its server. It replaces an alias in the address with the method's name.
+func (ks *kindServers) method(ctx context.Context, a *address) (*kindServer, *schema.Method, error) {
+	server, err := ks.server(ctx, a.service)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	asked := *a
+	a.method = server.methodName(a.method)
+	m, ok := server.kind.Method(a.method)
+	if !ok || server.routes[a.procedure()] == nil {
+		return nil, nil, noMethod(asked)
+	}
+	return server, m, nil
+}
+
 // errNoService is the cause of the errors of noService.
 var errNoService = errors.New("gateway: no such service")
 

@@ -100,7 +100,7 @@ func (f callForm) timeout(header http.Header) (time.Duration, bool) {
 func (h *handler) refuseWithoutSlot(w http.ResponseWriter, r *http.Request) {
 	dispatch.Of(h.node).Actors.NoteRefusal()
 	write := func(w http.ResponseWriter) {
-		h.fail(w, r, refuse(connect.CodeResourceExhausted, "%s: try again later", noSlot))
+		h.fail(w, r, noSlotError())
 	}
 	if f, isKnown := formOf(r); isKnown {
 		h.refusals.get(refusalKey{form: f}, write).writeTo(w)

@@ -38,7 +38,9 @@ func retryAfter(e *connect.Error) time.Duration {
 	case cajunv1.Limit_LIMIT_OVERLOAD, cajunv1.Limit_LIMIT_MAILBOX, cajunv1.Limit_LIMIT_MEMORY:
 		return cmp.Or(time.Duration(exceeded.GetRetryAfterMillis())*time.Millisecond, usualRetry)
 	}
-	if text := e.Message(); strings.HasPrefix(text, noSlot) || strings.HasPrefix(text, noStream) || text == heldCalls || text == tooManyStreams {
+	text := e.Message()
+	isGatewayFull := strings.HasPrefix(text, noSlot) || strings.HasPrefix(text, noStream) || strings.HasPrefix(text, laneFull)
+	if isGatewayFull || text == heldCalls || text == tooManyStreams {
 		return usualRetry
 	}
 	return 0

@@ -12,6 +12,8 @@ import (
 // noSlot begins the error of a request that gets no slot.
 const noSlot = "the gateway already serves the maximum number of requests"
 
+func noSlotError() error { return refuse(connect.CodeResourceExhausted, "%s: try again later", noSlot) }
+
 const (
 	// crowdedFor is how long a gateway counts as crowded after it has refused a request. Refused clients return within this time.
 	crowdedFor = 2 * usualRetry

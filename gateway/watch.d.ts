@@ -1,5 +1,7 @@
 // The types of /cajun/watch.js.
 
+/** Returns a client that sends calls, streams and watches over one WebSocket. It falls back to HTTP at a gateway without sockets. */
+export function connect(baseUrl: string | URL | readonly (string | URL)[] | undefined, options: SocketOptions): LiveSocket;
 /** Returns a client for a gateway. With a list, it takes the next gateway after each failure. The default is the page's own origin. */
 export function connect(baseUrl?: string | URL | readonly (string | URL)[], options?: Options): Live;
 
@@ -36,4 +38,49 @@ export interface WatchError {
   last: boolean;
   /** True if the log has begun anew. The watch goes on with its first request, so drop the entries that you have. */
   restarted?: boolean;
+}
+
+export interface SocketOptions extends Options {
+  socket: true;
+  /** Gets the errors of `send`, and those of the function for the headers. The default is `console.error`. */
+  onError?: (error: CallError & { method?: string; key?: string }) => void;
+}
+
+/** Calls, one-way calls and the openings of streams reach each actor in the order in which the page has made them. */
+export interface LiveSocket extends Live {
+  /**
+   * Calls a method, and rejects with a `CallError`. A one-way method resolves with `{}` when it is sent or stored. The script never repeats
+   * a call: if the connection is lost before the reply, the outcome is "MAYBE_EXECUTED". The key is needed even if the request contains it.
+   */
+  call<Reply = any, Request extends object = object>(method: string, key: string, request: Request, options?: CallOptions): Promise<Reply>;
+  /** Is `call` without a reply. Errors go to `onError`. If the connection is lost, recent sends can be lost without an error. */
+  send<Request extends object = object>(method: string, key: string, request: Request, options?: CallOptions): void;
+  /**
+   * Calls `callback` with each event of a stream, and returns the function that stops it. After a lost connection or a move of the actor,
+   * the script opens the stream again with the same request, and the events in between are missed. `onEnd` is called if the actor ends
+   * the stream without an error.
+   */
+  stream<Event = any, Request extends object = object>(
+    method: string,
+    key: string,
+    request: Request,
+    callback: (event: Event | undefined, error: CallError | undefined) => void,
+    options?: { onEnd?: () => void },
+  ): () => void;
+  /** Stops all streams and watches, rejects the open calls, and closes the socket. Later calls open a new one. */
+  close(): void;
+}
+
+export interface CallOptions {
+  /** Includes the wait for a connection and for earlier calls to the actor. */
+  timeoutMs?: number;
+  /** Makes your retries of an EXACTLY_ONCE method safe. */
+  idempotencyKey?: string;
+}
+
+export interface CallError extends Omit<WatchError, "restarted"> {
+  /** A retry is safe after "NOT_EXECUTED" and "NOT_COMMITTED". It is missing if a stream only waits for a connection. */
+  outcome?: "NOT_EXECUTED" | "NOT_COMMITTED" | "MAYBE_EXECUTED" | "ANSWERED";
+  /** The seconds to wait after load shedding. */
+  retryAfter?: number;
 }

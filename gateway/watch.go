@@ -101,15 +101,9 @@ func (w *watch) begin(ctx context.Context) *update {
 	}
 	ctx, cancel := context.WithTimeout(ctx, routeTimeout)
 	defer cancel()
-	server, err := w.stream.kinds.server(ctx, w.service)
+	server, target, err := w.stream.kinds.method(ctx, &w.address)
 	if err != nil {
 		return w.fail(err)
-	}
-	asked := w.address
-	w.method = server.methodName(w.method)
-	target, ok := server.kind.Method(w.method)
-	if !ok || server.routes[w.procedure()] == nil {
-		return w.fail(noMethod(asked))
 	}
 	w.server = server
 	w.target = target

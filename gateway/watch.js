@@ -3,6 +3,8 @@
 //   const live = connect("https://api.example.com", { headers: async () => ({ Authorization: await token() }) });
 //   const stop = live.watch("bank.v1.Account/Balance", "alice", {}, (reply, error) => show(reply ?? error));
 //
+// With { socket: true }, one WebSocket carries the watches, and also calls and streams (see Session). Otherwise:
+//
 // The watches share streams of cajun.watch.v1.WatchService. To add or remove one, and after a failure, the script opens the stream again
 // with the tag of the last update of each watch. A tag changes only together with a call of the callback, so no page is lost or repeated.
 //
@@ -23,37 +25,479 @@ const CODES = ["canceled", "unknown", "invalid_argument", "deadline_exceeded", "
 // The Connect protocol gives these codes to an answer without one, such as that of a proxy.
 const CODE_OF_STATUS = { 400: "internal", 401: "unauthenticated", 403: "permission_denied", 404: "unimplemented", 429: "unavailable",
   502: "unavailable", 503: "unavailable", 504: "unavailable" };
+const CODE_OF_CLOSE = { 1008: "invalid_argument", 1009: "resource_exhausted", 1013: "resource_exhausted", 4000: "internal", 4002: "resource_exhausted" };
+const ABANDONED = 4999; // any close code but the normal ones
+const MAX_WAITING = 256; // calls that wait for a connection; a gateway queues as many for one actor
+const MAX_OPEN = 768; // on one socket; the gateway's limit also counts the calls of send
+const WAIT_MS = 10_000; // how long a call without a timeout waits for a connection
+const FIRST_RETRY_MS = 100; // of a socket and of a stream on it
+const RENEW_MS = 10_000; // a socket asks for the headers again, so that it has a new token before the old one expires
+const PASSING = ["unavailable", "resource_exhausted", "deadline_exceeded", "aborted"];
 
-export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {} } = {}) {
+export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {}, onError = console.error, socket = false } = {}) {
   const gateways = [baseUrl].flat().map((url) => String(url).replace(/\/+$/, ""));
   if (gateways.length === 0) throw new TypeError("connect needs the URL of at least one gateway");
   const streams = new Set();
-  let status;
+  let status, session;
   const client = {
-    gateways, headers: typeof headers === "function" ? headers : () => headers, current: 0,
+    gateways, headers: typeof headers === "function" ? headers : () => headers, current: 0, onError,
     report(error) {
-      const now = [...streams].some((s) => s.failed) ? "offline" : "online";
+      const now = session?.failed || [...streams].some((s) => s.failed) ? "offline" : "online";
       if (now !== status) guard(onStatus, (status = now), error);
     },
     forget: (stream) => streams.delete(stream),
-  };
-  return {
-    watch(method, key, request, callback) {
-      if (typeof method !== "string" || typeof key !== "string" || typeof callback !== "function") {
-        throw new TypeError('call watch("package.Service/Method", key, request, callback), with a string as the key');
-      }
-      if (/\p{Surrogate}/u.test(method + key)) throw new TypeError("the key is not valid Unicode"); // it would spoil the whole stream
-      const watch = { method, key, json: JSON.stringify(request ?? {}), tag: "", callback, renewed: false, resend: false };
+    watchOverHttp(watch) {
       const stream = [...streams].find((s) => s.watches.size < WATCHES_PER_STREAM) ?? new Stream(client);
       streams.add(stream);
       stream.add(watch);
       return () => stream.remove(watch);
     },
+  };
+  const live = {
+    watch(method, key, request, callback) {
+      const watch = { ...operation("watch", method, key, request, callback), tag: "", resend: false };
+      return socket ? begin(watch) : client.watchOverHttp(watch);
+    },
     close() {
+      session?.close();
+      session = undefined;
       for (const stream of streams) for (const watch of stream.watches) stream.remove(watch);
     },
   };
+  const begin = (op) => (session ??= new Session(client)).add(op);
+  if (!socket) return live;
+  return {
+    ...live,
+    call: (method, key, request, options) => new Promise((resolve, reject) => {
+      const settle = (reply, error) => (error ? reject(error) : resolve(reply));
+      begin({ ...operation("call", method, key, request, settle), ...callOptions(options) });
+    }),
+    send(method, key, request, options) {
+      const report = (_, error) => error && onError({ ...error, method, key });
+      begin({ ...operation("call", method, key, request, report), ...callOptions(options), isSend: true });
+    },
+    stream: (method, key, request, callback, { onEnd = () => {} } = {}) => begin({ ...operation("stream", method, key, request, callback), onEnd }),
+  };
 }
+
+// operation returns a call, a stream or a watch. It throws for arguments that would spoil the connection that it shares with others.
+function operation(type, method, key, request, callback) {
+  if (typeof method !== "string" || typeof key !== "string" || typeof callback !== "function") {
+    throw new TypeError(`call ${type}("package.Service/Method", key, request${type === "call" ? "" : ", callback"}), with a string as the key`);
+  }
+  if (/\p{Surrogate}/u.test(method + key)) throw new TypeError("the key is not valid Unicode");
+  const json = JSON.stringify(request ?? {});
+  if (json === undefined) throw new TypeError("the request must be an object");
+  return { type, method, key, json, callback, renewed: false, failures: 0 };
+}
+
+function callOptions({ timeoutMs, idempotencyKey } = {}) {
+  if (timeoutMs !== undefined && !(timeoutMs > 0 && timeoutMs < 2 ** 31)) throw new TypeError("timeoutMs must be from 1 to 2147483647");
+  if (idempotencyKey !== undefined && (typeof idempotencyKey !== "string" || /\p{Surrogate}/u.test(idempotencyKey))) {
+    throw new TypeError("idempotencyKey must be a string of valid Unicode");
+  }
+  return { deadline: timeoutMs && Date.now() + Number(timeoutMs), idempotencyKey };
+}
+
+// A Session runs calls, streams and watches over one link at a time. It sends each call at most once, and in the order of the page.
+// Streams and watches are opened again until the page stops them.
+class Session {
+  failed = false;
+  #client;
+  #link; // a SocketLink or an HttpLink
+  #isReady = false; // the link takes frames
+  #isConnecting = false;
+  #isClosed = false;
+  #next; // the timer for the next link
+  #failures = 0;
+  #failedAt; // when the failures in a row began
+  #waiting = new Set(); // the operations that have not been sent, in their order
+  #open = new Map(); // by ID
+  #subscriptions = new Set(); // the streams and watches, wherever they are
+  #lastId = 0;
+
+  constructor(client) {
+    this.#client = client;
+  }
+
+  // add returns the function that stops the operation.
+  add(op) {
+    if (op.type !== "call") this.#subscriptions.add(op);
+    op.onLast = () => this.#stop(op); // for a watch that a Stream serves
+    this.#enqueue(op);
+    return op.onLast;
+  }
+
+  close() {
+    this.#isClosed = true;
+    clearTimeout(this.#next);
+    for (const op of this.#subscriptions) this.#stop(op);
+    for (const op of this.#waiting) this.#refuse(op, "canceled", "close was called before the call was sent");
+    this.#link?.close();
+    this.#abandon({ code: "canceled", message: "close was called before the reply arrived" });
+  }
+
+  #enqueue(op) {
+    if (this.#isReady) return this.#transmit(op);
+    if (op.type === "call") {
+      const calls = [...this.#waiting].filter((other) => other.type === "call").length;
+      if (calls >= MAX_WAITING) return this.#refuse(op, "resource_exhausted", "too many calls wait for a connection");
+      op.timer = setTimeout(() => this.#refuse(op, "unavailable", "there is no connection to a gateway"), op.deadline ? op.deadline - Date.now() : WAIT_MS);
+    }
+    this.#waiting.add(op);
+    if (!this.#isConnecting && !this.#link) this.#connect();
+  }
+
+  #transmit(op) {
+    clearTimeout(op.timer);
+    this.#waiting.delete(op);
+    if (this.#open.size >= MAX_OPEN) return this.#refuse(op, "resource_exhausted", `${MAX_OPEN} calls, streams and watches are open`);
+    if (op.deadline <= Date.now()) return this.#refuse(op, "deadline_exceeded", "the deadline passed before the call was sent");
+    if (!op.isSend) this.#open.set((op.id = ++this.#lastId), op);
+    this.#link.send(op);
+  }
+
+  #refuse(op, code, message) {
+    this.#stop(op);
+    guard(op.callback, undefined, { code, message, details: [], outcome: "NOT_EXECUTED", last: true });
+  }
+
+  #stop(op) {
+    clearTimeout(op.timer);
+    this.#waiting.delete(op);
+    this.#subscriptions.delete(op);
+    if (this.#open.delete(op.id)) this.#link.cancel(op);
+  }
+
+  async #connect() {
+    const client = this.#client, gateway = client.current, url = client.gateways[gateway];
+    let readyAt = Infinity;
+    const events = {
+      ready: () => {
+        readyAt = Date.now();
+        this.#isReady = true;
+        for (const op of this.#waiting) if (this.#isReady) this.#transmit(op);
+        this.failed = false;
+        client.report();
+      },
+      frame: (frame) => this.#receive(frame),
+      closing: () => (this.#isReady = false), // later calls wait for the next link, so that they overtake none
+      lost: (error, isPlanned) => {
+        this.#link = undefined;
+        this.#isReady = false;
+        if (this.#isClosed) return;
+        if (Date.now() - readyAt > HEALTHY_MS) this.#failures = 0;
+        if (client.current === gateway) client.current = (gateway + 1) % client.gateways.length;
+        this.#isConnecting = true;
+        this.#next = setTimeout(() => {
+          this.#isConnecting = false;
+          if (this.#waiting.size > 0) this.#connect();
+        }, backoff(Math.floor(this.#failures++ / client.gateways.length)));
+        this.#abandon(error);
+        if (!isPlanned && !this.#isClosed) this.#failed(error);
+      },
+    };
+
+    this.#isConnecting = true;
+    const socket = (this.#link = new SocketLink(client, url, events));
+    const fallsBack = await socket.open();
+    if (this.#link !== socket) return;
+    this.#isConnecting = false;
+    if (fallsBack && !this.#isClosed) {
+      this.#link = new HttpLink(client, url, events);
+      events.ready();
+    }
+  }
+
+  // abandon handles the operations of a link that has ended.
+  #abandon(error) {
+    const open = [...this.#open.values()];
+    this.#open.clear();
+    this.#waiting = new Set([...open.filter((op) => this.#subscriptions.has(op)), ...this.#waiting]);
+    for (const op of open.filter(({ type }) => type === "call")) {
+      guard(op.callback, undefined, { details: [], ...error, outcome: "MAYBE_EXECUTED", last: true });
+    }
+  }
+
+  #failed(error) {
+    if (!this.failed) this.#failedAt = Date.now();
+    this.failed = true;
+    this.#client.report(error);
+    if (REFUSALS.includes(error.code)) for (const op of [...this.#waiting]) if (op.type === "call") this.#refuse(op, error.code, error.message);
+    if (!REFUSALS.includes(error.code) && Date.now() - this.#failedAt < HIDDEN_MS) return;
+    for (const op of [...this.#subscriptions]) this.#warn(op, error);
+  }
+
+  // warn tells a stream or a watch once about a failure that the script still tries to repair.
+  #warn(op, error) {
+    if (op.resend || !this.#subscriptions.has(op)) return;
+    op.resend = true;
+    guard(op.callback, undefined, { message: "", details: [], ...error, last: false });
+  }
+
+  #receive({ id, method, key, reply, error, tag, last }) {
+    if (error) error = { message: "", details: [], ...error, last: Boolean(last) };
+    const isExpired = error?.code === "unauthenticated" && error.outcome !== "ANSWERED";
+    const renewal = isExpired ? this.#link.renew() : undefined;
+    if (id === undefined) return guard(this.#client.onError, { ...error, method, key });
+
+    const op = this.#open.get(id);
+    if (!op) return;
+    if (last) this.#open.delete(id);
+    if (op.type === "call") {
+      const settle = () => guard(op.callback, reply, error);
+      return renewal ? renewal.then(settle) : settle(); // a retry of the page then has the new headers
+    }
+
+    if (last && isExpired && !op.renewed) {
+      op.renewed = true;
+      op.mustAnswer = true; // only a result shows that the new headers work
+      return renewal.then(() => this.#subscriptions.has(op) && this.#enqueue(op));
+    }
+    if (last && PASSING.includes(error?.code) && error.outcome !== "ANSWERED") return this.#reopen(op, error);
+    if (last) this.#subscriptions.delete(op);
+    if (last && !error) return guard(op.onEnd);
+
+    const isKnown = tag !== undefined && tag === op.tag && !op.resend && !last;
+    Object.assign(op, { tag: tag ?? op.tag, resend: false, renewed: false, mustAnswer: false });
+    op.workedAt ??= Date.now();
+    if (error?.details.some((detail) => detail.type === "cajun.watch.v1.LogRestarted")) error.restarted = true;
+    if (!isKnown) guard(op.callback, reply, error);
+  }
+
+  // reopen opens a stream or a watch again after a failure that may pass, such as a move of its actor.
+  #reopen(op, error) {
+    if (Date.now() - op.workedAt > HEALTHY_MS) op.failures = 0;
+    if (op.workedAt || op.failures === 0) op.failedAt = Date.now();
+    op.workedAt = undefined;
+    op.timer = setTimeout(() => this.#enqueue(op), (error.retryAfter ?? 0) * 1000 + backoff(op.failures++));
+    if (Date.now() - op.failedAt >= HIDDEN_MS) this.#warn(op, error);
+  }
+}
+
+// A SocketLink is one WebSocket. docs/websocket.md specifies its frames.
+class SocketLink {
+  #client;
+  #url;
+  #events;
+  #socket;
+  #isOver = false;
+  #silence; // the timer for a missing heartbeat
+  #heardAt = 0;
+  #headers; // the last headers frame
+  #renewedAt = Date.now();
+  #renewal;
+
+  constructor(client, url, events) {
+    this.#client = client;
+    this.#url = url + "/cajun/socket";
+    this.#events = events;
+  }
+
+  // open returns true if the gateway can only be reached over HTTP. Otherwise the link reports that it is ready or lost.
+  async open() {
+    if (!globalThis.WebSocket) return true;
+    this.#expectFrame();
+    try {
+      this.#headers = await this.#headersFrame();
+      // A browser does not tell why a handshake has failed, but a plain request does. 404 is from a gateway without sockets. 426 is from
+      // one that has just come back, or whose proxy passes no WebSockets on.
+      for (let attempt = 1; !this.#isOver && !(await this.#handshake()) && !this.#isOver; attempt++) {
+        const response = await fetch(this.#url, { cache: "no-store" }), refusal = await refusalOf(response);
+        if (response.status !== 404 && response.status !== 426) throw refusal;
+        if (response.status === 404 || attempt === 2) return this.#finish();
+      }
+    } catch (error) {
+      this.#lose(asFailure(error));
+    }
+    return false;
+  }
+
+  #handshake() {
+    return new Promise((resolve) => {
+      const socket = (this.#socket = new WebSocket(new URL(this.#url, globalThis.location?.href).href.replace(/^http/, "ws")));
+      let isOpen = false, isReady = false, isClosing = false;
+      socket.onopen = () => {
+        resolve((isOpen = true));
+        socket.send(this.#headers);
+      };
+      socket.onerror = () => resolve(false);
+      socket.onclose = ({ code, reason }) => {
+        resolve(false);
+        const error = { code: CODE_OF_CLOSE[code] ?? "unavailable", message: reason || "the connection has ended" };
+        if (isOpen) this.#lose(error, isClosing);
+      };
+      socket.onmessage = ({ data }) => {
+        if (this.#isOver) return;
+        const frame = JSON.parse(data);
+        this.#expectFrame();
+        if (Date.now() - this.#renewedAt >= RENEW_MS) this.renew();
+        if (frame.closing) {
+          isClosing = true;
+          this.#events.closing();
+        } else if (frame.id !== undefined || frame.error) {
+          this.#events.frame(frame);
+        } else if (!isReady && !isClosing) {
+          isReady = true;
+          this.#events.ready();
+        }
+      };
+    });
+  }
+
+  send({ type, id, method, key, json, deadline, idempotencyKey, tag, resend, mustAnswer }) {
+    const fields = type === "watch" ? { tag, resend: resend || mustAnswer } : { timeoutMs: timeLeft(deadline), idempotencyKey };
+    this.#socket.send(`${JSON.stringify({ type, id, method, key, ...fields }).slice(0, -1)},"request":${json}}`);
+  }
+
+  cancel({ id }) {
+    this.#socket.send(JSON.stringify({ type: "cancel", id }));
+  }
+
+  // renew sends the page's headers if they have changed. If it cannot get them in time, the old ones stay.
+  renew() {
+    this.#renewedAt = Date.now();
+    return (this.#renewal ??= new Promise((resolve) => {
+      const timer = setTimeout(resolve, RENEW_MS);
+      this.#headersFrame().then((frame) => {
+        if (frame !== this.#headers && !this.#isOver) this.#socket.send((this.#headers = frame));
+      }).catch((error) => guard(this.#client.onError, asFailure(error))).then(() => resolve(clearTimeout(timer)));
+    }).then(() => (this.#renewal = undefined)));
+  }
+
+  close() {
+    if (this.#finish()) this.#socket?.close(1000); // the gateway still runs the calls that it has got
+  }
+
+  async #headersFrame() {
+    const headers = streamHeaders(await this.#client.headers());
+    headers.delete("Content-Type");
+    return JSON.stringify({ type: "headers", headers: Object.fromEntries(headers) });
+  }
+
+  #expectFrame() {
+    if (Date.now() - this.#heardAt < POLL_MS) return; // a game gets many frames
+    this.#heardAt = Date.now();
+    clearTimeout(this.#silence);
+    this.#silence = setTimeout(() => this.#lose({ code: "unavailable", message: "the gateway has sent no heartbeat" }), SILENCE_MS);
+  }
+
+  // finish returns false if the link has ended before.
+  #finish() {
+    clearTimeout(this.#silence);
+    return !this.#isOver && (this.#isOver = true);
+  }
+
+  #lose(error, isPlanned = false) {
+    if (!this.#finish()) return;
+    this.#socket?.close(ABANDONED); // the gateway then drops the calls that still wait
+    this.#events.lost(error, isPlanned);
+  }
+}
+
+// An HttpLink does the work of a socket with HTTP requests. It keeps the order by sending one request at a time to each actor. It ends when
+// the gateway cannot be reached, and the next link tries a socket again.
+class HttpLink {
+  #client;
+  #url;
+  #events;
+  #lanes = new Map(); // by actor: the operations that wait for it, of which the first is under way
+  #stops = new Map(); // by stream or watch
+  #isOver = false;
+  #isLost = false;
+
+  constructor(client, url, events) {
+    this.#client = client;
+    this.#url = url;
+    this.#events = events;
+  }
+
+  send(op) {
+    if (op.type === "watch") return this.#stops.set(op, this.#client.watchOverHttp(op));
+    const request = new AbortController(), actor = op.method.split("/")[0] + "/" + op.key, lane = this.#lanes.get(actor) ?? [];
+    if (lane.length >= MAX_WAITING) return this.#refuse(op, op.id, { code: "resource_exhausted", message: "too many calls wait for the actor" });
+    if (op.type === "stream") this.#stops.set(op, () => request.abort());
+    lane.push([op, op.id, request.signal]);
+    if (!this.#lanes.has(actor)) this.#work(actor, lane);
+  }
+
+  cancel(op) {
+    this.#stops.get(op)?.();
+    this.#stops.delete(op);
+  }
+
+  async renew() {} // each request asks for the headers
+
+  close() {
+    this.#isOver = true;
+    for (const op of this.#stops.keys()) this.cancel(op);
+  }
+
+  async #work(actor, lane) {
+    this.#lanes.set(actor, lane);
+    for (; lane.length > 0 && !this.#isLost; lane.shift()) await this.#request(...lane[0]);
+    this.#lanes.delete(actor);
+  }
+
+  // request returns when the call has ended, or the stream is open.
+  async #request(op, id, signal) {
+    const isStream = op.type === "stream";
+    let headers;
+    try {
+      headers = streamHeaders(await this.#client.headers());
+      if (!isStream) headers.set("Content-Type", "application/json");
+      if (op.idempotencyKey !== undefined) headers.set("Idempotency-Key", op.idempotencyKey);
+      if (op.deadline) headers.set("Connect-Timeout-Ms", timeLeft(op.deadline));
+      headers.set("Cajun-Key", encodeURIComponent(op.key));
+      if (op.deadline <= Date.now()) throw { code: "deadline_exceeded", message: "the deadline passed before the call was sent" };
+    } catch (error) {
+      return this.#refuse(op, id, asFailure(error));
+    }
+    if (this.#isLost) return;
+
+    try {
+      const response = await fetch(`${this.#url}/${op.method}`, { method: "POST", headers, signal, body: isStream ? envelope(JSON.parse(op.json)) : op.json });
+      if (isStream && response.ok) return void this.#follow(op, id, response, signal);
+      if (response.ok) return this.#answer(op, { id, reply: await response.json(), last: true });
+      const outcome = response.headers.get("Cajun-Outcome") ?? "MAYBE_EXECUTED", retryAfter = Number(response.headers.get("Retry-After")) || undefined;
+      this.#answer(op, { id, error: { ...(await refusalOf(response)), outcome, retryAfter }, last: true });
+    } catch (error) {
+      if (!signal.aborted) this.#lose(error);
+    }
+  }
+
+  async #follow(op, id, response, signal) {
+    let outcome = response.headers.get("Cajun-Outcome") ?? undefined;
+    try {
+      const onEnd = (metadata) => (outcome ??= new Headers(Object.entries(metadata ?? {})).get("Cajun-Outcome") ?? undefined);
+      for await (const reply of messages(response, () => {}, onEnd)) this.#answer(op, { id, reply });
+      this.#answer(op, { id, last: true });
+    } catch (error) {
+      if (CODES.includes(error?.code)) this.#answer(op, { id, error: { ...error, outcome }, last: true });
+      else if (!signal.aborted) this.#lose(error);
+    }
+  }
+
+  #refuse(op, id, error) {
+    this.#answer(op, { id, error: { ...error, outcome: "NOT_EXECUTED" }, last: true });
+  }
+
+  #answer(op, frame) {
+    if (frame.last) this.#stops.delete(op);
+    if (!this.#isOver && (frame.id !== undefined || frame.error)) this.#events.frame({ method: op.method, key: op.key, ...frame });
+  }
+
+  #lose(error) {
+    this.#isLost = true;
+    if (this.#isOver) return;
+    this.close();
+    this.#events.lost(asFailure(error), false);
+  }
+}
+
+const backoff = (round) => Math.random() * Math.min(FIRST_RETRY_MS * 2 ** round, LONGEST_PAUSE_MS);
+const timeLeft = (deadline) => deadline && Math.max(1, Math.ceil(deadline - Date.now()));
+const asFailure = (error) => (typeof error?.code === "string" && CODES.includes(error.code) ? error : { code: "unavailable", message: String(error?.message ?? error) });
 
 // A Stream keeps one request open for its watches.
 class Stream {
@@ -223,6 +667,7 @@ class Stream {
     watch.tag = tag;
     watch.resend = false;
     if (last) this.#drop(watch);
+    if (last) watch.onLast?.();
     if (error?.details?.some((detail) => detail.type === "cajun.watch.v1.LogRestarted")) error.restarted = true;
     guard(watch.callback, reply, error && { message: "", details: [], ...error, last: Boolean(last) });
   }
@@ -365,7 +810,7 @@ async function refusalOf(response) {
 }
 
 // messages reads the messages of a Connect stream, and throws its error. It calls onBytes whenever bytes arrive.
-async function* messages(response, onBytes) {
+async function* messages(response, onBytes, onEnd = () => {}) {
   if (!response.ok) throw await refusalOf(response);
   const reader = response.body.getReader();
   let rest = new Uint8Array(0);
@@ -390,6 +835,7 @@ async function* messages(response, onBytes) {
     if (prefix[0] !== 0 && prefix[0] !== END) throw "the answer is not from a gateway";
     const message = JSON.parse(new TextDecoder().decode(await read(new DataView(prefix.buffer).getUint32(1))));
     if (prefix[0] === END) {
+      onEnd(message.metadata);
       if (message.error) throw message.error;
       return;
     }

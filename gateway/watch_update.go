@@ -123,13 +123,15 @@ const (
 	formatEvents format = iota
 	formatJSON
 	formatBinary
+	formatSocket
 )
 
 // update is a result for a client. It is immutable.
 type update struct {
 	tag     tag
 	tagText string
-	// encoded is a server-sent event from behind the origin of its ID, or a watchv1.Update without its index and its tag.
+	// encoded is a server-sent event from behind the origin of its ID, or a watchv1.Update without its index and its tag, or
+	// the result of socketMembers.
 	encoded []byte
 	// refusal is set if the watch ends.
 	refusal *connect.Error
@@ -182,6 +184,8 @@ func (f format) encode(m *watchv1.Update, t tag) *update {
 		u.encoded, _ = encodeBinary(m)
 	case f == formatJSON:
 		u.encoded, _ = protojson.Marshal(m)
+	case f == formatSocket:
+		u.encoded = socketMembers(m)
 	case m.GetError() != nil:
 		data, _ := protojson.Marshal(m.GetError())
 		u.encoded = fmt.Appendf(nil, "%s\nevent: failure\ndata: %s\n\n", u.tagText, data)

@@ -1,0 +1,313 @@
+package gateway
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"github.com/coder/websocket"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/sleep"
+)
+
+// This file has the lifetime of a WebSocket. docs/websocket.md specifies the protocol.
+
+const (
+	socketPath = "/cajun/socket"
+	// maxOpenPerSocket bounds the unfinished calls, streams and watches of one socket.
+	maxOpenPerSocket = 1024
+	// maxCloseReason is the room for a reason in a close frame, in bytes.
+	maxCloseReason = 123
+)
+
+// These close codes belong to the protocol. The others are those of RFC 6455.
+const (
+	statusInvalidFrame websocket.StatusCode = 4000
+	statusNoFirstFrame websocket.StatusCode = 4001
+	statusTooManyOpen  websocket.StatusCode = 4002
+	statusTooSlow      websocket.StatusCode = 4003
+	statusNoPong       websocket.StatusCode = 4004
+)
+
+// socket serves one WebSocket. The goroutine of the handshake owns the reader, the keeper, and one goroutine for each operation.
+type socket struct {
+	*handler
+	conn *websocket.Conn
+	// raw is the connection below conn. Its deadline bounds the closing handshake.
+	raw net.Conn
+	// handshake has only those headers and certificates that count for the calls.
+	handshake *http.Request
+	// info describes the connection for interceptors.
+	info *connect.CallInfo
+	// closing ends when the gateway or its server closes.
+	closing context.Context
+
+	// ctx is the parent of all operations. end cancels it, and its cause is the close frame.
+	ctx context.Context
+	end context.CancelCauseFunc
+	// greeted is closed after the first frame, and left after the client's normal close frame.
+	greeted, left chan struct{}
+
+	// writing holds a token during a write, and slowWrite runs meanwhile.
+	writing   chan struct{}
+	slowWrite *time.Timer
+
+	lanes lanes
+	// running counts the operations, and tasks also the reader and the keeper.
+	running inFlight
+	tasks   sync.WaitGroup
+	// hasFrames is set by each frame, and cleared by the keeper.
+	hasFrames atomic.Bool
+	// idle rings when the socket has been unused for the idle timeout.
+	idle sleep.Bell
+
+	mu sync.Mutex
+	// open has the unfinished operations, and byID those with an ID.
+	open       map[*operation]struct{}
+	byID       map[uint64]*operation
+	isRefusing bool // the socket starts no more operations
+}
+
+// closeWith returns the cause for socket.end that sends a close frame.
+func closeWith(code websocket.StatusCode, format string, args ...any) error {
+	return websocket.CloseError{Code: code, Reason: rpc.CutText(fmt.Sprintf(format, args...), maxCloseReason)}
+}
+
+// serveSocket upgrades a request, and returns when the socket and all its operations have ended.
+func (h *handler) serveSocket(t *transfer, r *http.Request) {
+	h.sockets.enter()
+	defer h.sockets.leave()
+
+	handshake, err := h.admitSocket(t, r)
+	if err != nil {
+		h.fail(t, r, err)
+		return
+	}
+	if !isUpgrade(r) {
+		t.Header().Set("Upgrade", "websocket")
+		h.fail(withStatus{t, http.StatusUpgradeRequired}, r, refuse(connect.CodeInvalidArgument,
+			"the request is no WebSocket handshake: connect over HTTP/1.1, and let proxies pass the headers Upgrade and Connection on"))
+		return
+	}
+
+	upgraded := &hijacked{ResponseWriter: t}
+	conn, err := websocket.Accept(upgraded, r, &websocket.AcceptOptions{InsecureSkipVerify: true}) // admitSocket has checked Origin
+	if err != nil {
+		h.config.logger.Debug("a WebSocket handshake failed", "error", err) // Accept has answered
+		return
+	}
+	t.place.releaseSlot()
+	conn.SetReadLimit(-1) // the reader has its own limit, with a clearer reason
+
+	s := &socket{handler: h, conn: conn, raw: upgraded.conn, handshake: handshake, info: h.describer.describe(handshake),
+		closing: t.closing, greeted: make(chan struct{}), left: make(chan struct{}), writing: make(chan struct{}, 1), idle: sleep.NewBell(),
+		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation)}
+	s.ctx, s.end = context.WithCancelCause(r.Context())
+	s.run()
+}
+
+// admitSocket checks a handshake and reserves room for its socket, which counts as a stream. It returns the request for the calls.
+func (h *handler) admitSocket(t *transfer, r *http.Request) (*http.Request, error) {
+	handshake, err := trustedHandshake(h.config, r)
+	if err != nil {
+		return nil, err
+	}
+
+	isClosed := t.closing.Err() != nil || dispatch.Of(h.node).Context.Err() != nil
+	if isClosed {
+		return nil, refuse(connect.CodeUnavailable, socketClosingText)
+	}
+	if isUpgrade(r) && !canHijack(t.ResponseWriter) {
+		return nil, refuse(connect.CodeUnimplemented,
+			"the WebSocket cannot be opened, because a middleware of the server hides Hijack: give its ResponseWriter the method Unwrap")
+	}
+	return handshake, t.place.reserveStreams(1)
+}
+
+func isUpgrade(r *http.Request) bool {
+	return r.Method == http.MethodGet && r.ProtoMajor == 1 && strings.EqualFold(r.Header.Get("Upgrade"), "websocket")
+}
+
+func canHijack(w http.ResponseWriter) bool {
+	for ; w != nil; w = unwrap(w) {
+		if _, ok := w.(http.Hijacker); ok {
+			return true
+		}
+	}
+	return false
+}
+
+// hijacked keeps the connection that package websocket takes over.
+type hijacked struct {
+	http.ResponseWriter
+	conn net.Conn
+}
+
+// Hijack implements http.Hijacker.
+func (h *hijacked) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	conn, buffers, err := http.NewResponseController(h.ResponseWriter).Hijack()
+	h.conn = conn
+	return conn, buffers, err
+}
+
+const socketClosingText = "the gateway is closing: connect again, to any gateway"
+
+// run serves the socket until it ends.
+func (s *socket) run() {
+	s.slowWrite = time.AfterFunc(s.config.transferTimeout, func() {
+		s.end(closeWith(statusTooSlow, "a frame could not be sent within %v: read faster, or open fewer streams", s.config.transferTimeout))
+	})
+	s.slowWrite.Stop()
+	s.tasks.Go(s.readFrames)
+	s.tasks.Go(s.keepAlive)
+
+	select {
+	case <-s.ctx.Done():
+	case <-s.left:
+		s.finishCalls()
+	case <-s.idle:
+		s.drain(closeWith(websocket.StatusNormalClosure, "the socket was idle for %v: connect again when you need it", s.config.idleTimeout))
+	case <-s.closing.Done():
+		s.drain(closeWith(websocket.StatusGoingAway, socketClosingText))
+	case <-dispatch.Of(s.node).Context.Done(): // the handler of NewHandler outlives its node
+		s.drain(closeWith(websocket.StatusGoingAway, socketClosingText))
+	}
+
+	frame := websocket.CloseError{Code: websocket.StatusGoingAway, Reason: socketClosingText}
+	errors.As(context.Cause(s.ctx), &frame)
+	_ = s.raw.SetDeadline(time.Now().Add(lastWrites))
+	_ = s.conn.Close(frame.Code, frame.Reason) // the client may be gone
+	s.tasks.Wait()
+}
+
+// finishCalls ends a socket that its client has closed. The calls that it has sent before still run, for the grace period.
+func (s *socket) finishCalls() {
+	ctx, cancel := context.WithTimeout(s.ctx, s.config.grace)
+	defer cancel()
+
+	s.refuseFurtherFrames()
+	s.running.wait(ctx)
+	s.end(nil)
+}
+
+// drain ends a socket without losing a call. It tells the client to stop sending, still runs the frames that are on their way, and
+// waits for all calls, within the grace period.
+func (s *socket) drain(frame error) {
+	timeout := time.AfterFunc(s.config.grace, func() { s.end(frame) })
+	defer timeout.Stop()
+
+	s.tasks.Go(func() { _ = s.write([]byte(`{"closing":true}`)) }) // a client that does not read must not delay the end
+	select {
+	case <-time.After(drainTimeout):
+	case <-s.ctx.Done():
+	}
+
+	s.refuseFurtherFrames()
+	s.running.wait(s.ctx)
+	s.end(frame)
+}
+
+// refuseFurtherFrames lets no more operations start, and ends the streams and watches, which have no end of their own.
+func (s *socket) refuseFurtherFrames() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	s.isRefusing = true
+	for op := range s.open {
+		if op.Type != typeCall {
+			op.cancel(s.streamCause())
+		}
+	}
+}
+
+// streamCause returns why the streams of the socket end: nil if their reader has left.
+func (s *socket) streamCause() error {
+	select {
+	case <-s.left:
+		return nil
+	default:
+		return errClosing
+	}
+}
+
+// keepAlive sends heartbeats and pings. It ends a socket without a first frame or without pongs, and reports an idle one.
+func (s *socket) keepAlive() {
+	select {
+	case <-s.greeted:
+	case <-s.ctx.Done():
+		return
+	case <-time.After(s.config.headerTimeout):
+		s.end(closeWith(statusNoFirstFrame, `no frame arrived within %v: send {"type":"headers"} first`, s.config.headerTimeout))
+		return
+	}
+
+	beat := time.NewTicker(heartbeat)
+	defer beat.Stop()
+	usedAt := time.Now()
+	answeredAt := usedAt
+	for {
+		select {
+		case <-beat.C:
+		case <-s.ctx.Done():
+			return
+		}
+
+		hadFrames := s.hasFrames.Swap(false)
+		if hadFrames || s.openCount() > 0 {
+			usedAt = time.Now()
+		} else if time.Since(usedAt) >= s.config.idleTimeout {
+			s.idle.Ring()
+		}
+
+		if s.ping(answeredAt.Add(s.config.silence)) {
+			answeredAt = time.Now()
+		} else if time.Since(answeredAt) >= s.config.silence {
+			s.end(closeWith(statusNoPong, "no ping was answered for %v: keep reading from the socket", s.config.silence))
+		}
+	}
+}
+
+// ping sends a heartbeat, because scripts cannot see pings, and then a ping. It reports whether the pong has arrived by the deadline.
+func (s *socket) ping(deadline time.Time) bool {
+	err := s.write([]byte("{}"))
+	if err != nil {
+		return false
+	}
+
+	ctx, cancel := context.WithDeadline(s.ctx, deadline)
+	defer cancel()
+	return s.conn.Ping(ctx) == nil
+}
+
+func (s *socket) openCount() int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return len(s.open)
+}
+
+// write sends a frame. It waits while the client does not read, so frames never pile up in the gateway.
+func (s *socket) write(frame []byte) error {
+	select {
+	case s.writing <- struct{}{}:
+		defer func() { <-s.writing }()
+	case <-s.ctx.Done():
+	}
+	if s.ctx.Err() != nil {
+		return s.ctx.Err()
+	}
+
+	s.slowWrite.Reset(s.config.transferTimeout)
+	defer s.slowWrite.Stop()
+	// The end of a context would close the connection without a close frame. The deadline that run sets ends this write instead.
+	return s.conn.Write(context.Background(), websocket.MessageText, frame)
+}
