@@ -58,6 +58,7 @@ type Kind = rpc.Kind
 //	Retry         guarantee.RetryPolicy    // the backoff and the maximum number of attempts
 //	NoSideEffects bool                     // the method is read-only
 //	Immutable     bool                     // local calls pass pointers to requests and replies instead of copies
+//	StoreWithin   time.Duration            // write-behind: changes are stored within this time, after the reply
 //	KeyField      protoreflect.FieldNumber // the field of the request with the actor's key, or 0
 //	Queue         *QueueOptions            // the settings of the method's queue, or nil without one
 //	Process       bool                     // the method is a workflow with a reply

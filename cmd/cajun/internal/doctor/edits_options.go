@@ -216,6 +216,8 @@ func (d *differ) judgeMethodOption(o optionEdit, m, old *statev1.SchemaMethod) d
 		}
 		return o.risky("local calls share the request and the reply, so a later change of one can change the state",
 			"check that neither side changes them, and that the reply does not point into the state")
+	case "store_within":
+		return judgeStoreWithin(o)
 	case "idempotency_level":
 		return judgeIdempotency(o)
 	case "key":
@@ -427,4 +429,20 @@ func (d *differ) compareTTL(what string, part declared.Part, before, now int64) 
 		e.effect = "data is kept longer"
 	}
 	d.add(e)
+}
+
+// judgeStoreWithin warns if a crash can lose more than before.
+func judgeStoreWithin(o optionEdit) difference {
+	if o.to == "" {
+		return o.harmless("changes are stored before the reply")
+	}
+
+	before, errBefore := time.ParseDuration(o.from)
+	now, errNow := time.ParseDuration(o.to)
+	isShorter := errBefore == nil && errNow == nil && now < before
+	if isShorter {
+		return o.harmless("changes are stored sooner")
+	}
+	return o.risky("a crash can lose the changes of that time, although their callers have got a reply",
+		"check that no caller takes the reply as proof of storage: see docs/guarantees.md#write-behind")
 }

@@ -195,6 +195,10 @@ func optionCases() map[string][]editCase {
 		"Method.timeout":   {at("book", "", "timeout: "+minute, "h", "h", "timeout of Book")},
 		"Method.one_way":   {at("remind", "", "one_way: true", "h", "w", "Remind one-way"), at("collect", "", "one_way: true", "h", "h", "one_way")},
 		"Method.immutable": {at("book", "", "immutable: true", "w", "h", "immutable of Book")},
+		"Method.store_within": {
+			at("book", "", "store_within: "+minute, "w", "h", "a crash"),
+			at("book", "store_within: {seconds: 2}", "store_within: {seconds: 10}", "w", "h", "a crash"),
+		},
 		"Method.internal": {
 			at("book", "internal: true", "", "w", "h", "can call Book"),
 			at("book", "internal: true", `aliases: "Book"|rpc Book|rpc Pay`, "hw", "hwh", "can call Pay"),

@@ -57,6 +57,7 @@ func TestOptionsWithoutGeneratedCode(t *testing.T) {
 		{declared: &cajunv1.Method{Retry: retry},
 			want: rpc.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: time.Second, MaxBackoff: time.Minute, MaxAttempts: 3}}},
 		{declared: &cajunv1.Method{Immutable: true}, want: rpc.MethodOptions{Immutable: true}},
+		{declared: &cajunv1.Method{StoreWithin: durationpb.New(time.Second)}, want: rpc.MethodOptions{StoreWithin: time.Second}},
 		{declared: &cajunv1.Method{OneWay: true}, oneWay: true},
 		{declared: &cajunv1.Method{Process: true}, want: rpc.MethodOptions{Delivery: guarantee.ExactlyOnce, Process: true}}, // it has a reply
 	} {

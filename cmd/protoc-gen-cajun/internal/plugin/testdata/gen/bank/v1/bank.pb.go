@@ -420,15 +420,15 @@ const file_golden_bank_v1_bank_proto_rawDesc = "" +
 	"\fCloseRequest\"\x0f\n" +
 	"\rCloseResponse\"#\n" +
 	"\rNotifyRequest\x12\x12\n" +
-	"\x04text\x18\x01 \x01(\tR\x04text2\xa9\x06\n" +
+	"\x04text\x18\x01 \x01(\tR\x04text2\xad\x06\n" +
 	"\aAccount\x12l\n" +
 	"\aDeposit\x12\x1e.golden.bank.v1.DepositRequest\x1a\x1f.golden.bank.v1.DepositResponse\" \xb2\xfd\x1b\x15\b\x03\x12\x02\b\x05\"\r\n" +
 	"\x05\x10\x80\xda\xc4\t\x12\x02\b<\x18\a\x8a\xa6\x1d\x03all\x12a\n" +
 	"\aBalance\x12\x1e.golden.bank.v1.BalanceRequest\x1a\x1f.golden.bank.v1.BalanceResponse\"\x15\xb2\xfd\x1b\x0e(\x01J\n" +
 	"GetBalance\x90\x02\x01\x12T\n" +
 	"\x05Close\x12\x1c.golden.bank.v1.CloseRequest\x1a\x1d.golden.bank.v1.CloseResponse\"\x0e\xb2\xfd\x1b\n" +
-	"\x12\b\b\x01\x10\x80ʵ\xee\x01\x12I\n" +
-	"\x06Notify\x12\x1d.golden.bank.v1.NotifyRequest\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x01\x18\x01\x12I\n" +
+	"\x12\b\b\x01\x10\x80ʵ\xee\x01\x12M\n" +
+	"\x06Notify\x12\x1d.golden.bank.v1.NotifyRequest\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\b\x01\x18\x01R\x02\b\x01\x12I\n" +
 	"\x06Accrue\x12\x1d.golden.bank.v1.NotifyRequest\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x03\x18\x01\x12O\n" +
 	"\x05Watch\x12\x1e.golden.bank.v1.BalanceRequest\x1a\x1f.golden.bank.v1.BalanceResponse\"\x03\x90\x02\x010\x01\x12V\n" +
 	"\bWithdraw\x12\x1e.golden.bank.v1.DepositRequest\x1a\x1f.golden.bank.v1.DepositResponse\"\t\xb2\xfd\x1b\x02\b\x01\x88\x02\x01\x12M\n" +

@@ -290,7 +290,10 @@ var (
 		KeyField:      4,
 	})
 	account_Close  = cajun.NewMethod[*bankv1.CloseRequest, *bankv1.CloseResponse](accountKind, "Close", cajun.MethodOptions{Timeout: 1500 * time.Millisecond})
-	account_Notify = cajun.NewOneWay[*bankv1.NotifyRequest](accountKind, "Notify", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
+	account_Notify = cajun.NewOneWay[*bankv1.NotifyRequest](accountKind, "Notify", cajun.MethodOptions{
+		Delivery:    guarantee.AtMostOnce,
+		StoreWithin: time.Second,
+	})
 	account_Accrue = cajun.NewOneWay[*bankv1.NotifyRequest](accountKind, "Accrue", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	account_Watch  = cajun.NewStream[*bankv1.BalanceRequest, *bankv1.BalanceResponse](accountKind, "Watch", cajun.MethodOptions{
 		NoSideEffects: true,
