@@ -110,7 +110,8 @@ func (g *Gate) look() (pause time.Duration, needed bool) {
 	if g.step(p) {
 		return min(max(p.longest()/4, shortestStep), longestStep), true
 	}
-	if needed = g.asked.Swap(false); !needed {
+	needed = g.asked.Swap(false)
+	if !needed {
 		g.pressure.Store(nil)
 	}
 	return longestStep, needed

@@ -97,11 +97,15 @@ type transactionWaits struct {
 
 // add notes the end of a transaction. All its waits count for the actor with the longest one.
 func (w *calledWaits) add(t transactionWaits) {
-	w.count = w.count + 1
-	w.sum = w.sum + t.sum
+	w.count++
+	w.sum += t.sum
 	if t.actor == w.suspect {
 		w.lead += t.sum
-	} else if w.lead -= t.sum; w.lead < 0 {
+		return
+	}
+
+	w.lead -= t.sum
+	if w.lead < 0 {
 		w.suspect = t.actor
 		w.lead = -w.lead
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
@@ -74,7 +75,10 @@ func (k *Keeper) TryEnter(rank Rank) bool {
 			return false
 		}
 	}
-	return !k.isOver(rank) && k.take(rank)
+	if k.isOver(rank) {
+		return false
+	}
+	return k.take(rank)
 }
 
 // Enter waits until there is room for a new actor. After a success, the caller loads the actor and calls Entered. The error is
@@ -90,12 +94,14 @@ func (k *Keeper) Enter(ctx context.Context, r Request) error {
 		k.Bell.Ring()
 	}
 	k.mu.Unlock()
+
 	var late <-chan time.Time
 	if end, ok := ctx.Deadline(); ok && rank != Needed && rank != Resident {
 		timer := time.NewTimer(time.Until(end) / 10 * 9)
 		defer timer.Stop()
 		late = timer.C
 	}
+
 	for {
 		select {
 		case err := <-w.result:
@@ -121,6 +127,7 @@ func (k *Keeper) giveUp(w *waiter, rank Rank, err error) {
 
 // answer ends a wait. The caller holds k.mu.
 func (k *Keeper) answer(w *waiter, rank Rank, err error) {
+	invariant.Held(&k.mu)
 	k.queues[rank].Remove(w.place)
 	w.place = nil
 	w.result <- err
@@ -147,14 +154,15 @@ func (k *Keeper) Storing(size int) (finish func()) {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.loading = k.loading + 1
-	k.unread = k.unread + 1
+	k.loading++
+	k.unread++
 	k.expectHeavy()
 	return k.releaseWithin(firstCommit, k.release)
 }
 
 // expectHeavy gives turns reservations, until later actors have shown that actors are light again. The caller holds k.mu.
 func (k *Keeper) expectHeavy() {
+	invariant.Held(&k.mu)
 	k.areLight = false
 	k.finished = 0
 	k.allocated = k.reading.Allocated
@@ -177,31 +185,44 @@ func (k *Keeper) releaseWithin(d time.Duration, release func()) func() {
 
 // releaseActor ends the reservation of a new actor, and counts it for the average size. The caller holds k.mu.
 func (k *Keeper) releaseActor() {
+	invariant.Held(&k.mu)
 	k.finished++
 	k.release()
 }
 
 // release ends a reservation. The caller holds k.mu.
 func (k *Keeper) release() {
+	invariant.Held(&k.mu)
 	k.loading--
 	k.admit()
 }
 
 // admit answers the waiting actors that can enter or are refused, and updates the pressure. The caller holds k.mu.
 func (k *Keeper) admit() {
+	invariant.Held(&k.mu)
+
 	pressure := Admitting
 	isRefusing := !k.fullSince.IsZero() && time.Since(k.fullSince) >= patience
 	for rank := range ranks {
 		for q := &k.queues[rank]; q.Len() > 0; {
 			w := k.next(rank)
-			if isOver := k.isOver(w.Rank); isOver && isRefusing {
+			isOver := k.isOver(w.Rank)
+			if isOver && isRefusing {
 				k.answer(w, w.Rank, ErrFull)
-			} else if !isOver && (pressure == Admitting || (k.passesMarks(w.Rank) && k.isOver(Awaited))) && k.take(w.Rank) {
-				k.answer(w, w.Rank, nil)
-			} else {
+				continue
+			}
+
+			// It passes waiters of a lower rank only if the marks stop those, and do not apply to it.
+			isNext := pressure == Admitting || (k.passesMarks(w.Rank) && k.isOver(Awaited))
+			hasRoom := false
+			if isNext && !isOver {
+				hasRoom = k.take(w.Rank)
+			}
+			if !hasRoom {
 				pressure = Delaying
 				break
 			}
+			k.answer(w, w.Rank, nil)
 		}
 	}
 	if isRefusing {
@@ -213,12 +234,15 @@ func (k *Keeper) admit() {
 // passesMarks reports whether work of this rank goes on above the mark most. An actor in memory does if no actor can leave, or if the
 // growth has paused, because an actor that leaves may be waiting for it. The caller holds k.mu.
 func (k *Keeper) passesMarks(rank Rank) bool {
+	invariant.Held(&k.mu)
 	return rank == Resident && (!k.fullSince.IsZero() || !k.AreStatesGrowing())
 }
 
 // next returns the first waiter of a rank that has one. Resident work lets earlier Ordinary work go first, unless that has to wait for
 // removals, because busy actors would keep new ones out otherwise. The caller holds k.mu.
 func (k *Keeper) next(rank Rank) *waiter {
+	invariant.Held(&k.mu)
+
 	w := k.queues[rank].Front().Value.(*waiter)
 	if e := k.queues[Ordinary].Front(); rank == Resident && e != nil && e.Value.(*waiter).arrival < w.arrival && !k.isOver(Ordinary) {
 		return e.Value.(*waiter)
@@ -228,6 +252,8 @@ func (k *Keeper) next(rank Rank) *waiter {
 
 // isOver reports whether the live heap is too large for an actor of this rank. The caller holds k.mu.
 func (k *Keeper) isOver(rank Rank) bool {
+	invariant.Held(&k.mu)
+
 	if rank == Needed || k.passesMarks(rank) || k.marks.limit == 0 {
 		return false
 	}
@@ -241,6 +267,8 @@ func (k *Keeper) isOver(rank Rank) bool {
 // take reserves the room for an actor, and returns false if there is none. It reads the gauge only if the reservations since the
 // latest reading have used up the room. The caller holds k.mu.
 func (k *Keeper) take(rank Rank) bool {
+	invariant.Held(&k.mu)
+
 	fits := func() bool {
 		grown, room := k.growth()
 		reserved := k.unread
@@ -259,15 +287,17 @@ func (k *Keeper) take(rank Rank) bool {
 	if !fits() {
 		return false
 	}
-	k.loading = k.loading + 1
-	k.unread = k.unread + 1
-	k.entered = k.entered + 1
+	k.loading++
+	k.unread++
+	k.entered++
 	return true
 }
 
 // growth returns how much the heap has grown since the latest collection, and how much it may grow. If the collector enforces the
 // limit, only the growth by new actors counts. The caller holds k.mu.
 func (k *Keeper) growth() (grown, room int64) {
+	invariant.Held(&k.mu)
+
 	r := k.reading
 	m := k.marks
 	grown = max(0, r.Heap-r.Live)
@@ -279,6 +309,7 @@ func (k *Keeper) growth() (grown, room int64) {
 
 // hasMuchGarbage reports whether the heap has used most of its room since the latest collection. The caller holds k.mu.
 func (k *Keeper) hasMuchGarbage() bool {
+	invariant.Held(&k.mu)
 	grown, room := k.growth()
 	return grown > room/4*3
 }

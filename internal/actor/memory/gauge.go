@@ -86,7 +86,8 @@ func (p *process) Read() Reading {
 	value := func(i int) int64 { return int64(p.samples[i].Value.Uint64()) }
 	r := &p.latest
 	mapped := value(total) - value(released)
-	if r.GoLimit = value(goLimit); r.GoLimit == math.MaxInt64 {
+	r.GoLimit = value(goLimit)
+	if r.GoLimit == math.MaxInt64 {
 		r.GoLimit = 0
 	}
 	r.Percent, r.Cycles, r.Live, r.Heap = value(percent), uint64(value(cycles)), value(live), value(objects)

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -141,6 +142,8 @@ func (k *Keeper) Usage() Usage {
 
 // read reads the gauge. The caller holds k.mu.
 func (k *Keeper) read() {
+	invariant.Held(&k.mu)
+
 	r := k.Gauge.Read()
 	if r.Cycles != k.reading.Cycles {
 		k.entered = k.loading
@@ -151,7 +154,8 @@ func (k *Keeper) read() {
 		k.allocated = r.Allocated
 	}
 	k.unread = k.loading
-	k.reading, k.marks = r, marksOf(r, k.Limit)
+	k.reading = r
+	k.marks = marksOf(r, k.Limit)
 	if r.Live <= k.marks.above(k.others).most {
 		k.overAt = 0
 	} else if k.overAt == 0 {

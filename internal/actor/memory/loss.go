@@ -69,7 +69,7 @@ type losses struct {
 	verdict
 }
 
-// verdict is the part of losses that holds only until the memory has room again.
+// verdict is the part of losses that is valid only until the memory has room again.
 type verdict struct {
 	// doubt is the heap after the first trial, or 0. Only a futile trial of suspects raises it. Without this bound for share.others,
 	// light actors that leave first would hide heavy ones for ever.
@@ -201,15 +201,22 @@ func (k *Keeper) judge(live int64, m marks) {
 	if t.choice == suspects {
 		little = m.step() / 4 // the cleared actors may have the rest
 	}
-	if t.hasGrown && freed >= little { // the verdict about the oldest actors holds, so suspects are next again
+	if t.hasGrown && freed >= little { // the verdict about the oldest actors stands, so suspects are next again
 		l.isOpen = false
 		l.isSure = false
 		return
 	}
 	each := freed / int64(max(1, t.removed))
-	l.isOpen, l.isFutile = false, each*int64(t.candidates) < little
-	l.isSure = (l.isFutile && t.hasGrown) || (t.choice == sample && l.countSample())
-	switch l.best = max(l.best, each); {
+	l.isOpen = false
+	l.isFutile = each*int64(t.candidates) < little
+	isSure := l.isFutile && t.hasGrown
+	if !isSure && t.choice == sample {
+		isSure = l.countSample()
+	}
+	l.isSure = isSure
+
+	l.best = max(l.best, each)
+	switch {
 	case l.isFutile, t.choice != oldest, each <= l.best/2: // light actors have left
 		l.part = oldestPart
 		l.best = 0
@@ -225,9 +232,9 @@ func (k *Keeper) judge(live int64, m marks) {
 		k.meteredSince.Store(t.tick)
 	}
 	rest := each * int64(t.statuses[Unstored]+t.statuses[Running]-t.removed)
-	held := int64(t.statuses[Pinned])*m.step() + int64(t.statuses[Busy])*loadSize
+	inUse := int64(t.statuses[Pinned])*m.step() + int64(t.statuses[Busy])*loadSize
 	if t.hasGrown {
-		held += int64(t.escaped) * m.step()
+		inUse += int64(t.escaped) * m.step()
 	}
-	k.share.learn(live, rest, held, l.doubt)
+	k.share.learn(live, rest, inUse, l.doubt)
 }

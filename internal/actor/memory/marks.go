@@ -27,7 +27,7 @@ const (
 
 const goLimitName = "GOMEMLIMIT"
 
-// marksOf returns the marks that hold for all limits. option is the limit of the node's configuration, or 0.
+// marksOf returns the marks that apply to all limits. option is the limit of the node's configuration, or 0.
 func marksOf(r Reading, option int64) marks {
 	m := marks{keep: math.MaxInt64, most: math.MaxInt64, ceiling: math.MaxInt64, last: math.MaxInt64}
 	// The program's file has no part in GOMEMLIMIT, but operators compare this limit with the size of the process.

@@ -74,7 +74,8 @@ type candidates struct {
 func (k *Keeper) count() *census {
 	c := new(census)
 	for a := range k.Actors {
-		switch c.statuses[a.Status]++; a.Status {
+		c.statuses[a.Status]++
+		switch a.Status {
 		case Stored:
 			c.stored = candidates{append(c.stored.actors, a), c.stored.size + int64(a.Size)}
 		case Unstored:
@@ -130,7 +131,8 @@ func (k *Keeper) relieve(ctx context.Context, r Reading, m marks) bool {
 	case !k.isConfirmed, canLose:
 		*c = census{} // it would count as memory that the removal frees
 		k.isConfirmed = true
-		if r, _ = k.collect(ctx); r.Live > m.above(k.share.others).most && canLose { // the heap may have shrunk since the latest collection
+		r, _ = k.collect(ctx)
+		if r.Live > m.above(k.share.others).most && canLose { // the heap may have shrunk since the latest collection
 			k.removeUnstored(ctx, r.Live, m)
 		}
 	case c.count() <= fewActors:

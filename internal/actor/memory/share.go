@@ -22,7 +22,8 @@ func (k *Keeper) explain(r Reading, m marks, isNew bool, now int64) {
 		if grown := r.Live - s.level; grown > notable {
 			for a := range k.Actors {
 				if a.Status != Waiting && (a.LastUsed >= s.quietUntil || a.Status == Busy || a.Status == Running) {
-					if grown -= m.step(); grown <= 0 {
+					grown -= m.step()
+					if grown <= 0 {
 						break
 					}
 				}
@@ -43,8 +44,8 @@ func (s *share) bound(c *census, live int64, m marks) {
 }
 
 // learn corrects the estimate after actors without a state have left. rest is the size of those that have stayed, by what the
-// removal has freed. held is the largest size that the other actors may have. The estimate does not rise above most.
-func (s *share) learn(live, rest, held, most int64) {
-	s.others = max(s.others, min(live-rest-held, most))
+// removal has freed. inUse is the largest size that the other actors may have. The estimate does not rise above most.
+func (s *share) learn(live, rest, inUse, most int64) {
+	s.others = max(s.others, min(live-rest-inUse, most))
 	s.others = max(0, min(s.others, live-rest))
 }

@@ -2,6 +2,8 @@ package memory
 
 import (
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // This file handles a memory that is full of actors which wait for new ones. Transactions can each lock some actors, and wait
@@ -23,6 +25,8 @@ const (
 
 // enqueue adds a waiter to its queue. It passes the younger transactions at the end. The caller holds k.mu.
 func (k *Keeper) enqueue(w *waiter) {
+	invariant.Held(&k.mu)
+
 	q := &k.queues[w.Rank]
 	k.arrivals++
 	w.place = q.PushBack(w)
@@ -40,6 +44,8 @@ func (w *waiter) isOlder(other *waiter) bool {
 // checkStall tells the waiters about a stall. Transactions give way at times that double, because something else may
 // fill the memory. The caller holds k.mu.
 func (k *Keeper) checkStall() {
+	invariant.Held(&k.mu)
+
 	if k.fullSince.IsZero() {
 		k.stalledFor = 0
 	} else if full := time.Since(k.fullSince); full >= max(firstStall, 2*k.stalledFor) {
@@ -64,6 +70,8 @@ func (k *Keeper) watchStall(w *waiter) <-chan struct{} {
 
 // giveWay ends the waits of all transactions but the oldest. The caller holds k.mu.
 func (k *Keeper) giveWay() {
+	invariant.Held(&k.mu)
+
 	var all []*waiter
 	var oldest *waiter
 	for e := k.queues[Awaited].Front(); e != nil; e = e.Next() {

@@ -25,7 +25,8 @@ func (a Actor) weight() int64 { return int64(a.Size) + a.Allocated }
 func suspectsOf(actors []Actor, little int64) []Actor {
 	slices.SortStableFunc(actors, func(a, b Actor) int { return cmp.Compare(a.weight(), b.weight()) })
 	for i, a := range actors {
-		if little -= a.weight(); little <= 0 {
+		little -= a.weight()
+		if little <= 0 {
 			return actors[i:]
 		}
 	}

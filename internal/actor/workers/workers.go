@@ -103,6 +103,8 @@ func (p *Pool) Run(a Job) {
 
 // start passes an activation, or nil, to a worker. The caller holds p.mu.
 func (p *Pool) start(a Job) {
+	invariant.Held(&p.mu)
+
 	var w *worker
 	if last := len(p.idle) - 1; last >= 0 {
 		w = p.idle[last]
@@ -111,6 +113,7 @@ func (p *Pool) start(a Job) {
 		w = &worker{work: make(chan Job, 1)}
 		p.spawn(func() { p.loop(w) })
 	}
+
 	w.period = p.period
 	w.work <- a // the channel has a free slot
 }
@@ -123,6 +126,7 @@ func (p *Pool) Share(a Job) {
 		p.start(a)
 		return
 	}
+
 	if p.first == nil {
 		p.first = a
 	} else {
@@ -130,6 +134,7 @@ func (p *Pool) Share(a Job) {
 	}
 	p.last = a
 	p.waiting++
+
 	if !p.ticking {
 		p.ticking = true
 		if p.timer == nil {
@@ -144,6 +149,8 @@ func (p *Pool) Share(a Job) {
 // addWorkers starts workers until there are enough for the shared activations. The caller holds
 // p.mu.
 func (p *Pool) addWorkers() {
+	invariant.Held(&p.mu)
+
 	for p.waiting > p.sharing*maxShared && p.sharing < runtime.GOMAXPROCS(0) {
 		p.sharing++
 		p.start(nil)
@@ -152,9 +159,13 @@ func (p *Pool) addWorkers() {
 
 // next removes and returns the first shared activation, or nil. The caller holds p.mu.
 func (p *Pool) next() Job {
+	invariant.Held(&p.mu)
+
 	a := p.first
 	if a != nil {
-		p.first, a.JobLink().next = a.JobLink().next, nil
+		link := a.JobLink()
+		p.first = link.next
+		link.next = nil
 		p.waiting--
 	}
 	return a
@@ -168,6 +179,7 @@ func (p *Pool) take(w *worker) Job {
 	if w.period != p.period {
 		return nil
 	}
+
 	a := p.next()
 	if a == nil {
 		p.sharing--
@@ -185,6 +197,7 @@ func (p *Pool) tick() {
 	if !p.ticking {
 		return
 	}
+
 	if p.begun-p.sharing < minShared { // each worker may still be running one of them
 		p.unshare()
 	}
@@ -196,6 +209,7 @@ func (p *Pool) tick() {
 
 // unshare gives each shared activation its own worker. The caller holds p.mu.
 func (p *Pool) unshare() {
+	invariant.Held(&p.mu)
 	for a := p.next(); a != nil; a = p.next() {
 		p.start(a)
 	}
@@ -203,6 +217,8 @@ func (p *Pool) unshare() {
 
 // beginPeriod begins a period with another worker. The caller holds p.mu.
 func (p *Pool) beginPeriod() {
+	invariant.Held(&p.mu)
+
 	p.period++
 	p.sharing = min(p.waiting, 1)
 	if p.sharing > 0 {
@@ -240,6 +256,7 @@ func (p *Pool) loop(w *worker) {
 				a.Run()
 			}
 		}
+
 		p.mu.Lock()
 		if p.closed || len(p.idle) == maxIdleWorkers {
 			p.mu.Unlock()
@@ -263,6 +280,8 @@ func (p *Pool) Go(f func()) bool {
 
 // spawn starts a goroutine that Wait waits for. The caller holds p.mu.
 func (p *Pool) spawn(f func()) {
+	invariant.Held(&p.mu)
+
 	p.running++
 	go func() {
 		defer p.leave()
@@ -273,7 +292,8 @@ func (p *Pool) spawn(f func()) {
 func (p *Pool) leave() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.running--; p.running == 0 && p.ended != nil {
+	p.running--
+	if p.running == 0 && p.ended != nil {
 		close(p.ended)
 		p.ended = nil
 	}
@@ -303,6 +323,7 @@ func (p *Pool) Wait(ctx context.Context) bool {
 	}
 	ended := p.ended
 	p.mu.Unlock()
+
 	select {
 	case <-ended:
 		return true
