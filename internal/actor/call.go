@@ -100,7 +100,7 @@ type mailboxEntry struct {
 	original atomic.Pointer[call]
 }
 
-// callExtras holds the fields that only some calls need. Other calls share noExtras, to save
+// callExtras has the fields that only some calls need. Other calls share noExtras, to save
 // memory. Use call.extras to set a field, and only before the call is in a mailbox.
 type callExtras struct {
 	// watermark and open are set for calls whose replies the actor stores. They tell which of the
@@ -187,7 +187,9 @@ func (c *call) extras() *callExtras {
 // setTask gives a call another task than to run the handler and to reply. The call has its ID.
 func (c *call) setTask(task link.Task) {
 	x := c.extras()
-	x.task, x.skipsHandler, x.isMessage = task, !task.Kind.RunsMethod(), rpc.IsMessage(task.Kind, c.CallID)
+	x.task = task
+	x.skipsHandler = !task.Kind.RunsMethod()
+	x.isMessage = rpc.IsMessage(task.Kind, c.CallID)
 	x.awaited = task.Awaited
 }
 
@@ -196,9 +198,11 @@ func (c *call) start() bool { return c.state.CompareAndSwap(callQueued, callStar
 
 // withdraw cancels the call before its turn. It returns false if the turn has started.
 func (c *call) withdraw() bool {
-	if !c.state.CompareAndSwap(callQueued, callWithdrawn) {
+	wasQueued := c.state.CompareAndSwap(callQueued, callWithdrawn)
+	if !wasQueued {
 		return false
 	}
+
 	if w := c.load.Load(); w != nil {
 		w.review()
 	}
@@ -211,30 +215,41 @@ func (c *call) isWithdrawn() bool { return c.state.Load() == callWithdrawn }
 // answer sends the result to the caller.
 func (c *call) answer(r rpc.Result) {
 	c.assertStored(r)
-	if c.awaitedReply != nil && r.Fail == nil {
-		c.answerWhenEnded()
-		return
-	} else if c.awaitedReply != nil {
+
+	if c.awaitedReply != nil {
+		if r.Fail == nil {
+			c.answerWhenEnded()
+			return
+		}
 		c.endAwait()
 	}
-	open := c.method.spec.Streams && c.turn.startStream(r.Fail)
+
+	isStreamOpen := false
+	if c.method.spec.Streams {
+		isStreamOpen = c.turn.startStream(r.Fail)
+	}
+
 	switch {
 	case c.inline:
 		c.waiter.Result = r
 	case c.waiter != nil:
 		c.waiter.Deliver(r)
-	case c.peer != nil && !open: // the first part of an open stream is its reply
+	case c.peer != nil && !isStreamOpen: // the first part of an open stream is its reply
 		if c.transaction != nil && r.Changes == nil {
 			r.Changes = new(transaction.Changes) // the other node expects them
 		}
 		c.peer.Respond(c.requestID, r)
-	case r.Fail != nil && r.Fail.Redirect != nil && c.isOneWay() && c.activation != nil:
+	case isRedirect(r.Fail) && c.isOneWay() && c.activation != nil:
 		c.activation.shard.node.handovers.noteDropped(1) // the shard has left just before its handler
 	}
+
 	if c.entry != nil && c.origin == originCaller { // a task leaves after its commit
 		c.entry.Leave()
 	}
 }
+
+// isRedirect reports whether a failure, which may be nil, means that this node does not serve the shard.
+func isRedirect(f *rpc.Failure) bool { return f != nil && f.Redirect != nil }
 
 // info returns the description of the call for handlers and interceptors.
 func (c *call) info() rpc.Info {
@@ -253,7 +268,8 @@ func (c *call) info() rpc.Info {
 		i.Peer = rpc.NodeOfSender(c.CallID) // it may have been forwarded
 	}
 	if c.storedTask.Ticks > 0 {
-		i.Due, i.Ticks = time.Unix(0, c.storedTask.Due).UTC(), int(c.storedTask.Ticks)
+		i.Due = time.Unix(0, c.storedTask.Due).UTC()
+		i.Ticks = int(c.storedTask.Ticks)
 	}
 	return i
 }
@@ -285,7 +301,8 @@ func (c *call) Cancel() {
 	original := c.original.Load()
 	switch {
 	case original == nil:
-		if !c.withdraw() {
+		isWithdrawn := c.withdraw()
+		if !isWithdrawn {
 			c.callerLeft(context.Canceled)
 		}
 	case c.CallID.Key == "" || original.callExtras.attempt > c.attempt:
@@ -304,7 +321,8 @@ func (c *call) callerLeft(cause error) {
 // finish sends the result of a call to its caller, and to the callers of its repeats.
 func (c *call) finish(r rpc.Result) {
 	c.measure(r, time.Time{})
-	c.send(c.detach(), r)
+	joined := c.detach()
+	c.send(joined, r)
 }
 
 // send is finish for a call that is detached, with these repeats.
@@ -318,8 +336,9 @@ func (c *call) send(joined *call, r rpc.Result) {
 // skipWithdrawn ends a call that its caller has withdrawn. Another caller may wait for a repeat of
 // the call.
 func (c *call) skipWithdrawn() {
-	c.detach().answerRepeats(rpc.Result{Fail: rpc.Interrupted(context.Canceled, guarantee.NotExecuted,
-		"before the handler ran")})
+	joined := c.detach()
+	fail := rpc.Interrupted(context.Canceled, guarantee.NotExecuted, "before the handler ran")
+	joined.answerRepeats(rpc.Failed(fail))
 	c.entry.Leave()
 }
 
@@ -327,25 +346,33 @@ func (c *call) skipWithdrawn() {
 func (c *call) detach() (joined *call) {
 	a := c.activation
 	a.mu.Lock()
-	joined, c.joined = c.joined, nil
+	joined = c.joined
+	c.joined = nil
 	if a.current == c {
 		a.current = nil
 	}
 	c.state.Store(callDone)
 	a.mu.Unlock()
+
 	c.turn.close()
 	return joined
 }
 
-// answerRepeats sends the result of a call to the callers of its repeats.
+// answerRepeats sends the result of a call to the callers of its repeats. joined may be nil.
 func (joined *call) answerRepeats(r rpc.Result) {
-	if joined != nil && r.Fail != nil && r.Fail.Interrupted &&
-		(r.Fail.Code != connect.CodeDeadlineExceeded || joined.CallID.Key != "") {
+	if joined == nil {
+		return
+	}
+
+	isInterrupted := r.Fail != nil && r.Fail.Interrupted
+	mayBeOtherCaller := joined.CallID.Key != ""
+	if isInterrupted && (r.Fail.Code != connect.CodeDeadlineExceeded || mayBeOtherCaller) {
 		// Another caller has stopped waiting, but the caller of the repeat has not. If both are
-		// the same caller, a passed deadline holds for the repeat, too.
+		// the same caller, a passed deadline applies to the repeat, too.
 		r.Fail = &rpc.Failure{Code: connect.CodeUnavailable, Outcome: r.Fail.Outcome, Retryable: true,
 			Message: "an earlier attempt has ended: " + r.Fail.Message}
 	}
+
 	for j := joined; j != nil; j = j.next {
 		r.Replayed = j.CallID.Key != "" && !j.repeat
 		j.answer(r)
@@ -381,7 +408,7 @@ func (c *call) logFields(others ...any) []any {
 	return append(all, others...)
 }
 
-// actualOutcome returns the failure of an undone turn with the outcome that holds for all effects
+// actualOutcome returns the failure of an undone turn with the outcome that is true for all effects
 // of the handler. Changes of an actor without durable state cannot be undone, so the outcome
 // becomes MaybeExecuted. Messages and timers run again in any case.
 func (c *call) actualOutcome(f *rpc.Failure) *rpc.Failure {
@@ -399,7 +426,7 @@ func (c *call) actualOutcome(f *rpc.Failure) *rpc.Failure {
 // withoutLease returns the failure of a call on a node whose session is not active. A full store is handled as in notStored.
 func (c *call) withoutLease(inactive error) *rpc.Failure {
 	full := c.activation.shard.node.Session.Get().FullStore()
-	if full == nil || c.nested || c.isMessage || c.durableOneWay() {
+	if full == nil || c.waitsOutFullStore() {
 		return rpc.Unavailable("the actor's node cannot handle calls now: %v", inactive)
 	}
 	return rpc.LeaseRefused(full)
@@ -408,13 +435,15 @@ func (c *call) withoutLease(inactive error) *rpc.Failure {
 // notStored adapts the failure of a turn that was not stored. If the store is full, new calls are
 // not retried.
 func (c *call) notStored(f *rpc.Failure) *rpc.Failure {
-	if errors.Is(f.Cause, state.ErrFull) && !c.nested && !c.isMessage && !c.durableOneWay() {
-		// An operator has to free space, which takes longer than callers wait. Only calls that are
-		// already stored, and nested ones, are retried.
+	if errors.Is(f.Cause, state.ErrFull) && !c.waitsOutFullStore() {
 		f.Retryable = false
 	}
 	return f
 }
+
+// waitsOutFullStore reports whether the call is retried while the store is full. An operator has to free space, which takes
+// longer than callers wait. So only calls that are already stored, and nested ones, are retried.
+func (c *call) waitsOutFullStore() bool { return c.nested || c.isMessage || c.durableOneWay() }
 
 // interruptedTurn returns the failure of a turn whose handler has returned early because its
 // context has ended.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 )
@@ -39,16 +40,22 @@ func (c *call) isQuick() bool { return c.storesNothing && c.method.inline.isQuic
 
 // refuseOnArrival returns the failure of a new call that would wait too long, or nil. Its caller waits for a result.
 func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
-	if lane := c.method.lane; lane == nil || (!lane.Refuses() && !s.kind.flood.lasts()) || !c.isNewWork() || c.repeat || c.isMessage {
+	lane := c.method.lane
+	isOverloaded := lane != nil && (lane.Refuses() || s.kind.flood.lasts())
+	if !isOverloaded {
+		return nil
+	}
+	if !c.isNewWork() || c.repeat || c.isMessage {
 		return nil
 	}
 	if c.Level < guarantee.ExactlyOnce && c.method.inline.isQuick() && s.find(key) != nil {
 		return nil // it needs no admission
 	}
+
 	w := admission.Work{Arrived: c.began, Deadline: c.turn.deadline}
-	refusal := s.floodRefusal(key, c.method.lane, w)
+	refusal := s.floodRefusal(key, lane, w)
 	if refusal == nil {
-		refusal = c.method.lane.Check(w)
+		refusal = lane.Check(w)
 	}
 	return s.node.overloaded(refusal)
 }
@@ -68,6 +75,7 @@ func (s *Shard) Refusal(o *rpc.Call, isAuthorized bool) *rpc.Failure {
 	if !s.kind.MayRefuse(o.MethodName()) || o.IsOneWay() {
 		return nil
 	}
+
 	m := s.kind.methods[o.MethodName()]
 	key := o.Key
 	if !isAuthorized {
@@ -76,6 +84,7 @@ func (s *Shard) Refusal(o *rpc.Call, isAuthorized bool) *rpc.Failure {
 			return nil // it depends on whether the actor is in memory
 		}
 	}
+
 	c := &call{method: m, Envelope: o.Envelope, began: o.Began, nested: o.Nested, callExtras: noExtras}
 	c.turn.deadline = o.Deadline
 	if o.Task.Kind != link.TaskCall {
@@ -97,6 +106,7 @@ func (n *node) overloaded(r *admission.Refusal) *rpc.Failure {
 	if r == nil {
 		return nil
 	}
+
 	place := &n.refusals[int(r.RetryAfter/admission.RetryStep)%len(n.refusals)]
 	known := place.Load()
 	if known == nil || known.of != *r {
@@ -122,16 +132,20 @@ func (a *activation) needsAdmission(c *call) bool {
 func (a *activation) hasBlockedCalls() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return (a.head != nil && a.head.entry != nil && a.head.entry.Waits()) || a.hasPaused()
+	awaitsAdmission := a.head != nil && a.head.entry != nil && a.head.entry.Waits()
+	return awaitsAdmission || a.hasPaused()
 }
 
 // takeAdmitted removes the next call from the mailbox, which is not empty. It returns nil if all calls wait for their admission. The
 // caller holds a.mu.
 func (a *activation) takeAdmitted() *call {
+	invariant.Held(&a.mu)
+
 	first := a.head
 	if !a.needsAdmission(first) {
 		return a.takeNext()
 	}
+
 	if first.entry == nil {
 		if a.givesWay(first) {
 			if c := a.takeRunningWork(); c != nil {
@@ -142,6 +156,7 @@ func (a *activation) takeAdmitted() *call {
 		w.Behind = int(a.queued) - 1
 		first.entry = first.method.lane.Enter(w, (*mailboxOwner)(a))
 	}
+
 	if !first.entry.Waits() {
 		return a.takeNext()
 	}
@@ -149,9 +164,12 @@ func (a *activation) takeAdmitted() *call {
 }
 
 // takeRunningWork removes the first call that needs no admission from a mailbox whose first call waits for one. It overtakes calls
-// whose callers wait, because those have no order with it. An earlier message goes first, without an admission.
+// whose callers wait, because those have no order with it. An earlier message goes first, without an admission. The caller holds a.mu.
 func (a *activation) takeRunningWork() *call {
-	var sent, beforeSent, before *call
+	invariant.Held(&a.mu)
+
+	var sent, beforeSent *call // the first call that must not be overtaken, and the one before it
+	var before *call
 	for c := a.head; c != nil; before, c = c, c.next {
 		switch {
 		case !a.needsAdmission(c) && (sent == nil || c.isWithdrawn()):
@@ -207,10 +225,14 @@ func (c *call) refuse(r *admission.Refusal) {
 	if a.actor == nil && a.durable == nil {
 		a.leaveUnlessUsed()
 	}
-	if !c.start() {
+
+	isStarted := c.start()
+	if !isStarted {
 		c.skipWithdrawn()
 		return
 	}
+
+	// The refusal also answers the repeats of the same caller, which has to know that none of these attempts has run.
 	joined := c.detach()
 	attempts := uint32(1)
 	for j := joined; j != nil; j = j.next {
@@ -218,6 +240,7 @@ func (c *call) refuse(r *admission.Refusal) {
 			attempts++
 		}
 	}
+
 	fail := a.shard.node.overloaded(r)
 	if attempts > 1 {
 		fail.RefusesAttempts(attempts)

@@ -26,13 +26,15 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 	m := s.kind.methods[o.MethodName()]
 	if m == nil || m.spec != o.Method || o.Task.Kind != link.TaskCall { // the caller may have another version of the service
 		var fail *rpc.Failure
-		if m, fail = s.kind.methodFor(o.Method.Kind.Name, o.MethodName(), accepted(o.Method.Shape(), o.Transaction), o.Task.Kind); fail != nil {
+		m, fail = s.kind.methodFor(o.Method.Kind.Name, o.MethodName(), accepted(o.Method.Shape(), o.Transaction), o.Task.Kind)
+		if fail != nil {
 			return rpc.Failed(fail)
 		}
 	}
 	if size := len(o.Payload) + proto.Size(o.Request); size > s.node.MaxMessage {
 		return rpc.Failed(rpc.RequestTooLarge(o.Method, size, s.node.MaxMessage))
 	}
+
 	c := &call{method: m, Envelope: o.Envelope, repeat: o.Repeat, nested: o.Nested,
 		began: o.Now(), callExtras: noExtras}
 	if o.Task.Kind != link.TaskCall {
@@ -40,12 +42,14 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		c.isOwn = o.IsOwn
 	}
 	c.turn.deadline = o.Deadline
+
 	s.node.checkDelivery(s.kind, c)
 	if o.Transaction == nil && !o.IsOneWay() {
 		if fail := s.refuseOnArrival(o.Key, c); fail != nil {
 			return rpc.Failed(fail)
 		}
 	}
+
 	if fail := c.takeRequest(o); fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -53,7 +57,9 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 		c.extras().stream = &streamRequest{events, events.Deadline()}
 	}
 	if o.Watermark > 0 {
-		c.extras().watermark, c.open = o.Watermark, o.Open
+		x := c.extras()
+		x.watermark = o.Watermark
+		x.open = o.Open
 	}
 	if o.Transaction != nil {
 		c.extras().transaction = o.Transaction
@@ -61,6 +67,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 			s.node.transactions.AddCalled(o.Transaction.ID, s.node.Session.ID())
 		}
 	}
+
 	if o.IsOneWay() {
 		return rpc.Failed(s.deliverOneWay(o.Key, c))
 	}
@@ -84,16 +91,20 @@ func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 		}
 		return nil // the actor's handlers do not get the request
 	}
-	if spec != o.Method && !spec.OneWay && !o.Method.OneWay && spec.Reply() != o.Method.Reply() {
+
+	isOtherVersion := spec != o.Method // of the service
+	bothReply := !spec.OneWay && !o.Method.OneWay
+	if isOtherVersion && bothReply && spec.Reply() != o.Method.Reply() {
 		c.extras().converts = true
 	}
+
 	switch {
 	case req == nil:
 		c.req = c.method.newRequest()
 		if fail := rpc.DecodeStoredRequest(spec, o.Payload, c.req); fail != nil {
 			return fail
 		}
-	case spec != o.Method && spec.Request() != o.Method.Request():
+	case isOtherVersion && spec.Request() != o.Method.Request():
 		c.req = c.method.newRequest()
 		if err := rpc.Recode(c.req, req); err != nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be read as one of %s: %v",
@@ -102,6 +113,7 @@ func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 	case c.copyReply || spec.Options.KeyField != 0:
 		c.req = proto.Clone(req)
 	}
+
 	rpc.FillKeyField(spec, o.Key, c.req)
 	return nil
 }
@@ -115,6 +127,7 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 		s.node.waiters.Put(w)
 		return rpc.Failed(fail)
 	}
+
 	answered := false
 	if c.inline {
 		answered = c.activation.runInline(c)
@@ -129,6 +142,7 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 			return rpc.Failed(c.stopWaiting(cause)) // the turn may still deliver its result to w
 		}
 	}
+
 	r := w.Take()
 	s.node.waiters.Put(w)
 	r.Decode(o.Method)
@@ -137,9 +151,13 @@ func (s *Shard) await(ctx context.Context, o *rpc.Call, c *call) rpc.Result {
 
 // stopWaiting withdraws a call whose caller has stopped waiting, or cancels its turn.
 func (c *call) stopWaiting(cause error) *rpc.Failure {
-	if c.original.Load() == nil && c.withdraw() {
-		return rpc.Interrupted(cause, guarantee.NotExecuted, "before the handler ran")
+	if c.original.Load() == nil { // otherwise another attempt may run
+		isWithdrawn := c.withdraw()
+		if isWithdrawn {
+			return rpc.Interrupted(cause, guarantee.NotExecuted, "before the handler ran")
+		}
 	}
+
 	c.callerLeft(cause)
 	return rpc.Interrupted(cause, guarantee.MaybeExecuted, "while the handler ran")
 }
@@ -155,6 +173,7 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 		// There would be two actors with one key.
 		return rpc.FailedPrecondition("the caller's node does not know that %s has homes now: restart that node", r.Kind)
 	}
+
 	s := to.host.Shard(r.Shard)
 	isServed := s != nil && s.epoch == r.Epoch
 	if !isServed && r.OneWay && r.Task == nil {
@@ -163,19 +182,25 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 	if !isServed {
 		return sys.notOwner(r.Kind, r.Shard)
 	}
+
 	c, fail := to.call(from.Session(), r, now)
 	if fail != nil {
 		return fail
 	}
 	sys.checkDelivery(to.host, c)
-	if c.transaction != nil && !sys.transactions.Complete(c.transaction, from.Session()) {
-		return rpc.Unavailable("node %s has missed an earlier call of the transaction", sys.Node)
+	if c.transaction != nil {
+		isComplete := sys.transactions.Complete(c.transaction, from.Session())
+		if !isComplete {
+			return rpc.Unavailable("node %s has missed an earlier call of the transaction", sys.Node)
+		}
 	}
 	if c.task.Apart {
-		if from, fail = s.acceptApart(from, c); fail != nil {
+		from, fail = s.acceptApart(from, c)
+		if fail != nil {
 			return fail
 		}
 	}
+
 	if r.OneWay {
 		return s.deliverOneWay(r.Key, c)
 	}
@@ -197,22 +222,26 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 	case r.Task == nil:
 	case r.Task.Kind == link.TaskJoin, r.Task.Kind == link.TaskShow:
 		var err error
-		if joined, payload, err = transaction.DecodeCall(r.Payload); err != nil {
+		joined, payload, err = transaction.DecodeCall(r.Payload)
+		if err != nil {
 			return nil, rpc.Unreadable(err)
 		}
 	default:
 		task = *r.Task
 	}
+
 	m := to.method
 	if m == nil || task.Kind != link.TaskCall || m.spec.Shape() != wanted(r) {
 		var fail *rpc.Failure
-		if m, fail = to.host.methodFor(r.Kind, r.Method, accepted(wanted(r), joined), task.Kind); fail != nil {
+		m, fail = to.host.methodFor(r.Kind, r.Method, accepted(wanted(r), joined), task.Kind)
+		if fail != nil {
 			return nil, fail
 		}
 	}
 	if r.Key == "" || len(r.Key) > rpc.MaxKey { // the link has checked that it is UTF-8
 		return nil, rpc.CheckKey(r.Kind, r.Key)
 	}
+
 	isNested := len(r.Chain) > 0 || joined != nil || task.Kind == link.TaskStore // Atomically is in no chain
 	c := &call{method: m, Envelope: r.Envelope, nested: isNested, repeat: r.Repeat, began: now,
 		callExtras: noExtras}
@@ -228,6 +257,7 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 	if c.Level == guarantee.ExactlyOnce && c.CallID.IsZero() {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "an EXACTLY_ONCE call came without a call ID")
 	}
+
 	if r.Timeout > 0 {
 		c.turn.deadline = now.Add(r.Timeout)
 	}
@@ -241,13 +271,16 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 		}
 		slices.Sort(*open)
 	}
+
 	c.req = m.newRequest()
 	if task.Kind != link.TaskCall && task.Kind.NamesMethod() {
 		if fail := rpc.DecodeStoredRequest(m.spec, payload, c.req); fail != nil {
 			return nil, fail
 		}
-	} else if err := proto.Unmarshal(payload, c.req); err != nil {
-		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be read: %v", m.spec.Path(), err)
+	} else {
+		if err := proto.Unmarshal(payload, c.req); err != nil {
+			return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be read: %v", m.spec.Path(), err)
+		}
 	}
 	rpc.FillKeyField(m.spec, r.Key, c.req)
 	return c, nil
@@ -268,6 +301,7 @@ func (sys *System) callee(r *link.Request) *callee {
 			return known
 		}
 	}
+
 	to := &callee{host: sys.Kinds[r.Kind]}
 	if to.host != nil {
 		to.method = to.host.methods[r.Method]

@@ -78,6 +78,7 @@ func notCommitted(err error) *rpc.Failure {
 	if f.Outcome == guarantee.NotCommitted {
 		f.Message = "the turn could not be stored, and its changes are undone"
 	}
+
 	switch {
 	case errors.Is(err, state.ErrTooLarge):
 		f.Code = connect.CodeResourceExhausted
@@ -95,6 +96,7 @@ func notCommitted(err error) *rpc.Failure {
 		f.Message = rpc.CleanText("the state store has rejected the changes of the turn for good; the turn is undone: " +
 			err.Error())
 	}
+
 	if isRefused(err) {
 		describeRefusal(f, err)
 	}
@@ -144,7 +146,7 @@ func isOutdated(err error) bool {
 }
 
 // callNotMade returns the failure of a call that a handler makes after a turn that could not be stored. That must not become the
-// answer of a hook or of a called actor, so these run again. durable.holdReply does the same for other turns.
+// answer of a hook or of a called actor, so these run again. durable.deferReply does the same for other turns.
 func (t *Turn) callNotMade() *rpc.Failure {
 	if t.call.transaction != nil || t.call.sort() == hookTurn {
 		t.retry(retryTransaction("an earlier turn of %s could not be stored", t.call.activation.self.Kind()))
@@ -180,9 +182,14 @@ func refusedStatement(err error) *state.StatementError {
 
 // isRefused reports whether the store has refused a turn because of its contents: a statement, or the value of a unique field.
 func isRefused(err error) bool {
-	taken := new(journal.TakenError)
-	of := new(journal.Error)
-	return refusedStatement(err) != nil || errors.As(err, new(refusedAtStorer)) || (errors.As(err, &taken) && !(errors.As(err, &of) && of.Outdated))
+	if refusedStatement(err) != nil || errors.As(err, new(refusedAtStorer)) {
+		return true
+	}
+
+	_, isTaken := errors.AsType[*journal.TakenError](err)
+	of, isOfJournal := errors.AsType[*journal.Error](err)
+	runsAgain := isOfJournal && of.Outdated
+	return isTaken && !runsAgain
 }
 
 // describeRefusal sets the code and the text of the failure of a turn for which isRefused is true.
@@ -198,9 +205,12 @@ func describeRefusal(f *rpc.Failure, err error) {
 		f.InternalText = told.fail.InternalText
 		return
 	}
+
 	taken := new(journal.TakenError)
 	errors.As(err, &taken)
-	f.Code, f.Retryable, f.Message = connect.CodeAlreadyExists, false, rpc.CleanText("the turn is undone, because "+taken.Error())
+	f.Code = connect.CodeAlreadyExists
+	f.Retryable = false
+	f.Message = rpc.CleanText("the turn is undone, because " + taken.Error())
 }
 
 // describeStatement sets the code and the text of the failure of a turn whose statement was refused. The text has no values

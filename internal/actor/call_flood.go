@@ -16,10 +16,14 @@ type flood struct{ until atomic.Pointer[time.Time] }
 
 func (f *flood) lasts() bool {
 	until := f.until.Load()
-	if until == nil || time.Until(*until) > 0 {
-		return until != nil
+	if until == nil {
+		return false
 	}
-	f.until.CompareAndSwap(until, nil)
+	if time.Until(*until) > 0 {
+		return true
+	}
+
+	f.until.CompareAndSwap(until, nil) // so that later calls need not read the clock
 	return false
 }
 
@@ -54,6 +58,7 @@ func (s *Shard) floodRefusal(key string, lane *admission.Lane, w admission.Work)
 	if a == nil || !a.isFlooded() || !a.rareFields().provenFlood.lasts() {
 		return nil
 	}
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.head == nil {
@@ -62,6 +67,7 @@ func (s *Shard) floodRefusal(key string, lane *admission.Lane, w admission.Work)
 		}
 		return nil
 	}
+
 	refusal := lane.CheckMailbox(w, int(a.queued), a.head.began)
 	if refusal != nil {
 		a.extendFlood()

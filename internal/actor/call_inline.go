@@ -56,8 +56,10 @@ func (p *inlinePolicy) begin(now time.Time) bool {
 	if !p.isQuick() {
 		return false
 	}
+
 	elapsed := int64(now.Sub(p.origin))
-	switch running := p.running.Add(1); {
+	running := p.running.Add(1)
+	switch {
 	case running == 1:
 		p.busySince.Store(elapsed)
 	case running > p.limit || elapsed-p.busySince.Load() > int64(overdueAttempt):
@@ -123,19 +125,24 @@ func (a *activation) runInline(c *call) (answered bool) {
 			return
 		}
 		c.method.inline.end()
+
 		a.mu.Lock()
-		more := a.head != nil || a.departure == departWhenEmpty || a.background.want != notWanted || !answered
-		if !more {
+		hasWork := a.head != nil || a.departure == departWhenEmpty || a.background.want != notWanted
+		needsWorker := hasWork || !answered
+		if !needsWorker {
 			a.markIdle()
 		}
 		a.mu.Unlock()
-		if more {
+
+		if needsWorker {
 			a.shard.node.workers.Run(a)
 			return
 		}
 		a.shard.leave()
 	}()
-	return !c.runCall()
+
+	waits := c.runCall()
+	return !waits
 }
 
 // observe reports the duration of a turn to the inlinePolicy of the method.

@@ -13,6 +13,7 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -21,7 +22,7 @@ import (
 
 // This file puts calls into the mailbox of their actor, and decides what the actor does next.
 
-// mailbox holds the calls that wait for an actor.
+// mailbox has the calls that wait for an actor. call_order.go explains their order.
 type mailbox struct {
 	mu         sync.Mutex
 	head, tail *call
@@ -37,6 +38,8 @@ type mailbox struct {
 
 // hasQueuedLocked reports whether the mailbox contains a call that matches. The caller holds a.mu.
 func (a *activation) hasQueuedLocked(fits func(*call) bool) bool {
+	invariant.Held(&a.mu)
+
 	for c := a.head; c != nil; c = c.next {
 		if !c.isWithdrawn() && fits(c) {
 			return true
@@ -61,22 +64,26 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 			return fail
 		}
 	}
-	c.storesNothing = c.Level < guarantee.ExactlyOnce && c.task.Kind == link.TaskCall && !spec.Streams && !c.method.queue.IsDeclared &&
-		(s.kind.newState == nil || spec.Options.NoSideEffects)
+
+	onlyRunsHandler := c.task.Kind == link.TaskCall && !spec.Streams && !c.method.queue.IsDeclared
+	keepsState := s.kind.newState == nil || spec.Options.NoSideEffects
+	c.storesNothing = c.Level < guarantee.ExactlyOnce && onlyRunsHandler && keepsState
 	c.isDeduplicated = c.Level == guarantee.ExactlyOnce || c.task.Kind == link.TaskDeliver
 	if c.transaction != nil {
 		c.isDeduplicated = c.CallID.Key != "" // otherwise the commit of the caller makes it take effect once
 	}
 	c.isNew = c.isNewWork()
+
 	if c.broadcast != nil {
 		if fail := c.broadcast.decode(key, c); fail != nil {
 			return fail
 		}
 	} else if c.Level == guarantee.ExactlyOnce {
-		var err error
-		if c.extras().hash, err = journal.RequestHash(c.hashedName(c.method.identity()), c.req); err != nil {
+		hash, err := journal.RequestHash(c.hashedName(c.method.identity()), c.req)
+		if err != nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", spec.Path(), err)
 		}
+		c.extras().hash = hash
 	}
 	if c.task.Kind == link.TaskStore {
 		c.extras().stores = storeRequestOf(c.req)
@@ -87,15 +94,17 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 	if c.needsRequestCopy() {
 		c.extras().requestCopy = proto.Clone(c.req)
 	}
+
 	for {
 		mayJoinOriginal := c.repeat && s.find(key) != nil
 		a, fail := s.activation(key, c.entersDrainingShard() || mayJoinOriginal)
 		if fail != nil {
 			return fail
 		}
+
 		// The activation may have left memory meanwhile. Then the next loop creates another one.
 		gone, fail := a.enqueue(c)
-		if fail == nil && (c.transaction != nil || c.stores != nil) && !c.isWatchWithoutLocks() {
+		if fail == nil && c.transactionInfo() != nil && !c.isWatchWithoutLocks() {
 			a.woundYounger(c)
 		}
 		if !gone {
@@ -113,11 +122,13 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	inline := c.inline
 	c.inline = false
 	c.acceptedBefore = a.shard.outbox.Sequencer.Last()
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.phase == phaseRemoved {
 		return true, nil
 	}
+
 	// A repeat also joins in a drain, because its caller may have no other way to get the reply.
 	if c.repeat && !c.awaitsProcess() && a.shard.admits(true) { // each attempt waits for the process itself
 		if original := a.findOriginal(c); original != nil {
@@ -128,6 +139,7 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 			return false, nil
 		}
 	}
+
 	// The phase is checked again while a.mu is held, as in rejectQueued. So no call arrives after a
 	// draining shard has emptied the mailbox.
 	if !a.shard.admits(c.entersDrainingShard()) {
@@ -136,15 +148,8 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 	if a.shard.phase.Load() == shardDraining {
 		a.takeBackBefore(c)
 	}
-	limit := a.shard.kind.capacity
-	if c.nested || c.transaction != nil || c.isMessage || c.attempt > 0 {
-		// A turn waits for this call. The calls in the full mailbox may wait for the same turn, and
-		// the deadlock is detected only if the call is in the mailbox.
-		limit *= 2
-	}
-	if c.isWatched() {
-		limit = (a.shard.kind.capacity + 1) / 2 // a watch tries again, and must leave room for callers
-	}
+
+	limit := c.mailboxLimit()
 	isAwaited := a.lock != nil && a.lock.admits(c) // the calls in the mailbox wait for this one
 	if int(a.queued) >= limit {
 		a.removeQueued(maxDropped, func(c *call) bool {
@@ -156,15 +161,19 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 			"the mailbox of %s is full (%d messages): "+
 				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
 	}
+
 	a.background.isInBurst = false
 	quick := c.isQuick() && a.isReady()
-	if quick && inline && c.method.inline.begin(c.began) {
-		c.inline = true
+	if quick && inline {
+		c.inline = c.method.inline.begin(c.began)
+	}
+	if c.inline {
 		a.phase = phaseRunning
 		a.current = c
 		a.shard.enter()
 		return false, nil
 	}
+
 	switch {
 	case c.keepsPlace():
 		a.insertInOrder(c)
@@ -179,11 +188,26 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 		a.tail = c
 	}
 	a.queued++
+
 	a.meetWatches(c)
 	if a.lock == nil || a.lock.admits(c) {
 		a.wake(quick)
 	}
 	return false, nil
+}
+
+// mailboxLimit returns the number of waiting calls from which the mailbox refuses this one.
+func (c *call) mailboxLimit() int {
+	capacity := c.activation.shard.kind.capacity
+	switch {
+	case c.isWatched():
+		return (capacity + 1) / 2 // a watch tries again, and must leave room for callers
+	case c.nested, c.transaction != nil, c.isMessage, c.attempt > 0:
+		// A turn waits for this call. The calls in the full mailbox may wait for the same turn, and
+		// the deadlock is detected only if the call is in the mailbox.
+		return 2 * capacity
+	}
+	return capacity
 }
 
 // The results of nextWork: what the activation does next.
@@ -211,14 +235,22 @@ func (a *activation) cancelTurn(cause error) {
 
 // isReady reports whether a turn can begin at once, without the state store. The caller holds a.mu.
 func (a *activation) isReady() bool {
-	return a.phase == phaseIdle && a.head == nil && a.departure != departWhenEmpty && a.lock == nil && a.actor != nil &&
-		a.unsharedTurns.Load() == 0 &&
-		!a.mayNeedStore()
+	invariant.Held(&a.mu)
+
+	isIdle := a.phase == phaseIdle && a.head == nil && a.lock == nil
+	if !isIdle { // then another goroutine may use the other fields
+		return false
+	}
+
+	isActive := a.actor != nil && a.departure != departWhenEmpty
+	return isActive && a.unsharedTurns.Load() == 0 && !a.mayNeedStore()
 }
 
 // findOriginal returns the call that c repeats, if that call is running or queued. The caller holds
 // a.mu.
 func (a *activation) findOriginal(c *call) *call {
+	invariant.Held(&a.mu)
+
 	if a.current != nil && c.isRepeatOf(a.current) && a.current.state.Load() != callDone {
 		return a.current
 	}
@@ -237,21 +269,31 @@ func (a *activation) nextWork() (c *call, next int) {
 	if a.lock != nil {
 		return a.nextWorkWhileLocked()
 	}
-	if a.background.want != notWanted && a.takeBackground() {
-		return nil, nextBackground
+
+	if a.background.want != notWanted {
+		isTaken := a.takeBackground()
+		if isTaken {
+			return nil, nextBackground
+		}
 	}
+
 	if a.head != nil {
 		if a.departure == departIfUnused {
 			a.departure = departNever
 		}
-		if a.current = a.takeInOrder(); a.current != nil {
+		a.current = a.takeInOrder()
+		if a.current != nil {
 			a.shard.noteTurn(a.current)
 			return a.current, nextTurn
 		}
-		if a.takeBackground() {
+
+		// All calls are paused, or wait for their admission.
+		isTaken := a.takeBackground()
+		if isTaken {
 			return nil, nextBackground
 		}
 	}
+
 	if a.durable != nil && a.durable.participant.IsOpen() {
 		return nil, nextClose
 	}
@@ -266,22 +308,30 @@ func (a *activation) nextWork() (c *call, next int) {
 // oldest transaction goes first, because it would otherwise undo the others one after the other. It passes no one-way call, which may be
 // from its own sender. The caller holds a.mu.
 func (a *activation) takeNext() *call {
+	invariant.Held(&a.mu)
+
 	next := a.head
-	before := (*call)(nil)
+	var before *call
 	if next.transaction != nil && !next.isWithdrawn() {
 		var now time.Time // no call is hopeless at this time
 		if a.queued > admission.DeepMailbox {
 			now = time.Now()
 		}
+
 		isHopeless := next.isHopeless(now)
 		for previous := next; previous.next != nil && !previous.next.isOneWay(); previous = previous.next {
-			if c := previous.next; c.transaction != nil && (isHopeless || c.transaction.Age.Before(next.transaction.Age)) && !c.isHopeless(now) {
+			c := previous.next
+			if c.transaction == nil || c.isHopeless(now) {
+				continue
+			}
+			if isHopeless || c.transaction.Age.Before(next.transaction.Age) {
 				next = c
 				before = previous
 				isHopeless = false
 			}
 		}
 	}
+
 	a.unlink(next, before)
 	return next
 }
@@ -289,9 +339,12 @@ func (a *activation) takeNext() *call {
 // nextWorkWhileLocked is nextWork for a locked actor, which only runs calls of the transaction that has locked it.
 // The caller holds a.mu.
 func (a *activation) nextWorkWhileLocked() (c *call, next int) {
+	invariant.Held(&a.mu)
+
 	if a.lock.decision != nil {
 		return nil, nextDecision
 	}
+
 	var before *call
 	for c = a.head; c != nil && !a.lock.admits(c); c = c.next {
 		before = c
@@ -300,21 +353,22 @@ func (a *activation) nextWorkWhileLocked() (c *call, next int) {
 		a.markIdle()
 		return nil, nextNothing
 	}
+
 	a.unlink(c, before)
 	a.current = c
 	return c, nextTurn
 }
 
 // rejectQueued fails the queued calls with why. While the shard drains, it keeps the calls that
-// running turns wait for. One-way calls are held for the next owner.
+// running turns wait for. One-way calls are buffered for the next owner.
 func (a *activation) rejectQueued(why *rpc.Failure) {
 	a.mu.Lock()
 	gone := a.shard.phase.Load() == shardGone
 	away := a.removeQueued(math.MaxInt, func(c *call) bool { return !c.isOneWay() && (gone || !c.mayPassDrain()) })
-	held := a.bufferQueued()
+	buffered := a.bufferQueued()
 	a.mu.Unlock()
 
-	for _, c := range held {
+	for _, c := range buffered {
 		c.entry.Leave()
 	}
 	rejectAll(away, why)
@@ -323,11 +377,14 @@ func (a *activation) rejectQueued(why *rpc.Failure) {
 // rejectAll fails calls that were removed from their mailbox.
 func rejectAll(calls []*call, why *rpc.Failure) {
 	for _, c := range calls {
-		if c.start() {
-			c.send(c.detach(), rpc.Failed(why))
-		} else {
+		isStarted := c.start()
+		if !isStarted {
 			c.skipWithdrawn()
+			continue
 		}
+
+		joined := c.detach()
+		c.send(joined, rpc.Failed(why))
 	}
 }
 
@@ -346,6 +403,8 @@ const maxDropped = 64
 
 // removeQueued checks the oldest n calls in the mailbox. It removes those that match, and returns them. The caller holds a.mu.
 func (a *activation) removeQueued(n int, matches func(*call) bool) (removed []*call) {
+	invariant.Held(&a.mu)
+
 	var before *call
 	for c := a.head; c != nil && n > 0; n-- {
 		next := c.next
@@ -363,9 +422,13 @@ func (a *activation) removeQueued(n int, matches func(*call) bool) (removed []*c
 // unlink removes a call from the mailbox. before is the previous call, or nil. The caller holds
 // a.mu.
 func (a *activation) unlink(c, before *call) {
+	invariant.Held(&a.mu)
+
 	if before == nil {
+		invariant.Check(a.head == c, "a call without a predecessor is the first in its mailbox")
 		a.head = c.next
 	} else {
+		invariant.Check(before.next == c, "a call is unlinked from its predecessor")
 		before.next = c.next
 	}
 	if a.tail == c {
@@ -378,6 +441,8 @@ func (a *activation) unlink(c, before *call) {
 // mayNeedStore reports whether the next turn may have to wait for the state store: for a running
 // commit, for accepted messages that come first, or for those of OnPassivate after an undo. The caller holds a.mu, and no turn runs.
 func (a *activation) mayNeedStore() bool {
+	invariant.Held(&a.mu)
+
 	if d := a.durable; d != nil {
 		if d.fit != fits {
 			if _, hasHook := a.actor.(passivator); hasHook {
@@ -395,7 +460,11 @@ func (c *call) mayPassDrain() bool { return c.nested || c.awaited }
 // isRepeatOf reports whether c is another attempt of the same call. It compares the hashes, because a
 // caller may use its idempotency key for another request by mistake. That request gets an error.
 func (c *call) isRepeatOf(other *call) bool {
-	if mine, theirs := c.transactionInfo(), other.transactionInfo(); (mine == nil) != (theirs == nil) || (mine != nil && mine.ID != theirs.ID) {
+	mine := c.transactionInfo()
+	theirs := other.transactionInfo()
+	bothOutside := mine == nil && theirs == nil
+	inSameTransaction := mine != nil && theirs != nil && mine.ID == theirs.ID
+	if !bothOutside && !inSameTransaction {
 		return false // calls with one idempotency key, whose changes belong to different transactions
 	}
 	return c.CallID == other.CallID && c.method == other.method && bytes.Equal(c.hash, other.hash)
@@ -412,6 +481,11 @@ func (c *call) hashedName(method string) string {
 // needsRequestCopy reports whether the call must keep a copy of its request for a retry. The
 // handler may change the request, call other actors or read rows, and then have to run again.
 func (c *call) needsRequestCopy() bool {
-	return c.transaction == nil && c.stores == nil && c.requestCopy == nil && c.broadcast == nil && !c.method.spec.Options.Immutable &&
-		(c.method.inline.excluded.Load() || !c.storesNothing || c.method.hasRows)
+	if c.transactionInfo() != nil { // its caller retries it
+		return false
+	}
+	if c.requestCopy != nil || c.broadcast != nil || c.method.spec.Options.Immutable {
+		return false
+	}
+	return c.method.inline.excluded.Load() || !c.storesNothing || c.method.hasRows
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
@@ -13,16 +14,16 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file decides where a one-way call at AT_MOST_ONCE runs while its shard moves. Its sender does not repeat it, so the node holds it
+// This file decides where a one-way call at AT_MOST_ONCE runs while its shard moves. Its sender does not repeat it, so the node buffers it
 // for the next owner (node_handover.go). A call is in one place at a time, so it never runs twice.
 //
-// The draining shard runs the call itself if a later call of its sender passes the drain, or if the call is stranded.
+// The draining shard runs the call itself if a later call of its sender passes the drain, or if the call is stranded: there is no
+// next owner, or its sender would not wait for the forwarding.
 
-// deliverOneWay is deliver for a one-way call. The node holds the call if the shard does not admit it.
+// deliverOneWay is deliver for a one-way call. The node buffers the call if the shard does not admit it.
 func (s *Shard) deliverOneWay(key string, c *call) *rpc.Failure {
 	fail := s.deliver(key, c)
-	isRefusedByMove := fail != nil && fail.Redirect != nil
-	if !isRefusedByMove {
+	if !isRedirect(fail) {
 		return fail
 	}
 
@@ -62,10 +63,10 @@ func (s *Shard) withdraw() {
 	s.node.handovers.wake(s.id)
 }
 
-// deliverBuffered puts calls that were held for this ownership into their mailboxes.
+// deliverBuffered puts calls that were buffered for this ownership into their mailboxes.
 func (s *Shard) deliverBuffered(calls []bufferedCall) {
-	for _, held := range calls {
-		fail := s.deliverOneWay(held.key, held.call)
+	for _, b := range calls {
+		fail := s.deliverOneWay(b.key, b.call)
 		if fail != nil {
 			s.node.handovers.noteDropped(1)
 		}
@@ -86,6 +87,8 @@ func (c *call) entersDrainingShard() bool {
 // bufferQueued takes the one-way calls out of the mailbox of a shard that drains or is gone, and returns them. Of the other
 // calls, the mailbox has only those that pass the drain. The caller holds a.mu.
 func (a *activation) bufferQueued() []*call {
+	invariant.Held(&a.mu)
+
 	s := a.shard
 	isGone := s.phase.Load() == shardGone
 
@@ -100,35 +103,39 @@ func (a *activation) bufferQueued() []*call {
 	}
 	leaving := a.removeQueued(math.MaxInt, func(c *call) bool { return c.isOneWay() && (isGone || !mustRunHere(c)) })
 
-	var held []bufferedCall
+	var buffered []bufferedCall
 	for _, c := range leaving {
 		if c.attempt > 0 { // its handler has begun once
 			s.node.handovers.noteDropped(1)
 			continue
 		}
-		held = append(held, newBufferedCall(a.self.key, s.epoch, c))
+		buffered = append(buffered, newBufferedCall(a.self.key, s.epoch, c))
 	}
-	s.node.handovers.bufferFirst(s.id, held)
+	s.node.handovers.bufferFirst(s.id, buffered)
 	return leaving
 }
 
-// takeBackBefore puts the held calls that c follows into the mailbox, because c passes the drain. The caller holds a.mu.
+// takeBackBefore puts the buffered calls that c follows into the mailbox, because c passes the drain. The caller holds a.mu.
 func (a *activation) takeBackBefore(c *call) {
+	invariant.Held(&a.mu)
+
 	if c.isOneWay() {
 		return
 	}
 
-	a.takeBack(func(held *call) bool {
-		held.activation = a
-		return c.follows(held)
+	a.takeBack(func(buffered *call) bool {
+		buffered.activation = a
+		return c.follows(buffered)
 	})
 }
 
-// takeBack appends the actor's held calls that match to the mailbox. They need no admission, because the drain waits for them. The
+// takeBack appends the actor's buffered calls that match to the mailbox. They need no admission, because the drain waits for them. The
 // caller holds a.mu.
 func (a *activation) takeBack(matches func(*call) bool) {
-	for _, held := range a.shard.node.handovers.take(a.shard, a.self.key, matches) {
-		c := held.call
+	invariant.Held(&a.mu)
+
+	for _, buffered := range a.shard.node.handovers.take(a.shard, a.self.key, matches) {
+		c := buffered.call
 		c.activation = a
 		c.turn.call = c
 
@@ -196,7 +203,7 @@ func (s *Shard) noteTurn(c *call) {
 	}
 }
 
-// takeBackStranded puts the held calls that cannot be forwarded into their mailboxes, and reports whether there are any. From end on, it
+// takeBackStranded puts the buffered calls that cannot be forwarded into their mailboxes, and reports whether there are any. From end on, it
 // does so only if there is no next owner.
 func (s *Shard) takeBackStranded(end time.Time) bool {
 	if !s.node.handovers.isActive(s.id) {

@@ -16,7 +16,74 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
 
-// This file stores replies, and returns them to repeated calls.
+// Deduplication
+//
+// A caller that gets no reply cannot know whether its call has committed, so it retries. At EXACTLY_ONCE, the receiver makes this
+// at-least-once delivery idempotent: it stores the reply under the ID of the call, in the commit that has the call's changes, and
+// answers each repeat with that reply. The handler may run several times, but only one run commits.
+//
+// # Call IDs
+//
+// All attempts of a call have the same guarantee.CallID. There are three sorts, which differ in when the reply may be deleted:
+//
+//   - A session and a sequence number. A session is one membership of a node in the cluster, and never comes back after its end.
+//   - A shard and a sequence number, for the stored messages of the shard's actors, which outlive sessions. The number is stored
+//     with the message. Each owner of the shard uses higher numbers than all before it.
+//   - An idempotency key, which the program chooses. It counts for one actor and method, whichever node sends it. Its reply stays
+//     for journal.KeyRetention. An actor with many keys reads them from the store on demand (readKey).
+//
+// For each session and shard, the actor has a sliding window of replies (guarantee.Window). Each attempt carries a watermark, which is
+// a cumulative acknowledgement: the caller will not repeat calls with lower numbers, except for those that it lists as open, such as
+// dead letters. The window drops these replies and keeps the watermark. The caller has at most guarantee.MaxOutstanding calls in a
+// window (outbox.Sequencer), which bounds its size.
+//
+// Some work needs no stored reply. A call inside a transaction commits with the coordinator's turn, so only the outermost call is
+// deduplicated, unless the inner one has a key (see transaction.go). The turn of a timer or an accepted message changes or removes that
+// task in its own commit. A stored message at AT_LEAST_ONCE gets a reply only if its turn has called other actors (isRemembered).
+//
+// # Stages
+//
+//  1. The caller's node gives the call its ID, and each attempt the present watermark (package dispatch).
+//  2. On arrival, a repeat of a call that is still queued or running joins it, and gets the same result (activation.enqueue).
+//  3. Before the handler, call.recall checks the caller's session (admitCaller), and looks the ID up in the actor's journal. A new
+//     call runs. A known one gets the stored reply (replay). One below the watermark is refused.
+//  4. After the handler, addReply adds the ID, the reply and the watermark to the write of the turn. An error of the handler is a
+//     reply, too. A timeout, or a rollback after a conflict, is none, so a repeat runs the handler again.
+//  5. The write commits, and then the reply leaves (package group, call_reply.go).
+//
+// # Invariants
+//
+//  1. The reply and the changes of a call are in one commit. The store has both or neither.
+//  2. The journal knows a reply as soon as its turn is staged, which is before the next turn. A repeat that finds it waits for that
+//     commit, like the first reply. If the commit fails, the actor drops its journal, and loads it again.
+//  3. A reply is deleted only when no repeat can run any more: the watermark has passed it, or its session has ended. Calls
+//     below the watermark and calls of ended sessions are refused, and never count as new. Only a key counts as new after its time.
+//  4. An ID stands for one request. The stored reply has the hash of the method and the request, and another request is refused.
+//  5. The replies outlive the state. A deleted actor leaves a tombstone with its replies for journal.Retention, which is twice as long
+//     as a caller retries. It also stays while a sender has a stored message for it (journal/lifetime.go).
+//
+// # Locks
+//
+// The lock of the actor's commit group guards the journal, with the windows and the keys. activation.mu guards the repeats that have
+// joined a call. This file never has both, and has neither while it reads a store. No lock spans the lookup and the staging. None is
+// needed, because the actor runs one turn at a time.
+//
+// # When a node dies
+//
+//   - The actor's node, before the commit: nothing is stored, and the retry runs the handler at the next owner.
+//   - During the commit: the next owner raises the fence of the shard before it loads the actor. So the commit is either in what it
+//     loads, or can never take effect.
+//   - After the commit, before the reply: the next owner loads the reply with the actor, and returns it to the retry.
+//   - The caller's node: its session ends, and later commits of the actor delete its window. A program that calls again from another
+//     node makes a new call, unless it uses an idempotency key.
+//   - The node of a message's sender, before it has stored that the message was handled: the next owner of its shard sends the
+//     message again under the same ID, and gets the stored reply if there is one.
+//
+// # A failure that this prevents
+//
+// Withdraw has the number 7, and its first attempt is delayed in the network. The retry commits, and is answered. Call 8 has the
+// watermark 8, so the actor deletes the reply to call 7. Now the first attempt arrives. A plain cache of replies would not find it, and
+// would withdraw the money a second time. The window sees that 7 is below the watermark, and refuses it.
 
 // recall returns the stored reply to a call, or a failure if the call must not run. If the call has
 // to run, done is false.
@@ -27,6 +94,7 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	if fail := c.activation.load(); fail != nil { // the data were dropped after a failed commit
 		return rpc.Failed(fail), true
 	}
+
 	d := c.activation.durable
 	if fail := d.admitCaller(c); fail != nil {
 		return rpc.Failed(fail), true
@@ -34,21 +102,25 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	if c.broadcast != nil {
 		return d.recallBroadcast(c)
 	}
+
 	d.participant.Lock()
 	reply, verdict := c.look()
 	d.participant.Unlock()
 	if verdict == journal.Unread {
 		var fail *rpc.Failure
-		if reply, verdict, fail = c.readKey(); fail != nil {
+		reply, verdict, fail = c.readKey()
+		if fail != nil {
 			return rpc.Failed(fail), true
 		}
 	}
+
 	if verdict == guarantee.Full && c.stores != nil {
 		return rpc.Result{}, false // the calls whose replies fill the window may wait for this transaction
 	}
 	if verdict == guarantee.Full && c.CallID.Key == "" && rpc.GoesAhead(c.task.Kind) {
 		return rpc.Result{}, false // guarantee.MaxOpen bounds the replies before it
 	}
+
 	switch verdict {
 	case guarantee.Known:
 		d.activation.shard.kind.metrics.Count(telemetry.Repeat)
@@ -75,13 +147,16 @@ func (c *call) recall() (r rpc.Result, done bool) {
 
 // look asks the journal about the call. An idempotency key counts under each name of the method. The caller holds the participant.
 func (c *call) look() (*statev1.Reply, guarantee.Verdict) {
+	c.activation.durable.participant.AssertLocked()
+
 	j := c.activation.durable.journal
 	reply, verdict := j.Look(c.CallID, c.method.identity(), c.watermark, c.open...)
 	for _, name := range c.method.otherNames() {
 		if c.CallID.Key == "" || verdict == guarantee.Known {
 			break
 		}
-		if earlier, found := j.Look(c.CallID, name, 0); found == guarantee.Known || found == journal.Unread {
+		earlier, found := j.Look(c.CallID, name, 0)
+		if found == guarantee.Known || found == journal.Unread {
 			reply = earlier
 			verdict = found
 		}
@@ -104,12 +179,16 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 	d := a.durable
 	own := c.appendKeys(nil)
 	a.shard.node.workers.Yield(a)
+
 	var corrupt error
 	// The large replies to other calls may fill the first page.
 	for _, following := range [][]journal.KeyedCall{a.queuedKeys(), nil} {
 		d.participant.Lock()
 		q := d.journal.KeyQuery(own[0], append(following, own[1:]...))
 		d.participant.Unlock()
+
+		// The read needs no lock, because it uses only the actor's ID and fence, which never change. With the lock, it would
+		// block the commits of the whole group.
 		a.assertYielded()
 		page, err := d.journal.ReadRows(a.shard.ctx, q)
 		if err != nil {
@@ -119,6 +198,7 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 			}
 			return nil, verdict, fail
 		}
+
 		d.participant.Lock()
 		corrupt = d.journal.LearnKeys(q, page)
 		reply, verdict = c.look()
@@ -134,7 +214,10 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 func (a *activation) queuedKeys() (calls []journal.KeyedCall) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for n, c := 0, a.head; c != nil && n < maxGuessCalls && len(calls) < journal.MaxKeysAhead; n, c = n+1, c.next {
+
+	seen := 0
+	for c := a.head; c != nil && seen < maxGuessCalls && len(calls) < journal.MaxKeysAhead; c = c.next {
+		seen++
 		if c.CallID.Key != "" {
 			calls = c.appendKeys(calls)
 		}
@@ -151,6 +234,7 @@ func (c *call) replay(stored *statev1.Reply) rpc.Result {
 	if !bytes.Equal(c.hash, stored.GetRequestHash()) && !slices.ContainsFunc(c.method.otherNames(), wasCalled) {
 		return rpc.Failed(anotherRequest(c.CallID))
 	}
+
 	r := storedResult(stored)
 	if _, isApart := collection.ValueIn(r.Payload); isApart {
 		if err := c.activation.durable.settle(); err != nil { // the pieces may be on their way
@@ -181,6 +265,7 @@ func (d *durable) admitCaller(c *call) *rpc.Failure {
 	if c.CallID.Key != "" || session == n.Session.ID() {
 		return nil
 	}
+
 	d.participant.Lock()
 	known := d.journal.Knows(session)
 	d.participant.Unlock()
@@ -192,6 +277,7 @@ func (d *durable) admitCaller(c *call) *rpc.Failure {
 		// late by days, but it is not a member any more.
 		session = c.peer.Session()
 	}
+
 	if !known {
 		n.workers.Yield(a)
 		if err := a.refreshMembers(); err != nil {
@@ -221,7 +307,11 @@ func (c *call) isRemembered() bool {
 
 // addReply adds the result of a call to a turn that must be deduplicated. The reply is encoded.
 func (c *call) addReply(turn *journal.Write, r rpc.Result) {
-	turn.Call, turn.Method, turn.Watermark, turn.Open = c.CallID, c.method.identity(), c.watermark, c.open
+	turn.Call = c.CallID
+	turn.Method = c.method.identity()
+	turn.Watermark = c.watermark
+	turn.Open = c.open
+
 	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, Payload: r.Payload}
 	if fail := r.Fail; fail != nil {
 		stored := &statev1.Failure{Code: uint32(fail.Code), Message: fail.Message, InternalText: fail.InternalText,

@@ -36,11 +36,13 @@ func (o streamOwner) Ended(p *stream.Producer) {
 func (c *call) openStream() (*stream.Producer, *rpc.Failure) {
 	a := c.activation
 	n := a.shard.node
-	if n.streams.Add(1) > maxStreams {
+	open := n.streams.Add(1)
+	if open > maxStreams {
 		n.streams.Add(-1)
 		return nil, rpc.Refuse(connect.CodeResourceExhausted,
 			"node %s already sends %d streams, which is the maximum: use more nodes", n.Node, maxStreams)
 	}
+
 	config := stream.Config{Method: c.method.spec, Owner: streamOwner{a}, Turn: &c.turn,
 		Context: rpc.WithPrincipalOf(a.shard.ctx, c.Headers), MaxEvent: n.MaxMessage, Node: n.Node, Logger: n.Logger,
 		About: func(others ...any) []any { return c.logFields(others...) }}
@@ -50,6 +52,7 @@ func (c *call) openStream() (*stream.Producer, *rpc.Failure) {
 	if d := c.turn.deadline; !d.IsZero() {
 		config.Opening = time.AfterFunc(time.Until(d), func() { c.turn.cancel(context.DeadlineExceeded) })
 	}
+
 	p := stream.NewProducer(config)
 	switch {
 	case c.stream != nil && c.stream.reader != nil:
@@ -57,12 +60,14 @@ func (c *call) openStream() (*stream.Producer, *rpc.Failure) {
 	case c.peer != nil:
 		p.SendToPeer(c.peer.Streams(), c.requestID)
 	}
+
 	a.mu.Lock()
 	if a.streams == nil {
 		a.streams = make(map[*stream.Producer]struct{})
 	}
 	a.streams[p] = struct{}{}
 	a.mu.Unlock()
+
 	c.turn.attach(p)
 	return p, nil
 }
@@ -92,7 +97,11 @@ func (t *Turn) startStream(fail *rpc.Failure) bool {
 	p := t.producer
 	t.producer = nil
 	t.mu.Unlock()
-	return p != nil && p.Start(fail)
+
+	if p == nil {
+		return false
+	}
+	return p.Start(fail)
 }
 
 // endStreams cancels the open streams of an actor. A turn that is about to open a stream continues,
@@ -116,6 +125,7 @@ func (a *activation) carryStreams(old any) {
 	if !hasStreams {
 		return
 	}
+
 	carried := a.shard.kind.aliases().Carry(old, a.actor, streamOwner{a})
 	a.mu.Lock()
 	defer a.mu.Unlock()

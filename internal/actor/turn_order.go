@@ -19,6 +19,7 @@ import (
 )
 
 // This file lets a call of a handler wait for the earlier messages of its actor, and describes that wait to the search for deadlocks.
+// call_order.go has the protocol.
 
 // updatePause is how often such a call looks for updates of messages that it has to store.
 const updatePause = 20 * time.Millisecond
@@ -69,16 +70,20 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 	if d != nil && !d.sends() {
 		return nil
 	}
+
 	wait := a.shard.outbox.Wait(a.self.key, o.ActorID)
 	if wait == nil {
 		return nil
 	}
 	defer wait.End()
-	defer t.beginWaitForMessages(o, &follower{wait, t}).End()
+	registered := t.beginWaitForMessages(o, &follower{wait, t})
+	defer registered.End()
+
 	ctx, cancel := context.WithDeadline(ctx, o.Deadline)
 	defer cancel()
 	look := time.NewTicker(updatePause)
 	defer look.Stop()
+
 	for changed := wait.Changed(); changed != nil; changed = wait.Changed() {
 		if undone := t.retried(); undone != nil { // ctx may not end with the turn's context
 			return rpc.Interrupted(retryCause{undone}, guarantee.NotExecuted, when)
@@ -87,6 +92,7 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 		if d != nil && d.participant.HasFailed() { // the outbox repeats its updates only after the next load
 			return t.callNotMade()
 		}
+
 		select {
 		case <-changed:
 		case <-look.C:
@@ -106,7 +112,10 @@ func (t *Turn) followMessages(ctx context.Context, o *rpc.Call) *rpc.Failure {
 // storeUpdates stores the updates of the actor's messages while its turn waits for them, because later messages may need that.
 func (a *activation) storeUpdates(turn *Turn) {
 	_ = turn.withEffects(func(e *effects) *rpc.Failure {
-		if !e.closed && a.hasUpdates() && turn.canStoreUpdates() && a.load() == nil {
+		if e.closed || !a.hasUpdates() || !turn.canStoreUpdates() {
+			return nil
+		}
+		if fail := a.load(); fail == nil {
 			a.submitUpdates()
 		}
 		return nil
@@ -159,15 +168,19 @@ func (a *activation) giveWay(w *linkv1.Wait) bool {
 	if mustBeFirst {
 		return false
 	}
-	if !a.putFirst(w) && !a.keepsOutside(w) {
+
+	isQueued := a.putFirst(w)
+	if !isQueued && !a.keepsOutside(w) {
 		return true
 	}
 	if a.hasWait(func(own *Wait) bool { return own.turn.call.sort() == hookTurn }) {
 		return false
 	}
+
 	for _, own := range a.shard.node.waits.all(waiter{actor: a}) {
 		t := own.turn
-		if t.call.isWatchWithoutLocks() || (own.follower != nil && t.call.sort() != hookTurn && t.scope() == nil) {
+		followsWithoutTransaction := own.follower != nil && t.call.sort() != hookTurn && t.scope() == nil
+		if t.call.isWatchWithoutLocks() || followsWithoutTransaction {
 			t.retry(retryTransaction("an earlier message has to be handled first, and needs %s", a.self.Kind()))
 		}
 	}
@@ -188,6 +201,7 @@ func (a *activation) undoHandlerOf(id transaction.ID) {
 func (a *activation) putFirst(w *linkv1.Wait) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	front := &a.head
 	for before, c := (*call)(nil), a.head; c != nil; before, c = c, c.next {
 		if c.isWithdrawn() || !c.isCallOf(w) {
@@ -196,12 +210,14 @@ func (a *activation) putFirst(w *linkv1.Wait) bool {
 			}
 			continue
 		}
+
 		if head := *front; head != c && head.entry != nil && a.needsAdmission(head) {
 			front = &head.next // its lane expects it there
 		}
 		if *front != c {
 			a.unlink(c, before)
-			c.next, *front = *front, c
+			c.next = *front
+			*front = c
 			a.queued++
 		}
 		return true
@@ -222,10 +238,11 @@ func (s *Scope) nextAge() transaction.Age {
 const maxUndosOfMessage = 8
 
 // nextAgeOfMessage is nextAge for the handler of a message, and counts its undone attempts. The oldest transaction may wait for the message,
-// and hold up others that are older than its handler, too. These would undo the handler for ever, and no search sees an undo as a wait.
+// and delay others that are older than its handler, too. These would undo the handler for ever, and no search sees an undo as a wait.
 func (s *Scope) nextAgeOfMessage(undos *int) transaction.Age {
 	age := s.nextAge()
-	if *undos++; s.hasGivenWay.Load() {
+	*undos++
+	if s.hasGivenWay.Load() {
 		*undos = 0
 	} else if *undos == maxUndosOfMessage {
 		age.Began -= int64(guarantee.MaxCallTime)
@@ -238,7 +255,7 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 	var requests []*receivers
 	n.waits.mu.Lock()
 	f := n.waits.followers[w.GetId()]
-	holdsCommits := len(n.waits.sharing) > 0
+	delaysCommits := len(n.waits.sharing) > 0
 	for b := range n.waits.broadcasts {
 		if b.CallSession == w.GetCallSession() && b.CallSequence == w.GetCallSequence() {
 			requests = append(requests, b)
@@ -248,7 +265,8 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 	if f != nil {
 		return f.describeObstacles()
 	}
-	// Receivers that wait themselves come first. The others are in a deadlock only if a shared turn holds their commit: see describeSharing.
+
+	// Receivers that wait themselves come first. The others are in a deadlock only if a shared turn delays their commit: see describeSharing.
 	var others []*linkv1.Wait
 	for _, b := range requests {
 		for _, key := range b.OpenKeys() {
@@ -256,10 +274,11 @@ func (n *node) describeRelay(w *linkv1.Wait) (waits []*linkv1.Wait) {
 			switch a := n.find(to); {
 			case a == nil:
 			case !a.waitsFor().Since.IsZero():
-				if waits = append(waits, describeDelivery(to, n.Session.ID(), b.CallSession, b.CallSequence)); len(waits) == maxToldWaits {
+				waits = append(waits, describeDelivery(to, n.Session.ID(), b.CallSession, b.CallSequence))
+				if len(waits) == maxToldWaits {
 					return waits
 				}
-			case holdsCommits && len(others) < maxToldWaits:
+			case delaysCommits && len(others) < maxToldWaits:
 				others = append(others, describeDelivery(to, n.Session.ID(), b.CallSession, b.CallSequence))
 			}
 		}
