@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// activation holds the mailbox of one actor and, while the actor is active, its instance. An idle
+// activation has the mailbox of one actor and, while the actor is active, its instance. An idle
 // activation has no goroutine. The first call wakes a worker, which runs turns until the mailbox is
 // empty.
 //
@@ -107,6 +107,8 @@ func (a *activation) id() rpc.ActorID { return rpc.ActorID{Kind: a.shard.id.Kind
 // wake lets a worker run the activation, unless it is running already. The parameter quick is true
 // if the next turn is expected to be quick. The caller holds a.mu.
 func (a *activation) wake(quick bool) {
+	invariant.Held(&a.mu)
+
 	if a.phase != phaseIdle {
 		return
 	}
@@ -122,6 +124,8 @@ func (a *activation) wake(quick bool) {
 // markIdle marks the activation as not running, and frees memory that it does not need while it is
 // idle. The caller holds a.mu.
 func (a *activation) markIdle() {
+	invariant.Held(&a.mu)
+
 	a.phase = phaseIdle
 	a.lastUsed = a.shard.node.coarseClock.Load()
 	if w := a.background.pending; w != nil && !a.background.hasWork() && len(w.due) == 0 {
@@ -222,40 +226,45 @@ func (a *activation) warnOfLoss(text string, others ...any) {
 	n := a.shard.node
 	key := [2]string{a.self.Kind(), text}
 	now := time.Now()
-	if last, ok := n.warned.LoadOrStore(key, now); !ok || (now.Sub(last.(time.Time)) >= time.Minute && n.warned.CompareAndSwap(key, last, now)) {
-		n.Logger.Warn(text, a.logFields(others...)...)
+
+	last, hasWarned := n.warned.LoadOrStore(key, now)
+	if hasWarned {
+		if now.Sub(last.(time.Time)) < time.Minute {
+			return
+		}
+		isFirst := n.warned.CompareAndSwap(key, last, now)
+		if !isFirst {
+			return
+		}
 	}
+
+	n.Logger.Warn(text, a.logFields(others...)...)
 }
 
-// runTurns runs the turns of the actor, and passes them on. A commit has these stages:
+// runTurns is the loop of the actor. It runs turns and background work, and closes the actor's commit group when the mailbox is
+// empty. Package group explains how the turns are then stored, and transaction.go how those of several actors commit together.
 //
-//  1. A handler runs (runStages). The actors that it changes by calls are locked for its transaction (endJoined).
-//  2. It returns. The changes of all these actors are staged at once, and the actors are free (stage).
-//  3. Actors with a common unstored transaction are a group. Their next turns may join it (package group).
-//  4. The mailboxes are empty, or 1 ms has passed: one store transaction takes the group. Its actors go on meanwhile.
-//  5. It is stored, and replies and messages leave (answerStored). If it was refused, the calls run again (retryTurn).
-//
-// A changed actor on another node is locked until stage 5 (transaction_lock.go). If it is busy, its node stores the transaction, and the
-// first actor is locked instead (transaction_storer.go).
-//
-// runTurns returns when the actor is idle. If stage 4 was its last work, it leaves that to its caller, whose goroutine is free then.
-// It keeps the call of the present turn in running, and returns at once if that is taken over.
+// runTurns returns when the actor is idle. If its last work was to close the group, it leaves the flush to its caller as store, whose
+// goroutine is free then. It keeps the call of the present turn in running, and returns at once if that is taken over.
 func (a *activation) runTurns(running **call) (store func()) {
 	for {
 		c, next := a.nextWork()
 		*running = c
 		if store != nil && next != nextNothing {
-			go store()
+			go store() // the actor goes on during the flush
 			store = nil
 		}
+
 		switch next {
 		case nextTurn:
 			_ = a.awaitStatements() // the turn finds the error, and lets undone calls go first
-			if refusal := c.entry.Refusal(); refusal != nil && c.isNew {
+			refusal := c.entry.Refusal()
+			switch {
+			case refusal != nil && c.isNew:
 				c.refuse(refusal)
-			} else if a.needsRoom(!c.skipsHandler) {
+			case a.needsRoom(!c.skipsHandler):
 				a.enterFor(c)
-			} else {
+			default:
 				a.growFor(c)
 			}
 			if c.isTakenOver() {
@@ -269,18 +278,20 @@ func (a *activation) runTurns(running **call) (store func()) {
 				finish()
 			}
 		case nextClose:
-			if !a.durable.gatherCalls() {
+			hasCalls := a.durable.gatherCalls()
+			if !hasCalls {
 				store = a.durable.closeGroup()
 			}
 			if store != nil {
 				a.assertYielded() // here, because another worker may have the activation when store runs
 			}
 		case nextPassivation:
-			if a.awaitStatements() != nil {
+			if err := a.awaitStatements(); err != nil {
 				a.dropFailed()
 			}
 			a.deactivate()
-			if a.leaveMemory() {
+			hasLeft := a.leaveMemory()
+			if hasLeft {
 				return nil
 			}
 		case nextDecision:
@@ -304,6 +315,7 @@ func (a *activation) Run() {
 			a.shard.leave()
 		}
 	}()
+
 	store := a.runTurns(&running)
 	returned = true
 	if store != nil {
@@ -318,6 +330,7 @@ func (d *durable) gatherCalls() bool {
 	if !d.participant.IsContended() || d.activation.hasBlockedCalls() {
 		return false
 	}
+
 	for range group.CallerSwitches {
 		runtime.Gosched()
 		if d.activation.hasQueuedCalls() {
@@ -334,6 +347,7 @@ func (d *durable) closeGroup() (store func()) {
 		a.dropFailed()
 		return nil
 	}
+
 	a.shard.node.workers.Yield(a) // this worker may wait for the state store
 	return d.participant.Close()
 }

@@ -28,8 +28,11 @@ const (
 func (a *activation) runHook(hook func(context.Context) error, mode hookEffects, needs *call) error {
 	c := &call{activation: a, method: a.shard.kind.taskMethod, durable: a.durable,
 		callExtras: &callExtras{origin: originHook}}
-	c.turn.call, c.turn.caller, c.turn.deadline = c, a.shard.ctx, time.Now().Add(a.shard.node.CallTimeout)
+	c.turn.call = c
+	c.turn.caller = a.shard.ctx
+	c.turn.deadline = time.Now().Add(a.shard.node.CallTimeout)
 	c.start()
+
 	isKept := false
 	defer func() {
 		c.state.Store(callDone)
@@ -39,6 +42,7 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 			e.cancel(a.shard.outbox)
 		}
 	}()
+
 	err := hook(&c.turn)
 	e, retry := c.turn.end()
 	if retry != nil { // for example, it could not read rows
@@ -47,12 +51,14 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 	if err != nil {
 		return err
 	}
+
 	if mode == dropTimers && e != nil {
 		if slices.ContainsFunc(e.changes, journal.Change.SetsTimer) {
 			a.warnOfLoss("OnPassivate has set a timer of a deleted actor; the timer is dropped")
 		}
 		e.changes = slices.DeleteFunc(e.changes, journal.Change.IsCleared)
 	}
+
 	hasChanges := e != nil && len(e.changes) > 0
 	switch {
 	case !hasChanges && len(c.turn.afterCommit) == 0:
@@ -84,7 +90,8 @@ func (a *activation) runActivator(hook activator, mode hookEffects, needs *call)
 	before := a.durable.presentState()
 	return a.runHook(func(ctx context.Context) error {
 		err := a.callHook(ctx, "OnActivate", hook.OnActivate)
-		if e, _ := TurnFrom(ctx).end(); err == nil && e != nil && len(e.changes) > 0 {
+		e, _ := TurnFrom(ctx).end()
+		if err == nil && e != nil && len(e.changes) > 0 {
 			e.stateOfHook = a.durable.stateOfHook(before)
 		}
 		return err
@@ -99,7 +106,9 @@ func (d *durable) stateOfHook(before []byte) []byte {
 	if bytes.Equal(after, before) {
 		return nil
 	}
-	if len(after) == 0 || !d.hasStoredState() || d.activation.shard.kind.checkNesting(after) != nil || d.takesUnique(after) {
+
+	updatesStoredState := len(after) > 0 && d.hasStoredState()
+	if !updatesStoredState || d.activation.shard.kind.checkNesting(after) != nil || d.takesUnique(after) {
 		d.isHookSplit = true
 		return nil
 	}
@@ -123,6 +132,7 @@ func (d *durable) submitHook(c *call, e *effects) error {
 	if unstorable := d.checkSize(&w); unstorable != nil {
 		return unstorable.Cause
 	}
+
 	c.awaitCommit(&w, e, true)
 	w.Then(func(err error) {
 		if err != nil {
@@ -156,6 +166,7 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 			a.shard.node.Logger.Error("OnPassivate panicked", a.logFields("panic", p, "stack", stack)...)
 		}
 	}()
+
 	d := a.durable
 	if d != nil && d.fit != fits {
 		a.tryOnUndo() // the hook must not report derived values that were undone
@@ -163,6 +174,7 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 	if a.actor == nil { // OnUndo was abandoned
 		return
 	}
+
 	before := d.presentState()
 	hasChanges := false
 	err := a.runHook(func(ctx context.Context) error {
@@ -175,6 +187,7 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 		a.shard.node.Logger.Warn("OnPassivate failed", a.logFields("error", err)...)
 		return
 	}
+
 	if mode != dropTimers && !bytes.Equal(before, d.presentState()) {
 		a.warnOfLoss("OnPassivate has changed the state; the change is dropped: make it in a handler, or send the actor a message")
 	}

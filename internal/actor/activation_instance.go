@@ -7,6 +7,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
@@ -23,6 +24,7 @@ func (a *activation) activate(c *call) (fail *rpc.Failure) {
 			c.turn.effects().cancel(a.shard.outbox)
 		}
 	}()
+
 	host := a.shard.kind
 	var state proto.Message
 	if host.newState != nil {
@@ -31,6 +33,7 @@ func (a *activation) activate(c *call) (fail *rpc.Failure) {
 		}
 		state = a.durable.state
 	}
+
 	if fail := a.construct(state, storeEffects, c); fail != nil {
 		return fail
 	}
@@ -39,6 +42,7 @@ func (a *activation) activate(c *call) (fail *rpc.Failure) {
 			return fail
 		}
 	}
+
 	host.metrics.Count(telemetry.Activation)
 	return nil
 }
@@ -53,6 +57,7 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
 	}
+
 	a.setInstance(actor)
 	if hook, ok := actor.(activator); ok {
 		if err := a.runActivator(hook, mode, c); err != nil {
@@ -75,7 +80,8 @@ func (a *activation) setInstance(actor any) {
 	a.endLife()
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.actor, a.hasInstance = actor, actor != nil
+	a.actor = actor
+	a.hasInstance = actor != nil
 }
 
 // activationPanicked drops an actor whose constructor or hook has panicked, and returns the failure for its call.
@@ -94,6 +100,7 @@ func (a *activation) deactivate() {
 		defer a.rareFields().stamp.Store(s) // a call may keep the activation in memory
 	}
 	defer a.dropMemory()
+
 	if a.durable != nil {
 		a.durable.noteLink()
 		a.durable.warnOfSplitHook()
@@ -115,11 +122,13 @@ func (a *activation) passivateIfIdle(before int64) (leaving bool) {
 
 // isIdleSince reports whether nobody has used the actor after this time of the coarse clock. The caller holds a.mu.
 func (a *activation) isIdleSince(at int64) bool {
+	invariant.Held(&a.mu)
 	return a.phase == phaseIdle && a.lastUsed <= at && len(a.streams) == 0
 }
 
 // beginPassivation makes an idle actor leave memory, unless a call arrives before. The caller holds a.mu.
 func (a *activation) beginPassivation() {
+	invariant.Held(&a.mu)
 	a.departure = departIfUnused
 	a.wake(false)
 }
@@ -130,12 +139,14 @@ func (a *activation) leaveMemory() bool {
 	a.mu.Lock()
 	hasRetry := a.departure == departWhenEmpty && a.background.retry != noRetry && a.undoneTask() != nil // each attempt may ask to leave
 	a.departure = departNever
-	if a.head != nil || a.wantsBackground() || ((a.background.hasWork() || hasRetry) && a.shard.phase.Load() == shardServing) {
+	hasLaterWork := (a.background.hasWork() || hasRetry) && a.shard.phase.Load() == shardServing
+	if a.head != nil || a.wantsBackground() || hasLaterWork {
 		a.mu.Unlock()
 		return false
 	}
 	a.phase = phaseRemoved
 	a.mu.Unlock()
+
 	a.shard.remove(a)
 	return true
 }

@@ -22,7 +22,7 @@ type loadState uint8
 
 const (
 	notLoaded loadState = iota // activation.durable is nil
-	loaded                     // it has what the store has, or what it will have after the commits on their way
+	loaded                     // it has what the store has, or what it will have after the pending commits
 	outdated                   // a commit has failed, so dropFailed has to come before the next turn
 )
 
@@ -51,6 +51,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 		return rpc.Refuse(connect.CodeFailedPrecondition,
 			"EXACTLY_ONCE calls need a state store on the actor's node, and node %s has none: start it with WithState", n.Node)
 	}
+
 	n.workers.Yield(a)
 	a.assertYielded()
 	writer, err := a.shard.stored.Open(ctx, a.self.key)
@@ -67,6 +68,9 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 		}
 		return rpc.Unavailable("the actor's state cannot be read now: %v", err).WithCause(err)
 	}
+
+	// Until GuardJournal, the journal needs no lock. Other goroutines reach it only through a turn or a commit of the actor, and
+	// the first one comes after the load.
 	j := writer.Actor()
 	if j.HasCallers() {
 		// Sessions that are not in the view yet would count as ended.
@@ -75,26 +79,33 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 				err).WithCause(err)
 		}
 	}
+
 	d := &durable{activation: a, journal: j, base: j.State(), mayFail: true, suspects: a.shard.findSuspects(j)}
 	d.participant = group.New(writer, d)
 	if a.shard.kind.newState != nil {
-		if d.state, err = a.shard.kind.decodeState(d.base); err != nil {
+		d.state, err = a.shard.kind.decodeState(d.base)
+		if err != nil {
 			return rpc.Refuse(connect.CodeDataLoss, "the stored state of a %s cannot be read as a %s: %v", a.self.Kind(),
 				a.shard.kind.State().FullName(), err)
 		}
 	}
 	d.updateFlags()
+
 	a.durable = d
 	a.needsLoad = false
 	if a.lock != nil {
 		a.lock.present = 0
 		a.lock.base = d.base
 	}
+
 	a.shard.outbox.Load(a.self.key, j)
 	a.notifyLoaded(true)
-	if have := j.Counts(); !a.inBackground && (have.Inbox+have.Timers+have.Processes+len(j.Queues()) > 0 || j.Hold() != nil || d.jobsDue(feature.Prompt) != 0) {
+	have := j.Counts()
+	hasTasks := have.Inbox+have.Timers+have.Processes+len(j.Queues()) > 0
+	if !a.inBackground && (hasTasks || j.Hold() != nil || d.jobsDue(feature.Prompt) != 0) {
 		a.wakeBackground()
 	}
+
 	d.participant.GuardJournal()
 	return nil
 }
@@ -142,12 +153,13 @@ func (a *activation) dropInstance() {
 	a.endStamp()
 	a.setInstance(nil)
 	a.endStreams(stream.ErrPassivated)
+
 	d := a.durable
 	if d == nil || d.state == nil {
 		return
 	}
 	d.state = a.shard.kind.newState()
-	if d.rollback() != nil {
+	if fail := d.rollback(); fail != nil {
 		a.dropMemory()
 	}
 }
@@ -160,9 +172,15 @@ func (a *activation) dropFailed() {
 	if group.IsCut(err) {
 		a.pace.refused()
 	}
+
 	rare := a.rare.Load()
-	hasLostHook := rare != nil && rare.hasLostHook.Swap(false)
-	if (isOutdated(err) || isRefused(err)) && !d.deletes && !hasLostHook {
+	hasLostHook := false
+	if rare != nil {
+		hasLostHook = rare.hasLostHook.Swap(false)
+	}
+
+	keepsInstance := (isOutdated(err) || isRefused(err)) && !d.deletes && !hasLostHook
+	if keepsInstance {
 		a.reload()
 	} else {
 		a.dropMemory()
@@ -175,17 +193,23 @@ func (a *activation) reload() {
 	old := a.durable
 	a.durable = nil
 	defer old.releaseRows()
-	if a.actor == nil || a.load() != nil {
+
+	if a.actor == nil {
 		a.dropMemory()
 		return
 	}
+	if fail := a.load(); fail != nil {
+		a.dropMemory()
+		return
+	}
+
 	d := a.durable
 	d.inheritRows(old)
 	d.state = old.state
 	d.activated = old.activated
 	d.fitting = old.fitting
 	d.base = d.storedState()
-	if d.rollback() != nil {
+	if fail := d.rollback(); fail != nil {
 		a.dropMemory()
 	}
 }
@@ -203,12 +227,15 @@ func (a *activation) dropMemory() {
 	if a.actor != nil {
 		a.shard.kind.metrics.Count(telemetry.Passivation)
 	}
+
 	a.needsLoad = a.needsLoad || a.durable != nil
 	a.actor = nil
 	a.durable = nil
+
 	a.mu.Lock()
 	a.background.isLoaded = false
 	a.hasInstance = false
 	a.mu.Unlock()
+
 	a.endStreams(stream.ErrPassivated)
 }

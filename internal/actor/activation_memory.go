@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -34,15 +35,18 @@ func (a *activation) needsRoom(runsHandler bool) bool {
 // has to call entered. entry is the place of the work in its lane, or nil.
 func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admission.Entry) error {
 	n := a.shard.node
-	if n.room.TryEnter(r.Rank) {
+	hasRoom := n.room.TryEnter(r.Rank)
+	if hasRoom {
 		return nil
 	}
+
 	n.workers.Yield(a)
 	// The actor may be loaded. Its earlier turns must not wait for room, and waiting actors must not fill the memory themselves.
 	_ = a.durable.flush()
 	if a.durable.size() >= largeSize {
 		a.dropMemory()
 	}
+
 	// While actors enter, the lane keeps further calls away, which wait there without a goroutine. In a stall, it has to admit more
 	// as for a handler that waits, because the calls of the actors in memory need places.
 	var stalled time.Time
@@ -57,6 +61,7 @@ func (a *activation) awaitRoom(r memory.Request, deadline time.Time, entry *admi
 			entry.EndHandler(stalled)
 		}
 	}()
+
 	a.setAwaitsRoom(true)
 	defer a.setAwaitsRoom(false)
 	return a.enterRoom(r, deadline)
@@ -80,9 +85,14 @@ func (a *activation) enterRoom(r memory.Request, deadline time.Time) error {
 // after the turn, unless it is nil. A locked actor does not wait, because it cannot leave before.
 func (a *activation) roomToGrow(c *call) (finish func()) {
 	n := a.shard.node
-	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil || (c != nil && (c.storesNothing || c.skipsHandler || c.isWithdrawn())) {
+	if !n.room.AreStatesGrowing() || a.actor == nil || a.lock != nil {
 		return nil
 	}
+	cannotGrow := c != nil && (c.storesNothing || c.skipsHandler || c.isWithdrawn())
+	if cannotGrow {
+		return nil
+	}
+
 	r := memory.Request{Rank: memory.Resident, Stalled: func(memory.GiveWayError) {}}
 	var deadline time.Time
 	if c != nil {
@@ -92,12 +102,14 @@ func (a *activation) roomToGrow(c *call) (finish func()) {
 	if (c != nil && c.rank() == memory.Awaited) || (c == nil && a.backgroundRank() == memory.Needed) {
 		r.Rank = memory.Needed
 	}
-	if !n.room.TryEnter(r.Rank) {
+
+	hasRoom := n.room.TryEnter(r.Rank)
+	if !hasRoom {
 		n.workers.Yield(a)
 		if d := a.durable; d != nil {
 			_ = d.participant.Settle() // its earlier turns may have the room. The next turn finds the error.
 		}
-		if a.enterRoom(r, deadline) != nil {
+		if err := a.enterRoom(r, deadline); err != nil {
 			return nil // the turn finds that its time is over, or that the shard is gone
 		}
 	}
@@ -123,14 +135,14 @@ func (a *activation) keepRoom(finish func()) {
 	a.background.work().leaveRoom = finish
 }
 
-// leaveRoom returns the room that the turn of the call holds, unless a takeover does that.
+// leaveRoom returns the room that the turn of the call has, unless a takeover does that.
 func (c *call) leaveRoom() {
 	if !c.isTakenOver() {
 		c.activation.leaveRoom()
 	}
 }
 
-// leaveRoom calls the function of holdRoom, if there is one.
+// leaveRoom calls the function of keepRoom, if there is one.
 func (a *activation) leaveRoom() {
 	var finish func()
 	a.mu.Lock()
@@ -152,6 +164,7 @@ func (c *call) runMetered() rpc.Result {
 	if a.shard.kind.newState != nil || room.MeteredSince() == 0 {
 		return c.runStages()
 	}
+
 	before := room.Allocated() - int64(proto.Size(c.req)) // the actor may keep its request
 	r := c.runStages()
 	if !c.isTakenOver() {
@@ -238,7 +251,7 @@ func (a *activation) entered() (finish func()) {
 	}
 }
 
-// openCommits is how many commits the unstored turns of an actor share: one is on its way, and one takes further turns.
+// openCommits is how many commits the unstored turns of an actor share: one is in a flush, and one takes further turns.
 const openCommits = 2
 
 // reserveForCommit reserves room until the turns of a large actor are stored. d may be nil.
@@ -250,6 +263,7 @@ func (d *durable) reserveForCommit() {
 	if release == nil {
 		return
 	}
+
 	d.reservations.Add(1)
 	stored := func(error) {
 		d.reservations.Add(-1)
@@ -275,6 +289,7 @@ func (a *activation) enterFor(c *call) {
 		c.runCall()
 		return
 	}
+
 	isWithdrawn := c.isWithdrawn()
 	switch {
 	case isWithdrawn:
@@ -284,6 +299,7 @@ func (a *activation) enterFor(c *call) {
 	case c.admit(time.Now()) == nil:
 		c.loadFailure = a.load()
 	}
+
 	a.keepRoom(a.entered())
 	defer c.leaveRoom()
 	if isWithdrawn {
@@ -344,6 +360,7 @@ func (a *activation) enterForTask(entry **admission.Entry) {
 	if !hasRoom {
 		return
 	}
+
 	fail := a.loadAgain()
 	finish := a.entered()
 	defer finish()
@@ -357,9 +374,11 @@ func (a *activation) enterForTask(entry **admission.Entry) {
 // enterInBackground is awaitRoom for background work. It returns false if the actor gets no room. Its work then begins again later.
 // entry is that of its task, or nil.
 func (a *activation) enterInBackground(rank memory.Rank, entry *admission.Entry) bool {
-	if a.awaitRoom(memory.Request{Rank: rank}, time.Time{}, entry) == nil {
+	err := a.awaitRoom(memory.Request{Rank: rank}, time.Time{}, entry)
+	if err == nil {
 		return true
 	}
+
 	a.mu.Lock()
 	w := a.background.work()
 	slots := w.slots
@@ -386,6 +405,7 @@ func (s *Shard) WakeDue(key string, done func()) {
 		}
 		return
 	}
+
 	isInBurst := s.joinsBurst(key)
 	s.inSlot(key, func() {}, func(a *activation, finish func()) {
 		a.background.isInBurst = a.background.isInBurst || isInBurst
@@ -443,11 +463,13 @@ func (a *activation) resident() (memory.Actor, bool) {
 
 // isBusy reports whether the actor runs, is locked, or has work that waits. The caller holds a.mu.
 func (a *activation) isBusy() bool {
+	invariant.Held(&a.mu)
 	return a.phase == phaseRunning || a.lock != nil || a.head != nil || a.background.hasWork()
 }
 
 // isPassivating reports whether nothing but its passivation keeps the actor in memory. The caller holds a.mu.
 func (a *activation) isPassivating() bool {
+	invariant.Held(&a.mu)
 	return a.phase == phaseRunning && a.departure != departNever && a.lock == nil && a.current == nil && a.head == nil
 }
 

@@ -42,6 +42,9 @@ func TestCallSize(t *testing.T) {
 // actor is loaded.
 func TestRestKeepsPendingWork(t *testing.T) {
 	a := &activation{shard: &Shard{node: new(node)}}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+
 	w := a.background.work()
 	w.updates = []outbox.Update{{DeadLetter: 1}}
 	a.markIdle()

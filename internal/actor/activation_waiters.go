@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
@@ -46,6 +47,7 @@ func (w *loadWatch) review() {
 	if w.timer != nil {
 		w.timer.Stop()
 	}
+
 	for w.ctx.Err() == nil && a.background.want == notWanted {
 		c := a.lastAwaited(time.Now())
 		if c == nil {
@@ -55,6 +57,7 @@ func (w *loadWatch) review() {
 		if c.isAlwaysAwaited() {
 			return
 		}
+
 		c.load.Store(w)
 		if c.isWithdrawn() {
 			continue // withdraw may not have seen w
@@ -68,8 +71,12 @@ func (w *loadWatch) review() {
 
 // lastAwaited returns the latest call that still needs the actor, or nil. The caller holds a.mu, and a.current is set.
 func (a *activation) lastAwaited(now time.Time) (last *call) {
+	invariant.Held(&a.mu)
+
 	note := func(c *call) {
-		if c.isAlwaysAwaited() || (!c.isWithdrawn() && (!c.expires() || now.Before(c.turn.deadline))) {
+		hasExpired := c.expires() && !now.Before(c.turn.deadline)
+		hasCaller := !c.isWithdrawn() && !hasExpired
+		if hasCaller || c.isAlwaysAwaited() {
 			last = c
 		}
 	}
@@ -82,7 +89,10 @@ func (a *activation) lastAwaited(now time.Time) (last *call) {
 
 // isAlwaysAwaited reports whether the actor is needed also after the caller has left: a stored message comes again, and a repeat
 // has a caller of its own. The caller holds the activation's mutex.
-func (c *call) isAlwaysAwaited() bool { return c.isMessage || c.joined != nil }
+func (c *call) isAlwaysAwaited() bool {
+	invariant.Held(&c.activation.mu)
+	return c.isMessage || c.joined != nil
+}
 
 // expires reports whether this node must watch the deadline of the call. A local caller withdraws its call itself.
 func (c *call) expires() bool { return c.peer != nil && !c.turn.deadline.IsZero() }

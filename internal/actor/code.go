@@ -6,11 +6,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 )
 
-// This file abandons code of the program that holds an actor long after its deadline. The watchdog decides when (node_watchdog.go).
+// This file abandons code of the program that blocks an actor long after its deadline. The watchdog decides when (node_watchdog.go).
 //
 // Go cannot stop a goroutine, so the actor continues without it. The code keeps the old instance and the old state message, and neither
 // its turn nor its Self accepts further effects. There are two ways to continue:
@@ -37,7 +38,10 @@ func (g *guard) enter(began int64) { g.state.Store(began) }
 // leave ends that permission. It returns false if the code is abandoned.
 func (g *guard) leave() bool {
 	began := g.state.Load()
-	return began >= guardIdle && g.state.CompareAndSwap(began, guardIdle)
+	if began < guardIdle {
+		return false
+	}
+	return g.state.CompareAndSwap(began, guardIdle)
 }
 
 func (g *guard) isAbandoned() bool { return g.state.Load() < guardIdle }
@@ -52,7 +56,7 @@ func (g *guard) run(f func()) {
 	runtime.KeepAlive(g) // a trace shows only the arguments that are live
 }
 
-// runningCode is code of the program that holds an actor now.
+// runningCode is code of the program that blocks an actor now.
 type runningCode struct {
 	activation *activation
 	guard      *guard
@@ -66,7 +70,7 @@ type runningCode struct {
 	deadline, limit time.Time
 }
 
-// runningCode returns the code of the program that holds the actor, if there is any.
+// runningCode returns the code of the program that blocks the actor, if there is any.
 func (a *activation) runningCode() (code runningCode, isRunning bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -100,6 +104,8 @@ func (a *activation) runningCode() (code runningCode, isRunning bool) {
 // setTimes sets deadline and limit. The limit also respects the timeout of the method, because the caller may have chosen a shorter
 // one. The caller holds the mutex of the activation.
 func (code *runningCode) setTimes() {
+	invariant.Held(&code.activation.mu)
+
 	n := code.activation.shard.node
 	began := n.watchdog.timeOf(code.began)
 	timeout := n.CallTimeout
@@ -146,7 +152,8 @@ func (code *runningCode) isUnwanted(now time.Time) bool {
 // does nothing, if the code has returned meanwhile.
 func (code *runningCode) abandon(state int64) bool {
 	a := code.activation
-	if !code.guard.state.CompareAndSwap(code.began, state) {
+	isAbandoned := code.guard.state.CompareAndSwap(code.began, state)
+	if !isAbandoned {
 		return false
 	}
 

@@ -55,7 +55,8 @@ func (r *asideRun) Run() {
 		if p := recover(); p != nil {
 			r.panicked = &asidePanic{p, debug.Stack()}
 		}
-		if r.guard.leave() {
+		isInTime := r.guard.leave()
+		if isInTime {
 			r.ended <- struct{}{}
 		} else {
 			r.watchdog.abandoned.Add(-1)
@@ -72,12 +73,14 @@ func (r *asideRun) Run() {
 // f must not use the activation, except through its Turn.
 func (a *activation) runAside(r *asideRun, f func()) *rpc.Failure {
 	n := a.shard.node
-	r.f, r.watchdog, r.ended = f, &n.watchdog, make(chan struct{}, 1)
+	r.f = f
+	r.watchdog = &n.watchdog
+	r.ended = make(chan struct{}, 1)
 	if r.guard == nil {
 		r.guard = &r.ownGuard
 	}
 
-	outer := a.shard.aside.set(a, r) // a rehearsal runs hooks between two attempts of a handler
+	outer := a.shard.aside.set(a, r) // a handler replay runs hooks between two attempts of a handler
 	r.guard.enter(n.watchdog.stamp(time.Now()))
 	n.workers.Run(r)
 	<-r.ended

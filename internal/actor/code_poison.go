@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/task/process"
 )
@@ -69,6 +70,8 @@ func (all *abandonedAttempts) count(id workID, g *guard, fail *rpc.Failure, isRe
 
 // add returns the entry of some work, which it creates if necessary. The caller holds all.mu.
 func (all *abandonedAttempts) add(id workID) *abandonedWork {
+	invariant.Held(&all.mu)
+
 	if w := all.of[id]; w != nil {
 		return w
 	}

@@ -21,7 +21,8 @@ func (c *call) invokeHere(ctx context.Context) (reply proto.Message, err error) 
 	instance := c.activation.actor
 	c.guard.enter(w.stamp(c.began))
 	defer func() {
-		if !c.guard.leave() {
+		isInTime := c.guard.leave()
+		if !isInTime {
 			w.abandoned.Add(-1)
 		}
 	}()
@@ -53,7 +54,8 @@ func (t *takeover) Run() {
 
 	fail := a.dropAbandoned(c.handlerName(), &c.turn)
 	r := c.end(rpc.Failed(fail))
-	c.sendResult(c.conclude(r, t.began, true))
+	r = c.conclude(r, t.began, true)
+	c.sendResult(r)
 	a.leaveRoom()
 
 	a.Run()
