@@ -159,7 +159,7 @@ func (a *activation) dropInstance() {
 		return
 	}
 	d.state = a.shard.kind.newState()
-	if fail := d.rollback(); fail != nil {
+	if err := d.rollback(); err != nil {
 		a.dropMemory()
 	}
 }
@@ -209,7 +209,7 @@ func (a *activation) reload() {
 	d.activated = old.activated
 	d.fitting = old.fitting
 	d.base = d.storedState()
-	if fail := d.rollback(); fail != nil {
+	if err := d.rollback(); err != nil {
 		a.dropMemory()
 	}
 }

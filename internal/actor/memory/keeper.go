@@ -84,7 +84,10 @@ type Keeper struct {
 func New(c Config) *Keeper {
 	k := &Keeper{Config: c, Bell: sleep.NewBell(), stalled: make(chan struct{}), warned: make(map[string]time.Time)}
 	if c.Gauge != nil {
+		k.mu.Lock()
 		k.read()
+		k.mu.Unlock()
+
 		k.others = k.reading.Heap
 		k.cycles = k.reading.Cycles
 		k.share = share{others: k.others, level: k.others}
