@@ -43,6 +43,7 @@ func (d *durable) unfinishedCall() *call {
 	if row == nil {
 		return nil
 	}
+
 	a := d.activation
 	c := &call{
 		activation: a, repeat: true,
@@ -64,8 +65,10 @@ func (d *durable) unfinishedCall() *call {
 	}
 	c.turn.call = c
 	c.turn.deadline = time.Now().Add(max(time.Duration(row.GetTimeoutNanos()), a.shard.node.CallTimeout))
+
 	h := a.shard.kind
-	if c.method, c.loadFailure = h.method(h.spec.Name, row.GetMethod(), rpc.ShapeOneWay); c.loadFailure == nil {
+	c.method, c.loadFailure = h.method(h.spec.Name, row.GetMethod(), rpc.ShapeOneWay)
+	if c.loadFailure == nil {
 		c.req = c.method.newRequest()
 		if err := rpc.DecodeStored(row.GetPayload(), c.req); err != nil {
 			c.loadFailure = rpc.Unreadable(err)
@@ -110,7 +113,9 @@ func (u *unfinishedTurn) changes(d *durable, task storedtask.Attempt, fail *rpc.
 	case tick != nil && tick.GetDueNanos() == task.Due:
 		_, task.Next, _ = timer.Ticks(tick, d.activation.shard.node.Clock.Now()) // release v0.1.0 has no calendars
 		changes = append(changes, d.tasks().AfterTick(task)...)
-		dead.Message, dead.Sender, sequence = tick.GetMessage(), task.CallID, d.activation.shard.outbox.Sequencer.Next()
+		dead.Message = tick.GetMessage()
+		dead.Sender = task.CallID
+		sequence = d.activation.shard.outbox.Sequencer.Next()
 	default:
 		return changes
 	}
@@ -135,6 +140,7 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	if ended { // the handler has returned the failure, which is stored
 		return true
 	}
+
 	if c.loadFailure == nil && (fail.IsTransient() || fail.Outcome == guarantee.MaybeExecuted) {
 		return false
 	}
@@ -145,6 +151,7 @@ func (u *unfinishedTurn) failed(c *call, fail *rpc.Failure) (done bool) {
 	if a.failures.Load() < limit {
 		return false
 	}
+
 	a.shard.node.Logger.Error("a call that was running when its node was killed cannot be ended; it is given up, and "+
 		"what it has changed at other actors stays", a.logFields("method", u.GetMethod(), "error", fail.Message)...)
 	answer := *fail
@@ -165,6 +172,7 @@ func (t *Turn) earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, kn
 	if u == nil || o.Level != guarantee.ExactlyOnce || o.CallID.Key != "" || o.Method.Options.NoSideEffects {
 		return r, false
 	}
+
 	id := methodOf{o.ActorID, o.Method.FirstName()}
 	u.calls[id]++
 	earlier := journal.NewTurnCall(a.shard.id, u.IntentRow, o.Method.FirstName(), u.calls[id])
@@ -177,6 +185,7 @@ func (t *Turn) earlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, kn
 	case stored == nil:
 		return r, false
 	}
+
 	hash, err := journal.RequestHash(o.Method.FirstName(), o.Request)
 	if err != nil || !bytes.Equal(hash, stored.GetRequestHash()) {
 		return rpc.Failed(rpc.FailedPrecondition("the handler has called %s with another request before its node was killed",

@@ -29,7 +29,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// Hosted is a kind whose actors this node can host.
+// Hosted is a kind whose actors this node can host. A kind is a type of actors, and is declared by a protobuf service.
 type Hosted struct {
 	spec     *rpc.Kind
 	identity string

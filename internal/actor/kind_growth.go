@@ -23,9 +23,13 @@ const (
 // noteSize logs the first state of the kind that is larger than grownState.
 func (a *activation) noteSize(encoded []byte) {
 	k := a.shard.kind
-	if len(encoded) <= grownState || k.hasGrown.Load() || k.hasGrown.Swap(true) {
+	if len(encoded) <= grownState || k.hasGrown.Load() {
 		return
 	}
+	if hasWarned := k.hasGrown.Swap(true); hasWarned {
+		return
+	}
+
 	field, size := largestField(k.State(), encoded)
 	a.shard.node.Logger.Warn("a state has more than 64 KiB, and each change writes all of it: this field has grown, and belongs into a "+
 		"collection", "kind", a.self.Kind(), "field", field, "field_bytes", size, "state_bytes", len(encoded))
@@ -51,14 +55,16 @@ func largestField(m protoreflect.MessageDescriptor, encoded []byte) (path string
 		if f.Message() == nil || f.Cardinality() == protoreflect.Repeated {
 			break
 		}
-		m, encoded = f.Message(), contents[number]
+		m = f.Message()
+		encoded = contents[number]
 	}
 	return strings.Join(names, "."), size
 }
 
 // fieldSizes returns the number of bytes of each field in an encoded message, and the last value of the fields that may be messages.
 func fieldSizes(encoded []byte) (sizes map[protowire.Number]int, contents map[protowire.Number][]byte) {
-	sizes, contents = make(map[protowire.Number]int), make(map[protowire.Number][]byte)
+	sizes = make(map[protowire.Number]int)
+	contents = make(map[protowire.Number][]byte)
 	for {
 		number, wire, n := protowire.ConsumeField(encoded)
 		if n < 0 { // the end

@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"iter"
@@ -50,7 +49,7 @@ type Host struct {
 	ComparesReads bool
 }
 
-// Aliases returns an *alias.Finder. It hides that type from the programs that hold a Host, see "Compile time" in
+// Aliases returns an *alias.Finder. It hides that type from the programs that keep a Host, see "Compile time" in
 // docs/architecture.md.
 type Aliases func() any
 
@@ -79,6 +78,7 @@ func (h *Host) Check(hasState bool) error {
 	if err := checkHook(h.Kind.Name, h.Actor, "OnUndo", reflect.TypeFor[undoer]()); err != nil {
 		return err
 	}
+
 	if service, ok := h.Kind.Service(); ok && h.Kind.Home == "" && rpc.OptionsOf(service).GetHome() != "" {
 		return fmt.Errorf("cajun: %s has the option home, and its generated code lacks it: run protoc-gen-cajun again", h.Kind.Name)
 	}
@@ -86,6 +86,7 @@ func (h *Host) Check(hasState bool) error {
 		return fmt.Errorf("cajun: %s has the option (cajun.v1.durable_actor), and its generated code has another delivery guarantee: "+
 			"update protoc-gen-cajun to the version in go.mod, and run it again", h.Kind.Name)
 	}
+
 	if _, err := fieldEntries(h.Kind.Indexes); err != nil {
 		return fmt.Errorf("cajun: an index of %s is invalid: %w", h.Kind.Name, err)
 	}
@@ -95,22 +96,34 @@ func (h *Host) Check(hasState bool) error {
 	if _, err := h.Kind.Collections(); err != nil {
 		return fmt.Errorf("cajun: the collections of %s are invalid: %w", h.Kind.Name, err)
 	}
+
 	for _, handler := range h.Handlers {
-		if m := handler.spec; handler.code != nil && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
+		m := handler.spec
+		isProcess := handler.code != nil
+		if isProcess && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
-		} else if m.Options.Process != (handler.code != nil && m.Replies()) {
+		}
+		if m.Options.Process != (isProcess && m.Replies()) {
 			return fmt.Errorf("cajun: %s needs both the option Process and HandleProcessWithReply, or neither", m.Path())
 		}
 	}
-	checkQueues := queue.Check(func(yield func(*rpc.Method, bool) bool) {
+
+	queuesErr := queue.Check(func(yield func(*rpc.Method, bool) bool) {
 		for _, handler := range h.Handlers {
 			if !yield(handler.spec, handler.code != nil) {
 				return
 			}
 		}
 	}, hasState)
-	if err := cmp.Or(checkAliases(h), checkQueues); err != nil || hasState {
+	if err := checkAliases(h); err != nil {
 		return err
+	}
+	if queuesErr != nil {
+		return queuesErr
+	}
+
+	if hasState {
+		return nil
 	}
 	if h.State != nil {
 		return fmt.Errorf("cajun: %s has durable state, and the node has no state store: add cajunpg.With or "+
@@ -184,6 +197,7 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		methods:    make(map[string]*hostedMethod, len(host.Handlers)),
 		taskMethod: &hostedMethod{Handler: Handler{spec: rpc.TaskMethod(host.Kind)}}, capacity: host.Kind.Mailbox(),
 		processes: host.Processes, shards: make([]atomic.Pointer[Shard], host.Kind.ShardCount())}
+
 	var stateType protoreflect.MessageType
 	if state := host.State; state != nil {
 		k.newState = func() proto.Message { return state().New().Interface() }
@@ -194,7 +208,8 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 				k.unique++
 			}
 		}
-		k.ttl, k.collections = host.Kind.TTL, make(collection.Specs)
+		k.ttl = host.Kind.TTL
+		k.collections = make(collection.Specs)
 		specs, _ := host.Kind.Collections() // Host.Check has returned the error
 		for _, s := range specs {
 			k.collections[s.Number] = s
@@ -204,15 +219,18 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 			return isRecursive(state().Descriptor(), make(map[protoreflect.FullName]bool))
 		})
 	}
+
 	k.features = sync.OnceValue(k.listFeatures)
 	for _, handler := range host.Handlers {
 		m := newHostedMethod(handler)
-		k.methods[handler.spec.Name], m.hasRows = m, len(k.collections) > 0
+		m.hasRows = len(k.collections) > 0
+		k.methods[handler.spec.Name] = m
 		if m.spec.OneWay || m.process != nil {
 			m.queue.Rules = queue.Rules(m.spec.Options.Queue, m.process != nil)
 			m.queue.IsDeclared = m.spec.Options.Queue != nil
 		}
 	}
+
 	k.name(service)
 	k.addFeatures(stateType)
 	if host.State != nil && !host.ComparesReads && host.HandlerReplay == nil {
@@ -228,7 +246,7 @@ type run func(ctx context.Context, actor any, req proto.Message) (proto.Message,
 type Handler struct {
 	spec *rpc.Method
 	run  run
-	// code is the processCode of a process, if run only starts it. The interface hides its type from the programs that hold a
+	// code is the processCode of a process, if run only starts it. The interface hides its type from the programs that keep a
 	// Handler, see "Compile time" in docs/architecture.md.
 	code any
 }

@@ -15,7 +15,10 @@ func Declare(h Host) *declared.Kind {
 	k := &declared.Kind{Names: append([]string{h.Kind.Name}, h.Kind.Aliases...)}
 	k.Source, _ = h.Kind.Service()
 	if h.State != nil {
-		k.State, k.TTL, k.HasSQLCopy, k.Indexes = h.State().Descriptor(), h.Kind.TTL, h.Kind.HasSQLCopy(), make(map[string]string)
+		k.State = h.State().Descriptor()
+		k.TTL = h.Kind.TTL
+		k.HasSQLCopy = h.Kind.HasSQLCopy()
+		k.Indexes = make(map[string]string)
 		k.Collections, _ = h.Kind.Collections()
 		for _, x := range h.Kind.Indexes {
 			k.Indexes[x.Name] = x.Fields
@@ -58,14 +61,16 @@ func checkAliases(h *Host) error {
 func (k *Hosted) name(service *statev1.ServiceSchema) {
 	for _, d := range service.GetMethods() {
 		m := k.methods[d.GetName()]
-		m.names, k.declared = declared.NamesOf(d), append(k.declared, m)
+		m.names = declared.NamesOf(d)
+		k.declared = append(k.declared, m)
 		m.queue.Names = m.names
 		k.queues.Add(&m.queue)
 		for _, name := range d.GetNames() {
 			if k.identities == nil {
 				k.identities = make(map[string]string)
 			}
-			k.methods[name], k.identities[name] = m, m.identity()
+			k.methods[name] = m
+			k.identities[name] = m.identity()
 		}
 	}
 }

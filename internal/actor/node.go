@@ -184,7 +184,7 @@ func (n *node) Streams() int64 { return n.streams.Load() }
 type membersRefresher struct {
 	ownerships atomic.Uint64 // the number of ownerships that the node has begun
 	covered    atomic.Uint64 // the number of ownerships that began before the latest refresh
-	slot       slots.Slots   // holds a token during a refresh
+	slot       slots.Slots   // has a token during a refresh
 }
 
 // refreshMembers makes sure that the node's list of members was read after the fence of an ownership was
@@ -194,15 +194,19 @@ func (n *node) refreshMembers(ctx context.Context, ownership uint64) error {
 	if ownership <= l.covered.Load() {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
-	if !l.slot.Take(ctx) {
+	hasSlot := l.slot.Take(ctx)
+	if !hasSlot {
 		return ctx.Err()
 	}
 	defer l.slot.Release()
+
 	if ownership <= l.covered.Load() {
 		return nil
 	}
+
 	taken := l.ownerships.Load()
 	if err := n.View.Refresh(ctx); err != nil {
 		return err

@@ -31,7 +31,7 @@ func (n *node) openGate() {
 	n.queries = n.gate.NewQueryLane("", queryMethod)
 	for _, k := range n.Kinds {
 		for _, m := range k.declared {
-			// A step may start a process of its own method. Steps that hold all places of a fixed limit would wait for that forever.
+			// A step may start a process of its own method. Steps that occupy all places of a fixed limit would wait for that forever.
 			m.lane = n.gate.NewLane(k.spec.Name, m.spec.Name)
 			if m.process != nil && n.MaxRunning == 0 {
 				m.process.Admit = func(ctx context.Context) func() { return admitStep(ctx, m.lane) }

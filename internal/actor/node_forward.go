@@ -10,7 +10,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file sends held one-way calls to the next owner of their shard.
+// This file sends buffered one-way calls to the next owner of their shard.
 
 const (
 	// forwardTimeout bounds the wait for the seal of a claimed shard, and the time to forward the calls of a shard that has left.
@@ -29,7 +29,7 @@ type Forwarder interface {
 	Flush(ctx context.Context, session string) bool
 }
 
-// forward sends the held calls of a shard on, until there are none.
+// forward sends the buffered calls of a shard on, until there are none.
 func (hs *handovers) forward(h *handover) {
 	for {
 		calls := hs.nextCalls(h)
@@ -46,7 +46,7 @@ func (hs *handovers) forward(h *handover) {
 	}
 }
 
-// nextCalls waits until this node will not run the held calls of a shard, and removes them. If there are none, it ends the handover. It
+// nextCalls waits until this node will not run the buffered calls of a shard, and removes them. If there are none, it ends the handover. It
 // also returns none when the node stops.
 func (hs *handovers) nextCalls(h *handover) []bufferedCall {
 	ctx := hs.node.Context
@@ -73,7 +73,7 @@ func (hs *handovers) nextCalls(h *handover) []bufferedCall {
 	return calls
 }
 
-// mayRunHereLocked reports whether the shard still drains, or is about to be served under the epoch of a held call.
+// mayRunHereLocked reports whether the shard still drains, or is about to be served under the epoch of a buffered call.
 func (hs *handovers) mayRunHereLocked(h *handover, sealEnd time.Time) bool {
 	s := hs.node.served(h.id)
 	if s != nil && s.phase.Load() != shardServing {

@@ -14,13 +14,14 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file holds the one-way calls for shards that this node does not serve: a shard that drains or has left, and one that the node has
+// This file buffers the one-way calls for shards that this node does not serve: a shard that drains or has left, and one that the node has
 // claimed but not sealed yet. node_forward.go sends them on.
 //
 // A sender keeps its order, because it calls System.AwaitHandover at the earlier owner before its first call to the next one.
 
 const (
-	// maxBufferedCalls and maxHeldBytes bound what a node holds. Calls from a mailbox are always held, because they are in memory already.
+	// maxBufferedCalls and maxBufferedBytes bound what a node buffers. Calls from a mailbox are always buffered, because they are in
+	// memory already.
 	maxBufferedCalls = 64 << 10
 	maxBufferedBytes = 64 << 20
 	// reportPause is the time for which dropped calls are counted before the warning.
@@ -55,12 +56,12 @@ func newBufferedCall(key string, epoch uint64, c *call) bufferedCall {
 	return bufferedCall{call: copied, key: key, epoch: epoch, size: size}
 }
 
-// handovers has the held calls of a node. Its mutex comes after that of an activation.
+// handovers has the buffered calls of a node. Its mutex comes after that of an activation.
 type handovers struct {
 	node *node
 
 	mu sync.Mutex
-	// byShard has an entry for each shard of the hosted kinds that was served, or had held calls.
+	// byShard has an entry for each shard of the hosted kinds that was served, or had buffered calls.
 	byShard      map[state.Shard]*handover
 	calls, bytes int
 	// active counts the shards with a goroutine.
@@ -69,7 +70,7 @@ type handovers struct {
 	dropped int
 }
 
-// handover has the held calls of one shard. handovers.mu guards it.
+// handover has the buffered calls of one shard. handovers.mu guards it.
 type handover struct {
 	id    state.Shard
 	byKey map[string][]bufferedCall
@@ -97,7 +98,7 @@ func (hs *handovers) ofLocked(id state.Shard) *handover {
 	return h
 }
 
-// buffer keeps a call that has just arrived. If the node has begun to serve its epoch meanwhile, hold returns that shard instead.
+// buffer keeps a call that has just arrived. If the node has begun to serve its epoch meanwhile, buffer returns that shard instead.
 func (hs *handovers) buffer(id state.Shard, c bufferedCall) (served *Shard) {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
@@ -120,7 +121,7 @@ func (hs *handovers) buffer(id state.Shard, c bufferedCall) (served *Shard) {
 	return nil
 }
 
-// bufferFirst keeps the calls from the mailbox of one actor. They come before those that are held already.
+// bufferFirst keeps the calls from the mailbox of one actor. They come before those that are buffered already.
 func (hs *handovers) bufferFirst(id state.Shard, calls []bufferedCall) {
 	if len(calls) == 0 {
 		return
@@ -187,7 +188,7 @@ func (hs *handovers) removeAllLocked(h *handover, matches func(bufferedCall) boo
 	return removed
 }
 
-// take removes and returns the calls that match, of those which an ownership has held for an actor.
+// take removes and returns the calls that match, of those which an ownership has buffered for an actor.
 func (hs *handovers) take(s *Shard, key string, matches func(*call) bool) []bufferedCall {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
@@ -232,7 +233,7 @@ func (hs *handovers) wake(id state.Shard) {
 	hs.ofLocked(id).changed.Ring()
 }
 
-// isActive reports whether the node may hold calls of a shard.
+// isActive reports whether the node may buffer calls of a shard.
 func (hs *handovers) isActive(id state.Shard) bool {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
@@ -247,7 +248,7 @@ func (sys *System) BuffersOneWayCalls() bool {
 	return hs.active > 0
 }
 
-// AwaitHandover waits until the node holds no more one-way calls that have arrived for an epoch of a shard. It returns the owner to which
+// AwaitHandover waits until the node buffers no more one-way calls that have arrived for an epoch of a shard. It returns the owner to which
 // it has last forwarded calls, which may be zero. isDone is false if ctx ends first.
 func (sys *System) AwaitHandover(ctx context.Context, id state.Shard, epoch uint64) (next Owner, isDone bool) {
 	hs := &sys.handovers

@@ -76,7 +76,7 @@ type Awaited struct {
 	IsLock    bool
 }
 
-// waitsFor returns the actor of the oldest call that an actor waits for, or else the root of the transaction that locks it.
+// waitsFor returns the actor of the oldest call that an actor waits for, or else the coordinator of the transaction that locks it.
 func (a *activation) waitsFor() (w Awaited) {
 	ws := &a.shard.node.waits
 	ws.mu.Lock()
@@ -162,8 +162,10 @@ func (in Inspector) RecallFailing(ctx context.Context, r *Recalled) (isComplete 
 			return false
 		}
 		for _, s := range shards {
-			if listed[s.id.Number] && s.recallFailing(ctx) != nil && !s.IsGone() {
-				return false
+			if listed[s.id.Number] {
+				if err := s.recallFailing(ctx); err != nil && !s.IsGone() {
+					return false
+				}
 			}
 			known[s.ownership] = true
 		}
@@ -182,7 +184,8 @@ func (in Inspector) shardsWithProcesses(ctx context.Context, h *Hosted, identity
 	for from := uint32(0); ; {
 		page, err := in.State.AgendaShards(ctx, identity, from, agenda.Page)
 		for _, number := range page {
-			listed[number], from = true, number+1
+			listed[number] = true
+			from = number + 1
 		}
 		if err != nil || len(page) < agenda.Page {
 			return listed, err
@@ -213,7 +216,10 @@ func (s *Shard) recallFailingOf(ctx context.Context, key string) error {
 			return err
 		}
 		s.mu.Lock()
-		fails := s.actors[key] == nil && (noted != nil || hasFailing(j)) && s.failing.Set(key, j, s.node.Clock)
+		fails := false
+		if s.actors[key] == nil && (noted != nil || hasFailing(j)) {
+			fails = s.failing.Set(key, j, s.node.Clock)
+		}
 		s.mu.Unlock()
 		noted = j
 		if !fails {
@@ -292,7 +298,8 @@ func (in Inspector) inspectWork(ctx context.Context, s *Shard, id state.Actor) (
 		return found, nil
 	}
 	var err error
-	if found.Stored, err = s.readStored(ctx, id.Key); err != nil {
+	found.Stored, err = s.readStored(ctx, id.Key)
+	if err != nil {
 		return found, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
 	}
 	return found, nil

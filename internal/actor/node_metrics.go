@@ -23,7 +23,7 @@ type Status struct {
 	// Running is the name of the method that runs, or empty. RunningSince is its start.
 	Running      string
 	RunningSince time.Time
-	// Overdue names the code that holds the actor after its deadline, or is empty. Only Inspector.Actors sets it, and only for busy actors.
+	// Overdue names the code that blocks the actor after its deadline, or is empty. Only Inspector.Actors sets it, and only for busy actors.
 	Overdue string
 	// Locked is true while a transaction of another actor locks the actor.
 	Locked bool
@@ -59,7 +59,8 @@ func (h *Hosted) count() (l Load) {
 		l.Shards++
 		l.undelivered += int(s.outbox.Undelivered())
 		scheduled, late := s.agenda.Count()
-		l.scheduled, l.overdue = l.scheduled+scheduled, max(l.overdue, late)
+		l.scheduled += scheduled
+		l.overdue = max(l.overdue, late)
 		for _, a := range s.all() {
 			l.add(a.status(), now)
 		}
@@ -90,7 +91,8 @@ func (a *activation) status() Status {
 	s := Status{Kind: a.shard.id.Kind, Key: a.self.key, Shard: a.shard.id.Number, Queued: int(a.queued),
 		Locked: a.lock != nil, Streams: len(a.streams)}
 	if c := a.current; c != nil && c.state.Load() == callStarted {
-		s.Running, s.RunningSince = c.method.spec.Name, c.turn.timing.since(a.shard.node.recent)
+		s.Running = c.method.spec.Name
+		s.RunningSince = c.turn.timing.since(a.shard.node.recent)
 	}
 	if a.head != nil {
 		s.WaitingSince = a.head.began
@@ -171,12 +173,14 @@ func (l Load) collect(kind string, yield func(telemetry.Sample)) {
 // is zero if the caller has not read the clock.
 func (c *call) measure(r rpc.Result, now time.Time) {
 	m := c.method.metrics
-	if (m == nil && c.turn.span == nil) || c.began.IsZero() {
+	isObserved := m != nil || c.turn.span != nil
+	if !isObserved || c.began.IsZero() {
 		return
 	}
 	if now.IsZero() {
 		now = time.Now()
 	}
+
 	code := connect.Code(0)
 	text := ""
 	if r.Fail != nil {
@@ -186,6 +190,7 @@ func (c *call) measure(r rpc.Result, now time.Time) {
 	if c.turn.span != nil {
 		c.turn.span.End(code, text)
 	}
+
 	s := c.activation.shard
 	took := now.Sub(c.began)
 	m.End(s.id.Number, c.Level, code, took)

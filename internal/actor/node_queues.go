@@ -72,7 +72,8 @@ func (h *Hosted) countQueues() map[string]queueLoad {
 				name = m.spec.Name
 			}
 			l := loads[name]
-			l.length, l.oldest = l.length+q.Latest.GetLength(), max(l.oldest, q.Age())
+			l.length += q.Latest.GetLength()
+			l.oldest = max(l.oldest, q.Age())
 			if q.Latest.GetBlocked() || (q.Latest.GetRules().GetStrictOrder() && q.Latest.GetAttempts() >= blockingAttempts) {
 				l.blocked++
 			}
@@ -97,7 +98,7 @@ func (in Inspector) Queues(yield func(kind string, q queue.Posted) bool) {
 	}
 }
 
-// postedQueues returns the queues on the board of the shard. One whose method no node has counts as blocked.
+// postedQueues returns the latest statuses of the queues of the shard. One whose method no node has counts as blocked.
 func (s *Shard) postedQueues() []queue.Posted {
 	all := s.queues.All(s.node.Clock.Now())
 	for i, q := range all {

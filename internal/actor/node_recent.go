@@ -118,9 +118,11 @@ func (h *recentCalls) add(id state.Shard, r *record, began time.Time, fail *rpc.
 	if h == nil {
 		return
 	}
-	r.shard, r.began = id.Number, began.Sub(h.started)
+	r.shard = id.Number
+	r.began = began.Sub(h.started)
 	if fail != nil {
-		r.code, r.text = fail.Code, strings.Clone(rpc.CutText(fail.Message, maxPastError))
+		r.code = fail.Code
+		r.text = strings.Clone(rpc.CutText(fail.Message, maxPastError))
 		past := h.pastCall(id, r)
 		h.failures.add(&past, maxFailures)
 	}

@@ -41,7 +41,8 @@ func New(c Config) *System {
 		members: membersRefresher{slot: make(slots.Slots, 1)},
 		places:  process.NewPlaces(), marks: maphash.MakeSeed(),
 		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}
-	n.watchdog.started, n.watchdog.warned = time.Now(), make(map[codeName]time.Time)
+	n.watchdog.started = time.Now()
+	n.watchdog.warned = make(map[codeName]time.Time)
 	n.handovers.init(n)
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }
@@ -126,7 +127,8 @@ func (sys *System) wait(shards []*Shard) {
 	for _, s := range shards {
 		s.waitIdle(ctx)
 	}
-	if !sys.workers.Wait(ctx) {
+	haveReturned := sys.workers.Wait(ctx)
+	if !haveReturned {
 		sys.Logger.Error("handlers still run after the end of their contexts; the node stops without them",
 			"waited", closeTimeout)
 	}
@@ -166,7 +168,8 @@ func (sys *System) sweep() {
 func (sys *System) advanceClock(least int64) int64 {
 	for now := sys.Clock.Now() - sys.began; ; {
 		old := sys.coarseClock.Load()
-		if next := max(now, old+least); sys.coarseClock.CompareAndSwap(old, next) {
+		next := max(now, old+least)
+		if sys.coarseClock.CompareAndSwap(old, next) {
 			return next
 		}
 	}
@@ -240,7 +243,10 @@ func (sys *System) Serve(id state.Shard, epoch uint64, afterCrash bool) {
 // AwaitGap lets a move for balance wait until no step of a process runs. Package placement finds it by its name.
 func (sys *System) AwaitGap(ctx context.Context, id state.Shard, epoch uint64) bool {
 	s := sys.served(id)
-	return s == nil || s.epoch != epoch || s.processes.AwaitGap(ctx)
+	if s == nil || s.epoch != epoch {
+		return true
+	}
+	return s.processes.AwaitGap(ctx)
 }
 
 // Drain implements placement.Host.

@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file finds code of the program that holds an actor after its deadline. It reports that code, and later abandons it (code.go).
+// This file finds code of the program that blocks an actor after its deadline. It reports that code, and later abandons it (code.go).
 
 const (
 	// warnAfter is how long code may run after its deadline before it is counted and reported.
@@ -104,7 +104,7 @@ func (w *watchdog) abandonIfDue(code runningCode, now time.Time) {
 	}
 }
 
-// abandonForOperator abandons the code that holds the actor, if nobody waits for it, and returns its name. Other code may finish until
+// abandonForOperator abandons the code that blocks the actor, if nobody waits for it, and returns its name. Other code may finish until
 // its deadline.
 func (a *activation) abandonForOperator() (abandoned string) {
 	code, isRunning := a.runningCode()
@@ -123,7 +123,7 @@ func (a *activation) abandonForOperator() (abandoned string) {
 	return code.name
 }
 
-// overdueName returns the name of the code that holds the actor after its deadline, or "".
+// overdueName returns the name of the code that blocks the actor after its deadline, or "".
 func (a *activation) overdueName() string {
 	code, isRunning := a.runningCode()
 	if !isRunning || time.Now().Before(code.deadline) {

@@ -32,7 +32,7 @@ const (
 	shardGone
 )
 
-// shard is one ownership of a shard, under one epoch, with the actors that are in memory. A later
+// Shard is one ownership of a shard, under one epoch, with the actors that are in memory. A later
 // ownership of the same shard is another value.
 type Shard struct {
 	node  *node
@@ -60,7 +60,7 @@ type Shard struct {
 	outbox    *outbox.Outbox
 	agenda    *agenda.Agenda
 	failing   storedtask.Failing
-	queues    queue.Board
+	queues    queue.Statuses
 	processes *process.Processes
 	awaited   awaitedReplies
 	aside     asideRuns
@@ -90,6 +90,7 @@ func (s *Shard) activation(key string, nested bool) (*activation, *rpc.Failure) 
 	if !s.admits(nested) {
 		return nil, s.notOwner()
 	}
+
 	a, ok := s.actors[key]
 	if !ok {
 		a = newActivation(s, key)
@@ -129,7 +130,8 @@ func (s *Shard) all() []*activation {
 func (s *Shard) enter() { s.busy.Add(1) }
 
 func (s *Shard) leave() {
-	if s.busy.Add(-1) == 0 && s.phase.Load() != shardServing {
+	running := s.busy.Add(-1)
+	if running == 0 && s.phase.Load() != shardServing {
 		s.idle.Ring()
 	}
 }
@@ -165,6 +167,7 @@ func (s *Shard) checkOwner(c *call, now time.Time) *rpc.Failure {
 		if err == nil {
 			return nil
 		}
+
 		st, changed := session.State()
 		if st.Phase == member.Lost || st.Phase == member.Closed {
 			break
@@ -268,13 +271,19 @@ func (s *Shard) addWork(key string, add func(*activation)) {
 			a.mu.Unlock()
 			return
 		}
-		a.mu.Unlock()
+		a.mu.Unlock() // the activation has left memory, so the next round creates another one
 	}
 }
 
 // TryLoadSlot implements agenda.Loader.
 func (s *Shard) TryLoadSlot() bool {
-	return s.kind.waitingTasks.Load() < maxWaitingTasks && s.node.gate.AllowsLoad(len(s.node.loads)) && s.node.loads.Try()
+	if s.kind.waitingTasks.Load() >= maxWaitingTasks {
+		return false
+	}
+	if !s.node.gate.AllowsLoad(len(s.node.loads)) {
+		return false
+	}
+	return s.node.loads.Try()
 }
 
 // WakeInSlot loads an actor, and starts its background work. It calls done when the actor is loaded or the shard is gone.
@@ -291,6 +300,7 @@ func (s *Shard) inSlot(key string, done func(), add func(a *activation, finish f
 		done()
 	})
 	stop := context.AfterFunc(s.ctx, finish)
+
 	s.addWork(key, func(a *activation) {
 		if a.phase == phaseRunning {
 			release()

@@ -31,10 +31,15 @@ func (sys *System) PruneKeys(ctx context.Context) {
 
 // pruneAllKeys implements PruneKeys. It reports and returns the last failure.
 func (sys *System) pruneAllKeys(ctx context.Context) (failure error) {
-	if sys.journal == nil || !sys.pruning.Take(ctx) {
+	if sys.journal == nil {
+		return nil
+	}
+	hasToken := sys.pruning.Take(ctx)
+	if !hasToken {
 		return nil
 	}
 	defer sys.pruning.Release()
+
 	for _, h := range sys.Kinds {
 		for s := range h.served {
 			if err := s.pruneKeys(ctx); err != nil {
@@ -57,7 +62,11 @@ func (sys *System) pruneAllKeys(ctx context.Context) (failure error) {
 func (s *Shard) pruneKeys(ctx context.Context) error {
 	for s.phase.Load() == shardServing {
 		began := time.Now()
-		if more, err := s.stored.PruneKeys(ctx, &s.keyPruning); !more || !sleep.For(ctx, time.Since(began)) {
+		more, err := s.stored.PruneKeys(ctx, &s.keyPruning)
+		if !more {
+			return err
+		}
+		if !sleep.For(ctx, time.Since(began)) {
 			return err
 		}
 	}

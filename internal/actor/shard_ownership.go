@@ -67,6 +67,7 @@ func (s *Shard) resumeAgenda() {
 	attempts := 0
 	task := stall.Task{Work: stall.Timers, Subject: s.kind.Spec().Name, Part: s}
 	defer s.node.Stalled.Note(task, nil)
+
 	for e, err := range s.storedAgenda {
 		if err != nil || attempts > 0 {
 			s.node.Stalled.Note(task, err)
@@ -77,7 +78,8 @@ func (s *Shard) resumeAgenda() {
 		case err != nil:
 			s.node.Logger.Warn("the agenda of a shard cannot be read; trying again",
 				"kind", s.id.Kind, "shard", s.id.Number, "epoch", s.epoch, "error", err)
-			if attempts++; !recoveryBackoff.Wait(s.ctx, attempts) {
+			attempts++
+			if !recoveryBackoff.Wait(s.ctx, attempts) {
 				return
 			}
 		case e.Agenda.Due == journal.AtOnce || e.Agenda.Dead > 0:
@@ -93,11 +95,12 @@ func (s *Shard) resumeAgenda() {
 	loading.Wait()
 }
 
-// drain prepares the shard for its next owner. It refuses new calls, holds one-way calls, waits for running turns and
+// drain prepares the shard for its next owner. It refuses new calls, buffers one-way calls, waits for running turns and
 // passivates every actor. If ctx ends first, drain cancels the contexts of running handlers.
 // Handlers that ignore their contexts are left behind, and the fence rejects their commits.
 func (s *Shard) drain(ctx context.Context) {
 	s.processes.Drain(ctx)
+
 	s.mu.Lock()
 	if s.phase.Load() == shardServing {
 		s.phase.Store(shardDraining)
@@ -107,6 +110,7 @@ func (s *Shard) drain(ctx context.Context) {
 		a.rejectQueued(s.notOwner())
 		a.endStreams(rpc.ErrMoved)
 	}
+
 	time.AfterFunc(admitTime, s.stopTransactions)
 	if s.finishTurns(ctx) {
 		for _, a := range s.all() {
@@ -114,6 +118,7 @@ func (s *Shard) drain(ctx context.Context) {
 		}
 		s.waitForTurns(ctx)
 	}
+
 	s.warnOfRunningCode("it has not returned in the time that a drain or a move gives it: " +
 		"shorten it, or give a node that stops a longer grace period")
 	s.drop(rpc.ErrMoved)
@@ -159,6 +164,7 @@ func (s *Shard) drop(cause error) {
 	s.mu.Unlock()
 	s.cancel(cause)
 	s.agenda.Stop()
+
 	s.endSuspendedStamps()
 	all := s.all()
 	for _, a := range all {

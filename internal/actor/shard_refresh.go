@@ -59,7 +59,10 @@ func (s *Shard) Refresh(record coverage.Record) (Refreshed, error) {
 		}
 		after = page[len(page)-1].Key
 		// The pass rests as long as it works, because the calls of clients come first.
-		if !p.wait() || !sleep.For(s.ctx, time.Since(began)) {
+		if !p.wait() {
+			return Refreshed{}, rpc.ErrMoved
+		}
+		if !sleep.For(s.ctx, time.Since(began)) {
 			return Refreshed{}, rpc.ErrMoved
 		}
 	}
@@ -93,10 +96,12 @@ func (p *shardPass) check(stored state.Stored) bool {
 	if err == nil && current {
 		current, err = p.isPlanned(stored)
 	}
-	if err != nil || (current && !(hasState && (p.activates || p.renews))) {
+	needsVisit := !current || (hasState && (p.activates || p.renews))
+	if err != nil || !needsVisit {
 		p.ended(stored.Key, false, err)
 		return true
 	}
+
 	if !p.slots.Take(p.shard.ctx) {
 		return false
 	}
@@ -107,6 +112,7 @@ func (p *shardPass) check(stored state.Stored) bool {
 			p.slots.Release()
 		})
 	}
+
 	timer := time.AfterFunc(refreshTimeout, func() { end(false, fmt.Errorf("the actor was busy for %v", refreshTimeout)) })
 	run := func(a *activation, fail *rpc.Failure) {
 		p.refresh(a, fail, func(isStored bool, err error) {
@@ -169,6 +175,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		end(false, errors.New("an import restores the actor now"))
 		return
 	}
+
 	returned := false
 	defer func() {
 		if !returned {
@@ -189,6 +196,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		end(false, fail.Err())
 		return
 	}
+
 	d := a.durable
 	w := journal.Write{Cause: journal.ByRefresh}
 	w.SetState(d.base)
@@ -203,6 +211,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		end(false, nil)
 		return
 	}
+
 	w.Wakes = w.Rows != nil
 	d.setActivatedState(&w, d.base)
 	ended := func(err error) { end(err == nil, err) }
@@ -226,6 +235,7 @@ func (d *durable) claimAll(w journal.Write) (err error) {
 	w.Then(func(result error) { err = result })
 	d.submit(w)
 	_ = d.participant.Settle()
+
 	taken := new(journal.TakenError)
 	if !errors.As(err, &taken) {
 		return err

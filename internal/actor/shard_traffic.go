@@ -81,8 +81,12 @@ func (sys *System) startPeriods() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		now := time.Now()
-		p.present, p.before = now, cmp.Or(p.present, now)
-		sys.withTraffic(func(s *Shard) { s.traffic.present, s.traffic.before = homeCounts{}, s.traffic.present })
+		p.before = cmp.Or(p.present, now)
+		p.present = now
+		sys.withTraffic(func(s *Shard) {
+			s.traffic.before = s.traffic.present
+			s.traffic.present = homeCounts{}
+		})
 	}
 	for _, k := range sys.Kinds {
 		if k.spec.Home != "" {
@@ -102,7 +106,8 @@ func (in Inspector) TakeCalls() map[state.Shard]uint64 {
 	all := make(map[state.Shard]uint64)
 	in.withTraffic(func(s *Shard) {
 		if t := s.traffic; t.calls > 0 {
-			all[s.id], t.calls = t.calls, 0
+			all[s.id] = t.calls
+			t.calls = 0
 		}
 	})
 	return all

@@ -94,9 +94,13 @@ func (s *Shard) keepUp(wg *sync.WaitGroup) error {
 		if !journal.IsUpkeep(e.Agenda) || e.Agenda.Due > s.node.Clock.Now()/int64(time.Millisecond) {
 			continue
 		}
-		if s.phase.Load() != shardServing || !s.node.loads.Take(s.ctx) {
+		if s.phase.Load() != shardServing {
 			return nil
 		}
+		if !s.node.loads.Take(s.ctx) {
+			return nil
+		}
+
 		done := func() {}
 		if wg != nil {
 			wg.Add(1)
@@ -136,13 +140,16 @@ func (sys *System) KeepUpShard(id state.Shard, wg *sync.WaitGroup) bool {
 // keepUp deletes or removes the actor if its lifetime has ended. No handler runs meanwhile.
 func (a *activation) keepUp() {
 	d := a.durable
-	if d.flush() != nil || a.durable != d {
+	err := d.flush()
+	if err != nil || a.durable != d {
 		return
 	}
+
 	d.participant.Lock()
 	lifetime := d.journal.Lifetime()
 	old := d.journal.ForgetPast(a.shard.node.Clock.Now(), storedtask.MaxSends)
 	d.participant.Unlock()
+
 	switch {
 	case lifetime == journal.Outdated && len(old) == 0:
 		d.runJobs(feature.Lazy)
@@ -150,19 +157,23 @@ func (a *activation) keepUp() {
 	case lifetime == journal.Outdated:
 		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: old})
 	case lifetime == journal.Removable:
-		if !d.dropBuiltIn() {
+		hasDropped := d.dropBuiltIn()
+		if !hasDropped {
 			a.removeStored()
 		}
 	case lifetime == journal.Expired && !a.isUsed():
 		d.expire()
-	case d.runJobs(feature.Lazy): // if the agenda is outdated as well, the next search replaces it
-	case lifetime == journal.Lives && (d.hasState() || d.keepsValues()):
-		// The agenda is outdated, for example because the kind has got a longer ttl.
-		d.participant.Lock()
-		d.journal.ReplaceAgenda()
-		d.participant.Unlock()
-		d.submit(journal.Write{Cause: journal.ByUpkeep})
+	default:
+		hasRunJob := d.runJobs(feature.Lazy) // if the agenda is outdated as well, the next search replaces it
+		if !hasRunJob && lifetime == journal.Lives && (d.hasState() || d.keepsValues()) {
+			// The agenda is outdated, for example because the kind has got a longer ttl.
+			d.participant.Lock()
+			d.journal.ReplaceAgenda()
+			d.participant.Unlock()
+			d.submit(journal.Write{Cause: journal.ByUpkeep})
+		}
 	}
+
 	if a.actor == nil {
 		a.leaveUnlessUsed()
 	}

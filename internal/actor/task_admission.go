@@ -32,10 +32,13 @@ func (a *activation) admitTask(c *call) *admission.Entry {
 	if pending.task != nil {
 		return nil
 	}
+
 	w := &waitingTask{activation: a}
-	if w.entry = c.method.lane.Enter(admission.Work{Arrived: time.Now()}, w); !w.entry.Waits() {
+	w.entry = c.method.lane.Enter(admission.Work{Arrived: time.Now()}, w)
+	if !w.entry.Waits() {
 		return w.entry
 	}
+
 	pending.task = w
 	waiting := &a.shard.kind.waitingTasks
 	waiting.Add(1)

@@ -22,7 +22,7 @@ type background struct {
 	isLoaded bool
 	// awaitsRoom is true while the actor waits for room in memory, also for a call.
 	awaitsRoom bool
-	// isInBurst is true if the actor was loaded in a rush, and has got no call since then.
+	// isInBurst is true if the actor was loaded in a burst, and has got no call since then.
 	isInBurst bool
 	// pending is nil while the actor is idle, unless work waits for the actor to be loaded.
 	pending *pendingWork
@@ -102,26 +102,31 @@ func (a *activation) runBackground() {
 		}
 		a.endDueWork()
 	}()
+
 	a.shard.node.workers.Yield(a) // the node may be suspended
 	if !a.shard.node.Session.UntilActive(a.shard.ctx) {
 		return
 	}
 	a.inBackground = true
 	defer func() { a.inBackground = false }()
+
 	isNew := a.needsRoom(false)
 	hasRoom := false
 	if isNew {
 		rank := a.backgroundRank()
-		if !a.enterInBackground(rank, entry) {
+		hasEntered := a.enterInBackground(rank, entry)
+		if !hasEntered {
 			return
 		}
 		hasRoom = rank != memory.Needed // that rank is not for handlers
 	}
+
 	fail := a.loadAgain()
 	if isNew {
 		finish := a.entered()
 		defer finish()
 	}
+
 	for do := a.takeChore(); do != nil; do = a.takeChore() {
 		do(a, fail)
 		if fail == nil {
@@ -137,6 +142,7 @@ func (a *activation) runBackground() {
 		a.retryBackground()
 		return
 	}
+
 	a.submitUpdates()
 	a.mu.Lock()
 	w := a.background.work()
@@ -147,6 +153,7 @@ func (a *activation) runBackground() {
 	for _, f := range failed {
 		a.taskFailed(f.call, f.fail)
 	}
+
 	if a.durable == nil { // it could not be loaded after a failed commit
 		a.retryBackground()
 	} else if !mustPause {
@@ -167,6 +174,7 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		a.shard.agenda.Set(a.self.key, a.shard.node.Clock.Now()) // the agenda waits for the end of the pause, too
 		return
 	}
+
 	d.runJobs(feature.Urgent, feature.Prompt, feature.Lazy)
 	if d.hold.Load() != nil {
 		d.participant.Lock()
@@ -177,45 +185,57 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 		}
 		return
 	}
+
 	c, next := d.nextTask()
 	if c != nil {
 		if *entry == nil && c.method.lane != nil {
-			if *entry = a.admitTask(c); *entry == nil {
+			*entry = a.admitTask(c)
+			if *entry == nil {
 				return
 			}
 		}
 		if !hasRoom && a.needsRoom(true) {
-			if !a.shard.node.room.TryEnter(memory.Ordinary) {
+			hasEntered := a.shard.node.room.TryEnter(memory.Ordinary)
+			if !hasEntered {
 				a.enterForTask(entry)
 				return
 			}
 			finish := a.entered()
 			defer finish()
 		}
+
 		c.entry = *entry
-		switch a.screenTask(c, false) {
+		result := a.screenTask(c, false)
+		switch result {
 		case taskChanged:
 			// A queue of messages may never be empty, so the processes do not wait for that.
 			a.wakeBackground()
-			if c.origin != originElement || c.method.process != nil || a.durable != d {
+			isQueuedMessage := c.origin == originElement && c.method.process == nil
+			if !isQueuedMessage || a.durable != d {
 				return
 			}
 		case taskDelayed:
 			a.retryBackground()
 			return
-		case taskInQuarantine:
+		case taskInQuarantine: // the processes go on meanwhile
 		}
 	}
+
 	now := a.shard.node.Clock.Now() // a suspect that became due between the two would wait for its mark for ever
 	d.screenProcesses(now)
-	if !d.grantProcesses(now) {
+	isGranted := d.grantProcesses(now)
+	if !isGranted {
 		a.retryBackground()
 		return
 	}
+
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	d.mayFail = d.mayFail && a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
-	next = d.planNext(next, d.startProcesses(now))
+	if d.mayFail {
+		d.mayFail = a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
+	}
+	nextProcess := d.startProcesses(now)
+	next = d.planNext(next, nextProcess)
 	if c == nil {
 		d.leaveBurst(now, next)
 	}
@@ -237,7 +257,8 @@ func (a *activation) endDueWork() {
 	a.mu.Lock()
 	var due []func()
 	if w := a.background.pending; w != nil && w.task == nil && a.background.want == notWanted && !a.background.awaitsRoom {
-		due, w.due = w.due, nil
+		due = w.due
+		w.due = nil
 	}
 	a.mu.Unlock()
 	for _, done := range due {
@@ -291,7 +312,8 @@ func (a *activation) retryBackground() {
 		return
 	}
 	a.background.retry = retryPlanned
-	time.AfterFunc(recoveryBackoff.Pause(int(a.failures.Add(1))), func() {
+	failures := a.failures.Add(1)
+	time.AfterFunc(recoveryBackoff.Pause(int(failures)), func() {
 		a.mu.Lock()
 		a.background.retry = noRetry
 		a.mu.Unlock()

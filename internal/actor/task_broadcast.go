@@ -1,13 +1,13 @@
 package actor
 
 import (
-	"cmp"
 	"slices"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -43,9 +43,14 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}
-	if fail := cmp.Or(broadcast.Check(o, t.call.Hops), t.checkAudience(o, to)); fail != nil {
+
+	if fail := broadcast.Check(o, t.call.Hops); fail != nil {
 		return fail
 	}
+	if fail := t.checkAudience(o, to); fail != nil {
+		return fail
+	}
+
 	return t.change("SendAll", func(e *effects) (fail *rpc.Failure) {
 		if !state.HasCollections(a.shard.node.State) {
 			return rpc.FailedPrecondition("nothing is sent, because SendAll needs a state store with collections: implement state.RowStore")
@@ -57,13 +62,11 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 		if fail != nil || len(m.Audience.Keys)+len(m.Audience.Spans) == 0 {
 			return fail
 		}
-		d := e.durable
-		d.participant.Lock()
-		fail = cmp.Or(broadcast.CheckSize(m), e.roomToSend(), d.tasks().RoomFor(proto.Size(m)), d.tasks().RoomInOutbox(e.countSent()))
-		d.participant.Unlock()
-		if fail != nil {
+
+		if fail := e.roomToBroadcast(m); fail != nil {
 			return fail
 		}
+
 		e.send(a.shard.outbox, rpc.ActorID{Kind: o.Kind, Key: outbox.Everybody}, m)
 		if to.Rows != nil {
 			e.rows.Keep(m.Audience.Collection, to.Span)
@@ -71,6 +74,24 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 		t.call.noteTask(e, m, link.Task{})
 		return nil
 	})
+}
+
+// roomToBroadcast refuses a broadcast for which the turn or the actor has no room. e.mu is held.
+func (e *effects) roomToBroadcast(m *statev1.Message) *rpc.Failure {
+	if fail := broadcast.CheckSize(m); fail != nil {
+		return fail
+	}
+	if fail := e.roomToSend(); fail != nil {
+		return fail
+	}
+
+	d := e.durable
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	if fail := d.tasks().RoomFor(proto.Size(m)); fail != nil {
+		return fail
+	}
+	return d.tasks().RoomInOutbox(e.countSent())
 }
 
 // checkAudience refuses receivers that the turn cannot name.
@@ -110,7 +131,7 @@ func broadcastsOf(turns []*effects) (latest broadcast.Latest) {
 }
 
 // deliverLatest makes some turns deliver their broadcasts as the last of them stores these. For several turns, call it only after the
-// decision, because a later one may be undone alone.
+// decision, because a later one may be rolled back alone.
 func deliverLatest(turns []*effects) {
 	latest := broadcastsOf(turns)
 	for _, e := range turns {

@@ -47,25 +47,31 @@ func (sys *System) Receive(from string, r *linkv1.BroadcastRequest) (run func(co
 	if b.host == nil {
 		return nil, rpc.Unavailable("node %s does not host %s", sys.Node, m.GetKind())
 	}
-	if b.method, fail = b.host.methodFor(m.GetKind(), m.GetMethod(), rpc.ShapeOneWay, link.TaskDeliver); fail != nil {
+	b.method, fail = b.host.methodFor(m.GetKind(), m.GetMethod(), rpc.ShapeOneWay, link.TaskDeliver)
+	if fail != nil {
 		fail.Final = !fail.MethodMissing || !sys.hasMethod(kind.Identity, m.GetMethod()) // otherwise the update moves the actors
 		return nil, fail
 	}
+
 	n := int64(len(r.GetKeys()))
-	if sys.receiving.Add(n)-n >= maxReceiving {
+	before := sys.receiving.Add(n) - n
+	if before >= maxReceiving {
 		sys.receiving.Add(-n)
 		return nil, rpc.Unavailable("node %s works on too many messages of SendAll now", sys.Node)
 	}
+
 	b.running = callExtras{task: link.Task{Kind: link.TaskDeliver}, isMessage: true, watermark: r.GetWatermark(), hash: r.GetSender(), broadcast: b}
 	b.accepting = b.running
 	b.accepting.task.Kind = link.TaskAccept
 	b.accepting.skipsHandler = true
+
 	return func(ctx context.Context) rpc.Result {
 		defer sys.receiving.Add(-n)
 		ctx, cancel := context.WithDeadline(ctx, b.deadline.Add(BroadcastGrace))
 		defer cancel()
 		b.Request = broadcast.NewRequest(r, b.call)
-		defer sys.waits.beginBroadcast(b)()
+		endWait := sys.waits.beginBroadcast(b)
+		defer endWait()
 		return rpc.Result{Message: b.Run(ctx)}
 	}, nil
 }
@@ -88,18 +94,21 @@ func (b *receivers) call(i int, accepts bool, now time.Time) *rpc.Failure {
 	if s == nil {
 		return rpc.Unavailable("the shard %d of %s has moved, or its new owner does not serve it yet", number, b.kind.Identity)
 	}
+
 	c := &call{method: b.method, Envelope: storedtask.Envelope(b.Message), repeat: b.Repeat && !accepts, began: now, callExtras: &b.running,
 		replyTo: replyTo{peer: b, requestID: uint64(i)}}
 	c.CallID = guarantee.CallID{Session: b.CallSession, Sequence: b.CallSequence}
 	c.turn.deadline = b.deadline
 	if accepts {
-		c.callExtras, c.turn.deadline = &b.accepting, now.Add(deliveryTimeout)
+		c.callExtras = &b.accepting
+		c.turn.deadline = now.Add(deliveryTimeout)
 	}
 	if b.Awaited && !s.admits(false) { // only in a drain, because such a call needs no admission
 		extras := *c.callExtras
 		c.callExtras = &extras
 		extras.awaited = true
 	}
+
 	if fail := rpc.CheckKey(b.kind.Identity, key); fail != nil {
 		return fail
 	}
@@ -141,6 +150,7 @@ func (c *call) isOwnBroadcast() bool {
 // if an earlier message of the sender waits. A method with a queue stores each message anyway.
 func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 	b := c.broadcast
+
 	d.participant.Lock()
 	isKnown := d.journal.HasReceived(c.CallID, c.hash, c.watermark)
 	mustWait := c.skipsHandler || b.FollowsAccepted(d.journal)
@@ -148,6 +158,7 @@ func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 	if isKnown || !mustWait || d.isQueued(c.method) {
 		return r, isKnown
 	}
+
 	d.participant.Lock()
 	d.mayFail = true
 	change, fail := b.Accept((*locked)(d), c.requestID, c.idString())
@@ -155,6 +166,7 @@ func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 	if fail != nil {
 		return rpc.Failed(fail), true
 	}
+
 	w := &journal.Write{Cause: journal.ByRequest, Changes: []journal.Change{change}, UseReserve: true, Wakes: true}
 	c.addReply(w, r)
 	if fail := d.checkSize(w); fail != nil {

@@ -32,6 +32,7 @@ func (c *call) refuseIfClosed() *rpc.Failure {
 	if a.durable == nil || !a.durable.isClosed() {
 		return nil
 	}
+
 	const text = "an import restores %s now, so the call has not run: try again. If that import was interrupted, the operator has to " +
 		"run it again, or cajun release"
 	switch kind := c.task.Kind; {
@@ -41,7 +42,8 @@ func (c *call) refuseIfClosed() *rpc.Failure {
 		return retryTransaction(text, a.self.Kind())
 	default:
 		f := rpc.Unavailable(text, a.self.Kind())
-		f.Retryable = c.isMessage || c.origin != originCaller || c.turn.deadline.IsZero() || time.Until(c.turn.deadline) > lastTryIfClosed
+		hasCaller := !c.isMessage && c.origin == originCaller
+		f.Retryable = !hasCaller || c.turn.deadline.IsZero() || time.Until(c.turn.deadline) > lastTryIfClosed
 		return f
 	}
 	return nil
@@ -114,11 +116,13 @@ func (d *durable) putOnHold(w *journal.Write, run uint64, closes bool) *rpc.Fail
 		return rpc.FailedPrecondition("the actor is not replaced, because its messages to others have to arrive first, and the " +
 			"cluster is paused: end the pause with cajun resume")
 	}
+
 	if closes { // OnPassivate must not call actors that are restored already
 		if fail := d.endInstance(); fail != nil {
 			return fail
 		}
 	}
+
 	before := d.hold.Load()
 	hold := proto.CloneOf(before)
 	if hold == nil {
@@ -140,7 +144,11 @@ func (d *durable) release(w *journal.Write) rpc.Result {
 	if fail := d.submitAll(storedtask.Rules.ReleaseMessages); fail != nil {
 		return rpc.Failed(fail)
 	}
-	w.Cause, w.Author, w.UseReserve, w.Wakes = journal.ByOperator, imports.Named(w.Author, "(release)"), true, true
+
+	w.Cause = journal.ByOperator
+	w.Author = imports.Named(w.Author, "(release)")
+	w.UseReserve = true
+	w.Wakes = true
 	d.withImport(func(m imports.Import) {
 		if !imports.HasData(m.Journal()) {
 			w.Cause = journal.ByRequest // an actor that does not exist gets no history
@@ -165,7 +173,10 @@ func (d *durable) submitAll(fill func(storedtask.Rules, *journal.Write) bool) *r
 	for {
 		w := journal.Write{Cause: journal.ByUpkeep}
 		d.participant.Lock()
-		isFilled := d.participant.Err() == nil && fill(d.tasks(), &w)
+		isFilled := false
+		if d.participant.Err() == nil {
+			isFilled = fill(d.tasks(), &w)
+		}
 		d.participant.Unlock()
 		if !isFilled {
 			return nil // the next write finds the error
@@ -209,7 +220,9 @@ func (d *durable) unpackInBackground() {
 	if !d.isUnpacking() {
 		return
 	}
-	if fail := d.unpack(); d.flush() != nil || fail != nil {
+	fail := d.unpack()
+	err := d.flush() // also after a failure
+	if fail != nil || err != nil {
 		a.retryBackground()
 		return
 	}

@@ -28,6 +28,7 @@ func (d *durable) answerImport(c *call, w *journal.Write) rpc.Result {
 	if step.GetRun() == 0 && action != statev1.ImportStep_ACTION_HOLD && action != statev1.ImportStep_ACTION_RELEASE {
 		return rpc.Failed(rpc.Refuse(connect.CodeInvalidArgument, "nothing was written, because the step of the import has no run"))
 	}
+
 	needsNothing := step.GetStaged() == 0 && (action == statev1.ImportStep_ACTION_REPLACE || action == statev1.ImportStep_ACTION_DELETE)
 	if !needsNothing {
 		if fail := d.unpack(); fail != nil {
@@ -40,6 +41,7 @@ func (d *durable) answerImport(c *call, w *journal.Write) rpc.Result {
 	if a.actor == nil && action != statev1.ImportStep_ACTION_STAGE && action != statev1.ImportStep_ACTION_RELEASE {
 		defer a.leaveUnlessUsed() // so an import does not fill the memory
 	}
+
 	w.Author = imports.Named(c, imports.Method)
 	w.Wakes = false
 	switch action {
@@ -158,12 +160,14 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 	if isRefused {
 		return unwritten(imports.Result(imports.Exists), nil)
 	}
+
 	if fail := d.endInstance(); fail != nil {
 		return rpc.Failed(fail)
 	}
 	if err := d.settle(); err != nil {
 		return rpc.Failed(undoneBy(err))
 	}
+
 	var result *statev1.ImportResult
 	var fail *rpc.Failure
 	filled := *w
@@ -171,13 +175,16 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 	if fail != nil || result.GetOutcome() != imports.Done {
 		return unwritten(result, fail)
 	}
+
 	isBusy, fail := d.stopWork()
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
 	if hold := d.hold.Load(); isBusy { // even if the work ends meanwhile, only a repeat replaces the actor
-		return unwritten(&statev1.ImportResult{Outcome: imports.Busy, IsHeld: true}, d.putOnHold(w, hold.GetClosedBy(), hold.GetIsClosed()))
+		fail := d.putOnHold(w, hold.GetClosedBy(), hold.GetIsClosed())
+		return unwritten(&statev1.ImportResult{Outcome: imports.Busy, IsHeld: true}, fail)
 	}
+
 	d.participant.Lock()
 	filled.OnStored(d.tasks().ForgetDeadLetters())
 	if d.hasQueues() {
@@ -191,7 +198,8 @@ func (d *durable) replace(step *statev1.ImportStep, w *journal.Write) rpc.Result
 // left of its earlier data.
 func (d *durable) storeAndUnpack(w *journal.Write, result *statev1.ImportResult) rpc.Result {
 	a := d.activation
-	w.Reply.Payload, w.Alone = importReply(result), d.mayBeRefused(w, nil)
+	w.Reply.Payload = importReply(result)
+	w.Alone = d.mayBeRefused(w, nil)
 	if fail := d.checkSize(w); fail != nil {
 		return rpc.Failed(fail)
 	}

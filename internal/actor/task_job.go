@@ -48,13 +48,16 @@ func (d *durable) runJobs(sorts ...feature.Sort) (wasDue bool) {
 	now := d.activation.shard.node.Clock.Now()
 	d.participant.Lock()
 	defer d.participant.Unlock()
+
 	jobs := d.activation.shard.kind.jobs
 	for i := range jobs {
-		if job := &jobs[i]; slices.Contains(sorts, job.Sort) {
-			if from := job.Due(d.journal).From; from != 0 && max(from, d.restEnd(i)) <= now {
-				wasDue = true
-				d.runStep(i, job)
-			}
+		job := &jobs[i]
+		if !slices.Contains(sorts, job.Sort) {
+			continue
+		}
+		if from := job.Due(d.journal).From; from != 0 && max(from, d.restEnd(i)) <= now {
+			wasDue = true
+			d.runStep(i, job)
 		}
 	}
 	return wasDue
@@ -72,6 +75,7 @@ func (d *durable) runStep(i int, job *feature.Job) {
 	if err == nil && d.rests == nil { // most actors with queues never need the memory
 		return
 	}
+
 	r := d.restOf(i)
 	switch pause, isPause := errors.AsType[feature.Pause](err); {
 	case isPause:

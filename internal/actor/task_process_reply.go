@@ -77,6 +77,7 @@ func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
 			}
 		}
 	}
+
 	if first == nil {
 		return false, nil
 	}
@@ -123,6 +124,7 @@ func (c *call) beginAwait() {
 	if c.awaitedReply != nil { // an interceptor has called the handler again
 		return
 	}
+
 	all := &c.activation.shard.awaited
 	id := awaitedID{c.activation.self.key, c.method.identity(), c.CallID.Key}
 	all.mu.Lock()
@@ -145,7 +147,9 @@ func (c *call) endAwait() {
 	all := &c.activation.shard.awaited
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	if c.awaitedReply, w.calls = nil, w.calls-1; w.calls == 0 && all.byID[w.id] == w {
+	c.awaitedReply = nil
+	w.calls--
+	if w.calls == 0 && all.byID[w.id] == w {
 		delete(all.byID, w.id)
 	}
 }
@@ -175,9 +179,11 @@ func (c *call) answerWhenEnded() {
 	if entry != nil {
 		entry.Leave()
 	}
+
 	s.node.Tasks.Go(func() {
 		wait := maxAwaitTime
-		if s.node.awaitingCalls.Add(1) > maxAwaitingCalls {
+		awaiting := s.node.awaitingCalls.Add(1)
+		if awaiting > maxAwaitingCalls {
 			wait = 0
 		} else if !c.turn.deadline.IsZero() {
 			wait = min(wait, time.Until(c.turn.deadline))
@@ -185,6 +191,7 @@ func (c *call) answerWhenEnded() {
 		defer s.node.awaitingCalls.Add(-1)
 		timer := time.NewTimer(wait)
 		defer timer.Stop()
+
 		r := rpc.Failed(rpc.Lost("the process has started and goes on: call again with the same idempotency key to get its reply"))
 		select {
 		case <-w.done:
@@ -202,6 +209,7 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	if e.deletes() {
 		return rpc.FailedPrecondition("nothing was cancelled, because the handler has deleted its actor, which ends its processes without compensations")
 	}
+
 	m, _ := request.(*statev1.Message)
 	q := new(statev1.ChildRequest)
 	d := e.durable
@@ -211,6 +219,7 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	if fail := e.checkSentStarts(c, q); fail != nil {
 		return fail
 	}
+
 	d.tasks().SpareLaterStarts(q, c.storedTask)
 	var w journal.Write
 	d.participant.Lock()
@@ -224,6 +233,7 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 	if fail != nil {
 		return fail
 	}
+
 	e.changes = append(e.changes, w.Changes...)
 	c.turn.mu.Lock()
 	defer c.turn.mu.Unlock()

@@ -65,11 +65,16 @@ func (d *durable) submitValue(v collection.Value, data []byte) *rpc.Failure {
 func (e *effects) putValue(t *Turn, v collection.Value, data []byte) (err error) {
 	d := e.durable
 	var fail *rpc.Failure
-	if e.scope.Load() == nil && d.activation.lock == nil && e.rows.Changes() == nil {
+	hasBegunCommit := e.scope.Load() != nil || d.activation.lock != nil || e.rows.Changes() != nil
+	if !hasBegunCommit {
 		fail = d.submitValue(v, data)
-	} else if fail = d.guardCollections(); fail == nil {
-		return e.collections().PutValue(v, data)
+	} else {
+		fail = d.guardCollections()
+		if fail == nil {
+			return e.collections().PutValue(v, data)
+		}
 	}
+
 	if fail != nil {
 		t.retry(fail)
 	} else if e.rows != nil {
@@ -143,10 +148,16 @@ func (c *call) takeLargeRequest(d *durable, m *statev1.Message, size int) largeR
 		m.Payload = process.ApartRequest(*stored)
 		return largeRequest{}
 	}
-	if size <= journal.MaxItem || len(data) == 0 || c.method.process == nil || c.task.Kind.SetsTimer() || c.transaction != nil ||
-		!state.HasCollections(d.activation.shard.node.State) {
+
+	isLarge := size > journal.MaxItem && len(data) > 0
+	if !isLarge {
 		return largeRequest{}
 	}
+	isPlainStart := c.method.process != nil && !c.task.Kind.SetsTimer() && c.transaction == nil
+	if !isPlainStart || !state.HasCollections(d.activation.shard.node.State) {
+		return largeRequest{}
+	}
+
 	v := d.newValue(0, data)
 	m.Payload = process.ApartRequest(v)
 	return largeRequest{v, data}
@@ -214,13 +225,15 @@ func (s *Shard) readValue(key string, v collection.Value, what string) ([]byte, 
 func (e *effects) addAny(t *Turn, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	n := t.call.activation.shard.node
 	data := m.GetPayload()
+	startsChild := t.call.origin == originProcess && m.GetHeaders()[process.AwaiterHeader] != ""
+	isLargeStart := startsChild && len(data) > 0 && proto.Size(m) > journal.MaxItem
 	switch {
-	case t.call.origin != originProcess || m.GetHeaders()[process.AwaiterHeader] == "" || len(data) == 0 ||
-		proto.Size(m) <= journal.MaxItem || !state.HasCollections(n.State):
+	case !isLargeStart || !state.HasCollections(n.State):
 		return e.add(t.call, o, m)
 	case len(data) > n.MaxMessage:
 		return rpc.RequestTooLarge(o.Method, len(data), n.MaxMessage)
 	}
+
 	v := e.durable.newValue(0, data)
 	if err := e.putValue(t, v, data); err != nil {
 		return rpc.HandlerError(err)

@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -32,6 +31,7 @@ func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Fa
 	if a.lock != nil {
 		before = a.lock.leftWaits
 	}
+
 	rows := c.rowsForWaits()
 	ends := process.Ends{Room: rows/2 - len(turn.Changes)}
 	if len(before.sums) > 0 { // the actor has used its share
@@ -39,6 +39,7 @@ func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Fa
 	} else if all := 2 * len(numbers); c.transaction != nil && !d.hasQueues() && all+len(turn.Changes)+otherRows <= rows {
 		ends.Room = max(ends.Room, all) // no late turn can come before its next call
 	}
+
 	d.endWaits(state, numbers, &ends)
 	if len(before.sums) > 0 && ends.Err != nil {
 		return failureOf(&ends)
@@ -46,7 +47,9 @@ func (d *durable) checkWaits(c *call, turn *journal.Write, state []byte) *rpc.Fa
 	if fail := c.keepLeftWaits(before, &ends); fail != nil {
 		return fail
 	}
-	if d.addEnds(turn, ends) {
+
+	wakes := d.addEnds(turn, ends)
+	if wakes {
 		c.turn.mu.Lock()
 		defer c.turn.mu.Unlock()
 		c.turn.afterCommit = append(c.turn.afterCommit, a.wakeBackground)
@@ -60,13 +63,15 @@ func (d *durable) setActivatedState(w *journal.Write, state []byte) {
 	if !d.hasProcesses() || d.activation.actor == nil || !d.changesState(w) {
 		return
 	}
+
 	ends := process.Ends{Room: d.activation.shard.node.State.Limits().Rows/2 - len(w.Changes)}
 	if !d.areWaitsSettled { // the stored state may have ended some in time
 		ends.InTime = map[process.WaitID]uint32{}
 		d.endWaits(state, d.dueProcesses(), &process.Ends{IsLate: true, Left: ends.InTime})
 	}
 	d.endWaits(state, d.begunProcesses(w), &ends)
-	w.Wakes = d.addEnds(w, ends) || w.Wakes
+	wakes := d.addEnds(w, ends)
+	w.Wakes = w.Wakes || wakes
 }
 
 // begunProcesses returns the processes that may have waits after a turn. Unschedule may have removed one.
@@ -84,6 +89,7 @@ func (d *durable) addEnds(turn *journal.Write, ends process.Ends) (wakes bool) {
 	if len(ends.Changes) == 0 && !ends.Wakes {
 		return false
 	}
+
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	ends.Changes = slices.DeleteFunc(ends.Changes, func(c journal.Change) bool { // a cancellation wakes its process, too
@@ -104,6 +110,7 @@ func (c *call) keepLeftWaits(before leftWaits, ends *process.Ends) *rpc.Failure 
 		isMissed = isMissed || !ok
 		isChanged = isChanged || now != sum
 	}
+
 	switch a := c.activation; {
 	case !isMissed && !isChanged:
 	case before.results != nil:
@@ -153,6 +160,7 @@ func (c *call) rowsForWaits() int {
 	} else if c.transaction != nil { // its handler has not begun
 		versions = c.transaction.Relies
 	}
+
 	rows := a.shard.node.State.Limits().Rows
 	for _, v := range versions.All() {
 		if v.Commit != (transaction.CommitID{}) && v.Actor != a.stateActor() {
@@ -183,17 +191,19 @@ func (c *call) settleWaits() *rpc.Failure {
 	if d == nil || d.state == nil {
 		return nil
 	}
+
 	switch {
 	case a.lock != nil && !d.areWaitsSettled: // no turn can come between the calls of a transaction
 		if !c.method.spec.Options.NoSideEffects {
 			var fail *rpc.Failure
-			if a.lock.leftWaits, fail = c.findLeftWaits(); fail != nil {
+			a.lock.leftWaits, fail = c.findLeftWaits()
+			if fail != nil {
 				return fail
 			}
 		}
 		return a.lock.stopSharing(c.transaction.Place)
-	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses():
-	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.isUpkeepOfProcess():
+	case a.lock != nil, d.areWaitsSettled && !d.hasProcesses(): // nothing is left to store
+	case c.isWatched(), c.method.spec.Options.NoSideEffects && c.transaction == nil, c.isUpkeepOfProcess(): // the state stays
 	case d.areWaitsSettled && !d.hasOverdueProcess():
 	default:
 		hasStaged, fail := d.submitLateWaits()
@@ -246,8 +256,12 @@ func (d *durable) submitLateWaits() (hasStaged bool, fail *rpc.Failure) {
 			return hasStaged, failureOf(&ends)
 		}
 		w := journal.Write{Cause: journal.ByUpkeep, Changes: ends.Changes, Wakes: true}
-		if hasStaged, fail = true, d.submit(w); fail != nil || !ends.IsPartial || ends.Err != nil {
-			return hasStaged, cmp.Or(fail, failureOf(&ends))
+		hasStaged = true
+		if fail := d.submit(w); fail != nil {
+			return true, fail
+		}
+		if !ends.IsPartial || ends.Err != nil {
+			return true, failureOf(&ends)
 		}
 	}
 }

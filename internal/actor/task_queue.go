@@ -34,7 +34,8 @@ func (d *durable) isQueued(m *hostedMethod) bool {
 	if m.spec.Options.Process { // its callers must find it, so it waits as a process
 		return false
 	}
-	if m.queue.Rules == nil || m.queue.IsDeclared || d == nil || !d.hasQueues() {
+	mayHaveLeftovers := m.queue.Rules != nil && !m.queue.IsDeclared && d != nil && d.hasQueues()
+	if !mayHaveLeftovers {
 		return m.queue.IsDeclared
 	}
 	d.participant.Lock()
@@ -44,7 +45,8 @@ func (d *durable) isQueued(m *hostedMethod) bool {
 
 // entersQueue reports whether the call of a caller or a sender is added to a queue, instead of running its handler.
 func (c *call) entersQueue() bool {
-	return c.method.queue.Rules != nil && c.origin == originCaller && c.task.Kind.RunsMethod() && c.activation.durable.isQueued(c.method)
+	mayBeQueued := c.method.queue.Rules != nil && c.origin == originCaller && c.task.Kind.RunsMethod()
+	return mayBeQueued && c.activation.durable.isQueued(c.method)
 }
 
 // enqueue adds a message for the actor itself to a turn.
@@ -63,7 +65,7 @@ func (e *effects) enqueue(method *hostedMethod, m *statev1.Message, from storedt
 }
 
 // belongsInQueue reports whether a stored task has yet to enter the queue of its method. A start that was cancelled before it got there
-// becomes a process at once, because no cancellation holds for an element.
+// becomes a process at once, because no cancellation applies to an element.
 func (d *durable) belongsInQueue(c *call) bool {
 	if c.origin == originElement || !d.isQueued(c.method) {
 		return false
@@ -78,13 +80,13 @@ func (d *durable) belongsInQueue(c *call) bool {
 func (d *durable) moveToQueue(c *call) taskResult {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if c.method.queue.Adopt((*locked)(d), c.storedTask) != nil {
+	if fail := c.method.queue.Adopt((*locked)(d), c.storedTask); fail != nil {
 		return taskDelayed
 	}
 	return taskChanged
 }
 
-// runElement runs the turn of an element of a queue, unless the rate holds it back.
+// runElement runs the turn of an element of a queue, unless the rate delays it.
 func (d *durable) runElement(c *call) taskResult {
 	qs := d.queues()
 	timeout := time.Until(c.turn.deadline)
@@ -101,10 +103,11 @@ func (d *durable) runElement(c *call) taskResult {
 		defer qs.End(c.storedTask)
 		c.turn.deadline = time.Now().Add(timeout) // it may have waited for a commit
 	}
-	if d.activation.runTask(c) {
-		return taskChanged
+
+	if done := d.activation.runTask(c); !done {
+		return taskDelayed
 	}
-	return taskDelayed
+	return taskChanged
 }
 
 // grantProcesses lets the rates prepare the runs of processes. It returns false if the actor has to be loaded again.
@@ -115,12 +118,18 @@ func (d *durable) grantProcesses(now int64) bool {
 	d.participant.Lock()
 	fail := d.queues().GrantProcesses(now)
 	d.participant.Unlock()
-	return fail == nil || d.flush() == nil
+	if fail == nil {
+		return true
+	}
+	return d.flush() == nil
 }
 
 // admitProcess reports whether the run of a process may begin. The caller holds d.participant.
 func (d *durable) admitProcess(method string, number uint64) bool {
-	return !d.hasQueues() || d.queues().BeginProcess(method, number)
+	if !d.hasQueues() {
+		return true
+	}
+	return d.queues().BeginProcess(method, number)
 }
 
 // enqueueInTransaction takes the place of the handler for a call that enters a queue as a part of a transaction. Only previews and

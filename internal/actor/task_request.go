@@ -33,10 +33,12 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 	case c.stores != nil:
 		return c.storeTransaction()
 	}
+
 	w := &journal.Write{Cause: journal.ByRequest, Author: c, Wakes: true}
 	if c.isDeduplicated || kind != link.TaskCall { // nobody repeats a one-way call at AT_MOST_ONCE
 		c.addReply(w, rpc.Result{})
 	}
+
 	var fail *rpc.Failure
 	switch {
 	case kind == link.TaskDelete:
@@ -55,6 +57,7 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
+
 	if fail := d.checkSize(w); fail != nil {
 		return rpc.Failed(notStaged(noRoomBeside(fail), w.Callback()))
 	}
@@ -105,9 +108,11 @@ func (d *durable) acceptMessage(c *call, w *journal.Write, m *statev1.Message, f
 		var t queue.Turn
 		from.HoldsMany = c.broadcast != nil || c.task.HoldsMany
 		fail = d.enqueue(&t, c.method, m, from)
-		w.Changes, w.Rows = t.Changes, t.Rows.Changes()
+		w.Changes = t.Changes
+		w.Rows = t.Rows.Changes()
 		return fail
 	}
+
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	change, fail := d.tasks().AddOwn(c.task.Kind, m, from)

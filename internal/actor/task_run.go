@@ -36,18 +36,23 @@ func (d *durable) nextTask() (c *call, next int64) {
 	if c := d.unfinishedCall(); c != nil {
 		return c, 0
 	}
+
 	nextSent := d.tasks().ResendDue(now)
 	number, dead, nextRetry := d.journal.Retry(now, true)
 	sequence, inbox, nextMessage := d.journal.Accepted(now)
 	name, tick, nextTimer := d.journal.Timer(now)
+
 	var nextQueued int64
 	if d.hasQueues() {
-		var element *statev1.StoredTask
-		var position uint64
-		if position, element, nextQueued = d.queues().Next(now, dead != nil || inbox != nil || tick != nil); element != nil {
+		isOtherDue := dead != nil || inbox != nil || tick != nil
+		position, element, next := d.queues().Next(now, isOtherDue)
+		if element != nil {
 			return d.taskCall(originElement, storedtask.AttemptOf(position, element), element), 0
 		}
+		nextQueued = next
 	}
+
+	// Dead letters alternate with the other tasks, so that neither sort starves.
 	switch {
 	case dead != nil && (!a.ranDeadLetter || (inbox == nil && tick == nil)):
 		a.ranDeadLetter = true
@@ -74,7 +79,8 @@ func (d *durable) tickCall(name string, row *statev1.StoredTask, now int64) *cal
 	task.Ticks, task.Next, err = timer.Ticks(row, now)
 	c := d.taskCall(originTimer, task, row)
 	if err != nil {
-		c.method, c.loadFailure = a.shard.kind.taskMethod, d.tasks().UnreadableTimer(name, err)
+		c.method = a.shard.kind.taskMethod
+		c.loadFailure = d.tasks().UnreadableTimer(name, err)
 	}
 	return c
 }
@@ -94,12 +100,16 @@ func (d *durable) taskCall(o origin, task storedtask.Attempt, row *statev1.Store
 		c.Hops = 0 // a timer ends a chain of messages, because time passes between its ticks
 	}
 	if u := a.undoneTask(); u != nil && u.callID == task.CallID {
-		c.age, c.undos, c.attempt = u.age, u.undos, max(c.attempt, 1)
+		c.age = u.age
+		c.undos = u.undos
+		c.attempt = max(c.attempt, 1)
 	}
 	c.turn.call = c
 	c.turn.deadline = time.Now().Add(storedtask.Timeout(m, a.shard.node.CallTimeout))
+
 	var fail *rpc.Failure
-	if c.method, fail = h.methodFor(h.spec.Name, m.GetMethod(), rpc.ShapeOneWay, link.TaskDeliver); fail == nil {
+	c.method, fail = h.methodFor(h.spec.Name, m.GetMethod(), rpc.ShapeOneWay, link.TaskDeliver)
+	if fail == nil {
 		if v, isApart := journal.ValueOf(row); isApart {
 			c.storedTask.Request = new(v) // see loadRequest
 		} else if c.method.process != nil { // only a process can obey a cancellation, so a handler must fail at its guard
@@ -140,18 +150,21 @@ func (a *activation) runTask(c *call) (done bool) {
 	a.mu.Lock()
 	a.current = c
 	a.mu.Unlock()
+
 	returned := false
 	defer func() {
 		if returned {
 			return
 		}
 		fail := c.undoExitedTurn() // the handler has called runtime.Goexit
-		if a.taskFailed(c, fail) {
+		isStaged := a.taskFailed(c, fail)
+		if isStaged {
 			_ = a.durable.flush()
 		}
 		c.finish(rpc.Failed(fail))
 		a.retryBackground()
 	}()
+
 	r := rpc.Failed(c.loadFailure)
 	if r.Fail == nil {
 		r.Fail = c.loadRequest()
@@ -160,7 +173,11 @@ func (a *activation) runTask(c *call) (done bool) {
 		r = c.execute()
 	}
 	returned = true
-	done = r.Fail == nil || a.taskFailed(c, r.Fail)
+
+	done = true
+	if r.Fail != nil {
+		done = a.taskFailed(c, r.Fail)
+	}
 	c.finish(r)
 	return done
 }
@@ -171,6 +188,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if c.unfinished != nil {
 		return c.unfinished.failed(c, fail)
 	}
+
 	// Only this task needs the actor that has got no room. Its pause is stored, so that the other tasks go on.
 	needsMemory := fail.IsAnswer() && fail.IsMemoryFull()
 	if (fail.IsTransient() && !needsMemory) || fail.Outcome == guarantee.MaybeExecuted {
@@ -180,6 +198,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if a.loadAgain() != nil {
 		return false
 	}
+
 	failed := attempt.FailureOf(fail, 0)
 	if needsMemory {
 		failed.WaitForMemory()
@@ -190,11 +209,12 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 		a.logger().Warn(`a periodic timer is paused, because its handler was abandoned: "cajun waiting" shows the timer, and `+
 			`"cajun timers resume KIND/KEY NAME" resumes it`, c.logFields()...)
 	}
-	a.durable.submitUpkeep(a.durable.changesAfterFailure(c, failed)...)
+	changes := a.durable.changesAfterFailure(c, failed)
+	a.durable.submitUpkeep(changes...)
 	return true
 }
 
-// undoneTask is a stored task whose transaction was undone. Its next attempt has the same age, and locks what it reads, because the same
+// undoneTask is a stored task whose transaction was rolled back. Its next attempt has the same age, and locks what it reads, because the same
 // could happen again and again otherwise.
 type undoneTask struct {
 	callID string

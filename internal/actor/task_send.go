@@ -65,10 +65,13 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	tasks := d.tasks()
 	out := a.shard.outbox
 	isEndless := m.GetHops() > storedtask.MaxHops && link.TaskKind(m.GetTask()) == link.TaskDeliver
-	if o.ActorID == a.id() && o.Task.Kind == link.TaskChildRequest {
+	isForItself := o.ActorID == a.id()
+	if isForItself && o.Task.Kind == link.TaskChildRequest {
 		return e.cancelProcesses(c, o.Request)
 	}
-	if o.ActorID == a.id() && !isEndless && !(o.Task.Kind == link.TaskAccept && e.sendsToItself()) {
+
+	skipsOutbox := isForItself && !isEndless && (o.Task.Kind != link.TaskAccept || !e.sendsToItself())
+	if skipsOutbox {
 		method := a.shard.kind.methods[m.GetMethod()]
 		if method != nil {
 			m.Method = method.identity()
@@ -77,6 +80,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		if method != nil && o.Task.Kind == link.TaskAccept && c.sort() != hookTurn && d.isQueued(method) {
 			return e.enqueue(method, m, storedtask.Origin{})
 		}
+
 		d.participant.Lock()
 		defer d.participant.Unlock()
 		if o.Task.Kind == link.TaskUnschedule {
@@ -103,7 +107,8 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	case isEndless:
 		reason := fmt.Sprintf("the message is the latest of a chain of more than %d messages: %s", storedtask.MaxHops, storedtask.ChainAdvice)
 		dead := journal.Outgoing{Sequence: out.Sequencer.Next(), Row: outbox.NewDeadLetter(a.shard.node.Clock, m, &statev1.RetryState{Reason: reason})}
-		e.changes, e.endless = append(e.changes, journal.PutDead(dead.Sequence, dead.Row)), append(e.endless, dead)
+		e.changes = append(e.changes, journal.PutDead(dead.Sequence, dead.Row))
+		e.endless = append(e.endless, dead)
 	case tooMany != nil:
 		return tooMany
 	default:
@@ -118,6 +123,7 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 		e.changes = append(e.changes, journal.PutHeld(out.Sequencer.Next(), m))
 		return
 	}
+
 	reserved := out.Sequencer.Reserve(to)
 	row := &statev1.StoredTask{Message: m}
 	e.reserved = append(e.reserved, reserved)
@@ -187,6 +193,7 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 	if fail := rpc.CheckHome(m.GetKind(), kind.Home, m.GetKey()); fail != nil { // the message is older than the homes
 		return attempt.FailureOf(fail, 0)
 	}
+
 	o := &rpc.Call{
 		Envelope: storedtask.Envelope(m), ActorID: rpc.ActorID{Kind: kind.Identity, Key: m.GetKey()},
 		Method: &rpc.Method{Kind: &rpc.Kind{Name: m.GetKind()}, Name: m.GetMethod(), OneWay: true},
@@ -204,6 +211,7 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 	if o.Task.Kind != link.TaskDeliver {
 		o.Level = guarantee.ExactlyOnce // a late repeat must not set a timer again
 	}
+
 	timeout := storedtask.Timeout(m, deliveryTimeout)
 	o.Began = time.Now()
 	o.Deadline = o.Began.Add(timeout)
@@ -214,6 +222,7 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 	if fail == nil {
 		return nil
 	}
+
 	if watch.stopped != nil {
 		return watch.stopped
 	}
@@ -338,12 +347,17 @@ func (a *activation) submitUpdate(u outbox.Update) {
 	if len(u.Changes) == 0 {
 		return
 	}
+
 	d.participant.Lock()
 	isGone := u.DeadLetter != 0 && d.journal.Dead(u.DeadLetter) == nil
-	if row := d.journal.Sending(u.Replaces); (u.Replaces != 0 && row == nil) || (u.Passed != 0 && u.Passed <= row.GetMessage().GetAudience().GetPassed()) {
+	row := d.journal.Sending(u.Replaces)
+	isReplaced := u.Replaces != 0 && row == nil
+	hasPassed := u.Passed != 0 && u.Passed <= row.GetMessage().GetAudience().GetPassed()
+	if isReplaced || hasPassed { // an update can arrive twice
 		u.Changes = nil
 	}
 	d.participant.Unlock()
+
 	if !isGone {
 		w := journal.Write{Cause: journal.ByUpkeep, Changes: u.Changes}
 		w.OnStored(u.Stored)

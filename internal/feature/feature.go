@@ -1,7 +1,7 @@
 // Package feature is what the features of actors see of the core, which is package actor. Each feature is a package in this folder,
 // and internal/actor/features.go lists them.
 //
-// A feature reads the journal of an actor, and describes its changes in a journal.Write. Only the core locks, waits, undoes, stages
+// A feature reads the journal of an actor, and describes its changes in a journal.Write. Only the core locks, waits, rolls back, stages
 // and wakes. It holds the lock of the actor while a feature runs.
 //
 //   - Work in the background is a Job.

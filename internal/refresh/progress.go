@@ -136,13 +136,19 @@ func (r *Refresher) Drop(ctx context.Context, identity string, collections []uin
 		if !sleep.For(ctx, reportInterval) {
 			return ctx.Err()
 		}
-		if record, err = coverage.Load(ctx, r.State, identity); err != nil {
+		record, err = coverage.Load(ctx, r.State, identity)
+		if err != nil {
 			return err
 		}
 		if record.IsRunning() && len(record.GetPass().GetFailed()) > 0 {
 			return errors.New("some actors cannot be stored: cajun indexes shows them")
 		}
-		err = cmp.Or(r.View.Refresh(ctx), check(), progress(record.GetPass().GetStored()))
+
+		// All three steps run, and the first error counts.
+		viewErr := r.View.Refresh(ctx)
+		checkErr := check()
+		progressErr := progress(record.GetPass().GetStored())
+		err = cmp.Or(viewErr, checkErr, progressErr)
 	}
 	return err
 }

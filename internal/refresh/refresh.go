@@ -124,7 +124,8 @@ func (r *Refresher) round(ctx context.Context) (busy bool, err error) {
 			record = coverage.Empty(identity)
 		}
 		more, failure := r.advance(ctx, record)
-		busy, err = busy || more, cmp.Or(err, failure)
+		busy = busy || more
+		err = cmp.Or(err, failure)
 		r.Stalled.Note(stall.Task{Work: stall.Refresh, Subject: identity}, cmp.Or(failure, r.obstacle(record)))
 	}
 	return busy, err
@@ -197,11 +198,12 @@ func (r *Refresher) work(ctx context.Context, record coverage.Record) (busy bool
 			return false, ctx.Err()
 		}
 		if time.Since(reported) >= interval {
-			if record, err = r.report(ctx, record, report, shards); err != nil || record.Pass.GetNumber() != report.Pass ||
-				!record.IsRunning() {
+			record, err = r.report(ctx, record, report, shards)
+			if err != nil || record.Pass.GetNumber() != report.Pass || !record.IsRunning() {
 				return err == nil, err
 			}
-			report, reported = coverage.Report{Pass: report.Pass}, time.Now()
+			report = coverage.Report{Pass: report.Pass}
+			reported = time.Now()
 		}
 	}
 	if len(report.Done)+len(report.Failed) == 0 {

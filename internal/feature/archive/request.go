@@ -45,7 +45,8 @@ func changeDead(a feature.Actor, c feature.Call, w *journal.Write, most int) *rp
 		return rpc.Unreadable(err)
 	}
 	numbers := append([]uint64{c.Sequence}, further.GetNumbers()...)
-	if numbers = numbers[:min(len(numbers), most)]; !isAscending(numbers) {
+	numbers = numbers[:min(len(numbers), most)]
+	if !isAscending(numbers) {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the numbers of the dead letters do not ascend")
 	}
 	archived, fail := read(a, numbers)

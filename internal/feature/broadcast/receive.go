@@ -88,7 +88,8 @@ func (r *Request) end(i int, fail *rpc.Failure) {
 	if i >= 0 {
 		r.results[i] = fail
 	}
-	if r.open--; r.open == 0 {
+	r.open--
+	if r.open == 0 {
 		r.done <- struct{}{}
 	}
 }
@@ -147,7 +148,10 @@ func (r *Request) Accept(a feature.Actor, id uint64, callID string) (none journa
 			return tasks.NewDeadLetter(tasks.NextNumber(), row), nil
 		}
 	}
-	full := cmp.Or(tasks.RoomInInbox(0), tasks.RoomFor(proto.Size(row.GetMessage())))
+	full := tasks.RoomInInbox(0)
+	if full == nil {
+		full = tasks.RoomFor(proto.Size(row.GetMessage()))
+	}
 	if full == nil {
 		return journal.PutInbox(tasks.NextNumber(), row), nil
 	}

@@ -1,7 +1,6 @@
 package broadcast
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -40,7 +39,11 @@ func Check(o *rpc.Call, hops uint32) *rpc.Failure {
 // CheckKeys refuses a list with a key that cannot get the call. home is the option of their kind.
 func CheckKeys(o *rpc.Call, home string, keys []string) *rpc.Failure {
 	for _, key := range keys {
-		if fail := cmp.Or(rpc.CheckKey(o.Method.Kind.Name, key), rpc.CheckHome(o.Method.Kind.Name, home, key)); fail != nil {
+		fail := rpc.CheckKey(o.Method.Kind.Name, key)
+		if fail == nil {
+			fail = rpc.CheckHome(o.Method.Kind.Name, home, key)
+		}
+		if fail != nil {
 			return fail
 		}
 		if fail := rpc.CheckKeyField(o.Method, key, o.Request); fail != nil {

@@ -94,7 +94,8 @@ func (p *erasedPage) read(ctx context.Context, turn *collection.Turn, after int6
 			return err
 		}
 		e := new(historyv1.Entry)
-		if p.damage = proto.Unmarshal(row.Value, e); p.damage != nil {
+		p.damage = proto.Unmarshal(row.Value, e)
+		if p.damage != nil {
 			return nil
 		}
 		p.next, read = e.GetNumber(), read+len(row.Value)

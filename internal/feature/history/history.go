@@ -91,7 +91,7 @@ func (r *Recorder) recordActivation(a feature.Actor, w *journal.Write, activated
 	}
 }
 
-// compare does not hold up the commits of the actor, because it may decode large states.
+// compare does not block the commits of the actor, because it may decode large states.
 func (r *Recorder) compare(a feature.Actor, before, after []byte, rows *collection.Changes) (changes []*historyv1.Change) {
 	if rows != nil || !bytes.Equal(before, after) {
 		a.Unlocked(func() { changes = differences(r.state, before, after, r.collections, rows) })

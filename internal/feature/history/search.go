@@ -49,7 +49,8 @@ func stepsOf(name string) (steps []string) {
 			name = name[end:]
 		}
 		steps = append(steps, sort+text)
-		if name = strings.TrimLeft(name, "] "); name != "" {
+		name = strings.TrimLeft(name, "] ")
+		if name != "" {
 			sort = "["
 			if name[0] == '.' {
 				sort = "."

@@ -132,7 +132,8 @@ func (m Import) readPacked(from string, most int) (rows []*statev1.ImportedRow, 
 	}
 	bytes := 0
 	for _, stored := range page.Rows {
-		if bytes += len(stored.Value); len(rows) > 0 && bytes > journal.MaxItem {
+		bytes += len(stored.Value)
+		if len(rows) > 0 && bytes > journal.MaxItem {
 			return rows, stored.Name, nil
 		}
 		row := new(statev1.ImportedRow)

@@ -122,7 +122,8 @@ func (p *rowPatch) apply(turn *collection.Turn, rows []*statev1.ImportedRow, put
 }
 
 func (p *rowPatch) applyOne(before []byte, exists bool, row *statev1.ImportedRow) (after []byte, outcome Outcome, err error) {
-	if after, outcome, err = p.patch.Apply(before, exists, row); err != nil || outcome != Done {
+	after, outcome, err = p.patch.Apply(before, exists, row)
+	if err != nil || outcome != Done {
 		return nil, outcome, err
 	}
 	if len(after) > collection.MaxRowBytes || len(row.GetKey()) > state.MaxRowKeyBytes {

@@ -31,7 +31,8 @@ func (p *rowPatch) fewRows() (rows []state.Row, areFew bool, _ *rpc.Failure) {
 	err := p.Read(func(ctx context.Context) error {
 		for c := (&collection.Cursor{Query: collection.Query{Span: state.AllKeys()}, Number: p.spec.Number, Limit: most + 1}); ; {
 			row, found, err := turn.Next(ctx, c)
-			if bytes += len(row.Name) + len(row.Value); !found || err != nil || len(rows) == most || bytes > journal.MaxItem {
+			bytes += len(row.Name) + len(row.Value)
+			if !found || err != nil || len(rows) == most || bytes > journal.MaxItem {
 				areFew = !found && err == nil
 				return err
 			}
@@ -101,10 +102,12 @@ func (m Import) stagePatches(s *collection.Staging, step *statev1.ImportStep) *r
 	}
 	isWhole := m.Journal().Headers().IsStaging(p.spec.Number)
 	if step.GetStaged() == 0 {
-		if _, isWhole, fail = p.fewRows(); fail != nil {
+		_, isWhole, fail = p.fewRows()
+		if fail != nil {
 			return fail
 		}
-		if isWhole = isWhole && p.mode != statev1.Patch_MODE_UPDATE; isWhole {
+		isWhole = isWhole && p.mode != statev1.Patch_MODE_UPDATE
+		if isWhole {
 			s.Generation(p.spec.Number)
 		}
 	}
@@ -152,7 +155,8 @@ func (m Import) endStagedPatch(p *rowPatch, step *statev1.ImportStep, w *journal
 		overwrite.Mode = statev1.Patch_MODE_OVERWRITE // no turn changes the checked rows
 		encoded, _ := proto.Marshal(overwrite)        // it has no text
 		progress := &statev1.Unpacking{Patch: encoded, EndsHold: hold == nil, Principal: w.Author.Entry().GetPrincipal()}
-		if hold = proto.CloneOf(hold); hold == nil {
+		hold = proto.CloneOf(hold)
+		if hold == nil {
 			hold = NewHold(w, m.Now())
 		}
 		hold.Unpacking = progress
@@ -175,7 +179,9 @@ func (p *rowPatch) checkPacked(more []*statev1.ImportedRow) (*statev1.ImportResu
 		if err != nil {
 			return nil, limitFailure(err)
 		}
-		if from, isLast = next, next == ""; isLast {
+		from = next
+		isLast = next == ""
+		if isLast {
 			rows = append(rows, more...)
 		}
 		if result, fail := p.apply(p.Rows(), rows, note); fail != nil || (result.GetOutcome() != Done && result.GetOutcome() != Unchanged) {
@@ -208,7 +214,8 @@ func (m Import) unpackPatches(w *journal.Write, hold *statev1.Hold) (next string
 		turn := m.Rows()
 		bytes := 0
 		_, fail = p.apply(turn, rows, func(key string, value []byte) error {
-			if bytes += len(value); bytes > collection.MaxRowBytes {
+			bytes += len(value)
+			if bytes > collection.MaxRowBytes {
 				return collection.ErrLimit
 			}
 			return turn.Put(p.spec, key, value, m.now())

@@ -138,7 +138,8 @@ func (m Import) stageRow(s *collection.Staging, row *statev1.ImportedRow, types 
 	case number == collection.ValuesNumber:
 	case number == rowspec.HistoryNumber:
 		entry := new(historyv1.Entry)
-		if err = proto.Unmarshal(value, entry); err == nil && key != rowspec.Encode(entry.GetNumber()) {
+		err = proto.Unmarshal(value, entry)
+		if err == nil && key != rowspec.Encode(entry.GetNumber()) {
 			err = errWrongKey
 		}
 		last = entry.GetNumber()
@@ -147,7 +148,8 @@ func (m Import) stageRow(s *collection.Staging, row *statev1.ImportedRow, types 
 		}
 	case spec == nil: // a backlog
 		task := new(statev1.StoredTask)
-		if err = proto.Unmarshal(value, task); err == nil {
+		err = proto.Unmarshal(value, task)
+		if err == nil {
 			journal.MoveValues(task, values)
 			value, err = proto.Marshal(task)
 		}

@@ -35,13 +35,13 @@ func Send(of func(feature.Actor) Replied) feature.Job {
 		},
 		Step: func(a feature.Actor) error {
 			for i, blocked := 0, 0; i < maxRows; i++ {
-				line := a.Journal().InStartOrder(process.NoticeMethod)
-				if blocked >= len(line) && blocked > 0 {
+				startOrder := a.Journal().InStartOrder(process.NoticeMethod)
+				if blocked >= len(startOrder) && blocked > 0 {
 					return feature.Pause(time.Second) // the outbox is full
-				} else if blocked >= len(line) {
+				} else if blocked >= len(startOrder) {
 					break
 				}
-				number := line[blocked]
+				number := startOrder[blocked]
 				row, hasRead, err := searchArchive(a, a.Journal().Process(number))
 				if err != nil {
 					return err

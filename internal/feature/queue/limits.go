@@ -49,13 +49,13 @@ func limitsOf(own *statev1.OwnLimits) queuespec.Limits {
 	return queuespec.Limits{AtOnce: int(own.GetAtOnce()), Rate: int(own.GetRateCount()), Per: time.Duration(own.GetRatePerNanos())}
 }
 
-// lastPlaced returns the number of the last process that has a place in a queue, or 0. Those with a reply wait behind it in the same line.
+// lastPlaced returns the number of the last process that has a place in a queue, or 0. Those with a reply wait behind it in the same start order.
 func lastPlaced(j *journal.Actor, name string) uint64 {
-	line := j.InStartOrder(name)
-	if len(line) == 0 {
+	startOrder := j.InStartOrder(name)
+	if len(startOrder) == 0 {
 		return 0
 	}
-	return line[min(len(line), j.Queue(name).AtOnce())-1]
+	return startOrder[min(len(startOrder), j.Queue(name).AtOnce())-1]
 }
 
 // checkLimits refuses limits that the option of the method could not have.

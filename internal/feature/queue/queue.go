@@ -6,7 +6,7 @@
 //  1. Method.Add puts a new element into the front if the backlog is empty, and otherwise into the backlog (add.go).
 //  2. A job moves it to the front (upkeep.go). Most elements enter and leave the front within one commit, which then only deletes a range
 //     of the backlog.
-//  3. Queues.Next returns it when it is stored, because the turn that has added it could still be undone (run.go). From there on it is an
+//  3. Queues.Next returns it when it is stored, because the turn that has added it could still be rolled back (run.go). From there on it is an
 //     accepted message, so retries, dead letters and the marks of crashes are the same. After a crash, the new owner stores each element
 //     in the front before it runs, so that it can count further crashes.
 //  4. Queues.Begin lets it run if the rate allows that. Before attempts begin, the actor stores a grant that counts them at a time in the near
@@ -51,7 +51,7 @@ func Rules(o *queuespec.Options, isProcess bool) *statev1.QueueRules {
 		RateCount: uint32(o.Rate), RatePerNanos: int64(o.Per), MaxLength: uint32(o.MaxLength)}
 }
 
-// NameInUse returns the name of the queue and the line of processes that new work of the method enters. A program that lacked an alias may
+// NameInUse returns the name of the queue and the start order of processes that new work of the method enters. A program that lacked an alias may
 // have left some under another name than the identity. New work follows that until it has ended.
 func (m *Method) NameInUse(j *journal.Actor) string {
 	if len(m.Names) > 1 {

@@ -61,7 +61,7 @@ func (qs *Queues) read(method string) (proto.Message, *rpc.Failure) {
 	r := tasks{qs.actor.Tasks()}
 	now := qs.actor.Now()
 	status := qs.kind.statusOf(r.Journal, r.queueOrNew(name, rules), now)
-	status.RunsPerSecond = qs.board.runsPerSecond(r.Key, name, now)
+	status.RunsPerSecond = qs.statuses.runsPerSecond(r.Key, name, now)
 	return &statev1.DeadList{Queue: status}, nil
 }
 
@@ -71,7 +71,7 @@ func (qs *Queues) change(task link.Task, w *journal.Write) *rpc.Failure {
 	if fail != nil {
 		return fail
 	}
-	// After a late alias, a method can have a queue under each name. A pause holds all of them, and other changes find the one that needs them.
+	// After a late alias, a method can have a queue under each name. A pause stops all of them, and other changes find the one that needs them.
 	r := tasks{qs.actor.Tasks()}
 	names := []string{name}
 	if m := qs.kind.byName[name]; m != nil && task.Kind != link.TaskClearQueue {
@@ -173,10 +173,12 @@ func (r tasks) skip(w *journal.Write, number uint64, row *statev1.StoredTask) {
 
 // firstFailing returns the dead letter or the process that blocks a queue, or else its first element that has failed.
 func firstFailing(j *journal.Actor, q *journal.Queue) (number uint64, row *statev1.StoredTask) {
-	if number = q.Blocker(); number != 0 {
+	number = q.Blocker()
+	if number != 0 {
 		return number, j.Dead(number)
 	}
-	if number = j.LeftoverProcess(q); number != 0 {
+	number = j.LeftoverProcess(q)
+	if number != 0 {
 		return number, j.Process(number)
 	}
 	for _, number := range j.InStartOrder(q.Method) {

@@ -20,21 +20,21 @@ const leftoverReason = "the element has started as a process, and the method is 
 
 // statusOf describes a queue of an actor, without its attempts per second.
 func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.QueueStatus {
-	line := j.InStartOrder(q.Method)
-	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(line)),
-		Started: uint32(min(len(line), q.AtOnce())), Paused: q.GetPaused(), Blocked: q.Blocker() != 0}
+	startOrder := j.InStartOrder(q.Method)
+	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(startOrder)),
+		Started: uint32(min(len(startOrder), q.AtOnce())), Paused: q.GetPaused(), Blocked: q.Blocker() != 0}
 	if m := k.byName[q.Method]; m != nil && m.IsDeclared {
 		s.Rules = m.rulesAt(j)
 	}
-	if len(line) > 0 {
-		row := j.Process(line[0])
+	if len(startOrder) > 0 {
+		row := j.Process(startOrder[0])
 		s.OldestNanos = cmp.Or(row.GetAddedNanos(), row.GetStartedNanos())
 	} else if first := q.First(); len(first) > 0 {
 		s.OldestNanos = j.Front(first[0]).GetAddedNanos()
 	}
 	number, failing := firstFailing(j, q)
 	s.Failing, s.Attempts, s.Reason = number, failing.GetRetry().GetAttempts(), failing.GetRetry().GetReason()
-	if !s.Blocked && q.GetRules().GetIsProcess() && len(line) == 0 && q.Waiting() > 0 && j.LacksRoomForProcess() {
+	if !s.Blocked && q.GetRules().GetIsProcess() && len(startOrder) == 0 && q.Waiting() > 0 && j.LacksRoomForProcess() {
 		s.Blocked, s.Reason = true, fmt.Sprintf("the actor has %d processes, and %d more as dead letters: resend or discard these",
 			j.Counts().Processes, j.StoppedProcesses())
 	}
@@ -43,9 +43,9 @@ func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.
 		s.Reason = leftoverReason
 	}
 	next := q.Opens()
-	if _, row, wait := j.NextInQueue(q, now); row == nil && len(line) == 0 {
+	if _, row, wait := j.NextInQueue(q, now); row == nil && len(startOrder) == 0 {
 		next = max(next, wait)
-	} else if len(line) == 1 && q.AtOnce() == 1 {
+	} else if len(startOrder) == 1 && q.AtOnce() == 1 {
 		next = max(next, failing.GetRetry().GetRetryNanos())
 	}
 	if next > now && next != journal.UntilResumed && s.GetLength() > 0 {
@@ -55,7 +55,7 @@ func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.
 }
 
 // Describe returns the status of the queues of a stored actor, and of the empty ones that its kind declares, ordered by method.
-func (k *Kind) Describe(key string, stored *journal.Actor, b *Board, now int64) (all []*statev1.QueueStatus) {
+func (k *Kind) Describe(key string, stored *journal.Actor, ss *Statuses, now int64) (all []*statev1.QueueStatus) {
 	for _, q := range stored.Queues() {
 		status := k.statusOf(stored, q, now)
 		m := k.byName[q.Method]
@@ -63,7 +63,7 @@ func (k *Kind) Describe(key string, stored *journal.Actor, b *Board, now int64) 
 		if q.IsAtRest() && (!isDeclared || m.NameInUse(stored) != q.Method) { // an earlier program has left it
 			continue
 		}
-		status.RunsPerSecond = b.runsPerSecond(key, q.Method, now)
+		status.RunsPerSecond = ss.runsPerSecond(key, q.Method, now)
 		all = append(all, status)
 	}
 	for _, m := range k.declared {
@@ -71,20 +71,20 @@ func (k *Kind) Describe(key string, stored *journal.Actor, b *Board, now int64) 
 			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.rulesAt(stored), NowNanos: now})
 		}
 	}
-	slices.SortFunc(all, func(a, b *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), b.GetMethod()) })
+	slices.SortFunc(all, func(a, ss *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), ss.GetMethod()) })
 	return all
 }
 
-// Board has the latest status of each queue of a shard that has elements, or is paused or blocked. It keeps them while their actors
+// Statuses has the latest status of each queue of a shard that has elements, or is paused or blocked. It keeps them while their actors
 // are not in memory. A new owner loads all these actors.
-type Board struct {
+type Statuses struct {
 	mu     sync.Mutex
 	queues map[queueID]*posted
 }
 
 type queueID struct{ key, method string }
 
-// posted is a queue on the board.
+// posted is a queue in Statuses.
 type posted struct {
 	status *statev1.QueueStatus
 	// Attempts are counted in two spans of time, so that old ones stop counting.
@@ -101,22 +101,22 @@ type span struct {
 const rateSpan = 10 * time.Second
 
 // post replaces the status of a queue. runs is how many have begun since the call before.
-func (b *Board) post(key string, s *statev1.QueueStatus, runs int) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
+func (ss *Statuses) post(key string, s *statev1.QueueStatus, runs int) {
+	ss.mu.Lock()
+	defer ss.mu.Unlock()
 	id := queueID{key, s.GetMethod()}
 	now := s.GetNowNanos()
 	if s.GetLength() == 0 && !s.GetPaused() && !s.GetBlocked() {
-		delete(b.queues, id)
+		delete(ss.queues, id)
 		return
 	}
-	p := b.queues[id]
+	p := ss.queues[id]
 	if p == nil {
-		if b.queues == nil {
-			b.queues = make(map[queueID]*posted)
+		if ss.queues == nil {
+			ss.queues = make(map[queueID]*posted)
 		}
 		p = &posted{before: span{since: now}, latest: span{since: now}}
-		b.queues[id] = p
+		ss.queues[id] = p
 	}
 	if now-p.latest.since > max(int64(rateSpan), s.GetRules().GetRatePerNanos()) {
 		p.before = p.latest
@@ -139,13 +139,13 @@ func (p *posted) perSecond(now int64) float64 {
 }
 
 // runsPerSecond returns how many attempts of a queue have begun per second lately.
-func (b *Board) runsPerSecond(key, method string, now int64) float64 {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.queues[queueID{key, method}].perSecond(now)
+func (ss *Statuses) runsPerSecond(key, method string, now int64) float64 {
+	ss.mu.Lock()
+	defer ss.mu.Unlock()
+	return ss.queues[queueID{key, method}].perSecond(now)
 }
 
-// Posted is a queue on the board.
+// Posted is a queue in Statuses.
 type Posted struct {
 	Key string
 	// Latest is the status at the time of its post, without the attempts per second. Nobody modifies it.
@@ -160,12 +160,12 @@ func (p Posted) Age() time.Duration {
 	return time.Duration(max(0, p.Now-cmp.Or(p.Latest.GetOldestNanos(), p.Now)))
 }
 
-// All returns the queues on the board, in no particular order. It copies no status, because a node may have a million.
-func (b *Board) All(now int64) []Posted {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	all := make([]Posted, 0, len(b.queues))
-	for id, p := range b.queues {
+// All returns the queues, in no particular order. It copies no status, because a node may have a million.
+func (ss *Statuses) All(now int64) []Posted {
+	ss.mu.Lock()
+	defer ss.mu.Unlock()
+	all := make([]Posted, 0, len(ss.queues))
+	for id, p := range ss.queues {
 		all = append(all, Posted{id.key, p.status, now, p.perSecond(now)})
 	}
 	return all

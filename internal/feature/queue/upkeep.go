@@ -20,7 +20,7 @@ import (
 const maxReadAhead = 512
 
 // Refill returns the job that moves elements from backlogs to the fronts. of returns the Queues of an actor. It is a job of its own, so
-// that a backlog which cannot be read does not hold up the upkeep.
+// that a backlog which cannot be read does not block the upkeep.
 func Refill(of func(feature.Actor) *Queues) feature.Job {
 	return feature.Job{Name: "reading of backlogs", Sort: feature.Urgent,
 		Due:  func(j *journal.Actor) feature.Due { return feature.DueIf(len(j.Queues()) > 0) },

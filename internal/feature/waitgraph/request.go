@@ -89,35 +89,35 @@ func describe(r storedtask.Rules, wait *linkv1.ProcessWait) *linkv1.BlockedProce
 
 	method := row.GetMessage().GetMethod()
 	blocked := &linkv1.BlockedProcess{Process: number, Method: method}
-	holders := holdersOf(r.Journal, method)
-	if slices.Contains(holders, number) || r.Processes.Runs(r.Key, number) {
+	occupants := occupantsOf(r.Journal, method)
+	if slices.Contains(occupants, number) || r.Processes.Runs(r.Key, number) {
 		blocked.Waits = r.Processes.WaitsOf(r.Key, number, r.Journal)
 		return blocked
 	}
 
-	blocked.Waits = waitsFor(r, holders)
+	blocked.Waits = waitsFor(r, occupants)
 	blocked.IsQueued, blocked.HasBegun = true, r.HasBegun(number, row)
 	return blocked
 }
 
 // describePostponed is describe for a child that the actor has had no room for. Even with room, it would need one of the places of its method.
 func describePostponed(r storedtask.Rules, method string) *linkv1.BlockedProcess {
-	var lines []string // after a late alias, a method can have one under each name
+	var names []string // after a late alias, a method can have processes under each name
 	for _, row := range r.Journal.NextProcesses {
 		name := row.GetMessage().GetMethod()
-		if r.IsSameMethod(name, method) && !slices.Contains(lines, name) {
-			lines = append(lines, name)
+		if r.IsSameMethod(name, method) && !slices.Contains(names, name) {
+			names = append(names, name)
 		}
 	}
-	if len(lines) != 1 {
+	if len(names) != 1 {
 		return nil
 	}
 
-	holders := holdersOf(r.Journal, lines[0])
-	if len(holders) < placesOf(r.Journal.Queue(lines[0])) {
+	occupants := occupantsOf(r.Journal, names[0])
+	if len(occupants) < placesOf(r.Journal.Queue(names[0])) {
 		return nil
 	}
-	return &linkv1.BlockedProcess{Method: lines[0], Waits: waitsFor(r, holders), IsQueued: true}
+	return &linkv1.BlockedProcess{Method: names[0], Waits: waitsFor(r, occupants), IsQueued: true}
 }
 
 // find returns the process that a wait names. The row is nil if it has ended, or if its start is still on its way.
@@ -138,10 +138,10 @@ func find(r storedtask.Rules, wait *linkv1.ProcessWait) (uint64, *statev1.Stored
 	return 0, nil
 }
 
-// holdersOf returns the processes of a method whose turn it is.
-func holdersOf(j *journal.Actor, method string) []uint64 {
-	line := j.InStartOrder(method)
-	return line[:min(len(line), j.Queue(method).AtOnce())]
+// occupantsOf returns the processes of a method whose turn it is.
+func occupantsOf(j *journal.Actor, method string) []uint64 {
+	startOrder := j.InStartOrder(method)
+	return startOrder[:min(len(startOrder), j.Queue(method).AtOnce())]
 }
 
 // placesOf returns how many processes of a method with a reply can have their turn at the same time. q may be nil.

@@ -127,6 +127,7 @@ func (g *Agenda) Rearm() {
 // fire starts the background work of the actors whose time has come.
 func (g *Agenda) fire() {
 	now := g.clock.Now()
+
 	g.mu.Lock()
 	var due []string
 	pause := time.Duration(0)
@@ -146,6 +147,7 @@ func (g *Agenda) fire() {
 	}
 	g.arm(pause)
 	g.mu.Unlock()
+
 	for _, key := range due {
 		g.loader.WakeDue(key, g.whenDone())
 	}
@@ -159,7 +161,8 @@ func (g *Agenda) whenDone() func() {
 	end := sync.OnceFunc(func() {
 		g.mu.Lock()
 		defer g.mu.Unlock()
-		if g.working--; g.working == MaxWorking-1 {
+		g.working--
+		if g.working == MaxWorking-1 {
 			g.arm(0)
 		}
 	})

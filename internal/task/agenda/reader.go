@@ -102,7 +102,8 @@ func (r *Reader) add(shard state.Shard) *question {
 func (r *Reader) askAll() {
 	for {
 		r.mu.Lock()
-		if r.isAsking = len(r.next) > 0; !r.isAsking {
+		r.isAsking = len(r.next) > 0
+		if !r.isAsking {
 			r.mu.Unlock()
 			return
 		}

@@ -14,10 +14,10 @@ import (
 //  1. Healthy work stores nothing before it runs. So after a crash, all work that was due is a suspect.
 //  2. A suspect stores a mark before each attempt. The result of the attempt replaces the mark.
 //  3. A mark that is there after another crash is a failed attempt.
-//  4. From then on the suspect runs apart from others like it, see Line. So crashes tell it from innocent work.
+//  4. From then on the suspect runs apart from others like it, see Quarantine. So crashes tell it from innocent work.
 
 const (
-	// apartCrashes is the number of crashes after which a suspect waits in the Line.
+	// apartCrashes is the number of crashes after which a suspect waits in the Quarantine.
 	apartCrashes = 2
 	// aloneCrashes is the number of crashes after which a handler runs alone. Calls do not wait for its message any more.
 	aloneCrashes = 3
@@ -58,7 +58,7 @@ const (
 	Run Verdict = iota
 	// Mark means that the work stores a mark first, unless it has one.
 	Mark
-	// RunApart means that it also waits in the Line, unless a call waits for it. A message at its sender does so from RunAlone on.
+	// RunApart means that it also waits in the Quarantine, unless a call waits for it. A message at its sender does so from RunAlone on.
 	RunApart
 	// RunAlone means that calls do not wait for it any more.
 	RunAlone

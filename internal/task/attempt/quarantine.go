@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// shortLead is the longest time for which a suspect is first at the front of the line. The time is shorter in a long line,
-	// which shares lineTime. So thousands of slow suspects delay each other by minutes, and not by hours.
+	// shortLead is the longest time for which a suspect is first at the front of the quarantine. The time is shorter if many wait,
+	// because they share quarantineTime. So thousands of slow suspects delay each other by minutes, and not by hours.
 	shortLead, quarantineTime = time.Second, 30 * time.Second
 	// A process that has outlasted its time gets leadFactor times as much after the next crash, up to maxLead. So a step
 	// that crashes its node slowly is at the front in the end.
@@ -23,7 +23,7 @@ const (
 	arriveTime = time.Second
 )
 
-// SuspectID names work in a Line.
+// SuspectID names work in a Quarantine.
 type SuspectID struct {
 	// Caller names the shard, and Key the actor. Number is that of a process or a message. It is 0 for the tasks that the actor
 	// handles itself.
@@ -39,7 +39,7 @@ type Suspect struct {
 	Retry   *statev1.RetryState
 	// Timeout is the longest time for which a handler runs.
 	Timeout time.Duration
-	// Wake is called when the suspect should ask again. If it is nil, the suspect does not wait in the line.
+	// Wake is called when the suspect should ask again. If it is nil, the suspect does not wait in the quarantine.
 	Wake func()
 	// Unmark is nil for a handler, whose actor can store nothing while it runs. For a process, it is called when the time at
 	// the front is over. It removes the mark, and then calls Leave. So the next suspect cannot cause a crash that counts for both.
@@ -47,7 +47,7 @@ type Suspect struct {
 }
 
 // Quarantine lets the repeated suspects of a node run one after the other. The one at the front runs. If it takes long, it goes on
-// beside the next one. The zero value is an empty line.
+// beside the next one. The zero value is empty.
 type Quarantine struct {
 	mu    sync.Mutex
 	front *place
@@ -59,7 +59,7 @@ type Quarantine struct {
 	crowded time.Time
 }
 
-// place is the front of the line.
+// place is the front of the quarantine.
 type place struct {
 	*Suspect
 	timer *time.Timer
@@ -70,101 +70,103 @@ type place struct {
 }
 
 // Ask reports whether a suspect may run now. Then it must call Leave after its result is stored.
-func (l *Quarantine) Ask(s *Suspect) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.front == nil || l.front.ID == s.ID {
-		l.lead(s, l.leadTime(s), s.Unmark != nil)
+func (q *Quarantine) Ask(s *Suspect) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.front == nil || q.front.ID == s.ID {
+		q.lead(s, q.leadTime(s), s.Unmark != nil)
 		return true
 	}
-	if s.Wake != nil && !l.ids[s.ID] {
-		if l.ids == nil {
-			l.ids = make(map[SuspectID]bool)
+	if s.Wake != nil && !q.ids[s.ID] {
+		if q.ids == nil {
+			q.ids = make(map[SuspectID]bool)
 		}
-		l.ids[s.ID] = true
-		at := sort.Search(len(l.waiting), func(i int) bool { return l.waiting[i].Retry.GetCrashes() < s.Retry.GetCrashes() })
-		l.waiting = slices.Insert(l.waiting, at, s)
+		q.ids[s.ID] = true
+		at := sort.Search(len(q.waiting), func(i int) bool { return q.waiting[i].Retry.GetCrashes() < s.Retry.GetCrashes() })
+		q.waiting = slices.Insert(q.waiting, at, s)
 	}
-	if l.front.overdue {
-		l.front.overdue = false
-		l.crowded = time.Now().Add(maxLead)
-		l.front.timer.Reset(0)
+	if q.front.overdue {
+		q.front.overdue = false
+		q.crowded = time.Now().Add(maxLead)
+		q.front.timer.Reset(0)
 	}
 	return false
 }
 
 // IsFront reports whether the suspect with this ID is at the front.
-func (l *Quarantine) IsFront(id SuspectID) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.front != nil && l.front.ID == id
+func (q *Quarantine) IsFront(id SuspectID) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.front != nil && q.front.ID == id
 }
 
 // Leave gives the front to the next suspect, if the one with this ID has it.
-func (l *Quarantine) Leave(id SuspectID) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.front != nil && l.front.ID == id {
-		l.advance()
+func (q *Quarantine) Leave(id SuspectID) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.front != nil && q.front.ID == id {
+		q.advance()
 	}
 }
 
 // leadTime returns how long a suspect stays at the front.
-func (l *Quarantine) leadTime(s *Suspect) time.Duration {
+func (q *Quarantine) leadTime(s *Suspect) time.Duration {
 	if s.Unmark == nil && IsAlone(s.Retry) {
 		return min(s.Timeout, maxLead) + arriveTime
 	}
-	d := min(shortLead, quarantineTime/time.Duration(len(l.waiting)+1))
+	d := min(shortLead, quarantineTime/time.Duration(len(q.waiting)+1))
 	for range s.Retry.GetOutlasted() {
 		d = min(d*leadFactor, maxLead)
 	}
 	return d
 }
 
-// lead puts a suspect at the front for the time d. If unmarks is true, its mark is removed after that. l.mu is held.
-func (l *Quarantine) lead(s *Suspect, d time.Duration, unmarks bool) {
-	l.clear()
+// lead puts a suspect at the front for the time d. If unmarks is true, its mark is removed after that. q.mu is held.
+func (q *Quarantine) lead(s *Suspect, d time.Duration, unmarks bool) {
+	q.clear()
 	p := &place{Suspect: s}
-	p.timer = time.AfterFunc(d, func() { l.expire(p, unmarks) })
-	p.forget = context.AfterFunc(s.Context, func() { l.expire(p, false) })
-	l.front = p
+	p.timer = time.AfterFunc(d, func() { q.expire(p, unmarks) })
+	p.forget = context.AfterFunc(s.Context, func() { q.expire(p, false) })
+	q.front = p
 }
 
 // expire ends the time of a suspect at the front.
-func (l *Quarantine) expire(p *place, unmarks bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+func (q *Quarantine) expire(p *place, unmarks bool) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	switch {
-	case l.front != p:
+	case q.front != p:
 	case !unmarks:
-		l.advance()
-	case len(l.waiting) == 0 && time.Now().After(l.crowded):
+		q.advance()
+	case len(q.waiting) == 0 && time.Now().After(q.crowded):
 		p.overdue = true
 	default:
-		l.crowded = time.Now().Add(maxLead)
-		l.lead(p.Suspect, maxLead, false)
+		q.crowded = time.Now().Add(maxLead)
+		q.lead(p.Suspect, maxLead, false)
 		time.AfterFunc(0, p.Unmark) // without the lock
 	}
 }
 
-// advance wakes the next suspect. l.mu is held.
-func (l *Quarantine) advance() {
-	for l.clear(); l.front == nil && len(l.waiting) > 0; {
-		s := l.waiting[0]
-		l.waiting[0], l.waiting = nil, l.waiting[1:]
-		delete(l.ids, s.ID)
+// advance wakes the next suspect. q.mu is held.
+func (q *Quarantine) advance() {
+	q.clear()
+	for q.front == nil && len(q.waiting) > 0 {
+		s := q.waiting[0]
+		q.waiting[0] = nil
+		q.waiting = q.waiting[1:]
+		delete(q.ids, s.ID)
 		if s.Context.Err() == nil {
-			l.lead(s, arriveTime, false)
+			q.lead(s, arriveTime, false)
 			time.AfterFunc(0, s.Wake) // without the locks of the callers
 		}
 	}
 }
 
-// clear empties the front. l.mu is held.
-func (l *Quarantine) clear() {
-	if l.front != nil {
-		l.front.timer.Stop()
-		l.front.forget()
-		l.front = nil
+// clear empties the front. q.mu is held.
+func (q *Quarantine) clear() {
+	if q.front != nil {
+		q.front.timer.Stop()
+		q.front.forget()
+		q.front = nil
 	}
 }

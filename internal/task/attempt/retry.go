@@ -1,7 +1,7 @@
 // Package attempt has the rules for stored work that fails: messages at their sender or receiver, timers, elements of queues and
 // processes. It keeps no work. Rows go in, and a decision comes out.
 //
-//   - Takeover.Before decides what happens before an attempt, because the work may be a poison message (crash.go, line.go).
+//   - Takeover.Before decides what happens before an attempt, because the work may be a poison message (crash.go, quarantine.go).
 //   - After decides what follows a failed one (retry.go).
 package attempt
 
@@ -54,7 +54,7 @@ type Failure struct {
 	Crashed bool
 	// Unmarked is true if no attempt was made, because of Delivery.NeedsMark.
 	Unmarked bool
-	// AtFront is true if the message has got to the front of another node's Line. The next attempt needs its whole time.
+	// AtFront is true if the message has got to the front of another node's Quarantine. The next attempt needs its whole time.
 	AtFront bool
 	// Pause is the pause before the next attempt that the handler has named, or 0. PausesQueue extends it to the whole queue.
 	Pause       time.Duration
@@ -70,7 +70,10 @@ type Failure struct {
 }
 
 // WaitForMemory keeps an attempt from counting whose code has called an actor that got no room in memory.
-func (f *Failure) WaitForMemory() { f.Waits, f.Pause = true, cmp.Or(f.Pause, 5*time.Second) }
+func (f *Failure) WaitForMemory() {
+	f.Waits = true
+	f.Pause = cmp.Or(f.Pause, 5*time.Second)
+}
 
 // RetryPolicy returns the retry policy that is stored with a message.
 func RetryPolicy(m *statev1.Message) guarantee.RetryPolicy {
@@ -139,7 +142,8 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failu
 
 // Shortened returns a reason as it is stored.
 func Shortened(reason string) string {
-	if reason = strings.ToValidUTF8(reason, "\uFFFD"); len(reason) <= MaxReason {
+	reason = strings.ToValidUTF8(reason, "\uFFFD")
+	if len(reason) <= MaxReason {
 		return reason
 	}
 	return strings.ToValidUTF8(reason[:MaxReason], "") + "…"

@@ -69,7 +69,8 @@ func build(cron string, fields []string, zone string, load func(zone string) (*t
 	if err != nil {
 		return nil, fmt.Errorf("the cron expression %.100q %w", cron, err)
 	}
-	if c.zone, err = loadZone(zone, load); err != nil {
+	c.zone, err = loadZone(zone, load)
+	if err != nil {
 		return nil, err
 	}
 	c.text = stored + " " + zone

@@ -85,17 +85,20 @@ func (f field) values(part string) (set uint64, stored string, err error) {
 	step := 1
 	suffix := part[len(span):]
 	if hasStep {
-		if step, err = f.step(every); err != nil {
+		step, err = f.step(every)
+		if err != nil {
 			return 0, "", err
 		}
 	}
 	if span != "*" {
 		from, to, isRange := strings.Cut(span, "-")
-		if first, span, err = f.value(from); err != nil {
+		first, span, err = f.value(from)
+		if err != nil {
 			return 0, "", err
 		}
 		if isRange {
-			if last, to, err = f.value(to); err != nil {
+			last, to, err = f.value(to)
+			if err != nil {
 				return 0, "", err
 			}
 			span += "-" + to
@@ -156,7 +159,8 @@ func (f field) value(text string) (v int, stored string, err error) {
 			return f.min + i, text[:shortName], nil
 		}
 	}
-	if v, err = strconv.Atoi(text); err == nil && v >= f.min && v <= f.max {
+	v, err = strconv.Atoi(text)
+	if err == nil && v >= f.min && v <= f.max {
 		return v, text, nil
 	}
 	or := ""

@@ -36,7 +36,9 @@ func split(cron, zone string, load func(string) (*time.Location, error)) (fields
 	var zones []string
 	if len(fields) > 0 {
 		if name, value, ok := strings.Cut(fields[0], "="); ok && (strings.EqualFold(name, "CRON_TZ") || strings.EqualFold(name, "TZ")) {
-			if zones, fields = append(zones, strings.Trim(value, quotes)), fields[1:]; zones[0] == "" {
+			zones = append(zones, strings.Trim(value, quotes))
+			fields = fields[1:]
+			if zones[0] == "" {
 				return nil, "", errors.New(`has no time zone after the =: write it like "CRON_TZ=Europe/Berlin 0 2 * * *"`)
 			}
 		}
@@ -67,7 +69,8 @@ func split(cron, zone string, load func(string) (*time.Location, error)) (fields
 func words(cron string) (all []string) {
 	for word := range strings.FieldsSeq(strings.ReplaceAll(cron, "\u2013", "-")) { // text editors replace hyphens by dashes
 		last := len(all) - 1
-		switch word = strings.Trim(word, quotes); {
+		word = strings.Trim(word, quotes)
+		switch {
 		case word == "":
 		case word[0] == '#' && (len(word) == 1 || word[1] < '0' || word[1] > '9'): // #2 may belong to a weekday
 			return all

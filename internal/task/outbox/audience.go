@@ -56,7 +56,8 @@ func (o *Outbox) readPage(sender string, m *statev1.Message) (*page, error) {
 	}
 	p.open = make([]int, 0, len(p.keys))
 	for i, bytes := 0, 0; i < len(p.keys); i++ {
-		if bytes += len(p.keys[i]); bytes > pageBytes {
+		bytes += len(p.keys[i])
+		if bytes > pageBytes {
 			p.keys = p.keys[:i]
 			p.spans = 0
 			break

@@ -69,7 +69,8 @@ func (q *queue) broadcast(e *entry) {
 	}
 	if e.page == nil {
 		var err error
-		if e.page, err = o.readPage(q.id.sender, e.message); err != nil {
+		e.page, err = o.readPage(q.id.sender, e.message)
+		if err != nil {
 			q.postpone(e, "the keys of the receivers cannot be read now: "+err.Error())
 			return
 		}
@@ -118,7 +119,7 @@ func (o *Outbox) BroadcastSender(key string) string {
 // sendPage brings a broadcast to the open receivers of its page. It returns the reason if some need another attempt.
 //
 // After a crash, the receivers only store the message, because its handler may be the cause. They then count the crashes, as for a
-// message from outside. The same holds after an attempt without a result, so that a handler which hangs does not stop the others.
+// message from outside. The same applies after an attempt without a result, so that a handler which hangs does not stop the others.
 func (q *queue) sendPage(e *entry) (reason string) {
 	o := q.outbox
 	p := e.page
@@ -174,7 +175,8 @@ func (q *queue) postpone(e *entry, reason string) {
 	if o.Shard.IsGone() {
 		return // the next owner continues
 	}
-	if q.failures++; q.failures >= quietFailures {
+	q.failures++
+	if q.failures >= quietFailures {
 		o.Logger.Log(context.Background(), logLevel(q.failures), "a message of SendAll cannot be delivered; trying again",
 			o.about(e.message, o.callID(e.sequence), "attempts", q.failures, "error", reason)...)
 	}

@@ -52,7 +52,8 @@ func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 	sender := q.id.sender
 	o.mu.Lock()
 	delete(o.queues, q.id)
-	if o.retrying[sender]--; o.retrying[sender] == 0 {
+	o.retrying[sender]--
+	if o.retrying[sender] == 0 {
 		delete(o.retrying, sender)
 	}
 	o.mu.Unlock()

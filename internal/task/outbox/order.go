@@ -98,9 +98,10 @@ func (q *queue) isBlocked() bool {
 	}
 	last := blockers[len(blockers)-1]
 	if q.blockedBy != last {
-		q.blockedBy, last.blocked = last, append(last.blocked, q)
-		for _, h := range blockers {
-			h.hurry()
+		q.blockedBy = last
+		last.blocked = append(last.blocked, q)
+		for _, blocker := range blockers {
+			blocker.hurry()
 		}
 	}
 	if q.isBroadcast() {
@@ -117,7 +118,10 @@ func (q *queue) urge(below uint64) {
 
 // hurry ends the pause of a message that has found its receiver full, because that takes it now. See Delivery.HoldsMany.
 func (q *queue) hurry() {
-	if q.awaitsRoom && q.timer != nil && q.timer.Stop() {
+	if !q.awaitsRoom {
+		return
+	}
+	if q.stopTimer() {
 		q.start()
 	}
 }
@@ -160,8 +164,8 @@ func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
 	first := q.waiting[0]
 	switch blockers := q.blockers(); {
 	case len(blockers) > 0:
-		for _, h := range blockers {
-			all = append(all, h.obstaclesBefore(first.sequence, seen)...)
+		for _, blocker := range blockers {
+			all = append(all, blocker.obstaclesBefore(first.sequence, seen)...)
 		}
 		return all
 	case q.awaitsUpdate:

@@ -61,7 +61,7 @@ type Delivery struct {
 	IsAwaited func() bool
 	// IsOwn is true if the sender is the receiver.
 	IsOwn bool
-	// HoldsMany is true if a broadcast, an Unschedule or a hold waits for the message, or a call that holds up all callers of the sender.
+	// HoldsMany is true if a broadcast, an Unschedule or a hold waits for the message, or a call that blocks all callers of the sender.
 	HoldsMany bool
 	// Retry is the record of the earlier attempts, or nil.
 	Retry *statev1.RetryState
@@ -78,7 +78,7 @@ type Whereabouts struct {
 	// RunsOn has got the message and has not answered. If this node has crashed, Send returns that failure before the message
 	// goes to the next one.
 	RunsOn string
-	// FrontOn has the message at the front of its Line.
+	// FrontOn has the message at the front of its Quarantine.
 	FrontOn string
 }
 

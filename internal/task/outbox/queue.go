@@ -56,7 +56,7 @@ type queue struct {
 	// waits counts the calls that wait for messages of this queue. changed is nil, or closed after the next attempt.
 	waits   int
 	changed chan struct{}
-	// blocked has the queues that wait for this one, and heldBy is the queue that this one waits for. See isHeld.
+	// blocked has the queues that wait for this one, and blockedBy is the queue that this one waits for. See isBlocked.
 	blocked   []*queue
 	blockedBy *queue
 	// awaitsUpdate is true if the next attempt needs an update that the sender has to store.
@@ -98,9 +98,17 @@ type entry struct {
 // handler of the first message has failed and its next attempt is due later. o.mu is held.
 func (q *queue) schedule(pause time.Duration) {
 	o := q.outbox
-	if q.busy || len(q.waiting) == 0 || !o.Started() || !o.Shard.Delivers(q.isAwaited()) || q.isBlocked() {
+	if q.busy || len(q.waiting) == 0 {
 		return
 	}
+	if !o.Started() || !o.Shard.Delivers(q.isAwaited()) {
+		return
+	}
+	isBlocked := q.isBlocked() // this also asks the blocking queue for a wake-up
+	if isBlocked {
+		return
+	}
+
 	q.busy = true
 	if q.resumed {
 		q.resumed = false
@@ -124,9 +132,21 @@ func (q *queue) rearm() {
 	if len(q.waiting) == 0 || q.timer == nil {
 		return
 	}
-	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 && q.timer.Stop() {
+	due := q.waiting[0].retry.GetRetryNanos()
+	if due == 0 || q.id.deadLetter != 0 {
+		return
+	}
+	if q.stopTimer() {
 		q.timer.Reset(max(0, q.outbox.Clock.Until(due)))
 	}
+}
+
+// stopTimer ends the pause before the next attempt, and reports whether there was one. o.mu is held.
+func (q *queue) stopTimer() bool {
+	if q.timer == nil {
+		return false
+	}
+	return q.timer.Stop()
 }
 
 // start gives the queue to a worker. Broadcasts, and queues whose latest attempt has failed, wait behind the others.
@@ -142,6 +162,7 @@ func (q *queue) deliver() {
 	blocksMany := q.blocksMany()
 	q.awaitsUpdate = false
 	o.mu.Unlock()
+
 	if !o.Shard.Delivers(awaited) {
 		q.release(0)
 		return
@@ -162,6 +183,7 @@ func (q *queue) deliver() {
 		q.release(fullBackoff.Pause(q.full))
 		return
 	}
+
 	q.full = 0
 	d := &Delivery{
 		Sender: q.id.sender, Message: first.message, ID: o.messageID(first.sequence),
@@ -174,11 +196,13 @@ func (q *queue) deliver() {
 		Retry: first.retry, NeedsMark: q.needsMark(first, hasCalls), Whereabouts: &first.whereabouts,
 		Failed: func(reason string, skip bool) { q.failed(first, reason, skip) },
 	}
+
 	failure := o.Shard.Send(d)
 	o.mu.Lock()
 	q.awaitsRoom = failure != nil && failure.Waits && !blocksMany
 	first.skipped = first.skipped && failure != nil // a call must not pass until the next message is first
 	o.mu.Unlock()
+
 	switch {
 	case o.Shard.IsGone(): // the next owner delivers the message
 	case failure != nil && failure.Unmarked:
@@ -203,6 +227,7 @@ func (q *queue) conclude(first *entry, failure *attempt.Failure) {
 			q.failed(first, failure.Reason, true) // calls do not wait for the elements of a queue
 		}
 	}
+
 	switch {
 	case q.id.deadLetter != 0:
 		q.finishRetry(first, failure)
@@ -278,6 +303,7 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 		removal.Changes = append(removal.Changes, journal.PutDead(first.sequence, deadLetter))
 		removal.Replaces = first.sequence
 	}
+
 	o.mu.Lock()
 	first.removal = removal
 	if q.isBroadcast() {
@@ -289,6 +315,7 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 	q.deadlocks = nil
 	o.undelivered.Add(-1)
 	o.mu.Unlock()
+
 	o.Shard.Store(q.id.sender, *removal)
 	q.release(0)
 }
@@ -322,7 +349,7 @@ func (q *queue) release(pause time.Duration) {
 	defer q.outbox.mu.Unlock()
 	q.busy = false
 	q.wakeCalls()
-	q.schedule(pause) // first, because a held broadcast would schedule the queue without a pause
+	q.schedule(pause) // first, because a blocked broadcast would schedule the queue without a pause
 	q.wakeBlocked()
 	q.removeIfEmpty()
 }
@@ -338,7 +365,8 @@ func (q *queue) removeIfEmpty() {
 	if !q.isBroadcast() {
 		return
 	}
-	if o.broadcasting[sender] = slices.DeleteFunc(o.broadcasting[sender], func(b *queue) bool { return b == q }); len(o.broadcasting[sender]) == 0 {
+	o.broadcasting[sender] = slices.DeleteFunc(o.broadcasting[sender], func(b *queue) bool { return b == q })
+	if len(o.broadcasting[sender]) == 0 {
 		delete(o.broadcasting, sender)
 	}
 }

@@ -12,7 +12,7 @@ import (
 // This file applies the rules for poison messages to the messages in a queue. A message needs a mark only for a receiver on the same
 // node, because otherwise the sender's node survives, and sees the crash itself.
 
-// markTime is how long a queue waits for its mark, or for the Line, before it looks again.
+// markTime is how long a queue waits for its mark, or for the quarantine, before it looks again.
 const markTime = 5 * time.Second
 
 // needsMark reports whether a message must not run on this node yet. A turn that waits for the message keeps its actor from
@@ -37,7 +37,7 @@ func (o *Outbox) MarkedForCall(m journal.Outgoing) *statev1.StoredTask {
 	return attempt.WithRetry(m.Row, o.Marked(t))
 }
 
-// prepare stores the mark of the first message, when the Line lets it run. It ends the work of the worker.
+// prepare stores the mark of the first message, when the quarantine lets it run. It ends the work of the worker.
 func (q *queue) prepare(e *entry) {
 	o := q.outbox
 	if e.marking && e.deadLetter != nil { // it may have been discarded, and then its updates are dropped
@@ -45,7 +45,11 @@ func (q *queue) prepare(e *entry) {
 		return
 	}
 	s := &attempt.Suspect{ID: q.suspectID(e), Context: o.Context, Retry: e.retry, Timeout: o.Shard.Timeout(e.message), Wake: q.resume}
-	if attempt.IsAlone(e.retry) && !o.Quarantine.Ask(s) {
+	mayRun := true
+	if attempt.IsAlone(e.retry) {
+		mayRun = o.Quarantine.Ask(s)
+	}
+	if !mayRun {
 		q.unmark(e)
 		q.release(markTime)
 		return
@@ -108,11 +112,11 @@ func (q *queue) suspectID(e *entry) attempt.SuspectID {
 	return attempt.SuspectID{Caller: q.outbox.Caller, Key: q.id.sender, Number: e.sequence}
 }
 
-// resume ends the pause of a queue that waits for its mark or for the Line.
+// resume ends the pause of a queue that waits for its mark or for the quarantine.
 func (q *queue) resume() {
 	q.outbox.mu.Lock()
 	defer q.outbox.mu.Unlock()
-	if q.timer != nil && q.timer.Stop() {
+	if q.stopTimer() {
 		q.busy = false
 		q.schedule(0)
 	} else {

@@ -26,7 +26,7 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 		return nil
 	}
 	q.waits++
-	if q.timer != nil && q.timer.Stop() {
+	if q.stopTimer() {
 		q.start()
 	}
 	q.schedule(0)
@@ -49,7 +49,8 @@ func (q *queue) blocksCalls() bool {
 func (w *Wait) End() {
 	w.q.outbox.mu.Lock()
 	defer w.q.outbox.mu.Unlock()
-	if w.q.waits--; w.broadcasts != nil {
+	w.q.waits--
+	if w.broadcasts != nil {
 		w.broadcasts.waits--
 	}
 }

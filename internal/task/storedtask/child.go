@@ -30,7 +30,10 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	var n process.Notices
 	var marked []uint64
 	q = proto.CloneOf(q)
-	q.Kind, q.Key, q.Below = "", "", cmp.Or(q.GetBelow(), r.NextNumber())
+	q.Kind = ""
+	q.Key = ""
+	next := r.NextNumber() // always taken, also if the request has a number
+	q.Below = cmp.Or(q.GetBelow(), next)
 	mayHaveBegun := make(map[uint64]bool) // a crash or an export leaves no trace of a first attempt
 	for number, row := range r.Journal.NextProcesses {
 		mayHaveBegun[number] = !r.Processes.KnowsAllRuns(number, row)
@@ -44,8 +47,11 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 		if !q.GetCancels() || row.GetMessage().GetCancelledNanos() != 0 {
 			continue
 		}
-		if count, bytes = count+1, bytes+proto.Size(row); isLater || count > maxCancelled || (count > 1 && bytes > journal.MaxItem) {
-			hasRest, marked = true, append(marked, number) // its run must not wait for the notice
+		count++
+		bytes += proto.Size(row)
+		if isLater || count > maxCancelled || (count > 1 && bytes > journal.MaxItem) {
+			hasRest = true
+			marked = append(marked, number) // its run must not wait for the notice
 			continue
 		}
 		switch {

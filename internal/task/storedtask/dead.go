@@ -62,7 +62,8 @@ func (r Rules) ChangeDeadLetters(kind link.TaskKind, numbers []uint64, archived 
 		} else if kind == link.TaskDiscard {
 			r.endBroadcast(d, number)
 		}
-		if d.Done++; isProcess { // it may have many changes
+		d.Done++
+		if isProcess { // it may have many changes
 			break
 		}
 	}
@@ -155,7 +156,9 @@ func (r Rules) roomToResend(d *DeadChanges, row *statev1.StoredTask) *rpc.Failur
 	if row.GetInbox() {
 		waiting, most, fail = have.Inbox, MaxInbox, r.RoomInInbox(d.Found)
 	}
-	fail = cmp.Or(fail, r.RoomFor(size))
+	if fail == nil {
+		fail = r.RoomFor(size)
+	}
 	if fail == nil && waiting > 0 && (waiting+d.Found >= most/2 || have.Bytes+size > MaxPending/2) {
 		fail = rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
 			"the dead letter is not sent again, because %s has %d messages that wait: try again when they are handled", r.Kind, waiting)

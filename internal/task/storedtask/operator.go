@@ -45,7 +45,11 @@ func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rp
 	}
 	// The actor accepts the call as a message. So the due times stay the same, and a pause does not matter.
 	m := row.GetMessage()
-	if fail := cmp.Or(r.RoomInInbox(0), r.RoomFor(proto.Size(m))); fail != nil {
+	fail := r.RoomInInbox(0)
+	if fail == nil {
+		fail = r.RoomFor(proto.Size(m))
+	}
+	if fail != nil {
 		return nil, fail
 	}
 	changes := []journal.Change{journal.PutInbox(r.NextNumber(),
@@ -67,7 +71,8 @@ func (r Rules) ChangeProcess(task link.Task) (changes []journal.Change, then fun
 	case task.Kind == link.TaskAllowSteps:
 		changes, fail = r.Processes.Allow(number, cmp.Or(row, dead), j)
 	case task.Kind == link.TaskCompensateProcess:
-		changes, then = r.Processes.Compensate(number, cmp.Or(row, dead), j), ifStored(func() { r.Processes.NoteCancelled(r.Key, number) })
+		changes = r.Processes.Compensate(number, cmp.Or(row, dead), j)
+		then = ifStored(func() { r.Processes.NoteCancelled(r.Key, number) })
 	case row == nil && task.Kind == link.TaskCancelProcess:
 		changes, then = r.cancelProcess(number, dead)
 		changes = append(changes, journal.RemoveDead(number))

@@ -26,12 +26,13 @@ func (r Rules) EditQueue(changes journal.Pending, method string) *statev1.Queue 
 func (r Rules) AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next *statev1.StoredTask, changes []journal.Change) {
 	method := row.GetMessage().GetMethod()
 	if q := r.Journal.Queue(method); q != nil {
-		fail.Blocks, fail.Resumed = q.GetRules().GetStrictOrder(), q.GetResumedNanos()
+		fail.Blocks = q.GetRules().GetStrictOrder()
+		fail.Resumed = q.GetResumedNanos()
 		fail.Waits = fail.Waits || (fail.PausesQueue && !fail.IsFinal) // the element is not the reason
 		if until := r.now() + int64(fail.Pause); fail.PausesQueue && until > q.GetHeldNanos() {
-			held := q.Edit()
-			held.HeldNanos = until
-			changes = append(changes, journal.PutQueue(method, held))
+			paused := q.Edit()
+			paused.HeldNanos = until
+			changes = append(changes, journal.PutQueue(method, paused))
 		}
 	}
 	next, _ = attempt.After(r.Outbox.Clock, row, fail)

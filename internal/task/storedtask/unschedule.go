@@ -155,7 +155,8 @@ func (r Rules) SweepTicks(q *journal.Queue) (changes []journal.Change) {
 		if t.GetBelow() == 0 {
 			continue
 		}
-		if changes = r.dropTicks(q, t); len(changes) < journal.FrontStep {
+		changes = r.dropTicks(q, t)
+		if len(changes) < journal.FrontStep {
 			t.Below = 0
 		}
 		if changes != nil {

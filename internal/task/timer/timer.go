@@ -135,7 +135,8 @@ func Change(row *statev1.StoredTask, change link.TaskKind, now int64, sequence u
 		if err != nil {
 			return nil, err
 		}
-		if row = After(row, next, sequence); row != nil && paused {
+		row = After(row, next, sequence)
+		if row != nil && paused {
 			Pause(row)
 		}
 	}

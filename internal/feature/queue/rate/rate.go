@@ -23,7 +23,7 @@ const (
 	slots = 32
 	// maxMargin bounds the margin. maxShare is the number of attempts at once from which it does not shrink any more.
 	maxMargin, maxShare = time.Second, 8
-	// minLease is the time for which a grant holds, unless commits take longer.
+	// minLease is the time for which a grant is valid, unless commits take longer.
 	minLease = time.Second
 )
 
