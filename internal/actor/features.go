@@ -68,7 +68,12 @@ type locked durable
 func (l *locked) Journal() *journal.Actor { return l.journal }
 func (l *locked) Tasks() storedtask.Rules { return (*durable)(l).tasks() }
 func (l *locked) Now() int64              { return l.activation.shard.node.Clock.Now() }
-func (l *locked) IsStored() bool          { return !l.participant.IsUnstored() && l.participant.Err() == nil }
+
+func (l *locked) IsStored() bool {
+	l.participant.AssertLocked()
+
+	return !l.participant.IsUnstored() && l.participant.Err() == nil
+}
 
 func (l *locked) Rows() *collection.Turn {
 	a := l.activation
@@ -78,6 +83,8 @@ func (l *locked) Rows() *collection.Turn {
 }
 
 func (l *locked) Unlocked(f func()) {
+	l.participant.AssertLocked()
+
 	l.participant.Unlock()
 	defer l.participant.Lock()
 	f()
@@ -108,6 +115,8 @@ func (l *locked) Settle() (fail *rpc.Failure) {
 }
 
 func (l *locked) WakeWhenStored(f func(error)) {
+	l.participant.AssertLocked()
+
 	(*durable)(l).afterCommit(func(err error) {
 		f(err)
 		l.activation.wakeBackground()

@@ -39,6 +39,8 @@ type unfinishedTurn struct {
 
 // unfinishedCall returns the call of an actor's unfinished turn, or nil if there is none. The caller holds d.participant.
 func (d *durable) unfinishedCall() *call {
+	d.participant.AssertLocked()
+
 	row := d.journal.Unfinished()
 	if row == nil {
 		return nil

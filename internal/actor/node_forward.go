@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
@@ -75,6 +76,8 @@ func (hs *handovers) nextCalls(h *handover) []bufferedCall {
 
 // mayRunHereLocked reports whether the shard still drains, or is about to be served under the epoch of a buffered call.
 func (hs *handovers) mayRunHereLocked(h *handover, sealEnd time.Time) bool {
+	invariant.Held(&hs.mu)
+
 	s := hs.node.served(h.id)
 	if s != nil && s.phase.Load() != shardServing {
 		return true

@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -90,6 +91,8 @@ func (hs *handovers) init(n *node) {
 
 // ofLocked returns the handover of a shard, which it creates if necessary.
 func (hs *handovers) ofLocked(id state.Shard) *handover {
+	invariant.Held(&hs.mu)
+
 	h := hs.byShard[id]
 	if h == nil {
 		h = &handover{id: id, changed: sleep.NewBell()}
@@ -140,6 +143,8 @@ func (hs *handovers) bufferFirst(id state.Shard, calls []bufferedCall) {
 
 // addLocked counts a call, and makes sure that a goroutine takes care of it.
 func (hs *handovers) addLocked(h *handover, c bufferedCall) {
+	invariant.Held(&hs.mu)
+
 	hs.calls++
 	hs.bytes += c.size
 	if h.byKey == nil {
@@ -161,6 +166,8 @@ func (hs *handovers) addLocked(h *handover, c bufferedCall) {
 
 // removeLocked removes and returns the calls of an actor that match.
 func (hs *handovers) removeLocked(h *handover, key string, matches func(bufferedCall) bool) (removed []bufferedCall) {
+	invariant.Held(&hs.mu)
+
 	var kept []bufferedCall
 	for _, c := range h.byKey[key] {
 		if !matches(c) {
@@ -182,6 +189,8 @@ func (hs *handovers) removeLocked(h *handover, key string, matches func(buffered
 
 // removeAllLocked is removeLocked for all actors of the shard.
 func (hs *handovers) removeAllLocked(h *handover, matches func(bufferedCall) bool) (removed []bufferedCall) {
+	invariant.Held(&hs.mu)
+
 	for _, key := range slices.Sorted(maps.Keys(h.byKey)) {
 		removed = append(removed, hs.removeLocked(h, key, matches)...)
 	}
@@ -279,6 +288,8 @@ func (hs *handovers) noteDropped(calls int) {
 }
 
 func (hs *handovers) noteDroppedLocked(calls int) {
+	invariant.Held(&hs.mu)
+
 	isFirst := hs.dropped == 0 && calls > 0
 	hs.dropped += calls
 	if !isFirst {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/task/outbox"
@@ -247,6 +248,8 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 // planNext tells the shard's agenda when the actor is next due, and returns that time, or 0 for never. The arguments are the times of its
 // next stored task and process. The caller holds d.participant.
 func (d *durable) planNext(task, process int64) int64 {
+	d.participant.AssertLocked()
+
 	next := storedtask.Earliest(task, process, d.jobsDue(feature.Urgent, feature.Prompt, feature.Lazy))
 	d.activation.shard.agenda.Set(d.activation.self.key, next)
 	return next
@@ -331,11 +334,15 @@ func (a *activation) isRetryPlanned() bool {
 // wantsBackground reports whether there is background work for this owner of the shard. A shard that moves to another
 // owner leaves the work to this owner. a.mu is held.
 func (a *activation) wantsBackground() bool {
+	invariant.Held(&a.mu)
+
 	return a.background.want != notWanted && a.shard.phase.Load() == shardServing
 }
 
 // whenLoaded calls f when the actor is loaded, or can never be loaded. a.mu is held.
 func (a *activation) whenLoaded(f func()) {
+	invariant.Held(&a.mu)
+
 	if a.background.isLoaded {
 		f()
 		return
@@ -361,6 +368,8 @@ func (a *activation) notifyLoaded(isLoaded bool) {
 
 // takeBackground reports whether background work is next. It alternates with the calls in the mailbox. a.mu is held.
 func (a *activation) takeBackground() bool {
+	invariant.Held(&a.mu)
+
 	if !a.wantsBackground() {
 		return false
 	}

@@ -9,6 +9,7 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature/broadcast"
@@ -78,6 +79,8 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 
 // roomToBroadcast refuses a broadcast for which the turn or the actor has no room. e.mu is held.
 func (e *effects) roomToBroadcast(m *statev1.Message) *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	if fail := broadcast.CheckSize(m); fail != nil {
 		return fail
 	}

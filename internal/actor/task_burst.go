@@ -43,6 +43,8 @@ func (s *Shard) joinsBurst(key string) bool {
 // leaveBurst lets an actor of a burst leave memory when its turns are stored, unless it is needed within its idle timeout. next is the time
 // of its next work, or 0. The caller holds d.participant.
 func (d *durable) leaveBurst(now, next int64) {
+	d.participant.AssertLocked()
+
 	a := d.activation
 	a.mu.Lock()
 	isInBurst := a.background.isInBurst

@@ -27,16 +27,19 @@ type rest struct {
 // untilStored is the end of the rest while the commit of a step is on its way. That commit wakes the actor.
 const untilStored = math.MaxInt64
 
-// restEnd returns the end of the rest of a job. The caller holds d.participant.
+// restEnd returns the end of the rest of a job. The caller holds d.participant, unless d is new.
 func (d *durable) restEnd(job int) int64 {
-	if d.rests == nil {
+	if d.rests == nil { // always true during the load, when no other goroutine knows d
 		return 0
 	}
+	d.participant.AssertLocked()
 	return (*d.rests)[job].until.Load()
 }
 
 // restOf returns the rest of a job for a change. The caller holds d.participant.
 func (d *durable) restOf(job int) *rest {
+	d.participant.AssertLocked()
+
 	if d.rests == nil {
 		d.rests = new(make([]rest, len(d.activation.shard.kind.jobs)))
 	}
@@ -65,6 +68,8 @@ func (d *durable) runJobs(sorts ...feature.Sort) (wasDue bool) {
 
 // runStep makes one step of the i-th job. The caller holds d.participant.
 func (d *durable) runStep(i int, job *feature.Job) {
+	d.participant.AssertLocked()
+
 	a := d.activation
 	l := (*locked)(d)
 	began := time.Now()

@@ -12,6 +12,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
@@ -65,6 +66,8 @@ func (c *call) awaiter() *statev1.Awaiter {
 // attach lets a repeated call wait for the process that an earlier one has started, and reports whether there is one. The caller holds
 // d.participant.
 func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
+	d.participant.AssertLocked()
+
 	r := d.tasks()
 	isOwn := func(a *statev1.Awaiter) bool {
 		return a.GetCallKey() == c.CallID.Key && r.IsSameMethod(a.GetMethod(), c.method.identity())
@@ -90,6 +93,8 @@ func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
 
 // roomToAwait refuses one more process of a method with a reply. The caller holds d.participant.
 func (c *call) roomToAwait(d *durable, method string) *rpc.Failure {
+	d.participant.AssertLocked()
+
 	most := maxAwaitedPerMethod
 	if limit := int(c.method.queue.Rules.GetMaxLength()); limit > 0 {
 		most = min(most, limit)
@@ -206,6 +211,8 @@ func (c *call) answerWhenEnded() {
 
 // cancelProcesses adds a request to cancel processes of the actor itself to the effects of its turn. e.mu is held.
 func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	if e.deletes() {
 		return rpc.FailedPrecondition("nothing was cancelled, because the handler has deleted its actor, which ends its processes without compensations")
 	}
@@ -244,6 +251,8 @@ func (e *effects) cancelProcesses(c *call, request proto.Message) *rpc.Failure {
 // checkSentStarts refuses a cancellation while the outbox may have a start for the actor itself. A cancellation cannot change it there. If it
 // followed as a message, it would also cancel what others start meanwhile. e.mu is held.
 func (e *effects) checkSentStarts(c *call, q *statev1.ChildRequest) *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	const reason = "nothing was cancelled, because a start of %s may still be on its way to this actor, in or behind its own SendAll: "
 	a := c.activation
 	tasks := e.durable.tasks()

@@ -9,6 +9,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -63,6 +64,8 @@ func (d *durable) submitValue(v collection.Value, data []byte) *rpc.Failure {
 // putValue stores a value for a turn, which runs again if that fails. A turn with calls or rows has begun its commit, so the value has to
 // fit into that one. e.mu is held.
 func (e *effects) putValue(t *Turn, v collection.Value, data []byte) (err error) {
+	invariant.Held(&e.mu)
+
 	d := e.durable
 	var fail *rpc.Failure
 	hasBegunCommit := e.scope.Load() != nil || d.activation.lock != nil || e.rows.Changes() != nil
@@ -165,6 +168,9 @@ func (c *call) takeLargeRequest(d *durable, m *statev1.Message, size int) largeR
 
 // putLargeRequest stores the request of a start in the turn of its call. The caller holds e.mu and the participant.
 func (c *call) putLargeRequest(e *effects, r largeRequest) (fail *rpc.Failure) {
+	invariant.Held(&e.mu)
+	e.durable.participant.AssertLocked()
+
 	if r.data == nil {
 		return nil
 	}
@@ -223,6 +229,8 @@ func (s *Shard) readValue(key string, v collection.Value, what string) ([]byte, 
 
 // addAny is add for a message that may start a child with a large request. e.mu is held.
 func (e *effects) addAny(t *Turn, o *rpc.Call, m *statev1.Message) *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	n := t.call.activation.shard.node
 	data := m.GetPayload()
 	startsChild := t.call.origin == originProcess && m.GetHeaders()[process.AwaiterHeader] != ""

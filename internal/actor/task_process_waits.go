@@ -218,6 +218,8 @@ func (c *call) settleWaits() *rpc.Failure {
 
 // isOverdue reports whether a process still sleeps after its time. The caller holds d.participant.
 func (d *durable) isOverdue(number uint64, now int64) bool {
+	d.participant.AssertLocked()
+
 	due := d.journal.Process(number).GetWaitsNanos()
 	return due != 0 && due <= now
 }

@@ -8,6 +8,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/feature/queue"
@@ -58,6 +59,8 @@ func (d *durable) enqueue(t *queue.Turn, method *hostedMethod, m *statev1.Messag
 
 // enqueue adds a message for the actor itself to the effects of a turn. e.mu is held.
 func (e *effects) enqueue(method *hostedMethod, m *statev1.Message, from storedtask.Origin) *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	t := queue.Turn{Changes: e.changes, Rows: e.collections()}
 	fail := e.durable.enqueue(&t, method, m, from)
 	e.changes = t.Changes
@@ -126,6 +129,8 @@ func (d *durable) grantProcesses(now int64) bool {
 
 // admitProcess reports whether the run of a process may begin. The caller holds d.participant.
 func (d *durable) admitProcess(method string, number uint64) bool {
+	d.participant.AssertLocked()
+
 	if !d.hasQueues() {
 		return true
 	}

@@ -13,6 +13,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
@@ -50,6 +51,8 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 
 // roomToSend refuses one more message of the turn. e.mu is held.
 func (e *effects) roomToSend() *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	if len(e.changes) < storedtask.MaxSends {
 		return nil
 	}
@@ -60,6 +63,8 @@ func (e *effects) roomToSend() *rpc.Failure {
 
 // add puts a message among what the turn's commit stores. e.mu is held.
 func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
+	invariant.Held(&e.mu)
+
 	a := c.activation
 	d := e.durable
 	tasks := d.tasks()
@@ -119,6 +124,8 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 
 // send numbers a message for the outbox, and adds its row. e.mu is held.
 func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
+	invariant.Held(&e.mu)
+
 	if e.durable.hold.Load() != nil {
 		e.changes = append(e.changes, journal.PutHeld(out.Sequencer.Next(), m))
 		return
@@ -134,6 +141,8 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 // sendsToItself reports whether an earlier message that is on its way may be for the actor itself: a broadcast to its kind, or a message
 // that follows one. A further message to itself then takes the same way, so that it does not pass these. e.mu is held.
 func (e *effects) sendsToItself() bool {
+	invariant.Held(&e.mu)
+
 	a := e.durable.activation
 	return e.sends(a.isAddressedBy) || e.durable.hasInOutbox(a.isAddressedBy)
 }
@@ -146,6 +155,8 @@ func (a *activation) isAddressedBy(m *statev1.Message) bool {
 
 // sends reports whether the turn puts a message that matches into the outbox, held or not. e.mu is held.
 func (e *effects) sends(matches func(*statev1.Message) bool) bool {
+	invariant.Held(&e.mu)
+
 	return slices.ContainsFunc(e.changes, func(c journal.Change) bool { return c.Sent() != nil && matches(c.Sent()) })
 }
 
@@ -163,6 +174,8 @@ func (d *durable) hasInOutbox(matches func(*statev1.Message) bool) bool {
 
 // countSent returns how many messages the turn puts into the outbox, held or not. e.mu is held.
 func (e *effects) countSent() (n int) {
+	invariant.Held(&e.mu)
+
 	for _, c := range e.changes {
 		if c.Sent() != nil {
 			n++

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 )
@@ -71,6 +72,8 @@ func (g *Agenda) Set(key string, at int64) {
 
 // put is Set for callers that hold g.mu.
 func (g *Agenda) put(key string, at int64) {
+	invariant.Held(&g.mu)
+
 	e := g.byKey[key]
 	switch {
 	case e == nil && at == 0:
@@ -106,6 +109,8 @@ func (g *Agenda) Advance(key string, at int64) {
 // arm sets the timer to the first entry, but not to a time before the end of the pause. The caller
 // holds g.mu.
 func (g *Agenda) arm(pause time.Duration) {
+	invariant.Held(&g.mu)
+
 	if len(g.queue) == 0 || g.stopped || g.working == MaxWorking || g.loader.IsPaused() {
 		return
 	}

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 const (
@@ -109,8 +111,10 @@ func (q *Quarantine) Leave(id SuspectID) {
 	}
 }
 
-// leadTime returns how long a suspect stays at the front.
+// leadTime returns how long a suspect stays at the front. q.mu is held.
 func (q *Quarantine) leadTime(s *Suspect) time.Duration {
+	invariant.Held(&q.mu)
+
 	if s.Unmark == nil && IsAlone(s.Retry) {
 		return min(s.Timeout, maxLead) + arriveTime
 	}
@@ -123,6 +127,8 @@ func (q *Quarantine) leadTime(s *Suspect) time.Duration {
 
 // lead puts a suspect at the front for the time d. If unmarks is true, its mark is removed after that. q.mu is held.
 func (q *Quarantine) lead(s *Suspect, d time.Duration, unmarks bool) {
+	invariant.Held(&q.mu)
+
 	q.clear()
 	p := &place{Suspect: s}
 	p.timer = time.AfterFunc(d, func() { q.expire(p, unmarks) })
@@ -149,6 +155,8 @@ func (q *Quarantine) expire(p *place, unmarks bool) {
 
 // advance wakes the next suspect. q.mu is held.
 func (q *Quarantine) advance() {
+	invariant.Held(&q.mu)
+
 	q.clear()
 	for q.front == nil && len(q.waiting) > 0 {
 		s := q.waiting[0]
@@ -164,6 +172,8 @@ func (q *Quarantine) advance() {
 
 // clear empties the front. q.mu is held.
 func (q *Quarantine) clear() {
+	invariant.Held(&q.mu)
+
 	if q.front != nil {
 		q.front.timer.Stop()
 		q.front.forget()

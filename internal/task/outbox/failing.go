@@ -4,6 +4,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
@@ -45,6 +46,8 @@ func (f *Failing) Join(other Failing) {
 // failingFirst returns the description of the first message in a queue, if its latest attempt has failed. Messages behind
 // it wait, and do not count. The caller holds the outbox's lock.
 func failingFirst(clock attempt.Clock, q *queue) (f Failing, fails bool) {
+	invariant.Held(&q.outbox.mu)
+
 	if q.id.deadLetter != 0 || len(q.waiting) == 0 {
 		return f, false
 	}

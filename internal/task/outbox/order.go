@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
@@ -13,6 +14,8 @@ import (
 
 // broadcasts returns the queue of the broadcasts that have an order with the messages of q, or nil.
 func (q *queue) broadcasts() *queue {
+	invariant.Held(&q.outbox.mu)
+
 	if q.id.deadLetter != 0 || q.isBroadcast() {
 		return nil
 	}
@@ -26,11 +29,15 @@ func (q *queue) broadcasts() *queue {
 
 // keepsPlace reports whether the queue has a message that later ones must not pass. Only a failure of its handler ends that.
 func (q *queue) keepsPlace() bool {
+	invariant.Held(&q.outbox.mu)
+
 	return len(q.waiting) > 0 && !journal.HasFailed(q.waiting[0].retry)
 }
 
 // blocksBroadcast reports whether the sender's next broadcast has to wait for the first message of q.
 func (q *queue) blocksBroadcast() bool {
+	invariant.Held(&q.outbox.mu)
+
 	b := q.broadcasts()
 	if b == nil || len(b.waiting) == 0 || !q.keepsPlace() {
 		return false
@@ -42,11 +49,15 @@ func (q *queue) blocksBroadcast() bool {
 
 // blocksOtherMethod reports whether a message for another method waits behind the first one.
 func (q *queue) blocksOtherMethod() bool {
+	invariant.Held(&q.outbox.mu)
+
 	return slices.ContainsFunc(q.waiting, func(e *entry) bool { return e.message.GetMethod() != q.waiting[0].message.GetMethod() })
 }
 
 // blocksMany returns Delivery.HoldsMany for the first message.
 func (q *queue) blocksMany() bool {
+	invariant.Held(&q.outbox.mu)
+
 	return q.blocksBroadcast() || (q.waits > 0 && q.blocksOtherMethod()) || q.hasBefore(q.urgentBelow)
 }
 
@@ -55,12 +66,16 @@ func (e *entry) readsRows() bool { return e.message.GetAudience().GetCollection(
 
 // hasBefore reports whether the queue has yet to deliver a message with a lower number.
 func (q *queue) hasBefore(sequence uint64) bool {
+	invariant.Held(&q.outbox.mu)
+
 	return len(q.waiting) > 0 && q.waiting[0].sequence < sequence
 }
 
 // mayReadBefore reports whether a broadcast to rows with a lower number is still stored. Even if it is delivered, the next owner would
 // read the rows again. A new one among them would then get it after a later message.
 func (q *queue) mayReadBefore(sequence uint64) bool {
+	invariant.Held(&q.outbox.mu)
+
 	for _, e := range q.stored {
 		if e.sequence < sequence && e.readsRows() {
 			return true
@@ -71,6 +86,8 @@ func (q *queue) mayReadBefore(sequence uint64) bool {
 
 // blockers returns the other queues with earlier messages that the first one of q waits for.
 func (q *queue) blockers() (all []*queue) {
+	invariant.Held(&q.outbox.mu)
+
 	first := q.waiting[0]
 	if b := q.broadcasts(); b != nil && (b.hasBefore(first.sequence) || b.mayReadBefore(first.sequence)) {
 		return []*queue{b}
@@ -89,6 +106,8 @@ func (q *queue) blockers() (all []*queue) {
 
 // isBlocked reports whether the first message waits for another queue, which then wakes this one. Otherwise a broadcast begins.
 func (q *queue) isBlocked() bool {
+	invariant.Held(&q.outbox.mu)
+
 	blockers := q.blockers()
 	if len(blockers) == 0 {
 		if first := q.waiting[0]; q.isBroadcast() && first.progress == nil {
@@ -112,12 +131,16 @@ func (q *queue) isBlocked() bool {
 
 // urge lets a full queue of the receiver take the messages with lower numbers.
 func (q *queue) urge(below uint64) {
+	invariant.Held(&q.outbox.mu)
+
 	q.urgentBelow = max(q.urgentBelow, below)
 	q.hurry()
 }
 
 // hurry ends the pause of a message that has found its receiver full, because that takes it now. See Delivery.HoldsMany.
 func (q *queue) hurry() {
+	invariant.Held(&q.outbox.mu)
+
 	if !q.awaitsRoom {
 		return
 	}
@@ -128,6 +151,8 @@ func (q *queue) hurry() {
 
 // wakeBlocked schedules the queues that wait for this one.
 func (q *queue) wakeBlocked() {
+	invariant.Held(&q.outbox.mu)
+
 	blocked := q.blocked
 	q.blocked = nil
 	for _, other := range blocked {
@@ -141,6 +166,8 @@ func (q *queue) wakeBlocked() {
 
 // isAwaited reports whether a call waits for the first message, also through a broadcast.
 func (q *queue) isAwaited() bool {
+	invariant.Held(&q.outbox.mu)
+
 	return q.waits > 0 || (q.blocksBroadcast() && q.broadcasts().waits > 0)
 }
 
@@ -156,6 +183,8 @@ type Obstacle struct {
 
 // obstacles returns what the first message waits for in the end. seen has the queues that were asked before.
 func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
+	invariant.Held(&q.outbox.mu)
+
 	if seen[q] || len(q.waiting) == 0 {
 		return nil
 	}
@@ -192,6 +221,8 @@ func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
 
 // obstaclesBefore returns what the messages with lower numbers wait for until their rows are removed.
 func (q *queue) obstaclesBefore(sequence uint64, seen map[*queue]bool) []Obstacle {
+	invariant.Held(&q.outbox.mu)
+
 	if q.hasBefore(sequence) {
 		return q.obstacles(seen)
 	}

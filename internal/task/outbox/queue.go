@@ -7,6 +7,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -97,6 +98,8 @@ type entry struct {
 // schedule gives the queue to a worker after a pause, unless it is busy or empty. The pause is longer if the
 // handler of the first message has failed and its next attempt is due later. o.mu is held.
 func (q *queue) schedule(pause time.Duration) {
+	invariant.Held(&q.outbox.mu)
+
 	o := q.outbox
 	if q.busy || len(q.waiting) == 0 {
 		return
@@ -129,6 +132,8 @@ func (q *queue) schedule(pause time.Duration) {
 
 // rearm sets the timer again if it waits for the next attempt of a failed handler. o.mu is held.
 func (q *queue) rearm() {
+	invariant.Held(&q.outbox.mu)
+
 	if len(q.waiting) == 0 || q.timer == nil {
 		return
 	}
@@ -143,6 +148,8 @@ func (q *queue) rearm() {
 
 // stopTimer ends the pause before the next attempt, and reports whether there was one. o.mu is held.
 func (q *queue) stopTimer() bool {
+	invariant.Held(&q.outbox.mu)
+
 	if q.timer == nil {
 		return false
 	}
@@ -356,6 +363,8 @@ func (q *queue) release(pause time.Duration) {
 
 // removeIfEmpty removes a queue without messages from the outbox. o.mu is held.
 func (q *queue) removeIfEmpty() {
+	invariant.Held(&q.outbox.mu)
+
 	o := q.outbox
 	sender := q.id.sender
 	if len(q.stored) > 0 || q.busy || o.queues[q.id] != q {
@@ -373,6 +382,8 @@ func (q *queue) removeIfEmpty() {
 
 // wakeCalls wakes the calls that wait for the queue. o.mu is held.
 func (q *queue) wakeCalls() {
+	invariant.Held(&q.outbox.mu)
+
 	if q.changed != nil {
 		close(q.changed)
 		q.changed = nil

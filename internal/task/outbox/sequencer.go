@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
@@ -58,6 +59,8 @@ func (s *Sequencer) Last() uint64 { return s.last.Load() }
 
 // window returns the window of an actor, and creates it if necessary. s.mu is held.
 func (s *Sequencer) window(to rpc.ActorID) *window {
+	invariant.Held(&s.mu)
+
 	w, ok := s.windows[to]
 	if !ok {
 		if s.windows == nil {
@@ -111,6 +114,8 @@ func (w *window) openBelow(sequence uint64) (open []uint64) {
 
 // append adds a call to a window. s.mu is held, so that the numbers in the window ascend.
 func (s *Sequencer) append(w *window) uint64 {
+	invariant.Held(&s.mu)
+
 	sequence := s.last.Add(1)
 	w.calls = append(w.calls, numbered{sequence: sequence})
 	return sequence
@@ -217,6 +222,8 @@ func (s *Sequencer) Finish(to rpc.ActorID, sequence uint64) {
 
 // trim removes the finished calls that the watermark passes. s.mu is held.
 func (s *Sequencer) trim(to rpc.ActorID, w *window) {
+	invariant.Held(&s.mu)
+
 	before := len(w.calls)
 	passed := true
 	w.calls = slices.DeleteFunc(w.calls, func(c numbered) bool {

@@ -1,6 +1,7 @@
 package outbox
 
 import (
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
@@ -42,6 +43,8 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 // has failed, nor for the messages behind it. They pass elements for a full queue only if no other message is behind them.
 // o.mu is held.
 func (q *queue) blocksCalls() bool {
+	invariant.Held(&q.outbox.mu)
+
 	return q.keepsPlace() && (!q.waiting[0].skipped || (q.awaitsRoom && q.blocksOtherMethod()))
 }
 
