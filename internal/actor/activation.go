@@ -248,6 +248,7 @@ func (a *activation) warnOfLoss(text string, others ...any) {
 // goroutine is free then. It keeps the call of the present turn in running, and returns at once if that is taken over.
 func (a *activation) runTurns(running **call) (store func()) {
 	for {
+		a.assertWakesInTime(a.durable) // nextWork may make the actor idle
 		c, next := a.nextWork()
 		*running = c
 		if store != nil && next != nextNothing {
@@ -289,7 +290,9 @@ func (a *activation) runTurns(running **call) (store func()) {
 			if err := a.awaitStatements(); err != nil {
 				a.dropFailed()
 			}
+			d := a.durable
 			a.deactivate()
+			a.assertWakesInTime(d) // OnPassivate may have stored further work
 			hasLeft := a.leaveMemory()
 			if hasLeft {
 				return nil

@@ -246,7 +246,13 @@ func (sys *System) AwaitGap(ctx context.Context, id state.Shard, epoch uint64) b
 	if s == nil || s.epoch != epoch {
 		return true
 	}
-	return s.processes.AwaitGap(ctx)
+
+	s.beginUnplanned() // after a gap, no process starts here any more
+	hasGap := s.processes.AwaitGap(ctx)
+	if !hasGap {
+		s.endUnplanned()
+	}
+	return hasGap
 }
 
 // Drain implements placement.Host.

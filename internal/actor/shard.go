@@ -64,6 +64,8 @@ type Shard struct {
 	processes *process.Processes
 	awaited   awaitedReplies
 	aside     asideRuns
+	// unplanned counts the reasons why the agenda may lack the times of processes. Only assertions use it, see beginUnplanned.
+	unplanned atomic.Int32
 	// keyPruning belongs to the holder of System.pruning.
 	keyPruning journal.KeyPruning
 

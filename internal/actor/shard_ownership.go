@@ -99,6 +99,7 @@ func (s *Shard) resumeAgenda() {
 // passivates every actor. If ctx ends first, drain cancels the contexts of running handlers.
 // Handlers that ignore their contexts are left behind, and the fence rejects their commits.
 func (s *Shard) drain(ctx context.Context) {
+	s.beginUnplanned() // no process starts here any more
 	s.processes.Drain(ctx)
 
 	s.mu.Lock()

@@ -307,11 +307,14 @@ func (a *activation) wakeBackground() {
 // grows with each failure until a commit succeeds. At most one retry is planned at a time. It replaces the
 // actor's entry in the agenda, because that entry may come from a turn that was not stored.
 func (a *activation) retryBackground() {
+	a.shard.agenda.ExpectWake(a.self.key)
 	a.shard.agenda.Set(a.self.key, 0)
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.background.retry != noRetry {
 		a.background.retry = retryAwaited
+		a.shard.agenda.EndExpectedWake(a.self.key) // the running timer has its own
 		return
 	}
 	a.background.retry = retryPlanned
@@ -321,6 +324,7 @@ func (a *activation) retryBackground() {
 		a.background.retry = noRetry
 		a.mu.Unlock()
 		a.shard.addWork(a.self.key, func(*activation) {})
+		a.shard.agenda.EndExpectedWake(a.self.key)
 	})
 }
 

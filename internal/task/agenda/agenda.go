@@ -26,6 +26,8 @@ type Agenda struct {
 	// isLimited is true if MaxWorking applies. working then counts the woken actors whose work is not stored.
 	isLimited bool
 	working   int
+	// expected counts the wake-ups of each actor that are on their way. It is nil in builds without assertions. See ExpectWake.
+	expected map[string]int
 }
 
 const (
@@ -149,12 +151,14 @@ func (g *Agenda) fire() {
 		e := heap.Pop(&g.queue).(*entry)
 		delete(g.byKey, e.key)
 		due = append(due, e.key)
+		g.countExpected(e.key, 1)
 	}
 	g.arm(pause)
 	g.mu.Unlock()
 
 	for _, key := range due {
 		g.loader.WakeDue(key, g.whenDone())
+		g.EndExpectedWake(key)
 	}
 }
 
