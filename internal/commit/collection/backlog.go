@@ -62,7 +62,8 @@ func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, step
 				continue
 			}
 			values, last = append(values, row.Value), binary.BigEndian.Uint64([]byte(row.Name))
-			if bytes -= len(row.Value); bytes <= 0 || len(values) == most {
+			bytes -= len(row.Value)
+			if bytes <= 0 || len(values) == most {
 				break
 			}
 		}

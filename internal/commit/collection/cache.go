@@ -4,6 +4,8 @@ import (
 	"math"
 	"sync"
 	"sync/atomic"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 const (
@@ -76,12 +78,15 @@ func (s *share) unlock() {
 
 // count tells the cache the size of the share, and returns by how much it has grown. The caller holds s.mu.
 func (s *share) count() (grown int) {
+	invariant.Held(&s.mu)
 	bytes := 0
 	if f := s.facts.oldest(); f != nil {
 		bytes = s.facts.bytes + shareOverhead
 		s.oldest.Store(f.used)
 	}
-	if grown, s.counted = bytes-s.counted, bytes; grown != 0 {
+	grown = bytes - s.counted
+	s.counted = bytes
+	if grown != 0 {
 		s.cache.bytes.Add(int64(grown))
 		s.cache.clock.Add(int64(max(grown, 0)))
 	}
@@ -90,6 +95,8 @@ func (s *share) count() (grown int) {
 
 // place makes Cache.shares have the share if it has facts, and only then. The caller holds both locks.
 func (s *share) place() {
+	invariant.Held(&s.cache.mu)
+	invariant.Held(&s.mu)
 	c := s.cache
 	switch last := len(c.shares) - 1; {
 	case s.counted > 0 && s.position == 0:
@@ -98,15 +105,19 @@ func (s *share) place() {
 	case s.counted == 0 && s.position > 0:
 		if moved := c.shares[last]; moved != s {
 			moved.mu.Lock() // only a holder of Cache.mu takes two of these locks
-			c.shares[s.position-1], moved.position = moved, s.position
+			c.shares[s.position-1] = moved
+			moved.position = s.position
 			moved.mu.Unlock()
 		}
-		c.shares[last], c.shares, s.position = nil, c.shares[:last], 0
+		c.shares[last] = nil
+		c.shares = c.shares[:last]
+		s.position = 0
 	}
 }
 
 // shrinkTo forgets old facts until the cache has this size. The caller holds c.mu.
 func (c *Cache) shrinkTo(goal int64) {
+	invariant.Held(&c.mu)
 	for c.bytes.Load() > goal && len(c.shares) > 0 {
 		s, until := c.oldestOfSample()
 		s.mu.Lock()

@@ -266,7 +266,8 @@ func (fs *facts) over(id uint64, q Query, base page) (p page, isChanged bool) {
 		if !f.hasRow || !q.Contains(f.From) {
 			return true
 		}
-		if p.rows = append(p.rows, state.Row{Name: f.From, Value: f.value}); len(p.rows) >= want {
+		p.rows = append(p.rows, state.Row{Name: f.From, Value: f.value})
+		if len(p.rows) >= want {
 			p.covered = q.through(f.From)
 			rest = nil
 		}

@@ -150,7 +150,8 @@ func (t *Turn) Next(ctx context.Context, c *Cursor) (row state.Row, ok bool, err
 		c.want = min(c.Limit-c.rows, max(c.rows, firstPage), longPage)
 		c.skipsCache = c.rows >= longPage || c.bytes >= longBytes
 		c.keysOnly, c.id = c.KeysOnly && c.skipsCache, t.Header(c.Number).ID
-		if c.ahead, err = t.page(ctx, c.Number, c.Query); err != nil {
+		c.ahead, err = t.page(ctx, c.Number, c.Query)
+		if err != nil {
 			return row, false, err
 		}
 	}

@@ -215,7 +215,9 @@ func (g *GapCount) Put(key string) error {
 	if !isInGap(g.gaps, key) {
 		return nil
 	}
-	if g.added, g.size = g.added+1, g.size+2*len(key)+1; len(g.gaps)+g.added > MaxGaps || g.size > maxGapBytes {
+	g.added++
+	g.size += 2*len(key) + 1
+	if len(g.gaps)+g.added > MaxGaps || g.size > maxGapBytes {
 		return ErrGaps
 	}
 	return nil

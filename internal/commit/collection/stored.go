@@ -17,7 +17,8 @@ func Read(ctx context.Context, store state.Store, h Header, q state.RowQuery) (p
 			q.Spans = spans[:n]
 			spans = spans[n:]
 		}
-		if page, err = state.RowsOf(ctx, store, q); err != nil {
+		page, err = state.RowsOf(ctx, store, q)
+		if err != nil {
 			return page, err
 		}
 	}

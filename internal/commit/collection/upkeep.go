@@ -63,7 +63,10 @@ func (specs Specs) Plan(hs Headers, now time.Time) *Changes {
 		if !specs.isUnplanned(h) {
 			continue
 		}
-		if h.TTL, h.Due, h.Cursor = specs[h.Number()].TTL, 0, ""; h.TTL > 0 {
+		h.TTL = specs[h.Number()].TTL
+		h.Due = 0
+		h.Cursor = ""
+		if h.TTL > 0 {
 			h.Due = now.UnixMilli() &^ 3
 		}
 		c.set(h)

@@ -45,7 +45,8 @@ func Keep(ctx context.Context, records state.Store, identity string, collections
 // PlanAll is Plan, and also plans the pass for the leftovers. agree is true if no host has further indexes, and all hosts remove leftovers.
 // Each host has the feature always.
 func (r Record) PlanAll(indexes []string, schema, always string, agree bool) (changed bool) {
-	if changed = r.IsRunning() && r.Pass.GetTidies() && !agree; changed {
+	changed = r.IsRunning() && r.Pass.GetTidies() && !agree
+	if changed {
 		r.Pass.Tidies = false
 	}
 	number := r.GetPass().GetNumber()

@@ -4,6 +4,8 @@ package delay
 import (
 	"sync"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // A Meter has the requests that have begun and not ended. The zero value is ready to use.
@@ -32,6 +34,7 @@ const memory = 200 * time.Millisecond
 
 // advance adds the time until now to m.busy. The caller holds m.mu.
 func (m *Meter) advance(now time.Time) {
+	invariant.Held(&m.mu)
 	if !now.After(m.busyUntil) {
 		return
 	}
@@ -39,7 +42,8 @@ func (m *Meter) advance(now time.Time) {
 		m.busy += passed
 	} else if m.ended > 1 { // the rate stays, but the next requests weigh more
 		kept := max(float64(memory)/float64(memory+min(passed, time.Hour)), 1/m.ended)
-		m.ended, m.busy = m.ended*kept, time.Duration(float64(m.busy)*kept)
+		m.ended *= kept
+		m.busy = time.Duration(float64(m.busy) * kept)
 	}
 	m.busyUntil = now
 }
@@ -63,7 +67,8 @@ func (m *Meter) Begin() Request {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.advance(now)
-	if m.count++; m.count == 1 {
+	m.count++
+	if m.count == 1 {
 		m.origin = now
 	}
 	m.sum += now.Sub(m.origin)

@@ -99,7 +99,8 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 		if (rest == name && h.isUnreadable(before, "")) || (rest != name && in != nil && h.isUnreadable(rest[:end], in.FullName())) {
 			return before, nil, true
 		}
-		if f = h.find(rest[:end], in); f == nil {
+		f = h.find(rest[:end], in)
+		if f == nil {
 			return name, nil, strings.HasSuffix(rest[:end], "…")
 		}
 		rest = rest[end:]
@@ -232,7 +233,8 @@ func ValueEnd(text string) int {
 		case isQuoted && c == '\\':
 			i++
 		case c == '"':
-			if isQuoted = !isQuoted; !isQuoted && depth == 0 {
+			isQuoted = !isQuoted
+			if !isQuoted && depth == 0 {
 				return i + 1
 			}
 		case isQuoted:
@@ -241,7 +243,8 @@ func ValueEnd(text string) int {
 		case depth == 0 && (c == ',' || c == ' ' || c == ']' || c == '}'):
 			return i
 		case c == ']' || c == '}':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		}

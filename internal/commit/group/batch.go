@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
@@ -17,85 +18,94 @@ const CallerSwitches = 3
 // batch is the staged turns of a group: first while they gather, and then on their way to the store.
 type batch struct {
 	participants []*Participant
-	// size is that of the turns. timer launches them after maxGathering.
+	// size is that of the turns. timer flushes them after maxGathering.
 	size  journal.Size
 	timer *time.Timer
 	// waiting has what waits for the commit, in the order of participants.
 	waiting []*waiting
 	// steps has the stagings since the first one with statements, see refusal.go.
-	steps  []step
+	steps []step
+	// commit is set when the flush begins, and err is its result. alone is true if it has only one turn and one reply.
 	commit *journal.Flush
 	err    error
 	alone  bool
-	// done is closed when no participant needs the flight any more.
+	// done is closed when the batch is completed or aborted for all participants.
 	done chan struct{}
 }
 
-// flush begins to store the staged turns of the group. If a participant is still on board of an earlier flight, it returns
-// that one, which launches the group after its end. The caller holds the lock.
+// flush begins to store the staged turns of the group. If a participant is still in an earlier flush, it returns
+// the batch of that one, which flushes the group after its end. The caller holds the lock.
 func (g *group) flush() *batch {
-	f, isNew := g.beginFlush()
+	b, isNew := g.beginFlush()
 	if isNew {
-		go f.run()
+		go b.run()
 	}
-	return f
+	return b
 }
 
-// beginFlush is launch for a caller that runs a new flight itself.
+// beginFlush is flush for a caller that runs a new batch itself. The caller holds the lock.
 func (g *group) beginFlush() (_ *batch, isNew bool) {
-	f := g.next
-	for _, m := range f.participants {
+	invariant.Held(&g.mu)
+	b := g.next
+	for _, m := range b.participants {
 		if m.flushing != nil {
 			return m.flushing, false
 		}
 	}
-	f.waiting = make([]*waiting, len(f.participants))
-	f.alone = len(f.participants) == 1 && f.size.Turns == 1 && f.participants[0].waiting.countReplies() <= 1
-	actors := make([]*journal.Actor, len(f.participants))
-	for i, m := range f.participants {
+
+	b.waiting = make([]*waiting, len(b.participants))
+	b.alone = len(b.participants) == 1 && b.size.Turns == 1 && b.participants[0].waiting.countReplies() <= 1
+	actors := make([]*journal.Actor, len(b.participants))
+	for i, m := range b.participants {
 		m.owner.FlushStarted()
-		actors[i], f.waiting[i] = m.Journal.Actor(), m.take()
-		m.flushing = f
+		actors[i] = m.Journal.Actor()
+		b.waiting[i] = m.take()
+		m.flushing = b
 		m.isOpen.Store(false)
 	}
-	f.commit, f.err = journal.BeginFlush(actors)
-	f.participants[0].owner.BeginFlush()
+
+	b.commit, b.err = journal.BeginFlush(actors)
+	b.participants[0].owner.BeginFlush()
 	g.split()
-	return f, true
+	return b, true
 }
 
-// run stores the commit, and launches what the participants have staged meanwhile.
-func (f *batch) run() {
-	defer f.participants[0].owner.EndFlush()
+// run stores the commit, and flushes what the participants have staged meanwhile.
+func (b *batch) run() {
+	defer b.participants[0].owner.EndFlush()
+
 	var cut *cuts
-	if f.err == nil {
-		contexts := make([]context.Context, len(f.participants))
-		for i, m := range f.participants {
+	if b.err == nil {
+		contexts := make([]context.Context, len(b.participants))
+		for i, m := range b.participants {
 			contexts[i] = m.owner.Context()
 		}
-		if f.err = f.commit.Write(contexts); f.err != nil && len(f.steps) > 0 {
-			cut = f.writeRest(contexts)
+		b.err = b.commit.Write(contexts)
+		if b.err != nil && len(b.steps) > 0 {
+			cut = b.writeRest(contexts)
 		}
 	}
-	for i, m := range f.participants {
+
+	for i, m := range b.participants {
 		switch {
-		case f.err != nil:
-			f.abort(i, m)
+		case b.err != nil:
+			b.abort(i, m)
 		case cut.has(i):
-			f.waiting[i].tell(CommitResult{})
+			b.waiting[i].tell(CommitResult{}) // what is left has waited only for the turns that are stored
 			m.leaveBatch()
 		default:
-			f.complete(i, m)
+			b.complete(i, m)
 		}
 	}
-	cut.tellRefusals(f.err)
-	close(f.done)
-	if slices.ContainsFunc(f.participants, (*Participant).IsPending) {
+	cut.tellRefusals(b.err)
+	close(b.done)
+
+	if slices.ContainsFunc(b.participants, (*Participant).IsPending) {
 		for range CallerSwitches {
 			runtime.Gosched() // callers that were just answered may call again, and share the next commit
 		}
 	}
-	for _, m := range f.participants {
+	for _, m := range b.participants {
 		g := m.lock()
 		if g.next != nil {
 			g.next.timer.Reset(maxGathering)
@@ -108,19 +118,20 @@ func (f *batch) run() {
 }
 
 // complete answers what has waited for the commit of a participant.
-func (f *batch) complete(i int, m *Participant) {
-	for w := f.waiting[i]; ; {
+func (b *batch) complete(i int, m *Participant) {
+	for w := b.waiting[i]; ; {
 		w.tell(CommitResult{})
+
 		g := m.lock()
 		m.isContended.Store(w.countReplies()+m.waiting.countReplies() > 1)
 		if m.Journal.Waiting() > 0 || m.waiting == nil {
-			f.commit.Complete(i)
+			b.commit.Complete(i)
 			m.flushing = nil
 			m.isPending.Store(m.failed != nil || m.Journal.Waiting() > 0)
 			g.mu.Unlock()
 			return
 		}
-		w = m.take() // replies that depend only on this flight
+		w = m.take() // replies that were deferred meanwhile, and depend only on this batch
 		g.mu.Unlock()
 	}
 }
@@ -130,35 +141,37 @@ var errLost = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
 	Err: errors.New("an earlier change could not be stored")}
 
 // abort undoes the turns of a participant, and those of its present group, which have seen them.
-func (f *batch) abort(i int, m *Participant) {
-	lost, reason := f.abandon(m, f.err)
-	f.waiting[i].tell(CommitResult{Err: reason, Alone: f.alone || f.commit.IsAlone(i)})
+func (b *batch) abort(i int, m *Participant) {
+	lost, reason := b.abandon(m, b.err)
+	b.waiting[i].tell(CommitResult{Err: reason, Alone: b.alone || b.commit.IsAlone(i)})
 	for _, w := range lost {
 		w.tell(CommitResult{Err: errLost})
 	}
 	m.leaveBatch()
 }
 
-// abandon makes a participant load again because of err, and the others in its present group. It returns what has waited
-// for that group, and the error of the participant.
-func (f *batch) abandon(m *Participant, err error) (lost []*waiting, reason error) {
+// abandon is the cascading abort. It makes a participant load again because of err, and the others in its present group.
+// It returns what has waited for that group, and the error of the participant.
+func (b *batch) abandon(m *Participant, err error) (lost []*waiting, reason error) {
 	g := m.lock()
 	defer g.mu.Unlock()
+
 	reason = m.Journal.Failure(err)
-	m.fail(reason, f)
+	m.fail(reason, b)
+
 	ofOthers := errLost
 	if IsCut(err) {
 		ofOthers = errCut
 	}
 	for _, x := range m.members() {
 		lost = append(lost, x.take())
-		x.fail(ofOthers, f)
+		x.fail(ofOthers, b)
 	}
 	g.split()
 	return lost, reason
 }
 
-// leaveBatch ends the flight of a participant that has failed.
+// leaveBatch ends the flush of a participant that has failed.
 func (m *Participant) leaveBatch() {
 	m.Lock()
 	defer m.Unlock()

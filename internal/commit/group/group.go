@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
@@ -11,28 +12,31 @@ import (
 // earlier, when the mailboxes are empty. The limit matters if a slow handler follows a quick one.
 const maxGathering = time.Millisecond
 
-// group is a set of actors whose staged turns are stored in one commit. Each actor has a group for itself alone, its
-// home. A group with several participants is the home of one of them.
+// group is a set of actors whose staged turns are stored in one commit. Each actor has its own group, and is in
+// it unless a transaction has moved it. A group with several participants is the own group of one of them.
 type group struct {
 	// order is the place of the group if a goroutine locks several. It does not change.
 	order uint64
 	mu    Mutex
-	// next has the participants and their staged turns. It is nil without staged turns, and the actor is then at home.
+	// next has the participants and their staged turns. It is nil without staged turns, and only the actor that owns the group is in it then.
 	next *batch
 }
 
-// makeRoom returns nil if the groups of these actors, and more, fit into one commit. Otherwise it launches the groups,
-// and returns a flight to wait for. A transaction without earlier turns always fits, because its size was checked before.
+// makeRoom returns nil if the groups of these actors, and more, fit into one commit. Otherwise it flushes the groups,
+// and returns a batch to wait for. A transaction without earlier turns always fits, because its size was checked before.
 func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *batch) {
 	var groups []*group
 	for _, m := range joined {
+		m.AssertLocked()
 		if g := m.in.Load(); g.next != nil && !slices.Contains(groups, g) {
-			groups, more = append(groups, g), more.Plus(g.next.size)
+			groups = append(groups, g)
+			more = more.Plus(g.next.size)
 		}
 	}
 	if len(groups) == 0 || (hasRoom && joined[0].Journal.Fits(more)) {
 		return nil
 	}
+
 	for _, g := range groups {
 		ahead = g.flush()
 	}
@@ -41,62 +45,71 @@ func makeRoom(joined []*Participant, more journal.Size, hasRoom bool) (ahead *ba
 
 // mergeGroups makes one group of the groups of these actors, which have staged more turns. The caller has locked all of them.
 func mergeGroups(joined []*Participant, more journal.Size) {
-	first := joined[0]
+	// The largest group stays, so that the fewest participants move.
+	largest := joined[0]
 	for _, m := range joined[1:] {
-		if len(m.members()) > len(first.members()) {
-			first = m
+		if len(m.members()) > len(largest.members()) {
+			largest = m
 		}
 	}
-	g := first.in.Load()
+	g := largest.in.Load()
 	if g.next == nil {
-		g.next = &batch{participants: first.members(), done: make(chan struct{})}
+		g.next = &batch{participants: largest.members(), done: make(chan struct{})}
 		g.next.timer = time.AfterFunc(maxGathering, g.endGathering)
 	}
-	f := g.next
+
+	b := g.next
 	for _, m := range joined {
-		if other := m.in.Load(); other != g {
-			moving := m.members()
-			if other.next != nil {
-				f.size, f.steps = f.size.Plus(other.next.size), append(f.steps, other.next.steps...)
-			}
-			other.disband()
-			for _, x := range moving {
-				x.in.Store(g)
-			}
-			f.participants = append(f.participants, moving...)
+		m.AssertLocked()
+		other := m.in.Load()
+		if other == g {
+			continue
 		}
+		moving := m.members()
+		if other.next != nil {
+			b.size = b.size.Plus(other.next.size)
+			b.steps = append(b.steps, other.next.steps...)
+		}
+		other.disband()
+		for _, x := range moving {
+			x.in.Store(g)
+		}
+		b.participants = append(b.participants, moving...)
 	}
-	f.size = f.size.Plus(more)
+	b.size = b.size.Plus(more)
 }
 
 // members returns the participants of the actor's group, including the actor. The caller holds the lock.
 func (m *Participant) members() []*Participant {
-	if f := m.in.Load().next; f != nil {
-		return f.participants
+	m.AssertLocked()
+	if b := m.in.Load().next; b != nil {
+		return b.participants
 	}
 	return []*Participant{m}
 }
 
 // disband empties the group, whose participants leave.
 func (g *group) disband() {
+	invariant.Held(&g.mu)
 	if g.next != nil {
 		g.next.timer.Stop()
 		g.next = nil
 	}
 }
 
-// split gives each participant a group for itself alone again. The caller holds the lock of their group, and has finished
+// split sends each participant back to its own group. The caller holds the lock of their group, and has finished
 // all changes of the participants.
 func (g *group) split() {
-	if f := g.next; f != nil {
+	invariant.Held(&g.mu)
+	if b := g.next; b != nil {
 		g.disband()
-		for _, m := range f.participants {
+		for _, m := range b.participants {
 			m.in.Store(&m.own)
 		}
 	}
 }
 
-// endGathering launches the group, whose turns have waited for maxGathering.
+// endGathering flushes the group, whose turns have waited for maxGathering.
 func (g *group) endGathering() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -112,11 +125,13 @@ func (g *group) endGathering() {
 // waitsForHandler reports whether the commit waits for a running handler that shares it. It must not wait while it locks
 // actors of other nodes for another transaction, because the handler may call them.
 func (g *group) waitsForHandler() bool {
+	invariant.Held(&g.mu)
 	roots := 0
 	isShared := false
 	for _, m := range g.next.participants {
 		if m.owner.LocksOthers() {
-			roots, isShared = roots+1, m.owner.IsShared()
+			roots++
+			isShared = m.owner.IsShared()
 		}
 	}
 	return g.next.size.Awaited == 0 && roots == 1 && isShared
@@ -124,5 +139,6 @@ func (g *group) waitsForHandler() bool {
 
 // isClosed reports whether the group has staged turns, and no participant is about to add more.
 func (g *group) isClosed() bool {
+	invariant.Held(&g.mu)
 	return g.next != nil && !slices.ContainsFunc(g.next.participants, func(m *Participant) bool { return m.isOpen.Load() })
 }

@@ -32,7 +32,7 @@ func TestActorsGoOn(t *testing.T) {
 			t.Error("the commit began before all its actors were closed")
 		}
 		a.Close()
-		flight := w.next("ab")
+		flush := w.next("ab")
 		second := c.stage("2", b.becomes("2"))
 		other := d.stage("2")
 		for _, x := range []*actor{b, c, d} {
@@ -41,7 +41,7 @@ func TestActorsGoOn(t *testing.T) {
 		w.next("d").deliver()
 		w.wantResult(other, "stored")
 		w.idle()
-		flight.deliver()
+		flush.deliver()
 		w.wantResult(first, "stored")
 		w.next("bc").deliver()
 		w.wantResult(second, "stored")
@@ -108,8 +108,8 @@ func TestLockedReadIsCompared(t *testing.T) {
 	})
 }
 
-// TestSlowHandlerDelaysNoFlight checks that a group is launched soon although an actor is not closed.
-func TestSlowHandlerDelaysNoFlight(t *testing.T) {
+// TestSlowHandlerDelaysNoFlush checks that a group is flushed soon although an actor is not closed.
+func TestSlowHandlerDelaysNoFlush(t *testing.T) {
 	inWorld(t, func(w *world) {
 		began := time.Now()
 		result := w.actor("a").stage("1", w.actor("b").becomes("1"))
@@ -165,11 +165,11 @@ func TestReadsAreChecked(t *testing.T) {
 				}
 				before := c.stage("1")
 				c.Close()
-				flight := w.next(c.key)
+				flush := w.next(c.key)
 				result := a.stage("1", b.sees(), c.sees())
 				a.Close()
 				w.idle()
-				flight.deliver()
+				flush.deliver()
 				w.wantResult(before, "stored")
 				keys := []string{"a", b.key + "?", c.key + "?"}
 				slices.Sort(keys)
@@ -194,12 +194,12 @@ func TestRefusedGroup(t *testing.T) {
 		c := w.actor("c")
 		other := w.actor("d")
 		first := a.stage("1", b.becomes("1"))
-		flight := w.next("Ba")
+		flush := w.next("Ba")
 		onTop := c.stage("2", a.sees())
 		separate := other.stage("2")
 		w.next("d").deliver()
 		w.seal(1, state.Fence{Epoch: 2, Session: "you"}) // of b
-		flight.deliver()
+		flush.deliver()
 		w.wantResult(first, "outdated")
 		w.wantResult(onTop, "outdated")
 		w.wantResult(separate, "stored")
@@ -223,7 +223,7 @@ func TestLoadAfterFlight(t *testing.T) {
 		a := w.actor("A")
 		b := w.actor("b")
 		first := b.stage("1")
-		flight := w.next("b")
+		flush := w.next("b")
 		second := a.stage("1")
 		refused := w.next("A")
 		onTop := a.stage("2", b.becomes("2"))
@@ -237,7 +237,7 @@ func TestLoadAfterFlight(t *testing.T) {
 		if len(settled) > 0 {
 			t.Error("the actor can be loaded during its commit")
 		}
-		flight.deliver()
+		flush.deliver()
 		w.wantResult(first, "stored")
 		if <-settled == nil {
 			t.Error("the actor keeps what was not stored")
@@ -259,13 +259,13 @@ func TestRepliesWait(t *testing.T) {
 			}
 		}
 		a.stage("1")
-		flight := w.next("a")
+		flush := w.next("a")
 		read("first")
 		w.idle()
 		if len(replies) > 0 {
 			t.Error("a reply has left before the commit")
 		}
-		flight.deliver()
+		flush.deliver()
 		if got := <-replies; got != "first" {
 			t.Errorf("got the %s reply", got)
 		}
@@ -312,7 +312,7 @@ func TestLostWrite(t *testing.T) {
 				a := w.actor("A")
 				b := w.actor("b")
 				result := a.stage("1", b.becomes("1"))
-				flight := w.next("Ab")
+				flush := w.next("Ab")
 				b.stage("2")
 				want := "stored"
 				if moves {
@@ -320,7 +320,7 @@ func TestLostWrite(t *testing.T) {
 					a.cancel()
 					want = "refused"
 				}
-				flight.lose()
+				flush.lose()
 				w.next("A").deliver() // writes the old state
 				if moves {
 					w.next("b").deliver()
@@ -398,7 +398,7 @@ func TestLostTurnsAreToldFirst(t *testing.T) {
 		change.After = slowly("called")
 		hand(slowly("second"), change)
 		lost.decided <- func() error { return state.ErrFull }
-		synctest.Wait() // the flight has failed, and tells its turns
+		synctest.Wait() // the flush has failed, and tells its turns
 		for _, c := range []struct {
 			of    *actor
 			turns []string

@@ -15,7 +15,7 @@ type Participant struct {
 	// Journal is the stored part of the actor. Lock guards it.
 	Journal journal.Writer
 	owner   Owner
-	// in is the group that the actor belongs to. Without others, that is home.
+	// in is the group that the actor belongs to. Without others, that is own.
 	in  atomic.Pointer[group]
 	own group
 
@@ -26,7 +26,7 @@ type Participant struct {
 	// hasFailed is true if a write was not stored.
 	hasFailed atomic.Bool
 
-	// The mutex of the group guards these fields. flight has the turns that are on their way to the store, or is nil.
+	// The mutex of the group guards these fields. flushing has the turns that are on their way to the store, or is nil.
 	flushing *batch
 	// waiting has what waits for the next commit, or is nil.
 	waiting *waiting
@@ -34,15 +34,15 @@ type Participant struct {
 	failed *failure
 }
 
-// failure is the reason why an actor must be loaded again. crashed is the flight that was refused then, or nil.
+// failure is the reason why an actor must be loaded again. aborted is the batch that has failed then, or nil.
 type failure struct {
 	err     error
 	aborted *batch
 }
 
-// Owner is the actor in package actor. All methods but EndFlight and Context are called while the group is locked.
+// Owner is the actor in package actor. All methods but EndFlush and Context are called while the group is locked.
 type Owner interface {
-	// BeginFlush and EndFlight enclose a flight, so that the owner can wait for it.
+	// BeginFlush and EndFlush enclose a flush, so that the owner can wait for it.
 	BeginFlush()
 	EndFlush()
 	// Context ends when the node does not own the actor any more.
@@ -128,6 +128,7 @@ func (w *waiting) countReplies() int {
 
 // list returns what waits for the next commit, for an addition.
 func (m *Participant) list() *waiting {
+	m.AssertLocked()
 	if m.waiting == nil {
 		m.waiting = new(waiting)
 		m.waiting.replies = m.waiting.first[:0]
@@ -147,6 +148,7 @@ func (m *Participant) addReply(f func(CommitResult)) {
 
 // take returns what waits, and leaves nothing.
 func (m *Participant) take() *waiting {
+	m.AssertLocked()
 	taken := m.waiting
 	m.waiting = nil
 	return taken
@@ -205,10 +207,14 @@ func (m *Participant) HasFailed() bool { return m.hasFailed.Load() }
 func (m *Participant) IsContended() bool { return m.isContended.Load() }
 
 // IsUnstored reports whether the actor has changes that may not be stored. The caller holds the lock.
-func (m *Participant) IsUnstored() bool { return m.Journal.Waiting() > 0 || m.flushing != nil }
+func (m *Participant) IsUnstored() bool {
+	m.AssertLocked()
+	return m.Journal.Waiting() > 0 || m.flushing != nil
+}
 
 // Err returns the reason why the actor must be loaded again, or nil. The caller holds the lock.
 func (m *Participant) Err() error {
+	m.AssertLocked()
 	if m.failed == nil {
 		return nil
 	}
@@ -218,6 +224,8 @@ func (m *Participant) Err() error {
 // DeferReply keeps the reply of a turn without changes until everything that it may show is stored. It returns false if that is
 // the case already. The caller holds the lock, and has checked Err.
 func (m *Participant) DeferReply(reply func(CommitResult)) bool {
+	m.AssertLocked()
+	invariant.Check(m.failed == nil, "no reply is deferred at an actor that has failed, because no commit would send it")
 	if !m.IsUnstored() {
 		return false
 	}
@@ -225,8 +233,9 @@ func (m *Participant) DeferReply(reply func(CommitResult)) bool {
 	return true
 }
 
-// After is Hold for a function that runs before the replies.
+// After is DeferReply for a function that runs before the replies.
 func (m *Participant) After(f func(error)) bool {
+	m.AssertLocked()
 	if !m.IsUnstored() {
 		return false
 	}
@@ -241,14 +250,14 @@ func (m *Participant) Close() (store func()) {
 	defer g.mu.Unlock()
 	m.isOpen.Store(false)
 	if g.isClosed() {
-		if f, isNew := g.beginFlush(); isNew {
-			return f.run
+		if b, isNew := g.beginFlush(); isNew {
+			return b.run
 		}
 	}
 	return nil
 }
 
-// Settle stores all turns of the actor's group, and waits until no commit has the actor on board. That includes turns that have
+// Settle stores all turns of the actor's group, and waits until the actor is in no flush. That includes turns that have
 // only read the actor, because a change of it that another node stores must not pass them. Settle returns the reason if the actor
 // must be loaded again. Then everything that has waited for the lost turns knows it, so the actor can be loaded now.
 func (m *Participant) Settle() error {
@@ -260,6 +269,7 @@ func (m *Participant) Settle() error {
 			ahead = g.flush()
 		}
 		g.mu.Unlock()
+
 		switch {
 		case ahead != nil:
 			<-ahead.done
@@ -276,6 +286,7 @@ func (m *Participant) Settle() error {
 // Leave stores all turns of an actor that leaves memory, like Settle. Transactions that have read the actor run again.
 func (m *Participant) Leave() {
 	_ = m.Settle()
+
 	g := m.lock()
 	defer g.mu.Unlock()
 	if m.failed == nil {
@@ -283,8 +294,9 @@ func (m *Participant) Leave() {
 	}
 }
 
-// fail makes the actor load again. The caller holds the lock of its group, which the participant has left.
+// fail makes the actor load again. The caller holds the lock of its group, and splits that group afterwards.
 func (m *Participant) fail(err error, aborted *batch) {
+	m.AssertLocked()
 	if m.failed == nil {
 		m.failed = &failure{err, aborted}
 		m.hasFailed.Store(true)

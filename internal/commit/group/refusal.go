@@ -10,8 +10,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file stores the rest of a flight after the store has refused a statement. The result is that of two flights, of which the
-// second one has failed: it has the refused transaction, and those that depend on it.
+// This file stores the rest of a batch after the store has refused a statement. The result is that of two batches, of which the
+// second one has failed: it has the refused transaction, and those that depend on it. To cut a transaction is to remove it from its batch.
 
 // step is the staging of one transaction. Those before the first statement of their group need no step, because no refusal
 // undoes them.
@@ -58,8 +58,9 @@ func (w *waiting) takeFrom(at mark) *waiting {
 
 // hasSteps reports whether the group of the actor has statements. The caller holds the lock.
 func (m *Participant) hasSteps() bool {
-	f := m.in.Load().next
-	return f != nil && len(f.steps) > 0
+	m.AssertLocked()
+	b := m.in.Load().next
+	return b != nil && len(b.steps) > 0
 }
 
 // newStep describes the actors of a transaction before its staging. The first one of joined is the root.
@@ -84,7 +85,7 @@ var errCut = &journal.Error{Outcome: guarantee.NotCommitted, Outdated: true,
 // IsCut reports whether an actor must be loaded again because the store has refused a statement.
 func IsCut(err error) bool { return err == error(errCut) }
 
-// cuts is what a flight has lost.
+// cuts is what a batch has lost.
 type cuts struct {
 	// back has the checkpoints of the participants that have lost turns, by their numbers.
 	back     map[int]*journal.Checkpoint
@@ -121,63 +122,70 @@ func (c *cuts) tellRefusals(rest error) {
 	}
 }
 
-// writeRest writes the flight again without each transaction whose statement the store refuses, and sets f.err to the result.
-func (f *batch) writeRest(contexts []context.Context) *cuts {
+// writeRest writes the batch again without each transaction whose statement the store refuses, and sets b.err to the result.
+func (b *batch) writeRest(contexts []context.Context) *cuts {
 	c := &cuts{back: make(map[int]*journal.Checkpoint)}
 	for {
-		refused, ok := errors.AsType[*state.StatementError](f.err)
+		refused, ok := errors.AsType[*state.StatementError](b.err)
 		if !ok {
 			return c
 		}
-		at := f.stepOf(refused)
+		at := b.stepOf(refused)
 		if at < 0 {
 			return c
 		}
-		f.cut(c, at, refused)
+
+		b.cut(c, at, refused)
 		var hasTurns bool
-		if hasTurns, f.err = f.commit.Cut(c.back); f.err == nil && hasTurns {
-			f.err = f.commit.Write(contexts)
+		hasTurns, b.err = b.commit.Cut(c.back)
+		if b.err == nil && hasTurns {
+			b.err = b.commit.Write(contexts)
 		}
 	}
 }
 
 // stepOf returns the step with a refused statement, or -1. A store that shares no statements need not name the transaction.
-func (f *batch) stepOf(refused *state.StatementError) int {
-	return slices.IndexFunc(f.steps, func(s step) bool {
+func (b *batch) stepOf(refused *state.StatementError) int {
+	return slices.IndexFunc(b.steps, func(s step) bool {
 		return !s.isCut && s.transaction != 0 && (s.transaction == refused.Transaction || refused.Transaction == 0)
 	})
 }
 
 // cut removes a refused step, and the later ones that depend on it. These are told at once, so that their calls wait in the
 // mailboxes again when the rest is stored.
-func (f *batch) cut(c *cuts, at int, refused *state.StatementError) {
+func (b *batch) cut(c *cuts, at int, refused *state.StatementError) {
 	var lost []*waiting
-	first := f.cutSteps(c, at)
-	root := f.steps[at].changed[0].of
-	for i, m := range f.participants {
+	first := b.cutSteps(c, at)
+	root := b.steps[at].changed[0].of
+	for i, m := range b.participants {
 		ch, has := first[m]
 		if !has {
 			continue
 		}
 		if m == root && !refused.Shared {
-			lost = append(lost, f.waiting[i].takeFrom(f.steps[at].end))
+			lost = append(lost, b.waiting[i].takeFrom(b.steps[at].end))
 			err := &journal.Error{Outcome: guarantee.NotCommitted, Err: refused}
-			c.refusals = append(c.refusals, refusal{at, f.waiting[i].takeFrom(ch.mark), err})
+			own := b.waiting[i].takeFrom(ch.mark)
+			c.refusals = append(c.refusals, refusal{at, own, err})
 		}
-		later, _ := f.abandon(m, errCut)
-		c.back[i], lost = ch.before, append(append(lost, f.waiting[i].takeFrom(ch.mark)), later...)
+
+		later, _ := b.abandon(m, errCut)
+		c.back[i] = ch.before
+		lost = append(lost, b.waiting[i].takeFrom(ch.mark))
+		lost = append(lost, later...)
 	}
+
 	for _, w := range lost {
 		w.tell(CommitResult{Err: errCut})
 	}
 }
 
 // cutSteps marks a step and those that depend on it. It returns the first change of each actor that loses further turns.
-func (f *batch) cutSteps(c *cuts, at int) (first map[*Participant]change) {
+func (b *batch) cutSteps(c *cuts, at int) (first map[*Participant]change) {
 	first = make(map[*Participant]change)
 	isAffected := make(map[*Participant]bool)
-	for n := at; n < len(f.steps); n++ {
-		s := &f.steps[n]
+	for n := at; n < len(b.steps); n++ {
+		s := &b.steps[n]
 		if n > at && !slices.ContainsFunc(s.seen, func(m *Participant) bool { return isAffected[m] }) {
 			continue
 		}

@@ -55,25 +55,35 @@ func (m *Participant) Stage(t journal.Write, called []Called, shared Joiner, aft
 	}
 }
 
-// stageLocked is Stage for a caller that has locked all groups. It returns the flight to wait for if there is no room.
+// stageLocked is Stage for a caller that has locked all groups. It returns the batch to wait for if there is no room.
 func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joiner, after func(error), reply *DeferredReply) (
 	ahead *batch, err error,
 ) {
+	m.AssertLocked()
 	if m.failed != nil {
 		return nil, m.failed.err
 	}
 	if shared != nil {
-		if t.With, err = shared.Join(); err != nil {
+		t.With, err = shared.Join()
+		if err != nil {
 			return nil, err
 		}
 	}
+
+	// Validate what the transaction has seen, and find the actors that must be in the same batch.
 	joined := []*Participant{m}
 	for _, p := range called {
-		switch {
-		case p.failed != nil || p.Journal.Position() != p.Position,
-			p.Commit != nil && !p.undoLaterTurns():
+		p.AssertLocked()
+		if p.failed != nil || p.Journal.Position() != p.Position {
 			return nil, ErrOutdated
-		case p.Commit != nil || p.IsUnstored():
+		}
+		switch {
+		case p.Commit != nil:
+			if !p.undoLaterTurns() {
+				return nil, ErrOutdated
+			}
+			joined = append(joined, p.Participant)
+		case p.IsUnstored():
 			joined = append(joined, p.Participant)
 		default:
 			// The version is compared also under a lock, which the actor may have given up for a change that another node stores.
@@ -83,12 +93,15 @@ func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joine
 			}
 		}
 	}
+
+	// Make sure that the batch has room.
 	size := m.Journal.Size(t)
 	hasRoom := m.Journal.HasRoom(size)
 	for _, p := range called {
 		if p.Commit != nil {
 			more := p.Journal.Prepared()
-			size, hasRoom = size.Plus(more), hasRoom && p.Journal.HasRoom(more)
+			size = size.Plus(more)
+			hasRoom = hasRoom && p.Journal.HasRoom(more)
 		}
 	}
 	mayBeCut := len(t.Statements) > 0 || slices.ContainsFunc(joined, (*Participant).hasSteps)
@@ -98,9 +111,12 @@ func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joine
 	if ahead := makeRoom(joined, size, hasRoom); ahead != nil {
 		return ahead, nil
 	}
+
+	// Add the turns. Nothing fails from here on.
 	var s step
 	if mayBeCut {
-		s = newStep(m.Journal.NumberStatements(&t), joined, called)
+		transaction := m.Journal.NumberStatements(&t)
+		s = newStep(transaction, joined, called)
 	}
 	for _, p := range called {
 		if p.Commit != nil {
@@ -117,11 +133,12 @@ func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joine
 	if reply != nil {
 		m.addReply(reply.tell)
 	}
+
 	mergeGroups(joined, size)
 	if mayBeCut {
-		f := m.in.Load().next
+		b := m.in.Load().next
 		s.end = m.waiting.mark()
-		f.steps = append(f.steps, s)
+		b.steps = append(b.steps, s)
 	}
 	return nil, nil
 }
@@ -157,6 +174,8 @@ func lockGroups(groups []*group, m *Participant, called []Called) []*group {
 		for _, g := range groups {
 			g.mu.Lock()
 		}
+
+		// An actor changes its group only under the lock of that group, so it may have done so until now.
 		hasMoved := func(m *Participant) bool { return !slices.Contains(groups, m.in.Load()) }
 		if !hasMoved(m) && !slices.ContainsFunc(called, func(p Called) bool { return hasMoved(p.Participant) }) {
 			return groups

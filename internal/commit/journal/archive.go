@@ -174,7 +174,8 @@ func decodeTask(row state.Row) (*statev1.StoredTask, error) {
 
 // decodeNumbered returns the value of a row whose name is a prefix and a number. The field Sequence has that number.
 func decodeNumbered(row state.Row) (task *statev1.StoredTask, err error) {
-	if err = checkNumbered(row, false); err == nil {
+	err = checkNumbered(row, false)
+	if err == nil {
 		task, err = decodeTask(row)
 	}
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -91,6 +92,7 @@ func (ts *tickets) take(id state.Actor) *ticket {
 
 // sweep drops the tickets that nobody has asked for. The caller holds ts.mu.
 func (ts *tickets) sweep() {
+	invariant.Held(&ts.mu)
 	if now := time.Now(); now.Sub(ts.swept) >= time.Second {
 		maps.DeleteFunc(ts.all, func(_ state.Actor, t *ticket) bool { return now.After(t.until) })
 		ts.swept = now

@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// callers holds the answered calls of sessions. A call with an idempotency key is in keys instead.
+// callers has the answered calls of sessions. A call with an idempotency key is in keys instead.
 type callers struct {
 	// sessions is ordered by name. Most actors have one caller, for which a map would take three times the memory.
 	sessions []caller

@@ -22,7 +22,7 @@ const onlyRows = "\xf8\xff\xff\xff\x0f\x00"
 // all turns that are on their way.
 type collections struct {
 	rows *collection.Rows
-	// headers are those after the staged turns, and launched those of the latest commit.
+	// headers are those after the staged turns, and flushed those of the latest commit.
 	headers, flushed collection.Headers
 }
 
@@ -172,7 +172,8 @@ func (a *Actor) lastNumbersBytes(t Write) int {
 // encodeRows adds the collections to a commit that is complete otherwise. They have limits of their own.
 func (a *Actor) encodeRows(s *stage, c *state.Commit) (err error) {
 	if numbers := a.Headers().LastNumbers(); numbers != nil {
-		if c.Record, err = (proto.MarshalOptions{}).MarshalAppend(c.Record, &statev1.ActorRecord{LastNumbers: numbers}); err != nil {
+		c.Record, err = (proto.MarshalOptions{}).MarshalAppend(c.Record, &statev1.ActorRecord{LastNumbers: numbers})
+		if err != nil {
 			return notEncoded(err)
 		}
 	}

@@ -38,10 +38,12 @@ func (c Contents) IsTombstone() bool { return !c.IsDeletable && c.Messages == 0 
 
 // ContentsOf describes a stored actor. Its error wraps ErrCorrupt.
 func ContentsOf(stored state.Snapshot) (c Contents, err error) {
-	if c.Headers, err = HeadersIn(stored); err != nil {
+	c.Headers, err = HeadersIn(stored)
+	if err != nil {
 		return c, err
 	}
-	if c.State, err = StateIn(stored); err != nil {
+	c.State, err = StateIn(stored)
+	if err != nil {
 		return c, err
 	}
 	count := func(prefix string) int { return len(rowsWith(stored.Rows, prefix)) }
@@ -113,7 +115,8 @@ func KeptReplies(ctx context.Context, store state.Store, a state.Actor, stored s
 
 // CountDeadLetters returns the number of the dead letters of a stored actor.
 func CountDeadLetters(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot) (n int, err error) {
-	if n = len(rowsWith(stored.Rows, deadRow)); n < FirstRows {
+	n = len(rowsWith(stored.Rows, deadRow))
+	if n < FirstRows {
 		return n, nil
 	}
 	if record := new(statev1.ActorRecord); proto.Unmarshal(stored.Record, record) == nil && deadSummaryIn(record) != nil {
@@ -206,7 +209,8 @@ func taskIn(sort TaskSort, row state.Row) Task {
 	t := Task{Sort: sort, Row: row.Name, Name: row.Name[len(sort):]}
 	var err error
 	if sort != Timer {
-		if err = checkNumbered(row, sort == Step); err == nil {
+		err = checkNumbered(row, sort == Step)
+		if err == nil {
 			t.Number, t.Name = splitStep(t.Name)
 		}
 	}

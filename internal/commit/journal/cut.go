@@ -61,7 +61,8 @@ func (a *Actor) Checkpoint() *Checkpoint {
 		return nil
 	}
 	if len(a.prepared.steps) > 0 {
-		defer a.showPrepared(a.hidePrepared())
+		hidden := a.hidePrepared()
+		defer a.showPrepared(hidden)
 	}
 	p := &Checkpoint{ofOthers: a.staged.ofOthers()}
 	p.turns.Set(a.allTurns())
@@ -70,27 +71,33 @@ func (a *Actor) Checkpoint() *Checkpoint {
 }
 
 // Cut takes actors back to their checkpoints, after Write has returned a *state.StatementError. The keys are the numbers of the
-// actors. They must not be used any more, and get no Land. Call Write again if hasTurns is true.
-func (l *Flush) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
-	l.commits = slices.Clone(l.commits[:len(l.actors)])
+// actors. They must not be used any more, and get no Complete. Call Write again if hasTurns is true.
+func (f *Flush) Cut(back map[int]*Checkpoint) (hasTurns bool, err error) {
+	f.commits = slices.Clone(f.commits[:len(f.actors)])
 	var with, reads []state.Commit
-	for i := range l.actors {
-		c := &l.commits[i]
-		b := &l.before[i]
+	for i := range f.actors {
+		c := &f.commits[i]
+		b := &f.before[i]
 		switch p, isCut := back[i]; {
 		case !isCut:
 		case p == nil:
-			*c, b.id, l.others[i] = state.Commit{Actor: c.Actor, Fence: c.Fence, Version: b.version, Check: true}, nil, ofOthers{}
+			*c = state.Commit{Actor: c.Actor, Fence: c.Fence, Version: b.version, Check: true}
+			b.id = nil
+			f.others[i] = ofOthers{}
 			b.turns.Set(Dependency{})
 		case p.err != nil:
-			return false, &flushError{l.actors[i], p.err}
+			return false, &flushError{f.actors[i], p.err}
 		default:
-			*c, b.id, l.others[i] = p.commit, p.id, p.ofOthers
+			*c = p.commit
+			b.id = p.id
+			f.others[i] = p.ofOthers
 			b.turns = p.turns
 			c.Version = b.version // an earlier commit may have raised it after the checkpoint
 		}
-		with, reads = append(with, l.others[i].with...), append(reads, l.others[i].reads...)
+
+		with = append(with, f.others[i].with...)
+		reads = append(reads, f.others[i].reads...)
 		hasTurns = hasTurns || b.id != nil
 	}
-	return hasTurns, l.complete(with, reads)
+	return hasTurns, f.addCommits(with, reads)
 }

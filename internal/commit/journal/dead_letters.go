@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file decides which dead letters an actor holds in memory. The others are in its archive, see archive.go.
+// This file decides which dead letters an actor keeps in memory. The others are in its archive, see archive.go.
 
 // KeepsNumber reports whether a dead letter is sent again under its old number. Then the receiver recognizes it, because it is retried or
 // may have been handled. Any other dead letter gets a new number, so neither its sender nor its receiver has to remember the old one.
@@ -93,7 +93,7 @@ func (read source) residentRows(ctx context.Context, s *statev1.DeadSummary, fir
 	return append(rows, more...), err
 }
 
-// loadDead reads the dead letters that the actor holds, and counts the others. first has the rows that the load has returned, and s may
+// loadDead reads the resident dead letters, and counts the others. first has the rows that the load has returned, and s may
 // be nil.
 func (a *Actor) loadDead(ctx context.Context, s *statev1.DeadSummary, first []state.Row) error {
 	read := source(a.ReadRows)
@@ -102,7 +102,7 @@ func (a *Actor) loadDead(ctx context.Context, s *statev1.DeadSummary, first []st
 		if err == nil {
 			err = a.loadItems(rows)
 		}
-		a.own().archived += int(s.GetArchived()) // release v0.4.0 lists archived processes as held
+		a.own().archived += int(s.GetArchived()) // release v0.4.0 lists archived processes as resident
 		return err
 	}
 	if err := a.loadItems(first); err != nil || len(first) < FirstRows {
@@ -120,7 +120,7 @@ func (a *Actor) loadDead(ctx context.Context, s *statev1.DeadSummary, first []st
 	return nil
 }
 
-// peekItems reads an actor that the caller need not own. The rows have at least the dead letters that the actor holds. isWhole is false
+// peekItems reads an actor that the caller need not own. The rows have at least the resident dead letters. isWhole is false
 // if some of these have left meanwhile, perhaps to the outbox. See state.Peek for fence.
 func peekItems(ctx context.Context, store state.Store, a state.Actor, fence *state.Fence) (s state.Snapshot, isWhole bool, err error) {
 	ctx = WithFirstRows(ctx, store)

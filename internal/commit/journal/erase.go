@@ -35,7 +35,8 @@ func Erase(ctx context.Context, store state.Store, of state.Seal, after string) 
 	bytes := 0
 	for _, stored := range page {
 		c := state.Commit{Actor: state.Actor{Shard: of.Shard, Key: stored.Key}, Fence: of.Fence, Version: stored.Version, Record: stored.Record}
-		if c.Version, err = eraseCollections(ctx, store, c, stored.Rows); err != nil {
+		c.Version, err = eraseCollections(ctx, store, c, stored.Rows)
+		if err != nil {
 			return 0, "", err
 		}
 		record := new(statev1.ActorRecord)

@@ -188,7 +188,8 @@ func HasHandled(stored state.Snapshot, from state.Shard, number uint64, sender [
 func ReceiverIn(row string, to *statev1.Audience) string {
 	field := row[min(len(row), int(to.GetOffset())):]
 	if to.GetEncoding() == statev1.Audience_ENCODING_STRING {
-		if field, _, _ = strings.Cut(field, "\x00"); !strings.Contains(field, "\x01") {
+		field, _, _ = strings.Cut(field, "\x00")
+		if !strings.Contains(field, "\x01") {
 			return field
 		}
 		return strings.NewReplacer("\x01\x01", "\x00", "\x01\x02", "\x01").Replace(field)

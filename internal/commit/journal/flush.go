@@ -58,104 +58,128 @@ type stored struct {
 // BeginFlush begins to store the turns that were added to these actors. From then on, the actors behave as if the turns were
 // stored, and take further ones. An actor without turns must be unchanged when the commit is stored.
 //
-// Call Write next, and then Land for each actor. Launch the actors again only after that. If Launch or Write returns an
+// Call Write next, and then Complete for each actor. Flush the actors again only after that. If BeginFlush or Write returns an
 // error, the actors must not be used any more. Failure returns the error of each actor.
 func BeginFlush(actors []*Actor) (*Flush, error) {
-	l := &Flush{journal: actors[0].shard.Journal, actors: actors, before: make([]stored, 0, len(actors))}
-	limits := l.journal.store.Limits()
+	f := &Flush{journal: actors[0].shard.Journal, actors: actors, before: make([]stored, 0, len(actors))}
+	limits := f.journal.store.Limits()
+
+	// Collect what the turns need of other actors, and find the room that is left in the transaction of the store.
 	var with, reads []state.Commit
 	left := Size{Rows: limits.Rows, Bytes: limits.Bytes}
 	for _, a := range actors {
+		a.assertLocked()
 		if a.draft == nil {
 			continue
 		}
-		if len(a.staged.statements) > 0 && l.others == nil {
-			l.others = othersOf(actors)
+		if len(a.staged.statements) > 0 && f.others == nil {
+			f.others = othersOf(actors)
 		}
-		with, reads = append(append(with, a.staged.with...), a.staged.others...), append(reads, a.staged.reads...)
-		left.Rows = left.Rows - a.staged.size.Rows
-		left.Bytes = left.Bytes - a.staged.size.Bytes
+		with = append(with, a.staged.with...)
+		with = append(with, a.staged.others...)
+		reads = append(reads, a.staged.reads...)
+		left.Rows -= a.staged.size.Rows
+		left.Bytes -= a.staged.size.Bytes
 	}
-	l.commits = make([]state.Commit, 0, len(actors)+len(with)+len(reads))
+
+	// Encode the commit of each actor.
+	f.commits = make([]state.Commit, 0, len(actors)+len(with)+len(reads))
 	alone := 0
 	for _, a := range actors {
 		if a.draft != nil && a.staged.alone {
-			l.alone, alone = a, alone+1
+			f.alone = a
+			alone++
 		}
-		l.keepsUse = l.keepsUse || (a.draft != nil && a.staged.onlySweeps() && !a.life().hasData(a.staged.state))
-		before := stored{version: a.version, state: a.state, index: a.storedIndex(), used: a.used, birth: a.birth, apart: a.apart, hasRecorded: a.recorded() > 0}
+		onlySweeps := a.draft != nil && a.staged.onlySweeps()
+		if onlySweeps && !a.life().hasData(a.staged.state) {
+			f.keepsUse = true
+		}
+
+		before := stored{version: a.version, state: a.state, index: a.storedIndex(), used: a.used, birth: a.birth, apart: a.apart,
+			hasRecorded: a.recorded() > 0}
 		before.turns.Set(a.auditFlush())
 		if of := a.collections; of != nil {
-			before.headers, before.rows, before.added = of.flushed, of.rows, of.rows.Added()
+			before.headers = of.flushed
+			before.rows = of.rows
+			before.added = of.rows.Added()
 		}
+
 		c, id, err := a.beginFlush(left)
 		if err != nil {
 			return nil, &flushError{a, err}
 		}
-		before.id, left.Rows = id, left.Rows-len(c.Delete)
-		l.commits, l.before = append(l.commits, c), append(l.before, before)
+		before.id = id
+		left.Rows -= len(c.Delete)
+		f.commits = append(f.commits, c)
+		f.before = append(f.before, before)
 	}
 	if alone > 1 {
-		l.alone = nil
+		f.alone = nil
 	}
-	return l, l.complete(with, reads)
+
+	return f, f.addCommits(with, reads)
 }
 
-// complete adds the commits of other actors and the claims to those of the launched actors.
-func (l *Flush) complete(with, reads []state.Commit) error {
-	if len(l.actors)+len(with)+len(reads) > 1 {
-		if err := l.addOthers(with, reads); err != nil {
+// addCommits adds the commits of other actors and the claims to those of the flushed actors.
+func (f *Flush) addCommits(with, reads []state.Commit) error {
+	if len(f.actors)+len(with)+len(reads) > 1 {
+		if err := f.addOthers(with, reads); err != nil {
 			return err
 		}
 	}
+
 	var twice *claim
-	if l.claims, twice = claimsOf(l.commits); twice != nil {
-		return l.taken(*twice)
+	f.claims, twice = claimsOf(f.commits)
+	if twice != nil {
+		return f.taken(*twice)
 	}
 	// A field was unique before the actors were divided among databases. Its claim stays, or else the actor could never change again.
-	l.claims = slices.DeleteFunc(l.claims, func(c claim) bool {
-		limits := l.journal.store.Limits()
-		return c.Remove && limits.Partition(c.Actor.Shard) != limits.Partition(l.commits[0].Actor.Shard)
+	f.claims = slices.DeleteFunc(f.claims, func(c claim) bool {
+		limits := f.journal.store.Limits()
+		return c.Remove && limits.Partition(c.Actor.Shard) != limits.Partition(f.commits[0].Actor.Shard)
 	})
 	return nil
 }
 
 // taken returns the error of a claim that another actor has. If several turns take values, it is unknown which one is the reason.
 // Then all of them run again, each alone.
-func (l *Flush) taken(c claim) error {
+func (f *Flush) taken(c claim) error {
 	e := &TakenError{Kind: c.kind, Field: c.entry.Index, Entry: c.entry}
-	if l.alone != nil {
-		e.Actor = l.alone.id()
+	if f.alone != nil {
+		e.Actor = f.alone.id()
 	}
-	if field := l.journal.Unique.Field; field != nil {
+	if field := f.journal.Unique.Field; field != nil {
 		e.Field = field(c.kind, c.entry.Index)
 	}
 	return e
 }
 
 // IsAlone reports whether the turn of the actor with this number, and what it has called, are the whole commit.
-func (l *Flush) IsAlone(i int) bool { return l != nil && l.alone == l.actors[i] }
+func (f *Flush) IsAlone(i int) bool { return f != nil && f.alone == f.actors[i] }
 
-// addOthers adds the commits and checks of actors that were not launched. Each actor appears once.
-func (l *Flush) addOthers(with, reads []state.Commit) error {
-	own := len(l.commits)
+// addOthers adds the commits and checks of actors that are not in the flush. Each actor appears once.
+func (f *Flush) addOthers(with, reads []state.Commit) error {
+	own := len(f.commits)
 	at := make(map[state.Actor]int, own+len(with)+len(reads))
-	for i := range l.commits {
-		at[l.commits[i].Actor] = i
+	for i := range f.commits {
+		at[f.commits[i].Actor] = i
 	}
 	if len(at) < own { // an actor was read, has left memory, and is back
 		return &Error{Outcome: guarantee.NotCommitted, Outdated: true, Err: errors.New("an actor was loaded again")}
 	}
+
 	for n, c := range append(with, reads...) {
 		i, twice := at[c.Actor]
 		if !twice {
-			at[c.Actor] = len(l.commits)
-			l.commits = append(l.commits, c)
+			at[c.Actor] = len(f.commits)
+			f.commits = append(f.commits, c)
 			continue
 		}
 		// A read of another node is checked by its version only. It could be later than a change in this commit.
 		isRead := n >= len(with) && i < own
-		if known := &l.commits[i]; known.Version != c.Version || !c.Check || (!known.Check && !isRead) {
+		known := &f.commits[i]
+		isCovered := c.Check && known.Version == c.Version && (known.Check || isRead)
+		if !isCovered {
 			return &Error{Outcome: guarantee.NotCommitted, Outdated: true,
 				Err: &state.ConflictError{Actor: c.Actor, Expected: c.Version}}
 		}
@@ -165,35 +189,37 @@ func (l *Flush) addOthers(with, reads []state.Commit) error {
 
 // Write returns when the outcome of the commit is known: nil if it is stored. The context of each actor limits its part
 // in the search for an unknown outcome, but not the write itself.
-func (l *Flush) Write(contexts []context.Context) error {
-	err := l.writeUntilKnown(contexts)
+func (f *Flush) Write(contexts []context.Context) error {
+	err := f.writeUntilKnown(contexts)
 	if invariant.Enabled && err == nil {
-		for i := range l.before {
-			l.before[i].turns.Get().confirm()
+		for i := range f.before {
+			f.before[i].turns.Get().confirm()
 		}
 	}
 	return err
 }
 
 // writeUntilKnown writes the commit, and writes it again each time that the store has certainly lost it.
-func (l *Flush) writeUntilKnown(contexts []context.Context) error {
+func (f *Flush) writeUntilKnown(contexts []context.Context) error {
 	for n := 1; ; n++ {
-		err := l.write(n > 1)
+		err := f.write(n > 1)
 		if fenced, ok := errors.AsType[*state.FencedError](err); ok && fenced.Shard.Kind == claimKind {
-			if err := l.sealClaims(); err != nil {
+			if err := f.sealClaims(); err != nil {
 				return err
 			}
-			err = l.write(true)
+			err = f.write(true)
 		}
 		if err == nil || notWritten(err) {
 			return err
 		}
-		l.journal.logger.Debug("the store did not report whether a commit was stored; its calls wait until that is known",
-			"actors", len(l.actors), "error", err)
-		if stored, err := l.findStored(contexts); err != nil || stored {
+
+		f.journal.logger.Debug("the store did not report whether a commit was stored; its calls wait until that is known",
+			"actors", len(f.actors), "error", err)
+		if stored, err := f.findStored(contexts); err != nil || stored {
 			return err
 		}
-		if l.keepsUse {
+
+		if f.keepsUse {
 			return &Error{Outcome: guarantee.NotCommitted, Outdated: true, Err: errors.New("the state store has lost a write")}
 		}
 		// This write can never be applied any more, so write it again.
@@ -205,36 +231,39 @@ func (l *Flush) writeUntilKnown(contexts []context.Context) error {
 }
 
 // write writes the commit once.
-func (l *Flush) write(overdue bool) error {
+func (f *Flush) write(overdue bool) error {
 	for {
-		all := l.commits[:len(l.commits):len(l.commits)]
-		for _, c := range l.claims {
+		all := f.commits[:len(f.commits):len(f.commits)]
+		for _, c := range f.claims {
 			all = append(all, c.Commit)
 		}
-		err := l.journal.write(all, overdue)
+		err := f.journal.write(all, overdue)
 		conflict, isConflict := errors.AsType[*state.ConflictError](err)
 		if !isConflict || conflict.Actor.Shard.Kind != claimKind {
 			return err
 		}
-		refused := slices.IndexFunc(l.claims, func(c claim) bool { return c.Actor == conflict.Actor })
-		again := false
-		if l.claims, again = withoutMissing(l.claims, refused); !again {
-			return l.taken(l.claims[refused])
+
+		refused := slices.IndexFunc(f.claims, func(c claim) bool { return c.Actor == conflict.Actor })
+		var again bool
+		f.claims, again = withoutMissing(f.claims, refused)
+		if !again {
+			return f.taken(f.claims[refused])
 		}
 	}
 }
 
 // sealClaims makes the store accept the claims. Only the first commit with a claim of a shard needs that, on whichever node.
-func (l *Flush) sealClaims() error {
+func (f *Flush) sealClaims() error {
 	var seals []state.Seal
-	for _, c := range l.claims {
+	for _, c := range f.claims {
 		if seal := (state.Seal{Shard: c.Actor.Shard, Fence: claimFence}); !slices.Contains(seals, seal) {
 			seals = append(seals, seal)
 		}
 	}
-	ctx, cancel := context.WithTimeout(l.journal.ctx, writeTimeout)
+
+	ctx, cancel := context.WithTimeout(f.journal.ctx, writeTimeout)
 	defer cancel()
-	if err := cmp.Or(l.journal.store.Seal(ctx, seals)...); err != nil {
+	if err := cmp.Or(f.journal.store.Seal(ctx, seals)...); err != nil {
 		return &Error{Outcome: guarantee.NotCommitted, Err: fmt.Errorf("the store cannot be prepared for unique fields: %w", err)}
 	}
 	return nil
@@ -242,9 +271,9 @@ func (l *Flush) sealClaims() error {
 
 // findStored finds out whether the commit was stored. One actor decides for all. If its shard has a new owner, only that
 // owner knows, so the next actor is asked.
-func (l *Flush) findStored(contexts []context.Context) (stored bool, err error) {
-	for i, a := range l.actors {
-		b := &l.before[i]
+func (f *Flush) findStored(contexts []context.Context) (stored bool, err error) {
+	for i, a := range f.actors {
+		b := &f.before[i]
 		if b.id == nil {
 			continue
 		}
@@ -254,26 +283,28 @@ func (l *Flush) findStored(contexts []context.Context) (stored bool, err error) 
 		if b.hasRecorded {
 			probe.sessions = []caller{{isRecorded: true}}
 		}
+
 		var id []byte
-		if id, err = probe.findStored(contexts[i], b.id); err != nil {
+		id, err = probe.findStored(contexts[i], b.id)
+		if err != nil {
 			continue
 		}
-		if id == nil {
+		if id == nil { // the probe has raised the version, so the next write must require that one
 			b.probes += probe.version - b.version
 			b.version = probe.version
-			l.commits = slices.Clone(l.commits) // the store may still read the lost write
-			l.commits[i].Version = probe.version
+			f.commits = slices.Clone(f.commits) // the store may still read the lost write
+			f.commits[i].Version = probe.version
 		}
 		return id != nil, nil
 	}
 	return false, err
 }
 
-// Complete tells the actor with this number that the commit is stored.
-func (l *Flush) Complete(i int) {
-	l.actors[i].assertLocked()
-	b := &l.before[i]
-	l.actors[i].version += b.probes
+// Complete tells the actor with this number that the commit is stored. The caller holds the lock of the actor.
+func (f *Flush) Complete(i int) {
+	f.actors[i].assertLocked()
+	b := &f.before[i]
+	f.actors[i].version += b.probes
 	if b.rows != nil && b.id != nil {
 		b.rows.Stored(b.added, b.id)
 	}

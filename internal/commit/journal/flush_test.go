@@ -16,7 +16,7 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// store launches the turns of actors, and returns the error of each actor.
+// store flushes the turns of actors, and returns the error of each actor.
 func store(t *testing.T, actors ...*journal.Actor) []error {
 	t.Helper()
 	l, err := journal.BeginFlush(actors)
@@ -65,9 +65,9 @@ func TestLaunchTogether(t *testing.T) {
 	}
 }
 
-// TestLaunchWithoutPrepared launches the turns of an actor while a transaction has prepared others. The commit must not
+// TestFlushWithoutPrepared flushes the turns of an actor while a transaction has prepared others. The commit must not
 // contain anything of these. Afterwards they are adopted, or undone.
-func TestLaunchWithoutPrepared(t *testing.T) {
+func TestFlushWithoutPrepared(t *testing.T) {
 	t.Parallel()
 	for _, adopts := range []bool{false, true} {
 		t.Run(fmt.Sprint("adopts ", adopts), func(t *testing.T) {

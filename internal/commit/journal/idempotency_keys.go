@@ -28,22 +28,22 @@ const (
 	maxExpires = 1<<63 - 1
 )
 
-// keys holds the answered calls with idempotency keys.
+// keys has the answered calls with idempotency keys.
 type keys struct {
 	rows map[string]*statev1.KeyRow // by keyName
 	// bytes estimates the memory that rows takes.
 	bytes int
-	// aging holds the names of keys, ordered by expiry time. A key that was used again is in it several times.
+	// aging has the names of keys, ordered by expiry time. A key that was used again is in it several times.
 	aging []aged
 	// isPartial is true if the store may have further keys. Then aging is nil, and absent has the names that the latest read has not
 	// found. See key_reads.go.
 	isPartial bool
 	absent    map[string]struct{}
-	// flushed holds the names that the latest commit writes. It may be on its way.
+	// flushed has the names that the latest commit writes. It may be on its way.
 	flushed []string
 	// plan tells when expired keys are deleted, see key_sweep.go.
 	plan sweepPlan
-	// mustSweep is true if the plan holds although the store prunes: the record has it, or the actor is about to be removed.
+	// mustSweep is true if the plan applies although the store prunes: the record has it, or the actor is about to be removed.
 	mustSweep bool
 }
 

@@ -9,10 +9,10 @@ import (
 // extras has the stored things that most actors do not have. All these actors point to Journal.noExtras. So extras can always be
 // read, but must be changed through Actor.own.
 type extras struct {
-	// items holds the messages, dead letters, timers and processes, and keys the answered calls with idempotency keys.
+	// items has the messages, dead letters, timers and processes, and keys the answered calls with idempotency keys.
 	items
 	keys keys
-	// obsolete holds the names of rows that the next commits delete. These rows belong to expired keys and ended
+	// obsolete has the names of rows that the next commits delete. These rows belong to expired keys and ended
 	// sessions.
 	obsolete []string
 	// apart is true if the state is in a row, see isApart.
@@ -57,7 +57,8 @@ func (a *Actor) open() {
 
 // openWith gives the actor a draft without turns.
 func (a *Actor) openWith(index indexed) {
-	if a.draft, _ = a.shard.Journal.drafts.Get().(*draft); a.draft == nil {
+	a.draft, _ = a.shard.Journal.drafts.Get().(*draft)
+	if a.draft == nil {
 		a.draft = new(draft)
 	}
 	a.index = index
@@ -87,8 +88,12 @@ func (a *Actor) shrink() {
 		j.drafts.Put(a.draft)
 		a.draft = nil
 	}
-	if a.extras != &j.noExtras && a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0 && a.keys.plan.due == 0 &&
-		!a.apart && a.collections == nil {
+
+	if a.extras == &j.noExtras {
+		return
+	}
+	hasNoRows := a.items.isEmpty() && len(a.steps)+len(a.keys.rows)+len(a.obsolete) == 0
+	if hasNoRows && a.keys.plan.due == 0 && !a.apart && a.collections == nil {
 		a.extras = &j.noExtras
 	}
 }

@@ -20,7 +20,7 @@ const Directory = "*"
 // MaxIndexEntries is the maximum number of index entries of one actor.
 const MaxIndexEntries = 16
 
-// indexed holds the index entries of an actor.
+// indexed has the index entries of an actor.
 type indexed struct {
 	by  Index // nil if the kind has no index
 	key string

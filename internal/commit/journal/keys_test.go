@@ -172,7 +172,7 @@ func TestKeysHaveNoLimit(t *testing.T) {
 // TestUnstoredKeysStayInMemory fills the memory while keys are on their way, staged and prepared. A read would not find them.
 func TestUnstoredKeysStayInMemory(t *testing.T) {
 	withKeys(t, 3000, "x", func(t *testing.T, b *fixture, a *journal.Actor) {
-		a.Stage(keyed("launched", "x"))
+		a.Stage(keyed("flushed", "x"))
 		if _, err := journal.BeginFlush([]*journal.Actor{a}); err != nil {
 			t.Fatal(err)
 		}
@@ -185,7 +185,7 @@ func TestUnstoredKeysStayInMemory(t *testing.T) {
 			b.wantKey(a, fmt.Sprint("k", i), guarantee.Known)
 			b.wantKey(a, "new", guarantee.New)
 		}
-		for _, key := range []string{"launched", "staged", "prepared"} {
+		for _, key := range []string{"flushed", "staged", "prepared"} {
 			b.wantKey(a, key, guarantee.Known)
 		}
 		a.End(nil)

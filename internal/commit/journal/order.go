@@ -46,7 +46,8 @@ func timerOf(m *statev1.Message) string {
 func (p *processes) replaceInOrder(sequence uint64, old, row *statev1.StoredTask) {
 	if m := old.GetMessage(); old != nil {
 		l := p.orders[m.GetMethod()]
-		if l.ofTimer[timerOf(m)]--; l.ofTimer[timerOf(m)] == 0 {
+		l.ofTimer[timerOf(m)]--
+		if l.ofTimer[timerOf(m)] == 0 {
 			delete(l.ofTimer, timerOf(m))
 		}
 		l.set(sequence, row != nil && row.GetMessage().GetMethod() == m.GetMethod())

@@ -25,7 +25,7 @@ import (
 // ones. The rest of the actor's room is for its other methods.
 const MaxQueuedProcesses = 768
 
-// queues holds the queues of an actor.
+// queues has the queues of an actor.
 type queues struct {
 	// byMethod is ordered by method. front has the elements of all fronts.
 	byMethod []*Queue

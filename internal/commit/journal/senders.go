@@ -99,7 +99,8 @@ func (s *senders) read(ctx context.Context, shard state.Shard) (*receivers, erro
 			if e.Agenda.Due != AtOnce && e.Agenda.Dead == 0 {
 				continue
 			}
-			if read++; read > maxSending {
+			read++
+			if read > maxSending {
 				r.tooMany = true
 				return r, nil
 			}

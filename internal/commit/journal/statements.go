@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -15,6 +16,7 @@ const aloneAfterClash = time.Second
 
 // statementLane returns the lane for an entry with statements, and decides whether it is written alone. The caller holds j.mu.
 func (j *Journal) statementLane(e *entry) *lane {
+	invariant.Held(&j.mu)
 	l := &j.lanes[len(j.lanes)-1]
 	limits := j.store.Limits()
 	e.alone = !limits.SharesStatements || limits.Partitions > 1 || time.Now().Before(l.aloneUntil)

@@ -116,7 +116,8 @@ func countValues[K comparable](it *items, key K, old, row *statev1.StoredTask) {
 		it.values.keep(id)
 	})
 	eachValue(old, func(id collection.ValueID) {
-		if it.values.references[id]--; it.values.references[id] > 0 {
+		it.values.references[id]--
+		if it.values.references[id] > 0 {
 			return
 		}
 		delete(it.values.references, id)

@@ -84,7 +84,8 @@ func placesOfRequests(hs collection.Headers) (places []valuePlace) {
 
 // Read asks the store. It may be called beside the methods of the actor.
 func (s *ValueSearch) Read(ctx context.Context) (err error) {
-	if err = s.readArchive(ctx); err == nil && s.lists {
+	err = s.readArchive(ctx)
+	if err == nil && s.lists {
 		s.listed, s.listFrom, err = collection.ListValues(ctx, s.from, s.header, s.listFrom, maxListedValues)
 	}
 	if err == nil && s.place != nil {
@@ -142,7 +143,8 @@ func (a *Actor) EndSearch(s *ValueSearch) *collection.Changes {
 	var ids []collection.ValueID
 	for id := range v.unused {
 		delete(v.unused, id)
-		if ids = append(ids, id); len(ids) == maxRemovedValues {
+		ids = append(ids, id)
+		if len(ids) == maxRemovedValues {
 			break
 		}
 	}
