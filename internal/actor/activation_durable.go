@@ -26,9 +26,10 @@ type durable struct {
 	// activated is the change of the state by the activation, or nil.
 	activated *activatedState
 	fitting
-	// participant stores the turns of the actor. Its lock guards journal.
+	// participant stores the turns of the actor. Its lock guards journal, whose methods assert that.
 	participant *group.Participant
-	// root is the transaction of staged turns that have changed actors on other nodes, or nil. participant guards it.
+	// root is the coordinator's state for a transaction of staged turns that have changed actors on other nodes, or nil. participant
+	// guards it.
 	root *rootTransaction
 	// reply waits for the commit of the present turn. It is nil if the turn was not staged.
 	reply *group.DeferredReply
@@ -46,7 +47,7 @@ type durable struct {
 	reservations atomic.Int32
 	// accepted is the number of the first accepted message that no handler has run for, or 0.
 	accepted atomic.Uint64
-	// hold is that of the journal.
+	// hold is the pause after an import, as the journal has it.
 	hold atomic.Pointer[statev1.Hold]
 	// queueing is nil until the actor has worked on a queue.
 	queueing *queue.Queues
@@ -103,7 +104,8 @@ func (d *durable) releaseRows() {
 func (d *durable) rebase(state proto.Message) *rpc.Failure {
 	b, err := encodeState(state)
 	if err == nil && !bytes.Equal(b, d.base) {
-		if err = d.activation.shard.kind.checkNesting(b); err == nil {
+		err = d.activation.shard.kind.checkNesting(b)
+		if err == nil {
 			err = d.checkState(b)
 		}
 	}
@@ -112,6 +114,7 @@ func (d *durable) rebase(state proto.Message) *rpc.Failure {
 			"%s could not be activated, because the state that its activation leaves cannot be stored: %v",
 			d.activation.self.Kind(), err)
 	}
+
 	if !bytes.Equal(b, d.base) {
 		d.activation.noteSize(b)
 		before := d.base
@@ -170,8 +173,8 @@ func (d *durable) hasProcesses() bool { return d.flags.Load()&flagProcesses != 0
 // hasQueues reports whether the actor has the row of a queue.
 func (d *durable) hasQueues() bool { return d.flags.Load()&flagQueues != 0 }
 
-// updateFlags updates flags, accepted and hold, which calls read without a lock, and the time of the lazy jobs. The caller must hold
-// d.participant, unless d is new.
+// updateFlags updates flags, accepted and hold, which calls read without a lock, and the time of the lazy jobs. The caller holds
+// d.participant, as the journal asserts. Only the load needs no lock, see group.Participant.GuardJournal.
 func (d *durable) updateFlags() {
 	var flags uint32
 	counts := d.journal.Counts()
@@ -184,6 +187,7 @@ func (d *durable) updateFlags() {
 	if len(d.journal.Queues()) > 0 {
 		flags |= flagQueues
 	}
+
 	d.flags.Store(flags)
 	d.accepted.Store(d.journal.Unhandled())
 	d.hold.Store(d.journal.Hold())
@@ -216,7 +220,8 @@ func (d *durable) mustStoreUse(w *journal.Write) bool {
 func encodeState(m proto.Message) (b []byte, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			b, err = nil, fmt.Errorf("protobuf panicked: %v", p)
+			b = nil
+			err = fmt.Errorf("protobuf panicked: %v", p)
 		}
 	}()
 	return proto.MarshalOptions{Deterministic: true}.Marshal(m)

@@ -14,8 +14,8 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file sends the results of turns. Changes that are not stored must not be visible outside: neither in the reply of their
-// turn, nor in later replies.
+// This file sends the results of turns. It defers each one until the turns that it may show are stored: see package group for
+// the protocol, and call.assertStored for the exceptions.
 
 // sendResult sends the result of a turn, or runs the turn again. It returns true if the caller has to wait for that.
 func (c *call) sendResult(r rpc.Result) (waits bool) {
@@ -24,9 +24,13 @@ func (c *call) sendResult(r rpc.Result) (waits bool) {
 		c.storeFailure(r.Fail)
 		return true
 	}
-	if !c.mustRetry(r) && (c.transaction == nil || (!c.isLocal() && !c.isStorer)) {
+
+	// A transaction that this node stores may see unstored turns, because it is stored with or after them.
+	maySeeUnstored := c.transaction != nil && (c.isLocal() || c.isStorer)
+	if !c.mustRetry(r) && !maySeeUnstored {
 		r, waits = a.durable.deferReply(c, r)
 	}
+
 	switch {
 	case c.mustRetry(r):
 		c.release().answerRepeats(rpc.Failed(turnIsRetried()))
@@ -46,8 +50,12 @@ func (c *call) keepsAllFailures() bool { return strings.HasPrefix(c.CallID.Key, 
 
 // mustKeep reports whether a failure, which may be nil, is a panic that the key of the call has to keep.
 func (c *call) mustKeep(f *rpc.Failure) bool {
-	return f != nil && f.Code == connect.CodeInternal && f.Outcome == guarantee.NotCommitted && !f.Final && !f.RetryTransaction &&
-		c.refusal == nil && c.transaction == nil && c.keepsAllFailures() && c.isRemembered()
+	if f == nil {
+		return false
+	}
+	isPanic := f.Code == connect.CodeInternal && f.Outcome == guarantee.NotCommitted && !f.Final && !f.RetryTransaction
+	mayStoreFailure := c.refusal == nil && c.transaction == nil
+	return isPanic && mayStoreFailure && c.keepsAllFailures() && c.isRemembered()
 }
 
 // storeFailure makes another attempt, which only stores the failure of this one as its reply.
@@ -61,7 +69,7 @@ func (c *call) storeFailure(f *rpc.Failure) {
 }
 
 // deferReply keeps the result of a turn until its changes are stored. The result also waits for earlier turns that it may show.
-// holdReply returns false if the caller can get the returned result at once. d may be nil.
+// deferReply returns false if the caller can get the returned result at once. d may be nil.
 func (d *durable) deferReply(c *call, r rpc.Result) (rpc.Result, bool) {
 	if l := c.activation.lock; l.defersResult(c) {
 		l.root.answer = d.replyAfterCommit(c, r)
@@ -75,6 +83,8 @@ func (d *durable) deferReply(c *call, r rpc.Result) (rpc.Result, bool) {
 		reply.Send(d.replyAfterCommit(c, r))
 		return rpc.Result{}, true
 	}
+
+	// The turn has staged nothing, but it may have seen earlier turns that are not stored.
 	d.participant.Lock()
 	err := d.participant.Err()
 	if err == nil && d.participant.IsUnstored() {
@@ -83,6 +93,8 @@ func (d *durable) deferReply(c *call, r rpc.Result) (rpc.Result, bool) {
 		return rpc.Result{}, true
 	}
 	d.participant.Unlock()
+
+	// The result of those turns is known.
 	switch {
 	case err != nil && isOutdated(err) && depends(r) && !c.isStoredTask():
 		r = rpc.Failed(undoneBy(err))
@@ -112,13 +124,17 @@ func (d *durable) replyAfterCommit(c *call, r rpc.Result) func(group.CommitResul
 // because of other actors, c runs again.
 func (d *durable) answerStored(c, joined *call, r rpc.Result, s group.CommitResult) {
 	now := time.Now()
-	if gone := d.activation.shard.checkOwner(nil, now); gone != nil {
+	gone := d.activation.shard.checkOwner(nil, now)
+	isAborted := s.Err != nil && depends(r)
+	switch {
+	case gone != nil:
 		r = rpc.Failed(gone)
-	} else if s.Err != nil && isOutdated(s.Err) && depends(r) && !c.isStoredTask() && !c.isWatched() {
+	case !isAborted:
+	case isOutdated(s.Err) && !c.isStoredTask() && !c.isWatched():
 		joined.answerRepeats(rpc.Failed(turnIsRetried()))
 		c.retryTurn()
 		return
-	} else if s.Err != nil && depends(r) {
+	default:
 		fail, next := d.commitFailure(c, r, s)
 		if next != nil {
 			joined.answerRepeats(rpc.Failed(turnIsRetried()))
@@ -128,6 +144,7 @@ func (d *durable) answerStored(c, joined *call, r rpc.Result, s group.CommitResu
 		}
 		r = rpc.Failed(c.notStored(fail))
 	}
+
 	c.measure(r, now)
 	c.send(joined, r)
 }
@@ -146,7 +163,8 @@ func isForGood(f *rpc.Failure) bool { return !f.Retryable && f.Outcome == guaran
 // of this call, the failure is stored as its reply, so that no late repeat succeeds. If it is unknown which call is the reason, each
 // is stored alone. next is the attempt that does that, or nil. It carries all that it needs, because the actor may leave memory before.
 func (d *durable) commitFailure(c *call, r rpc.Result, s group.CommitResult) (f *rpc.Failure, next *call) {
-	switch f = notCommitted(s.Err); {
+	f = notCommitted(s.Err)
+	switch {
 	case !isForGood(f):
 	case !s.Alone && !isRefused(s.Err):
 		d.activation.unsharedTurns.Store(maxUnsharedTurns)
@@ -196,12 +214,14 @@ func (c *call) nextAttempt() *call {
 		nested: c.nested, entry: c.entry, replyTo: c.replyTo, began: time.Now(),
 	}
 	c.endAwait()
+
 	extras := *c.callExtras
 	next.callExtras = &extras
 	extras.requestCopy = nil // the next attempt may change the copy, so it needs another one
 	next.attempt++
 	if s := c.turn.scope(); s != nil {
-		next.age, next.refusesStorer = s.nextAge(), next.refusesStorer || s.refusesStorer()
+		next.age = s.nextAge()
+		next.refusesStorer = next.refusesStorer || s.refusesStorer()
 		if c.isMessage || c.isOneWay() {
 			next.age = s.nextAgeOfMessage(&next.undos)
 		}
@@ -209,7 +229,10 @@ func (c *call) nextAttempt() *call {
 			next.deadlocks++
 		}
 	}
-	next.turn.deadline, next.turn.caller, next.turn.cause = c.turn.deadline, c.turn.caller, c.turn.leftBecause()
+
+	next.turn.deadline = c.turn.deadline
+	next.turn.caller = c.turn.caller
+	next.turn.cause = c.turn.leftBecause()
 	return next
 }
 
@@ -221,17 +244,24 @@ func (c *call) runAgain(next *call) {
 		next.answer(rpc.Failed(turnIsRetried()))
 		return
 	}
+
 	put := func() {
 		if fail := a.shard.deliver(a.self.key, next); fail != nil {
 			next.answer(rpc.Failed(fail))
 		}
 	}
+
 	// A call that keeps its place needs a pause at once, in which the transaction passes for which it was interrupted.
 	retried := c.turn.retried()
 	next.pause = retried.Pause()
-	if (next.attempt > 1 && !next.keepsPlace()) || (retried != nil && next.keepsPlace()) {
+	needsBackoff := next.attempt > 1
+	if next.keepsPlace() {
+		needsBackoff = retried != nil
+	}
+	if needsBackoff {
 		next.pause = max(next.pause, turnBackoff.Pause(max(1, next.attempt-1)))
 	}
+
 	if next.pause == 0 || next.keepsPlace() {
 		put()
 	} else {

@@ -46,7 +46,7 @@ func (c *call) runStages() rpc.Result {
 type turnSort uint8
 
 const (
-	rootTurn    turnSort = iota // its own: the changes go to the store
+	rootTurn    turnSort = iota // its own, which it coordinates: the changes go to the store
 	joinedTurn                  // that of its caller: the changes wait under a lock
 	previewTurn                 // the same, and a person sees them first, so nothing may leave the transaction
 	watchTurn                   // that of a watch: it only reads
@@ -100,7 +100,12 @@ func (c *call) prepareHandler() *rpc.Failure {
 		return fail
 	}
 
-	fail := cmp.Or(c.settleWaits(), c.storeForOtherNode())
+	// The second step also runs if the first one has failed.
+	fail := c.settleWaits()
+	storeFail := c.storeForOtherNode()
+	if fail == nil {
+		fail = storeFail
+	}
 	if fail == nil && a.actor == nil {
 		fail = rpc.Unavailable("the handler has not run, because a condition of a process was abandoned: call again")
 	}
@@ -132,6 +137,7 @@ func (c *call) runCall() (waits bool) {
 		c.skipWithdrawn()
 		return false
 	}
+
 	returned := false
 	defer func() {
 		if !returned && !c.isTakenOver() { // the handler has called runtime.Goexit
@@ -155,12 +161,14 @@ func (c *call) execute() rpc.Result {
 	if fail := c.admit(began); fail != nil {
 		return rpc.Failed(fail)
 	}
+
 	if c.isMessage {
 		c.renewDeadline(began)
 	}
 	if c.isStoredAlone {
 		a.unsharedTurns.CompareAndSwap(0, 1) // the actor may have left memory since the first attempt
 	}
+
 	size := a.stateSize()
 	r := c.runMetered()
 	if c.isTakenOver() {
@@ -190,7 +198,10 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 	if wasActive && c.storesNothing { // an activation takes longer than the handler, because it reads the store
 		c.observe(began, ended)
 	}
-	if d := a.durable; (d != nil && (d.reply != nil || d.hasPending())) || a.lock.defersResult(c) {
+
+	d := a.durable
+	waitsForCommit := d != nil && (d.reply != nil || d.hasPending())
+	if waitsForCommit || a.lock.defersResult(c) {
 		return r // the owner is checked after the commit
 	}
 	if fail := a.shard.checkOwner(c, ended); fail != nil {
@@ -255,6 +266,7 @@ func (c *call) loadActor() *rpc.Failure {
 			return earlierTurnConflicted()
 		}
 	}
+
 	if c.loadFailure == nil && a.loadState() == notLoaded && c.needsStore() {
 		return a.load()
 	}
@@ -265,8 +277,14 @@ func (c *call) loadActor() *rpc.Failure {
 // first.
 func (c *call) needsStore() bool {
 	a := c.activation
-	return c.isDeduplicated || c.skipsHandler || c.method.queue.IsDeclared ||
-		(a.shard.node.journal != nil && (a.shard.kind.newState != nil || a.needsLoad || !a.shard.outbox.Started()))
+	if c.isDeduplicated || c.skipsHandler || c.method.queue.IsDeclared {
+		return true
+	}
+	if a.shard.node.journal == nil {
+		return false
+	}
+	// Until the outbox has started, it is unknown which actors have stored tasks.
+	return a.shard.kind.newState != nil || a.needsLoad || !a.shard.outbox.Started()
 }
 
 // handle runs the handler with the node's interceptors. The outcome of a failure is Answered if the
@@ -287,18 +305,22 @@ func (c *call) handle() (r rpc.Result) {
 			return rpc.Failed(c.enqueueInTransaction())
 		}
 	}
+
 	ctx := context.Context(&c.turn)
 	var events *stream.Producer
 	if c.method.spec.Streams {
-		if events, r.Fail = c.openStream(); r.Fail != nil {
+		events, r.Fail = c.openStream()
+		if r.Fail != nil {
 			return r
 		}
 		ctx = events.HandlerContext()
 	}
 	if t := a.shard.node.Tracer; t != nil && len(c.Headers) > 0 {
-		ctx, c.turn.span = t.StartTurn(ctx, c.spanSubject(), c.Headers, c.durableOneWay() || c.origin == originProcess,
-			c.origin == originTimer || c.origin == originProcess)
+		isStoredWork := c.durableOneWay() || c.origin == originProcess
+		isTimerOrProcess := c.origin == originTimer || c.origin == originProcess
+		ctx, c.turn.span = t.StartTurn(ctx, c.spanSubject(), c.Headers, isStoredWork, isTimerOrProcess)
 	}
+
 	var reply proto.Message
 	var err error
 	switch {
@@ -309,6 +331,7 @@ func (c *call) handle() (r rpc.Result) {
 	default:
 		reply, err = c.invokeHere(ctx)
 	}
+
 	switch {
 	case c.guard.isAbandoned():
 		return r
@@ -335,12 +358,14 @@ func (c *call) panicked(recovered any) *rpc.Failure {
 	a := c.activation
 	p, stack := describePanic(recovered)
 	_, retry := c.turn.end() // before the memory is dropped, because goroutines of the handler may still load it
-	retry = cmp.Or(retry, c.checkReads())
+	staleRead := c.checkReads()
+	retry = cmp.Or(retry, staleRead)
 	if c.transaction != nil && a.durable != nil {
 		a.dropInstance() // the caller needs the version that the handler has read
 	} else {
 		a.discardInstance()
 	}
+
 	if retry != nil && retry.RetryTransaction {
 		a.shard.node.Logger.Debug("a handler panicked in an attempt that is repeated", c.logFields("panic", p)...)
 		return retry
@@ -393,6 +418,7 @@ func (c *call) takeReply(reply proto.Message) rpc.Result {
 		return rpc.Failed(rpc.Unstorable(connect.CodeInternal, "an inbound interceptor returned a %s, which is not a reply of %s: "+
 			"return what next returned, or an error", m.Descriptor().FullName(), spec.Path()))
 	}
+
 	size := proto.Size(reply)
 	if size > limit {
 		f := rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the reply of %s has %d bytes, at most %d are allowed: send less at a time",
@@ -401,6 +427,7 @@ func (c *call) takeReply(reply proto.Message) rpc.Result {
 		f.Final = true
 		return rpc.Failed(f)
 	}
+
 	isEncoded := c.waiter == nil || c.isDeduplicated || c.converts
 	if isEncoded || c.method.mayBeInvalid() {
 		// A watch compares encoded replies, also if its node does not know their type.

@@ -40,7 +40,7 @@ type Turn struct {
 	ended  bool
 	// producer is the stream that the turn opens, or nil.
 	producer *stream.Producer
-	// afterCommit holds the functions of AfterCommit.
+	// afterCommit has the functions of AfterCommit.
 	afterCommit []func()
 	span        *telemetry.Span // nil unless the trace is sampled
 	timing      turnTiming
@@ -111,6 +111,7 @@ func (t *Turn) Err() error {
 			t.cancel(rpc.CauseOf(t.caller)) // at once, because context.AfterFunc has a delay
 		}
 	}
+
 	err := t.real().Err()
 	if err == nil {
 		return nil
@@ -133,6 +134,7 @@ func (t *Turn) real() context.Context {
 	if inner := t.inner.Load(); inner != nil {
 		return inner
 	}
+
 	inner := t.makeInner()
 	t.inner.Store(inner)
 	if t.cause != nil {
@@ -155,7 +157,11 @@ func (t *Turn) makeInner() *innerContext {
 	if t.caller != nil {
 		release = context.AfterFunc(t.caller, func() { t.cancel(rpc.CauseOf(t.caller)) })
 	}
-	return &innerContext{ctx, func(cause error) { release(); stop(cause); cancel() }}
+	return &innerContext{ctx, func(cause error) {
+		release()
+		stop(cause)
+		cancel()
+	}}
 }
 
 // cancel cancels the context. The first cause is kept.
@@ -166,14 +172,16 @@ func (t *Turn) cancel(cause error) {
 
 // cancelLocked cancels the context and unlocks t.mu, which the caller has locked.
 func (t *Turn) cancelLocked(cause error) {
+	invariant.Held(&t.mu)
 	if t.cause == nil {
 		t.cause = cause
 	}
 	inner := t.inner.Load()
-	f := t.producer
+	producer := t.producer
 	t.mu.Unlock()
-	if f != nil {
-		f.Cancel(cause)
+
+	if producer != nil {
+		producer.Cancel(cause)
 	}
 	if inner != nil {
 		inner.stop(cause)

@@ -41,7 +41,10 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 			"handler's context", a.self.Kind())
 	}
 	if a.shard.node.journal == nil {
-		return t.withEffects(func(e *effects) *rpc.Failure { e.deletion.wanted = true; return nil })
+		return t.withEffects(func(e *effects) *rpc.Failure {
+			e.deletion.wanted = true
+			return nil
+		})
 	}
 	return t.change("the deletion of the actor", func(e *effects) *rpc.Failure {
 		d := e.durable
@@ -56,9 +59,11 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 		deletes, more, fail := d.tasks().MayDelete(t.call.storedTask, e.changes)
 		d.participant.Unlock()
 		if deletes {
-			e.deletion.wanted, e.deletion.state = true, d.presentState()
+			e.deletion.wanted = true
+			e.deletion.state = d.presentState()
 		} else if fail == nil {
-			e.deletion.isPostponed, e.changes = true, append(e.changes, more...)
+			e.deletion.isPostponed = true
+			e.changes = append(e.changes, more...)
 		}
 		return fail
 	})
@@ -89,7 +94,10 @@ func (a *processActor) Delete(ctx context.Context) error {
 
 // HasPostponedDeletion implements process.Actor.
 func (a *processActor) HasPostponedDeletion() (is bool) {
-	_ = a.turn.withEffects(func(e *effects) *rpc.Failure { is = e.deletion.isPostponed; return nil }) // a turn that has ended stores nothing
+	_ = a.turn.withEffects(func(e *effects) *rpc.Failure { // a turn that has ended stores nothing
+		is = e.deletion.isPostponed
+		return nil
+	})
 	return is
 }
 
@@ -144,7 +152,9 @@ func (d *durable) deleteForOperator(c *call, w *journal.Write) rpc.Result {
 	if fail := d.dropHeld(w); fail != nil {
 		return rpc.Failed(fail)
 	}
-	w.Reply.Payload = foundReply(d.hasStoredState() || w.ChangesItems() || w.Rows != nil || d.keepsValues())
+
+	existed := d.hasStoredState() || w.ChangesItems() || w.Rows != nil || d.keepsValues()
+	w.Reply.Payload = foundReply(existed)
 	if fail := d.checkSize(w); fail != nil {
 		return rpc.Failed(fail)
 	}
@@ -160,9 +170,14 @@ func (d *durable) deleteForOperator(c *call, w *journal.Write) rpc.Result {
 
 // expire deletes an actor that was not used for its ttl.
 func (d *durable) expire() {
-	if w := (journal.Write{Cause: journal.ByExpiry}); d.addDeletion(&w, storedtask.KeepAll) == nil && d.submit(w) == nil {
-		d.retireBetweenTurns()
+	w := journal.Write{Cause: journal.ByExpiry}
+	if fail := d.addDeletion(&w, storedtask.KeepAll); fail != nil {
+		return
 	}
+	if fail := d.submit(w); fail != nil {
+		return
+	}
+	d.retireBetweenTurns()
 }
 
 // retireBetweenTurns is retire for a deletion that no handler has asked for.

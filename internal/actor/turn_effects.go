@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"sync/atomic"
@@ -101,8 +100,12 @@ func (t *Turn) change(what string, f func(*effects) *rpc.Failure) *rpc.Failure {
 				return fail
 			}
 		}
+
 		if fail := f(e); fail != nil {
-			return cmp.Or(e.scope.Load().stopSharing(), fail)
+			if retry := e.scope.Load().stopSharing(); retry != nil {
+				return retry
+			}
+			return fail
 		}
 		return nil
 	})
@@ -116,6 +119,7 @@ func (t *Turn) end() (e *effects, retry *rpc.Failure) {
 	retry = t.retryBecause
 	t.ended = true
 	t.mu.Unlock()
+
 	if e != nil {
 		e.mu.Lock()
 		defer e.mu.Unlock()
@@ -183,7 +187,11 @@ func (c *call) runAfterCommit() {
 	if d := c.activation.durable; d != nil {
 		d.participant.Lock()
 		defer d.participant.Unlock()
-		if d.participant.Err() != nil || d.participant.After(run) {
+		if d.participant.Err() != nil {
+			return
+		}
+		isDeferred := d.participant.After(run)
+		if isDeferred {
 			return
 		}
 	}
@@ -194,7 +202,8 @@ func (c *call) runAfterCommit() {
 // if the handler has succeeded.
 func (c *call) awaitCommit(w *journal.Write, e *effects, succeeded bool) {
 	if w.ChangesItems() || w.Rows.NeedsUpkeep() {
-		w.Wakes = w.Wakes || e.deletes() || (e != nil && len(e.changes) > 0) || c.origin == originTimer
+		changesTasks := e.deletes() || (e != nil && len(e.changes) > 0)
+		w.Wakes = w.Wakes || changesTasks || c.origin == originTimer
 		w.Then(func(err error) {
 			if err != nil {
 				c.loseEffects(e, err)

@@ -20,25 +20,33 @@ func (c *call) endRoot(r rpc.Result) rpc.Result {
 	e, retry := c.turn.end()
 	var s *Scope
 	if e != nil {
-		if s = e.scope.Load(); s != nil {
+		s = e.scope.Load()
+		if s != nil {
 			defer func() { s.leave(e.durable) }()
 		}
 	}
+
+	// Undo a turn that has no answer. An error of the handler is an answer, and may have to be stored.
 	if r.Fail != nil && r.Fail.IsAnswer() && c.durableOneWay() {
-		retry = cmp.Or(retry, c.checkReads()) // otherwise the attempt would count as failed
+		staleRead := c.checkReads() // otherwise the attempt would count as failed
+		retry = cmp.Or(retry, staleRead)
 	}
 	if r.Fail != nil || retry != nil {
-		if r = rpc.Failed(c.turnFailure(r.Fail, retry, s)); !r.Fail.IsAnswer() {
+		r = rpc.Failed(c.turnFailure(r.Fail, retry, s))
+		if !r.Fail.IsAnswer() {
 			a.undoTurn(e)
 			return rpc.Failed(c.notStored(r.Fail))
 		}
 	}
+
+	// An actor without a state is loaded only now, if it has to store its transaction.
 	if s != nil && a.durable == nil && s.isStored() {
-		if a.load() != nil {
+		if fail := a.load(); fail != nil {
 			return rpc.Failed(retryTransaction("%s cannot be loaded", a.self.Kind()))
 		}
 		e.durable = a.durable
 	}
+
 	switch d := a.durable; {
 	case d == nil, e == nil && c.storesNothing && d.state == nil: // there is nothing to compare or to store
 	case s != nil && s.hasStorer():
@@ -52,6 +60,7 @@ func (c *call) endRoot(r rpc.Result) rpc.Result {
 		}
 		return r
 	}
+
 	if len(c.turn.afterCommit) > 0 {
 		c.runAfterCommit()
 	}
@@ -86,7 +95,8 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	var s *Scope
 	var parts []transaction.Part
 	if e != nil {
-		if s = e.scope.Load(); s != nil {
+		s = e.scope.Load()
+		if s != nil {
 			parts = s.close(fail != nil)
 			c.noteCalledTurns(parts)
 		}
@@ -98,6 +108,7 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 			return r
 		}
 	}
+
 	var turn encodedTurn
 	w := &turn.Write
 	unstorable := d.encodeTurn(&turn, c, r, e)
@@ -105,7 +116,10 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		if e != nil {
 			w.Statements = e.statements
 		}
-		if !turn.mustBeStored && len(w.Statements) == 0 && !mustStore(parts) && (len(parts) == 0 || !d.hasPending()) {
+		needsCommit := turn.mustBeStored || len(w.Statements) > 0 || mustStore(parts)
+		// The read of a single actor needs a check only if this actor has unstored turns, see mustStore.
+		needsCommit = needsCommit || (len(parts) > 0 && d.hasPending())
+		if !needsCommit {
 			return r
 		}
 		if s != nil {
@@ -113,6 +127,7 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		}
 		unstorable = d.checkSize(w)
 	}
+
 	if unstorable != nil {
 		a.undoTurn(e)
 		switch {
@@ -123,13 +138,16 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 		}
 		return d.submitTurn(c, rpc.Failed(c.actualOutcome(unstorable)), e) // the reason is the stored result
 	}
+
 	if w.Reply != nil && fail != nil {
 		r = storedResult(w.Reply) // the same error as for a repeat
 	}
 	w.Then(c.turn.span.Commit())
 	c.awaitCommit(w, e, fail == nil)
 	c.entry.Stores(len(turn.base))
-	if r = d.submitFor(w, r, s, parts); r.Fail != nil && r.Fail.RetryTransaction {
+
+	r = d.submitFor(w, r, s, parts)
+	if r.Fail != nil && r.Fail.RetryTransaction {
 		a.undoTurn(nil)
 	} else {
 		d.base = turn.base
@@ -168,6 +186,7 @@ func (d *durable) encodeTurn(turn *encodedTurn, c *call, r rpc.Result, e *effect
 	w.Author = c
 	w.UseReserve = c.origin != originCaller && c.storedTask.Step == ""
 	turn.base = d.base
+
 	switch {
 	case c.unfinished != nil:
 		w.Changes = c.unfinished.changes(d, c.storedTask, r.Fail)
@@ -175,35 +194,43 @@ func (d *durable) encodeTurn(turn *encodedTurn, c *call, r rpc.Result, e *effect
 		w.Changes = d.changesAfterSuccess(c)
 	}
 	if e != nil {
-		w.Changes, w.Rows = append(w.Changes, e.changes...), e.rows.Changes()
+		w.Changes = append(w.Changes, e.changes...)
+		w.Rows = e.rows.Changes()
 	}
+
 	switch {
 	case r.Fail != nil:
 		w.Cause = journal.ByRefusal
 	case e.deletes():
-		turn.base, changes, unstorable = nil, len(d.base) > 0 || d.hasStoredState(), d.deleteForHandler(w, e.deletion)
+		turn.base = nil
+		changes = len(d.base) > 0 || d.hasStoredState()
+		unstorable = d.deleteForHandler(w, e.deletion)
 	case d.state != nil:
 		changes, unstorable = d.encodeState(turn, c, e)
 	}
 	if unstorable != nil {
 		return unstorable
 	}
+
 	if c.isRemembered() {
 		c.addReply(w, r)
 	}
 	if changes || w.Deletes() || w.Rows != nil {
 		d.record(w)
 	}
-	turn.mustBeStored = w.Reply != nil || changes || w.ChangesItems() || w.Rows != nil || d.mustStoreUse(w)
+	hasContents := w.Reply != nil || changes || w.ChangesItems() || w.Rows != nil
+	turn.mustBeStored = hasContents || d.mustStoreUse(w)
 	return nil
 }
 
 // encodeState adds the state to a turn that has succeeded, with the ends of the waits for it.
 func (d *durable) encodeState(turn *encodedTurn, c *call, e *effects) (changes bool, unstorable *rpc.Failure) {
 	w := &turn.Write
-	if turn.base, changes, unstorable = d.stateAfter(c); unstorable != nil {
+	turn.base, changes, unstorable = d.stateAfter(c)
+	if unstorable != nil {
 		return false, unstorable
 	}
+
 	w.SetState(turn.base)
 	switch {
 	case changes:
@@ -211,8 +238,12 @@ func (d *durable) encodeState(turn *encodedTurn, c *call, e *effects) (changes b
 	case !w.Cause.StoresState() && e != nil && e.stateOfHook != nil:
 		w.Cause = journal.ByHook
 	}
-	if d.hasProcesses() && (changes || (w.Cause.StoresState() && d.isActivationUnstored())) {
-		unstorable = d.checkWaits(c, w, turn.base)
+
+	if d.hasProcesses() {
+		storesNewState := changes || (w.Cause.StoresState() && d.isActivationUnstored())
+		if storesNewState {
+			unstorable = d.checkWaits(c, w, turn.base)
+		}
 	}
 	return changes, unstorable
 }
@@ -241,6 +272,7 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 		}
 		return after, true, nil
 	}
+
 	a.shard.node.Logger.Error(forbiddenChange, c.logFields()...)
 	if err := d.rollback(); err != nil {
 		return nil, false, rpc.Unstorable(connect.CodeDataLoss, "the actor's state before the turn cannot be restored: %v", err)

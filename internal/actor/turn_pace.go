@@ -55,10 +55,13 @@ func (p *pace) step() (isFar bool) {
 		*p = pace{since: p.since}
 		return false
 	}
-	if p.since++; p.gap == 0 {
+
+	p.since++
+	if p.gap == 0 {
 		return false
 	}
-	if p.ahead++; p.ahead < max(minAhead, p.gap-p.gap/3, p.since/2) {
+	p.ahead++
+	if p.ahead < max(minAhead, p.gap-p.gap/3, p.since/2) {
 		return false
 	}
 	p.ahead = 0

@@ -55,7 +55,7 @@ func (d *durable) undoReads() {
 		return
 	}
 	a.shard.node.Logger.Error(forbiddenChange, a.logFields("method", a.shard.kind.namesOf(reads))...)
-	if d.rollback() != nil {
+	if err := d.rollback(); err != nil {
 		a.dropMemory()
 	}
 	d.fit = stale // nobody has looked for aliases before these reads, and they may have detached some

@@ -16,11 +16,11 @@ import (
 // that it has called, on any node, has done something that no undo takes back. The zero value is ready to use.
 type HandlerReplay struct {
 	mu sync.Mutex
-	// isFinal has an entry for the path of each actor whose handler is rehearsed. It is true if the present attempt counts.
+	// isFinal has an entry for the path of each actor whose handler is replayed. It is true if the present attempt counts.
 	isFinal map[string]bool
 }
 
-// beginReplay begins the first attempt of a handler. It returns false if a handler that waits for it in the same transaction is rehearsed.
+// beginReplay begins the first attempt of a handler. It returns false if a handler that waits for it in the same transaction is replayed.
 // That one undoes it and runs it again, and the attempts would double at each level.
 func (c *call) beginReplay(r *HandlerReplay) bool {
 	r.mu.Lock()
@@ -74,14 +74,24 @@ func (c *call) runHandler(ctx context.Context, instance any, req proto.Message) 
 		if !c.method.spec.Options.NoSideEffects {
 			c.makeFinal(r) // nothing of an actor without a state is undone
 		}
-	case !c.method.spec.Streams && c.method.process == nil && c.origin != originProcess && c.unfinished == nil && !c.isPreview() &&
-		!c.isWatched() && c.beginReplay(r):
+	case c.mayBeReplayed():
+		hasBegun := c.beginReplay(r)
+		if !hasBegun {
+			break
+		}
 		defer r.end(a.path())
 		if reply, counts, err := c.runAndRollBack(ctx, r, &instance, req); counts {
 			return reply, err
 		}
 	}
 	return c.runAttempt(ctx, instance, req)
+}
+
+// mayBeReplayed reports whether the handler of the call is an ordinary one, which HandlerReplay may run twice.
+func (c *call) mayBeReplayed() bool {
+	isOfProcess := c.method.process != nil || c.origin == originProcess
+	isOfReader := c.method.spec.Streams || c.isPreview() || c.isWatched()
+	return !isOfProcess && !isOfReader && c.unfinished == nil
 }
 
 // runAttempt runs the function of the handler once. Package process leads the turns of processes through the seam.
@@ -107,7 +117,8 @@ func (c *call) runAndRollBack(ctx context.Context, r *HandlerReplay, instance *a
 	if !r.canUndo(a.path()) || err != nil || t.interruption() != nil {
 		return reply, true, err
 	}
-	if !c.guard.leave() {
+	hasLeft := c.guard.leave()
+	if !hasLeft {
 		return reply, true, err
 	}
 	defer func() { c.guard.enter(a.shard.node.watchdog.stamp(time.Now())) }()
@@ -118,6 +129,8 @@ func (c *call) runAndRollBack(ctx context.Context, r *HandlerReplay, instance *a
 		first.leave(e.durable)
 	}
 	a.undoTurn(e)
+
+	// Open the turn for its second attempt.
 	t.mu.Lock()
 	t.effect = nil
 	t.ended = false

@@ -15,6 +15,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
@@ -25,7 +26,7 @@ import (
 
 // Collection is a collection of one actor. Its methods need the context of a turn of this actor.
 //
-// Programs hold this type, so neither its fields nor its methods name an activation or a turn. See "Compile time" in
+// Programs keep values of this type, so neither its fields nor its methods name an activation or a turn. See "Compile time" in
 // docs/architecture.md.
 type Collection struct {
 	// owner is an *activation, or nil if the actor has none.
@@ -80,18 +81,21 @@ func useRows(ctx context.Context, c Collection, writes bool, f func(access) erro
 		if ctx.Err() != nil {
 			return t.rowsInterrupted(ctx)
 		}
+
 		rows := access{e.collections(), c.spec, t.call, e, a.shard.ctx}
 		err := f(rows)
 		if errors.Is(err, errDeleted) {
 			return afterDelete("the row")
 		}
 		if errors.Is(err, collection.ErrGaps) {
-			if err = rows.Sweep(rows.reading, c.spec.Number); err == nil {
+			err = rows.Sweep(rows.reading, c.spec.Number)
+			if err == nil {
 				err = f(rows)
 			}
 		}
 		return t.rowFailure(err)
 	}
+
 	if writes {
 		return t.change("a change of rows", run).Err()
 	}
@@ -118,6 +122,7 @@ func checkRows(c Collection, t *Turn, writes bool) *rpc.Failure {
 
 // collections returns the collections as the turn sees them. The caller holds e.mu, and the actor is loaded.
 func (e *effects) collections() *collection.Turn {
+	invariant.Held(&e.mu)
 	if d := e.durable; e.rows == nil {
 		d.participant.Lock()
 		defer d.participant.Unlock()
@@ -215,7 +220,8 @@ func (c Collection) Append(ctx context.Context, row proto.Message) error {
 		m := row.ProtoReflect()
 		key := a.spec.Key[0]
 		last := a.Header(a.spec.Number).Last
-		if last += min(a.call.skippedNumbers(a.spec.Name), math.MaxInt64-last); last == math.MaxInt64 {
+		last += min(a.call.skippedNumbers(a.spec.Name), math.MaxInt64-last)
+		if last == math.MaxInt64 {
 			return errors.New("the log has no number left, because a row has had the highest one")
 		}
 		if m.IsValid() {
@@ -242,6 +248,7 @@ func (a access) put(prefix string, row proto.Message, isAppended bool) error {
 	if !strings.HasPrefix(key, prefix) {
 		return errors.New("its key differs from the arguments of Of: set all fields of the key in the row")
 	}
+
 	value, err := encodeState(row)
 	if err == nil && len(value) >= nestingCheckSize && isRecursive(a.spec.Row, make(map[protoreflect.FullName]bool)) {
 		err = proto.Unmarshal(value, m.New().Interface()) // protobuf writes messages that are nested more deeply than it can read

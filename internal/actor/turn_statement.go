@@ -42,7 +42,10 @@ func EncodeArgs(ctx context.Context, sql string, args []any, otherwise func([]an
 	t, fail := turnOfStatement(ctx)
 	var earlier []state.Statement
 	if fail == nil {
-		fail = t.changeStatements(func(own *[]state.Statement) *rpc.Failure { earlier = slices.Clone(*own); return nil })
+		fail = t.changeStatements(func(own *[]state.Statement) *rpc.Failure {
+			earlier = slices.Clone(*own)
+			return nil
+		})
 	}
 	if fail != nil {
 		return nil, fail.Err()
@@ -102,7 +105,10 @@ func BeginTableRead(ctx context.Context) (*TableRead, error) {
 	if fail := t.BeforeQuery(); fail != nil {
 		return nil, fail.Err()
 	}
-	_ = t.withEffects(func(e *effects) *rpc.Failure { r.Earlier = slices.Clone(e.statements); return nil })
+	_ = t.withEffects(func(e *effects) *rpc.Failure {
+		r.Earlier = slices.Clone(e.statements)
+		return nil
+	})
 	n.workers.Yield(t.call.activation)
 	return r, nil
 }

@@ -32,11 +32,21 @@ import (
 // undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
 func (a *activation) undoTurn(e *effects) {
 	e.cancel(a.shard.outbox)
-	if e != nil && e.hasReplaced && a.durable != nil && a.lock != nil {
+
+	d := a.durable
+	hasReplacedUnderLock := e != nil && e.hasReplaced && a.lock != nil
+	if d != nil && hasReplacedUnderLock {
 		_ = a.lock.setStateTo(a.lock.present) // the activation's change of the state goes with its messages
-	} else if d := a.durable; d != nil && d.uncompared == 0 && d.rollback() != nil {
-		a.dropMemory()
-	} else if e != nil && e.hasActivated {
+		return
+	}
+
+	if d != nil && d.uncompared == 0 {
+		if err := d.rollback(); err != nil {
+			a.dropMemory()
+			return
+		}
+	}
+	if e != nil && e.hasActivated {
 		a.discardInstance() // OnActivate has to set its timers again
 	}
 }
@@ -75,7 +85,7 @@ const (
 // rollback restores the state before the turn.
 func (d *durable) rollback() error { return d.restore(d.base, true) }
 
-// restore sets the state to an encoded one. It changes the message in place, because the actor holds the pointer. isChanged is
+// restore sets the state to an encoded one. It changes the message in place, because the actor keeps the pointer. isChanged is
 // false if the message has these values already. The instance may need a renewal all the same, because the turn may
 // have changed only its fields, or have replaced a part of the state by an equal one.
 func (d *durable) restore(encoded []byte, isChanged bool) error {
@@ -96,6 +106,7 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 	if s := a.shard.node.Seam; s != nil && isChanged && d.isChanged() {
 		s.Undo(a.self.Kind(), a.self.key)
 	}
+
 	finder := a.shard.kind.aliases()
 	if d.fit == stale || d.isTentative || finder.Refers(&d.watch, a.actor, d.state) {
 		d.fit = stale
@@ -116,7 +127,13 @@ func (d *durable) noteLink() {
 	if d.state == nil || k.hasLink.Load() {
 		return
 	}
-	if fields := k.aliases().Link(&d.watch, d.state); fields != "" && !k.hasLink.Swap(true) {
+	fields := k.aliases().Link(&d.watch, d.state)
+	if fields == "" {
+		return
+	}
+
+	hasWarned := k.hasLink.Swap(true)
+	if !hasWarned {
 		a.shard.node.Logger.Warn("a state has one message, list or map in two places; after an undo or a new activation they are two, and "+
 			"a change reaches only one of them: keep an index or a key in one place, or a copy from proto.Clone",
 			"kind", a.self.Kind(), "fields", fields)
@@ -125,7 +142,10 @@ func (d *durable) noteLink() {
 
 // undoAfterError undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
 func (d *durable) undoAfterError() {
-	if d.uncompared == 0 && d.restore(d.base, d.isChanged()) != nil {
+	if d.uncompared != 0 {
+		return
+	}
+	if err := d.restore(d.base, d.isChanged()); err != nil {
 		d.activation.dropMemory()
 	}
 }
@@ -146,6 +166,7 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
 		return nil
 	}
+
 	if d := a.durable; fail == nil && d != nil && d.skipsComparison(c) {
 		d.uncompared |= c.method.read
 	}
@@ -165,6 +186,7 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 		d.fit = fits
 		return nil
 	}
+
 	a.shard.node.workers.Yield(a) // the hooks may be slow
 	returned := false
 	defer func() {
@@ -177,7 +199,11 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 			c.turn.effects().cancel(a.shard.outbox) // those of the hooks
 		}
 	}()
-	isRenewed := d.fit != stale && a.tryOnUndo()
+
+	isRenewed := false
+	if d.fit != stale {
+		isRenewed = a.tryOnUndo()
+	}
 	switch {
 	case isRenewed:
 		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
@@ -234,6 +260,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 		mode = joinTurn
 		joined = c
 	}
+
 	kind.aliases().Retire(a.self.key, old, d.state)
 	a.runPassivator(mode, joined)
 	isAbandoned := a.actor == nil // the hook still uses the old instance, and the streams have ended
@@ -248,6 +275,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	if fail := d.adopt(); fail != nil {
 		return fail
 	}
+
 	// The earlier turns may not be stored yet, so a refused commit can take back a change of the activation, too.
 	d.isTentative = !bytes.Equal(before, d.base) || (joined != nil && joined.hasReplaced())
 	if err := a.runOnUndo(); err != nil {

@@ -26,7 +26,8 @@ func (d *durable) submit(w journal.Write) *rpc.Failure { return d.stage(&w, nil,
 // If the store may refuse the write because of its contents, submitFor also waits until it is stored or refused, and so do the
 // called actors. The earlier turns of the actors are stored first.
 func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []transaction.Part) rpc.Result {
-	if w.Alone = d.mayBeRefused(w, parts); w.Alone {
+	w.Alone = d.mayBeRefused(w, parts)
+	if w.Alone {
 		_ = d.settle() // stage returns the error
 		for _, p := range parts {
 			if c, ok := p.Local.(*calledActor); ok {
@@ -37,12 +38,14 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 	if s != nil && len(w.Statements) > 0 {
 		s.root.isNeeded.Store(true) // a later turn that shared the transaction would be refused with it
 	}
+
 	reply := new(group.DeferredReply)
 	if fail := d.stage(w, s, parts, reply); fail != nil {
 		return rpc.Failed(fail)
 	}
 	d.noteStagedTurn()
 	d.reply = reply
+
 	if w.Alone {
 		_ = d.participant.Settle() // the reply gets the error
 	}
@@ -60,11 +63,13 @@ func (d *durable) stage(w *journal.Write, s *Scope, parts []transaction.Part, re
 	if l := a.lock; l != nil && (s == nil || s.ID != l.ID) {
 		return notStaged(rpc.Unavailable("nothing was stored, because a transaction has locked the actor"), after)
 	}
+
 	a.shard.node.workers.Yield(a) // the group may wait for the state store
 	var shared group.Joiner
 	var called []group.Called
 	if s != nil {
-		shared, called = &joining{durable: d, scope: s, parts: remoteParts(parts)}, calledParts(parts)
+		shared = &joining{durable: d, scope: s, parts: remoteParts(parts)}
+		called = calledParts(parts)
 	}
 	a.assertYielded()
 	if err := d.participant.Stage(*w, called, shared, after, reply); err != nil {
@@ -94,6 +99,7 @@ func (d *durable) finish(w *journal.Write) func(error) {
 	if w.Cause.WakesWatches() {
 		a.endStamp()
 	}
+
 	then := w.Callback()
 	wakes := w.Wakes || w.Rows.NeedsUpkeep()
 	if !wakes && !w.ChangesItems() && !w.Cause.IsBackground() {
@@ -105,7 +111,10 @@ func (d *durable) finish(w *journal.Write) func(error) {
 		}
 		if err != nil {
 			a.retryBackground()
-		} else if a.failures.Store(0); wakes {
+			return
+		}
+		a.failures.Store(0)
+		if wakes {
 			a.wakeBackground()
 		}
 	}
@@ -120,6 +129,7 @@ func (d *durable) checkSize(w *journal.Write) *rpc.Failure {
 	if d.participant.Err() != nil {
 		return nil // stage returns the failure
 	}
+
 	err := d.journal.CheckSize(*w)
 	if err == nil {
 		return nil
@@ -132,8 +142,15 @@ func (d *durable) checkSize(w *journal.Write) *rpc.Failure {
 // afterCommit passes the result of the unstored writes to f: at once if there are none, or if they have failed. The caller holds
 // d.participant.
 func (d *durable) afterCommit(f func(error)) {
-	if err := d.participant.Err(); err != nil || !d.participant.After(f) {
+	d.participant.AssertLocked()
+	if err := d.participant.Err(); err != nil {
 		f(err)
+		return
+	}
+
+	isDeferred := d.participant.After(f)
+	if !isDeferred {
+		f(nil)
 	}
 }
 
@@ -162,9 +179,12 @@ func (d *durable) EndFlush() { d.activation.shard.leave() }
 func (d *durable) Context() context.Context { return d.activation.shard.ctx }
 
 // LocksOthers implements group.Owner.
-func (d *durable) LocksOthers() bool { return d.root != nil }
+func (d *durable) LocksOthers() bool {
+	d.participant.AssertLocked()
+	return d.root != nil
+}
 
-// IsShared implements group.Owner.
+// IsShared implements group.Owner. The group calls it only after LocksOthers, which asserts the lock.
 func (d *durable) IsShared() bool { return d.root.inUse() && !d.root.isNeeded.Load() }
 
 // FlushStarted implements group.Owner.
@@ -185,8 +205,10 @@ func (d *durable) FlushStarted() {
 
 // Failed implements group.Owner.
 func (d *durable) Failed(err error) {
+	d.participant.AssertLocked()
 	a := d.activation
 	a.shard.noteFence(err)
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.wake(false)
@@ -196,14 +218,21 @@ func (d *durable) Failed(err error) {
 // refuse new values of unique fields. It may also refuse a turn again after it has refused a shared commit. Statements count only
 // if the store cannot tell whose statement it has refused.
 func (d *durable) mayBeRefused(w *journal.Write, parts []transaction.Part) bool {
-	return (len(w.Statements) > 0 && !d.activation.shard.node.State.Limits().SharesStatements) ||
-		d.activation.unsharedTurns.Load() > 0 || d.takes(func(j *journal.Actor) bool { return j.Takes(j.StateAfter(w)) }) ||
-		slices.ContainsFunc(parts, func(p transaction.Part) bool {
-			if c, ok := p.Local.(*calledActor); ok {
-				return p.Writes() && c.durable.takes((*journal.Actor).TakesPrepared)
-			}
-			return slices.ContainsFunc(p.Commit.PutIndex, state.IndexEntry.IsUnique)
-		})
+	a := d.activation
+	hasUnsharedStatements := len(w.Statements) > 0 && !a.shard.node.State.Limits().SharesStatements
+	if hasUnsharedStatements || a.unsharedTurns.Load() > 0 {
+		return true
+	}
+	if d.takes(func(j *journal.Actor) bool { return j.Takes(j.StateAfter(w)) }) {
+		return true
+	}
+
+	return slices.ContainsFunc(parts, func(p transaction.Part) bool {
+		if c, ok := p.Local.(*calledActor); ok {
+			return p.Writes() && c.durable.takes((*journal.Actor).TakesPrepared)
+		}
+		return slices.ContainsFunc(p.Commit.PutIndex, state.IndexEntry.IsUnique)
+	})
 }
 
 // takesUnique reports whether a state has new values of unique fields.
@@ -211,6 +240,7 @@ func (d *durable) takesUnique(state []byte) bool {
 	return d.takes(func(j *journal.Actor) bool { return j.Takes(state) })
 }
 
+// takes calls isTaken with the locked journal, if the kind has unique fields.
 func (d *durable) takes(isTaken func(*journal.Actor) bool) bool {
 	if d.activation.shard.kind.unique == 0 {
 		return false
