@@ -37,7 +37,7 @@ export function search(sidebar: Item[]): DefaultTheme.LocalSearchOptions {
             .toLowerCase()
             .replace(/(?<=..)ies$/, 'y') // retries, retry
             .replace(/(?<=..[^su])s$/, '') // timers, timer
-            .replace(/(?<=[ae]n)cy$/, 't') // idempotency, idempotent
+            .replace(/ancy$/, 'ant') // tenancy, tenant
             .replace(/istic$/, 'ism'), // deterministic, determinism
       },
       searchOptions: {

@@ -47,7 +47,8 @@ async function draw(source: string, dark: boolean): Promise<string> {
     suppressErrorRendering: true,
     theme: dark ? 'dark' : 'neutral',
     fontFamily: getComputedStyle(document.body).fontFamily,
-    flowchart: { nodeSpacing: 30, rankSpacing: 30, padding: 10, wrappingWidth: 130 },
+    // Width is scarce from left to right. From top to bottom, the titles of subgraphs need the space.
+    flowchart: { nodeSpacing: 30, rankSpacing: source.startsWith('flowchart LR') ? 30 : 56, padding: 10, wrappingWidth: 130 },
     sequence: { mirrorActors: false, width: 110, height: 44, actorMargin: 30, diagramMarginX: 10 },
   })
   return (await mermaid.render(`diagram-${drawn++}`, source)).svg
