@@ -96,7 +96,8 @@ func prepareCall(s *session, args []string, watches bool) (*adminv1.CallActorReq
 		return nil, fmt.Errorf("%s has no method %q: use %s", kind, args[1], strings.Join(names, ", "))
 	}
 	if watches && !list.GetMethods()[i].GetOnlyReads() {
-		return nil, fmt.Errorf("nothing was called: %s may have side effects, and a watch would run it again and again: %s", args[1], watchAdvice(list))
+		return nil, fmt.Errorf("nothing was called: %s may have side effects, and a live query would run it repeatedly: %s",
+			args[1], watchAdvice(list))
 	}
 	request := &adminv1.CallActorRequest{Kind: kind, Key: key, Method: names[i]}
 	switch template := list.GetMethods()[i].GetRequestTemplate(); {
@@ -130,7 +131,7 @@ func call(s *session, request *adminv1.CallActorRequest, onlyShows bool) error {
 		}
 		e := reply.GetEffect()
 		if !reply.GetIsStored() && request.GetEffectId() != "" {
-			s.warn("Nothing was stored, because the changes are different now, or the preview is too old.")
+			s.warn("Nothing was committed, because the changes are different now, or the dry run is too old.")
 		}
 		if reply.GetIsStored() || onlyShows || (len(e.GetActors()) == 0 && !e.GetIsUnknown()) {
 			return printCall(s, reply, request.GetEffectId() == "" || !reply.GetIsStored())
@@ -143,7 +144,7 @@ func call(s *session, request *adminv1.CallActorRequest, onlyShows bool) error {
 }
 
 // storeExactly is the question after showEffect.
-const storeExactly = "Store exactly these changes?"
+const storeExactly = "Commit exactly these changes?"
 
 // sendCall sends the request of a preview, or else of a change.
 func sendCall(s *session, request *adminv1.CallActorRequest) (*adminv1.CallActorResponse, error) {
@@ -181,7 +182,7 @@ func printCall(s *session, reply *adminv1.CallActorResponse, withEffect bool) er
 		text += "Reply: " + compact.String() + "\n"
 	}
 	if reply.GetIsStored() {
-		text += "The call is stored.\n"
+		text += "Committed.\n"
 	}
 	return s.print(reply, "%s", cleanLines(text))
 }

@@ -66,8 +66,8 @@ func TestCall(t *testing.T) {
 	typing(t, "n", "y", "y", "y")
 	for _, e := range []expectation{
 		{pay + " --preview", 0, changes + `Reply: {"cents":"400"}`, 500},
-		{pay, 1, changes + "Store exactly these changes? [y/N] ", 500},
-		{pay, 0, "The call is stored.", 400},
+		{pay, 1, changes + "Commit exactly these changes? [y/N] ", 500},
+		{pay, 0, "Committed.", 400},
 		{pay + " --yes", 0, "400 → 300", 300},
 		{pay + " --yes --preview", 2, "preview", 300},
 		{"call Account/alice Get", 0, `Reply: {"cents":"300"}`, 300},

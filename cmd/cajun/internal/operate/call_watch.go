@@ -54,13 +54,13 @@ func watchCall(s *session, r *adminv1.CallActorRequest) error {
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case !w.hasBegun && remote.IsUnknownService(lost):
-			return errors.New("this console cannot watch, because its node is older than v0.4.0: call a newer node, or leave out --watch")
+			return errors.New("this node cannot run live queries, because it is older than v0.4.0: call a newer node, or leave out --watch")
 		case !w.hasBegun, errors.Is(explained, remote.ErrNotPermitted), connect.CodeOf(lost) == connect.CodeInvalidArgument,
 			connect.CodeOf(lost) == connect.CodeResourceExhausted && w.failures == 0: // a reply is too large
 			return explained
 		case explained.Error() != w.reason:
 			w.reason = explained.Error()
-			s.warn("The watch waits, and continues by itself: %s", w.reason)
+			s.warn("The live query is interrupted, and will resume: %s", w.reason)
 		}
 		w.failures++
 		backoff.Wait(ctx, w.failures)
@@ -75,7 +75,7 @@ func (w *callWatch) follow(ctx context.Context) (lost, err error) {
 	defer silence.Stop()
 	why := func(err error) error {
 		if ctx.Err() != nil {
-			return connect.NewError(connect.CodeDeadlineExceeded, "the console is silent")
+			return connect.NewError(connect.CodeDeadlineExceeded, "the node does not answer")
 		}
 		return err
 	}
@@ -91,7 +91,7 @@ func (w *callWatch) follow(ctx context.Context) (lost, err error) {
 		}
 		silence.Stop()
 		if w.reason != "" { // a slow reader of the output is no silent console
-			w.warn("The watch continues.")
+			w.warn("The live query has resumed.")
 		}
 		w.hasBegun = true
 		w.failures = 0
@@ -130,7 +130,7 @@ func watchAdvice(list *adminv1.ListMethodsResponse) string {
 		}
 	}
 	if len(names) == 0 {
-		return "no method of this kind has the option idempotency_level = NO_SIDE_EFFECTS"
+		return "no method of this actor type has the option idempotency_level = NO_SIDE_EFFECTS"
 	}
 	return "watch one with NO_SIDE_EFFECTS (" + strings.Join(names, ", ") + ")"
 }

@@ -184,7 +184,7 @@ func TestWatchSurvivesItsConsole(t *testing.T) {
 	page(4)
 	value.prints(`{"text":"b"}`)
 	log.interrupt()
-	log.endsWith(130, "The watch continues.")
+	log.endsWith(130, "The live query has resumed.")
 }
 
 // metrics returns the line with the number of a node's watches.
@@ -204,7 +204,7 @@ func (c *rooms) metrics(node int) string {
 func TestWatchRefusals(t *testing.T) {
 	startRooms(t)
 	for line, want := range map[string]string{
-		"call -w Room/go Write {}":     "Write may have side effects, and a watch would run it again and again: watch one with NO_SIDE_EFFECTS (Get, ",
+		"call -w Room/go Write {}":     "Write may have side effects, and a live query would run it repeatedly: watch one with NO_SIDE_EFFECTS (Get, ",
 		"call -w Room/go":              "--watch needs a method",
 		`call -w Room/go Get {"to":1}`: "the request is invalid",
 	} {

@@ -103,7 +103,7 @@ func TestReasonsOfFailures(t *testing.T) {
 	}
 	awaitLines(t, "waiting --longer-than 1h", "WHAT", ".* Ship and 99 more .* is lost")
 	ship("late", long)
-	awaitLines(t, "processes Account/late", "PROCESS", "Ship .*"+long+"(?s:.*)")
+	awaitLines(t, "processes Account/late", "WORKFLOW", "Ship .*"+long+"(?s:.*)")
 	for i := range 100 {
 		if _, err := labv1cajun.NewAccountPid(node, fmt.Sprint("user-", i)).Run(t.Context(), &labv1.Script{Name: "send"}); err != nil {
 			t.Fatal(err)

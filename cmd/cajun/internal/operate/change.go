@@ -28,11 +28,11 @@ a dead letter (see "cajun dead"), and a periodic timer is also paused.`,
 				return err
 			}
 			if code := reply.GetAbandoned(); code != "" {
-				return s.print(reply, "Abandoned %s of %s. None of its changes is stored. If it ran for a message, a timer or a process, "+
+				return s.print(reply, "Abandoned %s of %s. None of its changes is stored. If it ran for a message, a timer or a workflow, "+
 					"see cajun dead.\n", human.Clean(code), actorName(kind, key))
 			}
 			if reply.GetWasInMemory() {
-				return s.print(reply, "%s leaves memory after the calls that wait for it.\n", actorName(kind, key))
+				return s.print(reply, "%s will be passivated after its queued calls.\n", actorName(kind, key))
 			}
 			if err := s.checkActor(kind, key); err != nil {
 				return s.printMiss(reply, err)

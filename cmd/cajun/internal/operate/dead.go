@@ -120,11 +120,11 @@ func (sel *selection) add(cmd *cobra.Command, g *globals) {
 	cmd.Args = func(_ *cobra.Command, args []string) error {
 		switch {
 		case len(args) > 1:
-			return errors.New("name one kind or one actor")
+			return errors.New("name one actor type or one actor")
 		case len(args) == 1 && sel.all:
-			return errors.New("--all selects all kinds: leave out " + args[0])
+			return errors.New("--all selects all actor types: leave out " + args[0])
 		case len(args) == 0 && !sel.all:
-			return errors.New("name a kind or an actor (KIND or KIND/KEY), or select everything with --all")
+			return errors.New("name an actor type or an actor (KIND or KIND/KEY), or select everything with --all")
 		case sel.id == 0 && cmd.Flags().Changed("id"):
 			return errors.New("no dead letter has the ID 0: cajun dead lists them")
 		case sel.id != 0 && oneActor(cmd, args) != nil:
@@ -187,7 +187,7 @@ func newResend(g *globals) *cobra.Command {
 		Use:   "resend KIND[/KEY] | --all",
 		Short: "Retry dead letters immediately",
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			n, err := changeDead(s, aboutDead(s, which, "Resend %s? The handlers run at once."), func(token string) (uint32, string, error) {
+			n, err := changeDead(s, aboutDead(s, which, "Resend %s? The handlers run immediately."), func(token string) (uint32, string, error) {
 				request := &adminv1.ResendDeadLettersRequest{Selection: which, InPages: true, PageToken: token}
 				reply, err := remote.Change(s.ctx, s.Client, s.ResendDeadLetters, request)
 				return reply.GetResent(), reply.GetNextPageToken(), err

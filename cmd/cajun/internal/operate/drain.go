@@ -31,9 +31,9 @@ moves, and do not fail. The command returns as soon as the drain has started.`,
 			if err != nil {
 				return err
 			}
-			now := "hands over its actors, and then stops"
+			now := "hands off its actors, and then stops"
 			if reply.GetWasDraining() {
-				now = "hands over its actors already, and then stops"
+				now = "is already handing off its actors, and then stops"
 			}
 			if s.output != asJSON && reply.OtherHosts != nil && reply.GetOtherHosts() == 0 {
 				s.warn("warning: no other node can take the actors, so their calls fail until one joins")

@@ -79,6 +79,7 @@ func printEvent(s *session, e *adminv1.Event) error {
 		return err
 	}
 	name := strings.ToLower(strings.TrimPrefix(e.GetType().String(), "EVENT_TYPE_"))
+	name = strings.Replace(name, "member_", "node_", 1)
 	subject := ""
 	switch {
 	case e.GetType() == adminv1.EventType_EVENT_TYPE_SHARD_MOVED:

@@ -37,7 +37,7 @@ func (silent) ListActors(context.Context, *adminv1.ListActorsRequest) (*adminv1.
 func TestSilentNode(t *testing.T) {
 	start(t, silent{adminfake.New()})
 	for line, want := range map[string]string{
-		"waiting":         "there are no dead letters.\nMessages that fail for the first times are unknown, because there was no answer from shop-0.",
+		"waiting":         "there are no dead letters.\nMessages that have just begun to fail may be missing, because there was no answer from shop-0.",
 		"waiting -o json": `"unknown": [`,
 	} {
 		if code, stdout, stderr := cajun(t, line); code != 0 || stderr != "" || !strings.Contains(stdout, want) {

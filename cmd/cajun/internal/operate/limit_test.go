@@ -88,7 +88,7 @@ func TestPagesOfOneActor(t *testing.T) {
 		{"dead discard Account/a --yes", 0, "Discarded 300 dead letters."},
 		{"dead discard Account/a --id 77 --yes", 0, "Ended the SendAll of Notify to the keys in members."},
 		{"show Account/a", 100, "0 done, ID 77"},
-		{"processes Account/a --limit 150", 150, "More than 150 processes have ended."},
+		{"processes Account/a --limit 150", 150, "More than 150 workflows have ended."},
 		{"processes Account/a --limit 1000", 300, "Pay"},
 		{"show Account/a", 100, "and 300 more: cajun dead lists them."},
 	} {

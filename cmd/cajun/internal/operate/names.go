@@ -91,7 +91,7 @@ func checkMethod(s *session, method string) error {
 	if err != nil {
 		return err
 	}
-	advice := "cajun call KIND/KEY lists the methods of a kind"
+	advice := "cajun call KIND/KEY lists the methods of an actor type"
 	for _, kind := range cluster.GetKinds() {
 		for _, name := range kind.GetMethods() {
 			if name == method {
@@ -101,7 +101,7 @@ func checkMethod(s *session, method string) error {
 			}
 		}
 	}
-	return fmt.Errorf("nothing matches, and no node hosts a kind with the method %q: %s", method, advice)
+	return fmt.Errorf("nothing matches, and no node hosts an actor type with the method %q: %s", method, advice)
 }
 
 // warnOfMethod is checkMethod for an empty list. That does not fail, because it is the right answer for a method that was removed.

@@ -11,7 +11,7 @@ import (
 )
 
 func TestWaitWithoutLimit(t *testing.T) {
-	if got := new(clock).stepStatus(&adminv1.ProcessStep{Due: timestamppb.New(time.Unix(0, nanos.Never))}); got != "waits without a limit" {
+	if got := new(clock).stepStatus(nil, &adminv1.ProcessStep{Due: timestamppb.New(time.Unix(0, nanos.Never))}); got != "waits without a limit" {
 		t.Errorf("got %q", got)
 	}
 }

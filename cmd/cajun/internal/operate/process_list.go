@@ -53,7 +53,7 @@ func (f *statusFilter) Set(text string) error {
 func oneKindOrActor(cmd *cobra.Command, args []string) error {
 	switch {
 	case len(args) != 1 || args[0] == "":
-		return errors.New("name one kind or one actor, such as Order or Order/17")
+		return errors.New("name one actor type or one actor, such as Order or Order/17")
 	case strings.ContainsAny(args[0], "/:"):
 		return oneActor(cmd, args)
 	}
@@ -73,7 +73,7 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 		return err
 	}
 	c := s.clock()
-	t := human.NewTable("ACTOR", "PROCESS", "ID", "BEGAN", "STEPS", "STATUS").WithReasons()
+	t := human.NewTable("ACTOR", "WORKFLOW", "ID", "BEGAN", "STEPS", "STATUS").WithReasons()
 	for _, p := range list.GetProcesses() {
 		var names []string
 		for _, step := range p.GetSteps() {
@@ -87,11 +87,11 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 			human.Cut(human.Clean(strings.Join(names, ", ")), 40), c.processStatus(p))
 	}
 	if s.output != asJSON && list.GetNextPageToken() != "" { // the token does not tell whether a further process matches
-		defer s.warn("There may be more than %d processes. Show more with --limit.", t.Len())
+		defer s.warn("There may be more than %d workflows. Show more with --limit.", t.Len())
 	}
 	if all := list.GetSkipped(); len(all) > 0 && s.output != asJSON {
 		defer s.warn("The list lacks the actors that cannot be read: %d. The first one is %s: %s", len(all),
 			actorName(request.GetKind(), all[0].GetKey()), human.Clean(cmp.Or(all[0].GetError(), "(hidden)")))
 	}
-	return s.printTable(list, t, "No process matches.")
+	return s.printTable(list, t, "No workflow matches.")
 }

@@ -139,7 +139,7 @@ func TestProcessesOfAKind(t *testing.T) {
 		}
 	}
 	c.store.loads.Store(0)
-	c.want(0, "processes Account", `failing-1 Work \d+ \S+ ago mail 1 failed run, next run in 5\S+ mail: 503 Busy`, `waiting-2 Work \d+ \S+ ago rest waiting`)
+	c.want(0, "processes Account", `failing-1 Work \d+ \S+ ago mail 1 failed attempt, next in 5\S+ mail: 503 Busy`, `waiting-2 Work \d+ \S+ ago rest waiting`)
 	c.want(0, "waiting", "failing-1 .*503 Busy", "!There is more")
 	if n := c.store.loads.Load(); n > 0 {
 		t.Errorf("%d actors without processes were read", n)
@@ -151,7 +151,7 @@ func TestProcessesOfAKind(t *testing.T) {
 	c.want(2, "processes Account --status stuck", "use running, waiting")
 	c.want(0, "processes show Account/failing-1 Work", `mail step \S+ - 1 failed attempt, next in 5\S+ 503 Busy`)
 	c.want(0, "processes show Account/ended-1 Work", "Status: ended", `mail step \S+ \S+ done`)
-	c.want(1, "processes show Account/ended-1 5", "has no process 5")
+	c.want(1, "processes show Account/ended-1 5", "has no workflow 5")
 
 	api := c.Node(1).Runtime().Processes()
 	seen := make(map[string]bool)
@@ -261,7 +261,7 @@ func TestCancellingProcessWithChildren(t *testing.T) {
 	for _, line := range []string{"processes Account", "processes Account/waiting-1", "show Account/waiting-1 -o json"} {
 		c.want(0, line, `!\(ended\)`)
 	}
-	c.want(1, "processes show Account/waiting-1 2", "has no process 2")
+	c.want(1, "processes show Account/waiting-1 2", "has no workflow 2")
 }
 
 func TestHomeLeavesOutWhatIsNoProcess(t *testing.T) {

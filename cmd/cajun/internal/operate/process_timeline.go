@@ -25,7 +25,7 @@ func newTimeline(g *globals) *cobra.Command {
 and results. With METHOD, show that method's first open workflow, or else its latest one.
 
 Fields with debug_redact are omitted. Values that might contain such fields show only their size.
-A workflow that has ended has no results.`,
+A workflow that has ended has no results, and only the codes of its errors.`,
 		Example:           "  cajun processes show Order/17 Fulfil",
 		Args:              actorAndPart(oneProcess),
 		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),
@@ -53,7 +53,7 @@ func readTimeline(s *session, kind, key, name string, most limit) (*adminv1.GetP
 	number, noNumber := strconv.ParseUint(name, 10, 64) // the actor lacks older processes
 	shown := findProcess(actor.GetProcesses(), name)
 	if shown == nil && noNumber != nil {
-		return nil, fmt.Errorf("%s has no process %s: cajun processes lists them", actorName(kind, key), human.Clean(name))
+		return nil, fmt.Errorf("%s has no workflow %s: cajun processes lists them", actorName(kind, key), human.Clean(name))
 	} else if shown != nil {
 		number = shown.GetNumber()
 	}
@@ -108,9 +108,12 @@ func printTimeline(s *session, c clock, reply *adminv1.GetProcessResponse) error
 			fmt.Fprintf(s.out, "%-11s%s\n", name+":", human.Clean(text))
 		}
 	}
-	fact("Process", p.GetMethod()+" of "+actorName(p.GetKind(), p.GetKey()))
+	fact("Workflow", p.GetMethod()+" of "+actorName(p.GetKind(), p.GetKey()))
 	fact("Began", c.age(p.GetStarted())+" ago")
 	fact("Status", c.processStatus(p))
+	if p.GetEnded() != nil && p.GetError() != "" {
+		fact("Error", "only the code is kept; the message went to the workflow's caller, or else to the node's log")
+	}
 	if n := p.GetContinuations(); n > 0 {
 		fact("Continued", plural(n, "time", "times"))
 	}
@@ -137,7 +140,7 @@ func (c clock) timelineTable(p *adminv1.Process) *human.Table {
 		name := s.GetName()
 		sort := ""
 		took := ""
-		status := c.stepStatus(s)
+		status := c.stepStatus(p, s)
 		if s.GetParent() != "" {
 			name = fmt.Sprintf("%s[%d] %s", strings.Repeat("  ", int(min(s.GetDepth(), 10))), s.GetBranch(), name)
 		}

@@ -184,9 +184,9 @@ func TestQueuesThatWait(t *testing.T) {
 	c.want(0, "queues", `(?s)Worker/full .*Worker/failing .*Worker/rated `)
 	c.want(0, "queues -L 1", "Worker/full", "!Worker/failing", "These are 1 of 3 queues", `Worker RatedProcess running 1 7 `)
 	c.want(0, "processes Worker/rated", "waits, because its queue is throttled", "!running")
-	c.want(0, "processes Worker/failing", "next run in 59m")
+	c.want(0, "processes Worker/failing", "failed attempt, next in 59m")
 	c.want(0, "queues pause Worker/failing StrictProcess --yes")
-	c.want(0, "processes Worker/failing", "waits, because its queue is paused, after 1 failed run", "!running")
+	c.want(0, "processes Worker/failing", "waits, because its queue is paused, after 1 failed attempt", "!running")
 }
 
 // countless is a cluster with more blocked queues than a list has. They hide the paused ones.

@@ -70,7 +70,7 @@ func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key, hold s
 		now += fmt.Sprintf("; %s, the oldest for %s", plural(a.GetQueued(), "call waits", "calls wait"),
 			age(a.GetWaitingSince()))
 	}
-	replies := plural(r.GetRememberedCalls(), "reply is", "replies are")
+	replies := plural(r.GetRememberedCalls(), "reply", "replies")
 	if r.GetMayRememberMore() {
 		replies = "at least " + replies
 	}
@@ -80,7 +80,7 @@ func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key, hold s
 		{"Now", now},
 		{"Held", hold},
 		{"Error", latestError(a)},
-		{"Version", fmt.Sprintf("%d (%s stored for repeated calls)", r.GetVersion(), replies)},
+		{"Version", fmt.Sprintf("%d (%s kept to deduplicate retries)", r.GetVersion(), replies)},
 	} {
 		if line[1] != "" {
 			fmt.Fprintf(out, "%-9s%s\n", line[0]+":", human.Clean(line[1]))
@@ -97,10 +97,10 @@ func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key, hold s
 	}{
 		{"Latest calls", callTable(r.GetRecentCalls())},
 		{"Queues", queueTable(r.GetQueues()).WithoutFirst()},
-		{"Processes", c.processTable(r.GetProcesses())},
+		{"Workflows", c.processTable(r.GetProcesses())},
 		{"Timers", c.timerTable(r.GetTimers()).WithoutFirst()},
-		{"Received messages that are not handled", c.messageTable(r.GetReceived()).WithoutFirst()},
-		{"Sent messages that are not delivered", c.messageTable(r.GetSent())},
+		{"Received messages, not yet handled", c.messageTable(r.GetReceived()).WithoutFirst()},
+		{"Sent messages, not yet delivered", c.messageTable(r.GetSent())},
 		{"Dead letters", c.deadTable(r.GetDeadLetters()).WithoutFirst()},
 	} {
 		if part.rows.Len() == 0 {
@@ -115,7 +115,7 @@ func printActor(out io.Writer, c clock, r *adminv1.GetActorResponse, key, hold s
 		fmt.Fprintf(out, "  and %d more: cajun dead lists them.\n", more)
 	}
 	if r.GetEarlierProcesses() != "" {
-		fmt.Fprintf(out, "\nThe actor has earlier processes: cajun processes lists them.\n")
+		fmt.Fprintf(out, "\nThe actor has earlier workflows: cajun processes lists them.\n")
 	}
 	return nil
 }

@@ -44,7 +44,7 @@ change one timer. Their changes persist even if the application sets its timers 
 			use: "resume", aliases: []string{"continue"}, short: "Resume a paused timer",
 			long: `Resume a paused timer. If it is overdue, it fires immediately, once for all missed times. To avoid
 that call, skip it first.`,
-			change: adminv1.TimerChange_TIMER_CHANGE_RESUME, question: "Resume %s? An overdue call is made at once.", done: "goes on",
+			change: adminv1.TimerChange_TIMER_CHANGE_RESUME, question: "Resume %s? An overdue timer fires immediately.", done: "is resumed",
 		},
 		{
 			use: "skip", short: "Skip a timer's next call", change: adminv1.TimerChange_TIMER_CHANGE_SKIP,
@@ -53,7 +53,7 @@ that call, skip it first.`,
 With a home or actor types instead of KIND/KEY, or without TIMER, skip the due timers of all
 matching actors that an import holds. This is safe to run again until they are released, and
 requires the Bulk permission.`,
-			question: "Leave out the next call of %s?", done: "has left out its next call",
+			question: "Skip the next call of %s?", done: "has skipped its next call",
 		},
 		{
 			use: "run", short: "Fire a timer now", change: adminv1.TimerChange_TIMER_CHANGE_RUN,

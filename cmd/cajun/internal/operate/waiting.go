@@ -164,7 +164,7 @@ func printWaiting(s *session, atLeast time.Duration) error {
 		fmt.Fprintf(s.out, "There is more: not all were read, so the numbers may be too low.\n")
 	}
 	if len(r.Unknown) > 0 {
-		fmt.Fprintf(s.out, "Messages that fail for the first times are unknown, because there was no answer from %s.\n",
+		fmt.Fprintf(s.out, "Messages that have just begun to fail may be missing, because there was no answer from %s.\n",
 			human.Clean(strings.Join(r.Unknown, ", ")))
 	}
 	return nil

@@ -125,7 +125,7 @@ func (c *Client) explainTLS(err error) string {
 	case errors.Is(err, http.ErrSchemeMismatch), errors.As(err, &handshake):
 		return fmt.Sprintf("%s does not use TLS: remove the flags for TLS, and https:// from the address", c.url.Host)
 	case errors.As(err, &unknown):
-		return fmt.Sprintf("the certificate of %s is from an unknown authority: name the authority's file with --ca",
+		return fmt.Sprintf("the certificate of %s is signed by an unknown certificate authority: pass the CA certificate with --ca",
 			c.url.Host)
 	case errors.As(err, &name):
 		return fmt.Sprintf("%v: use an address from the certificate, or set --tls-server-name to a name in it", name)
@@ -147,7 +147,7 @@ func (c *Client) explainForeign(foreign *foreignError) error {
 		return fmt.Errorf("a proxy at %s answers, but no node behind it (%w): try again, or call a node directly",
 			c.url.Host, foreign)
 	}
-	return fmt.Errorf("%s answers, but it is not the console of a node (%w): check the address in -a or CAJUN_ADDR",
+	return fmt.Errorf("%s answers, but it is not the dashboard of a node (%w): check the address in -a or CAJUN_ADDR",
 		c.url.Host, foreign)
 }
 
@@ -157,7 +157,7 @@ func (c *Client) explainNetwork(err error) string {
 	var op *net.OpError
 	switch {
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return fmt.Sprintf("nothing listens at %s: start a node with a console there, or %s", c.url.Host, address)
+		return fmt.Sprintf("nothing listens at %s: start a node with a dashboard (console.With) there, or %s", c.url.Host, address)
 	case errors.As(err, &dns) && dns.IsNotFound:
 		return fmt.Sprintf("the host %s does not exist: %s", c.url.Hostname(), address)
 	case errors.As(err, &op) && op.Op == "dial" && op.Timeout():
@@ -198,7 +198,7 @@ func (c *Client) explainCode(err error) error {
 		text = fmt.Sprintf("no answer from %s within %s: try again with a longer --timeout, or call another node",
 			c.url.Host, human.Duration(c.timeout))
 	case connect.CodeUnimplemented:
-		text = fmt.Sprintf("%s does not know this request (%s): it is not the console of a node, or a node has another version",
+		text = fmt.Sprintf("%s does not know this request (%s): it is not the dashboard of a node, or a node has another version",
 			c.url.Host, text)
 	case connect.CodeUnavailable:
 		text = fmt.Sprintf("%s cannot answer now: %s", c.url.Host, text)

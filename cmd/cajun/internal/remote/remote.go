@@ -155,7 +155,7 @@ func (c Config) endpoint(secure bool) (*url.URL, error) {
 	}
 	to, err := url.Parse(address)
 	if err != nil || to.Host == "" || (to.Scheme != "http" && to.Scheme != "https") {
-		return nil, fmt.Errorf("%q is not the address of a console: write host:port, such as %s",
+		return nil, fmt.Errorf("%q is not the address of a dashboard: write host:port, such as %s",
 			c.Address[strings.LastIndex(c.Address, "@")+1:], DefaultAddress)
 	}
 	if secure && to.Scheme == "http" {

@@ -95,7 +95,7 @@ func TestTLS(t *testing.T) {
 		"wrong server name": {Config{Address: address(secure), Authority: authority, ServerName: "example.org"},
 			"--tls-server-name"},
 		"no TLS":            {Config{Address: address(secure)}, "needs TLS: add --tls"},
-		"unknown authority": {Config{Address: address(secure), TLS: true}, "name the authority's file with --ca"},
+		"unknown authority": {Config{Address: address(secure), TLS: true}, "pass the CA certificate with --ca"},
 		"TLS to plain":      {Config{Address: address(plain), TLS: true}, "does not use TLS"},
 		"no certificate":    {Config{Address: address(mutual), Authority: authority}, "--cert and --key"},
 		"no authority file": {Config{Address: address(secure), Authority: "missing.pem"}, "missing.pem"},
@@ -125,7 +125,7 @@ func TestErrors(t *testing.T) {
 		want   string
 		denied bool
 	}{
-		"web page":   {answer(http.StatusOK, ""), "not the console", false},
+		"web page":   {answer(http.StatusOK, ""), "not the dashboard", false},
 		"404":        {http.NotFound, "check the address in -a or CAJUN_ADDR", false},
 		"login page": {http.RedirectHandler("/login", http.StatusFound).ServeHTTP, "not permitted by", true},
 		"proxy: 401": {answer(http.StatusUnauthorized, ""), "set a token in CAJUN_TOKEN", true},
