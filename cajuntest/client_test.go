@@ -94,7 +94,7 @@ func TestKilledNodesLogNothing(t *testing.T) {
 		}
 	})
 	for line := range bytes.Lines(l.log.Bytes()) {
-		if !bytes.Contains(line, []byte("removed a dead member")) && !bytes.Contains(line, []byte("cannot connect to another node")) {
+		if !bytes.Contains(line, []byte("removed a dead node")) && !bytes.Contains(line, []byte("cannot connect to another node")) {
 			t.Errorf("logged: %s", line)
 		}
 	}

@@ -45,7 +45,7 @@ func Password(password string) Authorizer {
 			got, ok = strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 		}
 		if !ok || password == "" || subtle.ConstantTimeCompare([]byte(got), []byte(password)) != 1 {
-			return Operator{}, connect.NewError(connect.CodeUnauthenticated, "the password of the console is missing or wrong")
+			return Operator{}, connect.NewError(connect.CodeUnauthenticated, "the dashboard password is missing or wrong")
 		}
 		return Operator{Name: name, Data: true, Changes: true}, nil
 	}
@@ -67,7 +67,7 @@ type admissionKey struct{}
 func admissionFrom(ctx context.Context) admission {
 	a, ok := ctx.Value(admissionKey{}).(admission)
 	if !ok {
-		a.err = connect.NewError(connect.CodeInternal, "the console has not checked the request")
+		a.err = connect.NewError(connect.CodeInternal, "the dashboard has not checked the request")
 	}
 	return a
 }
@@ -92,7 +92,7 @@ func (f Authorizer) decide(r *http.Request) admission {
 	}
 	refusal := new(connect.Error)
 	if !errors.As(err, &refusal) {
-		refusal = connect.NewError(connect.CodePermissionDenied, "the console refuses this client").WithCause(err)
+		refusal = connect.NewError(connect.CodePermissionDenied, "the dashboard rejects this client").WithCause(err)
 	}
 	return admission{err: refusal}
 }

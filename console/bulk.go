@@ -39,7 +39,7 @@ func (s *server) serveBulk(ctx context.Context, next connect.ServerFunc, spec co
 	b := &bulkStream{ServerStream: stream, server: s, admission: a, isLong: spec.StreamType != connect.StreamTypeUnary}
 	err := next(cajun.WithPrincipal(ctx, rpc.OperatorPrincipal(cut(a.operator.Name))), spec, b)
 	if err != nil && b.event != nil {
-		s.log.Warn("the request of an operator failed", "operator", a.operator.Name, "error", err)
+		s.log.Warn("an operator's request failed", "operator", a.operator.Name, "error", err)
 		b.event.Text, b.event.Detail = b.event.GetText()+", and gets an error", cut(err.Error())
 		s.node.Runtime().Announce(b.event)
 		s.runs.forget(b.run) // the next request may be the first one that succeeds

@@ -78,10 +78,10 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	serve := servertls.Prepare(s.http, c.tls, "console", s.log)
 	s.serving.Go(func() {
 		if err := serve(netutil.LimitListener(l, maxConnections)); !errors.Is(err, http.ErrServerClosed) {
-			s.log.Error("the console has stopped accepting connections", "error", err)
+			s.log.Error("the dashboard has stopped accepting connections", "error", err)
 		}
 	})
-	s.log.Info("console started", "url", scheme+"://"+l.Addr().String())
+	s.log.Info("dashboard (console) started", "url", scheme+"://"+l.Addr().String())
 	return s, nil
 }
 
@@ -127,7 +127,7 @@ func (s *server) handler() http.Handler {
 func (s *server) check(next http.Handler) http.Handler {
 	checked := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !s.config.allows(s.addr, r.Host) {
-			answer(w, http.StatusForbidden, fmt.Sprintf("the console does not accept the host name %.100q: use localhost or an "+
+			answer(w, http.StatusForbidden, fmt.Sprintf("the dashboard does not accept the host name %.100q: use localhost or an "+
 				"IP address, or add the name with console.WithHosts", r.Host))
 			return
 		}

@@ -56,14 +56,16 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 			log.Info("an operator reads an actor", "request", string(text))
 			return
 		}
-		log.Info("an operator changes the cluster", "request", string(text))
-		if event = eventOf(a, method, request); event != nil {
-			s.node.Runtime().Announce(event) // before the change, which may stop this node
+		if event = eventOf(a, method, request); event == nil {
+			log.Info("an operator makes a dry run", "request", string(text))
+			return
 		}
+		log.Info("an operator changes the cluster", "request", string(text))
+		s.node.Runtime().Announce(event) // before the change, which may stop this node
 	}
 	err := next(cajun.WithPrincipal(ctx, rpc.OperatorPrincipal(cut(a.operator.Name))), spec, g) // for the histories of actors
 	if err != nil && !isRead {
-		log.Warn("the change of an operator failed", "error", err)
+		log.Warn("an operator's request failed", "error", err)
 	}
 	if err != nil && event != nil {
 		event.Text, event.Detail = event.GetText()+", and gets an error", cut(err.Error())
@@ -116,7 +118,7 @@ func (g *guarded) Receive(msg any) error {
 	public := proto.Clone(m)
 	if redact(public.ProtoReflect()) && !g.operator.Data {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" may not see the data of "+
-			"actors, so requests cannot contain keys: ask for whole kinds")
+			"actors, so requests cannot contain keys: ask for whole actor types")
 	}
 	if g.begin != nil {
 		g.begin(m, public)

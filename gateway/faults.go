@@ -63,7 +63,7 @@ func (f *faults) log(logger *slog.Logger, method string, public *connect.Error) 
 	}
 	reference, isNew := f.reference(method, public.Code(), text)
 	if isNew {
-		logger.Warn("a call failed, and its client did not get the text of the error; errors like this one have the same "+
+		logger.Warn("a call failed, and its error message was hidden from the client; similar errors share this log "+
 			"reference for up to a minute", "method", method, "code", public.Code().String(), "reference", reference, "error", text)
 	} else {
 		logger.Debug("a call failed like an earlier one", "method", method, "reference", reference, "error", text)

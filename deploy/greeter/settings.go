@@ -30,7 +30,7 @@ func parse(args []string) (settings, error) {
 	f.StringVar(&s.gateway, "gateway", ":8443", "address for clients")
 	f.StringVar(&s.console, "console", ":9090", "address for operators, metrics and probes")
 	f.DurationVar(&s.start, "start", 2*time.Minute, "how long the start waits for etcd")
-	f.DurationVar(&s.grace, "grace", 30*time.Second, "how long the node hands over its actors before it stops")
+	f.DurationVar(&s.grace, "grace", 30*time.Second, "how long the node may take to hand off its actors before it stops")
 	if err := f.Parse(args); err != nil {
 		return s, err
 	}

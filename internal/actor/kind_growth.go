@@ -31,7 +31,7 @@ func (a *activation) noteSize(encoded []byte) {
 	}
 
 	field, size := largestField(k.State(), encoded)
-	a.shard.node.Logger.Warn("a state has more than 64 KiB, and each change writes all of it: this field has grown, and belongs into a "+
+	a.shard.node.Logger.Warn("a state has more than 64 KiB, and each change writes all of it: this field has grown, and belongs in a "+
 		"collection", "kind", a.self.Kind(), "field", field, "field_bytes", size, "state_bytes", len(encoded))
 }
 

@@ -219,7 +219,7 @@ func (s *Shard) readValue(key string, v collection.Value, what string) ([]byte, 
 	case errors.Is(err, collection.ErrNoValue):
 		return nil, rpc.Refuse(connect.CodeDataLoss, "the stored %s cannot be read: %v", what, err)
 	case err != nil && s.ctx.Err() == nil:
-		s.node.Logger.Warn("a large value of a process cannot be read; trying again", "kind", s.id.Kind, "error", err)
+		s.node.Logger.Warn("a large value of a workflow cannot be read; trying again", "kind", s.id.Kind, "error", err)
 		fallthrough
 	case err != nil:
 		return nil, rpc.Unavailable("the stored %s cannot be read now: %v", what, err)

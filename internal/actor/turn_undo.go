@@ -134,7 +134,7 @@ func (d *durable) noteLink() {
 
 	hasWarned := k.hasLink.Swap(true)
 	if !hasWarned {
-		a.shard.node.Logger.Warn("a state has one message, list or map in two places; after an undo or a new activation they are two, and "+
+		a.shard.node.Logger.Warn("a state has one message, list or map in two places; after a rollback or a new activation they are two, and "+
 			"a change reaches only one of them: keep an index or a key in one place, or a copy from proto.Clone",
 			"kind", a.self.Kind(), "fields", fields)
 	}

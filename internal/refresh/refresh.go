@@ -229,7 +229,7 @@ func (r *Refresher) report(ctx context.Context, record coverage.Record, report c
 		return changed
 	})
 	if ended && err == nil {
-		r.Logger.Info("all stored actors of a kind were refreshed", "kind", record.Identity,
+		r.Logger.Info("all stored actors of a type were refreshed", "kind", record.Identity,
 			"features", latest.Pass.GetFeatures(), "actors", latest.Pass.GetChecked(), "stored", latest.Pass.GetStored())
 	}
 	return latest, err

@@ -49,7 +49,7 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 	if call, _ := cajun.CallFrom(ctx); call.Ticks > 1 {
 		text += fmt.Sprintf(" for %d due times of its timer", call.Ticks)
 	} else if call.Repeat && c.Sort == seam.Handler {
-		text += ", which its caller has repeated"
+		text += ", retried by its caller"
 	}
 	begins := offer{main: []faults.Kind{delay}, others: []faults.Kind{faults.Partition, faults.Pause}}
 	ends := offer{main: []faults.Kind{evict, faults.Kill}, others: []faults.Kind{faults.Partition, faults.Lose}}
@@ -146,7 +146,7 @@ func (n *node) Transacted(ctx context.Context) {
 // Undo implements seam.Seam.
 func (n *node) Undo(kind, key string) {
 	if !isOwnKind(kind) {
-		n.log(actorName(kind, key)+" is undone", "undone")
+		n.log(actorName(kind, key)+" is rolled back", "undone")
 	}
 }
 
@@ -174,7 +174,7 @@ func (n *node) watchSpawns(h engine.Host) engine.Host {
 		n.run.mu.Lock()
 		n.selves[actorID{self.Kind(), self.Key()}] = self
 		n.run.mu.Unlock()
-		text := actorName(self.Kind(), self.Key()) + " enters memory"
+		text := actorName(self.Kind(), self.Key()) + " is activated"
 		if stored != nil {
 			text += " with " + show(stored)
 		}

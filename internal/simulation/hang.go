@@ -17,7 +17,7 @@ const (
 	// maxOverdue is how long code may run after its deadline.
 	maxOverdue = time.Minute
 
-	adviceForWaits = "If it only waits for time, use Sleep of the Sim in place of time.Sleep. Start what never returns, such as a watch, with Worker"
+	adviceForWaits = "If it only waits for time, use Sleep of the Sim instead of time.Sleep. Start what never returns, such as a watch, with Worker"
 )
 
 // watchSilence fails a run in which nothing happens any more. It also shows the watchdog that the time passes.
@@ -87,7 +87,7 @@ func (r *Run) abandon(stacks string) {
 	r.isOver = false
 	r.result.isFinal = true
 	r.failLocked(&failure{id: "stall", text: "the time of the simulation stands still. A goroutine loops without a pause, or waits for a " +
-		"socket, or for a mutex that somebody holds during a call: use a channel in place of such a mutex\n" + r.goroutines(stacks, true)})
+		"socket, or for a mutex that somebody holds during a call: use a channel instead of such a mutex\n" + r.goroutines(stacks, true)})
 }
 
 // noteLeak fails a run that has left goroutines. In production, the end of a node's program would have ended them. So they count

@@ -86,7 +86,7 @@ func (r *Run) checkLeftovers(before []failingTask) {
 		}
 		text := fmt.Sprintf("%s.%s %s: %s", actorName(kind, key), t.message.GetMethod(), what, t.retry.GetReason())
 		if !t.hasStopped { // its reason has the mend
-			text += "\nIf your program is right to leave it so, call AllowDeadLetters for its kind."
+			text += "\nIf your program is right to leave it so, call AllowDeadLetters for its actor type."
 		}
 		r.fail(what+kind+t.message.GetMethod(), text)
 	}

@@ -102,13 +102,14 @@ func withoutRepeats(all []line) (lines []line) {
 }
 
 func (s summary) String() string {
-	text := fmt.Sprintf("%d runs have passed, with %d of %d single faults, %d of %d pairs and %d random plans", s.runs, s.singles.tried,
-		s.singles.all, s.pairs.tried, s.pairs.all, s.randoms)
+	text := fmt.Sprintf("%d runs passed, covering %d of %d single faults, %d of %d fault pairs and %d random fault plans", s.runs,
+		s.singles.tried, s.singles.all, s.pairs.tried, s.pairs.all, s.randoms)
 	if s.singles.tried < s.singles.all {
-		text += fmt.Sprintf(". The budget has left out %d of the points: shorten the scenario, or raise -%s", s.pointsLeft, runsFlag)
+		text += fmt.Sprintf(". The run budget was too small for %d of the fault injection points: shorten the scenario, or raise -%s",
+			s.pointsLeft, runsFlag)
 	}
 	if s.missed > 0 {
-		text += fmt.Sprintf(". %d of the single faults did not happen, because their runs have taken another way than the first one", s.missed)
+		text += fmt.Sprintf(". %d of the single faults were not injected, because their runs took a different path from the first run", s.missed)
 	}
 	return text
 }

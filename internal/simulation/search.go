@@ -82,7 +82,7 @@ func (s *search) explore() *result {
 	all := budget / defaultRuns * max(s.options.Runs, defaultRuns)
 	if n := len(slices.DeleteFunc(slices.Clone(singles), func(c chance) bool { return roundOf(c) > 1 })); calm.netCost()/maxBudgets > all/max(n, 1) {
 		s.refusal = fmt.Sprintf("the scenario is too long for a search: each of its %d most important faults needs a run with %d events and %v of "+
-			"Go's time. Let less time pass, give timers and polls longer periods, use Sleep of the Sim in place of time.Sleep, or raise -%s",
+			"Go's time. Let less time pass, give timers and polls longer periods, use Sleep of the Sim instead of time.Sleep, or raise -%s",
 			n, len(calm.timeline), calm.lasted.Round(time.Second), runsFlag)
 		return calm
 	}

@@ -193,7 +193,7 @@ func (n *node) noteCommits(commits []state.Commit) {
 		if encoded, err := journal.StateIn(state.Snapshot{Record: c.Record, Rows: c.Put}); err == nil && string(encoded) != before && kind.state != nil {
 			r.states[c.Actor] = string(encoded)
 			r.noteNews()
-			r.note(line{who: n.name, text: name + " is stored: " + decode(kind.state.New().Interface(), encoded), essence: "stored"})
+			r.note(line{who: n.name, text: name + " is persisted: " + decode(kind.state.New().Interface(), encoded), essence: "stored"})
 		}
 		for _, change := range c.Collections {
 			for _, text := range kind.describe(change) {

@@ -23,7 +23,7 @@ func (n *Parts) drain(ctx context.Context) error {
 		select {
 		case n.drainTurn <- struct{}{}:
 		case <-ctx.Done():
-			return fmt.Errorf("cajun: node %s still hands over its shards for an earlier Drain: %w", n.Name(), ctx.Err())
+			return fmt.Errorf("cajun: node %s is still handing off its shards for an earlier Drain: %w", n.Name(), ctx.Err())
 		}
 	}
 	defer func() { <-n.drainTurn }()
@@ -32,7 +32,7 @@ func (n *Parts) drain(ctx context.Context) error {
 		return n.err
 	}
 	n.draining.Store(true)
-	n.logger.Info("node drains: it hands its shards over and stops", "shards", len(n.manager.Owned()))
+	n.logger.Info("node is draining: it hands off its shards, and then stops", "shards", len(n.manager.Owned()))
 	err := n.handOver(ctx)
 	if err == nil {
 		n.finishExchange(ctx)
@@ -44,7 +44,7 @@ func (n *Parts) drain(ctx context.Context) error {
 		return errors.Join(fmt.Errorf("cajun: node %s was stopped before it had handed over its shards", n.Name()), n.err)
 	}
 	n.undoDrain()
-	return fmt.Errorf("cajun: node %s could not hand over its shards: %w", n.Name(), err)
+	return fmt.Errorf("cajun: node %s could not hand off its shards: %w", n.Name(), err)
 }
 
 // handOver tells the other nodes that this one drains, and moves its shards to them.
@@ -77,7 +77,7 @@ func (n *Parts) drainForOperator() {
 	ctx, cancel := context.WithTimeout(context.Background(), operatorDrain)
 	defer cancel()
 	if err := n.Drain(ctx); err != nil {
-		n.logger.Error("the drain that an operator has asked for failed", "error", err)
+		n.logger.Error("a drain requested by an operator failed", "error", err)
 	}
 }
 
@@ -88,7 +88,7 @@ func (n *Parts) Draining() bool { return n.draining.Load() }
 // undoDrain lets the node take shards again. It retries until the metadata store accepts that.
 func (n *Parts) undoDrain() {
 	n.draining.Store(false)
-	n.logger.Info("node stays up: not all of its shards were handed over", "shards", len(n.manager.Owned()))
+	n.logger.Info("node stays up: not all of its shards were handed off", "shards", len(n.manager.Owned()))
 	undo := func() error {
 		ctx, cancel := context.WithTimeout(n.ctx, n.config.LeaseTTL)
 		defer cancel()

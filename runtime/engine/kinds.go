@@ -100,7 +100,7 @@ func (n *Parts) dropAnEmptyKind(ctx context.Context, identities []string) error 
 			err = n.withStepTimeout(ctx, n.dropping(identity).DropIfEmpty)
 		}
 		if err == nil {
-			n.logger.Info("the start has dropped an empty kind, because this program needs its name", "kind", identity)
+			n.logger.Info("the start has dropped an empty actor type, because this program needs its name", "kind", identity)
 		}
 		if !errors.As(err, new(*drop.RefusedError)) {
 			return err
@@ -185,8 +185,8 @@ func (n *Parts) warnOfNamesakes() {
 	for _, old := range n.table.Kinds() {
 		for _, identity := range n.newKinds {
 			if n.hosted[old.Identity] == nil && protoreflect.FullName(old.Identity).Name() == protoreflect.FullName(identity).Name() {
-				n.logger.Warn("this kind is new, so its actors begin empty: if it is the other kind with a new package, stop this program, and add "+
-					"the old name as an alias", "kind", identity, "other", old.Identity)
+				n.logger.Warn("this actor type is new, so its actors begin empty: if it is the other type with a new package, "+
+					"stop this program, and add the old name as an alias", "kind", identity, "other", old.Identity)
 			}
 		}
 	}

@@ -185,12 +185,12 @@ func (v *views) update(ctx context.Context, t state.Table, plan func(*catalog, s
 	if best := view.Schemas(r.Store)[0]; r.Schema != best && len(r.changed) > 0 {
 		v.log.Warn("the SQL tables of the actors are in another schema, because the node cannot use "+best, "schema", r.Schema)
 	}
-	what := "the actors of a kind"
+	what := "an actor type"
 	if t.Collection != nil {
-		what = "the rows of a collection"
+		what = "a collection"
 	}
 	for _, changed := range r.changed {
-		v.log.Info("SQL reads "+what+" from a view", "kind", t.Name, "view", changed.Schema+"."+changed.Name)
+		v.log.Info("created or updated the SQL view of "+what, "kind", t.Name, "view", changed.Schema+"."+changed.Name)
 	}
 	for _, kept := range r.kept {
 		v.log.Warn("the columns of a view have changed, so the objects that depend on it now use another view, in which removed and hidden "+

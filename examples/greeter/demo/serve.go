@@ -48,7 +48,7 @@ func serve(ctx context.Context, s settings, start StartNode) error {
 		if s.Console != "" {
 			fmt.Printf("See the cluster:     http://%s, or: go run ./cmd/cajun status -a %s\n", s.Console, s.Console)
 		}
-		fmt.Println("Stop with Ctrl-C. The node first hands over its actors.")
+		fmt.Println("Stop with Ctrl-C. The node first hands off its actors.")
 		if ownsEtcd {
 			fmt.Println("This process also runs the cluster's etcd. Stop it last, after all other nodes.")
 		}

@@ -102,7 +102,7 @@ func (k *Keeper) logLimit() {
 		k.Logger.Info("the node has a memory limit", "limit_mib", u.Limit>>20, "source", u.Source)
 		return
 	}
-	k.Logger.Info("the node has found no memory limit, so it removes only idle actors; if the process has one, set GOMEMLIMIT")
+	k.Logger.Info("the node has found no memory limit, so it passivates only idle actors; if the process has one, set GOMEMLIMIT")
 }
 
 // Pressure tells what happens to actors that are not in memory.

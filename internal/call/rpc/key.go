@@ -20,14 +20,14 @@ const MaxKey = 512
 func CheckKey(kind, key string) *Failure {
 	switch {
 	case key == "":
-		return Refuse(connect.CodeInvalidArgument, "the key of the %s is empty: every actor needs a key of 1 to %d bytes",
+		return Refuse(connect.CodeInvalidArgument, "the actor key for %s is empty: every actor needs a key of 1 to %d bytes",
 			kind, MaxKey).Exceeds(cajunv1.Limit_LIMIT_KEY)
 	case len(key) > MaxKey:
 		return Refuse(connect.CodeInvalidArgument,
-			"the key of the %s has %d bytes, at most %d are allowed: use a hash of it",
+			"the actor key for %s has %d bytes, at most %d are allowed: use a hash of it",
 			kind, len(key), MaxKey).Exceeds(cajunv1.Limit_LIMIT_KEY)
 	case !utf8.ValidString(key):
-		return Refuse(connect.CodeInvalidArgument, "the key of the %s is not UTF-8: encode it, for example in base64",
+		return Refuse(connect.CodeInvalidArgument, "the actor key for %s is not UTF-8: encode it, for example in base64",
 			kind).Exceeds(cajunv1.Limit_LIMIT_KEY)
 	}
 	return nil
@@ -38,7 +38,7 @@ func CheckHome(kind, option, key string) *Failure {
 	if option == "" || state.HomeOf(key) != "" {
 		return nil
 	}
-	return Refuse(connect.CodeInvalidArgument, "the key of the %s has no %s before its first slash: write a key such as \"acme/17\"",
+	return Refuse(connect.CodeInvalidArgument, "the actor key for %s has no %s before its first slash: write a key such as \"acme/17\"",
 		kind, option).Exceeds(cajunv1.Limit_LIMIT_KEY)
 }
 

@@ -281,10 +281,10 @@ func (w *watch) removeIfDead(ctx, removal context.Context) {
 	log := w.d.cfg.Logger.With("member", dead.Session, "name", dead.Name, "address", dead.Address)
 	switch err := member.RemoveDead(removal, w.d.cfg.Store, w.d.cfg.Space, dead, found); {
 	case err == nil:
-		log.Warn("removed a dead member: its process has ended, or several nodes found that its address refuses connections")
+		log.Warn("removed a dead node: its process has ended, or several nodes found that its address refuses connections")
 	case errors.Is(err, member.ErrNotRemoved):
 		log.Debug("did not remove a member whose address refuses connections", "error", err)
 	case removal.Err() == nil && !errors.Is(err, metadata.ErrClosed):
-		log.Warn("could not remove a dead member; the member remains until its lease expires", "error", err)
+		log.Warn("could not remove a dead node; it remains until its lease expires", "error", err)
 	}
 }

@@ -129,7 +129,8 @@ func (d *Detector) searchFrom(s suspect) error {
 
 	victim, cycle := chooseVictim(root)
 	if victim == nil {
-		d.warn(`processes are in a deadlock, and all of them have begun; end one with "cajun processes cancel"`, cycle)
+		d.warn(`workflows are in a deadlock, and all of them have begun; end one with "cajun processes cancel", `+
+			`which runs compensations only with --compensate`, cycle)
 		return nil
 	}
 

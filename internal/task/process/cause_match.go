@@ -55,7 +55,7 @@ func (s *storedCauses) refuseMoved(t reflect.Type, looksAlike func(*statev1.Caus
 
 // notStored is the end of the reason why a value is missing.
 const notStored = "which could not be stored, because it is too large or has more than numbers, strings and times: give its other " +
-	"fields the tag json:\"-\", or ask inside of the step, and resend the process"
+	"fields the tag json:\"-\", or check inside the step, and resend the workflow"
 
 // isCause reports whether a cause has the type, the text and the value of target. A method Is of that type is asked, too. isKnown is
 // false if that is not possible.
@@ -120,11 +120,11 @@ func (s *storedCauses) restore(c *statev1.Cause, t reflect.Type) (value reflect.
 	value, err := stepresult.DecodeValue(c.GetValue(), t)
 	if err != nil {
 		return value, Mistake("the stored error of the step %q cannot be read as %v: %v: restore a type that fits, and resend the "+
-			"process", s.step, t, err)
+			"workflow", s.step, t, err)
 	}
 	if hasHashes(value) {
 		return value, Mistake("errors.As asks the error of the step %q for its %v, but a string in an unexported field was not stored, because "+
-			"it may be secret: export that field, give it the tag json:\"-\", or ask inside of the step", s.step, t)
+			"it may be secret: export that field, give it the tag json:\"-\", or check inside the step", s.step, t)
 	}
 	return value, nil
 }
@@ -138,11 +138,11 @@ func (s *storedCauses) restoreInterface(c *statev1.Cause, t reflect.Type) (value
 	case i >= 0:
 	case slices.Contains(methodsOf(t), otherMethod):
 		s.warnOnce(t, "errors.As is false for the error of a step, because it is not stored whether it has this interface; ask for a type, "+
-			"or ask inside of the step")
+			"or check inside the step")
 	default:
 		name, _ := parseType(c.GetType())
 		mistake = Mistake("errors.As asks the error of the step %q for the interface %v, but a stored %s comes back only as "+
-			"its own type: ask for that type, and resend the process", s.step, t, name)
+			"its own type: ask for that type, and resend the workflow", s.step, t, name)
 	}
 	return value, mistake
 }

@@ -74,7 +74,7 @@ func (s *storedCauses) checkMoved(c *statev1.Cause, t reflect.Type) error {
 	}
 	return Mistake("the error of the step %q has a stored %s, and the code asks for %s, which may be that type after a move to another "+
 		"package: deploy code in which the old package still defines the type (an alias there does not), and which asks for that type "+
-		`first. Then resend the process with "cajun dead resend"`, s.step, stored, typeName(t))
+		`first. Then resend the workflow with "cajun dead resend"`, s.step, stored, typeName(t))
 }
 
 // hashOfPair returns a value of Step.distinct_errors. It is stored, so it must never change.

@@ -174,7 +174,7 @@ func (r *Run) readValue(v collection.Value, what string) ([]byte, error) {
 				return nil, fmt.Errorf("%s cannot be read: %w", what, err)
 			}
 		default:
-			p.Logger.Warn("a large value of a process cannot be read; trying again", "kind", r.method.Spec.Kind.Name,
+			p.Logger.Warn("a large value of a workflow cannot be read; trying again", "kind", r.method.Spec.Kind.Name,
 				"method", r.method.Spec.Name, "error", err)
 		}
 		if !backoff.Wait(r.ctx, attempt) {

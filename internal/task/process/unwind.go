@@ -59,7 +59,7 @@ func (r *Run) unwind() bool {
 	}
 	r.method.needsErrors.Store(true)
 	if r.ctx.Err() == nil {
-		r.process.Logger.Warn("the code of a process does not end with its run: it is slow outside of steps, or it waits for a "+
+		r.process.Logger.Warn("the code of a workflow does not end with its run: it is slow outside of steps, or it waits for a "+
 			"goroutine that reports nothing after an error", "kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 	}
 	return false
@@ -73,7 +73,7 @@ func (s *step) noteLate() {
 		r.isLate = true
 	case r.over == errWaits && s.row.GetEndedNanos() == 0 && !r.hasWarned: // the process sleeps already
 		r.hasWarned = true
-		r.process.Logger.Warn("a step does not run while its process waits, because its goroutine was slow outside of steps: put slow work "+
+		r.process.Logger.Warn("a step does not run while its workflow waits, because its goroutine was slow outside of steps: put slow work "+
 			"into a step, or use First or All", "kind", r.method.Spec.Kind.Name, "method", r.method.Spec.Name)
 	}
 }

@@ -32,7 +32,7 @@ func (c Processes) GetProcess(ctx context.Context, r *adminv1.GetProcessRequest)
 }
 
 func unknownProcess(r *adminv1.GetProcessRequest) *rpc.Failure {
-	return rpc.Refuse(connect.CodeNotFound, "the actor has no process %d: it may have ended long ago", r.GetNumber())
+	return rpc.Refuse(connect.CodeNotFound, "the actor has no workflow %d: it may have ended long ago", r.GetNumber())
 }
 
 // getProcess returns a process of an actor whose shard this node serves.

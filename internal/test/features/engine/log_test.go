@@ -75,7 +75,7 @@ func TestLogOfDrainAndStop(t *testing.T) {
 		if err := w.Node(1).Drain(testContext(t)); err != nil {
 			t.Fatal(err)
 		}
-		wantLine("level=INFO", "node drains", "node="+w.Node(1).Name(), fmt.Sprint("shards=", shards))
+		wantLine("level=INFO", "node is draining", "node="+w.Node(1).Name(), fmt.Sprint("shards=", shards))
 		wantLine("level=INFO", "node stopped\" node="+w.Node(1).Name()+"\n")
 		w.Pause(2)
 		during(time.Minute)

@@ -114,7 +114,7 @@ func TestCompensatedErrorIsLogged(t *testing.T) {
 		time.Sleep(time.Minute)
 		log.mu.Lock()
 		defer log.mu.Unlock()
-		if text := fmt.Sprint(log.names); strings.Count(text, "after its compensations") != 1 || !strings.Contains(text, "error=429") {
+		if text := fmt.Sprint(log.names); strings.Count(text, "its compensations have run") != 1 || !strings.Contains(text, "error=429") {
 			t.Errorf("the log is %s", text)
 		}
 	})

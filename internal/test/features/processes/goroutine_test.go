@@ -277,7 +277,7 @@ func TestBlockedCodeBesideWait(t *testing.T) {
 		time.Sleep(time.Minute)
 		log.mu.Lock()
 		defer log.mu.Unlock()
-		if text := fmt.Sprint(log.names); !strings.Contains(text, "a step does not run while its process waits") {
+		if text := fmt.Sprint(log.names); !strings.Contains(text, "a step does not run while its workflow waits") {
 			t.Errorf("the log is %s", text)
 		}
 	})

@@ -285,7 +285,7 @@ func TestRefusedAwaits(t *testing.T) {
 				t.Errorf("the result is %s, want %s", got, want)
 			}
 		}
-		if got := later(t.Context(), agent(c.Client(), "a").Hurry, 0)(); !strings.Contains(got, "start a process that calls cajun.Await") {
+		if got := later(t.Context(), agent(c.Client(), "a").Hurry, 0)(); !strings.Contains(got, "start a workflow that calls cajun.Await") {
 			t.Errorf("a handler gets %s", got)
 		}
 		if status, err := cajun.QueueOfCall(agent(c.Client(), "a").Shared).Status(t.Context()); err != nil || status.Length != 0 {

@@ -170,7 +170,7 @@ func TestGrownStateIsLoggedOnce(t *testing.T) {
 		s.expect("secret", "pad:700 count:x", "0")
 		s.expect("secret", "pad:800 count:x", "0")
 		s.expect("other", "pad:800 count:x", "0")
-		lines := log.lines("belongs into a collection")
+		lines := log.lines("belongs in a collection")
 		if len(lines) != 1 || !strings.Contains(lines[0], "kind=test.Tally field=fields ") || strings.Contains(lines[0], "secret") {
 			t.Errorf("the log has %q", lines)
 		}

@@ -104,7 +104,7 @@ func TestFailures(t *testing.T) {
 				return errors.New("not now")
 			})
 			s.Log("a note")
-		}, []string{"Thing/b.Tell still fails", "Thing/b is undone", `Thing/a stores in log: {text:"sent" number:1}`, "a note"}},
+		}, []string{"Thing/b.Tell still fails", "Thing/b is rolled back", `Thing/a stores in log: {text:"sent" number:1}`, "a note"}},
 		{"FailingWithLongPauses", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(p *process) error {
 				return p.Step("pay", func(context.Context, string) error { return cajun.RetryIn(errors.New("no card"), time.Hour) })
@@ -234,7 +234,7 @@ func TestBudget(t *testing.T) {
 			must(s, a.Tell(s.Context(), &value{}))
 		})
 	}, "-cajun.plans")
-	wantTexts(t, output, "The budget has left out", "kill at Thing/a.Tell returns#1")
+	wantTexts(t, output, "The run budget was too small", "kill at Thing/a.Tell returns#1")
 	if failed {
 		t.Error(output)
 	}
