@@ -31,6 +31,11 @@
 // Clients run live queries on methods with NO_SIDE_EFFECTS through the script /cajun/watch.js, through cajun.watch.v1.WatchService, or with
 // a GET request that accepts text/event-stream. See docs/live.md, and docs/http.md for the protocol.
 //
+// # WebSocket
+//
+// A WebSocket at /cajun/socket carries calls, streams and watches, in order for each actor. Browsers
+// use it through /cajun/watch.js. See docs/websocket.md.
+//
 // # Security
 //
 // Every client that reaches a gateway can call every actor, unless WithAuthorize or WithInterceptors reject the call. Without TLS, a

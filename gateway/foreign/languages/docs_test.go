@@ -7,6 +7,7 @@ import (
 	"iter"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,15 +23,21 @@ import (
 // documented returns the first code block in a language from the section about Python in docs/gateway.md.
 func documented(t *testing.T, language string) string {
 	t.Helper()
-	page, err := os.ReadFile(filepath.Join(root, "docs", "gateway.md"))
+	return codeBlock(t, "gateway.md", "### Python and Java", language)
+}
+
+// codeBlock returns the first code block in a language after a heading of the manual.
+func codeBlock(t *testing.T, file, heading, language string) string {
+	t.Helper()
+	page, err := os.ReadFile(filepath.Join(root, "docs", file))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(page), "\n### Python and Java\n")
+	_, section, _ := strings.Cut(string(page), "\n"+heading+"\n")
 	_, rest, _ := strings.Cut(section, "\n```"+language+"\n")
 	block, _, ok := strings.Cut(rest, "\n```\n")
 	if !ok {
-		t.Fatalf("the section about Python in docs/gateway.md has no block in %s", language)
+		t.Fatalf("%q in docs/%s has no block in %s", heading, file, language)
 	}
 	return block
 }
@@ -65,5 +72,22 @@ func TestDocumentedPython(t *testing.T) {
 			})).Node(0)
 		code := strings.ReplaceAll(documented(t, "python"), "127.0.0.1:8080", gatewayOf(n))
 		launch(t, dir, "python", "-u", "-c", code).want(want, "Hello Eve, this is bob.")
+	}
+}
+
+// TestDocumentedSocketClient runs both branches of the program in docs/websocket.md.
+func TestDocumentedSocketClient(t *testing.T) {
+	for refuses, answer := range map[bool]string{false: "reply Hello Ann, this is bob.", true: "error not_found ANSWERED"} {
+		n := cajuntest.Start(t, 1, gateway.With("127.0.0.1:0"),
+			greeterv1cajun.HostGreeter(func(self *cajun.Self, _ *greeterv1.GreeterState) (*greeter, error) {
+				return &greeter{key: self.Key(), refuses: refuses}, nil
+			})).Node(0)
+		code := strings.ReplaceAll(codeBlock(t, "websocket.md", "## A client in Python", "python"), "127.0.0.1:8080", gatewayOf(n))
+		p := launch(t, t.TempDir(), "python", "-u", "-c", code)
+
+		got := []string{p.next(""), p.next("")} // events and replies have no common order
+		if !slices.Contains(got, answer) || !slices.Contains(got, "event Hello Eve, this is bob.") {
+			t.Errorf("got %q, want the event and %q", got, answer)
+		}
 	}
 }
