@@ -60,6 +60,9 @@ func FrameBytes(h http.Handler) int64 {
 	return frameMemory(h.(*handler).config) - h.(*handler).freeFrameBytes.Load()
 }
 
+// FillFrameMemory leaves a handler of NewHandler this room for frames.
+func FillFrameMemory(h http.Handler, free int64) { h.(*handler).freeFrameBytes.Store(free) }
+
 // MaxDecisions is how many calls of the authorizer for watches run at once.
 const MaxDecisions = maxDecisions
 

@@ -3,9 +3,11 @@
 package gateway_test
 
 import (
+	"bufio"
 	"context"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 	"syscall"
@@ -32,7 +34,7 @@ func (i *inputs) Add(context.Context, *probev1.AddRequest) (*probev1.AddReply, e
 	return new(probev1.AddReply), nil
 }
 
-// BenchmarkInput sends one small call at a time over TCP. cpu-ns/op is the CPU time of the process, which includes the Go client.
+// BenchmarkInput sends one small call at a time over TCP. cpu-ns/op is the CPU time of the process, which includes a minimal client.
 func BenchmarkInput(b *testing.B) {
 	handled := make(chan struct{}, 1)
 	host := probev1cajun.HostCounter(func(*cajun.Self, *probev1.CounterState) (*inputs, error) { return &inputs{handled: handled}, nil })
@@ -51,10 +53,18 @@ func BenchmarkInput(b *testing.B) {
 	}
 
 	b.Run("POST", func(b *testing.B) {
-		client := &http.Client{Transport: new(http.Transport)}
-		defer client.CloseIdleConnections()
+		conn, err := net.Dial("tcp", strings.TrimPrefix(base, "http://")) // http.Client would cost as much as the gateway
+		if err != nil {
+			b.Fatal(err)
+		}
+		defer conn.Close()
+		responses := bufio.NewReader(conn)
+		post := fmt.Appendf(nil, "POST /keys/room/probe.v1.Counter/Add HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"+
+			"Content-Length: %d\r\n\r\n%s", len(request), request)
+
 		measure(b, func() error {
-			response, err := client.Post(base+"/keys/room/probe.v1.Counter/Add", "application/json", strings.NewReader(request))
+			_, _ = conn.Write(post) // the read fails, too
+			response, err := http.ReadResponse(responses, nil)
 			if err != nil {
 				return err
 			}

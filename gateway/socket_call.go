@@ -69,7 +69,7 @@ func (op *operation) start() error {
 		return closeWith(statusTooManyOpen, "more than %d calls, streams and watches are open: wait for replies, or use more sockets",
 			maxOpenPerSocket)
 	}
-	return s.write(op.answer(op.failure(refusal), []byte(lastMember)))
+	return s.write(op.failure(refusal))
 }
 
 // readAddress sets the address. Calls need their key in the frame, because the reader cannot decode a request without waiting for its
@@ -133,7 +133,10 @@ func (op *operation) run(arrived time.Time) {
 		ctx, cancel = context.WithDeadline(ctx, arrived.Add(time.Duration(op.TimeoutMs)*time.Millisecond))
 		defer cancel()
 	}
-	last := op.serve(ctx)
+	room := &place{slots: &s.slots, method: op.Method}
+	defer room.release() // after the write, so that slots also bound the replies in memory
+
+	last := op.serve(ctx, room)
 	if last != nil {
 		_ = s.write(last) // before the next call, so that replies keep the order of their calls
 	}
@@ -147,20 +150,20 @@ func (op *operation) run(arrived time.Time) {
 }
 
 // serve returns the last frame of the operation, or nil if there is none to send.
-func (op *operation) serve(ctx context.Context) []byte {
+func (op *operation) serve(ctx context.Context, room *place) []byte {
 	s := op.socket
 	err := op.awaitTurn(ctx)
 	if err != nil {
-		return op.answer(op.failure(err), []byte(lastMember))
+		return op.failure(err)
 	}
 
-	if !s.slots.take(op.Method) {
+	room.hasSlot = s.slots.take(op.Method)
+	if !room.hasSlot {
 		dispatch.Of(s.node).Actors.NoteRefusal()
-		return op.answer(op.failure(noSlotError()), []byte(lastMember))
+		return op.failure(noSlotError())
 	}
 	headers := &frameResponse{recorded{header: make(http.Header)}}
-	t := &transfer{ResponseWriter: headers, closing: s.closing, place: &place{slots: &s.slots, method: op.Method, hasSlot: true}}
-	defer t.place.release()
+	t := &transfer{ResponseWriter: headers, closing: s.closing, place: room}
 	defer t.end()
 
 	if op.Type != typeWatch {
@@ -168,7 +171,7 @@ func (op *operation) serve(ctx context.Context) []byte {
 	}
 	err = op.watch(ctx, t)
 	if err != nil {
-		return op.answer(op.failure(err), []byte(lastMember))
+		return op.failure(err)
 	}
 	return nil
 }
@@ -207,7 +210,7 @@ func (op *operation) call(ctx context.Context, t *transfer, headers *recorded) [
 		err = op.checkType(m)
 	}
 	if err != nil {
-		return op.answer(op.failure(err), []byte(lastMember))
+		return op.failure(err)
 	}
 
 	request := op.request
@@ -241,7 +244,7 @@ func (op *operation) call(ctx context.Context, t *transfer, headers *recorded) [
 		return op.answer(errorMember(headers), replayed, []byte(lastMember))
 	case op.Type == typeCall && op.reply == nil:
 		err = withOutcome(connect.NewError(connect.CodeInternal, "an interceptor has sent no reply and no error"), in.outcomeWithoutReply())
-		return op.answer(op.failure(err), []byte(lastMember))
+		return op.failure(err)
 	case op.ID == 0:
 		return nil
 	}
@@ -293,11 +296,11 @@ func (op *operation) sendUpdates(b *batch) error {
 	return nil
 }
 
-// failure returns the member with an error that has not passed the interceptors.
+// failure returns the last frame for an error that has not passed the interceptors.
 func (op *operation) failure(err error) []byte {
 	response := &recorded{header: make(http.Header)}
 	op.socket.fail(response, plainRequest(), err)
-	return errorMember(response)
+	return op.answer(errorMember(response), []byte(lastMember))
 }
 
 // plainRequest returns a request whose errors are written as JSON.

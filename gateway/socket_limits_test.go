@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -71,6 +72,21 @@ func TestSocketBounds(t *testing.T) {
 			large := `{"type":"headers"}` + strings.Repeat(" ", 500)
 			server.open(t).send(large).wantClose(1009, "500 bytes")
 			server.open(t).greet().send(large).wantClose(1009, "500 bytes")
+		},
+		"memory": func(t *testing.T, o *office, _ *pipeServer) {
+			o.block()
+			h := gateway.NewHandler(o.Node(0))
+			gateway.FillFrameMemory(h, 150)
+			s := servePipes(t, h).open(t).greet().desk("call", 1, "Try", "a", blocking)
+			s.desk("call", 2, "Try", "a", blocking).wantClose(1013, "too many frames")
+		},
+		"hidden Hijack": func(t *testing.T, o *office, _ *pipeServer) {
+			h := gateway.NewHandler(o.Node(0))
+			hiding := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.ServeHTTP(struct{ http.ResponseWriter }{w}, r) })
+			_, response := servePipes(t, hiding).handshake(t)
+			if body, _ := io.ReadAll(response.Body); !strings.Contains(string(body), "Unwrap") {
+				t.Errorf("got %s: %s", response.Status, body)
+			}
 		},
 		"no first frame": func(t *testing.T, _ *office, server *pipeServer) {
 			server.open(t).wantClose(4001, "within 10s")

@@ -2,6 +2,8 @@ package gateway_test
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"net/http"
@@ -14,9 +16,12 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	mistakesv1 "github.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1/mistakesv1cajun"
 )
 
 func TestSocketCalls(t *testing.T) {
@@ -198,6 +203,48 @@ func TestSocketChecksOrigin(t *testing.T) {
 			if got != c.want || (conn == nil && response.StatusCode != http.StatusForbidden) {
 				t.Errorf("%q: got %q and %s, want %q", c.headers, got, response.Status, c.want)
 			}
+		}
+	})
+}
+
+func TestSocketIgnoresCertificateOfOtherOrigin(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o, _ := socketOffice(t)
+		h := gateway.NewHandler(o.Node(0), gateway.WithCORS("https://app.example.com"),
+			gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
+				if r.PeerCertificate() == nil {
+					return "", errors.New("no certificate")
+				}
+				return "", nil
+			}))
+		server := servePipes(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			chain := []*x509.Certificate{{}}
+			r.TLS = &tls.ConnectionState{PeerCertificates: chain, VerifiedChains: [][]*x509.Certificate{chain}}
+			h.ServeHTTP(w, r)
+		}))
+		server.open(t, "Origin", "https://api.example.com").greet().desk("call", 1, "Tell", "a", "").want("1 {} last")
+		server.open(t, "Origin", "https://app.example.com").greet().desk("call", 1, "Tell", "a", "").want("1 permission_denied NOT_EXECUTED last")
+	})
+}
+
+type order = mistakesv1cajun.UnimplementedOrder
+
+// quotes has the workflows of an order.
+type quotes struct{}
+
+func (quotes) Fulfil(*cajun.Process[order], *mistakesv1.Value) error { return nil }
+
+func (quotes) Quote(_ *cajun.Process[order], v *mistakesv1.Value) (*mistakesv1.Value, error) {
+	return v, nil
+}
+
+func TestSocketRefusesWorkflowWithReply(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		host := mistakesv1cajun.HostOrder(func(*cajun.Self, *mistakesv1.Value) (order, error) { return order{}, nil }, quotes{})
+		s := servePipes(t, gateway.NewHandler(cajuntest.Start(t, 1, host).Node(0))).open(t).greet()
+		f := s.send(`{"type":"call","id":1,"method":"mistakes.v1.Order/Quote","key":"a"}`).want("1 unimplemented NOT_EXECUTED last")
+		if !strings.Contains(f.Error.Message, "over HTTP") {
+			t.Errorf("got %q", f.Error.Message)
 		}
 	})
 }

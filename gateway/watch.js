@@ -30,6 +30,7 @@ const ABANDONED = 4999; // any close code but the normal ones
 const MAX_WAITING = 256; // calls that wait for a connection; a gateway queues as many for one actor
 const MAX_OPEN = 768; // on one socket; the gateway's limit also counts the calls of send
 const WAIT_MS = 10_000; // how long a call without a timeout waits for a connection
+const LATE_MS = 1000; // after its deadline, a call still waits for the gateway's error, which has the exact outcome
 const FIRST_RETRY_MS = 100; // of a socket and of a stream on it
 const RENEW_MS = 10_000; // a socket asks for the headers again, so that it has a new token before the old one expires
 const PASSING = ["unavailable", "resource_exhausted", "deadline_exceeded", "aborted"];
@@ -92,7 +93,7 @@ function operation(type, method, key, request, callback) {
 }
 
 function callOptions({ timeoutMs, idempotencyKey } = {}) {
-  if (timeoutMs !== undefined && !(timeoutMs > 0 && timeoutMs < 2 ** 31)) throw new TypeError("timeoutMs must be from 1 to 2147483647");
+  if (timeoutMs !== undefined && !(timeoutMs > 0 && timeoutMs <= 2e9)) throw new TypeError("timeoutMs must be from 1 to 2000000000");
   if (idempotencyKey !== undefined && (typeof idempotencyKey !== "string" || /\p{Surrogate}/u.test(idempotencyKey))) {
     throw new TypeError("idempotencyKey must be a string of valid Unicode");
   }
@@ -154,7 +155,14 @@ class Session {
     if (this.#open.size >= MAX_OPEN) return this.#refuse(op, "resource_exhausted", `${MAX_OPEN} calls, streams and watches are open`);
     if (op.deadline <= Date.now()) return this.#refuse(op, "deadline_exceeded", "the deadline passed before the call was sent");
     if (!op.isSend) this.#open.set((op.id = ++this.#lastId), op);
+    if (!op.isSend && op.deadline) op.timer = setTimeout(() => this.#giveUp(op), timeLeft(op.deadline) + LATE_MS);
     this.#link.send(op);
+  }
+
+  #giveUp(op) {
+    this.#stop(op);
+    const message = "the gateway has not answered by the deadline";
+    guard(op.callback, undefined, { code: "deadline_exceeded", message, details: [], outcome: "MAYBE_EXECUTED", last: true });
   }
 
   #refuse(op, code, message) {
@@ -191,7 +199,7 @@ class Session {
         this.#isConnecting = true;
         this.#next = setTimeout(() => {
           this.#isConnecting = false;
-          if (this.#waiting.size > 0) this.#connect();
+          if (this.#waiting.size > 0 || this.failed) this.#connect();
         }, backoff(Math.floor(this.#failures++ / client.gateways.length)));
         this.#abandon(error);
         if (!isPlanned && !this.#isClosed) this.#failed(error);
@@ -215,6 +223,7 @@ class Session {
     this.#open.clear();
     this.#waiting = new Set([...open.filter((op) => this.#subscriptions.has(op)), ...this.#waiting]);
     for (const op of open.filter(({ type }) => type === "call")) {
+      clearTimeout(op.timer);
       guard(op.callback, undefined, { details: [], ...error, outcome: "MAYBE_EXECUTED", last: true });
     }
   }
@@ -245,6 +254,7 @@ class Session {
     if (!op) return;
     if (last) this.#open.delete(id);
     if (op.type === "call") {
+      clearTimeout(op.timer);
       const settle = () => guard(op.callback, reply, error);
       return renewal ? renewal.then(settle) : settle(); // a retry of the page then has the new headers
     }

@@ -93,6 +93,15 @@ const tests = {
     assert.deepEqual(statuses, ["online", "offline", "online"]);
     live.close();
   },
+  async "a call ends at its deadline on a silent socket, and an unused client comes back online"() {
+    const statuses = [], live = connect(base, { socket: true, onStatus: (status) => statuses.push(status) });
+    await live.call(DESK + "Look", "silent", {});
+    sockets[0].pause();
+    assert.equal(await failure(live.call(DESK + "Look", "silent", {}, { timeoutMs: 200 })), "deadline_exceeded MAYBE_EXECUTED");
+    sockets[0].terminate();
+    await until(() => statuses.length === 3);
+    live.close();
+  },
   async "a closing gateway loses no call"() {
     const statuses = [], live = connect([closing, base], { socket: true, onStatus: (status) => statuses.push(status) });
     await live.call(DESK + "Look", "drain", {});
