@@ -284,7 +284,8 @@ func (s *socket) ping(deadline time.Time) bool {
 		return false
 	}
 
-	ctx, cancel := context.WithDeadline(s.ctx, deadline)
+	// Not s.ctx, for the same reason as in write. Ping returns when run closes the connection.
+	ctx, cancel := context.WithDeadline(context.Background(), deadline)
 	defer cancel()
 	return s.conn.Ping(ctx) == nil
 }
