@@ -56,10 +56,12 @@ func Adopt(ctx context.Context, store metadata.Store, space metadata.Space, reco
 		if err := checkAdopted(a.KindInfo, known); err != nil {
 			return nil, err
 		}
-		if a.Record, err = encodeKind(identity, known[identity]); err != nil {
+		a.Record, err = encodeKind(identity, known[identity])
+		if err != nil {
 			return nil, err
 		}
-		if a.Fence.Epoch, err = highestOf(ctx, store, space, identity, fences); err != nil {
+		a.Fence.Epoch, err = highestOf(ctx, store, space, identity, fences)
+		if err != nil {
 			return nil, err
 		}
 		adopted[identity] = a

@@ -98,7 +98,8 @@ func (c *Convoy) holder(t *Table, number uint32, live func(session string) bool)
 		}
 		most = cmp.Or(most, Orphan)
 		if session := rec.Holder(live); c.takers[session] {
-			if held[session]++; held[session] > held[most] {
+			held[session]++
+			if held[session] > held[most] {
 				most = session
 			}
 		}

@@ -94,7 +94,8 @@ func MarkKind(ctx context.Context, store metadata.Store, space metadata.Space, i
 	for {
 		var found bool
 		var err error
-		if m.entry, found, err = store.Get(ctx, key); found || err != nil {
+		m.entry, found, err = store.Get(ctx, key)
+		if found || err != nil {
 			return m, err
 		}
 		kind, found, err := store.Get(ctx, space.Kind(identity))
@@ -179,7 +180,8 @@ func (m *Mark) removeCopy(ctx context.Context, records state.Store) error {
 		if err != nil {
 			return err
 		}
-		if err = m.Check(ctx); err == nil {
+		err = m.Check(ctx)
+		if err == nil {
 			err = records.Commit(ctx, []state.Commit{{Actor: kindsActor, Fence: kindsFence, Version: version, Delete: []string{m.identity}}})
 		}
 		if !errors.As(err, new(*state.ConflictError)) {

@@ -65,7 +65,8 @@ func storedEpochs(ctx context.Context, store state.Store, hosted map[string]int)
 			return nil, fmt.Errorf("placement: cannot read the fences of the state store: %w", err)
 		}
 		for _, f := range page {
-			if after = f.Shard; hosted[after.Kind] > 0 {
+			after = f.Shard
+			if hosted[after.Kind] > 0 {
 				epochs[after] = f.Fence.Epoch
 			}
 		}

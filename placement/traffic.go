@@ -63,7 +63,8 @@ func (t *Traffic) stride() int { return 1 << max(0, t.plans-1) }
 
 // add adds the sample of an interval, and reports whether there are enough samples for a plan.
 func (t *Traffic) add(s Sample) bool {
-	if t.calm++; t.calm > calmSamples && t.plans > 0 {
+	t.calm++
+	if t.calm > calmSamples && t.plans > 0 {
 		*t = Traffic{plans: t.plans - 1}
 	}
 	if len(t.samples) > 0 && len(t.samples[0].Calls) != len(s.Calls) { // the kinds were deleted and registered again
@@ -113,7 +114,8 @@ func (t *Traffic) Plan(candidates []Candidate, owners []string, s Sample) map[ui
 
 // choose returns the moves that the samples justify, or nil.
 func (t *Traffic) choose(p *packing) map[uint32]int32 {
-	if t.trialLeft--; t.trial != nil && t.trialLeft == 0 {
+	t.trialLeft--
+	if t.trial != nil && t.trialLeft == 0 {
 		if certainty(t.gains(p, t.trial)) >= likely {
 			return t.trial
 		}

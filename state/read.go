@@ -43,7 +43,8 @@ func (s oneByOne) Read(ctx context.Context, r Range, row string, yield func(Foun
 	err := s.each(ctx, r, func(f Found) bool {
 		fence := fences[f.Actor.Shard]
 		a := FoundActor{Found: f}
-		if a.Snapshot, failure = Peek(ctx, s, f.Actor, &fence); failure != nil {
+		a.Snapshot, failure = Peek(ctx, s, f.Actor, &fence)
+		if failure != nil {
 			return false
 		}
 		fences[f.Actor.Shard] = fence
@@ -78,7 +79,8 @@ func (s oneByOne) each(ctx context.Context, r Range, yield func(Found) bool) err
 				return nil
 			}
 		}
-		if left -= len(page); left == 0 || len(page) < r.Limit {
+		left -= len(page)
+		if left == 0 || len(page) < r.Limit {
 			return nil
 		}
 		r = r.Behind(page[len(page)-1].Position())

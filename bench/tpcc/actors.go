@@ -329,7 +329,8 @@ func (a *stock) Take(ctx context.Context, o *pb.Order) (*pb.Taken, error) {
 			return nil, connect.NewError(connect.CodeNotFound, "the warehouse has no such item")
 		}
 		s := supplies[i]
-		if s.Quantity -= l.Quantity; s.Quantity < 10 {
+		s.Quantity -= l.Quantity
+		if s.Quantity < 10 {
 			s.Quantity += 91
 		}
 		s.Ytd = s.Ytd + int64(l.Quantity)
@@ -376,7 +377,8 @@ func (c *itemCopy) get(ctx context.Context, self *cajun.Self, item int32) (*pb.I
 		outside, cancel := context.WithDeadline(context.Background(), deadline) // of the transaction
 		defer cancel()
 		var err error
-		if page, err = gen.NewCatalogPid(self, pageKey(item)).Get(outside, &emptypb.Empty{}); err != nil {
+		page, err = gen.NewCatalogPid(self, pageKey(item)).Get(outside, &emptypb.Empty{})
+		if err != nil {
 			return nil, err
 		}
 		c.pages.Store(item/pageItems, page)

@@ -73,7 +73,8 @@ func (a actors) fill(ctx context.Context, w int32, data *warehouseData) error {
 
 func (a actors) read(ctx context.Context, w int32) (data *warehouseData, err error) {
 	data = new(warehouseData)
-	if data.state, err = gen.NewWarehousePid(a.node, warehouseKey(w)).Export(ctx, &emptypb.Empty{}); err != nil {
+	data.state, err = gen.NewWarehousePid(a.node, warehouseKey(w)).Export(ctx, &emptypb.Empty{})
+	if err != nil {
 		return nil, err
 	}
 	err = eachPage(func(token string) (string, error) {
@@ -109,7 +110,8 @@ func readDistrict(ctx context.Context, pid gen.DistrictPid) (*pb.DistrictData, e
 func eachPage(read func(token string) (next string, err error)) error {
 	for token := ""; ; {
 		var err error
-		if token, err = read(token); token == "" || err != nil {
+		token, err = read(token)
+		if token == "" || err != nil {
 			return err
 		}
 	}

@@ -35,7 +35,8 @@ func startProcess(ctx context.Context, s settings) (*process, error) {
 	p := &process{cmd: exec.CommandContext(ctx, os.Args[0])}
 	p.cmd.Env = append(os.Environ(), workerVariable+"="+string(encoded))
 	p.cmd.Stderr = os.Stderr
-	if p.in, err = p.cmd.StdinPipe(); err != nil {
+	p.in, err = p.cmd.StdinPipe()
+	if err != nil {
 		return nil, err
 	}
 	out, err := p.cmd.StdoutPipe()
@@ -83,7 +84,8 @@ type cluster struct {
 func startCluster(ctx context.Context, server string, of Case) (c *cluster, err error) {
 	c = &cluster{database: fmt.Sprint("tpcc_", time.Now().UnixNano()), processes: make([]*process, of.Nodes)}
 	c.settings = settings{System: of.System, Scale: of.Scale, Database: server + " dbname=" + c.database}
-	if c.server, err = pgx.Connect(ctx, server); err != nil {
+	c.server, err = pgx.Connect(ctx, server)
+	if err != nil {
 		return c, err
 	}
 	if _, err := c.server.Exec(ctx, "create database "+c.database); err != nil {

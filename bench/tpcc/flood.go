@@ -62,7 +62,8 @@ func flood(ctx context.Context, s system, scale Scale, warehouses []int32, rate 
 			terminals.Go(func() {
 				for i, more := i, true; more; waiting.Add(-1) {
 					arrive(i)
-					if more = waiting.Add(1) <= maxIdle; more {
+					more = waiting.Add(1) <= maxIdle
+					if more {
 						i, more = <-idle
 					}
 				}

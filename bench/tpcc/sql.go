@@ -170,7 +170,8 @@ func (t tables) payment(ctx context.Context, p *pb.Payment) (*pb.Receipt, error)
 	c := new(pb.Customer)
 	who := p.Customer
 	return &pb.Receipt{Warehouse: w, District: d, Customer: c}, t.connect(ctx, func(send sender) (err error) {
-		if c.Id, err = send.customer(who); err != nil {
+		c.Id, err = send.customer(who)
+		if err != nil {
 			return err
 		}
 		return send(sql("begin"),
@@ -193,7 +194,8 @@ func (t tables) orderStatus(ctx context.Context, who *pb.Who) (*pb.Status, error
 	o := &pb.Order{Warehouse: who.Warehouse, District: who.District}
 	s := &pb.Status{Order: o}
 	return s, t.connect(ctx, func(send sender) (err error) {
-		if o.Customer, err = send.customer(who); err != nil {
+		o.Customer, err = send.customer(who)
+		if err != nil {
 			return err
 		}
 		return send(sql(`select last, first, balance, x.o, entered, carrier, line_count, all_local, i, supply, quantity, amount, info, delivered

@@ -119,7 +119,8 @@ func transact(ctx context.Context, s system, input proto.Message) (output proto.
 	done.Transactions = 1
 	switch in := input.(type) {
 	case *pb.Order:
-		if output, err = s.newOrder(ctx, in); errors.Is(err, errNoItem) {
+		output, err = s.newOrder(ctx, in)
+		if errors.Is(err, errNoItem) {
 			output = nil
 			err = nil
 		} else {

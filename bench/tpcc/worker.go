@@ -149,7 +149,8 @@ type worker struct {
 
 // serve answers the commands on the standard input, until that ends.
 func (w *worker) serve(ctx context.Context) (err error) {
-	if w.system, err = w.open(ctx, &w.meter); err != nil {
+	w.system, err = w.open(ctx, &w.meter)
+	if err != nil {
 		return err
 	}
 	defer w.system.close()

@@ -95,7 +95,8 @@ func Ask(ctx context.Context, n *cajun.Node, c effect.Proposal, preview effect.T
 	}
 	q := &approvalv1.Question{Key: c.Key, Principal: c.Principal, Request: effect.Show(c.Request, c.Kind.Types()), Effect: forOperators(preview),
 		Subjects: subjects(preview.Existed)}
-	if q.Call, err = seal(ctx, n, id, c); err != nil {
+	q.Call, err = seal(ctx, n, id, c)
+	if err != nil {
 		return "", err
 	}
 	_, err = approvalv1cajun.NewApprovalPid(n, id).Ask(ctx, &approvalv1.Record{Status: approvalv1.Status_STATUS_WAITING, Asked: timestamppb.Now(),
@@ -120,7 +121,8 @@ func checkRoom(ctx context.Context, n *cajun.Node, principal string) error {
 			return err
 		}
 		if a.State.GetQuestion().GetPrincipal() == principal {
-			if own++; own == fewWaiting {
+			own++
+			if own == fewWaiting {
 				return full
 			}
 		}
@@ -159,7 +161,8 @@ func seal(ctx context.Context, n *cajun.Node, id string, c effect.Proposal) ([]b
 func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record) (c effect.Proposal, err error) {
 	q := r.GetQuestion()
 	stored := new(approvalv1.Call)
-	if c, err = newCall(ctx, n, r.GetKind(), r.GetMethod()); err != nil {
+	c, err = newCall(ctx, n, r.GetKind(), r.GetMethod())
+	if err != nil {
 		return c, err
 	}
 	aead, err := engine.PartsOf(n.Runtime()).Effects().Cipher(ctx)
@@ -167,7 +170,8 @@ func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record)
 		return c, err
 	}
 	plain, err := aead.Open(nil, nil, q.GetCall(), []byte(id))
-	if err = cmp.Or(err, proto.Unmarshal(plain, stored), rpc.DecodeStored(stored.GetRequest(), c.Request)); err != nil {
+	err = cmp.Or(err, proto.Unmarshal(plain, stored), rpc.DecodeStored(stored.GetRequest(), c.Request))
+	if err != nil {
 		return c, connect.Errorf(connect.CodeFailedPrecondition, "the call was not made, because it cannot be read any more, for example "+
 			"after a restore: refuse it: %v", err)
 	}
@@ -180,10 +184,12 @@ func newCall(ctx context.Context, n *cajun.Node, kind, method string) (c effect.
 	if strings.HasPrefix(kind, "cajun.") {
 		return c, connect.Errorf(connect.CodePermissionDenied, "%s belongs to Cajun, and has no methods for operators", kind)
 	}
-	if c.Kind, err = n.Runtime().Kind(ctx, kind); err != nil {
+	c.Kind, err = n.Runtime().Kind(ctx, kind)
+	if err != nil {
 		return c, err
 	}
-	if c.Method, _ = c.Kind.Method(method); c.Method == nil {
+	c.Method, _ = c.Kind.Method(method)
+	if c.Method == nil {
 		return c, connect.Errorf(connect.CodeNotFound, "%s has no method %.60q", kind, method)
 	}
 	c.Request = c.Method.NewRequest(false)

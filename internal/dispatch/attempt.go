@@ -54,7 +54,8 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 	case r.local != nil:
 		o.prepareAttempt()
 		s.noteWait(o, s.Session.ID())
-		if result = r.local.Call(ctx, &o.Call, o.events); result.Fail != nil && result.Fail.MethodMissing {
+		result = r.local.Call(ctx, &o.Call, o.events)
+		if result.Fail != nil && result.Fail.MethodMissing {
 			result.Fail = s.methodMissing(o, s.Node)
 		}
 		if result.Fail == nil && o.IsOneWay() {

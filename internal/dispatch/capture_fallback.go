@@ -51,7 +51,8 @@ func sortOf(code uintptr) uint64 {
 	frame, _ := runtime.CallersFrames([]uintptr{code}).Next()
 	v := reflect.ValueOf(frame)
 	for _, field := range []string{"funcInfo", "_func", "funcID"} {
-		if v = reflect.Indirect(v); v.Kind() != reflect.Struct {
+		v = reflect.Indirect(v)
+		if v.Kind() != reflect.Struct {
 			return 0
 		}
 		v = v.FieldByName(field)

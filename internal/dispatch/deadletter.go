@@ -43,11 +43,13 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 		var failed error
 		err := d.eachWithDeadLetters(ctx, kind, func(a state.Actor, _ uint32) bool {
 			for row, err := range journal.ReadDeadLetters(ctx, d.State, a, 0) {
-				if failed = cmp.Or(err, ctx.Err()); failed != nil {
+				failed = cmp.Or(err, ctx.Err())
+				if failed != nil {
 					return false
 				}
 				l := d.decodeDeadLetter(kind, a.Key, row)
-				if failed = d.readLargeRequest(ctx, a, &l); failed != nil || !yield(l, nil) {
+				failed = d.readLargeRequest(ctx, a, &l)
+				if failed != nil || !yield(l, nil) {
 					return false
 				}
 			}

@@ -132,7 +132,8 @@ func (d *Dispatcher) StoreTransaction(ctx context.Context, s *actor.Scope, to st
 		return fail
 	}
 	o.Level, o.CallID.Session = level, d.Session.ID()
-	if o.outstanding = level == guarantee.ExactlyOnce; o.outstanding {
+	o.outstanding = level == guarantee.ExactlyOnce
+	if o.outstanding {
 		o.CallID.Sequence = d.sequencer.Reserve(o.ActorID).Sequence
 	} else {
 		o.CallID.Sequence = d.sequencer.Next()

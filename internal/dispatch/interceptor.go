@@ -69,7 +69,8 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 	fail := o.revalidate(ctx, req)
 	if fail == nil {
 		var reply proto.Message
-		if reply, fail = d.send(ctx, o); fail == nil {
+		reply, fail = d.send(ctx, o)
+		if fail == nil {
 			return reply, nil
 		}
 	}

@@ -111,7 +111,8 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	}
 	o.outcome, o.sequencer, o.Began = guarantee.NotExecuted, &d.sequencer, time.Now()
 	var bounded bool
-	if o.Deadline, bounded = ctx.Deadline(); !bounded {
+	o.Deadline, bounded = ctx.Deadline()
+	if !bounded {
 		o.Deadline = o.Began.Add(spec.CallTimeout(d.CallTimeout))
 		o.OwnDeadline = true
 	}
@@ -247,7 +248,8 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 	case o.Method.IsSlow():
 		r = d.callProcess(ctx, o)
 	default:
-		if r = d.callWithRetries(ctx, o); r.Fail != nil && o.joinLate(ctx, r.Fail) {
+		r = d.callWithRetries(ctx, o)
+		if r.Fail != nil && o.joinLate(ctx, r.Fail) {
 			r = d.sendInTransaction(ctx, o)
 		}
 	}
@@ -292,7 +294,8 @@ func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) rpc.Res
 	o.span.Event("cajun.retry", "the call is made again alone, because its handler may call other actors")
 	o.outcome = guarantee.NotExecuted
 	o.tries = 0
-	if r, _ = d.sendJoined(ctx, o, nil, o.Transaction.CallID); r.Fail != nil && r.Fail.Outcome == guarantee.NotExecuted {
+	r, _ = d.sendJoined(ctx, o, nil, o.Transaction.CallID)
+	if r.Fail != nil && r.Fail.Outcome == guarantee.NotExecuted {
 		r.Fail = new(*r.Fail).WithOutcome(guarantee.NotCommitted) // the handler may have run the first time
 	}
 	return r
@@ -304,9 +307,11 @@ func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.H
 	if fail := o.joined.Begin(o.withDeadline(ctx), o.ActorID, habit); fail != nil {
 		return rpc.Failed(fail), false
 	}
-	if o.Transaction, r.Fail = o.joined.Next(&o.Call, id); r.Fail == nil {
+	o.Transaction, r.Fail = o.joined.Next(&o.Call, id)
+	if r.Fail == nil {
 		var known bool
-		if r, known = o.joined.EarlierResult(o.withDeadline(ctx), &o.Call); !known {
+		r, known = o.joined.EarlierResult(o.withDeadline(ctx), &o.Call)
+		if !known {
 			if o.CallID.Key == "" {
 				o.CallID = guarantee.CallID{Session: d.Session.ID(), Sequence: d.sequencer.Next()}
 			}

@@ -128,7 +128,8 @@ func (o *outgoing) applyOptions() *rpc.Failure {
 	if key != nil {
 		asked = guarantee.ExactlyOnce
 	}
-	switch o.Level = max(o.Level, asked); {
+	o.Level = max(o.Level, asked)
+	switch {
 	case !asked.Valid():
 		return rpc.Refuse(connect.CodeInvalidArgument, "%v is not a delivery level", asked)
 	case o.Level > guarantee.AtMostOnce && o.Method.Streams:

@@ -95,7 +95,8 @@ func deref(r Ref) *Dispatcher {
 // ResolveKind returns the dispatcher of a caller, and the identity under which its cluster stores the actors of a kind.
 func ResolveKind(from Caller, kind *rpc.Kind) (d *Dispatcher, identity string, err error) {
 	p := NewPid(from, kind, "")
-	if d, err = dispatcherOf(p); err != nil {
+	d, err = dispatcherOf(p)
+	if err != nil {
 		return nil, "", err
 	}
 	info, ok := d.kindInfo(kind)

@@ -50,7 +50,8 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 	case r.local != nil:
 		fail = r.local.Refusal(&o.Call, false)
 	case r.peer != nil && r.hasMethod && o.isThrottled() && o.target.throttles.any.Load():
-		if fail = o.target.throttles.check(r.to.Session, o.timeout(), 0); fail != nil {
+		fail = o.target.throttles.check(r.to.Session, o.timeout(), 0)
+		if fail != nil {
 			d.Actors.NoteRefusal()
 		}
 	}

@@ -73,7 +73,8 @@ func (rt *router) route(o *outgoing) (route, *rpc.Failure) {
 				return route{to: to, epoch: rec.Epoch, claim: true}, nil
 			}
 			r := rt.routeTo(to, rec.Epoch)
-			if r.hasMethod = o.canRunOn(to); r.hasMethod && o.target != nil {
+			r.hasMethod = o.canRunOn(to)
+			if r.hasMethod && o.target != nil {
 				o.target.routes[o.Shard].Store(&cachedRoute{route: r, records: records, members: members})
 			}
 			return r, nil
@@ -230,7 +231,8 @@ func (rt *router) target(spec *rpc.Method) *target {
 	generation := rt.Table.KindsGeneration()
 	var cached *target
 	if known := cache.targets.Load(); known != nil {
-		if cached = (*known)[spec]; cached != nil && cached.generation.Load() == generation {
+		cached = (*known)[spec]
+		if cached != nil && cached.generation.Load() == generation {
 			return cached
 		}
 	}

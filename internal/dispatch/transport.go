@@ -332,7 +332,8 @@ func (s *eventStream) open() {
 	}
 	spec := s.transport.typed(s.spec, s.desc, req, nil)
 	pid := NewPid(s.transport.from, spec.Kind, s.transport.key)
-	if s.reader, s.err = openStream(s.options(), pid, spec, req); s.err != nil {
+	s.reader, s.err = openStream(s.options(), pid, spec, req)
+	if s.err != nil {
 		s.end()
 	}
 }

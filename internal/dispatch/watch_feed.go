@@ -175,7 +175,8 @@ func (f *feed) run(ctx context.Context) {
 			continue
 		}
 		var poll <-chan time.Time
-		if failedPolls++; u.Err == nil || !seen.IsPolled {
+		failedPolls++
+		if u.Err == nil || !seen.IsPolled {
 			failedPolls = 0
 		}
 		if seen.IsPolled {
@@ -192,7 +193,8 @@ func (f *feed) run(ctx context.Context) {
 		case <-f.wanted:
 		case <-ctx.Done():
 		}
-		if failedWaits++; !wait.hasFailedAtOnce() {
+		failedWaits++
+		if !wait.hasFailedAtOnce() {
 			failedWaits = 0
 		} else if failedWaits > 1 { // a node answers calls, but no questions
 			evaluationBackoff.Wait(ctx, failedWaits)
@@ -214,7 +216,8 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 		}
 		began := time.Now()
 		limit := timeout - failing
-		if eval.Locks = slot.locks; eval.Locks {
+		eval.Locks = slot.locks
+		if eval.Locks {
 			limit = min(limit, lockLimit)
 		}
 		eval.Watch = wait.reuse()
@@ -233,7 +236,8 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 			failures = failures + 1
 			evaluationBackoff.Wait(ctx, failures)
 		}
-		if failing += time.Since(began); failing >= timeout {
+		failing += time.Since(began)
+		if failing >= timeout {
 			late := rpc.Unavailable("%s has had no result for %v, and the watch goes on", f.read.Method.Path(), timeout)
 			u = newUpdate(nil, late.WithCause(errors.New(r.Fail.Message)).Err(), 0)
 			failing = 0

@@ -63,7 +63,8 @@ type Update struct {
 func newUpdate(reply proto.Message, err error, next protowire.Number) *Update {
 	u := &Update{Err: err}
 	if err == nil {
-		if u.Payload, err = encode(reply); err != nil {
+		u.Payload, err = encode(reply)
+		if err != nil {
 			u.Err = rpc.UnreadableReply(err).Err()
 		}
 	}

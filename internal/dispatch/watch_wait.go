@@ -141,7 +141,8 @@ func (all *awaitedStamps) answer(q *stampQuestion, ended []uint64, hasFailed boo
 func (all *awaitedStamps) drop(s *awaitedStamp) {
 	if q := s.question; q != nil {
 		delete(all.byStamp, s.Stamp)
-		if s.question, s.waits, q.open = nil, nil, q.open-1; q.open == 0 {
+		s.question, s.waits, q.open = nil, nil, q.open-1
+		if q.open == 0 {
 			q.cancel()
 		}
 	}

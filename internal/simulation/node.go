@@ -147,7 +147,8 @@ func (r *Run) launch(isClient bool) *node {
 		}
 		defaults := cajun.Options(cajun.WithLogger(logger), cajun.WithLoggedKeys(), cajun.WithoutMetrics(), cajun.WithProcessReplay(false))
 		var err error
-		if n.number, err = r.cluster.Launch(isClient, cajun.Options(defaults, program, r.mode), last); err == nil {
+		n.number, err = r.cluster.Launch(isClient, cajun.Options(defaults, program, r.mode), last)
+		if err == nil {
 			r.checkLease(n)
 			return n
 		}

@@ -61,7 +61,8 @@ func (p plan) without(i int) plan { return plan{p.seed, slices.Delete(slices.Clo
 
 func parsePlan(text string) (p plan, err error) {
 	parts := strings.Split(text, ";")
-	if p.seed, err = strconv.ParseUint(strings.TrimSpace(parts[0]), 10, 64); err != nil {
+	p.seed, err = strconv.ParseUint(strings.TrimSpace(parts[0]), 10, 64)
+	if err != nil {
 		return plan{}, fmt.Errorf("the plan %q does not begin with a seed: copy it from a report", text)
 	}
 	for _, part := range parts[1:] {

@@ -192,7 +192,8 @@ func (s *search) trySingles(calm *result, singles []chance, budget int) (pairs [
 			break
 		}
 		r := s.try(plan{s.options.Seed, []fault{s.faultOf(first)}})
-		if s.singles.tried++; len(r.done.faults) == 0 {
+		s.singles.tried++
+		if len(r.done.faults) == 0 {
 			s.missed++
 			continue
 		}

@@ -130,7 +130,8 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	time.Sleep(r.lag("commit "+actorName(actors[0].Shard.Kind, actors[0].Key), commitLag))
 	var err error
 	write := func(ctx context.Context) {
-		if err = s.Store.Commit(ctx, commits); err == nil {
+		err = s.Store.Commit(ctx, commits)
+		if err == nil {
 			s.node.noteCommits(commits)
 		}
 	}

@@ -42,7 +42,8 @@ func (r *Run) note(l line) {
 	if !r.began.IsZero() {
 		l.at = time.Since(r.began) + r.jumped
 	}
-	if l.isPoll = r.repeatsPoll(l.who + " " + l.text); l.isPoll {
+	l.isPoll = r.repeatsPoll(l.who + " " + l.text)
+	if l.isPoll {
 		r.result.costOfPolls += costOfEvent
 	}
 	r.result.timeline = append(r.result.timeline, l)

@@ -14,7 +14,8 @@ func RabbitMQ(settings ...string) (*Server, error) {
 	// The script in Debian's PATH changes the user and the folder.
 	program, err := exec.LookPath("/usr/lib/rabbitmq/bin/rabbitmq-server")
 	if err != nil {
-		if program, err = exec.LookPath("rabbitmq-server"); err != nil {
+		program, err = exec.LookPath("rabbitmq-server")
+		if err != nil {
 			return nil, fmt.Errorf("%w: run apt-get install rabbitmq-server", ErrNotInstalled)
 		}
 	}

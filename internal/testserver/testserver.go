@@ -181,7 +181,8 @@ func freePort() (port int, err error) {
 	for range 100 {
 		port = 20000 + rand.IntN(12000)
 		var l net.Listener
-		if l, err = net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port))); err == nil {
+		l, err = net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
+		if err == nil {
 			return port, l.Close()
 		}
 	}

@@ -109,7 +109,8 @@ func (c *conn) Write(p []byte) (written int, err error) {
 	defer c.writing.Unlock()
 	for written < len(p) {
 		m := message{kind: kindData, id: c.id, from: c.inbox.name}
-		if m.offset, m.payload, err = c.awaitRoom(p[written:]); err != nil {
+		m.offset, m.payload, err = c.awaitRoom(p[written:])
+		if err != nil {
 			return written, err
 		}
 		c.buffer = m.append(c.buffer[:0])

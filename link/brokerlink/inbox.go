@@ -124,7 +124,8 @@ func (in *inbox) sendStates() {
 		if !c.open {
 			continue
 		}
-		if c.silent++; c.silent > maxSilence {
+		c.silent++
+		if c.silent > maxSilence {
 			c.fail(fmt.Errorf("brokerlink: no message from %q for %v: %w", c.peer, maxSilence*in.network.beat,
 				syscall.ETIMEDOUT))
 			continue

@@ -60,10 +60,12 @@ func (n *network) run() {
 			failures = 0
 		}
 		for in := (*inbox)(nil); in == nil; {
-			if failures++; !backoff.Wait(n.closing, failures) {
+			failures++
+			if !backoff.Wait(n.closing, failures) {
 				return
 			}
-			if in, err = connect(n.closing, n, settleTime); err != nil {
+			in, err = connect(n.closing, n, settleTime)
+			if err != nil {
 				n.log.Debug("the link cannot connect to its broker yet", "inbox", n.name, "error", err)
 				continue
 			}

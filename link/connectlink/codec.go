@@ -31,7 +31,8 @@ func (codec) UnmarshalRead(_ context.Context, src io.Reader, msg any) error {
 		batch = buffer.Bytes()
 	} else {
 		var err error
-		if batch, err = io.ReadAll(src); err != nil {
+		batch, err = io.ReadAll(src)
+		if err != nil {
 			return err
 		}
 	}

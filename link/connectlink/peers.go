@@ -90,7 +90,8 @@ func (ps *peers) acquire(session string) (*peer, error) {
 func (ps *peers) release(p *peer) {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
-	if p.users--; p.users == 0 {
+	p.users--
+	if p.users == 0 {
 		ps.sessions.Delete(p.session)
 	}
 }

@@ -44,7 +44,8 @@ func (e *endpoint) Send(ctx context.Context, to link.Peer, f link.Frame) error {
 		s := e.open(to.Session)
 		if s == nil {
 			var err error
-			if s, err = e.reach(ctx, to, false); err != nil {
+			s, err = e.reach(ctx, to, false)
+			if err != nil {
 				return err
 			}
 		}

@@ -294,7 +294,8 @@ func (n *Network) connect(a, b *endpoint) *stream {
 func (n *Network) release(s *stream) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if s.readers--; s.readers == 0 {
+	s.readers--
+	if s.readers == 0 {
 		for _, in := range s.in {
 			in.owner.streams.Delete(in.from.cfg.Session)
 		}

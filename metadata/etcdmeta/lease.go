@@ -73,7 +73,8 @@ func (s *Store) Revoke(ctx context.Context, id metadata.LeaseID) error {
 	}
 	defer done()
 	if _, err := s.client.Revoke(ctx, clientv3.LeaseID(id)); err != nil {
-		if err = s.failed(ctx, "revoke a lease", err); !errors.Is(err, metadata.ErrLeaseGone) {
+		err = s.failed(ctx, "revoke a lease", err)
+		if !errors.Is(err, metadata.ErrLeaseGone) {
 			return err
 		}
 	}

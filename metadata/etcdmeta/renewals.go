@@ -59,7 +59,8 @@ func (r *renewals) renew(ctx context.Context, id metadata.LeaseID) (*etcdserverp
 		used := stream != nil
 		if !used {
 			var err error
-			if stream, err = r.open(ctx); err != nil {
+			stream, err = r.open(ctx)
+			if err != nil {
 				return nil, err
 			}
 		}

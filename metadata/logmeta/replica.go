@@ -178,7 +178,8 @@ func (r *replica) copies(key string) (record *statev1.LogRecord, last string) {
 	record = &statev1.LogRecord{Purpose: statev1.LogPurpose_LOG_PURPOSE_COPY}
 	size := 0
 	for e := range r.contents.From(key) {
-		if size += len(e.Key) + len(e.Value); size > copySize && last != "" {
+		size += len(e.Key) + len(e.Value)
+		if size > copySize && last != "" {
 			return record, last
 		}
 		record.Changes = append(record.Changes, changeOf(e))

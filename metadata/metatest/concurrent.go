@@ -45,7 +45,8 @@ func increment(e *env, name string) bool {
 		}
 		n := 0
 		if found {
-			if n, err = strconv.Atoi(string(entry.Value)); err != nil {
+			n, err = strconv.Atoi(string(entry.Value))
+			if err != nil {
 				e.Error(err)
 				return false
 			}

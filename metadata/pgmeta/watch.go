@@ -174,7 +174,8 @@ func (s *Store) read(ctx context.Context) error {
 	defer cancel()
 	var r *reading
 	err := s.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		if r = s.watches.begin(); len(r.watches) == 0 { // also after a failed attempt, which may have passed some changes
+		r = s.watches.begin()
+		if len(r.watches) == 0 { // also after a failed attempt, which may have passed some changes
 			return nil
 		}
 		revisions, keys, hashes := landmarkArgs(r.landmarks)

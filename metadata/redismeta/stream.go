@@ -145,7 +145,8 @@ func (s *stream) Read(ctx context.Context, from int64) (int64, [][]byte, bool, e
 		records = append(records, []byte(record))
 		if i == 1 {
 			position, _, _ := strings.Cut(known, "-")
-			if first, err = strconv.ParseInt(position, 10, 64); err != nil {
+			first, err = strconv.ParseInt(position, 10, 64)
+			if err != nil {
 				return 0, nil, false, fmt.Errorf("redismeta: the stream %s contains the foreign ID %q", s.key, known)
 			}
 		}

@@ -42,7 +42,8 @@ func (h *hosts) Len() int { return len(h.servers) }
 // Next returns the next address, and whether the connection must pause, because all servers have failed.
 func (h *hosts) Next() (address string, pause bool) {
 	if len(h.addresses) == 0 {
-		if pause = h.tried == len(h.servers); pause {
+		pause = h.tried == len(h.servers)
+		if pause {
 			h.tried = 0
 		}
 		server := h.servers[0]

@@ -157,7 +157,8 @@ func (z *znodes) positions() ([]int64, error) {
 	}
 	all := make([]int64, len(names))
 	for i, name := range names {
-		if all[i], err = strconv.ParseInt(name, 10, 64); err != nil {
+		all[i], err = strconv.ParseInt(name, 10, 64)
+		if err != nil {
 			return nil, fmt.Errorf("%s contains the foreign znode %q", z.path, name)
 		}
 	}

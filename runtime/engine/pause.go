@@ -43,7 +43,8 @@ func (n *Parts) joinPause(ctx context.Context) (paused bool, err error) {
 				return false, err
 			}
 			status = pause.Paused
-			if other, err = n.findUnpaused(ctx); err != nil {
+			other, err = n.findUnpaused(ctx)
+			if err != nil {
 				return false, err
 			}
 		}

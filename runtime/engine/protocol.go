@@ -20,7 +20,8 @@ func (n *Parts) followMembers(ctx context.Context) (err error) {
 	if n.view != nil || c.Metadata == nil {
 		return nil
 	}
-	if n.view, err = member.NewView(ctx, c.Metadata, n.space, n.logger); err != nil {
+	n.view, err = member.NewView(ctx, c.Metadata, n.space, n.logger)
+	if err != nil {
 		return err
 	}
 	older := protocol.V1 // the protocol of members whose records do not tell it

@@ -20,7 +20,8 @@ func (n *Parts) repeat(ctx context.Context, write func(context.Context) error) e
 	err := write(ctx)
 	for attempt := 1; err != nil && attempt < startAttempts && ctx.Err() == nil && pauses.Wait(ctx, attempt); attempt++ {
 		earlier := err
-		if err = sleep.KeepReason(ctx, write(ctx), earlier); err == nil {
+		err = sleep.KeepReason(ctx, write(ctx), earlier)
+		if err == nil {
 			n.logger.Info("a step of the start has succeeded after an error", "error", earlier)
 		}
 	}

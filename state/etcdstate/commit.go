@@ -43,7 +43,8 @@ func (s *Store) Commit(ctx context.Context, commits []state.Commit) error {
 	}
 	resp, err := s.kv.Send(ctx, request)
 	if err != nil {
-		if err = s.describe(ctx, err); errors.Is(err, state.ErrFull) {
+		err = s.describe(ctx, err)
+		if errors.Is(err, state.ErrFull) {
 			return s.afterNoSpace(ctx, commits, err)
 		}
 		return fmt.Errorf("state: the commit may or may not have been applied: %w", err)

@@ -37,7 +37,8 @@ type format1Data struct{ *Store }
 func (s format1Data) upgrade(ctx context.Context, converted func(actors int)) error {
 	for kind := ""; ; {
 		var err error
-		if kind, err = s.nextKind(ctx, kind); err != nil || kind == "" {
+		kind, err = s.nextKind(ctx, kind)
+		if err != nil || kind == "" {
 			s.upgraded.Store(err == nil)
 			return err
 		}
@@ -98,7 +99,8 @@ func (s format1Data) upgradeRange(ctx context.Context, kind string, r keyRange, 
 				return nil
 			})
 		}
-		if more = found.More; more {
+		more = found.More
+		if more {
 			r.from = string(page[len(page)-1].Key) + "\x00"
 		}
 	}
@@ -133,7 +135,8 @@ func (s format1Data) upgradeGroup(ctx context.Context, kind string, agendas []*m
 	}
 	for len(rows) > 0 {
 		var err error
-		if rows, err = s.upgradeRows(ctx, rows); err != nil {
+		rows, err = s.upgradeRows(ctx, rows)
+		if err != nil {
 			return err
 		}
 	}
@@ -179,7 +182,8 @@ func (s format1Data) upgradeRows(ctx context.Context, ranges []keyRange) (rest [
 				continue
 			}
 			writes = append(writes, ifUnchanged(kv, clientv3.OpPut(string(kv.Key), string(value))))
-			if size += len(kv.Key) + len(value); len(writes) == upgradeWrites || size >= upgradeBytes {
+			size += len(kv.Key) + len(value)
+			if len(writes) == upgradeWrites || size >= upgradeBytes {
 				if err := flush(); err != nil {
 					return nil, err
 				}

@@ -49,7 +49,8 @@ func (s *Store) Agenda(ctx context.Context, shard state.Shard, after string, lim
 		}
 		list[i] = state.Entry{Key: unescape(string(kv.Key[skip:])), Agenda: agenda}
 	}
-	if list, err = (format1Data{s}).withOld(ctx, list, shard, after, limit); err != nil {
+	list, err = (format1Data{s}).withOld(ctx, list, shard, after, limit)
+	if err != nil {
 		return nil, fmt.Errorf("state: the agendas of shard %s could not be listed: %w", shard, err)
 	}
 	return list, nil
@@ -175,7 +176,8 @@ func (v *view) find(ctx context.Context, r state.Range) ([]state.Found, error) {
 	}
 	list := make([]state.Found, len(kvs))
 	for i, kv := range kvs {
-		if list[i], err = v.store.keys.found(r.Kind, r.Index, string(kv.Key)); err != nil {
+		list[i], err = v.store.keys.found(r.Kind, r.Index, string(kv.Key))
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -374,7 +376,8 @@ func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(
 				return err
 			}
 		}
-		if left -= len(page); left == 0 || len(page) < r.Limit {
+		left -= len(page)
+		if left == 0 || len(page) < r.Limit {
 			return nil
 		}
 		r = r.Behind(page[len(page)-1].Position())

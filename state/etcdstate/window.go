@@ -54,7 +54,8 @@ func (v *view) first(ctx context.Context, p keyPage, others ...clientv3.Op) (res
 	for windows := 0; ; windows++ {
 		whole := sharedBytes(p.from, p.end)
 		bound := p.end
-		if depth = max(min(depth, len(p.from)), whole); depth > whole && windows < maxWindows {
+		depth = max(min(depth, len(p.from)), whole)
+		if depth > whole && windows < maxWindows {
 			bound = min(clientv3.GetPrefixRangeEnd(p.from[:depth]), p.end)
 		}
 		read := clientv3.OpGet(p.from, clientv3.WithRange(bound), clientv3.WithLimit(int64(p.limit-len(page.Kvs))))

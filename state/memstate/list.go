@@ -87,7 +87,8 @@ func (s *Store) AgendaShards(ctx context.Context, kind string, from uint32, limi
 		found := false
 		first := agenda{actor: state.Actor{Shard: state.Shard{Kind: kind, Number: uint32(next)}}}
 		for a := range s.agendas.From(first) {
-			if found = a.actor.Shard.Kind == kind; found {
+			found = a.actor.Shard.Kind == kind
+			if found {
 				list = append(list, a.actor.Shard.Number)
 				next = uint64(a.actor.Shard.Number) + 1
 			}

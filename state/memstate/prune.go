@@ -25,7 +25,8 @@ func (s *Store) Prune(ctx context.Context, p state.Pruning) (next state.RowPosit
 		if a.Shard != p.Shard || s.fences[p.Shard] != p.Fence || next.Key != "" {
 			break
 		}
-		if left--; left < 0 {
+		left--
+		if left < 0 {
 			return state.RowPosition{Key: a.Key}, nil
 		}
 		rows := s.actors[a].rows
@@ -38,7 +39,8 @@ func (s *Store) Prune(ctx context.Context, p state.Pruning) (next state.RowPosit
 			if !strings.HasPrefix(r.Name, p.Prefix) {
 				break
 			}
-			if left--; left < 0 {
+			left--
+			if left < 0 {
 				next = state.RowPosition{Key: a.Key, Name: r.Name}
 				break
 			}

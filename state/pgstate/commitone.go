@@ -48,7 +48,8 @@ select exists (select from pg_catalog.pg_proc p join pg_catalog.pg_namespace n o
 
 // findCommitOne sets hasCommitOne.
 func (s *Store) findCommitOne(ctx context.Context) (err error) {
-	if s.hasCommitOne, err = pgclient.Query(ctx, s.connections, pgclient.One[bool], mayCommitOne, s.schema); err != nil {
+	s.hasCommitOne, err = pgclient.Query(ctx, s.connections, pgclient.One[bool], mayCommitOne, s.schema)
+	if err != nil {
 		return fmt.Errorf("cannot look for the functions of schema %q: %w", s.schema, err)
 	}
 	return nil
@@ -58,7 +59,8 @@ func (s *Store) findCommitOne(ctx context.Context) (err error) {
 func (s *Store) tryShortWay(ctx context.Context, c *state.Commit) (isStored bool, err error) {
 	r, fits := s.inlineCommit(c)
 	if !fits {
-		if r.sql, r.args = s.shortCall(c); r.sql == "" {
+		r.sql, r.args = s.shortCall(c)
+		if r.sql == "" {
 			return false, nil
 		}
 	}

@@ -62,7 +62,8 @@ func (e *encoder) EncodeArgs(ctx context.Context, _ state.Shard, earlier []state
 	})
 	switch code := pgclient.Code(err); {
 	case mayBeHidden(code):
-		if texts, unfit = pgclient.UnambiguousArgs(args); unfit != nil {
+		texts, unfit = pgclient.UnambiguousArgs(args)
+		if unfit != nil {
 			err = fmt.Errorf("%w; %v, so the table must be visible without earlier statements: write its schema before its name", err, unfit)
 			return nil, &state.StatementError{Code: code, Err: err}
 		}

@@ -55,7 +55,8 @@ func (f *failovers) Watch(ctx context.Context, lost func(partition int)) {
 			if server != known {
 				lost(0)
 			}
-			if known, pause, answers = server, serverInterval, answers+1; answers%layoutEvery == 0 {
+			known, pause, answers = server, serverInterval, answers+1
+			if answers%layoutEvery == 0 {
 				_ = f.store.checkLayout(limited)
 			}
 		}

@@ -67,7 +67,8 @@ func (s format1Data) upgrade(ctx context.Context, converted func(actors int)) er
 		if actors > 0 {
 			converted(actors)
 		}
-		if more = len(page) == upgradePage; more {
+		more = len(page) == upgradePage
+		if more {
 			last = page[len(page)-1]
 		}
 	}

@@ -40,7 +40,8 @@ func (s *Store) OpenMoment(ctx context.Context, outer state.Store) (state.Moment
 	}
 	for range connections + 1 { // each idle connection may be dead
 		var isDead bool
-		if isDead, err = m.begin(inSchema(s.schema, fmt.Sprintf(beginMoment, locks))); !isDead {
+		isDead, err = m.begin(inSchema(s.schema, fmt.Sprintf(beginMoment, locks)))
+		if !isDead {
 			break
 		}
 	}
@@ -68,10 +69,12 @@ type moment struct {
 func (m *moment) begin(sql string) (isDead bool, err error) {
 	ctx, cancel := context.WithTimeout(m.ctx, momentTimeout)
 	defer cancel()
-	if m.c, err = m.store.connections.Pool.Acquire(ctx); err != nil {
+	m.c, err = m.store.connections.Pool.Acquire(ctx)
+	if err != nil {
 		return false, err
 	}
-	if _, err = m.c.Conn().PgConn().Exec(ctx, sql).ReadAll(); err != nil {
+	_, err = m.c.Conn().PgConn().Exec(ctx, sql).ReadAll()
+	if err != nil {
 		isDead = m.c.Conn().IsClosed() && ctx.Err() == nil
 		m.c.Release()
 	}

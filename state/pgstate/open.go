@@ -74,7 +74,8 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 	s.prepares = !conns.Pooled && cfg.ConnConfig.DefaultQueryExecMode == pgx.QueryExecModeCacheStatement
 	s.inlines = canInline(s.prepares, cfg.ConnConfig.Tracer)
 	s.loads, s.moments = newLoads(s, cfg.MaxConns), make(chan struct{}, max(1, cfg.MaxConns/8))
-	if err = tables(o.schema).Prepare(ctx, conns); err == nil {
+	err = tables(o.schema).Prepare(ctx, conns)
+	if err == nil {
 		err = s.findCollections(ctx)
 	}
 	if err == nil {

@@ -40,7 +40,8 @@ func (e *encoder) ReadTables(ctx context.Context, earlier []state.Statement, sql
 	defer leave()
 	var result error
 	err = e.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		if result = readOnly(ctx, c.Conn(), earlier, sql, args, scan); c.Conn().IsClosed() && pgclient.Code(result) == "" {
+		result = readOnly(ctx, c.Conn(), earlier, sql, args, scan)
+		if c.Conn().IsClosed() && pgclient.Code(result) == "" {
 			return result
 		}
 		return nil // the query itself has failed, and is not sent again

@@ -119,7 +119,8 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 			a.Rows = []state.Row{{Name: r.row, Value: row}}
 		}
 		r.ahead = append(r.ahead, a)
-		if size += len(value) + len(key) + len(a.Record) + len(row) + 128; size > r.most && !r.flush() {
+		size += len(value) + len(key) + len(a.Record) + len(row) + 128
+		if size > r.most && !r.flush() {
 			return false, nil
 		}
 	}

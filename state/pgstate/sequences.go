@@ -43,7 +43,8 @@ func (s *sequences) release(ctx context.Context, cs *pgclient.Connections, c *pg
 func (s *sequences) last(cs *pgclient.Connections) (haveCaches, isKnown bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if isKnown = !s.asked.IsZero(); isKnown && time.Since(s.asked) >= sequenceInterval {
+	isKnown = !s.asked.IsZero()
+	if isKnown && time.Since(s.asked) >= sequenceInterval {
 		s.asked = time.Now()
 		cs.Go(func(ctx context.Context) {
 			ctx, cancel := context.WithTimeout(ctx, sequenceInterval)

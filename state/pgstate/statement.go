@@ -46,7 +46,8 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 	var later *state.StatementError
 	all := transactionsOf(commits)
 	attempt := func(ctx context.Context, c *pgxpool.Conn) (err error) {
-		if b, err = newStatementBatch(ctx, s, c.Conn(), commits, all); err != nil {
+		b, err = newStatementBatch(ctx, s, c.Conn(), commits, all)
+		if err != nil {
 			return err
 		}
 		err = b.run(ctx, c.Conn().PgConn())
@@ -114,12 +115,14 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 	sql, args := s.commitCall(commits)
 	sql = strings.Replace(sql, " from ", noteRefusal, 1)
 	b = &statementBatch{size: 1, immediate: s.immediate.known()}
-	if b.release, err = s.sequences.release(ctx, s.connections, c); s.prepares && err == nil {
+	b.release, err = s.sequences.release(ctx, s.connections, c)
+	if s.prepares && err == nil {
 		err = b.prepare(ctx, c, append(strings.Split(resetPlainly, ";"), sql, beginStatements, limitStatement, beginLater, limitLater,
 			countPrepared, runDeferred, deferAll, byIndex, checkModes, undoIfWrong))
 	}
 	var values pgx.ExtendedQueryBuilder
-	if err = cmp.Or(err, values.Build(c.TypeMap(), b.prepared[sql], args)); err != nil {
+	err = cmp.Or(err, values.Build(c.TypeMap(), b.prepared[sql], args))
+	if err != nil {
 		return nil, err
 	}
 	if call := b.prepared[sql]; call != nil {
@@ -164,7 +167,8 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 func (b *statementBatch) prepare(ctx context.Context, c *pgx.Conn, all []string) (err error) {
 	b.prepared = make(map[string]*pgconn.StatementDescription, len(all))
 	for _, sql := range all {
-		if b.prepared[sql], err = c.Prepare(ctx, sql, sql); err != nil {
+		b.prepared[sql], err = c.Prepare(ctx, sql, sql)
+		if err != nil {
 			return err
 		}
 	}

@@ -214,7 +214,8 @@ func ask[T any](ctx context.Context, s *Store, invalid error, failure string, sc
 func scanSeal(row pgx.CollectableRow) (s state.Seal, err error) {
 	var kind, session []byte
 	var epoch *string
-	if err = row.Scan(&kind, &s.Shard.Number, &epoch, &session); err != nil {
+	err = row.Scan(&kind, &s.Shard.Number, &epoch, &session)
+	if err != nil {
 		return s, err
 	}
 	s.Shard.Kind = string(kind)

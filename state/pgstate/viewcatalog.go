@@ -113,7 +113,8 @@ func readCatalog(ctx context.Context, tx pgx.Tx, store string) (*catalog, error)
 	if err != nil {
 		return nil, err
 	}
-	if c.relations, err = collect(ctx, tx, pgx.RowToStructByPos[relation], findRelations, c.Schema, store, view.Prefix); err != nil {
+	c.relations, err = collect(ctx, tx, pgx.RowToStructByPos[relation], findRelations, c.Schema, store, view.Prefix)
+	if err != nil {
 		return nil, err
 	}
 	for i, r := range c.relations {
@@ -124,7 +125,8 @@ func readCatalog(ctx context.Context, tx pgx.Tx, store string) (*catalog, error)
 			c.relations[i].origin = o
 		}
 	}
-	if c.objects, err = collect(ctx, tx, pgx.RowToStructByPos[object], findObjects, c.Schema, store, view.Prefix); err != nil {
+	c.objects, err = collect(ctx, tx, pgx.RowToStructByPos[object], findObjects, c.Schema, store, view.Prefix)
+	if err != nil {
 		return nil, err
 	}
 	if err := c.readCopies(ctx, tx); err != nil {

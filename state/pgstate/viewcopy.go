@@ -332,7 +332,8 @@ func (v *views) indexCopy(ctx context.Context, t state.Table) error {
 			return err
 		}
 		stored, _ = c.copyOf(t)
-		if drops, missing, err = c.planIndexes(ctx, tx, t, !v.found[stored.ID()]); err != nil || len(drops)+len(missing) == 0 {
+		drops, missing, err = c.planIndexes(ctx, tx, t, !v.found[stored.ID()])
+		if err != nil || len(drops)+len(missing) == 0 {
 			return err
 		}
 		if _, err := tx.Exec(ctx, "lock table "+stored.Table+" in share update exclusive mode nowait"); err != nil { // as in buildPart

@@ -46,7 +46,8 @@ func (s *script) do(sql string, args ...any) {
 // drops runs a statement, and returns false if other objects depend on what it drops.
 func (s *script) drops(sql string) bool {
 	if s.err == nil {
-		if s.err = attempt(s.ctx, s.tx, sql); pgclient.Code(s.err) == dependentObjects {
+		s.err = attempt(s.ctx, s.tx, sql)
+		if pgclient.Code(s.err) == dependentObjects {
 			s.err = nil
 			return false
 		}

@@ -80,7 +80,8 @@ func (v *views) checkIndexes(ctx context.Context, tables []state.Table) (failure
 			continue
 		}
 		err := v.buildIndex(ctx, x)
-		if inUse[x.table] = errors.Is(err, errBuilding); !inUse[x.table] {
+		inUse[x.table] = errors.Is(err, errBuilding)
+		if !inUse[x.table] {
 			err = v.warn(ctx, stall.SQLIndexes, fmt.Sprintf("all with %ss (%s)", x.column, x.table),
 				"SQL reads all "+x.column+"s to find one, because an index is missing; the node tries again", err)
 		}
@@ -152,7 +153,8 @@ func (v *views) buildPart(ctx context.Context, x viewIndex, p indexPart) error {
 		if _, err := tx.Exec(ctx, "lock table "+p.Table+" in share update exclusive mode nowait"); err != nil {
 			return err
 		}
-		if missing, err = x.missingParts(ctx, tx, p.Table); err != nil || len(missing) == 0 {
+		missing, err = x.missingParts(ctx, tx, p.Table)
+		if err != nil || len(missing) == 0 {
 			return err
 		}
 		p = missing[0]

@@ -186,10 +186,12 @@ func (r *replacement) replace(ctx context.Context, old relation) error {
 	if err != nil {
 		return err
 	}
-	if err = attempt(ctx, r.tx, "drop view "+old.String()); pgclient.Code(err) == dependentObjects {
+	err = attempt(ctx, r.tx, "drop view "+old.String())
+	if pgclient.Code(err) == dependentObjects {
 		kept := relation{Schema: old.Schema, Name: r.keptName(old), HasOtherRights: old.HasOtherRights}
-		if _, err = r.tx.Exec(ctx, fmt.Sprintf("alter view %s rename to %s; comment on view %s is %s", old, view.Quote(kept.Name), kept,
-			view.Literal("The earlier columns of "+old.Name+". Cajun drops this view when nothing depends on it."))); err == nil {
+		_, err = r.tx.Exec(ctx, fmt.Sprintf("alter view %s rename to %s; comment on view %s is %s", old, view.Quote(kept.Name), kept,
+			view.Literal("The earlier columns of "+old.Name+". Cajun drops this view when nothing depends on it.")))
+		if err == nil {
 			err, r.kept = keep(kept), append(r.kept, kept)
 		}
 	}

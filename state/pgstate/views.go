@@ -110,9 +110,11 @@ func (v *views) check(ctx context.Context, tables []state.Table) error {
 		}
 		v.found[id] = v.warn(ctx, stall.SQLViews, nameInLog(t), outdated, err) == nil || v.found[id]
 	}
-	if failures = append(failures, v.hideInRemoved(ctx, c, tables)...); len(failures) > 0 || len(c.leftovers()) > 0 {
+	failures = append(failures, v.hideInRemoved(ctx, c, tables)...)
+	if len(failures) > 0 || len(c.leftovers()) > 0 {
 		failures = append(failures, v.warn(ctx, stall.SQLViews, "unused", "outdated copies and functions of the views are not dropped; the node tries again", v.tidy(ctx)))
-		if c, err = v.read(ctx); err != nil {
+		c, err = v.read(ctx)
+		if err != nil {
 			return errors.Join(append(failures, err)...)
 		}
 	}
@@ -217,7 +219,8 @@ func (v *views) tidy(ctx context.Context) error {
 				failure, done = cmp.Or(failure, attempt(ctx, tx, sql)), append(done, sql)
 			}
 			var err error
-			if c, err = readCatalog(ctx, tx, c.Store); err != nil {
+			c, err = readCatalog(ctx, tx, c.Store)
+			if err != nil {
 				return err
 			}
 		}

@@ -33,7 +33,8 @@ func LoadKind(ctx context.Context, store state.Store, kind string) (map[string]H
 			break
 		}
 		for _, stored := range page {
-			if after = stored.Key; after == kind || strings.HasPrefix(after, kind+"/") {
+			after = stored.Key
+			if after == kind || strings.HasPrefix(after, kind+"/") {
 				names = append(names, after)
 			}
 		}
@@ -59,7 +60,8 @@ func Forget(ctx context.Context, store state.Store, kind string) (bool, error) {
 				commits = append(commits, commit)
 			}
 		}
-		if err = write(ctx, store, commits); !isConflict(err) {
+		err = write(ctx, store, commits)
+		if !isConflict(err) {
 			return err == nil && len(commits) > 0, err
 		}
 	}

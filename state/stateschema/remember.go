@@ -113,7 +113,8 @@ func RememberSchemas(ctx context.Context, store state.Store, now map[string]*sta
 				commits = append(commits, commit)
 			}
 		}
-		if err = write(ctx, store, commits); !isConflict(err) {
+		err = write(ctx, store, commits)
+		if !isConflict(err) {
 			return err
 		}
 		// Another node has stored a schema at the same time.

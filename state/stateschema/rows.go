@@ -77,7 +77,8 @@ func onlyKeys(s *statev1.StateSchema) *statev1.StateSchema {
 			if !slices.Contains(f.Key, k.Number) {
 				continue
 			}
-			if k = proto.CloneOf(k); isMessage(k) {
+			k = proto.CloneOf(k)
+			if isMessage(k) {
 				k.Index = add(s.Messages[k.Index])
 			} else if isEnum(k) {
 				left.Enums = append(left.Enums, &statev1.SchemaEnum{Name: s.Enums[k.Index].Name})

@@ -47,7 +47,8 @@ func testCheckAtomic(e *env) {
 			e.mustCommit(c)
 			c.Version = 1
 		}
-		if c.Check = i%3 == 0; !c.Check {
+		c.Check = i%3 == 0
+		if !c.Check {
 			c.Record, c.Put, c.Agenda = []byte("new"), rows("row", "new"), due(1, 0)
 		}
 		good = append(good, c)

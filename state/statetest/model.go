@@ -165,7 +165,8 @@ func testModel(e *env) {
 	for _, variable := range []string{"CAJUN_SEED", SeedVariable} {
 		if s := os.Getenv(variable); s != "" {
 			var err error
-			if seed, err = strconv.ParseUint(s, 10, 64); err != nil {
+			seed, err = strconv.ParseUint(s, 10, 64)
+			if err != nil {
 				e.Fatalf("%s: %v", variable, err)
 			}
 		}
@@ -251,10 +252,12 @@ func (w *walk) randomCommit(step int, a state.Actor) state.Commit {
 	if w.chance(0.07) {
 		c.Version += uint64(w.IntN(3)) - 1
 	}
-	if c.Check = w.chance(0.2); c.Check {
+	c.Check = w.chance(0.2)
+	if c.Check {
 		return c
 	}
-	if c.Remove = c.Version > 0 && w.chance(0.2); c.Remove {
+	c.Remove = c.Version > 0 && w.chance(0.2)
+	if c.Remove {
 		c.DeleteIndex = slices.Collect(maps.Keys(w.actors[a].index))
 		return c
 	}

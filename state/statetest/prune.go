@@ -17,7 +17,8 @@ func (e *env) prune(f state.Fence) (seen int) {
 	}}
 	for {
 		var err error
-		if p.From, err = state.PrunerOf(e.store).Prune(e.ctx, p); err != nil {
+		p.From, err = state.PrunerOf(e.store).Prune(e.ctx, p)
+		if err != nil {
 			e.Fatalf("Prune: %v", err)
 		}
 		if p.From == (state.RowPosition{}) {

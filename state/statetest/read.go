@@ -78,7 +78,8 @@ func testReadMoment(e *env) {
 	}
 	seen := 0
 	err := state.ReaderOf(e.store).Read(e.ctx, state.Range{Kind: kind, Index: "i", Limit: 2 * n}, "row", func(a state.FoundActor) bool {
-		if seen++; seen == 1 {
+		seen++
+		if seen == 1 {
 			e.mustCommit(state.Commit{Actor: all[n-1].Actor, Fence: f, Version: 1, Record: []byte("later")},
 				state.Commit{Actor: all[n-2].Actor, Fence: f, Version: 1, Record: []byte("later"), DeleteIndex: all[0].PutIndex})
 		}

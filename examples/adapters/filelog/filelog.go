@@ -31,7 +31,8 @@ func (l Log) lock(ctx context.Context) (folder *os.File, err error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	if folder, err = os.Open(l.folder); err != nil {
+	folder, err = os.Open(l.folder)
+	if err != nil {
 		return nil, err
 	}
 	return folder, syscall.Flock(int(folder.Fd()), syscall.LOCK_EX)

@@ -103,7 +103,8 @@ type network struct {
 
 func (n *network) RoundTrip(r *http.Request) (*http.Response, error) {
 	var body []byte
-	if r = r.Clone(r.Context()); r.Body != nil {
+	r = r.Clone(r.Context())
+	if r.Body != nil {
 		body, _ = io.ReadAll(r.Body) // it is in memory
 		r.Body = io.NopCloser(bytes.NewReader(body))
 	}

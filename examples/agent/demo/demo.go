@@ -65,7 +65,8 @@ func (a *Agent) Audit(ctx context.Context, start StartNode) (*Report, error) {
 	var node *cajun.Node
 	for i := range 3 {
 		var err error
-		if node, err = start(ctx, stores, fmt.Sprint("node-", i), user, net.token); err != nil {
+		node, err = start(ctx, stores, fmt.Sprint("node-", i), user, net.token)
+		if err != nil {
 			return nil, err
 		}
 		defer node.Close()

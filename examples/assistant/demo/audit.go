@@ -30,7 +30,8 @@ func collect(ctx context.Context, node *cajun.Node, questions []*question) (*evi
 			return nil, err
 		}
 		e.drafts[q.number] = draft.GetText()
-		if e.budgets[q.user()], err = assistantv1cajun.NewBudgetPid(node, q.user()).Show(ctx, &emptypb.Empty{}); err != nil {
+		e.budgets[q.user()], err = assistantv1cajun.NewBudgetPid(node, q.user()).Show(ctx, &emptypb.Empty{})
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -74,7 +74,8 @@ func (c Client) Copies(dir string, first, until int) (all []*Client, err error) 
 	for i := first; i < until; i++ {
 		next := c
 		next.index, next.Logger = i, c.Logger.With("client", i)
-		if next.orders, err = openOrderLog(dir, i); err != nil {
+		next.orders, err = openOrderLog(dir, i)
+		if err != nil {
 			return nil, err
 		}
 		all = append(all, &next)

@@ -95,7 +95,8 @@ func (s *settings) prepareDir() (remove func(), err error) {
 		s.dir, err = os.MkdirTemp("", "cajun-bank-")
 		return func() { os.RemoveAll(s.dir) }, err
 	}
-	if s.dir, err = filepath.Abs(s.dir); err != nil {
+	s.dir, err = filepath.Abs(s.dir)
+	if err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
@@ -183,7 +184,8 @@ func (t Teller) awaitTicks(ctx context.Context) (silent []string, err error) {
 				silent = append(silent, fmt.Sprintf("the timer of %s has not fired for %v since the kills", key, tickTimeout))
 			}
 		}
-		if err = errors.Join(e, ctx.Err()); err == nil && (len(silent) == 0 || time.Now().After(deadline)) {
+		err = errors.Join(e, ctx.Err())
+		if err == nil && (len(silent) == 0 || time.Now().After(deadline)) {
 			return silent, nil
 		}
 	}

@@ -71,7 +71,8 @@ func repeatEntries(ctx context.Context, s settings) (agreed int, wrong []string)
 			continue
 		}
 		for ; err == nil && wrong == nil; sleep.For(ctx, nightlyPause) {
-			if wrong, err = (Teller{Plan: s.plan(), Node: node}).CompareEntries(ctx); err == nil && wrong == nil {
+			wrong, err = (Teller{Plan: s.plan(), Node: node}).CompareEntries(ctx)
+			if err == nil && wrong == nil {
 				agreed++
 			}
 		}

@@ -68,7 +68,8 @@ func newReport(s settings) Report {
 // countExits counts the processes that have ended.
 func (r *Report) countExits(c *processes) {
 	r.Killed.Nodes, r.Killed.Clients, r.Killed.Etcd = c.killed.nodes.Load(), c.killed.clients.Load(), c.killed.etcd.Load()
-	if r.Unexpected, r.Crashed = c.exits(); r.Crashed > 0 {
+	r.Unexpected, r.Crashed = c.exits()
+	if r.Crashed > 0 {
 		r.AddViolations(fmt.Sprintf("%d processes have crashed; their output is above", r.Crashed))
 	}
 }

@@ -36,7 +36,8 @@ func Start(ctx context.Context, s Settings) (_ *Cluster, err error) {
 		return nil, err
 	}
 	c.stops = append(c.stops, stopStore, func() { harness.Stop(c.nodes) })
-	if c.nodes, err = s.StartNodes(ctx, "-lease", s.LeaseTTL.String()); err != nil {
+	c.nodes, err = s.StartNodes(ctx, "-lease", s.LeaseTTL.String())
+	if err != nil {
 		return nil, err
 	}
 	address, stopProxy, err := serve(s.port, c.proxy(s.Logger()))

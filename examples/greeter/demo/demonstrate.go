@@ -87,7 +87,8 @@ func (l *load) greetAll(ctx context.Context, children []*harness.Process, r *rep
 	wait := l.start(greetings, l.settings.calls-half)
 	var err error
 	if len(children) > 0 {
-		if err = l.killOne(children, r); err != nil {
+		err = l.killOne(children, r)
+		if err != nil {
 			cancel()
 		}
 	}

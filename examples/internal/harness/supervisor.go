@@ -97,7 +97,8 @@ func (s *Supervisor) restartLoop(ctx context.Context) {
 		} else {
 			sleep.For(ctx, restartPause)
 		}
-		if p, s.err = s.start(); s.err != nil {
+		p, s.err = s.start()
+		if s.err != nil {
 			return
 		}
 	}

@@ -74,7 +74,8 @@ func (m *Market) Open(ctx context.Context, nodes harness.Group, faults func() er
 	harness.Say("Waiting for the last orders …")
 	e, found, err := audit.Repeat(ctx, m.collect, (*evidence).audit)
 	for i := 0; i < maxRushes && err == nil && len(found) == 0 && !countWebhooks(e.webhooks).provesAll(); i++ {
-		if err = m.rush(ctx); err == nil {
+		err = m.rush(ctx)
+		if err == nil {
 			e, found, err = audit.Repeat(ctx, m.collect, (*evidence).audit)
 		}
 	}

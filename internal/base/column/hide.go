@@ -92,7 +92,8 @@ func (h *hider) hideInAny(m protoreflect.Message, anys int) (isKept bool) {
 		return false
 	}
 	h.hide(inner, anys-1)
-	if encoded, err = (proto.MarshalOptions{AllowPartial: true, Deterministic: true}).Marshal(inner.Interface()); err == nil {
+	encoded, err = (proto.MarshalOptions{AllowPartial: true, Deterministic: true}).Marshal(inner.Interface())
+	if err == nil {
 		m.Set(value, protoreflect.ValueOfBytes(encoded))
 	}
 	return err == nil

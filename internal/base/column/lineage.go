@@ -177,7 +177,8 @@ func (v *versions) add(d declaration) {
 // join notes that two names mean one message. It leaves out Empty, which stands for unrelated ones, such as the rows of a kind without any.
 func (v *versions) join(a, b protoreflect.FullName) {
 	const empty = "google.protobuf.Empty"
-	if a, b = v.lastName(a), v.lastName(b); a == b || a == "" || b == "" || a == empty || b == empty {
+	a, b = v.lastName(a), v.lastName(b)
+	if a == b || a == "" || b == "" || a == empty || b == empty {
 		return
 	}
 	v.joined[b] = a

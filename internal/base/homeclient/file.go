@@ -41,7 +41,8 @@ func (h Home) ExportFile(ctx context.Context, name string) (Progress, error) {
 	}
 	defer file.Close()
 	part := &partWriter{file: file}
-	if part.isOld, err = h.checkPart(file); err != nil {
+	part.isOld, err = h.checkPart(file)
+	if err != nil {
 		return Progress{}, fmt.Errorf("nothing was exported: %s: %w", file.Name(), err)
 	}
 	done, err := h.Export(ctx, part)

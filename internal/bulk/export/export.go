@@ -88,7 +88,8 @@ func Write(ctx context.Context, store state.Store, of *adminv1.Selection, o Opti
 			header.Selection.Kinds = append(header.Selection.Kinds, k.Identity)
 		}
 	}
-	if e.file, err = exportfile.NewWriter(out, header, func(name string) (exportfile.Kind, bool, error) { return e.kind(ctx, name) }); err != nil {
+	e.file, err = exportfile.NewWriter(out, header, func(name string) (exportfile.Kind, bool, error) { return e.kind(ctx, name) })
+	if err != nil {
 		return err
 	}
 	for a, err := range e.from.list(ctx, selected, of, state.Actor{}) {
@@ -163,7 +164,8 @@ func (e *exporter) actor(ctx context.Context, a Actor) error {
 		if isBusy && !sleep.For(ctx, pause) {
 			return ctx.Err()
 		}
-		if a, err = e.from.peek(ctx, a.ID); err != nil {
+		a, err = e.from.peek(ctx, a.ID)
+		if err != nil {
 			return err
 		}
 	}
@@ -187,7 +189,8 @@ func (e *exporter) writeSmall(ctx context.Context, a Actor) error {
 	size := 0
 	reads := e.from.reads.Load()
 	err := e.read(ctx, e.from, a, func(bytes int, write func() error) error {
-		if parts, size = append(parts, write), size+bytes+partBytes; size > smallBytes {
+		parts, size = append(parts, write), size+bytes+partBytes
+		if size > smallBytes {
 			return errLarge
 		}
 		return nil
@@ -223,7 +226,8 @@ func (e *exporter) writeUnprotected(ctx context.Context, id state.Actor) error {
 	if err != nil {
 		return err
 	}
-	if err = e.stream(ctx, e.from, a); err == nil || errors.Is(err, journal.ErrCorrupt) {
+	err = e.stream(ctx, e.from, a)
+	if err == nil || errors.Is(err, journal.ErrCorrupt) {
 		if changed := e.from.checkSame(ctx, a); changed != nil {
 			return withAdvice(changed)
 		}

@@ -153,7 +153,8 @@ func (r *actorReader) eachReceiver(ctx context.Context, to *statev1.Audience, f 
 			}
 			return err == nil
 		})
-		if err = cmp.Or(err, failure); err != nil {
+		err = cmp.Or(err, failure)
+		if err != nil {
 			return err
 		}
 	}

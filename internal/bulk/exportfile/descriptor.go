@@ -103,7 +103,8 @@ func describe(s *statev1.StateSchema) (protoreflect.MessageDescriptor, error) {
 	var m protoreflect.MessageDescriptor
 	in := built.Messages()
 	for part := range strings.SplitSeq(name, ".") {
-		if m = in.ByName(protoreflect.Name(part)); m == nil {
+		m = in.ByName(protoreflect.Name(part))
+		if m == nil {
 			return nil, errSchema
 		}
 		in = m.Messages()

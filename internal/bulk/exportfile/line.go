@@ -106,7 +106,8 @@ func fromJSON(text []byte, m proto.Message) error {
 
 // toJSON returns a message as JSON if that gives the same message back, and otherwise encoded.
 func toJSON(m protoreflect.Message) (text json.RawMessage, encoded []byte, err error) {
-	if encoded, err = encode(m.Interface()); err != nil {
+	encoded, err = encode(m.Interface())
+	if err != nil {
 		return nil, nil, err
 	}
 	text, err = protojson.MarshalOptions{AllowPartial: true, UseProtoNames: true, Resolver: noTypes()}.Marshal(m.Interface())

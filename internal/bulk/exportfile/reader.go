@@ -164,7 +164,8 @@ func (r *Reader) Next() (Item, error) {
 		if r.header.IsOld {
 			read = r.readOld
 		}
-		if r.err = read(); r.err != nil && r.err != io.EOF {
+		r.err = read()
+		if r.err != nil && r.err != io.EOF {
 			r.ready, r.err = nil, r.inLine(r.err)
 		}
 	}
@@ -186,10 +187,12 @@ func (r *Reader) nextLine() ([]byte, error) {
 			r.isUnread = false
 			return text, nil
 		}
-		if r.number++; len(text) == 0 {
+		r.number++
+		if len(text) == 0 {
 			continue
 		}
-		if r.lines++; !utf8.Valid(text) {
+		r.lines++
+		if !utf8.Valid(text) {
 			return nil, errors.New("it is not UTF-8")
 		}
 		return text, nil

@@ -193,7 +193,8 @@ func (r *Reader) complete(l *line, t *statev1.StoredTask, runs bool) ([]byte, er
 	}
 	err := reference(func(kind, key *string) (err error) {
 		p := r.kinds.pair(*kind)
-		if *key, err = r.renamed(p, *key); p.err == nil {
+		*key, err = r.renamed(p, *key)
+		if p.err == nil {
 			*kind = p.Identity
 		}
 		return err

@@ -81,7 +81,8 @@ func (k *kinds) addSource(l *line) error {
 func (k *kinds) target(name string) *target {
 	if k.targets[name] == nil {
 		t := new(target)
-		if t.Target, t.err = k.ask(name); t.err == nil {
+		t.Target, t.err = k.ask(name)
+		if t.err == nil {
 			t.Kind, t.err = declared.Of(t.Service, t.Types)
 		}
 		if t.err == nil && t.Kind == nil {
@@ -177,7 +178,8 @@ func convert(text json.RawMessage, encoded []byte, from, to protoreflect.Message
 		if err := fromJSON(text, written); err != nil {
 			return nil, nil, fmt.Errorf("the value is no %s: %w", from.FullName(), err)
 		}
-		if encoded, err = encode(written); err != nil {
+		encoded, err = encode(written)
+		if err != nil {
 			return nil, nil, err
 		}
 	}
@@ -185,7 +187,8 @@ func convert(text json.RawMessage, encoded []byte, from, to protoreflect.Message
 		return encoded, nil, nil
 	}
 	m = dynamicpb.NewMessage(to)
-	if err = decode(encoded, m.Interface()); err == nil {
+	err = decode(encoded, m.Interface())
+	if err == nil {
 		err = stateschema.CheckValues(encoded, to)
 	}
 	if err != nil {

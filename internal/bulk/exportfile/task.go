@@ -145,11 +145,13 @@ func (visit reference) inNotice(m *statev1.Message) (err error) {
 	}
 	switch {
 	case m.GetTask() == answerTask && decode(outer.GetPayload(), answer) == nil:
-		if err = visit.inAwaiter(answer.GetAwaiter()); err == nil {
+		err = visit.inAwaiter(answer.GetAwaiter())
+		if err == nil {
 			outer.Payload, err = encode(answer)
 		}
 	case m.GetTask() == childRequestTask && decode(outer.GetPayload(), request) == nil:
-		if err = visit.inChildRequest(request); err == nil {
+		err = visit.inChildRequest(request)
+		if err == nil {
 			outer.Payload, err = encode(request)
 		}
 	default:

@@ -101,7 +101,8 @@ func (w *Writer) source(name string) (*source, error) {
 		return nil, err
 	}
 	if w.kinds[k.Identity] == nil {
-		if w.kinds[k.Identity], err = newSource(k); err != nil {
+		w.kinds[k.Identity], err = newSource(k)
+		if err != nil {
 			return nil, fmt.Errorf("%w: %w", journal.ErrCorrupt, err)
 		}
 		l, err := k.line()
@@ -118,7 +119,8 @@ func (w *Writer) source(name string) (*source, error) {
 
 // Actor begins an actor. kind is an identity.
 func (w *Writer) Actor(kind, key string, state []byte) (err error) {
-	if w.kind, err = w.source(kind); err != nil {
+	w.kind, err = w.source(kind)
+	if err != nil {
 		return err
 	}
 	if w.kind == nil {
@@ -131,7 +133,8 @@ func (w *Writer) Actor(kind, key string, state []byte) (err error) {
 	w.actors++
 	l := &line{Type: actorLine}
 	if d := w.kind.messages[declared.State]; d != nil || len(state) > 0 {
-		if l.Value, l.Encoded, err = w.value(l, d, state, "the state"); err != nil {
+		l.Value, l.Encoded, err = w.value(l, d, state, "the state")
+		if err != nil {
 			return err
 		}
 	}
@@ -221,7 +224,8 @@ func (w *Writer) Row(row state.Row) (err error) {
 		l.Name = spec.Name
 		d = spec.Row
 	}
-	if l.Value, l.Encoded, err = w.value(l, d, row.Value, "a row"); err != nil {
+	l.Value, l.Encoded, err = w.value(l, d, row.Value, "a row")
+	if err != nil {
 		return err
 	}
 	return w.add(l)
@@ -244,7 +248,8 @@ func (w *Writer) entry(stored []byte) (err error) {
 			l.Lacks = append(l.Lacks, "values in the history")
 		}
 	}
-	if l.Value, l.Encoded, err = toJSON(e.ProtoReflect()); err != nil {
+	l.Value, l.Encoded, err = toJSON(e.ProtoReflect())
+	if err != nil {
 		return err
 	}
 	return w.add(l)

@@ -107,7 +107,8 @@ func inFirstGeneration(payload []byte) []byte {
 func (w *Writer) setRequest(l *line, m *statev1.Message) (err error) {
 	receiver := w.kind
 	if m.GetKind() != "" {
-		if receiver, err = w.source(m.GetKind()); err != nil {
+		receiver, err = w.source(m.GetKind())
+		if err != nil {
 			return err
 		}
 	}
@@ -120,7 +121,8 @@ func (w *Writer) setRequest(l *line, m *statev1.Message) (err error) {
 		request = m.GetPayload()
 		isGuarded = false
 	}
-	if l.Request, m.Payload, err = w.payload(l, d, request, "the request"); isGuarded && l.Request == nil {
+	l.Request, m.Payload, err = w.payload(l, d, request, "the request")
+	if isGuarded && l.Request == nil {
 		m.Payload = append([]byte{0}, m.GetPayload()...)
 	}
 	l.IsGuarded = isGuarded && l.Request != nil
@@ -139,7 +141,8 @@ func (w *Writer) payload(l *line, d protoreflect.MessageDescriptor, stored []byt
 		}
 		return nil, inFirstGeneration(stored), nil
 	}
-	if text, encoded, err = w.value(l, d, stored, what); errors.Is(err, journal.ErrCorrupt) {
+	text, encoded, err = w.value(l, d, stored, what)
+	if errors.Is(err, journal.ErrCorrupt) {
 		return w.value(l, nil, stored, what)
 	}
 	return text, encoded, err
@@ -191,7 +194,8 @@ func hideInFailure(l *line, f *statev1.Failure) {
 func (w *Writer) Key(method, key string, reply *statev1.Reply) (err error) {
 	l := &line{Type: keyLine, Method: method, Name: key}
 	if reply.GetFailure() == nil || len(reply.GetPayload()) > 0 {
-		if l.Reply, reply.Payload, err = w.payload(l, w.kind.messages[declared.Replies(method)], reply.GetPayload(), "the reply"); err != nil {
+		l.Reply, reply.Payload, err = w.payload(l, w.kind.messages[declared.Replies(method)], reply.GetPayload(), "the reply")
+		if err != nil {
 			return err
 		}
 	}
@@ -202,7 +206,8 @@ func (w *Writer) Key(method, key string, reply *statev1.Reply) (err error) {
 			reply.RequestHash, l.Lacks = nil, append(l.Lacks, lacksHash)
 		}
 	}
-	if l.Value, l.Encoded, err = toJSON(reply.ProtoReflect()); err != nil {
+	l.Value, l.Encoded, err = toJSON(reply.ProtoReflect())
+	if err != nil {
 		return err
 	}
 	return w.add(l)

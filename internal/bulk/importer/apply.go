@@ -184,7 +184,8 @@ func (m *Import) writeAll(ctx context.Context) (all outcome, err error) {
 func (m *Import) write(ctx context.Context, batch []*planned, isRetry, mayRetry bool) (o outcome, err error) {
 	first := time.Now()
 	if !isRetry {
-		if first, err = m.log.begin(batch[0].at); err != nil {
+		first, err = m.log.begin(batch[0].at)
+		if err != nil {
 			return o, err
 		}
 	}
@@ -192,7 +193,8 @@ func (m *Import) write(ctx context.Context, batch []*planned, isRetry, mayRetry 
 	var answers []answer
 	switch {
 	case m.head.Method != "":
-		if err = m.call(ctx, batch, &o); err == nil {
+		err = m.call(ctx, batch, &o)
+		if err == nil {
 			o.finished = int64(len(batch))
 		}
 	case batch[0].step.GetStaged() > 0:
@@ -253,7 +255,8 @@ func (m *Import) stage(ctx context.Context, a *planned) (last answer, _ error) {
 		if err != nil {
 			return last, err
 		}
-		if last, staged = answers[0], staged+1; last.GetOutcome() != statev1.ImportResult_OUTCOME_DONE {
+		last, staged = answers[0], staged+1
+		if last.GetOutcome() != statev1.ImportResult_OUTCOME_DONE {
 			break
 		}
 	}

@@ -93,7 +93,8 @@ func (m *Import) callEach(ctx context.Context, open []lineCall, result *outcome)
 		case time.Since(progressed) > patience:
 			return stuck
 		}
-		if attempt++; len(again) == len(open) || isOverloaded {
+		attempt++
+		if len(again) == len(open) || isOverloaded {
 			m.pause(ctx, attempt, isOverloaded)
 		}
 		open = again
@@ -126,7 +127,8 @@ func (m *Import) sendCalls(ctx context.Context, calls []lineCall) ([]*adminv1.Ke
 func (m *Import) countCall(result *outcome, c lineCall, got *adminv1.KeyedCallResult) error {
 	failure := got.GetFailure()
 	if failure == nil {
-		switch result.Calls++; {
+		result.Calls++
+		switch {
 		case !got.GetIsRepeat() || !m.isRepeat():
 		case c.mayHaveRun:
 			result.unsure++

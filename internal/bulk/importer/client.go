@@ -196,7 +196,8 @@ func (c *client) send(ctx context.Context, actors []*adminv1.ActorSteps, busyFor
 				progressed = time.Now()
 			}
 		}
-		if open = again; len(open) == 0 {
+		open = again
+		if len(open) == 0 {
 			return answers, nil
 		} else if stuck != nil && time.Since(progressed) > patience+extra {
 			return nil, stuck
@@ -242,7 +243,8 @@ func eachPage(f func(*adminv1.StoredActor) error, read func(token string) (page,
 				return err
 			}
 		}
-		if token = p.GetNextPageToken(); token == "" {
+		token = p.GetNextPageToken()
+		if token == "" {
 			return nil
 		}
 	}

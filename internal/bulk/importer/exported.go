@@ -111,7 +111,8 @@ func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) e
 		if err := errors.Join(err, to.Add(key, value), ctx.Err()); err != nil {
 			return err
 		}
-		if e.lines++; e.lines%reportLines == 0 {
+		e.lines++
+		if e.lines%reportLines == 0 {
 			e.report("reading", e.lines, 0)
 		}
 	}
@@ -192,7 +193,8 @@ func (e *exported) plan(ctx context.Context, lines *spool.Sorter, p *planner) er
 			previous = append(previous[:0], name...)
 			a = &wholeActor{planned: planned{actor: actorOf(name), step: &statev1.ImportStep{Action: statev1.ImportStep_ACTION_DELETE}}}
 		}
-		if done++; done%reportLines == 0 {
+		done++
+		if done%reportLines == 0 {
 			e.report("checking", min(done, e.lines), e.lines)
 		}
 		return e.addItem(p, a, exportfile.Sort(value[0]), value[1:])
@@ -235,7 +237,8 @@ func (e *exported) addItem(p *planner, a *wholeActor, sort exportfile.Sort, enco
 		return nil
 	case exportfile.Actor:
 		a.line, a.step.State, a.step.Action = line, bytes.Clone(in.rest), statev1.ImportStep_ACTION_CREATE
-		if p.preview.Actors++; e.head.Restores != nil {
+		p.preview.Actors++
+		if e.head.Restores != nil {
 			a.step.Action = statev1.ImportStep_ACTION_REPLACE
 		}
 		return nil

@@ -193,7 +193,8 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 		m.head.Skipped = o.Table.SkipLines
 	}
 	settings := fmt.Appendf(nil, "%d %q %q", planFormat, cluster.GetClusterId(), identity)
-	if m.folder, err = lockFolder(root, fmt.Sprintf("%.16x", sha256.Sum256(hash.Sum(settings)))); err != nil {
+	m.folder, err = lockFolder(root, fmt.Sprintf("%.16x", sha256.Sum256(hash.Sum(settings))))
+	if err != nil {
 		return nil, err
 	}
 	if isResumed, err := m.resume(); isResumed || err != nil {
@@ -219,7 +220,8 @@ func (m *Import) makePlan(ctx context.Context, from source, lines *spool.Sorter,
 	if err != nil {
 		return err
 	}
-	if err = from.plan(ctx, lines, p); err == nil {
+	err = from.plan(ctx, lines, p)
+	if err == nil {
 		err = p.finish(ctx)
 	}
 	p.close()

@@ -70,7 +70,8 @@ func readKind(described *adminv1.ImportKind) (*kind, error) {
 		k.Schemas[part] = append(k.Schemas[part], schema)
 	}
 
-	if k.declared, err = declared.Of(service, k.Types); err != nil {
+	k.declared, err = declared.Of(service, k.Types)
+	if err != nil {
 		return nil, err
 	} else if k.declared == nil {
 		return nil, errBadAnswer

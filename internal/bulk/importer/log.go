@@ -166,7 +166,8 @@ func (l *log) shrink(path string) error {
 
 // openAt prepares the log for further entries.
 func (l *log) openAt(path string) (err error) {
-	if l.file, err = os.OpenFile(path, os.O_WRONLY|os.O_CREATE, 0o600); err != nil {
+	l.file, err = os.OpenFile(path, os.O_WRONLY|os.O_CREATE, 0o600)
+	if err != nil {
 		return err
 	}
 	return l.file.Truncate(l.size)

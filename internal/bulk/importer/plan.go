@@ -124,7 +124,8 @@ func (f *folder) steps(file string, from int64) iter.Seq2[*planned, error] {
 		}
 		for err == nil {
 			var p *planned
-			if p, err = readPlanned(r); err == nil {
+			p, err = readPlanned(r)
+			if err == nil {
 				p.at.IsLate = file == lateFile
 				if !yield(p, nil) {
 					return
@@ -145,7 +146,8 @@ func (f *folder) partsOf(last *planned) iter.Seq2[*planned, error] {
 			return
 		}
 		for part, err := range f.steps(partsFile, last.parts) {
-			if left--; !yield(part, err) || err != nil || left == 0 {
+			left--
+			if !yield(part, err) || err != nil || left == 0 {
 				return
 			}
 		}

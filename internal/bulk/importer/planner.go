@@ -58,10 +58,12 @@ type check struct {
 func newPlanner(m *Import, root string) (p *planner, err error) {
 	p = &planner{Import: m, preview: &m.head.Preview, values: spool.NewSorter(root), waits: make(map[actor]wait), next: new(check)}
 	// An earlier import keeps its plan until this one begins, because this may be a mere preview.
-	if p.actors, err = spool.Create(m.folder.path(actorsFile + nextSuffix)); err != nil {
+	p.actors, err = spool.Create(m.folder.path(actorsFile + nextSuffix))
+	if err != nil {
 		return nil, err
 	}
-	if p.parts, err = spool.Create(m.folder.path(partsFile + nextSuffix)); err != nil {
+	p.parts, err = spool.Create(m.folder.path(partsFile + nextSuffix))
+	if err != nil {
 		return nil, errors.Join(err, p.actors.Close())
 	}
 	return p, nil

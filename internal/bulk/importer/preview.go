@@ -125,7 +125,8 @@ func (p *Preview) note(format string, args ...any) {
 }
 
 func (p *Preview) refuse(line int64, of actor, format string, args ...any) {
-	if p.Refused++; len(p.Refusals) < maxRefusals {
+	p.Refused++
+	if len(p.Refusals) < maxRefusals {
 		p.Refusals = append(p.Refusals, Problem{line, of.kind, of.key, fmt.Sprintf(format, args...)})
 	}
 }

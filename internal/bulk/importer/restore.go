@@ -184,7 +184,8 @@ func (m *Import) bareSteps(files []string, stepOf func(earlierHold) *statev1.Imp
 			for a, err := range m.folder.steps(file, 0) {
 				if err == nil {
 					var wasHeld bool
-					if wasHeld, err = held.has(a.name()); wasHeld {
+					wasHeld, err = held.has(a.name())
+					if wasHeld {
 						a.before = earlierHold(held.value[0])
 					}
 					a.step, a.lines, a.size = stepOf(a.before), nil, len(a.kind)+len(a.key)
@@ -229,7 +230,8 @@ func (m *Import) findLate(ctx context.Context) (all, found int64, err error) {
 		if err == nil {
 			err = sorted.Add(a.name(), nil)
 		}
-		if found--; err != nil {
+		found--
+		if err != nil {
 			return 0, 0, err
 		}
 	}

@@ -53,7 +53,8 @@ type fieldSetName struct{ written, old string }
 
 // identify also finds the kind, and the present name of the method. The result has the method's identity, which outlasts its aliases.
 func (t *table) identify(ctx context.Context) (_ string, err error) {
-	if t.kind, err = t.client.kind(ctx, t.options.Kind); err != nil {
+	t.kind, err = t.client.kind(ctx, t.options.Kind)
+	if err != nil {
 		return "", err
 	}
 	method := t.options.Call
@@ -151,7 +152,8 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 		if t.options.Call != "" {
 			fmt.Fprintf(requests, "%d %q %x\n", record.Line, record.Key, record.Value)
 		}
-		if t.lines++; t.lines%reportLines == 0 {
+		t.lines++
+		if t.lines%reportLines == 0 {
 			t.report("reading", t.lines, 0)
 		}
 	}
@@ -273,7 +275,8 @@ func (t *table) plan(ctx context.Context, lines *spool.Sorter, p *planner) error
 		line, fields, row := t.lineIn(value)
 		row.Key = bytes.Clone(rowKey)
 		isNext := !bytes.HasPrefix(previous, name)
-		if done++; done%reportLines == 0 {
+		done++
+		if done%reportLines == 0 {
 			t.report("checking", done, t.lines)
 		}
 		if a != nil && (isNext || t.isFull(len(a.unchecked.lines), a.unchecked.size, sizeOf(row))) {
@@ -366,7 +369,8 @@ type tally struct {
 }
 
 func (t *tally) add(a *planned) {
-	if t.count++; t.count == 1 {
+	t.count++
+	if t.count == 1 {
 		t.first = Problem{Line: a.line, Kind: a.kind, Key: a.key}
 	}
 }
@@ -474,7 +478,8 @@ func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) 
 			calls = 0
 			p.preview.Actors = p.preview.Actors + 1
 		}
-		if calls++; t.actorKeys > 0 && calls == t.actorKeys+1 {
+		calls++
+		if t.actorKeys > 0 && calls == t.actorKeys+1 {
 			p.preview.refuse(line, of, "in a store without collections, an actor takes only %d calls with idempotency keys in a day: "+
 				"divide the file, and import one part each day", t.actorKeys)
 		}

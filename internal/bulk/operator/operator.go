@@ -122,7 +122,8 @@ func (r *release) fail(a *adminv1.ActorSteps, f *adminv1.BulkFailure) {
 	if f == nil {
 		f = &adminv1.BulkFailure{Code: uint32(connect.CodeUnavailable), Message: "the actor is busy"}
 	}
-	if r.failed++; r.failure == nil {
+	r.failed++
+	if r.failure == nil {
 		r.failure = connect.Errorf(connect.Code(f.GetCode()), "%s/%s: %s", a.GetKind(), a.GetKey(), f.GetMessage())
 	}
 }

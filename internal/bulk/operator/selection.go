@@ -28,7 +28,8 @@ func ParseSelection(text string, kinds []*adminv1.Kind) (*adminv1.Selection, err
 		hasKey = true
 		if text[end] == ':' {
 			var err error
-			if key, err = url.PathUnescape(key); err != nil {
+			key, err = url.PathUnescape(key)
+			if err != nil {
 				return nil, fmt.Errorf("the key in %q has a wrong escape: write %%25 for a percent sign, or a slash and no escapes", text)
 			}
 		}

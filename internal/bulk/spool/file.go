@@ -110,7 +110,8 @@ func (r *Reader) Next() (key, value []byte, err error) {
 	if err := r.readKey(); err != nil {
 		return nil, nil, err
 	}
-	if r.value, err = r.read(r.value, r.valueSize); err != nil {
+	r.value, err = r.read(r.value, r.valueSize)
+	if err != nil {
 		return nil, nil, err
 	}
 	return r.key, r.value, nil

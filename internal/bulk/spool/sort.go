@@ -81,7 +81,8 @@ func (s *Sorter) spill() (err error) {
 		return nil
 	}
 	if s.runs == nil {
-		if s.runs, err = newRuns(s.folder); err != nil {
+		s.runs, err = newRuns(s.folder)
+		if err != nil {
 			return err
 		}
 	}
@@ -91,7 +92,8 @@ func (s *Sorter) spill() (err error) {
 			return err
 		}
 	}
-	if s.data, s.entries = s.data[:0], s.entries[:0]; cap(s.data) > s.memory {
+	s.data, s.entries = s.data[:0], s.entries[:0]
+	if cap(s.data) > s.memory {
 		s.data = nil
 	}
 	return s.runs.end()
@@ -132,7 +134,8 @@ func (s *Sorter) reduce(ctx context.Context) (err error) {
 		m, err := shorter.merge(first, min(first+s.fanIn, shorter.count()))
 		for err == nil {
 			var key, value []byte
-			if key, value, err = m.next(); err == nil {
+			key, value, err = m.next()
+			if err == nil {
 				err = cmp.Or(longer.Add(key, value), ctx.Err())
 			}
 		}
@@ -239,7 +242,8 @@ func (m *merge) next() (key, value []byte, err error) {
 		}
 		m.sink()
 	}
-	if m.isTaken = len(m.heap) > 0; !m.isTaken {
+	m.isTaken = len(m.heap) > 0
+	if !m.isTaken {
 		return nil, nil, io.EOF
 	}
 	top := m.heap[0]

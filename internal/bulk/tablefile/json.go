@@ -64,7 +64,8 @@ func nextValue(text string) (value, rest string) {
 		case depth == 0 && (c == '}' || c == ']' || c == ',' || c <= ' '):
 			return text[:at], text[at:]
 		case c == '}' || c == ']':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return text[:at+1], text[at+1:]
 			}
 		}
@@ -73,7 +74,8 @@ func nextValue(text string) (value, rest string) {
 
 // nextMember returns the next member of an object. The value is "" at its end.
 func nextMember(text string) (name, value, rest string, err error) {
-	if name, rest = nextValue(text); name == "" {
+	name, rest = nextValue(text)
+	if name == "" {
 		return "", "", rest, nil
 	}
 	value, rest = nextValue(rest)
@@ -159,7 +161,8 @@ func splitArray(text string) (items []cell, _ error) {
 	}
 	for isLast := isBlank(rest); !isLast; {
 		item := cell{form: quoted}
-		if rest = strings.TrimLeft(rest, " "); strings.HasPrefix(rest, `"`) {
+		rest = strings.TrimLeft(rest, " ")
+		if strings.HasPrefix(rest, `"`) {
 			var b strings.Builder
 			for rest = rest[1:]; rest != "" && rest[0] != '"'; rest = rest[1:] {
 				if rest[0] == '\\' && len(rest) > 1 {
@@ -176,12 +179,15 @@ func splitArray(text string) (items []cell, _ error) {
 			if end < 0 {
 				end = len(rest)
 			}
-			if item.text, rest = strings.TrimSpace(rest[:end]), rest[end:]; item.text == "" || strings.EqualFold(item.text, "null") {
+			item.text, rest = strings.TrimSpace(rest[:end]), rest[end:]
+			if item.text == "" || strings.EqualFold(item.text, "null") {
 				item.form = null
 			}
 		}
-		if items, isLast = append(items, item), rest == ""; !isLast {
-			if rest, ok = strings.CutPrefix(rest, ","); !ok {
+		items, isLast = append(items, item), rest == ""
+		if !isLast {
+			rest, ok = strings.CutPrefix(rest, ",")
+			if !ok {
 				return nil, malformed
 			}
 		}
@@ -201,7 +207,8 @@ func (e *encoder) appendList(out []byte, f *field, items []cell) (_ []byte, err 
 	}
 	for _, item := range items {
 		before := len(out)
-		if out, err = e.appendElement(out, f, item); err != nil {
+		out, err = e.appendElement(out, f, item)
+		if err != nil {
 			return nil, err
 		}
 		if isPacked {
@@ -237,20 +244,23 @@ func (e *encoder) appendMap(out []byte, f *field, object string) (_ []byte, err 
 	seen := make(map[string]bool)
 	for rest := object[1:]; ; {
 		var name, value string
-		if name, rest = nextValue(rest); name == "" {
+		name, rest = nextValue(rest)
+		if name == "" {
 			return out, nil
 		}
 		value, rest = nextValue(rest)
 		out = protowire.AppendTag(out, f.number, protowire.BytesType)
 		start := len(out)
-		if out, err = e.appendElement(out, e.fieldOf(f.MapKey()), cell{name, asJSON}); err != nil {
+		out, err = e.appendElement(out, e.fieldOf(f.MapKey()), cell{name, asJSON})
+		if err != nil {
 			return nil, err
 		}
 		if seen[string(out[start:])] {
 			return nil, fmt.Errorf("the map %s has a key twice: remove one", f.Name())
 		}
 		seen[string(out[start:])] = true
-		if out, err = e.appendElement(out, e.fieldOf(f.MapValue()), cell{value, asJSON}); err != nil {
+		out, err = e.appendElement(out, e.fieldOf(f.MapValue()), cell{value, asJSON})
+		if err != nil {
 			return nil, err
 		}
 		out = insertSize(out, start)
@@ -259,7 +269,8 @@ func (e *encoder) appendMap(out []byte, f *field, object string) (_ []byte, err 
 
 // appendMessage appends one message with its tag.
 func (e *encoder) appendMessage(out []byte, f *field, text string) (_ []byte, err error) {
-	if e.depth++; e.depth > MaxDepth {
+	e.depth++
+	if e.depth > MaxDepth {
 		return nil, fmt.Errorf("the value has more than %d messages in each other", MaxDepth)
 	}
 	out = f.open(out)
@@ -272,7 +283,8 @@ func (e *encoder) appendMessage(out []byte, f *field, text string) (_ []byte, er
 	default:
 		err = fmt.Errorf(`the field %s has messages: write each like {"name":"value"}`, f.Name())
 	}
-	if e.depth--; err != nil {
+	e.depth--
+	if err != nil {
 		return nil, err
 	}
 	return f.close(out, start), nil
@@ -295,7 +307,8 @@ func (e *encoder) appendMembers(out []byte, m protoreflect.MessageDescriptor, ob
 	var named, set []*field
 	for rest := object[1:]; ; {
 		var name, value string
-		if name, value, rest, err = nextMember(rest); err != nil || value == "" {
+		name, value, rest, err = nextMember(rest)
+		if err != nil || value == "" {
 			return out, err
 		}
 		paths := slices.DeleteFunc(findPaths(m, name), func(p path) bool { return len(p) > 1 })
@@ -313,11 +326,13 @@ func (e *encoder) appendMembers(out []byte, m protoreflect.MessageDescriptor, ob
 		if column.IsHidden(f.FieldDescriptor) {
 			e.hidden = f.FullName()
 		}
-		if out, err = e.appendField(out, f, cell{value, asJSON}); err != nil {
+		out, err = e.appendField(out, f, cell{value, asJSON})
+		if err != nil {
 			return nil, fmt.Errorf("in %s: %w", f.Name(), err)
 		}
 		if f.oneof != nil && len(out) > before {
-			if set, err = choose(set, f); err != nil {
+			set, err = choose(set, f)
+			if err != nil {
 				return nil, err
 			}
 		}

@@ -49,7 +49,8 @@ func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 			}
 		}
 	}
-	if j.copied = append(j.copied[:0], text...); text[0] != '{' || !json.Valid(j.copied) {
+	j.copied = append(j.copied[:0], text...)
+	if text[0] != '{' || !json.Valid(j.copied) {
 		err := checkFinite(j.copied)
 		if err != nil && text[0] == '{' {
 			return false, fault(line, "%v", err)
@@ -60,14 +61,16 @@ func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 	j.columns = j.columns[:0]
 	j.cells = j.cells[:0]
 	j.signature = j.signature[:0]
-	if problem = r.flatten("", text); problem != nil {
+	problem = r.flatten("", text)
+	if problem != nil {
 		problem.Line = line
 		return false, problem
 	}
 	l := j.layouts[string(j.signature)]
 	if l == nil {
 		var faults []*Error
-		if l, faults = r.newLayout(slices.Clone(j.columns)); len(faults) > 0 {
+		l, faults = r.newLayout(slices.Clone(j.columns))
+		if len(faults) > 0 {
 			faults[0].Line = line
 			return false, faults[0]
 		}
@@ -87,7 +90,8 @@ func (r *Reader) flatten(prefix, object string) *Error {
 	for rest := object[1:]; ; {
 		var name, value string
 		var err error
-		if name, value, rest, err = nextMember(rest); err != nil {
+		name, value, rest, err = nextMember(rest)
+		if err != nil {
 			return fault(0, "%v", err)
 		} else if value == "" {
 			return nil

@@ -196,7 +196,8 @@ func (n *names) bind(name string, number int) (*binding, error) {
 	if len(paths) > 0 && !n.hasOwnKey {
 		b.keyPart = 0
 	}
-	switch b.isIgnored = slices.ContainsFunc(n.ignored, means); {
+	b.isIgnored = slices.ContainsFunc(n.ignored, means)
+	switch {
 	case b.isIgnored:
 		if !n.hasOwnKey || (slices.Contains(n.ignored, fmt.Sprint("#", number)) && !slices.Contains(n.key, fmt.Sprint("#", number))) {
 			b.keyPart = 0

@@ -80,7 +80,8 @@ func (n number) integer(isExact bool) (string, error) {
 		}
 		digits += strings.Repeat("0", max(0, point-len(digits)))
 	}
-	if point = max(point, 0); strings.Trim(digits[point:], "0") != "" {
+	point = max(point, 0)
+	if strings.Trim(digits[point:], "0") != "" {
 		return "", errors.New("the field takes only whole numbers: round the value, or convert it to the unit of the field")
 	}
 	return n.sign + "0" + digits[:point], nil
@@ -115,7 +116,8 @@ func (e *encoder) parseFloat(kind protoreflect.Kind, text string, isLiteral bool
 // splitNumber reads a number as people write it.
 func (e *encoder) splitNumber(text string, isLiteral, isFloat bool) (n number, err error) {
 	rest := text
-	if rest, n.sign = cutSign(rest); rest == "" {
+	rest, n.sign = cutSign(rest)
+	if rest == "" {
 		return n, errors.New(noNumber)
 	}
 	if at := strings.IndexAny(rest, "eE"); at >= 0 {
@@ -196,7 +198,8 @@ func ungroup(text string) string {
 		}
 		for found {
 			var group string
-			if group, rest, found = strings.Cut(rest, mark); !isDigits(group) || (len(group) != 3 && (len(group) != 2 || !found || mark != ",")) {
+			group, rest, found = strings.Cut(rest, mark)
+			if !isDigits(group) || (len(group) != 3 && (len(group) != 2 || !found || mark != ",")) {
 				return ""
 			}
 		}

@@ -40,13 +40,16 @@ func Open(file io.Reader, target Target, options Options) (_ *Reader, err error)
 		target.Types = protoregistry.GlobalTypes
 	}
 	r := &Reader{target: target}
-	if r.encoder, err = newEncoder(options, target.Types); err != nil {
+	r.encoder, err = newEncoder(options, target.Types)
+	if err != nil {
 		return nil, err
 	}
-	if r.names, err = newNames(target, options); err != nil {
+	r.names, err = newNames(target, options)
+	if err != nil {
 		return nil, err
 	}
-	if r.source, err = newSource(file, options.Encoding); err != nil {
+	r.source, err = newSource(file, options.Encoding)
+	if err != nil {
 		return nil, err
 	}
 	start := strings.TrimSpace(r.text)
@@ -132,7 +135,8 @@ func (r *Reader) takeRecord(sizeOf func(text string, isEnd bool) int) string {
 		case size >= 0:
 			return r.take(size)
 		}
-		if r.stop = r.fill(); r.stop != nil {
+		r.stop = r.fill()
+		if r.stop != nil {
 			return ""
 		}
 	}

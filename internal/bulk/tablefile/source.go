@@ -125,7 +125,8 @@ func (s *source) fill() error {
 	n := 0
 	for n < size && !s.isEnd {
 		more, err := s.in.Read(s.chunk[n:])
-		if n, s.isEnd = n+more, err == io.EOF; err != nil && !s.isEnd { //nolint:errorlint // any other end is a cut
+		n, s.isEnd = n+more, err == io.EOF
+		if err != nil && !s.isEnd { //nolint:errorlint // any other end is a cut
 			return err
 		}
 	}

@@ -94,7 +94,8 @@ func unquote(text string, start int) (value string, behind int) {
 		if n < 0 {
 			return "", -1
 		}
-		if at += n + 1; at < len(text) && text[at] == '"' {
+		at += n + 1
+		if at < len(text) && text[at] == '"' {
 			hasDoubled = true
 			continue
 		}

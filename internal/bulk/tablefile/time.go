@@ -83,14 +83,17 @@ func (s *scanner) date(order string) (year, month, day int64, err error) {
 		between()
 		return year, month, s.number(1, 2), nil
 	}
-	if month = s.month(); month > 0 {
+	month = s.month()
+	if month > 0 {
 		between()
 		day = s.number(1, 2)
 	} else {
 		day = s.number(1, 2)
 		between()
-		if month = s.month(); month == 0 {
-			switch month = s.number(1, 2); {
+		month = s.month()
+		if month == 0 {
+			month = s.number(1, 2)
+			switch {
 			case order == "mdy", order == "" && month > 12:
 				day, month = month, day
 			case order == "" && day <= 12 && day != month:
@@ -250,7 +253,8 @@ func parseDuration(text string, isSeconds bool) (scalar, error) {
 	if d, err := time.ParseDuration(text); !ok && err == nil {
 		seconds, nanos, ok = int64(d/time.Second), int64(d%time.Second), true
 	}
-	switch seconds, nanos = seconds+nanos/1e9, nanos%1e9; {
+	seconds, nanos = seconds+nanos/1e9, nanos%1e9
+	switch {
 	case seconds > 0 && nanos < 0:
 		seconds = seconds - 1
 		nanos = nanos + 1e9

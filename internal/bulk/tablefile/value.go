@@ -150,7 +150,8 @@ func (e *encoder) appendNodes(out []byte, nodes []*node, cells []cell) (_ []byte
 		} else {
 			out = n.open(out)
 			start := len(out)
-			if out, problem = e.appendNodes(out, n.children, cells); problem != nil {
+			out, problem = e.appendNodes(out, n.children, cells)
+			if problem != nil {
 				return nil, problem
 			}
 			if len(out) == start && !hasZero(n.children) {
@@ -195,7 +196,8 @@ func (e *encoder) appendField(out []byte, f *field, c cell) (_ []byte, err error
 	case c.form == null, isBlank(c.text), c.form == asJSON && c.text == "null" && e.depth == 0:
 		return out, nil
 	case c.form != asJSON:
-		if c.text, err = e.unguard(c.text); err != nil {
+		c.text, err = e.unguard(c.text)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -249,11 +251,13 @@ func (e *encoder) parse(f *field, c cell) (v scalar, err error) {
 	c = unwrapMongo(c, false)
 	text, isLiteral := c.text, c.form == asJSON && c.text[0] != '"'
 	if c.form == asJSON && !isLiteral {
-		if text, err = jsonString(text); err != nil {
+		text, err = jsonString(text)
+		if err != nil {
 			return v, err
 		}
 	}
-	if text = strings.TrimSpace(text); len(text) > 1 && text[0] == '\'' { // a spreadsheet takes the rest as a text
+	text = strings.TrimSpace(text)
+	if len(text) > 1 && text[0] == '\'' { // a spreadsheet takes the rest as a text
 		text = text[1:]
 	} else if len(text) > 3 && text[:2] == `="` && text[len(text)-1] == '"' {
 		text = text[2 : len(text)-1]
@@ -297,13 +301,15 @@ func looksNull(text string) bool {
 // textOf returns the text of a cell. It refuses texts that a spreadsheet or a database has probably changed.
 func (e *encoder) textOf(c cell) (text string, isSet bool, err error) {
 	c = unwrapMongo(c, true)
-	switch text = c.text; {
+	text = c.text
+	switch {
 	case c.form == null, c.form == bare && text == "", c.form == asJSON && text == "null":
 		return "", false, nil
 	case c.form != asJSON:
 		text, err = e.unguard(text)
 	case text[0] == '"':
-		if text, err = jsonString(text); e.isJSONLines || err != nil {
+		text, err = jsonString(text)
+		if e.isJSONLines || err != nil {
 			return text, !e.options.isNull(text), err
 		}
 	case strings.Trim(text, "-0123456789") != "":

@@ -112,7 +112,8 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 		if c.Transaction.IsPreview() {
 			r.task.Kind = link.TaskShow
 		}
-		if payload, err = transaction.EncodeCall(c.Transaction, payload); err != nil {
+		payload, err = transaction.EncodeCall(c.Transaction, payload)
+		if err != nil {
 			return rpc.Unreadable(err)
 		}
 	}
@@ -142,7 +143,8 @@ func (r *request) setDeadline(now time.Time) (timeout time.Duration) {
 	if wait < minSharedTimer {
 		return wait
 	}
-	if r.resends = c.Resend > 0 && c.Resend < wait; r.resends {
+	r.resends = c.Resend > 0 && c.Resend < wait
+	if r.resends {
 		wait = c.Resend
 	}
 	r.deadline = now.Add(wait)

@@ -39,7 +39,8 @@ func (r *request) Number() uint64 {
 	p := &r.peer.pending
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.lastID++; r.frame.OneWay {
+	p.lastID++
+	if r.frame.OneWay {
 		return p.lastID
 	}
 	p.requests[p.lastID] = r

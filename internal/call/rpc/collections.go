@@ -20,7 +20,8 @@ func (k *Kind) Collections() (all []*rowspec.Spec, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("the program does not have the message %s: generate its code again", name)
 		}
-		if all, err = rowspec.All(rows.Descriptor()); err != nil {
+		all, err = rowspec.All(rows.Descriptor())
+		if err != nil {
 			return nil, err
 		}
 	}

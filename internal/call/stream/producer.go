@@ -101,7 +101,8 @@ func (p *Producer) Fill(
 		defer stop()
 		own = interceptedContext{streamContext{p}, ctx}
 	}
-	if p.events, err = handler(own); err == nil && p.events == nil {
+	p.events, err = handler(own)
+	if err == nil && p.events == nil {
 		return connect.Errorf(connect.CodeInternal, "the handler of %s returned neither events nor an error",
 			p.Method.Path())
 	}
@@ -216,7 +217,8 @@ func (p *Producer) check(event proto.Message) (size int, fail *rpc.Failure) {
 	if event == nil || !event.ProtoReflect().IsValid() {
 		return 0, handlerFailure("an event of %s is nil: yield an empty message instead", p.Method.Path())
 	}
-	if size = proto.Size(event); size > p.MaxEvent {
+	size = proto.Size(event)
+	if size > p.MaxEvent {
 		fail = rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,
 			"an event of %s has %d bytes, at most %d are allowed: send less at a time", p.Method.Path(), size, p.MaxEvent)
 		fail.Outcome = guarantee.MaybeExecuted

@@ -44,12 +44,14 @@ func (s *localSink) begin() {} // a local reader needs no message
 func (s *localSink) put(ctx context.Context, message proto.Message, size int) *rpc.Failure {
 	var err error
 	// The producer has just called proto.Size.
-	if s.buffer, err = (proto.MarshalOptions{UseCachedSize: true}).MarshalAppend(s.buffer[:0], message); err != nil {
+	s.buffer, err = (proto.MarshalOptions{UseCachedSize: true}).MarshalAppend(s.buffer[:0], message)
+	if err != nil {
 		return unreadableEvent(s.r.method, err)
 	}
 	switch {
 	case s.convert:
-		if message, err = rpc.Convert(message, s.r.method.Reply()); err != nil {
+		message, err = rpc.Convert(message, s.r.method.Reply())
+		if err != nil {
 			return rpc.UnreadableReply(err)
 		}
 	case s.copy:

@@ -26,7 +26,8 @@ func (c *Clock) AdvanceTo(ctx context.Context, at int64) error {
 			break
 		}
 		next.NowNanos, next.WallNanos = at, int64(c.cfg.Machine.At(time.Now()).Wall)
-		if done, err = c.write(ctx, next, revision); err != nil {
+		done, err = c.write(ctx, next, revision)
+		if err != nil {
 			return fmt.Errorf("clustertime: cannot write the cluster's time: %w", err)
 		}
 	}

@@ -91,10 +91,12 @@ func Start(ctx context.Context, cfg Config) (_ *Clock, err error) {
 	c := &Clock{cfg: cfg, advanced: sleep.NewBell(), machine: newStopwatch(cfg.Machine),
 		bootID: cfg.Machine.BootID()}
 	for done := false; !done; {
-		if err = c.read(ctx); err != nil {
+		err = c.read(ctx)
+		if err != nil {
 			return nil, err
 		}
-		if done, err = c.writeIfDue(ctx); err != nil {
+		done, err = c.writeIfDue(ctx)
+		if err != nil {
 			return nil, fmt.Errorf("clustertime: cannot write the cluster's time: %w", err)
 		}
 	}

@@ -49,7 +49,8 @@ func Of(service protoreflect.ServiceDescriptor, types Types) (k *Kind, err error
 	for i := range service.Methods().Len() {
 		k.Methods = append(k.Methods, methodOf(service.Methods().Get(i)))
 	}
-	if k.State, err = find(types, options.GetState()); k.State == nil {
+	k.State, err = find(types, options.GetState())
+	if k.State == nil {
 		return k, err
 	}
 	k.Indexes = indexesOf(k.State, options)
@@ -136,7 +137,8 @@ func indexesOf(message protoreflect.MessageDescriptor, options *cajunv1.Actor) m
 func indexName(message protoreflect.MessageDescriptor, fields string, hasHomes bool) string {
 	var columns []string
 	for field := range strings.SplitSeq(fields, ",") {
-		if field = strings.TrimSpace(field); hasHomes && field == index.HomeField {
+		field = strings.TrimSpace(field)
+		if hasHomes && field == index.HomeField {
 			columns = append(columns, state.HomeColumn)
 			continue
 		}

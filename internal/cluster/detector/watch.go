@@ -168,7 +168,8 @@ func (w *watch) check(ctx context.Context) (refused bool, err error) {
 			return false, nil
 		case errors.Is(err, ErrRefused), errors.Is(err, ErrReplaced):
 			attempts = maxProbes
-			if count++; count == refusals {
+			count++
+			if count == refusals {
 				if w.hasLeft(ctx) {
 					return false, nil // the watch ends soon
 				}

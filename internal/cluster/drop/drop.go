@@ -68,7 +68,8 @@ func (k Kind) Check() error {
 func (k Kind) Drop(ctx context.Context, erased func(actors int)) error {
 	var shards []state.Seal
 	mark, err := k.begin(ctx, func(mark *placement.Mark) (err error) {
-		if shards, err = k.seal(ctx, mark); err != nil {
+		shards, err = k.seal(ctx, mark)
+		if err != nil {
 			return err
 		}
 		return k.dropViews(ctx)
@@ -125,7 +126,8 @@ func (k Kind) begin(ctx context.Context, prepare func(*placement.Mark) error) (*
 	if err != nil {
 		return nil, err
 	}
-	if err = cmp.Or(k.View.Refresh(ctx), k.Check()); err == nil {
+	err = cmp.Or(k.View.Refresh(ctx), k.Check())
+	if err == nil {
 		err = prepare(mark)
 	}
 	if err != nil && mark.IsNew {
@@ -157,7 +159,8 @@ func (k Kind) fences(ctx context.Context) (all []state.Seal, err error) {
 // seal raises the fences of all shards, so that no commit of a former host follows.
 func (k Kind) seal(ctx context.Context, mark *placement.Mark) ([]state.Seal, error) {
 	all, err := k.fences(ctx)
-	if err = cmp.Or(err, mark.Check(ctx)); err != nil {
+	err = cmp.Or(err, mark.Check(ctx))
+	if err != nil {
 		return nil, err
 	}
 	for i, f := range all {
@@ -212,7 +215,8 @@ func (k Kind) dropViews(ctx context.Context) error {
 // finish removes what the stores know about a kind without actors.
 func (k Kind) finish(ctx context.Context, mark *placement.Mark) error {
 	schemas, err := stateschema.LoadKind(ctx, k.State, k.Identity)
-	if err = cmp.Or(err, k.View.Refresh(ctx), mark.Check(ctx)); err != nil {
+	err = cmp.Or(err, k.View.Refresh(ctx), mark.Check(ctx))
+	if err != nil {
 		return err
 	}
 	if err := k.Check(); err != nil {
@@ -231,7 +235,8 @@ func (k Kind) finish(ctx context.Context, mark *placement.Mark) error {
 		gone = mark.Check(ctx)
 		return gone == nil
 	})
-	if err = cmp.Or(err, gone); err != nil {
+	err = cmp.Or(err, gone)
+	if err != nil {
 		return err
 	}
 	return mark.Finish(ctx, k.State)

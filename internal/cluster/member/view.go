@@ -131,7 +131,8 @@ func (v *View) Sync(ctx context.Context, revision int64) (*Snapshot, error) {
 	if err := v.Refresh(ctx); err != nil {
 		return nil, err
 	}
-	if snap = v.Snapshot(); !reached(snap) {
+	snap = v.Snapshot()
+	if !reached(snap) {
 		return nil, fmt.Errorf("member: the metadata store is at revision %d and does not know revision %d: was it "+
 			"restored from a backup while nodes ran?", snap.revision, revision)
 	}

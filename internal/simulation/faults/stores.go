@@ -148,7 +148,8 @@ func write[T any](ctx context.Context, c *Connection, share float64, request fun
 		return none, ErrLost
 	}
 	s := c.stores
-	if err = c.travel(ctx, share); err == nil && !s.fails(share) {
+	err = c.travel(ctx, share)
+	if err == nil && !s.fails(share) {
 		result, err := request(ctx)
 		if lost := c.travel(ctx, share); lost != nil {
 			return none, lost

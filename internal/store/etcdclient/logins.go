@@ -55,7 +55,8 @@ func (l *logins) call(ctx context.Context, method string, req, reply any, conn *
 	case <-ctx.Done():
 		return status.FromContextError(ctx.Err()).Err()
 	}
-	if login.Token = l.latest(); login.Token != "" {
+	login.Token = l.latest()
+	if login.Token != "" {
 		return nil
 	}
 	err := send(ctx, method, req, reply, conn, opts...)

@@ -52,7 +52,8 @@ func Start(ctx context.Context, c Config) (*Server, error) {
 // start starts the server. After an error, the caller must call Close.
 func (s *Server) start(ctx context.Context, c Config) (err error) {
 	if c.Dir == "" {
-		if s.scratch, err = os.MkdirTemp("", "cajun-etcd-"); err != nil {
+		s.scratch, err = os.MkdirTemp("", "cajun-etcd-")
+		if err != nil {
 			return err
 		}
 		c.Dir = s.scratch
@@ -71,7 +72,8 @@ func (s *Server) start(ctx context.Context, c Config) (err error) {
 	logs := newLogCore(c.Logger)
 	cfg := c.forEtcd(filepath.Join(c.Dir, dataFolder), zap.New(logs, endProcess(c.Dir)...))
 	cfg.UnsafeNoFsync = s.scratch != "" // Close removes the data, and a crash of the machine loses it as well
-	if s.etcd, err = embed.StartEtcd(cfg); err != nil {
+	s.etcd, err = embed.StartEtcd(cfg)
+	if err != nil {
 		return err
 	}
 	if err := elect(ctx, s.etcd); err != nil {

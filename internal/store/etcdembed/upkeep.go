@@ -164,7 +164,8 @@ func (u *upkeep) run(ctx context.Context) {
 // the file keeps the room that usual writes fill between two compactions.
 func (u *upkeep) shrink(ctx context.Context) {
 	db := u.server.Backend()
-	if u.compacted = min(u.compacted, db.SizeInUse()); db.SizeInUse() > 2*u.compacted+slack {
+	u.compacted = min(u.compacted, db.SizeInUse())
+	if db.SizeInUse() > 2*u.compacted+slack {
 		requested := u.requested.Load()
 		revision := u.server.KV().Rev()
 		before := db.SizeInUse()

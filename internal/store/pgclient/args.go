@@ -45,10 +45,12 @@ func TypedArgs(m *pgtype.Map, types []uint32, args []any) ([][]byte, error) {
 	texts := make([][]byte, len(args))
 	for i, arg := range args {
 		var err, untyped error
-		if texts[i], err = typedText(m, types[i], arg); err == nil {
+		texts[i], err = typedText(m, types[i], arg)
+		if err == nil {
 			continue
 		}
-		if texts[i], untyped = text(m, 0, arg); untyped != nil {
+		texts[i], untyped = text(m, 0, arg)
+		if untyped != nil {
 			name := fmt.Sprint("with the OID ", types[i])
 			if t, ok := m.TypeForOID(types[i]); ok {
 				name = t.Name
@@ -124,7 +126,8 @@ func UnambiguousArgs(args []any) ([][]byte, error) {
 	texts := make([][]byte, len(args))
 	for i, arg := range args {
 		var err error
-		if texts[i], err = unambiguousText(m, arg); err != nil {
+		texts[i], err = unambiguousText(m, arg)
+		if err != nil {
 			return nil, &unfitError{fmt.Sprintf("the text of $%d, a %T, depends on the type of its column", i+1, arg), err}
 		}
 	}

@@ -68,7 +68,8 @@ func Open(ctx context.Context, cfg *pgxpool.Config, closed error) (*Connections,
 	cs.readOnly.now = time.Now
 	cfg.ConnConfig.ValidateConnect = cs.readOnly.endedBy(cfg.ConnConfig.ValidateConnect)
 	cs.alive, cs.end = context.WithCancel(context.Background())
-	if cs.Pool, err = pgxpool.NewWithConfig(ctx, cs.watched(cfg)); err != nil {
+	cs.Pool, err = pgxpool.NewWithConfig(ctx, cs.watched(cfg))
+	if err != nil {
 		return nil, fmt.Errorf("cannot create a connection pool: %w", err)
 	}
 	return cs, nil

@@ -191,10 +191,12 @@ func (t Tables) migrate(ctx context.Context, c *pgxpool.Conn) (err error) {
 		// transaction.
 		_ = tx.Rollback(ctx)
 	}()
-	if _, err = tx.Exec(ctx, patient); err != nil {
+	_, err = tx.Exec(ctx, patient)
+	if err != nil {
 		return fmt.Errorf("cannot migrate schema %q: %w", t.Schema, err)
 	}
-	if _, err = tx.Exec(ctx, "select pg_advisory_xact_lock($1)", int64(schemaLock)); err != nil {
+	_, err = tx.Exec(ctx, "select pg_advisory_xact_lock($1)", int64(schemaLock))
+	if err != nil {
 		return fmt.Errorf("cannot lock the migration of schema %q: %w", t.Schema, err)
 	}
 	version, err := t.version(ctx, tx)

@@ -90,14 +90,16 @@ func (s *Service) newChecker(ctx context.Context, actors []*adminv1.ActorSteps) 
 		return nil, invalid("each actor of a check needs one step")
 	}
 	c = &checker{Service: s, uniques: make(map[*kind]*uniques)}
-	if c.kinds, err = s.kindsOf(ctx, actors); err != nil {
+	c.kinds, err = s.kindsOf(ctx, actors)
+	if err != nil {
 		return nil, err
 	}
 	if err := s.checkHidden(ctx, c.kinds, actors); err != nil {
 		return nil, err
 	}
 	for _, k := range c.kinds {
-		if c.uniques[k], err = s.uniquesOf(ctx, k); err != nil {
+		c.uniques[k], err = s.uniquesOf(ctx, k)
+		if err != nil {
 			return nil, unread(err)
 		}
 	}
@@ -129,7 +131,8 @@ func (c *checker) check(ctx context.Context, of *adminv1.ActorSteps, isFirst boo
 		return nil, err
 	}
 	if stored.Version > 0 {
-		if a.has, err = journal.ContentsOf(stored); err != nil {
+		a.has, err = journal.ContentsOf(stored)
+		if err != nil {
 			a.refuse("the stored actor is damaged, "+damageAdvice+": %v", err)
 			return a.CheckedActor, nil
 		}
@@ -155,7 +158,8 @@ func (a *actorCheck) refuse(format string, args ...any) {
 }
 
 func (a *actorCheck) checkWhole(ctx context.Context, stored state.Snapshot) (err error) {
-	if a.Stored, err = a.describe(ctx, a.id, stored); err != nil {
+	a.Stored, err = a.describe(ctx, a.id, stored)
+	if err != nil {
 		return err
 	}
 	if !hasData(a.Stored, a.has) {

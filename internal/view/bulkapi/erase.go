@@ -134,7 +134,8 @@ func (s *Service) isInHistory(ctx context.Context, id state.Actor, h collection.
 func (k *kind) mayHaveValue(has journal.Contents, paths []*adminv1.ErasedPath) bool {
 	var m protoreflect.Message
 	if k.state != nil {
-		if m = patch.TypeOf(k.state).New(); proto.Unmarshal(has.State, m.Interface()) != nil {
+		m = patch.TypeOf(k.state).New()
+		if proto.Unmarshal(has.State, m.Interface()) != nil {
 			return true
 		}
 	}

@@ -234,7 +234,8 @@ func (s *Service) ListHeld(ctx context.Context, r *adminv1.ListHeldRequest) (*ad
 			if err != nil || journal.HoldIn(stored) == nil {
 				return err
 			}
-			if reply.Actors[i], err = s.describe(ctx, id, stored); err == nil && r.GetSelection() != nil { // cajun status needs no archives
+			reply.Actors[i], err = s.describe(ctx, id, stored)
+			if err == nil && r.GetSelection() != nil { // cajun status needs no archives
 				reply.Actors[i].Due, err = s.dueWork(ctx, id, stored)
 			}
 			return err

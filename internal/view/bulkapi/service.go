@@ -117,7 +117,8 @@ func (s *Service) kindsOf(ctx context.Context, actors []*adminv1.ActorSteps) (al
 	all = make(kinds)
 	for _, a := range actors {
 		if all[a.GetKind()] == nil {
-			if all[a.GetKind()], err = s.kind(ctx, a.GetKind()); err != nil {
+			all[a.GetKind()], err = s.kind(ctx, a.GetKind())
+			if err != nil {
 				return nil, err
 			}
 		}
@@ -128,10 +129,12 @@ func (s *Service) kindsOf(ctx context.Context, actors []*adminv1.ActorSteps) (al
 // kind describes a kind that a live node hosts.
 func (s *Service) kind(ctx context.Context, name string) (k *kind, err error) {
 	k = &kind{collections: make(map[uint32]*rowspec.Spec)}
-	if k.KindInfo, err = s.info(name); err != nil {
+	k.KindInfo, err = s.info(name)
+	if err != nil {
 		return nil, err
 	}
-	if k.schema, err = s.node.Kinds.Kind(ctx, name); err != nil {
+	k.schema, err = s.node.Kinds.Kind(ctx, name)
+	if err != nil {
 		return nil, err
 	}
 	if k.schema.HasState() {

@@ -170,7 +170,8 @@ func (s *Service) ask(ctx context.Context, kind, key string, task link.TaskKind,
 	if err != nil {
 		return invalid("the request cannot be encoded: %v", err)
 	}
-	if encoded, err = dispatch.Ask(ctx, s.node, kind, key, task, encoded); err != nil {
+	encoded, err = dispatch.Ask(ctx, s.node, kind, key, task, encoded)
+	if err != nil {
 		return err
 	}
 	if len(encoded) == 0 && task == link.TaskImport {
@@ -207,7 +208,8 @@ func (s *Service) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*ad
 	}
 	s.each(ctx, len(keys), callTime, func(ctx context.Context, i int, isLate func() bool) {
 		for _, at := range byKey[keys[i]] {
-			if reply.Results[at] = s.call(ctx, m, r.GetCalls()[at]); !reply.Results[at].GetIsKept() || isLate() {
+			reply.Results[at] = s.call(ctx, m, r.GetCalls()[at])
+			if !reply.Results[at].GetIsKept() || isLate() {
 				return
 			}
 		}

@@ -89,7 +89,8 @@ func nameOf(k *schema.Kind) string { return string(k.Descriptor().FullName()) }
 
 func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part) (a changedActor, err error) {
 	a = changedActor{ShownPart: p.Preview, key: p.Commit.Actor.Key}
-	if a.kind, err = kinds.Kind(ctx, p.Commit.Actor.Shard.Kind); err != nil {
+	a.kind, err = kinds.Kind(ctx, p.Commit.Actor.Shard.Kind)
+	if err != nil {
 		return a, err
 	}
 	if a.kind.HasState() {
@@ -102,7 +103,8 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 			return a, err
 		}
 	}
-	if a.collections, a.isComplete, err = a.decodeCollections(); err != nil {
+	a.collections, a.isComplete, err = a.decodeCollections()
+	if err != nil {
 		return a, err
 	}
 	a.receivers = make([]receiver, len(a.GetTasks()))
@@ -112,7 +114,8 @@ func decodePart(ctx context.Context, kinds *schema.Registry, p transaction.Part)
 		if m == nil {
 			continue
 		}
-		if to.kind, err = kinds.Kind(ctx, m.GetKind()); err != nil {
+		to.kind, err = kinds.Kind(ctx, m.GetKind())
+		if err != nil {
 			return a, err
 		}
 		if err := to.decode(task); err != nil {
@@ -132,7 +135,8 @@ func (to *receiver) decode(task *linkv1.ShownTask) error {
 		to.method, _ = to.kind.Method(to.cancel.GetMethod())
 		return err
 	}
-	if to.method, _ = to.kind.Method(cmp.Or(task.GetQueue(), m.GetMethod())); to.method == nil {
+	to.method, _ = to.kind.Method(cmp.Or(task.GetQueue(), m.GetMethod()))
+	if to.method == nil {
 		return nil
 	}
 	to.request = to.method.NewRequest(false).ProtoReflect()

@@ -119,10 +119,12 @@ func (r *Runner) newTrial(ctx context.Context, c Proposal) (t *trial, err error)
 		return nil, rpc.FailedPrecondition("%s replies with a stream, which has no preview", c.Method.Spec().Path()).WithCause(ErrNoPreview).Err()
 	}
 	t = &trial{Proposal: c}
-	if t.key, err = r.loadSecret(ctx); err != nil {
+	t.key, err = r.loadSecret(ctx)
+	if err != nil {
 		return nil, err
 	}
-	if t.approval, err = parseID(c.Approved); err != nil {
+	t.approval, err = parseID(c.Approved)
+	if err != nil {
 		return nil, err
 	}
 	name := c.Name

@@ -84,7 +84,8 @@ func findCauses(list []*adminv1.Actor, omitted []*adminv1.ActorWait) {
 	end := func(w *adminv1.ActorWait) (last *adminv1.Actor) {
 		seen := make(map[*adminv1.Actor]bool)
 		for next := awaited(w); next != nil; next = awaited(last.GetWaitsFor()) {
-			if last = next; seen[last] {
+			last = next
+			if seen[last] {
 				last.WaitsFor = nil // the waits of a deadlock have no end, so this actor stands for it
 			}
 			seen[last] = true

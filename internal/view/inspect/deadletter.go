@@ -120,7 +120,8 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 			if err != nil {
 				return false, dispatch.UnreadDeadLetters(p.actor.Shard.Kind, err)
 			}
-			if read++; len(reply.DeadLetters) == int(pageSize(r.GetPageSize())) || read > maxReadDead || actors > maxPage {
+			read++
+			if len(reply.DeadLetters) == int(pageSize(r.GetPageSize())) || read > maxReadDead || actors > maxPage {
 				reply.NextPageToken = p.token()
 				return false, nil
 			}
@@ -155,14 +156,16 @@ func (c *Cluster) countDeadLetters(ctx context.Context, kind, key string) (*uint
 
 // addDeadLetters adds the first dead letters of an actor to its description, and the number of all.
 func (l *Local) addDeadLetters(ctx context.Context, reply *adminv1.GetActorResponse, id state.Actor, stored *journal.Actor) *rpc.Failure {
-	if reply.DeadLetterCount = uint64(stored.Counts().Dead); reply.DeadLetterCount == 0 {
+	reply.DeadLetterCount = uint64(stored.Counts().Dead)
+	if reply.DeadLetterCount == 0 {
 		return nil
 	}
 	for row, err := range journal.ReadDeadLetters(ctx, l.Actors.State, id, 0) {
 		if err != nil {
 			return dispatch.UnreadDeadLetters(id.Shard.Kind, err)
 		}
-		if reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(id, row)); len(reply.DeadLetters) == maxShownDead {
+		reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(id, row))
+		if len(reply.DeadLetters) == maxShownDead {
 			break
 		}
 	}
@@ -259,7 +262,8 @@ func (d *deadChange) changeOf(ctx context.Context, p deadPlace) (err error) {
 		p.after = id - 1
 		p.last = id
 	} else if p.last == 0 {
-		if p.last, err = journal.LastDeadLetter(ctx, d.State, p.actor); err != nil {
+		p.last, err = journal.LastDeadLetter(ctx, d.State, p.actor)
+		if err != nil {
 			return dispatch.UnreadDeadLetters(p.actor.Shard.Kind, err).Err()
 		}
 	}
@@ -271,7 +275,8 @@ func (d *deadChange) changeOf(ctx context.Context, p deadPlace) (err error) {
 		if row.GetSequence() > p.last {
 			break
 		}
-		if p.after = row.GetSequence(); d.selects(p.after, row.GetMessage().GetKind(), row.GetMessage().GetMethod()) {
+		p.after = row.GetSequence()
+		if d.selects(p.after, row.GetMessage().GetKind(), row.GetMessage().GetMethod()) {
 			numbers = append(numbers, p.after)
 		}
 		isOver := d.GetInPages() && d.GetSelection().GetId() == 0 && time.Since(d.began) > changePageTime

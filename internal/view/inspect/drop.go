@@ -61,7 +61,8 @@ func (d Drops) isServed(t storedwork.Target) bool {
 
 // droppable returns the identity of a kind that can be dropped, or whose undeclared collections can.
 func (d Drops) droppable(name string, onlyUndeclared bool) (identity string, fail *rpc.Failure) {
-	if identity, fail = d.storedKind(name); fail != nil {
+	identity, fail = d.storedKind(name)
+	if fail != nil {
 		return "", fail
 	}
 	if !onlyUndeclared {

@@ -50,7 +50,8 @@ func (es *Events) add(e *adminv1.Event) {
 	es.mu.Lock()
 	defer es.mu.Unlock()
 	es.last++
-	if es.latest = append(es.latest, e); len(es.latest) > 2*maxEvents {
+	es.latest = append(es.latest, e)
+	if len(es.latest) > 2*maxEvents {
 		es.latest = append([]*adminv1.Event(nil), es.latest[len(es.latest)-maxEvents:]...)
 	}
 }

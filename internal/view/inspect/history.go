@@ -60,16 +60,19 @@ func (l *Local) readHistory(ctx context.Context, r *adminv1.ReadHistoryRequest) 
 	}
 	p := &historyPage{size: int(pageSize(r.GetPageSize())), before: math.MaxInt64}
 	var err error
-	if p.hider, err = l.historyHider(ctx, id.Shard.Kind); err != nil {
+	p.hider, err = l.historyHider(ctx, id.Shard.Kind)
+	if err != nil {
 		return nil, rpc.Unavailable("the history cannot be read now: %v", err)
 	}
 	if r.GetField() != "" {
-		if p.names, fail = l.namesOfField(ctx, id.Shard.Kind, r.GetField()); fail != nil {
+		p.names, fail = l.namesOfField(ctx, id.Shard.Kind, r.GetField())
+		if fail != nil {
 			return nil, fail
 		}
 	}
 	if token := r.GetPageToken(); token != "" {
-		if p.before, err = strconv.ParseInt(token, 10, 64); err != nil {
+		p.before, err = strconv.ParseInt(token, 10, 64)
+		if err != nil {
 			return nil, rpc.Refuse(connect.CodeInvalidArgument, "the page token is invalid: use that of an earlier reply")
 		}
 	}

@@ -210,7 +210,8 @@ func (h Homes) ExportHome(ctx context.Context, r *adminv1.ExportHomeRequest) (*a
 		return nil, fail.Err()
 	}
 	reply := &adminv1.ExportHomeResponse{Actors: page.GetCounts().GetActors(), Unreadable: page.GetUnreadable()}
-	if reply.Lines, err = inflate(page.GetLines()); err != nil {
+	reply.Lines, err = inflate(page.GetLines())
+	if err != nil {
 		return nil, rpc.Unreadable(err).Err()
 	}
 	reply.NextPageToken, err = w.nextToken(ctx)

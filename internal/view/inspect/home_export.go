@@ -146,7 +146,8 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 			line := homeclient.Line{Type: "row"}
 			switch {
 			case isHistory:
-				if line, err = p.historyLine(ctx, a.id.Shard.Kind, row.Value); err != nil {
+				line, err = p.historyLine(ctx, a.id.Shard.Kind, row.Value)
+				if err != nil {
 					return err
 				}
 			case h.IsBacklog():
@@ -180,7 +181,8 @@ func (p *homePage) historyLine(ctx context.Context, kind string, encoded []byte)
 		return line, nil
 	}
 	if p.hiders[kind] == nil {
-		if p.hiders[kind], err = p.historyHider(ctx, kind); err != nil {
+		p.hiders[kind], err = p.historyHider(ctx, kind)
+		if err != nil {
 			return line, err
 		}
 	}
@@ -219,7 +221,8 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 		line.Type, line.Name, value = "step", strconv.FormatUint(t.Number, 10), describeStep(t.Name, t.GetStep())
 	}
 	var err error
-	if line.Value, err = protojson.Marshal(value); t.Damage != nil || err != nil {
+	line.Value, err = protojson.Marshal(value)
+	if t.Damage != nil || err != nil {
 		return homeclient.Line{Type: line.Type, Error: "its row is damaged"}
 	}
 	if m := t.GetMessage(); len(process.RequestOf(m)) > 0 {
@@ -265,7 +268,8 @@ func toJSON(line *homeclient.Line, m proto.Message, encoded []byte, types column
 		return nil
 	}
 	var hasLost bool
-	if line.Hidden, hasLost = column.HideAndTell(m.ProtoReflect(), types); hasLost {
+	line.Hidden, hasLost = column.HideAndTell(m.ProtoReflect(), types)
+	if hasLost {
 		line.Error = "it lacks the content of an Any, because the program cannot read its type"
 	}
 	text, err := protojson.MarshalOptions{AllowPartial: true, Resolver: types}.Marshal(m)

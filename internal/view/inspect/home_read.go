@@ -50,7 +50,8 @@ func (l *Local) readHome(ctx context.Context, r *adminv1.ReadHome) (*adminv1.Rea
 	reply := &adminv1.ReadHomeReply{Counts: &adminv1.HomeKind{Kind: from.GetKind()}}
 	var inMemory []string
 	if !r.GetHasNoHost() {
-		if inMemory, fail = l.Actors.Instances(home.Shard, home.Key); fail != nil {
+		inMemory, fail = l.Actors.Instances(home.Shard, home.Key)
+		if fail != nil {
 			return nil, fail
 		}
 		reply.Counts.Node = l.Node
@@ -112,7 +113,8 @@ func (p *homePage) fill(ctx context.Context, actors iter.Seq2[*homeActor, error]
 		if err != nil || p.Next != nil {
 			return err
 		}
-		if read++; read == maxReadActors || len(p.Keys)+len(p.Owing) == maxDeleted || time.Since(p.began) > homePageTime {
+		read++
+		if read == maxReadActors || len(p.Keys)+len(p.Owing) == maxDeleted || time.Since(p.began) > homePageTime {
 			p.Next = &adminv1.HomePosition{Kind: a.id.Shard.Kind, Key: a.id.Key}
 			break
 		}
@@ -152,7 +154,8 @@ func (l *Local) homeActors(ctx context.Context, home state.Actor, from *adminv1.
 	return func(yield func(*homeActor, error) bool) {
 		next := func(s state.Stored) bool {
 			a := &homeActor{id: state.Actor{Shard: home.Shard, Key: s.Key}, stored: s.Snapshot}
-			if a.inMemory = len(inMemory) > 0 && inMemory[0] == s.Key; a.inMemory {
+			a.inMemory = len(inMemory) > 0 && inMemory[0] == s.Key
+			if a.inMemory {
 				inMemory = inMemory[1:]
 			}
 			contents, err := journal.ContentsOf(s.Snapshot)
@@ -233,7 +236,8 @@ func leftoversOf(ctx context.Context, store state.Store, a *homeActor) (n int) {
 		if isLeftover(task.StoredTask) {
 			n++
 		}
-		if read++; read == a.Processes {
+		read++
+		if read == a.Processes {
 			break
 		}
 	}

@@ -127,7 +127,8 @@ func (l Live) newWatch(ctx context.Context, r *adminv1.WatchCallRequest) (w *wat
 	}
 	scope := sha256.Sum256(fmt.Appendf(nil, "watch %q %q %q %q", r.GetKind(), r.GetKey(), r.GetMethod(), r.GetRequestJson()))
 	w = &watch{types: kind.Types(), position: new(adminv1.WatchPosition), scope: scope[:]}
-	if w.cipher, err = l.Cipher(ctx); err != nil {
+	w.cipher, err = l.Cipher(ctx)
+	if err != nil {
 		return nil, read, err
 	}
 	first := proto.Clone(request)
@@ -191,7 +192,8 @@ func (w *watch) encode(reply proto.Message) (string, error) {
 	column.Hide(reply.ProtoReflect(), w.types)
 	text, err := protojson.MarshalOptions{Resolver: w.types, UseProtoNames: true}.Marshal(reply)
 	var line bytes.Buffer
-	if err = cmp.Or(err, json.Compact(&line, text)); err != nil {
+	err = cmp.Or(err, json.Compact(&line, text))
+	if err != nil {
 		return "", connect.Errorf(connect.CodeInternal, "the reply cannot be written as JSON: %v", err)
 	}
 	return line.String(), nil

@@ -277,7 +277,8 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 		if w := s.WaitsFor; w.Kind != "" && r.GetBusy() {
 			a.WaitsFor = &adminv1.ActorWait{Kind: w.Kind, Key: w.Key, Since: timestampOf(w.Since), IsLock: w.IsLock}
 		}
-		if list = append(list, a); len(list) >= 2*size+64 { // bounds the memory of a long list
+		list = append(list, a)
+		if len(list) >= 2*size+64 { // bounds the memory of a long list
 			cut()
 		}
 	}

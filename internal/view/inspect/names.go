@@ -68,7 +68,8 @@ func (r renames) apply(m protoreflect.Message, s *statev1.ServiceSchema) {
 	fields := m.Descriptor().Fields()
 	for _, name := range []protoreflect.Name{"kind", "to_kind"} {
 		if f := fields.ByName(name); f != nil && f.Kind() == protoreflect.StringKind && m.Has(f) {
-			if s = r[m.Get(f).String()]; s != nil {
+			s = r[m.Get(f).String()]
+			if s != nil {
 				m.Set(f, protoreflect.ValueOfString(s.GetName()))
 			}
 		}

@@ -123,7 +123,8 @@ func (p *processPage) openToken(ctx context.Context) error {
 	if err == nil {
 		raw, err = aead.Open(nil, nil, raw, p.tokenScope())
 	}
-	if p.at = new(adminv1.ProcessPosition); err != nil || proto.Unmarshal(raw, p.at) != nil {
+	p.at = new(adminv1.ProcessPosition)
+	if err != nil || proto.Unmarshal(raw, p.at) != nil {
 		return foreignToken(p.request.GetPageToken()).Err()
 	}
 	return nil
@@ -165,7 +166,8 @@ func (p *processPage) fill(ctx context.Context) (hasMore bool, fail *rpc.Failure
 	var failed *rpc.Failure
 	fail = p.agendas(ctx, p.info.Identity, after, func(a state.Actor, agenda state.Agenda) bool {
 		fits := statuses(p.request.GetStatuses()).fit(agenda)
-		if hasMore = fits && (p.room() <= 0 || asked == maxPage); hasMore {
+		hasMore = fits && (p.room() <= 0 || asked == maxPage)
+		if hasMore {
 			return false
 		}
 		p.at = (&adminv1.ProcessPosition{Key: a.Key})
@@ -235,7 +237,8 @@ func (l *Local) readProcesses(ctx context.Context, r *adminv1.ReadProcesses) (*a
 			if err != nil {
 				return nil, unreadProcesses(err)
 			}
-			if read++; len(reply.Processes) == int(pageSize(r.GetLimit())) || read > maxReadProcesses {
+			read++
+			if len(reply.Processes) == int(pageSize(r.GetLimit())) || read > maxReadProcesses {
 				reply.Next = at
 				return reply, nil
 			}

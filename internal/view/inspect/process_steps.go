@@ -103,7 +103,8 @@ func (t storedSteps) isNotNeeded(s *statev1.Step) bool {
 		return true
 	}
 	for range len(t.byName) { // ends a cycle in damaged rows
-		if s = t.byName[s.GetFirst()]; s == nil || s.GetEndedNanos() != 0 {
+		s = t.byName[s.GetFirst()]
+		if s == nil || s.GetEndedNanos() != 0 {
 			return s != nil
 		}
 	}

@@ -27,7 +27,8 @@ type Queues struct{ *Local }
 
 // ListQueues implements the API.
 func (c Queues) ListQueues(ctx context.Context, r *adminv1.ListQueuesRequest) (*adminv1.ListQueuesResponse, error) {
-	if r = proto.CloneOf(r); r.GetKind() != "" {
+	r = proto.CloneOf(r)
+	if r.GetKind() != "" {
 		info, fail := c.kind(r.GetKind())
 		if fail != nil {
 			return nil, fail.Err()
@@ -108,7 +109,8 @@ func (l *queueList) mayTake(status adminv1.QueueStatus, age time.Duration) bool 
 }
 
 func (l *queueList) add(q *adminv1.Queue) {
-	if l.queues = append(l.queues, q); len(l.queues) >= 2*l.size {
+	l.queues = append(l.queues, q)
+	if len(l.queues) >= 2*l.size {
 		l.shorten()
 	}
 }

@@ -40,7 +40,8 @@ func (c *Cluster) storedActors(ctx context.Context, kinds []placement.KindInfo, 
 			if err != nil {
 				return list, rpc.HandlerError(err)
 			}
-			if list = append(list, c.storedActor(info, key)); len(list) > int(r.GetPageSize()) {
+			list = append(list, c.storedActor(info, key))
+			if len(list) > int(r.GetPageSize()) {
 				return list, nil
 			}
 		}

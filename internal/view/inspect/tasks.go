@@ -113,19 +113,22 @@ func (c *Cluster) listStored(
 		if !fits(agenda) {
 			return true
 		}
-		if asked++; have >= int(pageSize(size)) || asked > maxPage {
+		asked++
+		if have >= int(pageSize(size)) || asked > maxPage {
 			next = pageToken(last)
 			return false
 		}
 		var reply *adminv1.GetActorResponse
-		if reply, failed = c.actor(ctx, a.Shard.Kind, a.Key); failed != nil {
+		reply, failed = c.actor(ctx, a.Shard.Kind, a.Key)
+		if failed != nil {
 			return false
 		}
 		have += add(reply)
 		last = a
 		return true
 	})
-	if fail = cmp.Or(failed, fail); fail != nil {
+	fail = cmp.Or(failed, fail)
+	if fail != nil {
 		return "", fail.Err()
 	}
 	return next, nil

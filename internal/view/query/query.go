@@ -51,7 +51,8 @@ type Query struct {
 func New(from dispatch.Caller, kind *rpc.Kind, x rpc.Index, equal ...any) Query {
 	q := Query{caller: from, kind: kind, index: x, equal: equal}
 	var err error
-	if q.values, err = index.ValuesOf(x.Name); err != nil {
+	q.values, err = index.ValuesOf(x.Name)
+	if err != nil {
 		q.fail = rpc.FailedPrecondition("the index over %s of %s is invalid: %v", x.Fields, kind.Name, err).WithCause(err)
 	} else if len(equal) > 0 {
 		q.checkHome(equal[0])
@@ -109,7 +110,8 @@ func (q Query) Prefix(beginning any) Query {
 	case q.isByKey():
 		q.high = afterPrefix(q.low)
 	default:
-		if q.low, err = q.values.Beginning(append(slices.Clip(q.equal), beginning)...); err != nil {
+		q.low, err = q.values.Beginning(append(slices.Clip(q.equal), beginning)...)
+		if err != nil {
 			q.fail = rpc.Refuse(connect.CodeInvalidArgument, "the index over %s of %s cannot find this prefix: %v", q.index.Fields, q.kind.Name, err)
 		}
 		q.high = index.After(q.low)
@@ -218,7 +220,8 @@ func (q Query) StatesPage(ctx context.Context, t protoreflect.MessageType, token
 	part.Limit = size + 1
 	bytes := 0
 	err = q.read(ctx, part, t, func(a Stored) bool {
-		if bytes += a.size; len(page) == size || (bytes > maxPageBytes && len(page) > 0) {
+		bytes += a.size
+		if len(page) == size || (bytes > maxPageBytes && len(page) > 0) {
 			next = q.token(page[len(page)-1].position)
 			return false
 		}

@@ -184,7 +184,8 @@ func (c *cursor) fill(ctx context.Context, s *search) {
 	isOpen := true
 	fail := s.read(ctx, func(f entry) bool {
 		found := encodeFound(f)
-		if size += proto.Size(found) + 8; size > min(maxBatch, s.MaxMessage) && len(reply.Found) > 0 {
+		size += proto.Size(found) + 8
+		if size > min(maxBatch, s.MaxMessage) && len(reply.Found) > 0 {
 			reply.More = true
 			isOpen = send(rpc.Result{Message: reply})
 			reply, size = new(adminv1.ReadActorsReply), proto.Size(found)+8

@@ -45,7 +45,8 @@ func (q Query) All(ctx context.Context) iter.Seq2[string, error] {
 					return
 				}
 			}
-			if left -= len(page); len(page) < size || left == 0 {
+			left -= len(page)
+			if len(page) < size || left == 0 {
 				return
 			}
 			part = part.Behind(page[len(page)-1].Position())
@@ -69,7 +70,8 @@ func (q Query) read(ctx context.Context, part state.Range, t protoreflect.Messag
 	err := q.readEntries(ctx, part, func(f entry) bool {
 		a := Stored{Key: f.Actor.Key, State: t.New().Interface(), position: f.Position(), size: len(f.State)}
 		err := proto.UnmarshalOptions{AllowPartial: true}.Unmarshal(f.State, a.State)
-		if err = cmp.Or(err, stateschema.CheckValues(f.State, t.Descriptor())); err != nil {
+		err = cmp.Or(err, stateschema.CheckValues(f.State, t.Descriptor()))
+		if err != nil {
 			damage = rpc.Refuse(connect.CodeDataLoss, "the stored state of %s/%s is no %s: %v", q.kind.Name, a.Key, t.Descriptor().FullName(), err).Err()
 		}
 		return damage == nil && yield(a)
@@ -97,7 +99,8 @@ func afterPrefix(prefix string) string {
 	for prefix != "" {
 		last, size := utf8.DecodeLastRuneInString(prefix)
 		prefix = prefix[:len(prefix)-size]
-		if last++; last == 0xD800 {
+		last++
+		if last == 0xD800 {
 			last = 0xE000 // the numbers between are no characters
 		}
 		if last <= utf8.MaxRune {

@@ -127,7 +127,8 @@ func (s *search) askAny(ctx context.Context, question, answer proto.Message) (*m
 	latest := rpc.FailedPrecondition("node %s has no state store to look for actors in, and cluster %q has no other node "+
 		"that could: start one, or use WithState", s.Node, s.Cluster)
 	for _, to := range append(hosts, others...) {
-		if latest = s.ask(ctx, to, question, answer); latest == nil {
+		latest = s.ask(ctx, to, question, answer)
+		if latest == nil {
 			return to, nil
 		}
 	}

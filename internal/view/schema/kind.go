@@ -289,7 +289,8 @@ func (k *Kind) withNames(identity string, members *member.Snapshot) *Kind {
 	}
 	slices.Sort(hidden)
 	hosted := members.Service(identity)
-	if hidden = slices.Compact(hidden); slices.Equal(hidden, k.internal) && proto.Equal(hosted, k.hosted) {
+	hidden = slices.Compact(hidden)
+	if slices.Equal(hidden, k.internal) && proto.Equal(hosted, k.hosted) {
 		return k
 	}
 	changed := *k

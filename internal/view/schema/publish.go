@@ -72,7 +72,8 @@ func (p *Publisher) Publish(ctx context.Context, kinds map[string]*rpc.Kind) (na
 		}
 		name, known := p.published[*kind.Schema]
 		if !known {
-			if name, err = p.publish(ctx, *kind.Schema); err != nil {
+			name, err = p.publish(ctx, *kind.Schema)
+			if err != nil {
 				return nil, fmt.Errorf("the schema of %s cannot be published: %w", kind.Name, err)
 			}
 			p.published[*kind.Schema] = name
@@ -105,7 +106,8 @@ func (p *Publisher) publish(ctx context.Context, file protoreflect.FileDescripto
 			return "", err
 		}
 		if found {
-			if err = store.KeepAlive(ctx, e.Lease); !errors.Is(err, metadata.ErrLeaseGone) {
+			err = store.KeepAlive(ctx, e.Lease)
+			if !errors.Is(err, metadata.ErrLeaseGone) {
 				return name, err
 			}
 		}

@@ -292,7 +292,8 @@ func (r *Registry) describeOwn(k knownKind, h Hosted, schema, name string) known
 	if k.kind != nil && k.generated {
 		return k
 	}
-	if k.kind, k.fail = describeHosted(h, name); k.kind != nil {
+	k.kind, k.fail = describeHosted(h, name)
+	if k.kind != nil {
 		k.kind.types = &Types{registry: r, identity: k.identity}
 		k.generated = true
 	}

@@ -166,7 +166,8 @@ func (t *Types) fetch(name protoreflect.FullName) (protoreflect.MessageType, err
 			}
 			continue
 		}
-		if asked++; asked > maxTypeHosts || ctx.Err() != nil {
+		asked++
+		if asked > maxTypeHosts || ctx.Err() != nil {
 			break
 		}
 		typ, err := r.fetchType(ctx, m, t.identity, name)

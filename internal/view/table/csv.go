@@ -76,7 +76,8 @@ func forSpreadsheets() func(string) string {
 		if column.LosesDigits(text) {
 			return "'" + text
 		}
-		if text = strings.ReplaceAll(text, "\x00", `\000`); !strings.ContainsAny(text, "=+-@＝＋－＠") || number.MatchString(text) {
+		text = strings.ReplaceAll(text, "\x00", `\000`)
+		if !strings.ContainsAny(text, "=+-@＝＋－＠") || number.MatchString(text) {
 			return text
 		}
 		return formula.ReplaceAllStringFunc(text, func(found string) string {

@@ -84,7 +84,8 @@ func Read(ctx context.Context, s Source, request *adminv1.ReadTableRequest) (*ad
 func (r *reading) parse() (err error) {
 	state := r.State.Descriptor()
 	names := r.request.GetColumns()
-	if r.wanted = int(min(r.request.GetOffset(), maxRows) + min(cmp.Or(r.request.GetLimit(), defaultRows), maxRows+1)); r.wanted > maxRows {
+	r.wanted = int(min(r.request.GetOffset(), maxRows) + min(cmp.Or(r.request.GetLimit(), defaultRows), maxRows+1))
+	if r.wanted > maxRows {
 		return fmt.Errorf("a table ends after %d rows: add a condition, or use SQL", maxRows)
 	}
 	if len(names) > maxColumns {
@@ -95,11 +96,13 @@ func (r *reading) parse() (err error) {
 	}
 	r.columns = make([]field, len(names))
 	for i, name := range names {
-		if r.columns[i], err = findField(state, strings.TrimSpace(name)); err != nil {
+		r.columns[i], err = findField(state, strings.TrimSpace(name))
+		if err != nil {
 			return err
 		}
 	}
-	if r.order, err = findField(state, cmp.Or(r.request.GetOrderBy(), column.Key(state))); err != nil {
+	r.order, err = findField(state, cmp.Or(r.request.GetOrderBy(), column.Key(state)))
+	if err != nil {
 		return err
 	}
 	if r.order.isJSON() {
@@ -147,7 +150,8 @@ func (r *reading) add(a query.Stored) error {
 		cell, isNull := f.cell(a, r.Types)
 		added.Cells, added.isNull, added.bytes = append(added.Cells, cell), append(added.isNull, isNull), added.bytes+len(cell)+16
 	}
-	if r.rows, r.bytes = append(r.rows, added), r.bytes+added.bytes; len(r.rows) > 2*r.wanted || r.bytes > 2*maxBytes {
+	r.rows, r.bytes = append(r.rows, added), r.bytes+added.bytes
+	if len(r.rows) > 2*r.wanted || r.bytes > 2*maxBytes {
 		return r.trim()
 	}
 	return nil

@@ -98,7 +98,8 @@ func (c *conn) open() error {
 			brokerlink.MaxPayload)
 	}
 	var err error
-	if c.subscription, err = c.nats.Subscribe("cajun.link."+c.inbox+".*", c.receive); err != nil {
+	c.subscription, err = c.nats.Subscribe("cajun.link."+c.inbox+".*", c.receive)
+	if err != nil {
 		return err
 	}
 	c.subscription.SetClosedHandler(c.end)

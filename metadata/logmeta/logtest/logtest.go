@@ -206,7 +206,8 @@ func testAppendersCompete(e *env) {
 				record := fmt.Appendf(nil, "%d %d %d", next, appender, attempt)
 				if !e.append(log, next, record) {
 					position := next
-					if _, _, next = e.read(log, next); next == position {
+					_, _, next = e.read(log, next)
+					if next == position {
 						e.Errorf("Append returned false at %d, but Read finds no record there: Read must not use old data, and "+
 							"Append must not return false before Read finds the other record", position)
 					}

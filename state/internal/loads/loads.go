@@ -127,7 +127,8 @@ func (q *Queue) sendOwn(r *request) {
 	q.finish(r)
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.running--; q.waiting.Len() > 0 {
+	q.running--
+	if q.waiting.Len() > 0 {
 		q.addSender()
 	}
 }
@@ -153,7 +154,8 @@ func (q *Queue) leave(w *waiter) {
 		q.waiting.Remove(w.place)
 	}
 	if r := w.request; r != nil {
-		if r.wanted--; r.wanted == 0 {
+		r.wanted--
+		if r.wanted == 0 {
 			r.linger = time.AfterFunc(q.config.Linger, r.cancel)
 		}
 	}

@@ -24,7 +24,8 @@ func InGroups(seals []state.Seal, size int, refusal error, send func(group []sta
 		clear(positions)
 	}
 	for i, seal := range seals {
-		if errs[i] = cmp.Or(refusal, seal.Check()); errs[i] != nil {
+		errs[i] = cmp.Or(refusal, seal.Check())
+		if errs[i] != nil {
 			continue
 		}
 		if _, twice := positions[seal.Shard]; twice || len(group) == size {

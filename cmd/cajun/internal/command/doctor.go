@@ -156,7 +156,8 @@ func checkStates(cmd *cobra.Command, connect operate.Connector, dir string, clus
 	if len(earlier) == 0 {
 		return c, nil
 	}
-	if c, err = doctor.CheckStates(cmd.Context(), dir, earlier...); err == nil && c.Kinds == 0 {
+	c, err = doctor.CheckStates(cmd.Context(), dir, earlier...)
+	if err == nil && c.Kinds == 0 {
 		err = errors.New("nothing was compared, because the earlier program has no kind of this project: check the address or the " +
 			"revision, and give each renamed kind its old name as an alias")
 	}

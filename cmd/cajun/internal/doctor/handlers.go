@@ -61,7 +61,8 @@ func methods(files []codeFile) (all []method) {
 				continue
 			}
 			if params := d.Type.Params.List; len(params) == 2 && d.Name.IsExported() && isImported(params[1].Type) {
-				if m.isHandler = f.member(params[0].Type) == "context.Context"; m.isHandler || isProcess {
+				m.isHandler = f.member(params[0].Type) == "context.Context"
+				if m.isHandler || isProcess {
 					m.ctx, m.request = firstName(params[0]), firstName(params[1])
 				}
 			}

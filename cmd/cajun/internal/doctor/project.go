@@ -65,7 +65,8 @@ func load(ctx context.Context, dir string) (*project, error) {
 		return nil, err
 	}
 	p := &project{Project: tree.Settings, root: tree.Module, tree: tree}
-	if p.module, err = gocmd.Read(ctx, dir); err != nil {
+	p.module, err = gocmd.Read(ctx, dir)
+	if err != nil {
 		return nil, err
 	}
 	// If this fails, the module is not in the cache, and checks that need it are skipped.

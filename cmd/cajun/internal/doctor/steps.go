@@ -56,7 +56,8 @@ func parseWithGenerated(sources []goFile) (files []codeFile) {
 	for _, source := range sources {
 		f := codeFile{path: source.path, set: token.NewFileSet(), imports: map[string]string{}}
 		var err error
-		if f.syntax, err = parser.ParseFile(f.set, source.path, source.text, parser.ParseComments); err != nil {
+		f.syntax, err = parser.ParseFile(f.set, source.path, source.text, parser.ParseComments)
+		if err != nil {
 			continue
 		}
 		for _, spec := range f.syntax.Imports {

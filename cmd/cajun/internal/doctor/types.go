@@ -52,7 +52,8 @@ func (t typeFinder) imported(f codeFile, name string) []codeFile {
 
 // of returns the underlying type of a value or a type, without pointers. For a call, that is the type of its first result.
 func (t typeFinder) of(f codeFile, e ast.Expr, depth int) typeLiteral {
-	if depth++; depth > maxTypeDepth {
+	depth++
+	if depth > maxTypeDepth {
 		return typeLiteral{}
 	}
 	switch e := ast.Unparen(e).(type) {
@@ -108,7 +109,8 @@ func (t typeFinder) ofDeclared(f codeFile, declaration any, name string, depth i
 		e = d.Type
 	case *ast.ValueSpec:
 		i := slices.IndexFunc(d.Names, func(n *ast.Ident) bool { return n.Name == name })
-		if e = d.Type; e == nil && i >= 0 && i < len(d.Values) {
+		e = d.Type
+		if e == nil && i >= 0 && i < len(d.Values) {
 			e = d.Values[i]
 		}
 	case *ast.AssignStmt:

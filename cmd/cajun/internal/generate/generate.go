@@ -187,7 +187,8 @@ func newRequest(files []linker.File, parameter string) (*pluginpb.CodeGeneratorR
 		if slices.Contains(request.FileToGenerate, file.Path()) {
 			request.SourceFileDescriptors = append(request.SourceFileDescriptors, descriptor)
 			var err error
-			if descriptor, err = options.StripSourceRetentionOptionsFromFile(descriptor); err != nil {
+			descriptor, err = options.StripSourceRetentionOptionsFromFile(descriptor)
+			if err != nil {
 				return nil, fmt.Errorf("cannot read the options of %s: %w", file.Path(), err)
 			}
 		}

@@ -106,7 +106,8 @@ func (p *Project) selectOnly(s Flags) error {
 	for _, paths := range [][]string{s.Paths, s.ExcludePaths} {
 		for i, name := range paths {
 			var err error
-			if paths[i], err = p.relative(name); err != nil {
+			paths[i], err = p.relative(name)
+			if err != nil {
 				return err
 			}
 		}
@@ -141,7 +142,8 @@ func (p *Project) relative(name string) (string, error) {
 		if err != nil {
 			return "", fmt.Errorf("cannot find the folder of the project: %w", err)
 		}
-		if name, err = filepath.Rel(dir, name); err != nil {
+		name, err = filepath.Rel(dir, name)
+		if err != nil {
 			return "", fmt.Errorf("cannot find a path below the project: %w", err)
 		}
 	}

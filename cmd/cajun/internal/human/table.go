@@ -106,7 +106,8 @@ func Cut(text string, width int) string {
 		var character string
 		var taken int
 		character, rest, taken, state = uniseg.FirstGraphemeClusterInString(rest, state)
-		if left -= taken; left < 0 {
+		left -= taken
+		if left < 0 {
 			return text[:end] + "…"
 		}
 		end += len(character)

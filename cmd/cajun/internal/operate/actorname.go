@@ -42,7 +42,8 @@ func escape(key string) string {
 		end := i + utf8.RuneLen(r)
 		// A combining mark would change the character before it, which can belong to an escape. With a and an accent, it would
 		// look like the single character á, which is another key.
-		if visible = isPlain(r) && (visible || !unicode.IsMark(r)) && (composed || norm.NFC.IsNormalString(key[begin:end])); visible {
+		visible = isPlain(r) && (visible || !unicode.IsMark(r)) && (composed || norm.NFC.IsNormalString(key[begin:end]))
+		if visible {
 			out.WriteRune(r)
 			continue
 		}
@@ -78,7 +79,8 @@ func splitActor(name string) (kind, key string, err error) {
 		key = name[end+1:]
 	}
 	if kind != "" && name[end] == ':' {
-		if key, err = url.PathUnescape(key); err != nil {
+		key, err = url.PathUnescape(key)
+		if err != nil {
 			return "", "", fmt.Errorf("the key in %q has a wrong escape: write %%25 for a percent sign, or KIND/KEY without escapes",
 				name)
 		}

@@ -69,10 +69,12 @@ func decide(s *session, request *adminv1.DecideApprovalRequest) error {
 			question, request.EffectId = consent.Text(storeExactly), a.GetEffect().GetId()
 		}
 		var reply *adminv1.DecideApprovalResponse
-		if reply, err = change(s, question, s.DecideApproval, request); err != nil {
+		reply, err = change(s, question, s.DecideApproval, request)
+		if err != nil {
 			break
 		}
-		if a = reply.GetApproval(); a.GetStatus() != "waiting" {
+		a = reply.GetApproval()
+		if a.GetStatus() != "waiting" {
 			return printApproval(s, a, false)
 		}
 		s.warn("Nothing was stored, because the changes are different now.")

@@ -59,7 +59,8 @@ changes. A log is followed page by page. With -o json, each line has a "reply" o
 }
 
 func listMethods(s *session, actor string) (kind, key string, list *adminv1.ListMethodsResponse, err error) {
-	if kind, key, err = fullActor(s, actor); err == nil {
+	kind, key, err = fullActor(s, actor)
+	if err == nil {
 		list, err = remote.Call(s.ctx, s.Client, s.ListMethods, &adminv1.ListMethodsRequest{Kind: kind})
 	}
 	return kind, key, list, err

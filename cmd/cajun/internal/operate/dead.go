@@ -263,7 +263,8 @@ func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) co
 		all := list.GetDeadLetters()
 		isWhole := list.GetNextPageToken() == ""
 		if id := which.GetId(); id != 0 {
-			if all = slices.DeleteFunc(all, func(l *adminv1.DeadLetter) bool { return l.GetId() != id }); len(all) > 0 || !isWhole {
+			all = slices.DeleteFunc(all, func(l *adminv1.DeadLetter) bool { return l.GetId() != id })
+			if len(all) > 0 || !isWhole {
 				return fmt.Sprintf(format, "1 dead letter"), nil
 			}
 		}

@@ -35,7 +35,8 @@ of its hosts declares are deleted.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) (err error) {
-			if request.Kind, err = fullKind(s, args[0]); err != nil {
+			request.Kind, err = fullKind(s, args[0])
+			if err != nil {
 				return err
 			}
 			if err := confirmDrop(s, request); err != nil {
@@ -52,14 +53,16 @@ of its hosts declares are deleted.`,
 func confirmDrop(s *session, r *adminv1.DropKindRequest) error {
 	// A count can take minutes. The node ends it if its store is silent.
 	plan, err := s.PlanDrop(s.ctx, &adminv1.PlanDropRequest{Kind: r.GetKind(), Undeclared: r.GetUndeclared()})
-	if err = s.Explain(err); remote.IsUnknownService(err) {
+	err = s.Explain(err)
+	if remote.IsUnknownService(err) {
 		return fmt.Errorf("%w; only nodes since v0.5.0 can drop a kind", err)
 	} else if err != nil {
 		return err
 	}
 	kind := human.Clean(r.GetKind())
 	question := "Delete %s with all this, and with its views and names?"
-	if r.Collections = plan.GetCollections(); r.GetUndeclared() && len(r.Collections) == 0 {
+	r.Collections = plan.GetCollections()
+	if r.GetUndeclared() && len(r.Collections) == 0 {
 		return fmt.Errorf("nothing was deleted, because each collection and the history of %s are empty, or a running node declares them. "+
 			"During a deployment, wait until the last old node has stopped", kind)
 	} else if r.GetUndeclared() {

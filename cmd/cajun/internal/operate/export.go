@@ -121,10 +121,12 @@ func writeNewFile(name string, write func(io.Writer) error) error {
 	} else if err != nil {
 		return fmt.Errorf("nothing was exported: %w", err)
 	}
-	if err = write(part); err == nil {
+	err = write(part)
+	if err == nil {
 		err = errors.Join(part.Sync(), checkNew())
 	}
-	if err = errors.Join(err, part.Close()); err != nil {
+	err = errors.Join(err, part.Close())
+	if err != nil {
 		return errors.Join(err, os.Remove(part.Name()))
 	}
 	return os.Rename(part.Name(), name)

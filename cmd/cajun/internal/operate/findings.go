@@ -173,7 +173,8 @@ func moving(c *adminv1.GetClusterResponse) (all []finding) {
 			continue
 		}
 		m := move{shard.GetKind(), name(shard.GetOwner()), name(shard.GetTarget())}
-		if count[m]++; count[m] == 1 {
+		count[m]++
+		if count[m] == 1 {
 			order = append(order, m)
 		}
 	}

@@ -79,7 +79,8 @@ func explainImportError(cmd *cobra.Command, err error) error {
 	if err == nil {
 		return nil
 	}
-	if err = (printableError{err}); cmd.Context().Err() != nil && errors.Is(err, context.Canceled) {
+	err = (printableError{err})
+	if cmd.Context().Err() != nil && errors.Is(err, context.Canceled) {
 		fmt.Fprintln(cmd.ErrOrStderr(), "cajun:", err)
 	}
 	return err
@@ -95,7 +96,8 @@ func (f *importFlags) options(s *session, args []string) (o importer.Options, er
 		}
 	}
 	if len(args) == 2 {
-		if o.Kind, o.Actor, err = kindOrActor(s, args[0]); err != nil {
+		o.Kind, o.Actor, err = kindOrActor(s, args[0])
+		if err != nil {
 			return o, err
 		}
 	}
@@ -104,7 +106,8 @@ func (f *importFlags) options(s *session, args []string) (o importer.Options, er
 		if err != nil {
 			return o, err
 		}
-		if o.As, err = operator.ParseSelection(f.as, cluster.GetKinds()); err != nil {
+		o.As, err = operator.ParseSelection(f.as, cluster.GetKinds())
+		if err != nil {
 			return o, fmt.Errorf("nothing was written: %w", err)
 		}
 	}

@@ -47,7 +47,8 @@ func firstOf[T any](most limit, list []T) (first []T, next string, err error) {
 		n := min(int(size), len(list))
 		page := list[:n]
 		token := ""
-		if list = list[n:]; len(list) > 0 {
+		list = list[n:]
+		if len(list) > 0 {
 			token = fmt.Sprint(len(list), " more") // no node gets this token
 		}
 		return page, token, nil
@@ -90,7 +91,8 @@ prefixed with an apostrophe, unless you pass --exact.`,
 		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) (err error) {
 			if len(args) == 1 {
-				if request.Kind, err = fullKind(s, args[0]); err != nil {
+				request.Kind, err = fullKind(s, args[0])
+				if err != nil {
 					return err
 				}
 			}

@@ -40,7 +40,8 @@ func namesOf(kinds []*adminv1.Kind) (all []string) {
 
 // fullActor returns the full name of the kind, and the key, of KIND/KEY.
 func fullActor(s *session, name string) (kind, key string, err error) {
-	if kind, key, err = splitActor(name); err == nil {
+	kind, key, err = splitActor(name)
+	if err == nil {
 		kind, err = fullKind(s, kind)
 	}
 	return kind, key, err

@@ -87,7 +87,8 @@ func readSteps(s *session, request *adminv1.GetProcessRequest, most limit) (repl
 			return nil, "", err
 		}
 		slices.Reverse(p.GetSteps())
-		if omitted, request.StepsBefore = p.GetOmittedSteps(), p.GetOmittedSteps(); isLast || omitted == 0 {
+		omitted, request.StepsBefore = p.GetOmittedSteps(), p.GetOmittedSteps()
+		if isLast || omitted == 0 {
 			return p.GetSteps(), "", err
 		}
 		return p.GetSteps(), fmt.Sprint(omitted), err

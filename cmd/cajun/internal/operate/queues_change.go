@@ -104,7 +104,8 @@ func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
 	}
 	reply := &adminv1.ChangeQueueResponse{Queue: q}
 	if r.GetElement() != 0 || c.change != adminv1.QueueChange_QUEUE_CHANGE_SKIP {
-		if reply, err = change(s, consent.Text("%s"+c.question, queueSentence(q), what), s.ChangeQueue, r); err != nil {
+		reply, err = change(s, consent.Text("%s"+c.question, queueSentence(q), what), s.ChangeQueue, r)
+		if err != nil {
 			return err
 		}
 	}

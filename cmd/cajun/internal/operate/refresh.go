@@ -33,7 +33,8 @@ it began, because an older version may have refreshed some actors.`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: g.complete(suggestKinds),
 		RunE: g.run(func(s *session, args []string) (err error) {
-			if request.Kind, err = fullKind(s, args[0]); err != nil {
+			request.Kind, err = fullKind(s, args[0])
+			if err != nil {
 				return err
 			}
 			question := consent.Text("Activate every stored actor of %s, and store those that change?", request.GetKind())
@@ -42,7 +43,8 @@ it began, because an older version may have refreshed some actors.`,
 				return err
 			}
 			if !reply.GetStarted() {
-				if reply, err = checkJoined(s, request.GetKind(), reply, wait); err != nil {
+				reply, err = checkJoined(s, request.GetKind(), reply, wait)
+				if err != nil {
 					return err
 				}
 			}

@@ -117,7 +117,8 @@ func releaseHeld(s *session, text string) error {
 			plural(all.actors, "actor", "actors"), text, all.work())); err != nil {
 			return err
 		}
-		if released, err = operator.Release(s.ctx, bulkCalls{s.Client}, of); err != nil && released > 0 {
+		released, err = operator.Release(s.ctx, bulkCalls{s.Client}, of)
+		if err != nil && released > 0 {
 			return fmt.Errorf("%s released, but: %w", plural(released, "actor is", "actors are"), err)
 		} else if err != nil {
 			return err
@@ -158,7 +159,8 @@ type heldWork struct {
 }
 
 func (h *heldWork) add(a *adminv1.StoredActor) {
-	if h.actors++; a.GetIsClosed() {
+	h.actors++
+	if a.GetIsClosed() {
 		h.closed++
 	}
 	if a.GetAwaitsRestore() {

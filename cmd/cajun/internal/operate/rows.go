@@ -124,7 +124,8 @@ func (f *rowFlags) printCSV(s *session, r *adminv1.ReadRowsRequest) error {
 func countRecords(csv string) (n int) {
 	isQuoted := false
 	for _, c := range []byte(csv) {
-		if isQuoted = isQuoted != (c == '"'); c == '\n' && !isQuoted {
+		isQuoted = isQuoted != (c == '"')
+		if c == '\n' && !isQuoted {
 			n++
 		}
 	}

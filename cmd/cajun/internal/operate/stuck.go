@@ -149,7 +149,8 @@ func join(group []finding) finding {
 			others[f.name] = true
 		}
 	}
-	if sum.Others = len(others); sum.Others > 0 {
+	sum.Others = len(others)
+	if sum.Others > 0 {
 		sum.name += fmt.Sprintf(" and %d more", sum.Others)
 	}
 	return sum

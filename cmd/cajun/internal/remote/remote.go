@@ -77,7 +77,8 @@ func New(c Config) (*Client, error) {
 		ForceAttemptHTTP2:   true,
 	}
 	if to.Scheme == "https" {
-		if transport.TLSClientConfig, err = c.tls(); err != nil {
+		transport.TLSClientConfig, err = c.tls()
+		if err != nil {
 			return nil, err
 		}
 	}

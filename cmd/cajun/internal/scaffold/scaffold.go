@@ -100,7 +100,8 @@ func Do(ctx context.Context, plan Plan) (Done, error) {
 		}
 		done.Started = true
 	}
-	if done.Files, err = write(plan.Dir, files); err != nil {
+	done.Files, err = write(plan.Dir, files)
+	if err != nil {
 		if done.Started {
 			os.Remove(filepath.Join(plan.Dir, "go.mod"))
 			done.Started = false

@@ -178,7 +178,8 @@ func openEtcd(ctx context.Context, address, cluster string) (*Stores, error) {
 // inEtcd returns the stores of a cluster in an etcd. They call release when they are closed, and so does an error.
 func inEtcd(client *etcdclient.Client, cluster string, release func() error) (s *Stores, err error) {
 	s = &Stores{Metadata: etcdmeta.New(client.Client), closers: []func() error{release}}
-	if s.State, err = etcdstate.New(client.Client, "/cajun/"+cluster+"/"); err != nil {
+	s.State, err = etcdstate.New(client.Client, "/cajun/"+cluster+"/")
+	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
@@ -216,7 +217,8 @@ func etcdConfig(address string) (clientv3.Config, error) {
 	key := query.Get("key")
 	if authority+certificate+key != "" || query.Get("tls") == "true" {
 		scheme = "https://"
-		if cfg.TLS, err = remote.ClientTLS(authority, certificate, key); err != nil {
+		cfg.TLS, err = remote.ClientTLS(authority, certificate, key)
+		if err != nil {
 			return cfg, err
 		}
 	}

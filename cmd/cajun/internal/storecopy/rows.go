@@ -54,7 +54,8 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 		err = eachPageOf(ctx, s, a, collection.Header{ID: state.RecordRows}, beside)
 	}
 	if err == nil && len(headers) > 0 {
-		if err = collection.CheckStore(ctx, s); err != nil {
+		err = collection.CheckStore(ctx, s)
+		if err != nil {
 			return fmt.Errorf("an actor has collections, and %w", err)
 		}
 	}

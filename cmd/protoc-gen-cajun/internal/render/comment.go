@@ -83,7 +83,8 @@ func commentLines(text string) []string {
 		if line != "" && line[0] != ' ' && line[0] != '\t' {
 			line = " " + line
 		}
-		if line = "//" + line; constraint.IsPlusBuild(line) {
+		line = "//" + line
+		if constraint.IsPlusBuild(line) {
 			// gofmt turns such a line into a directive in spite of the space.
 			line = "// (" + strings.TrimSpace(line[2:]) + ")"
 		}

@@ -64,7 +64,8 @@ func (a *Account) OnActivate(ctx context.Context) error {
 
 // Pay implements the kind. Its call of the receiver is EXACTLY_ONCE, so that no money is lost.
 func (a *Account) Pay(ctx context.Context, r *labv1.PayRequest) (*labv1.State, error) {
-	if a.State.Cents -= r.GetCents(); a.State.Cents < 0 {
+	a.State.Cents -= r.GetCents()
+	if a.State.Cents < 0 {
 		return nil, connect.NewError(connect.CodeFailedPrecondition, "not enough money")
 	}
 	_, err := a.Other(r.GetTo()).Deposit(cajun.WithLevel(ctx, cajun.ExactlyOnce), r)

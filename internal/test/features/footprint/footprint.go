@@ -75,7 +75,8 @@ func Start(t testing.TB, stateBytes int) *cajun.Node {
 		"probe.v1.Note": {listed}, "probe.v1.ListedNote": append(entries("", encoded), listed),
 	} {
 		record := &statev1.ActorRecord{CommitId: make([]byte, 16), State: encoded, Index: state.EncodeIndex(entries)}
-		if store.records[kind], err = proto.Marshal(record); err != nil {
+		store.records[kind], err = proto.Marshal(record)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -39,7 +39,8 @@ type limit struct {
 func (l *limit) enter() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.bubbles++; l.bubbles == 1 {
+	l.bubbles++
+	if l.bubbles == 1 {
 		l.before = runtime.GOMAXPROCS(1)
 	}
 }
@@ -47,7 +48,8 @@ func (l *limit) enter() {
 func (l *limit) leave() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.bubbles--; l.bubbles == 0 {
+	l.bubbles--
+	if l.bubbles == 0 {
 		runtime.GOMAXPROCS(l.before)
 	}
 }

@@ -53,7 +53,8 @@ func New(settings string) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{Conn: fmt.Sprintf("host=%s user=postgres dbname=postgres", dir), dir: dir, bin: bin}
-	if err = s.create(settings); err == nil {
+	err = s.create(settings)
+	if err == nil {
 		err = s.Start()
 	}
 	if err != nil {
@@ -91,7 +92,8 @@ func Unprivileged(dir string) (*syscall.Credential, error) {
 	}
 	u, err := user.Lookup("postgres")
 	if err != nil {
-		if u, err = user.Lookup("nobody"); err != nil {
+		u, err = user.Lookup("nobody")
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -104,7 +106,8 @@ func Unprivileged(dir string) (*syscall.Credential, error) {
 }
 
 func (s *Server) create(settings string) (err error) {
-	if s.identity, err = Unprivileged(s.dir); err != nil {
+	s.identity, err = Unprivileged(s.dir)
+	if err != nil {
 		return err
 	}
 	data := filepath.Join(s.dir, "data")

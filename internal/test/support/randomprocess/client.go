@@ -86,7 +86,8 @@ func (l *Ledger) AwaitEnds(ctx context.Context, client *cajun.Node, kind string)
 			}
 		})
 		slices.Sort(keys)
-		if left = findOpen(context.WithoutCancel(ctx), client, kind, slices.Compact(keys)); left != "" {
+		left = findOpen(context.WithoutCancel(ctx), client, kind, slices.Compact(keys))
+		if left != "" {
 			calm = -1
 		}
 	}

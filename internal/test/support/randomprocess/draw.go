@@ -166,7 +166,8 @@ func (d draft) sureStep() *node {
 
 func (d draft) node() *node {
 	sorts := []sort{sortStep, sortStep, sortStep, sortTurn, sortWait, sortSleep}
-	if d.depth--; d.depth >= 0 {
+	d.depth--
+	if d.depth >= 0 {
 		sorts = append(sorts, sortFirst, sortFirst, sortAll, sortAll)
 		if d.of.Method < Leaf {
 			sorts = append(sorts, sortAwait, sortAwait)
@@ -190,7 +191,8 @@ func (d draft) node() *node {
 	case sortAwait:
 		p := &process{Line: Line{faults.Pick(d.Rand, d.Keys...), max(d.of.Method+1, faults.Pick(d.Rand, Twig, Twig, Leaf))}, parent: n}
 		// An endless child needs an actor of its own, or others would wait behind it.
-		if d.isDoomed = d.isDoomed && d.HasMoreKeys; d.isDoomed {
+		d.isDoomed = d.isDoomed && d.HasMoreKeys
+		if d.isDoomed {
 			p.Key = "child " + n.name
 		}
 		n.child = d.program(p)

@@ -107,7 +107,8 @@ const mostRuns = 500
 func (l *Ledger) beginRun(id int64, started time.Time) (g *Program) {
 	l.locked(func() {
 		g = l.programs[id]
-		if g.runs++; g.starts == nil {
+		g.runs++
+		if g.starts == nil {
 			g.starts = map[time.Time]bool{}
 		}
 		if g.runs > mostRuns {
@@ -148,7 +149,8 @@ func (l *Ledger) beginAttempt(n *node, seen, key string) *attempt {
 
 func (l *Ledger) noteEffect(a *attempt, isStored func() bool) {
 	l.locked(func() {
-		if l.events++; !a.of.isStubborn || a.faults == l.faults {
+		l.events++
+		if !a.of.isStubborn || a.faults == l.faults {
 			a.effect = l.events
 			a.isStored = isStored
 		}

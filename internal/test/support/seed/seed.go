@@ -27,7 +27,8 @@ func First(t testing.TB) uint64 {
 	var first uint64
 	if text := os.Getenv(variable); text != "" {
 		var err error
-		if first, err = strconv.ParseUint(text, 10, 64); err != nil {
+		first, err = strconv.ParseUint(text, 10, 64)
+		if err != nil {
 			t.Fatalf("%s=%s: use a decimal number from 0 to 2^64-1", variable, text)
 		}
 	}

@@ -24,7 +24,8 @@ func NewPooler(t *testing.T) func(*pgxpool.Config) {
 	Private(t)
 	path, err := exec.LookPath("pgbouncer")
 	if err != nil {
-		if path = "/usr/sbin/pgbouncer"; exec.Command(path, "--version").Run() != nil {
+		path = "/usr/sbin/pgbouncer"
+		if exec.Command(path, "--version").Run() != nil {
 			thorough.Missing(t, "pgbouncer")
 		}
 	}

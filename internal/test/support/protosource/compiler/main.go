@@ -27,7 +27,8 @@ func main() {
 			Problem string
 		}
 		var err error
-		if answer.File, err = compile(source); err != nil {
+		answer.File, err = compile(source)
+		if err != nil {
 			answer.Problem = err.Error()
 		}
 		if answers.Encode(answer) != nil {

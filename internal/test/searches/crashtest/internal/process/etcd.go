@@ -28,7 +28,8 @@ func EtcdMain() int {
 			opts = append(opts, embedetcd.WithClientAddress(s.Address))
 		}
 		var server *embedetcd.Server
-		if server, err = embedetcd.Start(context.Background(), s.Dir, opts...); err == nil {
+		server, err = embedetcd.Start(context.Background(), s.Dir, opts...)
+		if err == nil {
 			defer server.Close()
 			out.Say("ready %s", server.Config().Endpoints[0])
 			io.Copy(io.Discard, os.Stdin)
