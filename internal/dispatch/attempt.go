@@ -40,15 +40,18 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 	if fail != nil {
 		return rpc.Failed(fail)
 	}
+
 	if o.watch != nil && r.local != nil {
 		fail = o.watch.Begin(ctx, s.Session.ID())
 	} else if o.watch != nil && r.peer != nil {
 		fail = o.watch.Begin(ctx, r.to.Session)
 	}
+	if fail != nil {
+		return rpc.Failed(fail)
+	}
+
 	var result rpc.Result
 	switch {
-	case fail != nil:
-		return rpc.Failed(fail)
 	case r.local != nil && o.visit != nil:
 		return rpc.Failed(o.visit(ctx, s.View.Find(s.Session.ID())))
 	case r.local != nil:
@@ -79,6 +82,7 @@ func (s *sender) attempt(ctx context.Context, o *outgoing) rpc.Result {
 			s.noteOneWayCall(o, actor.Owner{Session: r.to.Session, Epoch: r.epoch})
 		}
 	}
+
 	if result.Fail != nil && result.Fail.Redirect != nil {
 		s.followRedirect(o, r, result.Fail.Redirect)
 	}
@@ -101,12 +105,15 @@ func (o *outgoing) callUnlessThrottled(ctx context.Context, r route) rpc.Result 
 	if o.target == nil {
 		return o.callRemote(ctx, r)
 	}
+
 	ts := &o.target.throttles
-	if ts.any.Load() && !o.sent && o.tries == 0 && o.isThrottled() {
+	isFirstAttempt := !o.sent && o.tries == 0
+	if isFirstAttempt && ts.any.Load() && o.isThrottled() {
 		if fail := ts.check(r.to.Session, o.timeout(), 1); fail != nil {
 			return rpc.Failed(fail)
 		}
 	}
+
 	result := o.callRemote(ctx, r)
 	if (result.Fail != nil || ts.any.Load()) && o.isThrottled() {
 		ts.note(r.to.Session, o.timeout(), result.Fail)
@@ -124,11 +131,13 @@ func (o *outgoing) callRemote(ctx context.Context, r route) rpc.Result {
 	if o.Level > guarantee.AtMostOnce && o.Method.CallRetry().Allows(o.tries+2) {
 		o.Resend = o.resendPause() // the last attempt waits until the deadline of the call
 	}
+
 	if o.Transaction != nil {
 		if fail := o.joined.GoesTo(r.to, &o.Call, isRetry); fail != nil {
 			return rpc.Failed(fail)
 		}
 	}
+
 	if !o.takesLateReply() {
 		return peer.Call(ctx, r.peer, &o.Call, o.events)
 	}
@@ -166,7 +175,8 @@ func (s *sender) followRedirect(o *outgoing, r route, to *link.Redirect) {
 	case to.Epoch > r.epoch:
 		// The next attempt follows at once only if route will use the redirect: its owner must be a
 		// live member, and newer than the shard's record.
-		if rec, _ := s.Table.Lookup(o.Kind, o.Shard); to.Epoch > rec.Epoch && s.View.Find(to.Owner) != nil {
+		rec, _ := s.Table.Lookup(o.Kind, o.Shard)
+		if to.Epoch > rec.Epoch && s.View.Find(to.Owner) != nil {
 			o.redirect = to
 		}
 	case to.Owner != r.to.Session || to.Epoch != r.epoch || to.Target != "":
@@ -204,61 +214,76 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		o.late.Close()
 		o.late = nil
 	}()
+
 	// The first attempt does not watch the shard records, because a second one is rare. A change
 	// that is missed costs only a short pause.
 	var changed <-chan struct{}
 	isFirstRound := o.outcome == guarantee.NotExecuted // otherwise an interceptor repeats the call
-	for attempt, earlier := 1, ""; ; attempt++ {
+	earlier := ""                                      // the latest failure that tells the caller more than a timeout
+	for attempt := 1; ; attempt++ {
 		r := s.nextResult(ctx, o)
 		if r.Fail == nil {
 			o.outcome = guarantee.MaybeExecuted // if an interceptor repeats the call, and that fails
 			return r
 		}
+
 		fail := new(*r.Fail) // other calls may share the failure
 		r.Fail = fail
 		if o.watch != nil {
 			o.watch.Failed(fail)
 		}
-		if fail.Outcome != guarantee.NotExecuted {
-			o.tries++
-		} else if isFirstRound && o.areAllRefused(fail) {
-			o.outcome = guarantee.NotExecuted
-		}
-		o.HasWaited = true
-		o.lastOutcome = fail.Outcome
-		o.outcome = o.outcome.After(fail.Outcome)
-		if o.Level == guarantee.ExactlyOnce && fail.IsAnswer() {
-			o.outcome = fail.Outcome // the stored failure is the result of all attempts
-		}
+		o.recordFailure(fail, isFirstRound)
 		fail.Outcome = o.outcome
+
 		if !o.mayRetry(fail) {
 			if earlier != "" && fail.IsTimeoutOrCancel() && !fail.IsAnswer() { // the retries may have taken all the time
 				fail.Message = rpc.CleanText(fail.Message + "; an earlier attempt has failed: " + earlier)
 			}
 			return r
 		}
-		if o.lastOutcome != guarantee.MaybeExecuted && !o.knowsNextOwner() { // otherwise it has only lacked an answer, or the way
+		if o.lastOutcome != guarantee.MaybeExecuted && !o.knowsNextOwner() { // otherwise it has only timed out, or was redirected
 			earlier = fail.Message
 		}
-		if !waiting && (!o.Method.IsSlow() || fail.Outcome == guarantee.NotExecuted) { // otherwise it waits for its process
+
+		waitsForProcess := o.Method.IsSlow() && fail.Outcome != guarantee.NotExecuted
+		if !waiting && !waitsForProcess {
 			waiting = true
-			if s.waitingCalls.Add(1) > maxWaitingCalls {
+			count := s.waitingCalls.Add(1)
+			if count > maxWaitingCalls {
 				fail.Code = connect.CodeResourceExhausted
 				fail.Message = "too many calls wait for owners of their actors: " + fail.Message
 				return r
 			}
 		}
+
 		if cause := s.waitForRetry(ctx, o, changed, attempt); cause != nil {
 			late := rpc.Interrupted(cause, o.outcome, "while the call was retried; the last attempt failed: "+fail.Message)
 			late.Retryable = true // the sender of a message retries
 			r.Fail = late.WithCause(cause)
 			return r
 		}
+
 		if o.target != nil {
 			o.target.metrics.Retried()
 		}
 		o.span.Event("cajun.retry", fail.Message)
 		changed = s.Table.Changed()
+	}
+}
+
+// recordFailure adds a failed attempt to the outcome of the call. isFirstRound is false if an interceptor repeats a call that may have run.
+func (o *outgoing) recordFailure(fail *rpc.Failure, isFirstRound bool) {
+	if fail.Outcome != guarantee.NotExecuted {
+		o.tries++
+	} else if isFirstRound && o.areAllRefused(fail) {
+		o.outcome = guarantee.NotExecuted
+	}
+
+	o.HasWaited = true
+	o.lastOutcome = fail.Outcome
+	o.outcome = o.outcome.After(fail.Outcome)
+	if o.Level == guarantee.ExactlyOnce && fail.IsAnswer() {
+		o.outcome = fail.Outcome // the stored failure is the result of all attempts
 	}
 }
 
@@ -278,6 +303,7 @@ func (s *sender) waitForRetry(ctx context.Context, o *outgoing, changed <-chan s
 		o.claimed = false
 		return nil
 	}
+
 	jitter := rand.Float64()
 	if seam := s.Actors.Seam; seam != nil {
 		jitter = seam.Jitter(o.Kind, o.Key)
@@ -287,6 +313,7 @@ func (s *sender) waitForRetry(ctx context.Context, o *outgoing, changed <-chan s
 	if left <= 0 {
 		return context.DeadlineExceeded
 	}
+
 	timer := time.NewTimer(min(pause, left))
 	defer timer.Stop()
 	select {

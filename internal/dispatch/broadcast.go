@@ -33,8 +33,10 @@ func SendAll[P any, Req proto.Message](ctx context.Context, method func(P, conte
 
 // sendAll stores the result of a capture as a broadcast.
 func sendAll(ctx context.Context, c captured, err error, req proto.Message, to *actor.Audience) error {
+	isNoMethod := errors.Is(err, errNoMethod) || errors.Is(err, errSeveralCalls)
+	isOtherCall := err == nil && (!c.spec.OneWay || c.req != req)
 	switch {
-	case errors.Is(err, errNoMethod) || errors.Is(err, errSeveralCalls) || (err == nil && (!c.spec.OneWay || c.req != req)):
+	case isNoMethod || isOtherCall:
 		return rpc.Refuse(connect.CodeInvalidArgument, "nothing is sent, because SendAll runs no function for each receiver: "+
 			"pass a one-way method of a generated Pid type, such as chatv1cajun.UserPid.Notify").Err()
 	case err != nil:
@@ -43,15 +45,20 @@ func sendAll(ctx context.Context, c captured, err error, req proto.Message, to *
 	if callOptionsFrom(ctx).isCaptured {
 		return take(ctx, Pid{}, c.spec, req, link.TaskBroadcast)
 	}
+
 	turn := actor.TurnFrom(ctx)
 	if turn == nil {
 		return rpc.FailedPrecondition("nothing is sent, because the message of SendAll is stored with the actor that sends it: " +
 			"call SendAll in a handler, or in a turn of a process, with the context that it gets").Err()
 	}
+
 	d := Of(turn.Network().(Caller))
 	o := d.calls.Get().(*outgoing)
 	defer d.recycle(o)
-	o.Method, o.Request, o.options, o.audience = c.spec, c.asSent, c.options(ctx), to
+	o.Method = c.spec
+	o.Request = c.asSent
+	o.options = c.options(ctx)
+	o.audience = to
 	o.Task.Kind = link.TaskAccept
 	_, err = d.call(ctx, o)
 	return err
@@ -96,6 +103,7 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 		}
 		return failures
 	}
+
 	shards := make([]uint32, len(r.GetKeys()))
 	owners := make(map[uint32]*owner)
 	var unknown []*owner
@@ -103,7 +111,10 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 		if fail := cmp.Or(rpc.CheckKey(name, key), rpc.CheckHome(name, kind.Home, key)); fail != nil {
 			failures = append(failures, &linkv1.BroadcastFailure{Index: uint32(i), Reason: fail.Message, IsFinal: true})
 			shards[i] = noShard
-		} else if shards[i] = kind.ShardOf(key); owners[shards[i]] == nil {
+			continue
+		}
+		shards[i] = kind.ShardOf(key)
+		if owners[shards[i]] == nil {
 			o := &owner{key: key, member: d.knownOwner(kind.Identity, shards[i])}
 			owners[shards[i]] = o
 			if o.member == nil {
@@ -112,6 +123,7 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 		}
 	}
 	d.findOwners(ctx, kind, unknown)
+
 	parts := make(map[string][]uint32) // positions of keys by session
 	for i, shard := range shards {
 		switch o := owners[shard]; {
@@ -123,6 +135,7 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 			parts[o.member.Session] = append(parts[o.member.Session], uint32(i))
 		}
 	}
+
 	var sending sync.WaitGroup
 	var mu sync.Mutex
 	var refusing []*owner
@@ -134,13 +147,17 @@ func (d *Dispatcher) Broadcast(ctx context.Context, r *linkv1.BroadcastRequest) 
 			defer mu.Unlock()
 			failures = append(failures, failed...)
 			for _, f := range failed {
-				if o := owners[shards[f.GetIndex()]]; hasAnswered && !o.hasRefused && !f.GetIsFinal() && !f.GetMayHaveRun() {
-					o.hasRefused, refusing = true, append(refusing, o)
+				o := owners[shards[f.GetIndex()]]
+				isRefusal := hasAnswered && !f.GetIsFinal() && !f.GetMayHaveRun()
+				if isRefusal && !o.hasRefused {
+					o.hasRefused = true
+					refusing = append(refusing, o)
 				}
 			}
 		})
 	}
 	sending.Wait()
+
 	d.findOwners(ctx, kind, refusing)
 	return failures
 }

@@ -51,10 +51,13 @@ func capture(ctx context.Context, f func(context.Context) error, methodValue uin
 	options := callOptionsFrom(ctx)
 	options.isCaptured = true
 	err := f(context.WithValue(options.in(ctx), recorderKey{}, r))
-	switch call, count := r.end(); {
+	call, count := r.end()
+
+	isOneWay := call.spec != nil && call.spec.OneWay
+	switch {
 	case count > 1:
 		return captured{}, errSeveralCalls
-	case err != nil && (count == 0 || (call.spec != nil && call.spec.OneWay)): // other calls have got their error from take
+	case err != nil && (count == 0 || isOneWay): // other calls have got their error from take
 		return captured{}, err
 	case call.spec == nil:
 		return captured{}, errNoMethod
@@ -132,9 +135,10 @@ func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task 
 	r.count++
 	isFirst := r.count == 1 && !r.hasEnded && task == link.TaskCall
 	if isFirst && (r.methodValue == 0 || isListed(spec.Kind, r.methodValue) || isCalledDirectly()) {
-		r.first = (captured{pid: p, spec: spec, req: req})
+		r.first = captured{pid: p, spec: spec, req: req}
 		if spec.OneWay {
-			r.first.asSent, r.first.headers = proto.Clone(req), callOptionsFrom(ctx).headers
+			r.first.asSent = proto.Clone(req)
+			r.first.headers = callOptionsFrom(ctx).headers
 			return errCaptured
 		}
 	}

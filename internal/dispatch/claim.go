@@ -21,6 +21,7 @@ func (rt *router) claimHere(ctx context.Context, o *outgoing) *rpc.Failure {
 		o.failedClaims++
 		return notClaimed("this node", err)
 	}
+
 	if rec.Owner != rt.Session.ID() {
 		o.redirect = &link.Redirect{Owner: rec.Owner, Epoch: rec.Epoch}
 	} else if rt.localShard(o) != nil {
@@ -36,6 +37,7 @@ func (rt *router) claimThere(ctx context.Context, o *outgoing, to *member.Member
 	claim.Shard = o.Shard
 	claim.Timing = o.Timing
 	claim.Resend = o.resendPause()
+
 	fail := peer.Call(ctx, rt.Peers.Peer(to.Session), claim, nil).Fail
 	if fail == nil {
 		return rpc.Unavailable("node %s did not name the owner of the actor's shard", to.Name)
@@ -43,6 +45,7 @@ func (rt *router) claimThere(ctx context.Context, o *outgoing, to *member.Member
 	if fail.Redirect == nil {
 		o.failedClaims++
 	}
+
 	// No handler has run. A retry makes no sense only if the store is full.
 	fail.Outcome = guarantee.NotExecuted
 	fail.Retryable = fail.Code != connect.CodeResourceExhausted

@@ -60,14 +60,17 @@ const (
 // Claim claims a shard because another node has asked for its owner. It answers the request with this ID with the
 // owner.
 func (d *Dispatcher) Claim(from *peer.Peer, id uint64, shard state.Shard) {
-	if d.claims.Add(1) > maxClaims {
+	running := d.claims.Add(1)
+	if running > maxClaims {
 		d.claims.Add(-1)
 		return // the caller asks again
 	}
+
 	d.Tasks.Go(func() {
 		defer d.claims.Add(-1)
 		ctx, cancel := context.WithTimeout(d.Context, claimTimeout)
 		defer cancel()
+
 		rec, err := d.Manager.Claim(ctx, shard)
 		if err != nil {
 			from.Respond(id, rpc.Failed(notClaimed("node "+d.Node, err)))
@@ -93,6 +96,7 @@ func (d *Dispatcher) Deliver(
 	if end, bounded := ctx.Deadline(); bounded {
 		o.Grace = end.Sub(c.Deadline)
 	}
+
 	fail = d.callWithRetries(ctx, o).Fail
 	return o.lastOutcome, fail
 }
@@ -131,7 +135,9 @@ func (d *Dispatcher) StoreTransaction(ctx context.Context, s *actor.Scope, to st
 	if fail := d.prepare(ctx, o); fail != nil {
 		return fail
 	}
-	o.Level, o.CallID.Session = level, d.Session.ID()
+
+	o.Level = level
+	o.CallID.Session = d.Session.ID()
 	o.outstanding = level == guarantee.ExactlyOnce
 	if o.outstanding {
 		o.CallID.Sequence = d.sequencer.Reserve(o.ActorID).Sequence

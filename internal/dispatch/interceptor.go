@@ -16,8 +16,10 @@ import (
 func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (proto.Message, error) {
 	ctx = o.withDeadline(ctx)
 	o.OwnDeadline = false
-	reply, err := d.outbound(ctx, rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
-		Peer: d.Session.ID(), Values: o.Headers, Origin: o}, o.Request)
+	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
+		Peer: d.Session.ID(), Values: o.Headers, Origin: o}
+	reply, err := d.outbound(ctx, info, o.Request)
+
 	switch {
 	case err != nil && (o.returnedErr == nil || !errors.Is(err, o.returnedErr)):
 		// The error comes from an interceptor, perhaps from another call of it. Such an error does not
@@ -51,6 +53,7 @@ func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failu
 	if fail := rpc.CheckKeyField(o.Method, o.Key, req); fail != nil && o.audience == nil {
 		return fail
 	}
+
 	o.Request = req
 	o.HasWaited = true
 	if d, bounded := ctx.Deadline(); !bounded {
@@ -58,6 +61,7 @@ func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failu
 	} else if d.Before(o.Deadline) {
 		o.Deadline = d
 	}
+
 	headers := rpc.AddPrincipal(callOptionsFrom(ctx).headers, o.options.headers[rpc.PrincipalHeader])
 	o.Headers = rpc.ForwardTrace(o.Headers, headers)
 	return checkHeaders(headers)
@@ -74,6 +78,7 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 			return reply, nil
 		}
 	}
+
 	o.returnedErr = fail.Err()
 	return nil, o.returnedErr
 }

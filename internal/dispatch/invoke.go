@@ -21,10 +21,12 @@ func (p Pid) Invoke(ctx context.Context, spec *rpc.Method, req proto.Message) (p
 	d, o, err := newCall(ctx, p, spec, req, link.TaskCall)
 	if errors.Is(err, errCaptured) {
 		return nil, nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return nil, err
 	}
 	defer d.recycle(o)
+
 	return d.call(ctx, o)
 }
 
@@ -35,6 +37,7 @@ func (p Pid) invokeTask(ctx context.Context, spec *rpc.Method, req proto.Message
 		return nil, err
 	}
 	defer d.recycle(o)
+
 	o.Task = task
 	return d.call(ctx, o)
 }
@@ -45,6 +48,7 @@ func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, ta
 	if options.isCaptured {
 		return nil, nil, take(ctx, p, spec, req, task)
 	}
+
 	d, err := dispatcherOf(p)
 	if err != nil {
 		return nil, nil, err
@@ -71,11 +75,13 @@ func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message
 			defer func() { o.span.EndWith(err) }()
 		}
 	}
+
 	fail := d.prepare(ctx, o)
 	limit := o.Deadline // interceptors may shorten it
 	if fail == nil {
 		fail = d.number(ctx, o)
 	}
+
 	switch {
 	case fail != nil:
 	case d.outbound != nil:
@@ -86,6 +92,7 @@ func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message
 	if fail != nil {
 		err = fail.Err()
 	}
+
 	if o.sent || err != nil {
 		d.measure(o, err)
 	}
@@ -102,6 +109,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	if o.Request == nil || !o.Request.ProtoReflect().IsValid() {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s is nil: pass an empty message instead", spec.Path())
 	}
+
 	fail := o.checkKey()
 	if fail == nil {
 		fail = d.resolve(o)
@@ -109,13 +117,17 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	if fail != nil {
 		return fail
 	}
-	o.outcome, o.sequencer, o.Began = guarantee.NotExecuted, &d.sequencer, time.Now()
+
+	o.outcome = guarantee.NotExecuted
+	o.sequencer = &d.sequencer
+	o.Began = time.Now()
 	var bounded bool
 	o.Deadline, bounded = ctx.Deadline()
 	if !bounded {
 		o.Deadline = o.Began.Add(spec.CallTimeout(d.CallTimeout))
 		o.OwnDeadline = true
 	}
+
 	if principal := rpc.InheritedPrincipal(ctx); principal != "" {
 		o.options.headers = rpc.AddPrincipal(o.options.headers, principal)
 		o.options.isSet = true
@@ -125,17 +137,22 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 			return fail
 		}
 	}
-	if o.Level > guarantee.AtMostOnce && spec.OneWay && o.Task.Kind == link.TaskCall {
+	isMessage := o.Level > guarantee.AtMostOnce && spec.OneWay && o.Task.Kind == link.TaskCall
+	if isMessage {
 		o.Task.Kind = link.TaskAccept
 	}
+
 	if d.Context.Err() != nil {
 		return rpc.Unavailable("node %s is closed and makes no more calls", d.Node)
 	}
 	if ctx.Err() != nil {
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "before the call was made")
 	}
-	switch turn, scope := actor.Inside(ctx); {
-	case (turn != nil || scope != nil) && spec.IsSlow():
+
+	turn, scope := actor.Inside(ctx)
+	isNested := turn != nil || scope != nil
+	switch {
+	case isNested && spec.IsSlow():
 		return rpc.HandlerAwaitsProcess(spec)
 	case spec.IsSlow() && o.options.key == nil && process.AttemptID(ctx) != 0:
 		return rpc.FailedPrecondition("%s was not called, because it is a process, and each attempt of the step would start another one: "+
@@ -151,10 +168,15 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	case o.Task.Kind != link.TaskCall:
 		o.Level = guarantee.ExactlyOnce // the caller waits until the task is stored, whatever the level of the method is
 	}
-	if latest := o.Began.Add(guarantee.MaxCallTime); o.Level == guarantee.ExactlyOnce && o.CallID.Key == "" && latest.Before(o.Deadline) {
+
+	// An actor deduplicates by number only for a limited time, so no retry may come later.
+	isDeduplicatedByNumber := o.Level == guarantee.ExactlyOnce && o.CallID.Key == ""
+	latest := o.Began.Add(guarantee.MaxCallTime)
+	if isDeduplicatedByNumber && latest.Before(o.Deadline) {
 		o.Deadline = latest
-		o.OwnDeadline = true // the actor may forget the call later
+		o.OwnDeadline = true
 	}
+
 	if fail == nil && o.leavesTransaction() {
 		d.warnIfUndeclared(o)
 	}
@@ -185,12 +207,16 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 		o.CallID = guarantee.CallID{Session: cmp.Or(o.CallID.Session, d.Session.ID()), Sequence: d.sequencer.Next()}
 		return nil
 	}
-	if o.CallID.Key == "" && o.Method.IsSlow() { // with a number, it would hold back the calls that its process waits for
-		o.CallID = guarantee.CallID{Key: "cajun call " + guarantee.CallID{Session: d.Session.ID(), Sequence: d.sequencer.Next()}.String()}
+
+	// The call of a process gets a key. With a number, it would block the calls that its process waits for.
+	if o.CallID.Key == "" && o.Method.IsSlow() {
+		unique := guarantee.CallID{Session: d.Session.ID(), Sequence: d.sequencer.Next()}
+		o.CallID = guarantee.CallID{Key: "cajun call " + unique.String()}
 	}
 	if o.CallID.Key != "" || o.joined != nil || o.isStored() {
 		return nil // the key, or the commit of the caller, makes it take effect once
 	}
+
 	begin := d.sequencer.Begin
 	if rpc.GoesAhead(o.Task.Kind) {
 		begin = d.sequencer.BeginAhead
@@ -199,12 +225,14 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 		if fail := d.refuseUnnumbered(o); fail != nil {
 			return fail
 		}
+
 		sequence, room := begin(o.ActorID)
 		if room == nil {
 			o.CallID = guarantee.CallID{Session: d.Session.ID(), Sequence: sequence}
 			o.outstanding = true
 			return nil
 		}
+
 		if fail := d.awaitNumber(o.withDeadline(ctx), o, room); fail != nil {
 			return fail
 		}
@@ -219,6 +247,7 @@ func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan s
 		refused = make(chan *rpc.Failure, 1)
 		defer d.Actors.BeginWaitForNumber(o.turn, &o.Call, refused).End()
 	}
+
 	select {
 	case fail := <-refused:
 		return fail
@@ -249,10 +278,15 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 		r = d.callProcess(ctx, o)
 	default:
 		r = d.callWithRetries(ctx, o)
-		if r.Fail != nil && o.joinLate(ctx, r.Fail) {
+		if r.Fail == nil {
+			break
+		}
+		hasJoined := o.joinLate(ctx, r.Fail)
+		if hasJoined {
 			r = d.sendInTransaction(ctx, o)
 		}
 	}
+
 	if r.Replayed && o.options.replayed != nil {
 		*o.options.replayed = true
 	}
@@ -265,8 +299,12 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 // joinLate adds a refused call to the transaction of its caller, if another goroutine has added its actor meanwhile. The call has then
 // waited in a deadlock, because a call at AT_MOST_ONCE belongs to the transaction only if its actor does.
 func (o *outgoing) joinLate(ctx context.Context, fail *rpc.Failure) bool {
+	isRefusal := fail.Code == connect.CodeFailedPrecondition && fail.Outcome == guarantee.NotExecuted
+	awaitsReply := !o.Method.OneWay && o.Task.Kind == link.TaskCall
+
+	// ContainsAfterCalls may wait for the calls of the other goroutines.
 	switch {
-	case fail.Code != connect.CodeFailedPrecondition || fail.Outcome != guarantee.NotExecuted || o.Method.OneWay || o.Task.Kind != link.TaskCall:
+	case !isRefusal || !awaitsReply:
 	case o.turn != nil && o.turn.ContainsAfterCalls(o.withDeadline(ctx), &o.Call):
 		o.joined, _ = o.turn.Join(ctx, &o.Call) // the first failure stays
 	case o.scope.ContainsAfterCalls(o.withDeadline(ctx), &o.Call):
@@ -275,6 +313,7 @@ func (o *outgoing) joinLate(ctx context.Context, fail *rpc.Failure) bool {
 	if o.joined == nil {
 		return false
 	}
+
 	o.outcome = guarantee.NotExecuted
 	o.tries = 0
 	return true
@@ -286,10 +325,12 @@ func (d *Dispatcher) sendInTransaction(ctx context.Context, o *outgoing) rpc.Res
 	if o.target != nil {
 		habit = &o.target.habit
 	}
+
 	r, mustRunAlone := d.sendJoined(ctx, o, habit, "")
 	if !mustRunAlone {
 		return r
 	}
+
 	o.target.metrics.Retried()
 	o.span.Event("cajun.retry", "the call is made again alone, because its handler may call other actors")
 	o.outcome = guarantee.NotExecuted
@@ -307,6 +348,7 @@ func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.H
 	if fail := o.joined.Begin(o.withDeadline(ctx), o.ActorID, habit); fail != nil {
 		return rpc.Failed(fail), false
 	}
+
 	o.Transaction, r.Fail = o.joined.Next(&o.Call, id)
 	if r.Fail == nil {
 		var known bool
@@ -318,9 +360,11 @@ func (d *Dispatcher) sendJoined(ctx context.Context, o *outgoing, habit *actor.H
 			r = d.callWithRetries(ctx, o)
 		}
 	}
+
 	if o.joined.MustRunAlone(o.ActorID, habit, r) {
 		return rpc.Result{}, true
 	}
+
 	d.fetchParcel(ctx, o.Method, &r)
 	r.Fail = o.joined.Returned(&o.Call, r)
 	return r, false

@@ -19,7 +19,7 @@ import (
 )
 
 // This file keeps calls from passing the one-way calls that an earlier owner forwards. The node remembers for each shard where its latest
-// one-way call at AT_MOST_ONCE went. Before a call goes to a later owner, it waits until that one has forwarded what it holds.
+// one-way call at AT_MOST_ONCE went. Before a call goes to a later owner, it waits until that one has forwarded the calls that it has buffered.
 
 const (
 	// handoverSilence is how long calls wait for an earlier owner that does not answer.
@@ -31,42 +31,42 @@ const (
 // lastOwner is an owner that may have one-way calls of this node which have not run.
 type lastOwner struct {
 	actor.Owner
-	// isAsked is set before the owner is asked about its handover. done is closed when the shard has another trail after that, or none.
+	// isAsked is set before the owner is asked about its handover. done is closed when the shard has another last owner after that, or none.
 	isAsked atomic.Bool
 	done    chan struct{}
 }
 
 func newLastOwner(o actor.Owner) *lastOwner { return &lastOwner{Owner: o, done: make(chan struct{})} }
 
-// lastOwners has the trail of each shard, by the identity of the kind.
+// lastOwners has the last owner of each shard, by the identity of the kind.
 type lastOwners struct {
 	mu sync.Mutex
 	// byKind is replaced by a changed copy, so that calls read it without a lock.
 	byKind atomic.Pointer[map[string][]atomic.Pointer[lastOwner]]
 }
 
-// of returns the trails of a kind, which it creates if necessary.
-func (ts *lastOwners) of(kind *placement.KindInfo) []atomic.Pointer[lastOwner] {
-	ts.mu.Lock()
-	defer ts.mu.Unlock()
+// of returns the last owners of a kind, which it creates if necessary.
+func (all *lastOwners) of(kind *placement.KindInfo) []atomic.Pointer[lastOwner] {
+	all.mu.Lock()
+	defer all.mu.Unlock()
 
-	known := ts.find(kind.Identity)
+	known := all.find(kind.Identity)
 	if len(known) == kind.Shards {
 		return known
 	}
 
 	changed := make(map[string][]atomic.Pointer[lastOwner])
-	if old := ts.byKind.Load(); old != nil {
+	if old := all.byKind.Load(); old != nil {
 		maps.Copy(changed, *old)
 	}
 	changed[kind.Identity] = make([]atomic.Pointer[lastOwner], kind.Shards)
-	ts.byKind.Store(&changed)
+	all.byKind.Store(&changed)
 	return changed[kind.Identity]
 }
 
-// find returns the trails of a kind, or nil.
-func (ts *lastOwners) find(identity string) []atomic.Pointer[lastOwner] {
-	byKind := ts.byKind.Load()
+// find returns the last owners of a kind, or nil.
+func (all *lastOwners) find(identity string) []atomic.Pointer[lastOwner] {
+	byKind := all.byKind.Load()
 	if byKind == nil {
 		return nil
 	}
@@ -77,8 +77,8 @@ func (ts *lastOwners) find(identity string) []atomic.Pointer[lastOwner] {
 // cover the call.
 func (s *sender) noteOneWayCall(o *outgoing, to actor.Owner) {
 	slot := &o.target.lastOwners[o.Shard]
-	t := slot.Load()
-	if t == nil || t.Owner != to || t.isAsked.Load() {
+	last := slot.Load()
+	if last == nil || last.Owner != to || last.isAsked.Load() {
 		slot.Store(newLastOwner(to))
 	}
 }
@@ -101,8 +101,8 @@ func (s *sender) followOneWayCalls(ctx context.Context, o *outgoing, r *route) *
 	}
 
 	slot := &ofKind[o.Shard]
-	for t := slot.Load(); t != nil && t.Epoch < epoch; t = slot.Load() {
-		cause := s.awaitLastOwner(o.withDeadline(ctx), o.StateActor().Shard, slot, t)
+	for last := slot.Load(); last != nil && last.Epoch < epoch; last = slot.Load() {
+		cause := s.awaitLastOwner(o.withDeadline(ctx), o.StateActor().Shard, slot, last)
 		o.HasWaited = true
 		if cause != nil {
 			return rpc.Interrupted(cause, guarantee.NotExecuted, "while earlier one-way calls were forwarded to the actor's next node")
@@ -111,24 +111,23 @@ func (s *sender) followOneWayCalls(ctx context.Context, o *outgoing, r *route) *
 	return nil
 }
 
-// awaitLastOwner waits until t is not the trail in the slot any more. All calls share one question. It returns the reason if the caller stops
-// waiting.
-func (s *sender) awaitLastOwner(ctx context.Context, shard state.Shard, slot *atomic.Pointer[lastOwner], t *lastOwner) error {
-	wasAsked := t.isAsked.Swap(true)
+// awaitLastOwner waits until last has left the slot. All calls share one question. It returns the reason if the caller stops waiting.
+func (s *sender) awaitLastOwner(ctx context.Context, shard state.Shard, slot *atomic.Pointer[lastOwner], last *lastOwner) error {
+	wasAsked := last.isAsked.Swap(true)
 	if !wasAsked {
 		s.Tasks.Go(func() {
-			defer close(t.done)
+			defer close(last.done)
 
 			var next *lastOwner
-			if to := s.awaitHandover(shard, t.Owner); to.Epoch > t.Epoch {
+			if to := s.awaitHandover(shard, last.Owner); to.Epoch > last.Epoch {
 				next = newLastOwner(to)
 			}
-			slot.CompareAndSwap(t, next)
+			slot.CompareAndSwap(last, next)
 		})
 	}
 
 	select {
-	case <-t.done:
+	case <-last.done:
 		return nil
 	case <-ctx.Done():
 		return rpc.CauseOf(ctx)

@@ -55,8 +55,13 @@ func nameOnHosts(members *member.Snapshot, kind string, m *rpc.Method) (best str
 
 // runsAs reports whether a member runs a method if it is called by a name. A host can have an alias as another method.
 func runsAs(host *member.Member, kind, method, name string) bool {
-	return host.Hosts(kind) && host.Knows(kind, name) &&
-		(name == method || !host.Knows(kind, method) || slices.Contains(declared.MethodIn(host.Services[kind], method).GetNames(), name))
+	if !host.Hosts(kind) || !host.Knows(kind, name) {
+		return false
+	}
+	if name == method || !host.Knows(kind, method) {
+		return true
+	}
+	return slices.Contains(declared.MethodIn(host.Services[kind], method).GetNames(), name)
 }
 
 // methodName returns the name that the youngest host of a kind gives to a stored method.

@@ -109,6 +109,7 @@ func (o *outgoing) prepareAttempt() {
 	if o.Transaction != nil && o.tries > 0 {
 		o.Transaction = o.joined.Again(&o.Call)
 	}
+
 	if o.outstanding && rpc.GoesAhead(o.Task.Kind) {
 		o.Watermark, o.Open = o.sequencer.WatermarkAt(o.ActorID, o.CallID.Sequence)
 	} else if o.joined == nil && (o.Level == guarantee.ExactlyOnce || o.Task.Kind == link.TaskDeliver) {
@@ -123,6 +124,7 @@ func (o *outgoing) applyOptions() *rpc.Failure {
 	if fail := checkHeaders(o.Headers); fail != nil {
 		return fail
 	}
+
 	asked := o.options.level
 	key := o.options.key
 	if key != nil {
@@ -141,6 +143,7 @@ func (o *outgoing) applyOptions() *rpc.Failure {
 	case key == nil:
 		return nil
 	}
+
 	o.CallID = guarantee.CallID{Key: key.key}
 	return key.bind(o.Path() + "/" + o.Method.Name)
 }

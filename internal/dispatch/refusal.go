@@ -25,7 +25,8 @@ func (d *Dispatcher) MayRefuse(m *rpc.Method) bool {
 // refuseUnnumbered returns the refusal of a call from outside to an actor of this node, or nil. A call that is refused later first waits
 // for a number, and that number takes room from others until all earlier calls to the actor have ended.
 func (d *Dispatcher) refuseUnnumbered(o *outgoing) *rpc.Failure {
-	if s := d.localShard(o); s != nil && d.outbound == nil && o.turn == nil && o.scope == nil {
+	isFromOutside := o.turn == nil && o.scope == nil
+	if s := d.localShard(o); s != nil && isFromOutside && d.outbound == nil {
 		return s.Refusal(&o.Call, true)
 	}
 	return nil
@@ -37,24 +38,31 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 	if actor.IsInside(ctx) || a.Method.Streams || d.outbound != nil { // an interceptor may answer the call, or repeat it
 		return nil
 	}
+
 	o := d.calls.Get().(*outgoing)
 	defer d.recycle(o)
-	o.Method, o.Key, o.Request = a.Method, a.Key, a.Method.Request().New().Interface()
+	o.Method = a.Method
+	o.Key = a.Key
+	o.Request = a.Method.Request().New().Interface()
 	if invalid := d.prepare(ctx, o); invalid != nil && !invalid.Interrupted { // in a flood, many clients have left already
 		return nil // the call itself reports that
 	}
 	if end := o.Began.Add(a.Timeout); a.Timeout > 0 && (o.OwnDeadline || end.Before(o.Deadline)) {
 		o.Deadline = end
 	}
-	switch r, _ := d.route(o); {
+
+	r, _ := d.route(o)
+	isRemote := r.peer != nil && r.hasMethod
+	switch {
 	case r.local != nil:
 		fail = r.local.Refusal(&o.Call, false)
-	case r.peer != nil && r.hasMethod && o.isThrottled() && o.target.throttles.any.Load():
+	case isRemote && o.isThrottled() && o.target.throttles.any.Load():
 		fail = o.target.throttles.check(r.to.Session, o.timeout(), 0)
 		if fail != nil {
 			d.Actors.NoteRefusal()
 		}
 	}
+
 	if fail != nil && d.Metrics != nil {
 		o.target.metrics.Failed(fail.Code, fail.Outcome)
 	}

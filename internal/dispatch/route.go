@@ -42,27 +42,32 @@ type route struct {
 func (rt *router) route(o *outgoing) (route, *rpc.Failure) {
 	rt.chooseName(o)
 	if s := rt.localShard(o); s != nil {
-		// Both hold for one attempt. If they stayed, each later retry would skip its backoff.
+		// Both are valid for one attempt. If they stayed, each later retry would skip its backoff.
 		o.redirect = nil
 		o.unservedEpoch = 0
 		return route{local: s}, nil
 	}
+
 	if o.target != nil && o.redirect == nil && o.unservedEpoch == 0 {
 		if w := o.target.cachedRoute(rt.View.Changed(), o.Shard); w != nil {
 			return w.route, nil
 		}
 	}
+
+	// The channels come before the look-ups, so that a later change invalidates the cached route.
 	records := rt.Table.Changed()
 	members := rt.View.Changed()
 	rec, found := rt.Table.Lookup(o.Kind, o.Shard)
 	wait := o.unservedEpoch
-	o.unservedEpoch = 0 // holds for one attempt
+	o.unservedEpoch = 0 // valid for one attempt
+
 	if redirect := o.redirect; redirect != nil {
-		o.redirect = nil // holds for one attempt, until the shard records are up to date
+		o.redirect = nil // valid for one attempt, until the shard records are up to date
 		if to := rt.View.Find(redirect.Owner); to != nil && redirect.Epoch > rec.Epoch {
 			return rt.routeTo(to, redirect.Epoch), nil
 		}
 	}
+
 	if found && rec.Phase == placement.Released {
 		if rt.View.Find(rec.Target) != nil {
 			return route{isMoving: true}, nil
@@ -95,6 +100,7 @@ func (rt *router) claimant(o *outgoing) (route, *rpc.Failure) {
 		m, _ := rt.View.Get(order[0])
 		return route{}, rt.methodMissing(o, m.Name)
 	}
+
 	order = capable
 	if len(order) == 0 {
 		for m := range rt.View.Snapshot().All() {
@@ -108,6 +114,7 @@ func (rt *router) claimant(o *outgoing) (route, *rpc.Failure) {
 		f.Retryable = o.Level >= guarantee.AtLeastOnce && o.visit == nil // an operator gets the reason at once
 		return route{}, f
 	}
+
 	to := rt.View.Find(order[o.failedClaims%len(order)])
 	if to == nil {
 		return route{}, rpc.Unavailable("the node that should claim the actor's shard has just left the cluster")
@@ -164,7 +171,7 @@ func (rt *router) routeTo(to *member.Member, epoch uint64) route {
 // maxTargets bounds the number of methods in the cache.
 const maxTargets = 1024
 
-// routeCache holds the kind of each called method, and the owner of each called shard. Without the
+// routeCache has the kind of each called method, and the owner of each called shard. Without the
 // cache, these look-ups take a few percent of the time of a remote call.
 type routeCache struct {
 	mu sync.Mutex
@@ -186,7 +193,7 @@ type target struct {
 	habit actor.Habit
 	// needsWarning is true if the method has no declared guarantee, until the node has warned of a call outside of a transaction.
 	needsWarning atomic.Bool
-	// routes holds the latest route to each shard that calls of the method have used.
+	// routes has the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
 	// lastOwners is shared by all methods of the kind.
 	lastOwners []atomic.Pointer[lastOwner]
@@ -218,7 +225,9 @@ func (rt *router) resolve(o *outgoing) *rpc.Failure {
 
 // address sets what resolve has found.
 func (o *outgoing) address(kind *placement.KindInfo, level guarantee.Level) *rpc.Failure {
-	o.Kind, o.Shard, o.Level = kind.Identity, kind.ShardOf(o.Key), level
+	o.Kind = kind.Identity
+	o.Shard = kind.ShardOf(o.Key)
+	o.Level = level
 	if kind.Home == "" || o.audience != nil {
 		return nil
 	}
@@ -236,19 +245,22 @@ func (rt *router) target(spec *rpc.Method) *target {
 			return cached
 		}
 	}
+
 	kind, ok := rt.kindInfo(spec.Kind)
 	if !ok {
 		return nil
 	}
-	if cached != nil && cached.kind.Identity == kind.Identity && cached.kind.Shards == kind.Shards && cached.kind.Home == kind.Home {
+	if cached != nil && cached.routesLike(&kind) {
 		cached.generation.Store(generation)
 		return cached
 	}
+
 	t := &target{kind: kind, local: rt.Actors.Hosted(kind.Identity),
 		level: spec.Declared(rt.Delivery), metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
 		routes: make([]atomic.Pointer[cachedRoute], kind.Shards), lastOwners: rt.lastOwners.of(&kind)}
 	t.generation.Store(generation)
 	t.needsWarning.Store(spec.IsUndeclared(rt.Delivery))
+
 	cache.mu.Lock()
 	defer cache.mu.Unlock()
 	changed := make(map[*rpc.Method]*target)
@@ -258,6 +270,11 @@ func (rt *router) target(spec *rpc.Method) *target {
 	changed[spec] = t
 	cache.targets.Store(&changed)
 	return t
+}
+
+// routesLike reports whether the target maps keys to the same shards as a newer record of its kind.
+func (t *target) routesLike(kind *placement.KindInfo) bool {
+	return t.kind.Identity == kind.Identity && t.kind.Shards == kind.Shards && t.kind.Home == kind.Home
 }
 
 // cachedRoute returns the route to a shard, or nil without a valid one. members is the present channel of the view.

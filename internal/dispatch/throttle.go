@@ -45,7 +45,11 @@ type throttle struct {
 
 // isThrottled reports whether a call is new work with little time, whose first attempt may be refused here.
 func (o *outgoing) isThrottled() bool {
-	return o.target != nil && !o.Nested && o.Transaction == nil && o.scope == nil && !o.IsOneWay() && o.timeout() <= admission.HastyTimeout
+	isNewWork := !o.Nested && o.Transaction == nil && o.scope == nil
+	if o.target == nil || !isNewWork || o.IsOneWay() {
+		return false
+	}
+	return o.timeout() <= admission.HastyTimeout
 }
 
 func (o *outgoing) timeout() time.Duration { return o.Deadline.Sub(o.Began) }
@@ -55,19 +59,23 @@ func (ts *throttles) check(session string, timeout time.Duration, sends int) *rp
 	now := time.Now()
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
+
 	for s, t := range ts.bySession {
 		if now.Sub(t.refused) >= throttleEnd {
 			delete(ts.bySession, s)
 		}
 	}
 	ts.any.Store(len(ts.bySession) > 0)
+
 	t := ts.bySession[session]
 	if t == nil || timeout > t.longest*3/2 { // the node may have room for a caller with more time
 		return nil
 	}
+
 	t.advance(now)
 	// The calls are spread over the period, because the node refuses a burst.
-	if t.allowed > 0 && t.sent > int(time.Duration(t.allowed)*now.Sub(t.began)/throttlePeriod)+t.allowed/4 {
+	allowedSoFar := int(time.Duration(t.allowed)*now.Sub(t.began)/throttlePeriod) + t.allowed/4
+	if t.allowed > 0 && t.sent > allowedSoFar {
 		t.refused = now
 		return t.refusal
 	}
@@ -86,17 +94,21 @@ func (ts *throttles) note(session string, timeout time.Duration, fail *rpc.Failu
 	defer ts.mu.Unlock()
 	t := ts.bySession[session]
 	if t == nil && isRefusal {
-		t = (&throttle{began: now})
+		t = &throttle{began: now}
 		if ts.bySession == nil {
 			ts.bySession = make(map[string]*throttle)
 		}
 		ts.bySession[session] = t
 		ts.any.Store(true)
 	}
+
 	switch {
 	case t == nil:
 	case isRefusal:
-		t.refusal, t.refused, t.failed, t.longest = fail, now, t.failed+1, max(t.longest, timeout)
+		t.refusal = fail
+		t.refused = now
+		t.failed++
+		t.longest = max(t.longest, timeout)
 	case fail == nil || fail.IsAnswer():
 		t.answered++
 	}
@@ -116,6 +128,7 @@ func (t *throttle) advance(now time.Time) {
 		t.allowed = max(t.allowed*3/4, answered*3/2)
 	}
 	t.allowed = max(t.allowed, leastAllowed)
+
 	t.began = now
 	t.sent = 0
 	t.answered = 0

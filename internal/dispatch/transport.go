@@ -106,6 +106,7 @@ func (t *transport) NewClientStream(ctx context.Context, spec connect.Spec) (con
 		info.Protocol = "cajun"
 		info.Codec = connect.CodecNameProto
 	}
+
 	desc, _ := spec.Schema.(protoreflect.MethodDescriptor) // method has checked it
 	call := &unaryStream{ctx: ctx, transport: t, spec: method, desc: desc, info: info}
 	if method.Streams {
@@ -132,12 +133,14 @@ func (t *transport) method(spec connect.Spec) (*rpc.Method, *rpc.Failure) {
 			"the client calls %s as a %v method, but its schema says otherwise: "+
 				"generate the client again", spec.Procedure, spec.StreamType)
 	}
+
 	t.mu.Lock()
 	known := t.specs[procedure{desc: desc}]
 	t.mu.Unlock()
 	if known != nil {
 		return known, nil
 	}
+
 	service, ok := desc.Parent().(protoreflect.ServiceDescriptor)
 	if !ok {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the schema of %s belongs to no service", spec.Procedure)
@@ -214,7 +217,7 @@ func (s *unaryStream) CloseSend() error {
 // Close implements connect.ClientStream. A running call continues until its context ends.
 func (s *unaryStream) Close() error { return s.CloseSend() }
 
-// wake wakes the goroutine that waits for the request.
+// wake wakes the goroutine that waits for the request. The caller holds s.mu.
 func (s *unaryStream) wake() {
 	if s.sent != nil {
 		close(s.sent)
@@ -238,6 +241,7 @@ func (s *unaryStream) Receive(msg any) error {
 		return err
 	}
 	spec := s.transport.typed(s.spec, s.desc, req, reply)
+
 	replayed := false
 	ctx := NoteReplay(s.options(), &replayed)
 	got, err := NewPid(s.transport.from, spec.Kind, s.transport.key).Invoke(ctx, spec, req)
@@ -247,6 +251,7 @@ func (s *unaryStream) Receive(msg any) error {
 	if err != nil {
 		return err
 	}
+
 	if got == nil {
 		got = new(emptypb.Empty) // one-way methods have no reply
 	}
@@ -349,6 +354,7 @@ func (s *eventStream) Receive(msg any) error {
 	if s.err != nil {
 		return s.err
 	}
+
 	event, fail := s.reader.Next()
 	switch {
 	case fail != nil:

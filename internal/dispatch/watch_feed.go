@@ -21,7 +21,7 @@ import (
 // This file has the loop of a watch. Only the reader's node knows the watch, so a failover has nothing to restore.
 //
 //  1. feed.evaluate makes the call as a transaction that only reads. Each actor answers with a stamp.
-//  2. Dispatcher.checkStamps asks whether all stamps still hold. Then the evaluation has seen one moment (watch_stamps.go).
+//  2. Dispatcher.checkStamps asks whether all stamps are still valid. Then the evaluation has seen one moment (watch_stamps.go).
 //  3. feed.publish passes the result to the readers (watch_reader.go).
 //  4. stampWait waits until a stamp ends (watch_wait.go). feed.enter then decides when the next evaluation begins (watch_pace.go).
 
@@ -78,12 +78,14 @@ func (r *Reader) startFeed() *feed {
 		readers: make(map[*Reader]uint64)}
 	f.result.Store(new(feedResult))
 	f.read.Request = nil // the caller may change it, so each evaluation decodes f.id.request
+
 	var options callOptions
 	if r.id.headers != "" {
 		options.headers = r.headers
 	}
 	var ctx context.Context
 	ctx, f.stop = context.WithCancel(options.in(r.values))
+
 	d.Tasks.Go(func() {
 		defer context.AfterFunc(d.Context, f.stop)()
 		if f.wanted.Wait(ctx) {
@@ -103,7 +105,8 @@ func (f *feed) add(r *Reader, isNew bool) (first uint64) {
 	f.pacer.readers.Add(1)
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.readers[r], f.hasNewReader = f.begun+1, f.hasNewReader || isNew
+	f.readers[r] = f.begun + 1
+	f.hasNewReader = f.hasNewReader || isNew
 	f.wanted.Ring()
 	return f.begun + 1
 }
@@ -135,7 +138,8 @@ func (f *feed) beginEvaluation() (hasNewReader bool) {
 	case <-f.wanted:
 	default:
 	}
-	hasNewReader, f.hasNewReader = f.hasNewReader, false
+	hasNewReader = f.hasNewReader
+	f.hasNewReader = false
 	return hasNewReader
 }
 
@@ -147,11 +151,13 @@ func (f *feed) publish(u *Update, isPersonal bool) {
 	now := &feedResult{ended: before.ended, latest: before.latest, isPersonal: isPersonal || (u == nil && before.isPersonal)}
 	if u != nil {
 		now.ended = f.begun
-		if now.latest == nil || now.latest.isDropped || now.latest.Hash != u.Hash || !now.latest.lives.equals(u.lives) {
+		hasLatest := now.latest != nil && !now.latest.isDropped
+		if !hasLatest || !now.latest.hasSameResult(u) {
 			now.latest = u
 		}
 	}
 	f.result.Store(now)
+
 	differs := now.latest != before.latest || now.isPersonal != before.isPersonal
 	for r, first := range f.readers {
 		if differs || before.ended < first {
@@ -165,15 +171,20 @@ func (f *feed) run(ctx context.Context) {
 	wait := f.awaitStamps(nil)
 	defer func() { wait.end() }()
 	defer f.releasePage()
-	for failedPolls, failedWaits := 0, 0; ; {
+
+	var failedPolls, failedWaits int
+	for {
 		u, seen := f.nextResult(ctx, wait)
 		if ctx.Err() != nil {
 			return
 		}
-		if size := len(u.Payload); !f.publishIfRoom(u, seen.IsPersonal) {
+		size := len(u.Payload)
+		isPublished := f.publishIfRoom(u, seen.IsPersonal)
+		if !isPublished {
 			f.awaitRoom(ctx, size)
 			continue
 		}
+
 		var poll <-chan time.Time
 		failedPolls++
 		if u.Err == nil || !seen.IsPolled {
@@ -183,9 +194,10 @@ func (f *feed) run(ctx context.Context) {
 			step := pollBackoff.Pause(failedPolls)
 			poll = time.After(step/2 + rand.N(step/2))
 		}
+
 		before := wait
 		wait = f.awaitStamps(seen.Stamps)
-		before.end() // only now, so that the questions about stamps that still hold go on
+		before.end() // only now, so that the questions about stamps that are still valid go on
 		select {
 		case <-wait.over:
 		case <-poll:
@@ -193,6 +205,7 @@ func (f *feed) run(ctx context.Context) {
 		case <-f.wanted:
 		case <-ctx.Done():
 		}
+
 		failedWaits++
 		if !wait.hasFailedAtOnce() {
 			failedWaits = 0
@@ -209,11 +222,17 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 	eval := actor.Evaluation{Age: transaction.Age{Began: time.Now().UnixNano(), Random: rand.Uint64()}}
 	failing := time.Duration(0)
 	lockLimit := firstLock
-	for spoiled, failures := 0, 0; ; {
-		slot, ok := f.enter(ctx, spoiled >= lockAfter && f.answerNow(ctx, wait.sessions()))
+	var spoiled, failures int
+	for {
+		wantsLocks := false
+		if spoiled >= lockAfter {
+			wantsLocks = f.answerNow(ctx, wait.sessions())
+		}
+		slot, ok := f.enter(ctx, wantsLocks)
 		if !ok {
 			return nil, transaction.Seen{}
 		}
+
 		began := time.Now()
 		limit := timeout - failing
 		eval.Locks = slot.locks
@@ -223,6 +242,7 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 		eval.Watch = wait.reuse()
 		u, r := f.evaluateWithin(ctx, limit, eval)
 		slot.leave(r)
+
 		switch {
 		case r.Fail == nil:
 			return u, r.Seen
@@ -233,9 +253,10 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 			lockLimit = min(2*lockLimit, maxLock)
 		default:
 			spoiled = 0
-			failures = failures + 1
+			failures++
 			evaluationBackoff.Wait(ctx, failures)
 		}
+
 		failing += time.Since(began)
 		if failing >= timeout {
 			late := rpc.Unavailable("%s has had no result for %v, and the watch goes on", f.read.Method.Path(), timeout)
@@ -252,7 +273,9 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 func (f *feed) evaluateWithin(ctx context.Context, limit time.Duration, eval actor.Evaluation) (*Update, actor.WatchResult) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	if f.beginEvaluation() {
+
+	hasNewReader := f.beginEvaluation()
+	if hasNewReader {
 		eval.Watch = transaction.Watch{} // a reply may depend on the time, and a first result has to be as fresh as a call
 	}
 	u, r := f.evaluate(ctx, eval)
@@ -274,11 +297,13 @@ func (f *feed) evaluate(ctx context.Context, eval actor.Evaluation) (*Update, ac
 		}
 		return f.checkStamps(ctx, seen.Stamps)
 	}
+
 	r := f.Actors.Evaluate(ctx, eval)
 	f.watches.counts.add(eval, r)
 	if r.Fail != nil {
 		return nil, r
 	}
+
 	r.IsPolled = r.IsPolled || len(r.Stamps) == 0 // an outbound interceptor has answered
 	u := newUpdate(reply, err, f.read.Next)
 	u.lives = livesIn(r.Seen)

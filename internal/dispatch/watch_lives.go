@@ -58,7 +58,8 @@ func livesIn(seen transaction.Seen) (s seenLives) {
 	}
 	s.byActor = make(map[uint64]*linkv1.Life, len(seen.Lives))
 	for _, life := range seen.Lives {
-		s.byActor[life.GetActor()], s.source = life, max(s.source, life.GetSource())
+		s.byActor[life.GetActor()] = life
+		s.source = max(s.source, life.GetSource())
 	}
 	keepers := make(map[uint64]uint32)
 	for _, life := range seen.Lives {
@@ -101,7 +102,12 @@ func (r *Reader) noteLives(u *Update) (isAnew bool) {
 		warned := &r.feed.watches.warned
 		method := r.read.Method.Path()
 		now := time.Now()
-		if last, ok := warned.LoadOrStore(method, now); !ok || (now.Sub(last.(time.Time)) >= time.Minute && warned.CompareAndSwap(method, last, now)) {
+		last, hasWarned := warned.LoadOrStore(method, now)
+		mustWarn := !hasWarned
+		if hasWarned && now.Sub(last.(time.Time)) >= time.Minute {
+			mustWarn = warned.CompareAndSwap(method, last, now) // only one of several readers warns
+		}
+		if mustWarn {
 			r.feed.Logger.Warn("the reader of a log keeps its place, although an actor has lost its Go fields or emptied its state; "+
 				"if the log was there, the reader may miss entries: keep it in rows", "method", method)
 		}

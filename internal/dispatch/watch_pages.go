@@ -9,8 +9,8 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
-// This file bounds the pages above MaxMessage that wait for the readers of a node. A feed without room forgets its page, waits in a line, and
-// runs again. The first in the line takes the room of pages that have waited for long, so slow readers stop no others.
+// This file bounds the pages above MaxMessage that wait for the readers of a node. A feed without room forgets its page, waits in a queue, and
+// runs again. The first in the queue takes the room of pages that have waited for long, so slow readers stop no others.
 
 const (
 	maxReservedBytes = 2 * actor.MaxPage
@@ -36,7 +36,10 @@ type reservedPage struct {
 }
 
 func (p *largePages) init() {
-	p.first, p.freed, p.reserved, p.free = make(chan struct{}, 1), sleep.NewBell(), make(map[*feed]reservedPage), maxReservedBytes
+	p.first = make(chan struct{}, 1)
+	p.freed = sleep.NewBell()
+	p.reserved = make(map[*feed]reservedPage)
+	p.free = maxReservedBytes
 }
 
 func (f *feed) isLarge(u *Update) bool { return f.read.Next != 0 && len(u.Payload) > f.MaxMessage }
@@ -61,7 +64,13 @@ func (f *feed) publishIfRoom(u *Update, isPersonal bool) bool {
 	if page.since.IsZero() {
 		page.since = time.Now()
 	}
-	if (!hasRoom && len(p.first) > 0) || !p.replace(f, page) {
+
+	fits := false
+	othersWait := len(p.first) > 0
+	if hasRoom || !othersWait {
+		fits = p.replace(f, page)
+	}
+	if !fits {
 		p.drop(f)
 		return false
 	}
@@ -77,7 +86,11 @@ func (f *feed) awaitRoom(ctx context.Context, size int) {
 	case <-ctx.Done():
 		return
 	}
-	for ctx.Err() == nil && !p.reserve(f, size) {
+	for ctx.Err() == nil {
+		isReserved := p.reserve(f, size)
+		if isReserved {
+			break
+		}
 		p.freed.Sleep(ctx, reserveTime/4)
 	}
 	<-p.first
@@ -96,12 +109,15 @@ func (p *largePages) reserve(f *feed, size int) bool {
 
 // releasePage gives back the room of the feed.
 func (f *feed) releasePage() {
-	if p := &f.watches.pages; f.mayHaveRoom {
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		p.drop(f)
-		f.mayHaveRoom = false
+	if !f.mayHaveRoom {
+		return
 	}
+
+	p := &f.watches.pages
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.drop(f)
+	f.mayHaveRoom = false
 }
 
 // replace changes the room of a feed if the page fits. The feed's goroutine calls it, and holds p.mu.
@@ -109,7 +125,9 @@ func (p *largePages) replace(f *feed, page reservedPage) bool {
 	page.size = min(page.size, maxReservedBytes) // an interceptor can reply with any size
 	free := p.free + p.reserved[f].size - page.size
 	if free >= 0 {
-		p.reserved[f], p.free, f.mayHaveRoom = page, free, true
+		p.reserved[f] = page
+		p.free = free
+		f.mayHaveRoom = true
 	}
 	return free >= 0
 }

@@ -25,7 +25,8 @@ func (d *Dispatcher) fetchParcel(ctx context.Context, m *rpc.Method, r *rpc.Resu
 	for len(r.Payload) < size {
 		piece := d.fetchPiece(ctx, parcel, len(r.Payload))
 		if len(piece) == 0 {
-			r.Payload, r.Fail = nil, rpc.Unavailable("a part of a large reply of %s has not arrived", m.Path())
+			r.Payload = nil
+			r.Fail = rpc.Unavailable("a part of a large reply of %s has not arrived", m.Path())
 			return
 		}
 		r.Payload = append(r.Payload, piece...)

@@ -40,8 +40,11 @@ type watches struct {
 
 func (w *watches) init() {
 	w.pages.init()
-	w.feeds, w.pacers, w.evaluationSlots = make(map[feedID]*feed), make(map[pacerID]*pacer), newEvaluationSlots()
-	w.checks.latest, w.awaited.byStamp = make(map[string]*stampCheck), make(map[transaction.Stamp]*awaitedStamp)
+	w.feeds = make(map[feedID]*feed)
+	w.pacers = make(map[pacerID]*pacer)
+	w.evaluationSlots = newEvaluationSlots()
+	w.checks.latest = make(map[string]*stampCheck)
+	w.awaited.byStamp = make(map[transaction.Stamp]*awaitedStamp)
 }
 
 // feedID is equal for watches that share their evaluations.
@@ -87,17 +90,22 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", read.Method.Path(), err).Err()
 	}
+
 	d := deref(read.Pid.from)
-	if d.watches.readers.Add(1) > maxReaders {
+	readers := d.watches.readers.Add(1)
+	if readers > maxReaders {
 		d.watches.readers.Add(-1)
 		return nil, rpc.Refuse(connect.CodeResourceExhausted, "node %s already has %d watches, which is the maximum: use more nodes",
 			d.Node, maxReaders).Err()
 	}
+
 	r := &Reader{read: read, values: context.Background(), bell: bell, firstRequest: string(first),
 		headers: withoutTrace(rpc.AddPrincipal(Headers(ctx), rpc.InheritedPrincipal(ctx))),
 		id:      feedID{method: read.Method, key: read.Pid.key, request: string(request)}}
 	if d.HasInterceptors() { // they may read any value of ctx
-		r.values, r.id.only, r.id.headers = context.WithoutCancel(ctx), r, describeHeaders(r.headers)
+		r.values = context.WithoutCancel(ctx)
+		r.id.only = r
+		r.id.headers = describeHeaders(r.headers)
 	}
 	r.join(true)
 	return r, nil
@@ -154,6 +162,7 @@ func (r *Reader) join(isNew bool) {
 		f = r.startFeed()
 		w.feeds[r.id] = f
 	}
+
 	r.first = f.add(r, isNew)
 	if r.feed != nil {
 		w.leave(r)
@@ -167,7 +176,8 @@ func (r *Reader) join(isNew bool) {
 // leave removes a reader from its feed, which ends with its last reader. The caller holds w.mu.
 func (w *watches) leave(r *Reader) {
 	f := r.feed
-	if f.remove(r) == 0 {
+	left := f.remove(r)
+	if left == 0 {
 		f.stop()
 		delete(w.feeds, f.id)
 	}
@@ -181,23 +191,29 @@ func (r *Reader) Take() *Update {
 	if d := deref(r.read.Pid.from); d.Context.Err() != nil {
 		return &Update{Err: rpc.Unavailable("node %s is closed and makes no more calls", d.Node).WithCause(rpc.ErrClosed).Err(), IsLast: true}
 	}
+
 	u, isPersonal := r.feed.resultSince(r.first)
 	if u != nil && u.isDropped {
-		if r.last == nil || r.last.Hash != u.Hash || !r.last.lives.equals(u.lives) {
+		if r.last == nil || !r.last.hasSameResult(u) {
 			r.feed.wanted.Ring()
 		}
 		u = nil
 	}
+
 	next := r.id
 	switch {
 	case r.id.only != nil || len(r.headers) == 0:
 	case isPersonal && r.id.headers == "":
-		u, next.headers = nil, describeHeaders(r.headers) // the result is for a reader without headers
+		u = nil // the result is for a reader without headers
+		next.headers = describeHeaders(r.headers)
 	case !isPersonal && u != nil:
 		next.headers = ""
 	}
-	if u != nil && u != r.last && r.noteLives(u) {
-		return r.restart()
+	if u != nil && u != r.last {
+		mustRestart := r.noteLives(u)
+		if mustRestart {
+			return r.restart()
+		}
 	}
 	if u != nil && u.HasNext && !r.read.Stays {
 		next.request = u.Next
@@ -209,12 +225,17 @@ func (r *Reader) Take() *Update {
 	if u == nil {
 		return nil
 	}
+
 	last := r.last
 	r.last = u
 	if r.feed.isLarge(u) {
 		r.last = u.dropped()
 	}
-	if last != nil && (last.Hash == u.Hash || (last.HasNext && !r.read.Stays && u.isEmpty())) {
+	if last == nil {
+		return u
+	}
+	isNextPage := last.HasNext && !r.read.Stays
+	if last.Hash == u.Hash || (isNextPage && u.isEmpty()) {
 		return nil
 	}
 	return u

@@ -61,7 +61,9 @@ func (rs *reusedReplies) age() {
 	if age >= 2*reuseTime {
 		rs.older = nil
 	}
-	rs.newer, rs.began, rs.bytes = make(map[reuseKey]*reusedReply), time.Now(), 0
+	rs.newer = make(map[reuseKey]*reusedReply)
+	rs.began = time.Now()
+	rs.bytes = 0
 }
 
 // find returns the reply to a call, or nil. It drops a reply with one of the ended stamps.
@@ -100,12 +102,15 @@ func (d *Dispatcher) sendOrReuse(ctx context.Context, o *outgoing) rpc.Result {
 	if err != nil || len(request) > maxReusedReply {
 		return d.sendInTransaction(ctx, o)
 	}
+
 	shared := reuseKey{actor: o.ActorID, method: o.Method.Name, request: string(request), isLog: o.joined.Watch.IsLog}
 	personal := func() reuseKey {
 		key := shared
-		key.isPersonal, key.headers = true, describeHeaders(withoutTrace(o.Headers))
+		key.isPersonal = true
+		key.headers = describeHeaders(withoutTrace(o.Headers))
 		return key
 	}
+
 	if w := o.joined.Watch; w.Reuses {
 		found := d.reused.find(shared, w.Ended)
 		if found == nil {
@@ -119,6 +124,7 @@ func (d *Dispatcher) sendOrReuse(ctx context.Context, o *outgoing) rpc.Result {
 			return r
 		}
 	}
+
 	r := d.sendInTransaction(ctx, o)
 	reply := reusable(r)
 	if reply != nil && reply.seen.IsPersonal {
@@ -131,9 +137,13 @@ func (d *Dispatcher) sendOrReuse(ctx context.Context, o *outgoing) rpc.Result {
 
 // reusable returns the reply of a result if its stamps cover all that it depends on, and otherwise nil.
 func reusable(r rpc.Result) *reusedReply {
-	if r.Fail != nil || r.Changes == nil || r.Changes.Seen == nil || r.Changes.Seen.IsPolled || proto.Size(r.Message) > maxReusedReply {
+	if r.Fail != nil || r.Changes == nil || r.Changes.Seen == nil {
 		return nil
 	}
+	if r.Changes.Seen.IsPolled || proto.Size(r.Message) > maxReusedReply {
+		return nil
+	}
+
 	payload, err := proto.Marshal(r.Message)
 	if err != nil {
 		return nil

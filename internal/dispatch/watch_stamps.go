@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file asks nodes whether the stamps of their actors hold, and answers these questions.
+// This file asks nodes whether the stamps of their actors are still valid, and answers these questions.
 
 const (
 	// answerTimeout is how long an answer may take beyond the wait.
@@ -28,7 +28,7 @@ const (
 	maxSharedCheck, checkPatience = 4096, 2 * time.Millisecond
 )
 
-// errStampEnded is the cause of the failure of an evaluation whose stamps do not hold.
+// errStampEnded is the cause of the failure of an evaluation whose stamps are no longer valid.
 var errStampEnded = errors.New("an actor was changed after the watch had read it")
 
 // bySession returns the numbers of the stamps for each node.
@@ -56,7 +56,7 @@ type stampChecks struct {
 	latest map[string]*stampCheck
 }
 
-// checkStamps returns a failure unless all stamps still hold.
+// checkStamps returns a failure unless all stamps are still valid.
 func (d *Dispatcher) checkStamps(ctx context.Context, stamps []transaction.Stamp) *rpc.Failure {
 	checks := make(map[string]*stampCheck)
 	for session, numbers := range bySession(stamps) {

@@ -31,7 +31,10 @@ type Read struct {
 // NextField returns the number of the field in which a reply names the next request of a log, or 0 without one.
 func NextField(request, reply protoreflect.MessageDescriptor) protowire.Number {
 	f := reply.Fields().ByName("next")
-	if f == nil || f.IsList() || f.Message() == nil || f.Message().FullName() != request.FullName() {
+	if f == nil || f.IsList() {
+		return 0
+	}
+	if f.Message() == nil || f.Message().FullName() != request.FullName() {
 		return 0
 	}
 	return f.Number()
@@ -117,3 +120,8 @@ func (u *Update) findNext(next protowire.Number) {
 
 // isEmpty reports whether the result is a reply without fields.
 func (u *Update) isEmpty() bool { return u.Err == nil && len(u.Payload) == 0 }
+
+// hasSameResult reports whether two updates have the same reply or error, from the same lives of their actors.
+func (u *Update) hasSameResult(other *Update) bool {
+	return u.Hash == other.Hash && u.lives.equals(other.lives)
+}

@@ -71,9 +71,12 @@ func (d *Dispatcher) awaitStamps(stamps []transaction.Stamp) *stampWait {
 				questions[stamp.Session] = q
 			}
 			s = &awaitedStamp{Stamp: stamp, waits: make(map[*stampWait]struct{}), question: q}
-			all.byStamp[stamp], q.stamps, q.open = s, append(q.stamps, s), q.open+1
+			all.byStamp[stamp] = s
+			q.stamps = append(q.stamps, s)
+			q.open++
 		}
-		w.stamps[i], s.waits[w] = s, struct{}{}
+		w.stamps[i] = s
+		s.waits[w] = struct{}{}
 	}
 	return w
 }
@@ -141,7 +144,9 @@ func (all *awaitedStamps) answer(q *stampQuestion, ended []uint64, hasFailed boo
 func (all *awaitedStamps) drop(s *awaitedStamp) {
 	if q := s.question; q != nil {
 		delete(all.byStamp, s.Stamp)
-		s.question, s.waits, q.open = nil, nil, q.open-1
+		s.question = nil
+		s.waits = nil
+		q.open--
 		if q.open == 0 {
 			q.cancel()
 		}
@@ -169,7 +174,8 @@ func (w *stampWait) hasFailedAtOnce() bool {
 func (w *stampWait) reuse() (watch transaction.Watch) {
 	w.all.mu.Lock()
 	defer w.all.mu.Unlock()
-	if w.mayReuse && !w.hasFailed && len(w.ended) > 0 && len(w.ended) <= maxEndedStamps {
+	hasFewChanges := len(w.ended) > 0 && len(w.ended) <= maxEndedStamps
+	if w.mayReuse && !w.hasFailed && hasFewChanges {
 		watch = transaction.Watch{Reuses: true, Ended: slices.Clone(w.ended)}
 	}
 	w.mayReuse = false

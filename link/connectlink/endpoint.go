@@ -55,18 +55,26 @@ func (e *endpoint) Send(ctx context.Context, to link.Peer, f link.Frame) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
+	// Nearly all frames find an open stream.
 	if s := e.peers.open(to); s != nil {
 		if err := s.out.add(ctx, &f); err != errEnded {
 			return err
 		}
-	} else if _, err := link.NewEncoder(e.peers.cfg.MaxMessage, false).Encode(nil, &f); err != nil {
-		return err
+	} else {
+		// An invalid frame is refused without a dial.
+		encoder := link.NewEncoder(e.peers.cfg.MaxMessage, false)
+		if _, err := encoder.Encode(nil, &f); err != nil {
+			return err
+		}
 	}
+
 	p, err := e.peers.acquire(to.Session)
 	if err != nil {
 		return err
 	}
 	defer e.peers.release(p)
+
 	for {
 		s, err := p.reach(ctx, to.Address, false)
 		if err != nil {
@@ -89,10 +97,12 @@ func (e *endpoint) Probe(ctx context.Context, to link.Peer) error {
 		return err
 	}
 	defer e.peers.release(p)
+
 	if !p.hasDialed() || to.Address == "" {
 		_, err = p.reach(ctx, to.Address, true)
 		return err
 	}
+
 	dialing, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(e.peers.life, cancel)()

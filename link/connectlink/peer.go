@@ -57,16 +57,23 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 	for {
 		p.mu.Lock()
 		s := p.best.Load()
+		var isReached bool
+		if insist {
+			isReached = (mine != nil && mine.done) || p.find(true) != nil
+		} else {
+			isReached = s != nil && !s.out.closed.Load()
+		}
 		switch {
-		case insist && ((mine != nil && mine.done) || p.find(true) != nil),
-			!insist && s != nil && !s.out.closed.Load():
+		case isReached:
 			p.mu.Unlock()
 			return s, nil
 		case mine != nil && mine.err != nil:
 			p.mu.Unlock()
 			return nil, mine.err
 		}
-		if (len(p.streams) == 0 || (insist && p.broken == nil)) && !p.reporting {
+
+		needsDial := len(p.streams) == 0 || (insist && p.broken == nil)
+		if needsDial && !p.reporting {
 			if p.dialing == nil {
 				if err := p.startDial(address, insist); err != nil {
 					p.mu.Unlock()
@@ -75,6 +82,7 @@ func (p *peer) reach(ctx context.Context, address string, insist bool) (*stream,
 			}
 			mine = p.dialing
 		}
+
 		changed := p.changed
 		p.mu.Unlock()
 		select {
@@ -117,6 +125,7 @@ func (p *peer) startDial(address string, insist bool) error {
 	if _, err := p.peers.acquire(p.session); err != nil {
 		return err
 	}
+
 	d := new(dial)
 	started := p.peers.running.Go(func(context.Context) {
 		defer p.peers.release(p)
@@ -142,6 +151,7 @@ func (p *peer) dial(d *dial, address string) {
 	if err != nil {
 		return
 	}
+
 	err = s.run(first)
 	s.wire.abort()
 	p.detach(s)
@@ -169,7 +179,8 @@ func (p *peer) dialed(d *dial, address string, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.peers.failures.record(p.session, address, err)
-	d.err, d.done = err, err == nil
+	d.err = err
+	d.done = err == nil
 	p.dialing = nil
 	p.broadcast()
 }
@@ -229,6 +240,7 @@ func (p *peer) chooseStream() {
 	if p.broken != nil {
 		return
 	}
+
 	var best *stream
 	mine := p.peers.cfg.Session < p.session
 	for _, s := range p.streams {
@@ -236,9 +248,11 @@ func (p *peer) chooseStream() {
 			best = s
 		}
 	}
-	if p.best.Swap(best) != best {
+	previous := p.best.Swap(best)
+	if previous != best {
 		p.broadcast()
 	}
+
 	if best == nil || !best.confirmed {
 		return
 	}
@@ -275,6 +289,7 @@ func (p *peer) fail(s *stream, err error) {
 	p.failLocked(s, err)
 }
 
+// failLocked is fail for a caller that holds p.mu.
 func (p *peer) failLocked(s *stream, err error) {
 	if p.broken != nil || !slices.Contains(p.streams, s) {
 		return
@@ -297,13 +312,16 @@ func (p *peer) detach(s *stream) {
 		p.mu.Unlock()
 		return
 	}
+
 	reason := p.broken
 	p.reporting = true
 	p.mu.Unlock()
+
 	if reason == nil {
 		reason = errPeerClosed
 	}
 	p.peers.cfg.Receiver.PeerDown(p.session, reason)
+
 	p.mu.Lock()
 	p.broken = nil
 	p.reporting = false

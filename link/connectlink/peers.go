@@ -56,6 +56,7 @@ func (ps *peers) open(to link.Peer) *stream {
 			// The table may contain a newer peer for this session.
 		}
 	}
+
 	p, ok := ps.sessions.Load(to.Session)
 	if !ok {
 		return nil
@@ -76,6 +77,7 @@ func (ps *peers) acquire(session string) (*peer, error) {
 	if ps.isClosing() {
 		return nil, link.ErrClosed
 	}
+
 	var p *peer
 	if v, ok := ps.sessions.Load(session); ok {
 		p = v.(*peer)

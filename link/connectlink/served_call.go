@@ -78,7 +78,8 @@ func (c *servedCall) Flush() {
 	}
 	c.takesOver = false
 	if conn, _, err := c.response.Hijack(); err == nil {
-		c.conn, c.body = conn, newChunkedBody(conn)
+		c.conn = conn
+		c.body = newChunkedBody(conn)
 	}
 }
 

@@ -258,6 +258,7 @@ func (n *Parts) Run(ctx context.Context, grace time.Duration) error {
 		return n.err
 	case <-ctx.Done():
 	}
+
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
 	defer cancel()
 	err := n.Drain(drain)
@@ -267,17 +268,20 @@ func (n *Parts) Run(ctx context.Context, grace time.Duration) error {
 // stop stops the node. Err returns the err of the first call. Later calls wait until the node has
 // stopped.
 func (n *Parts) stop(err error) {
-	if n.isStopping.Swap(true) {
+	wasStopping := n.isStopping.Swap(true)
+	if wasStopping {
 		<-n.done // the mutex of a sync.Once would keep the fake time of a test from passing
 		return
 	}
 	defer close(n.done)
 	n.err = err
+
 	for _, s := range slices.Backward(n.services) {
 		n.warnIf(s.Close(), "a service did not close cleanly")
 	}
 	n.cancel(rpc.ErrClosed)
 	n.sessionWatch.Wait()
+
 	waitForTurns := func() {}
 	if n.actors != nil {
 		waitForTurns = n.actors.Close()
@@ -286,11 +290,13 @@ func (n *Parts) stop(err error) {
 	if n.peers != nil {
 		n.peers.Close()
 	}
+
 	waitForTurns()
 	n.tasks.Wait()
 	if n.actors != nil {
 		n.actors.ReportDroppedCalls()
 	}
+
 	n.warnIf(n.closeLink(), "the link did not close cleanly")
 	for _, closeStores := range n.closeStores {
 		n.warnIf(closeStores(), "the stores did not close cleanly")
@@ -334,6 +340,7 @@ func (n *Parts) logStop() {
 func (n *Parts) stopCluster() {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
+
 	if n.view != nil {
 		n.view.Close()
 	}
@@ -352,6 +359,7 @@ func (n *Parts) stopCluster() {
 	if n.clock != nil {
 		n.clock.Close()
 	}
+
 	if n.session != nil && n.err == nil && len(n.hosted) > 0 {
 		n.warnIf(member.RecordClose(ctx, n.config.Metadata, n.space, n.session.ID()),
 			"the node could not store that it stops on purpose; other nodes take this for a crash")

@@ -18,7 +18,15 @@ const startAttempts = 3
 func (n *Parts) repeat(ctx context.Context, write func(context.Context) error) error {
 	pauses := sleep.Backoff{First: 50 * time.Millisecond, Longest: time.Second}
 	err := write(ctx)
-	for attempt := 1; err != nil && attempt < startAttempts && ctx.Err() == nil && pauses.Wait(ctx, attempt); attempt++ {
+	for attempt := 1; err != nil && attempt < startAttempts; attempt++ {
+		if ctx.Err() != nil {
+			break
+		}
+		hasWaited := pauses.Wait(ctx, attempt)
+		if !hasWaited {
+			break
+		}
+
 		earlier := err
 		err = sleep.KeepReason(ctx, write(ctx), earlier)
 		if err == nil {

@@ -37,7 +37,7 @@ func (c *Context) Deadline() (time.Time, bool) {
 }
 
 // Value implements context.Context. It uses the inner context, so that contexts derived from c need
-// no goroutine and hold no reference to c after their end.
+// no goroutine and keep no reference to c after their end.
 func (c *Context) Value(key any) any {
 	if inner := c.inner.Load(); inner != nil {
 		return inner.Value(key)

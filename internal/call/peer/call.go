@@ -57,23 +57,31 @@ func Attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, l
 	r.call = c
 	r.events = events
 	r.late = late
+
 	now := c.Now()
 	if fail := r.encode(now); fail != nil {
 		return rpc.Failed(fail)
 	}
 	timeout := r.setDeadline(now)
-	if fail := r.send(ctx); fail != nil || r.frame.OneWay {
+	fail := r.send(ctx)
+	if fail != nil || r.frame.OneWay {
 		return rpc.Failed(fail)
 	}
+
 	// If one of the two sessions has ended while the request was sent, Peer.fail may have missed the request.
-	if p.gone.Load() && p.pending.take(r.frame.ID) != nil {
-		return rpc.Failed(rpc.Lost("node %s left the cluster before it answered", p.name()))
+	if p.gone.Load() {
+		if taken := p.pending.take(r.frame.ID); taken != nil {
+			return rpc.Failed(rpc.Lost("node %s left the cluster before it answered", p.name()))
+		}
 	}
-	if p.Context.Err() != nil && p.pending.take(r.frame.ID) != nil {
-		return r.abandoned(rpc.CauseOf(p.Context))
+	if p.Context.Err() != nil {
+		if taken := p.pending.take(r.frame.ID); taken != nil {
+			return r.abandoned(rpc.CauseOf(p.Context))
+		}
 	}
+
 	if cause := r.Wait(ctx, timeout); cause != nil {
-		if p.pending.take(r.frame.ID) != nil {
+		if taken := p.pending.take(r.frame.ID); taken != nil {
 			if isGivenUp(c, cause) {
 				p.cancel(r.frame.ID)
 			}
@@ -101,14 +109,16 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 	if r.events != nil && !r.events.Deadline().IsZero() {
 		frame.StreamTimeout = max(1, time.Until(r.events.Deadline()))
 	}
+
 	payload, err := proto.MarshalOptions{}.MarshalAppend(append(r.buffer[:0], c.Payload...), c.Request)
 	if err != nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", c.Method.Path(), err)
 	}
 	r.buffer = payload
+
 	r.task = c.Task
 	if c.Transaction != nil {
-		r.task = (link.Task{Kind: link.TaskJoin})
+		r.task = link.Task{Kind: link.TaskJoin}
 		if c.Transaction.IsPreview() {
 			r.task.Kind = link.TaskShow
 		}
@@ -121,6 +131,7 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 	if r.task.Kind != link.TaskCall {
 		frame.Task = &r.task
 	}
+
 	switch limit := r.peer.MaxMessage; {
 	case len(payload) > limit && frame.Method != "":
 		return rpc.RequestTooLarge(c.Method, len(payload), limit)
@@ -139,10 +150,12 @@ func (r *request) setDeadline(now time.Time) (timeout time.Duration) {
 	if c.Resend == 0 && !c.OwnDeadline {
 		return rpc.NoTimeout // the caller's context has the call's deadline
 	}
+
 	wait := r.frame.Timeout + c.Grace
 	if wait < minSharedTimer {
 		return wait
 	}
+
 	r.resends = c.Resend > 0 && c.Resend < wait
 	if r.resends {
 		wait = c.Resend
@@ -155,12 +168,13 @@ func (r *request) setDeadline(now time.Time) (timeout time.Duration) {
 func (r *request) send(ctx context.Context) *rpc.Failure {
 	p := r.peer
 	c := r.call
-	r.sending = (deadline.Context{Context: ctx, MaxWait: connectWait, IsUnlimited: p.isConnected})
+	r.sending = deadline.Context{Context: ctx, MaxWait: connectWait, IsUnlimited: p.isConnected}
 	if c.OwnDeadline {
 		r.sending.At = c.Deadline
 	}
 	err := p.Endpoint.Send(&r.sending, p.linkPeer(), link.Frame{Request: &r.frame, Number: r})
 	r.sending.Release()
+
 	switch {
 	case err == nil:
 		return nil
@@ -223,6 +237,7 @@ func (r *request) resultOf(response *link.Response) rpc.Result {
 			result.Fail.RetryTransaction = true
 		}
 	}
+
 	result.Decode(r.call.Method)
 	result.Payload = nil // the link reuses it
 	return result

@@ -119,6 +119,7 @@ func (d *Endpoint) record(ctx context.Context, to link.Peer, err error) {
 		}
 		err = errNoAnswer
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	f := d.failing[to.Session]
@@ -127,6 +128,7 @@ func (d *Endpoint) record(ctx context.Context, to link.Peer, err error) {
 		d.failing[to.Session] = f
 		d.count.Store(int32(len(d.failing)))
 	}
+
 	known := f.err != nil && !errors.Is(f.err, errNoAnswer)
 	switch {
 	case known && isBroken(err) && !isBroken(f.err):
@@ -137,6 +139,7 @@ func (d *Endpoint) record(ctx context.Context, to link.Peer, err error) {
 	default:
 		f.err = err
 	}
+
 	key := strings.Map(func(r rune) rune {
 		if unicode.IsDigit(r) {
 			return -1 // ports and times differ from one attempt to the next

@@ -18,7 +18,7 @@ const maxResent = 8
 // reply, and then no node may be left to repeat it. The methods accept a nil LateReply.
 type LateReply struct {
 	method *rpc.Method
-	// delaysStopSince is request.holdsStopSince.
+	// delaysStopSince is request.delaysStopSince.
 	delaysStopSince time.Time
 	arrived         sleep.Bell
 	// attempts belongs to the goroutine of the call, and to failOverdue while that goroutine waits for it.

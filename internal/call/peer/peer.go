@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// Peer holds the requests, responses and streams between this node and the session of another node.
+// Peer has the requests, responses and streams between this node and the session of another node.
 type Peer struct {
 	*shared
 	// Endpoint is the end of the link that this node had when the peer was created.
@@ -27,13 +27,13 @@ type Peer struct {
 	gone atomic.Bool
 
 	pending pending
-	// queue holds the responses that could not be sent at once.
+	// queue has the responses that could not be sent at once.
 	queue responseQueue
 
 	mu sync.Mutex
 	// seen detects repeated frames of the peer.
 	seen link.Window
-	// running holds the peer's requests that this node handles. The peer can cancel them.
+	// running has the peer's requests that this node handles. The peer can cancel them.
 	running map[uint64]canceler
 }
 
@@ -54,7 +54,7 @@ func (p *Peer) Session() string { return p.session }
 // Streams returns the streams between the two nodes.
 func (p *Peer) Streams() *stream.Set { return p.streams }
 
-// foundMember is the result of a search for a session. It holds until the members change.
+// foundMember is the result of a search for a session. It is valid until the members change.
 type foundMember struct {
 	*member.Member
 	members <-chan struct{}

@@ -10,7 +10,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// Peers holds the other nodes that this node has exchanged frames with.
+// Peers has the other nodes that this node has exchanged frames with.
 type Peers struct {
 	*shared
 	// endpoint is replaced under mu, together with the peers.
@@ -93,8 +93,8 @@ func (ps *Peers) Streams() (reading, sending int) {
 	defer ps.mu.RUnlock()
 	for _, p := range ps.bySession {
 		r, s := p.streams.Len()
-		reading = reading + r
-		sending = sending + s
+		reading += r
+		sending += s
 	}
 	return reading, sending
 }
@@ -162,12 +162,13 @@ func (ps *Peers) followMembers() {
 	}
 }
 
-// dropDeparted ends the exchange with sessions that have left. left holds the time at which this
+// dropDeparted ends the exchange with sessions that have left. left has the time at which this
 // node noticed that. The result is true if some of these sessions may still deliver responses.
 func (ps *Peers) dropDeparted(left map[string]time.Time) (waiting bool) {
 	snapshot := ps.View.Snapshot()
 	ps.Endpoint().forgetDeparted(snapshot)
 	now := time.Now()
+
 	var gone []*Peer
 	ps.mu.Lock()
 	for session, p := range ps.bySession {
@@ -177,14 +178,17 @@ func (ps *Peers) dropDeparted(left map[string]time.Time) (waiting bool) {
 		}
 		since, seen := left[session]
 		if !seen {
-			since, left[session] = now, now
+			since = now
+			left[session] = now
 		}
+
 		connected := ps.Endpoint().Connected(session)
 		parting := now.Sub(since) < departureGrace
 		waiting = waiting || parting
 		if connected && parting {
 			continue
 		}
+
 		gone = append(gone, p)
 		// A session that has just joined may not be in the view yet. Its peer must be kept while
 		// it is connected, because the peer detects repeated frames.
@@ -195,6 +199,7 @@ func (ps *Peers) dropDeparted(left map[string]time.Time) (waiting bool) {
 		}
 	}
 	ps.mu.Unlock()
+
 	for _, p := range gone {
 		p.fail("the actor's node left the cluster before it answered")
 		p.streams.End("the actor's node has left the cluster: open the stream again")

@@ -16,13 +16,13 @@ const (
 	// overdueScan is the longest time between two scans of a peer's requests for timeouts. A scan also
 	// runs at the next deadline. Two scans are at least minScanPause apart, and scanPausePerCall more
 	// for each request, to save CPU time. So timeouts are late by at most that pause. The only
-	// exception is a request that the link has held up: its timeout can be late by overdueScan.
+	// exception is a request that the link has delayed: its timeout can be late by overdueScan.
 	overdueScan      = minSharedTimer / 2
 	minScanPause     = time.Millisecond
 	scanPausePerCall = 100 * time.Nanosecond
 )
 
-// pending holds the requests to a peer that wait for a response. One timer ends the requests whose deadlines have
+// pending has the requests to a peer that wait for a response. One timer ends the requests whose deadlines have
 // passed, because nearly all of them are answered in time.
 type pending struct {
 	mu       sync.Mutex
@@ -39,6 +39,7 @@ func (r *request) Number() uint64 {
 	p := &r.peer.pending
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	p.lastID++
 	if r.frame.OneWay {
 		return p.lastID
@@ -115,10 +116,12 @@ func (p *pending) failOverdue() {
 			over = append(over, r)
 		}
 	}
+
 	if p.timerSet {
 		p.timer.Reset(max(next, minScanPause+time.Duration(len(p.requests))*scanPausePerCall))
 	}
 	p.mu.Unlock()
+
 	for _, r := range over {
 		if r.resends {
 			r.Deliver(rpc.Failed(rpc.Lost("node %s did not answer yet", r.peer.name())))

@@ -10,12 +10,14 @@ import (
 
 // receiveRequest handles a request that has arrived now, which may be zero. It never blocks.
 func (p *Peer) receiveRequest(r *link.Request, now time.Time) {
-	if !p.admit(r.ID) {
+	isNew := p.admit(r.ID)
+	if !isNew {
 		return
 	}
 	if now.IsZero() {
 		now = time.Now()
 	}
+
 	var fail *rpc.Failure
 	if p.shared.Session.CheckAt(now) != nil || p.Context.Err() != nil {
 		// The node may continue later. Without an answer, callers that cannot repeat their calls
@@ -42,6 +44,7 @@ func (p *Peer) receiveResponse(r *link.Response) {
 		p.receivePart(r)
 		return
 	}
+
 	waiting := p.pending.take(r.ID)
 	if waiting == nil {
 		p.pending.deliverLate(r)
@@ -57,8 +60,9 @@ func (p *Peer) receivePart(part *link.Response) {
 	if opened != nil {
 		opened.events.Opened()
 	}
-	if !p.streams.Receive(part) {
-		p.cancel(part.ID) // the reader is closed
+	hasReader := p.streams.Receive(part)
+	if !hasReader {
+		p.cancel(part.ID)
 	}
 	if opened != nil {
 		opened.Deliver(rpc.Result{})

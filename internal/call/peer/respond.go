@@ -19,7 +19,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// response holds the memory that a node needs to send a response. Peers reuses it.
+// response is the memory that a node needs to send a response. Peers reuses it.
 type response struct {
 	frame   link.Response
 	sending deadline.Context
@@ -29,9 +29,16 @@ type response struct {
 // is lost, and the caller's node notices that.
 func (p *Peer) Respond(id uint64, r rpc.Result) {
 	p.takeRunning(id)
-	if session := p.shared.Session.Get(); !session.WasActive() && !session.UntilActive(p.Context) { // the turn has checked the time
-		return
+
+	// A suspended node sends no replies. WasActive is enough, because the turn has checked the time.
+	session := p.shared.Session.Get()
+	if !session.WasActive() {
+		isActive := session.UntilActive(p.Context)
+		if !isActive {
+			return
+		}
 	}
+
 	s := p.responses.Get().(*response)
 	defer p.responses.Put(s)
 	frame := &s.frame
@@ -39,9 +46,11 @@ func (p *Peer) Respond(id uint64, r rpc.Result) {
 	if err := fillResponse(frame, r); err != nil {
 		frame = replaceUnsendable(frame, err)
 	}
+
 	s.sending = deadline.Context{Context: p.Context, MaxWait: promptSendTimeout}
 	err := p.send(&s.sending, frame)
-	if err != nil && s.sending.Err() != nil && p.Context.Err() == nil {
+	hasTimedOut := err != nil && s.sending.Err() != nil
+	if hasTimedOut && p.Context.Err() == nil {
 		p.queueResponse(frame)
 	}
 	s.sending.Release()
@@ -105,7 +114,7 @@ const (
 	maxQueuedBytes     = 32 << 20
 )
 
-// responseQueue holds the responses to one peer that could not be sent at once. It also holds
+// responseQueue has the responses to one peer that could not be sent at once. It also has
 // failures that the link's receiver creates, because a receiver must not block. One goroutine at a
 // time sends them. mu guards the queue.
 type responseQueue struct {
@@ -126,14 +135,15 @@ func (p *Peer) queueFailure(id uint64, f *rpc.Failure) {
 // nor the link.
 func (p *Peer) queueResponse(frame *link.Response) {
 	p.takeRunning(frame.ID)
-	l := &p.queue
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if len(l.responses) == maxQueuedResponses {
+	q := &p.queue
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if len(q.responses) == maxQueuedResponses {
 		return // the caller waits until its deadline
 	}
+
 	kept := *frame
-	if l.bytes+len(frame.Payload) > maxQueuedBytes {
+	if q.bytes+len(frame.Payload) > maxQueuedBytes {
 		kept = link.Response{
 			ID: frame.ID, Code: uint32(connect.CodeUnavailable), Outcome: guarantee.MaybeExecuted, Retryable: true,
 			Message: "the actor has replied, but too many replies wait to be sent to the caller's node: " +
@@ -141,9 +151,11 @@ func (p *Peer) queueResponse(frame *link.Response) {
 		}
 	}
 	kept.Payload = bytes.Clone(kept.Payload)
-	l.responses, l.bytes = append(l.responses, kept), l.bytes+len(kept.Payload)
-	if !l.sending {
-		l.sending = true
+	q.responses = append(q.responses, kept)
+	q.bytes += len(kept.Payload)
+
+	if !q.sending {
+		q.sending = true
 		p.Tasks.Go(p.sendQueued)
 	}
 }
@@ -162,6 +174,7 @@ func (p *Peer) sendQueued() {
 		p.queue.responses = p.queue.responses[1:]
 		p.queue.bytes -= len(frame.Payload)
 		p.queue.mu.Unlock()
+
 		ctx, cancel := context.WithTimeout(p.Context, queuedSendTimeout)
 		if err := p.send(ctx, &frame); err != nil {
 			p.Logger.Debug("a response could not be sent", "peer", p.session, "error", err)

@@ -49,10 +49,13 @@ func CallerError(ctx context.Context, limit time.Time, err error) error {
 			why = nil
 		}
 	}
-	if matchesEqually(err, why, context.DeadlineExceeded) && matchesEqually(err, why, context.Canceled) &&
-		(why == nil || ctx.Err() == nil || errors.Is(err, context.Cause(ctx))) {
+
+	matchesContext := matchesEqually(err, why, context.DeadlineExceeded) && matchesEqually(err, why, context.Canceled)
+	hasEnded := why != nil && ctx.Err() != nil
+	if matchesContext && (!hasEnded || errors.Is(err, context.Cause(ctx))) {
 		return err
 	}
+
 	e, ok := err.(*connect.Error)
 	if !ok { // an interceptor has wrapped the error
 		return callerEndedError{foreignContextError{err}, why}

@@ -30,7 +30,8 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 	options, _ := proto.GetExtension(native, cajunv1.E_Method).(*cajunv1.Method)
 	retry := options.GetRetry()
 	spec := Method{Kind: kind, Name: string(method.Name()), Aliases: options.GetAliases()}
-	spec.OneWay, spec.Streams = queuespec.IsOneWay(method, options), method.IsStreamingServer()
+	spec.OneWay = queuespec.IsOneWay(method, options)
+	spec.Streams = method.IsStreamingServer()
 	spec.Options = MethodOptions{
 		Delivery: levelOf(options.GetDelivery()),
 		Timeout:  options.GetTimeout().AsDuration(),

@@ -192,7 +192,9 @@ func (f *Failure) Err() error {
 func HandlerError(err error) *Failure {
 	f := &Failure{Code: connect.CodeUnknown, Outcome: guarantee.Answered, InternalText: true, Cause: err}
 	if e := new(connect.Error); errors.As(err, &e) && e != nil {
-		f.Code, f.Message, f.InternalText = e.Code(), CleanText(e.Message()), isInternalText(statusOf(e))
+		f.Code = e.Code()
+		f.Message = CleanText(e.Message())
+		f.InternalText = isInternalText(statusOf(e))
 		if whole := err.Error(); f.InternalText && whole != e.Error() {
 			if !strings.Contains(whole, e.Message()) {
 				whole += ": " + e.Message()

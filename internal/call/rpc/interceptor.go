@@ -29,7 +29,7 @@ type Info struct {
 	Ticks int
 	// Peer is the session of the calling node.
 	Peer string
-	// Values holds the headers of the call. Do not change them.
+	// Values has the headers of the call. Do not change them.
 	Values map[string]string
 	// Origin is the call itself, for the package that runs the interceptors. Interceptors pass it on unchanged.
 	Origin any

@@ -19,7 +19,7 @@ const (
 	NoPreview
 	// NoRoom means that the node has not run the call, for example because another poison message runs alone.
 	NoRoom
-	// FirstInQuarantine means that a suspected poison message has got to the front of the node's line, and runs at the next attempt.
+	// FirstInQuarantine means that a suspected poison message has got to the front of the node's quarantine, and runs at the next attempt.
 	FirstInQuarantine
 )
 
@@ -65,6 +65,10 @@ func (f *Failure) Rerun() Rerun {
 func (f *Failure) IsTransient() bool {
 	noRoom := f.Code == connect.CodeResourceExhausted && !f.Final
 	mayNotHaveRun := f.Outcome == guarantee.NotExecuted || f.Outcome == guarantee.MaybeExecuted
+	if mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom) {
+		return true
+	}
+
 	// A handler may also return that an actor which it has called got no room in memory.
-	return f.Retryable || f.RetryTransaction || f.IsMemoryFull() || (mayNotHaveRun && (f.IsTimeoutOrCancel() || noRoom))
+	return f.Retryable || f.RetryTransaction || f.IsMemoryFull()
 }

@@ -32,9 +32,13 @@ func Failed(f *Failure) Result { return Result{Fail: f} }
 
 // Decode sets Message for a caller of this method, if the reply is encoded.
 func (r *Result) Decode(m *Method) {
-	if r.Fail != nil || r.Message != nil || m.Reply == nil || m.Streams {
+	if r.Fail != nil || r.Message != nil {
 		return
 	}
+	if m.Reply == nil || m.Streams {
+		return // the method has no single reply
+	}
+
 	reply := m.Reply().New().Interface()
 	decode := proto.Unmarshal
 	if r.Replayed {

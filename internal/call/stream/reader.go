@@ -126,13 +126,18 @@ func (r *Reader) Read(yield func(proto.Message, error) bool) {
 			"open the stream once more", r.method.Path()).Err())
 		return
 	}
+
 	defer r.Close()
 	for {
-		switch event, fail := r.Next(); {
-		case fail != nil:
+		event, fail := r.Next()
+		if fail != nil {
 			yield(nil, rpc.CallerError(r.ctx, time.Time{}, fail.Err()))
 			return
-		case event == nil || !yield(event, nil):
+		}
+		if event == nil {
+			return
+		}
+		if !yield(event, nil) {
 			return
 		}
 	}
@@ -160,14 +165,16 @@ func (r *Reader) take() (event, bool) {
 		r.mu.Unlock()
 		return event{fail: fail}, fail != nil
 	}
+
 	e := dequeue(&r.queue)
 	r.bytes -= e.size
 	r.consumed++
-	line := r.source
+	source := r.source
 	r.mu.Unlock()
+
 	r.room.Ring()
-	if line != nil && !e.last {
-		line.Acknowledge(e.size)
+	if source != nil && !e.last {
+		source.Acknowledge(e.size)
 	}
 	return e, true
 }
@@ -208,7 +215,8 @@ func (r *Reader) Close() {
 // of the window. So an event must not be blocked while less than half of the window is used,
 // because no confirmation would follow.
 func hasRoom(events, bytes, size int) bool {
-	return events == 0 || (events < streamWindow && (bytes < streamWindowBytes/2 || bytes+size <= streamWindowBytes))
+	bytesFit := bytes < streamWindowBytes/2 || bytes+size <= streamWindowBytes
+	return events == 0 || (events < streamWindow && bytesFit)
 }
 
 // accept adds the next part, and the later parts that have arrived before it. The caller holds

@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// Set holds the open streams between this node and another one. The ID of a stream is the ID of the request that has
+// Set has the open streams between this node and another one. The ID of a stream is the ID of the request that has
 // opened it.
 type Set struct {
 	peer Peer

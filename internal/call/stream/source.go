@@ -56,7 +56,9 @@ func (s *remoteSource) Close() {
 	s.r.mu.Lock()
 	s.timer.Stop()
 	s.r.mu.Unlock()
-	if s.set.removeReader(s.id) {
+
+	wasOpen := s.set.removeReader(s.id)
+	if wasOpen {
 		s.set.peer.Cancel(s.id)
 	}
 }
@@ -78,8 +80,8 @@ func (s *remoteSource) Acknowledge(size int) {
 	}
 }
 
-// progress returns a report of what the reader has received and consumed. The reader's mutex is
-// held.
+// progress returns a report of what the reader has received and consumed. The caller holds
+// the reader's mutex.
 func (s *remoteSource) progress(probe uint64) link.Progress {
 	return link.Progress{ID: s.id, Received: s.r.received, Consumed: s.r.consumed, Probe: probe}
 }
@@ -93,6 +95,7 @@ func (s *remoteSource) sendProgress(p link.Progress) {
 func (s *remoteSource) Receive(f *link.Response) {
 	r := s.r
 	e := s.decode(f)
+
 	r.mu.Lock()
 	s.lastHeard = time.Now()
 	switch {
@@ -108,6 +111,7 @@ func (s *remoteSource) Receive(f *link.Response) {
 	finished := len(r.queue) > 0 && r.queue[len(r.queue)-1].last
 	p := s.progress(f.Probe)
 	r.mu.Unlock()
+
 	r.ready.Ring()
 	if finished {
 		s.set.removeReader(s.id) // the stream is complete

@@ -48,7 +48,8 @@ type Subscriber struct {
 func (t *Topic) Announce(event proto.Message) (deliver func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	feeds, numbers := t.feeds, make([]uint64, len(t.feeds))
+	feeds := t.feeds
+	numbers := make([]uint64, len(t.feeds))
 	for i, f := range feeds {
 		f.mu.Lock()
 		f.published++
@@ -162,7 +163,8 @@ func (s *Subscriber) take() (proto.Message, error) {
 		return nil, s.err
 	}
 	event := s.queue[0]
-	s.first, s.queue = max(s.first-1, 0), slices.Delete(s.queue, 0, 1)
+	s.first = max(s.first-1, 0)
+	s.queue = slices.Delete(s.queue, 0, 1)
 	return event, nil
 }
 

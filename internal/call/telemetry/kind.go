@@ -30,7 +30,7 @@ const (
 	Loss
 	// NoRoom is a call that is refused because the memory is full.
 	NoRoom
-	// Stuck is code that holds its actor after its deadline. Abandonment is such code without which the actor has continued.
+	// Stuck is code that blocks its actor after its deadline. Abandonment is such code without which the actor has continued.
 	Stuck
 	Abandonment
 	events

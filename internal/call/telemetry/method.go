@@ -54,7 +54,8 @@ func newMethod(kind, name string, e *exporter) *MethodCounters {
 		n *= 2
 	}
 	m := &MethodCounters{kind: kind, name: name, stripes: make([]stripe, n)}
-	m.waited, m.taken = e.series(&waits, &durations, m.attributes()...), e.series(&turns, &durations, m.attributes()...)
+	m.waited = e.series(&waits, &durations, m.attributes()...)
+	m.taken = e.series(&turns, &durations, m.attributes()...)
 	return m
 }
 
@@ -115,7 +116,8 @@ func (m *MethodCounters) times() (waited, taken *Distribution) {
 	var all, turns []*histogram
 	for i := range m.stripes {
 		s := &m.stripes[i]
-		all, turns = append(all, &s.waited), append(turns, &s.failed)
+		all = append(all, &s.waited)
+		turns = append(turns, &s.failed)
 		for level := range s.succeeded {
 			turns = append(turns, &s.succeeded[level])
 		}

@@ -41,7 +41,8 @@ type commits struct {
 func New(node string, provider metric.MeterProvider) *Recorder {
 	e := newExporter(node, provider)
 	r := &Recorder{export: e}
-	r.commits.timed, r.commits.sized = e.series(&commitTimes, &durations), e.series(&commitSizes, &sizes)
+	r.commits.timed = e.series(&commitTimes, &durations)
+	r.commits.sized = e.series(&commitSizes, &sizes)
 	own := []*Metric{&commitFailures, &answers, &retries, &failures, &processes, &failedRuns}
 	for i := range eventMetrics {
 		own = append(own, &eventMetrics[i])

@@ -109,7 +109,10 @@ func (t *Tracer) StartCall(ctx context.Context, s Subject, headers map[string]st
 		}
 		parent = trace.SpanContextFromContext(inner)
 	}
-	if (parent.IsValid() && !parent.IsSampled()) || (!parent.IsValid() && byHandler) {
+
+	isUnsampled := parent.IsValid() && !parent.IsSampled()
+	isInUntracedHandler := !parent.IsValid() && byHandler
+	if isUnsampled || isInUntracedHandler {
 		return ctx, nil, nil
 	}
 	name := s.Kind + "/" + s.Method
