@@ -18,9 +18,12 @@ func (s shop) Deliver(p *cajun.Process[*endpoint], w *shopv1.Webhook) error {
 			return cajun.Final(err)
 		}
 		req.Header.Set("Webhook-Id", key) // a step can run twice, and the endpoint recognizes that
-		if res, err := s.http.Do(req); err != nil {
+		res, err := s.http.Do(req)
+		if err != nil {
 			return err
-		} else if res.Body.Close(); res.StatusCode >= 300 {
+		}
+		defer res.Body.Close()
+		if res.StatusCode >= 300 {
 			return cajun.RetryIn(errors.New(res.Status), cajun.ParseRetryAfter(res.Header.Get("Retry-After")))
 		}
 		return nil

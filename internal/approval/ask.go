@@ -1,7 +1,6 @@
 package approval
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -170,7 +169,12 @@ func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record)
 		return c, err
 	}
 	plain, err := aead.Open(nil, nil, q.GetCall(), []byte(id))
-	err = cmp.Or(err, proto.Unmarshal(plain, stored), rpc.DecodeStored(stored.GetRequest(), c.Request))
+	if err == nil {
+		err = proto.Unmarshal(plain, stored)
+	}
+	if err == nil {
+		err = rpc.DecodeStored(stored.GetRequest(), c.Request)
+	}
 	if err != nil {
 		return c, connect.Errorf(connect.CodeFailedPrecondition, "the call was not made, because it cannot be read any more, for example "+
 			"after a restore: refuse it: %v", err)

@@ -201,7 +201,9 @@ func (s *search) trySingles(calm *result, singles []chance, budget int) (pairs [
 		for _, second := range r.chances {
 			if second.after == 0 {
 				continue
-			} else if s.pairs.all++; len(pairs) < maxPairs {
+			}
+			s.pairs.all++
+			if len(pairs) < maxPairs {
 				f := s.faultOf(second)
 				pairs = append(pairs, pair{[2]fault{s.faultOf(first), f}, rankOf(first, second, !isKnown[essence], !isSingle[f])})
 			}

@@ -65,9 +65,12 @@ func programFrames(stack string) string {
 	for i := 1; i < len(lines) && n < maxFrames; i++ {
 		place, isPlace := strings.CutPrefix(lines[i], "\t")
 		function := lines[i-1]
-		if end := strings.LastIndex(function, "("); !isPlace || end < 0 || strings.HasPrefix(function, "created by ") {
+		end := strings.LastIndex(function, "(")
+		if !isPlace || end < 0 || strings.HasPrefix(function, "created by ") {
 			continue
-		} else if function = function[:end]; isOfProgram(function, place) {
+		}
+		function = function[:end]
+		if isOfProgram(function, place) {
 			place, _, _ = strings.Cut(place, " +0x")
 			fmt.Fprintf(&b, "    %s  %s\n", place, function[strings.LastIndex(function, "/")+1:])
 			n++

@@ -158,7 +158,8 @@ func (s *store) reachAll(what string, actors []state.Actor, steps int, offered o
 	for i, a := range actors {
 		p := actorPoint(what, a.Shard.Kind, a.Key, "")
 		p.steps = steps
-		fault = cmp.Or(fault, s.node.reach(p, offered, i == 0))
+		next := s.node.reach(p, offered, i == 0) // each point is reached, also after a fault
+		fault = cmp.Or(fault, next)
 	}
 	return fault
 }

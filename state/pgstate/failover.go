@@ -55,7 +55,9 @@ func (f *failovers) Watch(ctx context.Context, lost func(partition int)) {
 			if server != known {
 				lost(0)
 			}
-			known, pause, answers = server, serverInterval, answers+1
+			known = server
+			pause = serverInterval
+			answers++
 			if answers%layoutEvery == 0 {
 				_ = f.store.checkLayout(limited)
 			}

@@ -121,7 +121,8 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 			countPrepared, runDeferred, deferAll, byIndex, checkModes, undoIfWrong))
 	}
 	var values pgx.ExtendedQueryBuilder
-	err = cmp.Or(err, values.Build(c.TypeMap(), b.prepared[sql], args))
+	buildErr := values.Build(c.TypeMap(), b.prepared[sql], args)
+	err = cmp.Or(err, buildErr)
 	if err != nil {
 		return nil, err
 	}

@@ -89,7 +89,9 @@ func (v *views) checkIndexes(ctx context.Context, tables []state.Table) (failure
 	}
 	for _, t := range tables {
 		if t.HasCopy {
-			failure = cmp.Or(failure, v.warn(ctx, stall.SQLIndexes, nameInLog(t), "the table of sql_copy lacks an index; the node tries again", v.indexCopy(ctx, t)))
+			err := v.indexCopy(ctx, t)
+			err = v.warn(ctx, stall.SQLIndexes, nameInLog(t), "the table of sql_copy lacks an index; the node tries again", err)
+			failure = cmp.Or(failure, err)
 		}
 	}
 	return failure

@@ -216,7 +216,9 @@ func (v *views) tidy(ctx context.Context) error {
 				break
 			}
 			for _, sql := range next {
-				failure, done = cmp.Or(failure, attempt(ctx, tx, sql)), append(done, sql)
+				err := attempt(ctx, tx, sql)
+				failure = cmp.Or(failure, err)
+				done = append(done, sql)
 			}
 			var err error
 			c, err = readCatalog(ctx, tx, c.Store)

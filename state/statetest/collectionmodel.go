@@ -72,7 +72,8 @@ func (d dice) change(collection uint64) state.CollectionChange {
 	if onlyPuts || collection == state.RecordRows {
 		return c
 	}
-	c.Purge, c.SetsGaps = d.spans(6), d.IntN(2) == 0
+	c.Purge = d.spans(6)
+	c.SetsGaps = d.IntN(2) == 0
 	if c.SetsGaps {
 		c.Gaps = d.spans(4)
 	}

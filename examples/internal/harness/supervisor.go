@@ -91,10 +91,12 @@ func (s *Supervisor) restartLoop(ctx context.Context) {
 		}
 		if p.Up() {
 			failedStarts = 0
-		} else if failedStarts++; failedStarts > maxFailedStarts {
-			s.err = fmt.Errorf("%s does not start again: %w", s.name, p.Err())
-			return
 		} else {
+			failedStarts++
+			if failedStarts > maxFailedStarts {
+				s.err = fmt.Errorf("%s does not start again: %w", s.name, p.Err())
+				return
+			}
 			sleep.For(ctx, restartPause)
 		}
 		p, s.err = s.start()

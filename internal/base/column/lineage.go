@@ -177,7 +177,8 @@ func (v *versions) add(d declaration) {
 // join notes that two names mean one message. It leaves out Empty, which stands for unrelated ones, such as the rows of a kind without any.
 func (v *versions) join(a, b protoreflect.FullName) {
 	const empty = "google.protobuf.Empty"
-	a, b = v.lastName(a), v.lastName(b)
+	a = v.lastName(a)
+	b = v.lastName(b)
 	if a == b || a == "" || b == "" || a == empty || b == empty {
 		return
 	}

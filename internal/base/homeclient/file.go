@@ -83,8 +83,12 @@ func openPart(name string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	lockErr := lock(file)
 	// Another export may have renamed or removed the part since it was opened.
-	if err := cmp.Or(lock(file), refuseExisting(), checkName(file)); err != nil {
+	existsErr := refuseExisting()
+	nameErr := checkName(file)
+	if err := cmp.Or(lockErr, existsErr, nameErr); err != nil {
 		return nil, errors.Join(err, file.Close())
 	}
 	return file, nil

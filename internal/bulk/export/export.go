@@ -189,7 +189,8 @@ func (e *exporter) writeSmall(ctx context.Context, a Actor) error {
 	size := 0
 	reads := e.from.reads.Load()
 	err := e.read(ctx, e.from, a, func(bytes int, write func() error) error {
-		parts, size = append(parts, write), size+bytes+partBytes
+		parts = append(parts, write)
+		size += bytes + partBytes
 		if size > smallBytes {
 			return errLarge
 		}

@@ -87,7 +87,8 @@ func (m *Import) begin() error {
 // a continued import, which may have ended on another database than it began.
 func (m *Import) end() error {
 	if err := m.log.close(); err != nil || (m.head.Method == "" && !m.head.Preview.Continues) {
-		return cmp.Or(err, m.folder.remove(logFile))
+		removeErr := m.folder.remove(logFile)
+		return cmp.Or(err, removeErr)
 	}
 	m.log.isComplete = true
 	return m.log.shrink(m.folder.path(logFile))
@@ -110,7 +111,8 @@ func (m *Import) eachBatch(ctx context.Context, actors iter.Seq2[*planned, error
 	}
 	for a, err := range actors {
 		if err != nil || inner.Err() != nil {
-			return cmp.Or(group.Wait(), err, context.Cause(ctx))
+			groupErr := group.Wait()
+			return cmp.Or(groupErr, err, context.Cause(ctx))
 		}
 		further := len(a.step.GetRows())
 		if len(batch) == batchActors || a.step.GetStaged() > 0 || rows+further > batchRows || size+a.size > batchBytes {
@@ -255,7 +257,8 @@ func (m *Import) stage(ctx context.Context, a *planned) (last answer, _ error) {
 		if err != nil {
 			return last, err
 		}
-		last, staged = answers[0], staged+1
+		last = answers[0]
+		staged++
 		if last.GetOutcome() != statev1.ImportResult_OUTCOME_DONE {
 			break
 		}

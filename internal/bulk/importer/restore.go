@@ -80,7 +80,9 @@ func (m *Import) noteHolds(ctx context.Context) error {
 		}
 		return sorted.Add(appendName(nil, identities[a.GetKind()], a.GetKey()), []byte{byte(hold)})
 	})
-	if err := cmp.Or(err, sorted.Sort(ctx), os.WriteFile(m.folder.path(lateFile), nil, 0o600)); err != nil {
+	sortErr := sorted.Sort(ctx)
+	writeErr := os.WriteFile(m.folder.path(lateFile), nil, 0o600)
+	if err := cmp.Or(err, sortErr, writeErr); err != nil {
 		return err
 	}
 	w, err := spool.Create(m.folder.path(heldFile + nextSuffix))
@@ -236,7 +238,8 @@ func (m *Import) findLate(ctx context.Context) (all, found int64, err error) {
 		}
 	}
 	err = m.listStored(ctx, m.head.Restores, func(a *adminv1.StoredActor) error { return sorted.Add(appendName(nil, a.GetKind(), a.GetKey()), nil) })
-	if err := cmp.Or(err, sorted.Sort(ctx)); err != nil {
+	sortErr := sorted.Sort(ctx)
+	if err := cmp.Or(err, sortErr); err != nil {
 		return 0, 0, err
 	}
 	plan, err := m.folder.openCursor(actorsFile)

@@ -92,7 +92,8 @@ func (s *Sorter) spill() (err error) {
 			return err
 		}
 	}
-	s.data, s.entries = s.data[:0], s.entries[:0]
+	s.data = s.data[:0]
+	s.entries = s.entries[:0]
 	if cap(s.data) > s.memory {
 		s.data = nil
 	}
@@ -136,7 +137,10 @@ func (s *Sorter) reduce(ctx context.Context) (err error) {
 			var key, value []byte
 			key, value, err = m.next()
 			if err == nil {
-				err = cmp.Or(longer.Add(key, value), ctx.Err())
+				err = longer.Add(key, value)
+			}
+			if err == nil {
+				err = ctx.Err()
 			}
 		}
 		if !errors.Is(err, io.EOF) {

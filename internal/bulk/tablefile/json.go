@@ -179,12 +179,14 @@ func splitArray(text string) (items []cell, _ error) {
 			if end < 0 {
 				end = len(rest)
 			}
-			item.text, rest = strings.TrimSpace(rest[:end]), rest[end:]
+			item.text = strings.TrimSpace(rest[:end])
+			rest = rest[end:]
 			if item.text == "" || strings.EqualFold(item.text, "null") {
 				item.form = null
 			}
 		}
-		items, isLast = append(items, item), rest == ""
+		items = append(items, item)
+		isLast = rest == ""
 		if !isLast {
 			rest, ok = strings.CutPrefix(rest, ",")
 			if !ok {

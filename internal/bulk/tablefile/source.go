@@ -125,7 +125,8 @@ func (s *source) fill() error {
 	n := 0
 	for n < size && !s.isEnd {
 		more, err := s.in.Read(s.chunk[n:])
-		n, s.isEnd = n+more, err == io.EOF
+		n += more
+		s.isEnd = err == io.EOF
 		if err != nil && !s.isEnd { //nolint:errorlint // any other end is a cut
 			return err
 		}

@@ -253,7 +253,8 @@ func parseDuration(text string, isSeconds bool) (scalar, error) {
 	if d, err := time.ParseDuration(text); !ok && err == nil {
 		seconds, nanos, ok = int64(d/time.Second), int64(d%time.Second), true
 	}
-	seconds, nanos = seconds+nanos/1e9, nanos%1e9
+	seconds += nanos / 1e9
+	nanos = nanos % 1e9
 	switch {
 	case seconds > 0 && nanos < 0:
 		seconds = seconds - 1

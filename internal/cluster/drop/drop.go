@@ -126,7 +126,10 @@ func (k Kind) begin(ctx context.Context, prepare func(*placement.Mark) error) (*
 	if err != nil {
 		return nil, err
 	}
-	err = cmp.Or(k.View.Refresh(ctx), k.Check())
+	err = k.View.Refresh(ctx)
+	if err == nil {
+		err = k.Check()
+	}
 	if err == nil {
 		err = prepare(mark)
 	}
@@ -159,7 +162,8 @@ func (k Kind) fences(ctx context.Context) (all []state.Seal, err error) {
 // seal raises the fences of all shards, so that no commit of a former host follows.
 func (k Kind) seal(ctx context.Context, mark *placement.Mark) ([]state.Seal, error) {
 	all, err := k.fences(ctx)
-	err = cmp.Or(err, mark.Check(ctx))
+	markErr := mark.Check(ctx)
+	err = cmp.Or(err, markErr)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +173,8 @@ func (k Kind) seal(ctx context.Context, mark *placement.Mark) ([]state.Seal, err
 		}
 	}
 	for chunk := range slices.Chunk(all, sealsAtOnce) {
-		if err := cmp.Or(k.State.Seal(ctx, chunk)...); err != nil {
+		errs := k.State.Seal(ctx, chunk)
+		if err := cmp.Or(errs...); err != nil {
 			return nil, err
 		}
 	}
@@ -215,7 +220,9 @@ func (k Kind) dropViews(ctx context.Context) error {
 // finish removes what the stores know about a kind without actors.
 func (k Kind) finish(ctx context.Context, mark *placement.Mark) error {
 	schemas, err := stateschema.LoadKind(ctx, k.State, k.Identity)
-	err = cmp.Or(err, k.View.Refresh(ctx), mark.Check(ctx))
+	refreshErr := k.View.Refresh(ctx)
+	markErr := mark.Check(ctx)
+	err = cmp.Or(err, refreshErr, markErr)
 	if err != nil {
 		return err
 	}

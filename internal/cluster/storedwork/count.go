@@ -63,7 +63,10 @@ func Count(ctx context.Context, store state.Store, table *placement.Table, targe
 		c.wantsMessages = c.wantsMessages || isWork(t.Part)
 	}
 	for _, kind := range table.Kinds() {
-		if err := cmp.Or(c.countWork(ctx, kind.Identity), c.countStates(ctx, kind.Identity), c.scan(ctx, kind)); err != nil || ctx.Err() != nil {
+		workErr := c.countWork(ctx, kind.Identity)
+		statesErr := c.countStates(ctx, kind.Identity)
+		scanErr := c.scan(ctx, kind)
+		if err := cmp.Or(workErr, statesErr, scanErr); err != nil || ctx.Err() != nil {
 			return nil, fmt.Errorf("the stored work of %s cannot be read: %w", kind.Identity, cmp.Or(context.Cause(ctx), err))
 		}
 	}
@@ -121,7 +124,10 @@ func (c *counter) countWork(ctx context.Context, kind string) error {
 		}
 		return ctx.Err() == nil
 	})
-	return cmp.Or(loads.Wait(), err)
+	if loadErr := loads.Wait(); loadErr != nil {
+		return loadErr
+	}
+	return err
 }
 
 func (c *counter) load(ctx context.Context, a state.Actor) (state.Snapshot, error) {

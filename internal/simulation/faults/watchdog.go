@@ -35,7 +35,10 @@ func (d *Watchdog) Start(ticks <-chan time.Time, report func(stacks string, isSt
 			if beats := d.Beats.Load(); beats != last {
 				last = beats
 				still = 0
-			} else if still++; still%Patience == 0 {
+				continue
+			}
+			still++
+			if still%Patience == 0 {
 				report(Stacks(), d.Stalled.Load())
 				d.Stalled.Store(true)
 			}

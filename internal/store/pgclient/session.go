@@ -1,7 +1,6 @@
 package pgclient
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,7 +20,10 @@ func writable(check pgconn.ValidateConnectFunc) pgconn.ValidateConnectFunc {
 		if check == nil || errors.Is(refusal, errReadOnly) { // the error of target_session_attrs would hide this reason
 			return refusal
 		}
-		return cmp.Or(check(ctx, c), refusal)
+		if err := check(ctx, c); err != nil {
+			return err
+		}
+		return refusal
 	}
 }
 

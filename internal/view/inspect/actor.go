@@ -32,7 +32,9 @@ func (l *Local) getActor(ctx context.Context, r *adminv1.GetActorRequest) (*admi
 	if found.Stored != nil {
 		addStored(reply, found.Stored)
 		reply.Collections = describeCollections(l.Actors.Kinds[id.Shard.Kind].Collections(), found.Stored.Headers())
-		if fail := cmp.Or(l.addDeadLetters(ctx, reply, id, found.Stored), l.addProcesses(ctx, reply, id, found, r.GetEarlierProcesses())); fail != nil {
+		lettersFail := l.addDeadLetters(ctx, reply, id, found.Stored)
+		processesFail := l.addProcesses(ctx, reply, id, found, r.GetEarlierProcesses())
+		if fail := cmp.Or(lettersFail, processesFail); fail != nil {
 			return nil, fail
 		}
 	}

@@ -103,7 +103,10 @@ func (w *homeWalk) delete(ctx context.Context, page *adminv1.ReadHomeReply) (del
 				if hadData || t.GetRounds() == 0 { // a failing message brings its actor back into memory in each round
 					deleted++
 				}
-			} else if t.Failed++; t.GetFailure() == "" {
+				return nil
+			}
+			t.Failed++
+			if t.GetFailure() == "" {
 				t.Failure = strings.ToValidUTF8(fmt.Sprintf("%s/%s: %.300s", counts.GetKind(), key, err.Error()), "?")
 			}
 			return nil

@@ -192,7 +192,9 @@ func (w *watch) encode(reply proto.Message) (string, error) {
 	column.Hide(reply.ProtoReflect(), w.types)
 	text, err := protojson.MarshalOptions{Resolver: w.types, UseProtoNames: true}.Marshal(reply)
 	var line bytes.Buffer
-	err = cmp.Or(err, json.Compact(&line, text))
+	if err == nil {
+		err = json.Compact(&line, text)
+	}
 	if err != nil {
 		return "", connect.Errorf(connect.CodeInternal, "the reply cannot be written as JSON: %v", err)
 	}

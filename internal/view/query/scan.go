@@ -70,7 +70,9 @@ func (q Query) read(ctx context.Context, part state.Range, t protoreflect.Messag
 	err := q.readEntries(ctx, part, func(f entry) bool {
 		a := Stored{Key: f.Actor.Key, State: t.New().Interface(), position: f.Position(), size: len(f.State)}
 		err := proto.UnmarshalOptions{AllowPartial: true}.Unmarshal(f.State, a.State)
-		err = cmp.Or(err, stateschema.CheckValues(f.State, t.Descriptor()))
+		if err == nil {
+			err = stateschema.CheckValues(f.State, t.Descriptor())
+		}
 		if err != nil {
 			damage = rpc.Refuse(connect.CodeDataLoss, "the stored state of %s/%s is no %s: %v", q.kind.Name, a.Key, t.Descriptor().FullName(), err).Err()
 		}

@@ -150,7 +150,8 @@ func (r *reading) add(a query.Stored) error {
 		cell, isNull := f.cell(a, r.Types)
 		added.Cells, added.isNull, added.bytes = append(added.Cells, cell), append(added.isNull, isNull), added.bytes+len(cell)+16
 	}
-	r.rows, r.bytes = append(r.rows, added), r.bytes+added.bytes
+	r.rows = append(r.rows, added)
+	r.bytes += added.bytes
 	if len(r.rows) > 2*r.wanted || r.bytes > 2*maxBytes {
 		return r.trim()
 	}

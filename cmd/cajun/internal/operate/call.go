@@ -37,7 +37,10 @@ changes. A log is followed page by page. With -o json, each line has a "reply" o
   cajun call Account/alice Pay '{"to":"bob","cents":100}' --preview
   cajun call Account/alice Statement {} --watch`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			return cmp.Or(cobra.RangeArgs(1, 3)(cmd, args), oneActor(cmd, args[:min(len(args), 1)]))
+			if err := cobra.RangeArgs(1, 3)(cmd, args); err != nil {
+				return err
+			}
+			return oneActor(cmd, args[:1])
 		},
 		ValidArgsFunction: g.complete(suggestActors, suggestMethods, suggestRequest),
 		RunE: g.run(func(s *session, args []string) error {

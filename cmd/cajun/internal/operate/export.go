@@ -88,8 +88,11 @@ func (e *exporting) run(cmd *cobra.Command, name string, write func(io.Writer) e
 			t.out = file
 			return write(t)
 		})
-	} else if err = write(t); err != nil && t.bytes > 0 {
-		fmt.Fprintf(t.report, "Stopped after %s. The output has no end mark, so no import takes it.\n", t)
+	} else {
+		err = write(t)
+		if err != nil && t.bytes > 0 {
+			fmt.Fprintf(t.report, "Stopped after %s. The output has no end mark, so no import takes it.\n", t)
+		}
 	}
 	if errors.Is(err, export.ErrEmpty) {
 		return fmt.Errorf("nothing was exported, because %s has no actors: check its name, also the upper and lower case", human.Clean(name))

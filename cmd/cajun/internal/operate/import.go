@@ -115,7 +115,9 @@ func (f *importFlags) options(s *session, args []string) (o importer.Options, er
 	o.Report = func(p importer.Progress) {
 		if time.Since(last) < progressInterval {
 			return
-		} else if last = time.Now(); p.Total > 0 {
+		}
+		last = time.Now()
+		if p.Total > 0 {
 			s.warn("%s: %d of %d", p.Phase, p.Done, p.Total)
 		} else {
 			s.warn("%s: %d", p.Phase, p.Done)

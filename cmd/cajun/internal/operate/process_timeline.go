@@ -87,7 +87,8 @@ func readSteps(s *session, request *adminv1.GetProcessRequest, most limit) (repl
 			return nil, "", err
 		}
 		slices.Reverse(p.GetSteps())
-		omitted, request.StepsBefore = p.GetOmittedSteps(), p.GetOmittedSteps()
+		omitted = p.GetOmittedSteps()
+		request.StepsBefore = p.GetOmittedSteps()
 		if isLast || omitted == 0 {
 			return p.GetSteps(), "", err
 		}

@@ -2,7 +2,6 @@ package operate
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -160,7 +159,9 @@ func (s *session) print(reply proto.Message, text string, args ...any) error {
 // printMiss ends a command whose name matches nothing. Scripts still get the reply as JSON.
 func (s *session) printMiss(reply proto.Message, miss error) error {
 	if s.output == asJSON {
-		return cmp.Or(printJSON(s.out, reply), miss)
+		if err := printJSON(s.out, reply); err != nil {
+			return err
+		}
 	}
 	return miss
 }

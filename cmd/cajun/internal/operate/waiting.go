@@ -151,7 +151,8 @@ func printWaiting(s *session, atLeast time.Duration) error {
 	}
 	if s.output == asJSON {
 		text, err := json.Marshal(r)
-		return cmp.Or(err, indent(s.out, text))
+		printErr := indent(s.out, text)
+		return cmp.Or(err, printErr)
 	}
 	if len(r.Findings) == 0 && len(r.Unknown) == 0 {
 		fmt.Fprintf(s.out, "Nothing is stuck: no actor has waited for %s, and no message fails.\n", human.Duration(atLeast))

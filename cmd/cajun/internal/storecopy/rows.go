@@ -62,8 +62,11 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 	for i := 0; i < len(headers) && err == nil; i++ {
 		if h := headers[i]; len(h.Gaps) == 0 || (!h.IsStaged() && !slices.Contains(kept, h.ID)) {
 			err = eachPageOf(ctx, s, a, h, do)
-		} else if err = eachPageOf(ctx, s, a, collection.Header{ID: h.ID}, do); err == nil {
-			err = hide(h)
+		} else {
+			err = eachPageOf(ctx, s, a, collection.Header{ID: h.ID}, do)
+			if err == nil {
+				err = hide(h)
+			}
 		}
 	}
 	return err
