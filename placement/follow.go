@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )
@@ -41,6 +42,8 @@ func (f kindFollower) Apply(b metadata.Batch) {
 
 // putKindLocked adds the kind of an entry, with its known records.
 func (t *Table) putKindLocked(kinds map[string]*kindTable, e metadata.Entry) {
+	invariant.Held(&t.mu)
+
 	identity, ok := t.space.ParseKind(e.Key)
 	if !ok {
 		return // this is the key that guards Register, or a mark
@@ -66,6 +69,8 @@ func kindInfo(identity string, stored *statev1.Kind) KindInfo {
 }
 
 func (t *Table) publishKindsLocked(kinds map[string]*kindTable) {
+	invariant.Held(&t.mu)
+
 	index := &kindIndex{byIdentity: kinds, byName: make(map[string]*kindTable), generation: t.KindsGeneration() + 1}
 	for _, k := range kinds {
 		for _, name := range k.info.Names {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -50,22 +51,26 @@ func (m *Manager) awaitGap(sl *slot, rec Record) bool {
 
 // mustHurryLocked reports whether this node has to give up its shards, so that their moves are not for balance.
 func (m *Manager) mustHurryLocked() bool {
+	invariant.Held(&m.mu)
 	self, _ := m.cfg.View.Get(m.me)
 	return m.draining || self.Unreachable != ""
 }
 
 // reviewGapLocked ends the wait of a slot if its move has changed.
 func (m *Manager) reviewGapLocked(sl *slot) {
+	invariant.Held(&m.mu)
+
 	next, rec, _ := m.nextLocked(sl)
 	if next != stepDrain || rec.Modified != sl.gap.move || m.mustHurryLocked() {
 		sl.gap.cancel()
 		return
 	}
-	sl.answerLocked(rec, nil) // callers do not wait for the end of a move
+	m.answerLocked(sl, rec, nil) // callers do not wait for the end of a move
 }
 
 // yieldsLocked reports whether a move that waits is abandoned, because another member has begun to leave. That may be the target.
 func (m *Manager) yieldsLocked(sl *slot, rec Record) bool {
+	invariant.Held(&m.mu)
 	return sl.gap.move == rec.Modified && !m.mustHurryLocked() &&
 		slices.ContainsFunc(m.peers.leaving(), func(session string) bool { return !slices.Contains(sl.gap.leaving, session) })
 }

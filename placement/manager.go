@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/ended"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -323,6 +324,8 @@ func (m *Manager) setDraining(draining bool, handlersEnd time.Time) {
 // leftLocked counts the shards that are served or have a running task. A shard whose record names this node without
 // being served also has a task, until the record names another node.
 func (m *Manager) leftLocked() int {
+	invariant.Held(&m.mu)
+
 	left := 0
 	for _, sl := range m.slots {
 		if sl.epoch != 0 || sl.busy {

@@ -98,7 +98,7 @@ func (m *Manager) claimRefused(sl *slot, rec Record, found bool) {
 	// callers to the holder, and wait for the view to catch up. (The record may also have been deleted, although no
 	// node does that. Then wait for the table to catch up.)
 	m.mu.Lock()
-	sl.answerLocked(now, m.cfg.Session.Check())
+	m.answerLocked(sl, now, m.cfg.Session.Check())
 	m.mu.Unlock()
 	sl.pause(m.ctx)
 }
@@ -114,7 +114,7 @@ func (m *Manager) releaseUnsealed(sl *slot, mine Record, cause error) {
 		released = mine
 	}
 	m.mu.Lock()
-	sl.answerLocked(released, fmt.Errorf("%w: shard %s: %w", ErrUnsealed, sl.shard, cause))
+	m.answerLocked(sl, released, fmt.Errorf("%w: shard %s: %w", ErrUnsealed, sl.shard, cause))
 	m.mu.Unlock()
 	if err != nil {
 		m.failed(sl, "releasing", err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -51,7 +52,9 @@ type claimed struct {
 }
 
 // answerLocked sends a result to all callers that wait for a claim.
-func (sl *slot) answerLocked(rec Record, err error) {
+func (m *Manager) answerLocked(sl *slot, rec Record, err error) {
+	invariant.Held(&m.mu)
+
 	for _, w := range sl.waiters {
 		w <- claimed{rec, err}
 	}

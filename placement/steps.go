@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
@@ -26,6 +27,8 @@ const (
 
 // slotLocked returns the slot of a shard, and creates it if necessary.
 func (m *Manager) slotLocked(s state.Shard) *slot {
+	invariant.Held(&m.mu)
+
 	sl := m.slots[s]
 	if sl == nil {
 		sl = &slot{shard: s, wake: sleep.NewBell()}
@@ -46,6 +49,8 @@ func (m *Manager) wakeAll() {
 
 // startLocked starts a goroutine for a slot that has work to do.
 func (m *Manager) startLocked(sl *slot) {
+	invariant.Held(&m.mu)
+
 	if !sl.busy {
 		if next, _, _ := m.nextLocked(sl); next == stepRest {
 			m.restLocked(sl)
@@ -65,20 +70,24 @@ func (m *Manager) startLocked(sl *slot) {
 
 // wakeLocked is like startLocked, but also ends the slot's pause, because the record or the members have changed.
 func (m *Manager) wakeLocked(sl *slot) {
+	invariant.Held(&m.mu)
 	m.startLocked(sl)
 	sl.wake.Ring()
 }
 
 // mayFinishLocked reports whether a draining host should continue to drain.
 func (m *Manager) mayFinishLocked(sl *slot) bool {
+	invariant.Held(&m.mu)
 	rec, _ := m.cfg.Table.Lookup(sl.shard.Kind, sl.shard.Number)
 	return m.ended == nil && !sl.fenced && rec.Owner == m.me && rec.Epoch == sl.epoch
 }
 
 // restLocked answers the waiters of a slot that has nothing to do. It removes the slot if the shard is not served.
 func (m *Manager) restLocked(sl *slot) {
+	invariant.Held(&m.mu)
+
 	rec, _ := m.cfg.Table.Lookup(sl.shard.Kind, sl.shard.Number)
-	sl.answerLocked(rec, m.unableLocked(sl.shard.Kind, rec))
+	m.answerLocked(sl, rec, m.unableLocked(sl.shard.Kind, rec))
 	if sl.epoch == 0 {
 		delete(m.slots, sl.shard)
 	}
@@ -87,6 +96,8 @@ func (m *Manager) restLocked(sl *slot) {
 // unableLocked returns the reason why this node does not serve or claim a shard with this record, or nil if another
 // node has the shard.
 func (m *Manager) unableLocked(kind string, rec Record) error {
+	invariant.Held(&m.mu)
+
 	switch err := m.cfg.Session.Check(); {
 	case m.ended != nil:
 		return m.ended
@@ -100,6 +111,8 @@ func (m *Manager) unableLocked(kind string, rec Record) error {
 
 // refusalLocked returns the reason why this node takes no shards of a kind, or nil.
 func (m *Manager) refusalLocked(kind string) error {
+	invariant.Held(&m.mu)
+
 	self, known := m.cfg.View.Get(m.me)
 	switch _, hosted := m.kinds[kind]; {
 	case !hosted:
@@ -127,10 +140,10 @@ func (m *Manager) run(sl *slot) {
 		switch next {
 		case stepDrain, stepRelease, stepReopen:
 			if found {
-				sl.answerLocked(rec, nil) // callers do not wait for the end of a move
+				m.answerLocked(sl, rec, nil) // callers do not wait for the end of a move
 			}
 		case stepWait:
-			sl.answerLocked(rec, m.unableLocked(sl.shard.Kind, rec))
+			m.answerLocked(sl, rec, m.unableLocked(sl.shard.Kind, rec))
 		}
 		m.mu.Unlock()
 		m.perform(sl, next, rec, found)
@@ -167,6 +180,8 @@ func (m *Manager) perform(sl *slot, next step, rec Record, found bool) {
 // nextLocked returns the next step for a shard. The decision depends only on the slot, the record and the live members,
 // and is made again after each step.
 func (m *Manager) nextLocked(sl *slot) (next step, rec Record, found bool) {
+	invariant.Held(&m.mu)
+
 	rec, found = m.cfg.Table.Lookup(sl.shard.Kind, sl.shard.Number)
 	switch {
 	case sl.epoch != 0 && (m.ended != nil || sl.fenced):
@@ -185,6 +200,8 @@ func (m *Manager) nextLocked(sl *slot) (next step, rec Record, found bool) {
 
 // nextOfServedLocked returns the next step for a shard that the host serves or has drained.
 func (m *Manager) nextOfServedLocked(sl *slot, rec Record) step {
+	invariant.Held(&m.mu)
+
 	release := rec.Phase == Draining
 	switch {
 	case rec.Owner != m.me || rec.Epoch != sl.epoch || rec.Phase == Released:
@@ -209,6 +226,8 @@ func (m *Manager) nextOfServedLocked(sl *slot, rec Record) step {
 
 // nextOfOtherLocked returns the next step for a shard that the host does not serve.
 func (m *Manager) nextOfOtherLocked(sl *slot, rec Record, found bool) step {
+	invariant.Held(&m.mu)
+
 	refused := m.refusalLocked(sl.shard.Kind) != nil
 	mine := found && rec.Owner == m.me && rec.Phase != Released
 	toMe := found && rec.Target == m.me && (rec.Phase == Released || m.peers.orphaned(rec))
@@ -254,7 +273,7 @@ func (m *Manager) failed(sl *slot, what string, err error) {
 	sl.stale = true
 	sl.failure = failure
 	if errors.Is(err, metadata.ErrFull) { // the store stays full until an operator frees space
-		sl.answerLocked(Record{}, failure)
+		m.answerLocked(sl, Record{}, failure)
 	}
 	m.mu.Unlock()
 	if m.cfg.OnFull != nil && (errors.Is(err, metadata.ErrFull) || errors.Is(err, state.ErrFull)) {

@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 )
@@ -219,6 +220,8 @@ func (s *unaryStream) Close() error { return s.CloseSend() }
 
 // wake wakes the goroutine that waits for the request. The caller holds s.mu.
 func (s *unaryStream) wake() {
+	invariant.Held(&s.mu)
+
 	if s.sent != nil {
 		close(s.sent)
 		s.sent = nil

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -74,6 +75,8 @@ type feedResult struct {
 // startFeed starts a feed with the reader's ID. The caller holds the mutex of watches.
 func (r *Reader) startFeed() *feed {
 	d := deref(r.read.Pid.from)
+	invariant.Held(&d.watches.mu)
+
 	f := &feed{Dispatcher: d, id: r.id, read: r.read, pacer: d.watches.pacerOf(r.read.Pid), wanted: sleep.NewBell(),
 		readers: make(map[*Reader]uint64)}
 	f.result.Store(new(feedResult))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/actor/slots"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -53,6 +54,8 @@ type pacer struct {
 
 // pacerOf returns the pacer of an actor. The caller holds w.mu.
 func (w *watches) pacerOf(p Pid) *pacer {
+	invariant.Held(&w.mu)
+
 	id := pacerID{p.kind.Name, p.key}
 	if w.pacers[id] == nil {
 		w.pacers[id] = &pacer{id: id, running: make(slots.Slots, maxEvaluationsPerActor)}

@@ -37,7 +37,9 @@ func TestRunsGiveWayToOverload(t *testing.T) {
 			var feeds sync.WaitGroup
 			var runs atomic.Int64
 			for i := range 1000 {
+				d.watches.mu.Lock()
 				f := &feed{Dispatcher: d, pacer: d.watches.pacerOf(Pid{kind: kind, key: fmt.Sprint(i)})}
+				d.watches.mu.Unlock()
 				feeds.Go(func() {
 					for range 20 {
 						slot, _ := f.enter(t.Context(), false)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -122,6 +123,8 @@ func (f *feed) releasePage() {
 
 // replace changes the room of a feed if the page fits. The feed's goroutine calls it, and holds p.mu.
 func (p *largePages) replace(f *feed, page reservedPage) bool {
+	invariant.Held(&p.mu)
+
 	page.size = min(page.size, maxReservedBytes) // an interceptor can reply with any size
 	free := p.free + p.reserved[f].size - page.size
 	if free >= 0 {
@@ -134,6 +137,8 @@ func (p *largePages) replace(f *feed, page reservedPage) bool {
 
 // drop takes the room and the large page from a feed. A reader that still needs the page asks for an evaluation. The caller holds p.mu.
 func (p *largePages) drop(f *feed) {
+	invariant.Held(&p.mu)
+
 	p.free += p.reserved[f].size
 	delete(p.reserved, f)
 	p.freed.Ring()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -175,6 +176,8 @@ func (r *Reader) join(isNew bool) {
 
 // leave removes a reader from its feed, which ends with its last reader. The caller holds w.mu.
 func (w *watches) leave(r *Reader) {
+	invariant.Held(&w.mu)
+
 	f := r.feed
 	left := f.remove(r)
 	if left == 0 {

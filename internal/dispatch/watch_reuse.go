@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 )
@@ -53,6 +54,8 @@ type reusedReplies struct {
 
 // age drops replies that are too old or too many. The caller holds rs.mu.
 func (rs *reusedReplies) age() {
+	invariant.Held(&rs.mu)
+
 	age := time.Since(rs.began)
 	if age < reuseTime && rs.bytes < maxReusedBytes {
 		return

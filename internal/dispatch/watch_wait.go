@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -83,6 +84,8 @@ func (d *Dispatcher) awaitStamps(stamps []transaction.Stamp) *stampWait {
 
 // startQuestion starts a question, which begins when the caller has added its stamps and has released the mutex.
 func (d *Dispatcher) startQuestion(session string) *stampQuestion {
+	invariant.Held(&d.watches.awaited.mu)
+
 	ctx, cancel := context.WithCancel(d.Context)
 	all := &d.watches.awaited
 	q := &stampQuestion{cancel: cancel}
@@ -142,6 +145,8 @@ func (all *awaitedStamps) answer(q *stampQuestion, ended []uint64, hasFailed boo
 
 // drop takes a stamp out of its question, which ends with its last stamp. The caller holds all.mu.
 func (all *awaitedStamps) drop(s *awaitedStamp) {
+	invariant.Held(&all.mu)
+
 	if q := s.question; q != nil {
 		delete(all.byStamp, s.Stamp)
 		s.question = nil

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -137,6 +138,7 @@ func (r *Run) sleep(ctx context.Context, u *user, d, grace time.Duration) {
 
 // isResting reports whether a jump of the time would delay nothing but stored work. The caller holds r.mu.
 func (r *Run) isResting() bool {
+	invariant.Held(&r.mu)
 	return r.working == 0 && r.faulting == 0 && time.Since(r.latest) >= restTime && !slices.ContainsFunc(r.users, (*user).isAwake)
 }
 

@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // This file makes a Run a testing.TB. The embedded one is that of the bubble, whose failure would fail the test.
@@ -26,6 +28,8 @@ func (r *Run) fail(id, text string) {
 
 // failLocked notes a failure. No fault happens after it, and the timeline ends.
 func (r *Run) failLocked(f *failure) {
+	invariant.Held(&r.mu)
+
 	if !r.isOver && r.result.failure == nil {
 		f.text = strings.TrimSpace(f.text)
 		r.result.failure = f

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
@@ -131,6 +132,8 @@ func (r *Run) addNode() {
 
 // remove takes a node from those that run, and reports whether it was one. The caller holds r.mu.
 func (r *Run) remove(n *node) bool {
+	invariant.Held(&r.mu)
+
 	before := len(r.nodes)
 	r.nodes = slices.DeleteFunc(r.nodes, func(other *node) bool { return other == n })
 	return len(r.nodes) < before

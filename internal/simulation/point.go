@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
 
@@ -127,6 +128,8 @@ func (o *origin) reach(p point, offered offer, isListed bool) faults.Kind {
 
 // visitsOf returns chance.visits. The caller holds r.mu.
 func (r *Run) visitsOf(p point, kind faults.Kind) int {
+	invariant.Held(&r.mu)
+
 	switch {
 	case kind == deploy && r.next != nil: // the next program may differ at any step
 		return p.steps

@@ -4,6 +4,8 @@ import (
 	"runtime"
 	"slices"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // This file tells a worker that polls from one that sleeps in the middle of its work. Settle waits only for the second one.
@@ -20,6 +22,8 @@ type rounds struct{ all, idle int }
 
 // noteNews notes an event that may give work to a worker. The caller holds r.mu.
 func (r *Run) noteNews() {
+	invariant.Held(&r.mu)
+
 	r.latestNews = time.Now()
 	clear(r.sinceNews)
 	for _, u := range r.users {
@@ -30,6 +34,8 @@ func (r *Run) noteNews() {
 // repeatsPoll notes an event or a point. It reports whether the same has happened since the latest news, and a worker has slept since
 // these. The caller holds r.mu.
 func (r *Run) repeatsPoll(name string) bool {
+	invariant.Held(&r.mu)
+
 	isKnown := r.sinceNews[name]
 	r.sinceNews[name] = true
 	return isKnown && r.hasUser(func(u *user) bool { return u.rounds.idle > 0 })
@@ -42,6 +48,8 @@ func (u *user) awaitsWork() bool { return u.sleeps > 0 && !u.isPolling() }
 
 // beginRound notes a call of Sleep, and returns its time. The caller holds the lock of the run.
 func (u *user) beginRound(d time.Duration) time.Duration {
+	invariant.Held(&u.run.mu)
+
 	if u.again != nil {
 		u.rounds = rounds{u.rounds.all + 1, u.rounds.idle + 1}
 	}
@@ -68,6 +76,8 @@ func (u *user) endRound() {
 
 // latestProgress returns the time of the latest event. Beside a worker that polls, only news count. The caller holds r.mu.
 func (r *Run) latestProgress() time.Time {
+	invariant.Held(&r.mu)
+
 	if r.hasUser((*user).isPolling) {
 		return r.latestNews
 	}
@@ -76,12 +86,14 @@ func (r *Run) latestProgress() time.Time {
 
 // hasOnlyRoundsFor reports whether nothing but the rounds of workers that poll has happened for a time. The caller holds r.mu.
 func (r *Run) hasOnlyRoundsFor(d time.Duration) bool {
+	invariant.Held(&r.mu)
 	goesOn := func(u *user) bool { return !u.isPolling() && time.Since(u.active) <= d }
 	return time.Since(r.latestProgress()) > d && !goesOn(r.main) && !r.hasUser(goesOn) && !slices.ContainsFunc(r.sleepers, (*sleeper).awaitsTime)
 }
 
 // hasOnlyPollers reports whether somebody sleeps, but nobody for whom the time has to jump. The caller holds r.mu.
 func (r *Run) hasOnlyPollers() bool {
+	invariant.Held(&r.mu)
 	return len(r.sleepers) > 0 && !slices.ContainsFunc(r.sleepers, (*sleeper).awaitsTime)
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
@@ -212,5 +213,6 @@ func (r *Run) end() {
 
 // cost returns the cost of the run so far. The caller holds r.mu.
 func (r *Run) cost() int {
+	invariant.Held(&r.mu)
 	return costOfNode*r.launched + costOfEvent*(len(r.result.timeline)+r.jumps) + int(time.Since(r.born)/time.Second)*costOfSecond
 }

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // Settle waits for the users, lets d pass, and then waits for the retries.
@@ -45,6 +47,7 @@ func (r *Run) Settle(d time.Duration) {
 
 // hasUser reports whether a condition holds for a user other than the scenario. The caller holds r.mu.
 func (r *Run) hasUser(condition func(*user) bool) bool {
+	invariant.Held(&r.mu)
 	return slices.ContainsFunc(r.users, func(u *user) bool { return u != r.main && condition(u) })
 }
 

@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // This file reads stacks, mostly to shorten them for reports.
@@ -40,6 +42,8 @@ func bubbleOf(header string) string {
 // goroutines describes those of the run that are in the code of the program. With onlyAwake, it leaves out those that let the time
 // pass. The caller holds r.mu.
 func (r *Run) goroutines(stacks string, onlyAwake bool) string {
+	invariant.Held(&r.mu)
+
 	var found []string
 	for stack := range strings.SplitSeq(stacks, "\n\n") {
 		header, frames, _ := strings.Cut(stack, "\n")

@@ -20,7 +20,9 @@ func TestLabelsInHeaders(t *testing.T) {
 	} {
 		r := new(Run)
 		r.bubble = bubbleOf("goroutine 1 [running, synctest bubble 1] {test: a}:")
+		r.mu.Lock()
 		report := r.goroutines(header+frames, true)
+		r.mu.Unlock()
 		if strings.HasPrefix(report, "a goroutine in select:\n    /shop/order.go:17") != isShown {
 			t.Errorf("%s has the report %q", header, report)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -39,6 +40,8 @@ func (r *Run) LeaveOut(name string) {
 
 // canHave reports whether a fault is possible for o now. The caller holds the lock of the run.
 func (o *origin) canHave(kind faults.Kind) bool {
+	invariant.Held(&o.run.mu)
+
 	r := o.run
 	if slices.Contains(r.leftOut, kind) {
 		return false
@@ -65,6 +68,8 @@ func (o *origin) canHave(kind faults.Kind) bool {
 // strike begins a fault that o can have. The caller holds the lock of the run, and calls wait without it. The point itself causes the
 // faults of its request or its actor.
 func (o *origin) strike(kind faults.Kind) (wait func()) {
+	invariant.Held(&o.run.mu)
+
 	switch r := o.run; kind {
 	case delay:
 		return r.lasting(func() (end func()) { time.Sleep(delayTime); return func() {} }, 0)
@@ -116,6 +121,8 @@ func (o *origin) strike(kind faults.Kind) (wait func()) {
 
 // goFault runs a part of a fault. The cluster's time does not jump meanwhile. The caller holds r.mu.
 func (r *Run) goFault(f func()) {
+	invariant.Held(&r.mu)
+
 	r.faulting++
 	r.tasks.Go(func() {
 		defer func() {
@@ -130,6 +137,8 @@ func (r *Run) goFault(f func()) {
 
 // lasting returns the function that begins a fault, which ends after d. The caller holds r.mu.
 func (r *Run) lasting(begin func() (end func()), d time.Duration) (wait func()) {
+	invariant.Held(&r.mu)
+
 	begun := make(chan struct{})
 	r.goFault(func() {
 		end := func() func() {
@@ -171,6 +180,8 @@ func (c replacing) Restart(int) { c.run.addNode() }
 
 // stop kills or closes a node, and starts another one. The caller holds r.mu.
 func (r *Run) stop(n *node, kind faults.Kind) (wait func()) {
+	invariant.Held(&r.mu)
+
 	if kind == faults.Kill {
 		n.isDead.Store(true)
 		return r.lasting(r.injection(faults.Fault{Kind: kind, Node: n.number}), restartTime)
@@ -184,6 +195,8 @@ func (r *Run) stop(n *node, kind faults.Kind) (wait func()) {
 
 // cut separates a node from all others, or the client if n is nil. The caller holds r.mu.
 func (r *Run) cut(n *node, kind faults.Kind) (wait func()) {
+	invariant.Held(&r.mu)
+
 	if n == nil {
 		n = r.client
 	}
@@ -198,6 +211,8 @@ func (r *Run) cut(n *node, kind faults.Kind) (wait func()) {
 
 // beginDeployment replaces all nodes by those of the next version, one after the other. The node last may be nil. The caller holds r.mu.
 func (r *Run) beginDeployment(last *node, isSlow bool) (ended chan struct{}) {
+	invariant.Held(&r.mu)
+
 	r.version++
 	version, ended := r.version, make(chan struct{})
 	r.goFault(func() {
@@ -242,6 +257,8 @@ func (r *Run) takeOlder(version int, last *node) (old *node) {
 
 // lacksKind reports whether a rollback has left an actor without a host. The caller holds r.mu.
 func (r *Run) lacksKind() bool {
+	invariant.Held(&r.mu)
+
 	if r.version == 2 {
 		for a := range r.states {
 			if !r.kinds[a.Shard.Kind].isInFirst {
@@ -255,6 +272,8 @@ func (r *Run) lacksKind() bool {
 // rollForward deploys the next program again after a rollback, and reports whether it does. Operators do that when the old program
 // cannot finish what the new one has begun. The caller holds r.mu.
 func (r *Run) rollForward() bool {
+	invariant.Held(&r.mu)
+
 	if r.version != 2 || r.isOver {
 		return false
 	}

@@ -10,6 +10,8 @@ import (
 	"unicode"
 
 	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // maxLine is the maximum length of an event's text, in characters.
@@ -34,6 +36,8 @@ func (r *Run) log(who, text, essence string) {
 
 // note adds an event to the timeline. The caller holds r.mu.
 func (r *Run) note(l line) {
+	invariant.Held(&r.mu)
+
 	if r.isOver || r.result.failure != nil || r.result.skip != nil || len(r.result.timeline) == maxEvents {
 		return // so a loop in a run that is over does not keep it alive
 	}

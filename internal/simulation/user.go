@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/goroutineid"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
@@ -91,11 +92,14 @@ func (r *Run) Go(name string, mayCrash bool, f func(context.Context)) {
 
 // resumeFaults lets points count. The caller holds r.mu.
 func (r *Run) resumeFaults() {
+	invariant.Held(&r.mu)
 	r.isSettled, r.hasFaults = false, r.client != nil && r.result.failure == nil && !r.isOver && r.ctx.Err() == nil
 }
 
 // startUser starts one life of a user. Settle waits for it. The caller holds r.mu.
 func (r *Run) startUser(name string, mayCrash bool, f func(context.Context)) {
+	invariant.Held(&r.mu)
+
 	u := r.newUser(name)
 	ctx, cancel := context.WithCancel(withOrigin(r.ctx, &u.origin))
 	u.cancel = cancel
@@ -116,6 +120,8 @@ func (r *Run) startUser(name string, mayCrash bool, f func(context.Context)) {
 
 // crash ends the life of a worker, and begins the next one. The caller holds r.mu.
 func (u *user) crash() {
+	invariant.Held(&u.run.mu)
+
 	r := u.run
 	u.isDead.Store(true)
 	u.cancel()
@@ -155,6 +161,8 @@ func (o *origin) act(f func(*user)) {
 
 // waitingNames returns who keeps the run from ending. The caller holds r.mu.
 func (r *Run) waitingNames() string {
+	invariant.Held(&r.mu)
+
 	var names []string
 	for _, u := range r.users {
 		if u != r.main && (u.again == nil || u.calls > 0 || u.isBusy()) {

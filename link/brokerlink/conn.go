@@ -11,6 +11,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // window is how many bytes a node may send on a connection before the peer has read them. So a slow reader makes the
@@ -149,6 +151,8 @@ func (c *conn) awaitRoom(p []byte) (offset uint64, piece []byte, err error) {
 
 // appendState appends the state of the connection, and remembers how much data it allows. The caller holds inbox.mu.
 func (c *conn) appendState(b []byte) []byte {
+	invariant.Held(&c.inbox.mu)
+
 	c.granted = c.consumed + window
 	s := connState{id: c.id, sent: c.sent, allowed: c.granted}
 	return s.append(b)
@@ -156,6 +160,8 @@ func (c *conn) appendState(b []byte) []byte {
 
 // accept marks the connection as accepted. The caller holds inbox.mu.
 func (c *conn) accept() {
+	invariant.Held(&c.inbox.mu)
+
 	if !c.open {
 		c.open = true
 		close(c.answered)
@@ -165,6 +171,8 @@ func (c *conn) accept() {
 // receive handles the next data, or the end of the data if last is set. It returns an error if data before the offset
 // was lost, or if the peer sends more than it may. It drops repeated data. The caller holds inbox.mu.
 func (c *conn) receive(offset uint64, data []byte, last bool) error {
+	invariant.Held(&c.inbox.mu)
+
 	c.silent = 0
 	switch end := c.received + uint64(len(data)); {
 	case offset > c.received:
@@ -188,6 +196,7 @@ func (c *conn) receive(offset uint64, data []byte, last bool) error {
 // fail ends the connection. Read still returns the data that has arrived. Only the first call has an effect. The caller
 // holds inbox.mu.
 func (c *conn) fail(err error) {
+	invariant.Held(&c.inbox.mu)
 	c.stop(err)
 	delete(c.inbox.conns, c.id)
 }

@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
@@ -184,6 +185,8 @@ func (in *inbox) Receive(b []byte) {
 // receive passes data, or the end of the data, to a connection. It resets the connection if that fails, or if c is nil
 // because this node does not know the connection. The caller holds in.mu.
 func (in *inbox) receive(c *conn, m message) {
+	invariant.Held(&in.mu)
+
 	if c != nil {
 		err := c.receive(m.offset, m.payload, m.kind == kindEnd)
 		if err == nil {
@@ -199,6 +202,8 @@ func (in *inbox) receive(c *conn, m message) {
 // accept handles a message that asks for a connection. If the answer is lost, the next heartbeat replaces it. Without
 // an answer, the peer asks again. The caller holds in.mu.
 func (in *inbox) accept(m message) {
+	invariant.Held(&in.mu)
+
 	l := in.network.listener.Load()
 	if l == nil || l.life.Err() != nil {
 		in.reply(m.from, message{kind: kindReset, id: m.id})
@@ -235,6 +240,8 @@ func (in *inbox) NoInbox(peer string) {
 
 // missing returns the error for a peer without an inbox. The caller holds in.mu.
 func (in *inbox) missing(peer string) error {
+	invariant.Held(&in.mu)
+
 	if time.Now().Before(in.settled) {
 		return fmt.Errorf("brokerlink: %q has no inbox yet or gets no messages, because the broker has had an outage; retry soon", peer)
 	}

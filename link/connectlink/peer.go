@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -45,6 +46,7 @@ type dial struct {
 
 // broadcast wakes all goroutines that wait for a change. The caller holds p.mu.
 func (p *peer) broadcast() {
+	invariant.Held(&p.mu)
 	close(p.changed)
 	p.changed = make(chan struct{})
 }
@@ -105,6 +107,8 @@ func (p *peer) hasDialed() bool {
 // find returns the stream that this node has dialed, or without dialed the one that the peer has dialed. It returns nil
 // if there is none. The caller holds p.mu.
 func (p *peer) find(dialed bool) *stream {
+	invariant.Held(&p.mu)
+
 	for _, s := range p.streams {
 		if s.dialed == dialed {
 			return s
@@ -116,6 +120,8 @@ func (p *peer) find(dialed bool) *stream {
 // startDial starts an attempt to open a stream. Without insist, it returns the error of a recent attempt instead. The
 // caller holds p.mu.
 func (p *peer) startDial(address string, insist bool) error {
+	invariant.Held(&p.mu)
+
 	if address == "" {
 		return link.ErrNoAddress
 	}
@@ -216,6 +222,8 @@ func (p *peer) attach(ctx context.Context, s *stream) error {
 
 // add adds a stream. The caller holds p.mu.
 func (p *peer) add(s *stream) {
+	invariant.Held(&p.mu)
+
 	p.streams = append(p.streams, s)
 	// The node that was dialed adds the stream before it answers with its Hello.
 	s.confirmed = s.dialed
@@ -237,6 +245,8 @@ func (p *peer) confirm(s *stream) {
 // Only the dialer of a stream can end it without losing frames. It must wait until both nodes know the remaining
 // stream. Otherwise the peer would see the end of its only stream, and report this node as down.
 func (p *peer) chooseStream() {
+	invariant.Held(&p.mu)
+
 	if p.broken != nil {
 		return
 	}
@@ -291,6 +301,8 @@ func (p *peer) fail(s *stream, err error) {
 
 // failLocked is fail for a caller that holds p.mu.
 func (p *peer) failLocked(s *stream, err error) {
+	invariant.Held(&p.mu)
+
 	if p.broken != nil || !slices.Contains(p.streams, s) {
 		return
 	}

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/sessionid"
 	"github.com/cajun-go/cajun/link"
 )
@@ -160,6 +161,8 @@ func (e *endpoint) reach(ctx context.Context, to link.Peer, awake bool) (*stream
 // tryReach makes one attempt to reach the peer. It returns neither a stream nor an error if there is no answer. The
 // caller holds network.mu.
 func (e *endpoint) tryReach(to link.Peer, awake bool) (*stream, error) {
+	invariant.Held(&e.network.mu)
+
 	n := e.network
 	if e.removed {
 		return nil, link.ErrClosed

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
@@ -74,6 +75,8 @@ func (q *queue) put(ctx context.Context, f *link.Frame, encoded *link.Encoded) e
 
 // add queues a frame. The caller holds q.mu.
 func (q *queue) add(f *link.Frame, encoded *link.Encoded) {
+	invariant.Held(&q.mu)
+
 	if plan := q.faults.Load(); plan != nil {
 		q.size += q.late.add(q.encoder.Append(nil, f, encoded), plan)
 		return

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/encoding/protowire"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )
@@ -22,6 +23,8 @@ type stream struct {
 
 // stopDetection keeps an earlier partition from ending the stream. The caller holds Network.mu.
 func (s *stream) stopDetection() {
+	invariant.Held(&s.in[0].owner.network.mu)
+
 	if s.detect != nil {
 		s.detect.Stop()
 		s.detect = nil

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/internal/contents"
 )
@@ -130,6 +131,8 @@ func (r *replica) apply(record *statev1.LogRecord, size int) {
 
 // applyLeases applies the part of a record about leases. A copy does not renew a lease.
 func (r *replica) applyLeases(record *statev1.LogRecord, copies bool) {
+	invariant.Held(&r.Mutex)
+
 	for _, renewed := range record.Leases {
 		id := metadata.LeaseID(renewed.Id)
 		l := r.leases[id]
@@ -157,6 +160,8 @@ func (r *replica) reached() {
 // restartAfter restarts all leases if the database did not work since a time that is long ago. Their holders could not
 // renew them either.
 func (r *replica) restartAfter(since time.Time) {
+	invariant.Held(&r.Mutex)
+
 	if time.Since(since) > outage {
 		for _, l := range r.leases {
 			l.restart()

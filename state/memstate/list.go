@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -112,6 +113,8 @@ func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) 
 }
 
 func (s *Store) findLocked(r state.Range) []state.Found {
+	invariant.Held(&s.mu)
+
 	if w := r.Witness; w != nil {
 		w.Report(cmp.Or(s.actors[w.Actor], new(actor)).version)
 	}

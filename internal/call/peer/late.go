@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
@@ -38,6 +39,8 @@ type resentAttempt struct {
 
 // awaitLate keeps waiting for the response to a request that is overdue, if its caller has asked for that. The caller holds p.mu.
 func (p *pending) awaitLate(id uint64, r *request) {
+	invariant.Held(&p.mu)
+
 	if !r.resends || r.late == nil {
 		return
 	}

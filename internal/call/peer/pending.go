@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 )
@@ -89,6 +90,8 @@ func (p *pending) fail(why string) {
 
 // watchDeadlines starts the timer. The caller holds p.mu.
 func (p *pending) watchDeadlines() {
+	invariant.Held(&p.mu)
+
 	p.timerSet = true
 	if p.timer == nil {
 		p.timer = time.AfterFunc(overdueScan, p.failOverdue)

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -222,6 +223,8 @@ func hasRoom(events, bytes, size int) bool {
 // accept adds the next part, and the later parts that have arrived before it. The caller holds
 // r.mu.
 func (r *Reader) accept(e event) {
+	invariant.Held(&r.mu)
+
 	for ok := true; ok; e, ok = r.outOfOrder[r.received+1] {
 		delete(r.outOfOrder, r.received+1)
 		r.received++

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
@@ -81,6 +82,8 @@ func (s *remoteSink) begin() {
 
 // add adds a response of size bytes as the next part. The caller holds s.mu.
 func (s *remoteSink) add(frame *link.Response, size int) *link.Response {
+	invariant.Held(&s.mu)
+
 	s.sent++
 	frame.ID = s.id
 	frame.Part = s.sent

@@ -45,7 +45,9 @@ func TestConsumedEventsAreReleased(t *testing.T) {
 	o := newRemoteSink(NewSet(noPeer{}), 0, nil, nil)
 	var all []weak.Pointer[link.Response]
 	for range 10 {
+		o.mu.Lock()
 		all = append(all, weak.Make(o.add(new(link.Response), 1)))
+		o.mu.Unlock()
 	}
 	o.progress(link.Progress{Received: 5, Consumed: 5})
 	gone(t, "the sink", all[:5])
@@ -58,7 +60,9 @@ func TestConsumedEventsAreReleased(t *testing.T) {
 	for range 10 {
 		a := new(probev1.AddReply)
 		read = append(read, weak.Make(a))
+		r.mu.Lock()
 		r.accept(event{message: a})
+		r.mu.Unlock()
 	}
 	for taken := 1; taken <= 10; taken++ {
 		r.take()

@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 )
@@ -83,6 +84,7 @@ func (s *remoteSource) Acknowledge(size int) {
 // progress returns a report of what the reader has received and consumed. The caller holds
 // the reader's mutex.
 func (s *remoteSource) progress(probe uint64) link.Progress {
+	invariant.Held(&s.r.mu)
 	return link.Progress{ID: s.id, Received: s.r.received, Consumed: s.r.consumed, Probe: probe}
 }
 

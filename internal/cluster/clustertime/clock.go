@@ -17,6 +17,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/nanos"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/onekey"
@@ -144,7 +145,10 @@ func (c *Clock) Since(stored int64) time.Duration {
 }
 
 // now is like Now. The caller holds c.mu.
-func (c *Clock) now() int64 { return int64(c.offset + c.machine.read()) }
+func (c *Clock) now() int64 {
+	invariant.Held(&c.mu)
+	return int64(c.offset + c.machine.read())
+}
 
 // keep writes the record whenever this node has to do it, and calls Jumped.
 func (c *Clock) keep(ctx context.Context) {
@@ -256,6 +260,8 @@ func (c *Clock) receive(e metadata.Entry) {
 // accept makes a record the current one, and advances the time to it. The time never goes back, because the time in the
 // record was correct when the record was written. The caller holds c.mu.
 func (c *Clock) accept(record *statev1.ClusterTime, revision int64) (jumped bool) {
+	invariant.Held(&c.mu)
+
 	if c.revision == revision && c.record != nil {
 		return false
 	}

@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 )
 
@@ -14,6 +15,8 @@ const maxRank = 9
 
 // next returns the record that this node must write now, or nil. The caller holds c.mu.
 func (c *Clock) next() *statev1.ClusterTime {
+	invariant.Held(&c.mu)
+
 	now := c.now()
 	wall := int64(c.machine.clock.At(time.Now()).Wall)
 	members := c.cfg.View.Snapshot()

@@ -18,6 +18,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
@@ -186,6 +187,8 @@ func (d *Detector) set(w *watch, found *member.Unreached) {
 }
 
 func (d *Detector) setLocked(session string, found *member.Unreached) {
+	invariant.Held(&d.mu)
+
 	old, reported := d.report[session]
 	switch {
 	case found == nil && !reported, found != nil && reported && *found == old:

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 )
@@ -53,6 +54,8 @@ func (v *View) Refusals(session string) []Refusal {
 // putReport updates v.reports for a changed key. It returns false if the key does not belong to a report. The caller
 // holds v.mu.
 func (v *View) putReport(e metadata.Entry, deleted bool) bool {
+	invariant.Held(&v.mu)
+
 	session, ok := v.space.ParseReport(e.Key)
 	if !ok {
 		return false
@@ -71,6 +74,8 @@ func (v *View) putReport(e metadata.Entry, deleted bool) bool {
 
 // reportsChanged wakes all waiters after a change of reports. The caller holds v.mu.
 func (v *View) reportsChanged() {
+	invariant.Held(&v.mu)
+
 	close(v.reported)
 	v.reported = make(chan struct{})
 	v.evaluateLater()
@@ -78,6 +83,8 @@ func (v *View) reportsChanged() {
 
 // evaluateLater requests a new evaluation of the reports. The caller holds v.mu.
 func (v *View) evaluateLater() {
+	invariant.Held(&v.mu)
+
 	if len(v.reports) > 0 || len(v.snapshot.Load().unreachable) > 0 {
 		v.unevaluated.Ring()
 	}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // ErrClosed is returned after Close.
@@ -141,6 +143,8 @@ func (s *Session) expire(st *status) {
 }
 
 func (s *Session) suspendLocked(st *status) {
+	invariant.Held(&s.mu)
+
 	s.enterLocked(State{Suspended, st.state.Suspensions + 1}, ErrSuspended, grant{})
 	s.wake.Ring() // renew immediately
 	s.log.Warn("session suspended: the metadata store did not confirm the lease in time")
@@ -148,6 +152,7 @@ func (s *Session) suspendLocked(st *status) {
 
 // enterLocked changes the state of the session.
 func (s *Session) enterLocked(state State, err error, g grant) {
+	invariant.Held(&s.mu)
 	close(s.status.Swap(&status{state: state, err: err, grant: g, changed: make(chan struct{})}).changed)
 }
 

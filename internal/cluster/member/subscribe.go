@@ -3,6 +3,7 @@ package member
 import (
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -32,6 +33,8 @@ func (v *View) Subscribe(concerns func(before, after *Member) bool) (news <-chan
 
 // notify notifies the subscribers of changes. The caller holds v.mu.
 func (v *View) notify(changes []change) {
+	invariant.Held(&v.mu)
+
 	for s := range v.subscribers {
 		if slices.ContainsFunc(changes, func(c change) bool { return s.concerns(c.before, c.after) }) {
 			s.news.Ring()

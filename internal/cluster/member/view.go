@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/ended"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
@@ -279,6 +280,8 @@ func (v *View) put(d *draft, e metadata.Entry) string {
 
 // publish replaces the snapshot old with a draft. The caller holds v.mu.
 func (v *View) publish(old *Snapshot, d *draft) {
+	invariant.Held(&v.mu)
+
 	next := d.Snapshot
 	next.advanced = make(chan struct{})
 	if len(d.changes) > 0 {

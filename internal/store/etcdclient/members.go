@@ -17,6 +17,7 @@ import (
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -259,6 +260,7 @@ func (m *members) pause(one *member) time.Duration {
 // calm reports whether all members that the client uses have answered since the latest alarm. The
 // caller holds m.mu.
 func (m *members) calm() bool {
+	invariant.Held(&m.mu)
 	return !slices.ContainsFunc(m.all, func(one *member) bool { return !one.avoided && one.last.Before(m.alarm) })
 }
 
@@ -277,6 +279,8 @@ func (m *members) suspect() {
 
 // noteKnown closes m.known when all members have answered or are avoided. The caller holds m.mu.
 func (m *members) noteKnown() {
+	invariant.Held(&m.mu)
+
 	for _, one := range m.all {
 		if one.last.IsZero() && !one.avoided {
 			return

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/base/goroutines"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
@@ -139,6 +140,8 @@ func (r *Registry) findKind(ctx context.Context, name string) (*Kind, error) {
 // entry returns the entry of a kind. It starts a look-up, unless the entry is fresh or a look-up is running. The caller
 // holds r.mu.
 func (r *Registry) entry(name, identity string, members *member.Snapshot) *knownKind {
+	invariant.Held(&r.mu)
+
 	k := r.known[name]
 	switch {
 	case k == nil || k.identity != identity: // the name of a dropped kind can pass to another one
@@ -165,6 +168,8 @@ func (r *Registry) entry(name, identity string, members *member.Snapshot) *known
 
 // prune removes the kinds that no live node hosts. The caller holds r.mu.
 func (r *Registry) prune(members *member.Snapshot) {
+	invariant.Held(&r.mu)
+
 	for name, k := range r.known {
 		if k.loading == nil && !isHosted(k.identity, members) {
 			delete(r.known, name)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/base/inflight"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -135,6 +136,8 @@ func (q *Queue) sendOwn(r *request) {
 
 // addSender starts a sender, unless all requests are in use. The caller holds q.mu.
 func (q *Queue) addSender() {
+	invariant.Held(&q.mu)
+
 	if q.running < q.config.Requests && !q.closed {
 		q.running++
 		q.senders.Go(func() {
@@ -192,6 +195,8 @@ func (q *Queue) take() *request {
 
 // begin returns the request for some loads. The caller holds q.mu.
 func (q *Queue) begin(all []*waiter) *request {
+	invariant.Held(&q.mu)
+
 	r := &request{waiters: all, wanted: len(all)}
 	r.ctx, r.cancel = context.WithCancel(context.WithoutCancel(all[0].ctx)) // a tracer of the driver gets the values
 	for _, w := range all {
