@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/nanos"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -115,7 +116,7 @@ func (c *Cluster) reachable() (nodes []*cajun.Node) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, h := range c.nodes {
-		if h.isReachable() {
+		if c.isReachable(h) {
 			nodes = append(nodes, h.node)
 		}
 	}
@@ -123,7 +124,9 @@ func (c *Cluster) reachable() (nodes []*cajun.Node) {
 }
 
 // isReachable reports whether the node runs, reaches its stores, and is no client. The caller holds the lock of the cluster.
-func (h *host) isReachable() bool {
+func (c *Cluster) isReachable(h *host) bool {
+	invariant.Held(&c.mu)
+
 	if !h.alive {
 		return false
 	}
@@ -330,7 +333,7 @@ func (c *Cluster) stores() map[string]state.Store {
 	defer c.mu.Unlock()
 	stores := make(map[string]state.Store)
 	for _, h := range c.nodes {
-		if !h.isReachable() || h.gate.state == nil {
+		if !c.isReachable(h) || h.gate.state == nil {
 			continue
 		}
 		if h.gate.given.Link.Transport != c.transport {

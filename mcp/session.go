@@ -11,6 +11,8 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/cajun-go/cajun"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 const (
@@ -43,6 +45,8 @@ func (s *sessions) newID() string { return s.node.ID() + "." + s.gateway + "." +
 
 // running returns the sessions that have not ended, and forgets the others. The caller holds mu.
 func (s *sessions) running() map[string]*sdk.ServerSession {
+	invariant.Held(&s.mu)
+
 	all := make(map[string]*sdk.ServerSession)
 	for session := range s.server.Sessions() {
 		if id := session.ID(); id != "" {

@@ -19,6 +19,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -225,15 +226,18 @@ func (n *Network) setPaused(session string, paused bool) {
 	}
 }
 
-// The caller of the methods below holds n.mu.
+// The caller of the methods below holds n.mu, except for release.
 
 func (n *Network) broadcast() {
+	invariant.Held(&n.mu)
 	close(n.changed)
 	n.changed = make(chan struct{})
 }
 
 // sever drops the frames in transit to some inboxes of a stream. After DetectionDelay it ends the stream.
 func (n *Network) sever(s *stream, lost []*inbox) {
+	invariant.Held(&n.mu)
+
 	s.stopDetection()
 	for _, in := range lost {
 		in.severed.Store(true)
@@ -252,6 +256,8 @@ func (n *Network) sever(s *stream, lost []*inbox) {
 
 // remove removes an endpoint from the network. With drop, frames that its peers have not received yet are lost.
 func (n *Network) remove(e *endpoint, reason error, drop bool) {
+	invariant.Held(&n.mu)
+
 	if e.removed {
 		return
 	}
@@ -269,6 +275,8 @@ func (n *Network) remove(e *endpoint, reason error, drop bool) {
 // end ends a stream for both sides. The stream stays in their tables until both PeerDown calls have returned, so that
 // no new stream starts before that.
 func (n *Network) end(s *stream, reason error, drop bool) {
+	invariant.Held(&n.mu)
+
 	if s.ended.Swap(true) {
 		return
 	}
@@ -280,6 +288,8 @@ func (n *Network) end(s *stream, reason error, drop bool) {
 
 // connect creates a stream between two endpoints that have none.
 func (n *Network) connect(a, b *endpoint) *stream {
+	invariant.Held(&n.mu)
+
 	s := &stream{readers: 2}
 	s.in = [2]*inbox{newInbox(s, a, b), newInbox(s, b, a)}
 	a.streams.Store(b.cfg.Session, s)
