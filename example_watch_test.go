@@ -45,7 +45,8 @@ func ExampleDynamicMethod_Watch() {
 	for reply, err := range method.Watch(ctx, node, "alice", method.NewRequest(false)) {
 		check(err)
 		fmt.Println(string(must(json.Marshal(json.RawMessage(must(protojson.Marshal(reply))))))) // without spaces
-		if replies++; replies == 2 {
+		replies++
+		if replies == 2 {
 			break
 		}
 		must(bankv1cajun.NewAccountPid(node, "alice").Deposit(ctx, &bankv1.DepositRequest{Cents: 100}))

@@ -123,7 +123,8 @@ func (t *trial) settle(b *testing.B) {
 	for inRow := 0; inRow < 5; {
 		c := t.call(time.Now())
 		t.record(c)
-		if inRow++; c.fate() == good && c.took < deadline/4 {
+		inRow++
+		if c.fate() == good && c.took < deadline/4 {
 			continue
 		}
 		if time.Since(began) > time.Minute {

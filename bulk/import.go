@@ -86,7 +86,8 @@ func Check(ctx context.Context, node *cajun.Node, file io.Reader, o Options) (*I
 		Hidden: o.Hidden, Again: o.Again, Folder: o.Folder, Report: o.Progress, Changes: o.Changes}
 	if o.As != (Selection{}) {
 		var err error
-		if options.As, err = o.As.message(); err != nil {
+		options.As, err = o.As.message()
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -76,7 +76,8 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 	for end, step := now+int64(d), 0; ; step++ {
 		next := a.finishDue()
 		a.finishTurns()
-		if now = c.now(); now == 0 || (now >= end && next > end) {
+		now = c.now()
+		if now == 0 || (now >= end && next > end) {
 			a.pruneKeys()
 			a.passivate()
 			return
@@ -307,7 +308,8 @@ func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 			return nil, 0, err
 		}
 		now := a.c.now()
-		if due = slices.DeleteFunc(append(a.c.agendas.due(now, stores), a.atWork()...), func(w journal.Work) bool { return a.left[w] }); len(due) > 0 {
+		due = slices.DeleteFunc(append(a.c.agendas.due(now, stores), a.atWork()...), func(w journal.Work) bool { return a.left[w] })
+		if len(due) > 0 {
 			return due, 0, nil
 		}
 		if look == maxLooks || a.c.agendas.isQuiet() {

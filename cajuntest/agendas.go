@@ -51,7 +51,8 @@ func (g *agendas) end(commits []state.Commit, err error) {
 	defer g.mu.Unlock()
 	for i := range commits {
 		shard := commits[i].Actor.Shard
-		if g.writing[shard]--; g.writing[shard] == 0 {
+		g.writing[shard]--
+		if g.writing[shard] == 0 {
 			delete(g.writing, shard)
 		}
 		g.written[shard] = true
@@ -130,7 +131,9 @@ func (g *agendas) update(ctx context.Context, stores map[string]state.Store, idl
 			if err != nil {
 				return err
 			}
-			if found[shard], more = append(found[shard], page...), len(page) == agendaPage; more {
+			found[shard] = append(found[shard], page...)
+			more = len(page) == agendaPage
+			if more {
 				after = page[agendaPage-1].Key
 			}
 		}

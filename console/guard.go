@@ -52,11 +52,13 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 	isRead := false
 	g.begin = func(request, public proto.Message) {
 		text, _ := protojson.Marshal(public) // it is empty if the message is not valid
-		if isRead = s.onlyReads(ctx, request); isRead {
+		isRead = s.onlyReads(ctx, request)
+		if isRead {
 			log.Info("an operator reads an actor", "request", string(text))
 			return
 		}
-		if event = eventOf(a, method, request); event == nil {
+		event = eventOf(a, method, request)
+		if event == nil {
 			log.Info("an operator makes a dry run", "request", string(text))
 			return
 		}

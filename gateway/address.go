@@ -61,7 +61,8 @@ func parsePath(r *http.Request, full string) (a address, err error) {
 	}
 	rest = full[:slash]
 	a.method = full[slash+1:]
-	if slash = strings.LastIndexByte(rest, '/'); slash < 0 {
+	slash = strings.LastIndexByte(rest, '/')
+	if slash < 0 {
 		return a, noSuchPath()
 	}
 	rest, a.service = rest[:slash], rest[slash+1:]

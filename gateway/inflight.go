@@ -24,7 +24,8 @@ func (g *inFlight) enter() {
 func (g *inFlight) leave() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.count--; g.count == 0 && g.idle != nil {
+	g.count--
+	if g.count == 0 && g.idle != nil {
 		close(g.idle)
 		g.idle = nil
 	}

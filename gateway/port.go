@@ -23,7 +23,8 @@ func startExtensions(h *handler, n *cajun.Node) (err error) {
 		if h.extensions[e.Path] != nil {
 			return fmt.Errorf("gateway: two options serve %s: remove one", e.Path)
 		}
-		if h.extensions[e.Path], err = e.Start(n, port{h}); err != nil {
+		h.extensions[e.Path], err = e.Start(n, port{h})
+		if err != nil {
 			return err
 		}
 	}
@@ -96,6 +97,8 @@ func (p port) Admit(r *http.Request) error {
 func admission() connect.Method {
 	return connect.Method{Spec: connect.Spec{Procedure: "/" + ToolsService + "/List", IdempotencyLevel: connect.IdempotencyNoSideEffects},
 		Handler: func(_ context.Context, _ connect.Spec, stream connect.ServerStream) error {
-			return cmp.Or(stream.Receive(new(emptypb.Empty)), stream.Send(new(emptypb.Empty)))
+			receiveErr := stream.Receive(new(emptypb.Empty))
+			sendErr := stream.Send(new(emptypb.Empty))
+			return cmp.Or(receiveErr, sendErr)
 		}}
 }

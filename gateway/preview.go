@@ -48,7 +48,8 @@ func servesPreviews(c *config, r *http.Request) bool {
 // cutPreview returns the parts of the path of a preview. ok is false for other paths.
 func cutPreview(r *http.Request) (approved, path string, ok bool) {
 	full := r.URL.EscapedPath()
-	if path, ok = strings.CutPrefix(full, approvedPrefix); ok {
+	path, ok = strings.CutPrefix(full, approvedPrefix)
+	if ok {
 		approved, path, _ = strings.Cut(path, "/")
 		path = "/" + path
 		ok = approved != ""
@@ -80,7 +81,8 @@ func servePreview(h *handler, t *transfer, r *http.Request, approved, path strin
 	r.Body = t
 	got := record(h, r, a, Detour{Via: ViaPreview, Call: func(ctx context.Context, c DetouredCall) (_ proto.Message, err error) {
 		c.Approved = approved
-		if result, err = engine.PartsOf(h.node).Effects().Try(ctx, c.Proposal); err == nil {
+		result, err = engine.PartsOf(h.node).Effects().Try(ctx, c.Proposal)
+		if err == nil {
 			result.Effect = c.ForClient(result.Effect)
 		}
 		return result.Reply, err

@@ -138,7 +138,8 @@ func testPrincipal(t *testing.T, option cajun.Option) {
 	w.isMended.Store(true)
 	resent := 0
 	for letter, err := range c.Node(0).DeadLetters(t.Context(), labv1cajun.AccountKind) {
-		if resent++; err != nil || c.Node(0).Resend(cajun.WithPrincipal(t.Context(), "operator"), letter) != nil {
+		resent++
+		if err != nil || c.Node(0).Resend(cajun.WithPrincipal(t.Context(), "operator"), letter) != nil {
 			t.Fatal("the dead letter was not resent", err)
 		}
 	}

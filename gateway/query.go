@@ -84,13 +84,15 @@ func (qs queries) receive(ctx context.Context, stream connect.ServerStream) (s s
 		return s, err
 	}
 	s = selection{token: r.GetPageToken(), types: kind.Types()}
-	if s.state, err = kind.State(); err != nil {
+	s.state, err = kind.State()
+	if err != nil {
 		return s, publicError(err)
 	}
 	if s.token != "" && in.method != "ListStates" {
 		return s, refuse(connect.CodeInvalidArgument, "only ListStates has pages: remove page_token")
 	}
-	if s.Query, err = parseQuery(c.node, kind, s.state.Descriptor(), r); err != nil {
+	s.Query, err = parseQuery(c.node, kind, s.state.Descriptor(), r)
+	if err != nil {
 		return s, refuse(connect.CodeInvalidArgument, "%v", err)
 	}
 	return s, nil
@@ -142,7 +144,8 @@ func parseIndex(from dispatch.Caller, kind *schema.Kind, state protoreflect.Mess
 		return q, nil, fmt.Errorf("equal has %d values: send %d, one for each field of the index but the last", len(r.GetEqual()), len(equal))
 	}
 	for i, text := range r.GetEqual() {
-		if equal[i], err = column.Parse(fields[i], text); err != nil {
+		equal[i], err = column.Parse(fields[i], text)
+		if err != nil {
 			return q, nil, err
 		}
 	}

@@ -51,7 +51,8 @@ func (s *slots) release(method string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.free++
-	if s.held[method]--; s.held[method] == 0 {
+	s.held[method]--
+	if s.held[method] == 0 {
 		delete(s.held, method)
 	}
 }

@@ -126,13 +126,15 @@ func (w *watch) startReader(ctx context.Context, key string, req proto.Message, 
 	}
 	read.Stays = w.stream.isIntercepted() // each next request has to pass the interceptors, which may change or refuse it
 	if read.Next != 0 {
-		if w.cipher, err = engine.PartsOf(w.stream.node).Effects().CipherFor(ctx, "tags of watches"); err != nil {
+		w.cipher, err = engine.PartsOf(w.stream.node).Effects().CipherFor(ctx, "tags of watches")
+		if err != nil {
 			return publicError(err)
 		}
 		w.scope = []byte("lives " + w.procedure() + " " + key)
 		read.Lives = w.openLives()
 	}
-	if w.reader, err = dispatch.Watch(ctx, read, w.stream.bell); err != nil {
+	w.reader, err = dispatch.Watch(ctx, read, w.stream.bell)
+	if err != nil {
 		return publicError(err)
 	}
 	encoded, _ := encodeBinary(req) // dispatch.Watch has done the same
@@ -157,7 +159,8 @@ func (w *watch) stop() {
 		w.reader = nil
 	}
 	w.beginAt = time.Time{}
-	if w.failures++; w.failures > 1 {
+	w.failures++
+	if w.failures > 1 {
 		w.beginAt = time.Now().Add(beginBackoff.Pause(w.failures - 1))
 	}
 }
@@ -228,7 +231,8 @@ func (w *watch) passResult(ctx context.Context, result *dispatch.Update) (u *upd
 	defer cancel()
 	isSamePrincipal := true
 	p := w.pass(ctx, func(ctx context.Context, _ string, _ proto.Message, stream connect.ServerStream) error {
-		switch isSamePrincipal = dispatch.Principal(ctx) == w.principal; {
+		isSamePrincipal = dispatch.Principal(ctx) == w.principal
+		switch {
 		case !isSamePrincipal:
 		case result.Err != nil:
 			return publicError(result.Err)

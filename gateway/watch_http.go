@@ -81,7 +81,8 @@ func (h *handler) serveWatches(ctx context.Context, _ connect.Spec, stream conne
 	}
 	s := &watchStream{handler: h, request: in.request, transfer: in.response.transfer, format: formatJSON,
 		send: func(b *batch) error { return in.response.afterSend(stream.Send(b)) }}
-	if s.info, _ = connect.CallInfoForServerContext(ctx); s.info.Codec == connect.CodecNameProto {
+	s.info, _ = connect.CallInfoForServerContext(ctx)
+	if s.info.Codec == connect.CodecNameProto {
 		s.format = formatBinary
 	}
 	if err := s.open(req.GetWatches()); err != nil {
@@ -146,7 +147,8 @@ func writeEvents(t *transfer, head []byte, b *batch) (err error) {
 		_, err = io.WriteString(t, ":\n\n")
 	}
 	for i := 0; i < len(b.entries) && err == nil; i++ {
-		if _, err = t.Write(head); err == nil {
+		_, err = t.Write(head)
+		if err == nil {
 			_, err = t.Write(b.entries[i].encoded)
 		}
 	}

@@ -55,7 +55,8 @@ func (w *watch) pass(ctx context.Context, end routeEnd) *pass {
 		info.RequestHeader().SetValues(name, slices.Clone(values))
 	}
 	p.ctx = context.WithValue(ctx, inboundKey{}, in)
-	if p.err = w.server.procedures.Call(p.ctx, w.procedure(), info, p); p.err == nil && !p.isAccepted {
+	p.err = w.server.procedures.Call(p.ctx, w.procedure(), info, p)
+	if p.err == nil && !p.isAccepted {
 		p.err = refuse(connect.CodeUnimplemented, "an interceptor answers %s itself, so it cannot be watched", w.procedure())
 	}
 	return p
@@ -116,11 +117,16 @@ func (w *watch) encodeReply(ctx context.Context, reply any) ([]byte, error) {
 	var encoded, compact bytes.Buffer
 	var err error
 	if w.isBinary {
-		if err = w.stream.binary.MarshalWriteStable(ctx, &compact, reply); err == nil {
+		err = w.stream.binary.MarshalWriteStable(ctx, &compact, reply)
+		if err == nil {
 			return compact.Bytes(), nil
 		}
-	} else if err = w.server.json.MarshalWrite(ctx, &encoded, reply); err == nil {
-		if err = json.Compact(&compact, encoded.Bytes()); err == nil {
+	} else {
+		err = w.server.json.MarshalWrite(ctx, &encoded, reply)
+		if err == nil {
+			err = json.Compact(&compact, encoded.Bytes())
+		}
+		if err == nil {
 			return compact.Bytes(), nil
 		}
 	}

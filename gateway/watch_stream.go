@@ -135,7 +135,8 @@ func (s *watchStream) round(ctx context.Context) (left int, err error) {
 			s.transfer.place.releaseStream()
 			continue
 		}
-		if left++; w.reader == nil && !w.beginAt.After(began) {
+		left++
+		if w.reader == nil && !w.beginAt.After(began) {
 			s.bell.Ring()
 		} else if w.reader == nil && (due.IsZero() || w.beginAt.Before(due)) {
 			due = w.beginAt

@@ -286,7 +286,8 @@ func TestNodesThatOnlyLookIdle(t *testing.T) {
 		"full":   func(r *reply) *reply { r.IsFull = true; return r },
 		"silent": func(*reply) *reply { return nil },
 		"each second answer is lost": func(r *reply) *reply {
-			if questions++; questions%2 == 0 {
+			questions++
+			if questions%2 == 0 {
 				return nil
 			}
 			return r

@@ -35,22 +35,26 @@ func (s *signature) parse(text json.RawMessage) (a arguments, err error) {
 		return a, err
 	}
 	if s.keyArgument != "" {
-		if a.key, _ = all[s.keyArgument].(string); a.key == "" {
+		a.key, _ = all[s.keyArgument].(string)
+		if a.key == "" {
 			return a, fmt.Errorf("%s must be a string with the key of the actor", s.keyArgument)
 		}
 		delete(all, s.keyArgument)
 	}
-	if a.repeat, err = s.takeRepeat(all); err != nil {
+	a.repeat, err = s.takeRepeat(all)
+	if err != nil {
 		return a, err
 	}
 	var request any = all
 	if hasOwnForm(s.method.Input()) {
 		var ok bool
-		if request, ok = all[valueArgument]; !ok || len(all) > 1 {
+		request, ok = all[valueArgument]
+		if !ok || len(all) > 1 {
 			return a, fmt.Errorf("the whole request must be in the argument %s", valueArgument)
 		}
 	}
-	if request, err = normalize(s.types, s.method.Input(), request); err != nil {
+	request, err = normalize(s.types, s.method.Input(), request)
+	if err != nil {
 		return a, err
 	}
 	a.request, _ = json.Marshal(request) // it was JSON before
@@ -177,7 +181,8 @@ func normalizeField(types column.Types, f protoreflect.FieldDescriptor, value an
 	}
 	entries, _ := value.(object)
 	for key, entry := range entries {
-		if entries[key], err = normalizeValue(types, f.MapValue(), entry); err != nil {
+		entries[key], err = normalizeValue(types, f.MapValue(), entry)
+		if err != nil {
 			break
 		}
 	}

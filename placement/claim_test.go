@@ -220,7 +220,8 @@ func TestClaimThatTimedOutButApplied(t *testing.T) {
 				a := c.nodes[0]
 				failures := 0
 				a.store.hook(func(ctx context.Context, txn metadata.Txn, commit commitFunc) (metadata.Result, error) {
-					if failures++; failures > 1 {
+					failures++
+					if failures > 1 {
 						return commit(ctx, txn)
 					}
 					switch when {

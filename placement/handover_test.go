@@ -198,7 +198,8 @@ func TestReleaseThatTimedOut(t *testing.T) {
 			a.mustClaim(shard(1))
 			failures := 0
 			a.store.hook(func(ctx context.Context, txn metadata.Txn, commit commitFunc) (metadata.Result, error) {
-				if failures++; failures > 1 {
+				failures++
+				if failures > 1 {
 					return commit(ctx, txn)
 				}
 				if applies {

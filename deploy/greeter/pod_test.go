@@ -112,7 +112,8 @@ func (p *pod) args() []string {
 func (p *pod) watch(ctx context.Context) {
 	defer close(p.unwatched)
 	for failures := 0; !p.succeeds(ctx, p.container.StartupProbe); {
-		if failures++; failures == int(p.container.StartupProbe.FailureThreshold) {
+		failures++
+		if failures == int(p.container.StartupProbe.FailureThreshold) {
 			p.c.t.Errorf("%s did not start in time", p.name)
 			return
 		}
@@ -130,14 +131,16 @@ func (p *pod) watch(ctx context.Context) {
 	for notReady, dead := 0, 0; ; {
 		select {
 		case <-readiness.C:
-			if notReady++; p.succeeds(ctx, ready) {
+			notReady++
+			if p.succeeds(ctx, ready) {
 				notReady = 0
 			}
 			if ctx.Err() == nil && (notReady == 0 || notReady >= int(ready.FailureThreshold)) {
 				p.endpoints.observe(p, notReady == 0)
 			}
 		case <-liveness.C:
-			if dead++; p.succeeds(ctx, live) {
+			dead++
+			if p.succeeds(ctx, live) {
 				dead = 0
 			}
 			if ctx.Err() == nil && dead == int(live.FailureThreshold) {

@@ -59,7 +59,8 @@ func TestLostMessage(t *testing.T) {
 				if m.kind != test.kind {
 					return 1
 				}
-				if seen++; slices.Contains(test.lost, seen) {
+				seen++
+				if slices.Contains(test.lost, seen) {
 					return 0
 				}
 				return 1

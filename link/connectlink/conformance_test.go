@@ -40,7 +40,8 @@ func TestConformanceGRPC(t *testing.T) {
 			linktest.Run(t, func(testing.TB) func() link.Transport {
 				n := 0
 				return func() link.Transport {
-					if n++; n%2 == 0 {
+					n++
+					if n%2 == 0 {
 						return linktest.Killable(secured{New(), config}, cut)
 					}
 					return linktest.Killable(secured{New(WithGRPC()), config}, cut)

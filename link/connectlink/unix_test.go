@@ -42,7 +42,8 @@ func TestConformanceUnixSockets(t *testing.T) {
 		options := []Option{WithNetwork(sockets{t.TempDir()})}
 		n := 0
 		return func() link.Transport {
-			if n++; n%2 == 0 {
+			n++
+			if n%2 == 0 {
 				return linktest.Killable(New(append(options, WithGRPC())...), cut)
 			}
 			return linktest.Killable(New(options...), cut)

@@ -93,7 +93,8 @@ type busy struct {
 
 func (b *busy) Read(ctx context.Context, from int64) (int64, [][]byte, bool, error) {
 	first, records, more, err := b.log.Read(ctx, from)
-	if b.reads++; b.reads < 1000 {
+	b.reads++
+	if b.reads < 1000 {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		b.records = append(b.records, nil)

@@ -47,7 +47,8 @@ func TestPlans(t *testing.T) {
 	whole := regexp.MustCompile(`Seq Scan on metadata_entries|Scan using metadata_entries.*(\n +([^I ]|I[^n]).*|$)`)
 	seen := 0
 	for plan := range plans.Range {
-		if seen++; whole.MatchString(plan.(string)) {
+		seen++
+		if whole.MatchString(plan.(string)) {
 			t.Errorf("all entries are read in %s", plan)
 		}
 	}

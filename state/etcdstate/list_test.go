@@ -57,7 +57,8 @@ func testLastPart(t *testing.T, keys []string, from, end string, limit int) {
 	requests := 0
 	number := func(from, end string) int { return sort.SearchStrings(keys, end) - sort.SearchStrings(keys, from) }
 	start, err := lastPart(from, end, limit, func(bounds []string) (counts []int64, err error) {
-		if requests++; len(bounds)-1 > 128 || !slices.IsSorted(bounds) {
+		requests++
+		if len(bounds)-1 > 128 || !slices.IsSorted(bounds) {
 			t.Fatalf("the bounds of %d counts are %.200q", len(bounds)-1, bounds)
 		}
 		for i, b := range bounds[1:] {

@@ -144,7 +144,8 @@ func (n *node) look() {
 func (n *node) compute(d time.Duration, then func()) {
 	n.busy++
 	n.after(min(d, timeSlice), func() {
-		if n.busy--; d > timeSlice {
+		n.busy--
+		if d > timeSlice {
 			n.wake(func() { n.compute(d-timeSlice, then) })
 		} else {
 			then()

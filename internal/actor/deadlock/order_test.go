@@ -58,7 +58,8 @@ func TestLostUndoLetsNoCallPass(t *testing.T) {
 		ask := func(_ context.Context, _ string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
 			switch {
 			case q.GetAction() == linkv1.WaitQuestion_ACTION_UNDO:
-				if undos++; isLossy || undos%5 == 0 {
+				undos++
+				if isLossy || undos%5 == 0 {
 					return nil
 				}
 				return new(linkv1.WaitAnswer)

@@ -123,7 +123,8 @@ func TestHiddenActorLeavesInTime(t *testing.T) {
 				}
 			}})
 			for g.count > 0 {
-				if g.size += 1 << 20; g.size > c.peak<<20 {
+				g.size += 1 << 20
+				if g.size > c.peak<<20 {
 					t.Fatalf("%+v: the actor is still in memory", c)
 				}
 				g.Collect(false)

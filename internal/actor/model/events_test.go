@@ -122,7 +122,8 @@ func (m *model) continues(s *state, t int, try try) {
 		}
 		try(func(u *state) {
 			y := &u.attempts[t]
-			if y.step++; moves {
+			y.step++
+			if moves {
 				y.node = uint8(n)
 			}
 			y.sees(c.actor, e.changes)
@@ -165,7 +166,8 @@ func (m *model) run(u *state, t, n int, c call, local bool) {
 		y.far.remove(c.actor)
 		y.refused = y.refused || outdated
 	case m.omits(lockUntilReturn):
-		if e.changes[t]++; e.group == 0 {
+		e.changes[t]++
+		if e.group == 0 {
 			e.group = u.newGroup(n)
 		}
 	default:

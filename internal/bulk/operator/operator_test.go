@@ -45,7 +45,8 @@ func (n node) Import(_ context.Context, r *adminv1.ImportRequest) (*adminv1.Impo
 	reply := new(adminv1.ImportResponse)
 	for _, a := range r.GetActors() {
 		out := &adminv1.ImportedActor{Result: &statev1.ImportResult{Outcome: statev1.ImportResult_OUTCOME_BUSY}}
-		switch n.attempts[a.GetKey()]++; {
+		n.attempts[a.GetKey()]++
+		switch {
 		case n.attempts[a.GetKey()] == 3 && a.GetKey() != "stuck":
 			out.Result.Outcome = statev1.ImportResult_OUTCOME_DONE
 		case a.GetKey() == "refuses" || a.GetKey() == "away":

@@ -274,7 +274,8 @@ func TestUpdateComparesItsKey(t *testing.T) {
 		s := join(t, w, nil)
 		calls := 0
 		err := s.Update(t.Context(), func(m *Member) {
-			if calls++; calls == 1 {
+			calls++
+			if calls == 1 {
 				other := *m
 				other.Name = "other"
 				value, err := other.Encode()

@@ -131,7 +131,8 @@ func TestResumeInTime(t *testing.T) {
 		reads := 0
 		w.set(func() {
 			w.onGet = func() error {
-				if reads++; reads <= 3 {
+				reads++
+				if reads <= 3 {
 					clock.jump(time.Minute, time.Minute, time.Minute)
 				}
 				return nil

@@ -247,7 +247,8 @@ func (m *setting) stepWaiting(s *modelState, i int, try try) {
 			try(true, func(t *modelState) {
 				y := &t.attempts[mem.attempt]
 				y.frames[frameReply] = 0
-				if y.step++; int(y.step) < len(m.paths[y.of]) {
+				y.step++
+				if int(y.step) < len(m.paths[y.of]) {
 					y.frames[frameCall] |= 1 << y.step
 					return
 				}

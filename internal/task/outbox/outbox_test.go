@@ -83,7 +83,8 @@ func TestMessagesArriveInOrder(t *testing.T) {
 	var got []uint64 // no mutex: the race detector finds messages that are sent at the same time
 	attempts := 0
 	test(t, func(d *Delivery) *attempt.Failure {
-		if attempts++; attempts%3 != 0 {
+		attempts++
+		if attempts%3 != 0 {
 			return &attempt.Failure{Reason: "no route", Outcome: guarantee.NotExecuted}
 		}
 		time.Sleep(time.Second)

@@ -52,7 +52,8 @@ func (b *Barrier) enter(ctx context.Context, e entrant) (number uint64, wasHeld 
 		i := slices.IndexFunc(b.closings, func(c *closing) bool { return c.stops(e) })
 		if i < 0 {
 			defer b.mu.Unlock()
-			if b.begun++; b.running == nil {
+			b.begun++
+			if b.running == nil {
 				b.running = make(map[uint64]time.Duration)
 			}
 			b.running[b.begun] = e.timeout

@@ -98,7 +98,8 @@ func (s *causeSearch) add(typ, text string, r rank, value func() ([]byte, bool))
 
 // visit adds an error and those in it. If holder is not nil, it has the error without Unwrap, and may hide it from errors.Is.
 func (s *causeSearch) visit(err, holder error) {
-	if s.visits++; err == nil || s.visits > maxVisits {
+	s.visits++
+	if err == nil || s.visits > maxVisits {
 		return
 	}
 	defer func() { _ = recover() }() // a method of a nil pointer, for example; the other errors still count

@@ -74,7 +74,8 @@ func storedFailure(err error) *statev1.Failure {
 	stored := &statev1.Failure{Code: uint32(f.Code), Message: rpc.CutText(f.Message, maxErrorText), InternalText: f.InternalText}
 	size := 0
 	for _, d := range f.Details {
-		if size += len(d.Type) + len(d.Value) + 16; size > MaxResult-maxErrorText-1<<10 {
+		size += len(d.Type) + len(d.Value) + 16
+		if size > MaxResult-maxErrorText-1<<10 {
 			break // the error must fit into a step
 		}
 		stored.Details = append(stored.Details, &statev1.Detail{Type: d.Type, Value: d.Value})

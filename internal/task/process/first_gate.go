@@ -40,7 +40,8 @@ func (b *Branch) arrive() {
 			return
 		}
 		b.hasArrived = true
-		if b.gate.missing--; b.gate.missing > 0 {
+		b.gate.missing--
+		if b.gate.missing > 0 {
 			return
 		}
 		close(b.gate.open)
@@ -54,7 +55,8 @@ func (b *Branch) depart() {
 			return
 		}
 		b.hasArrived = false
-		if b.gate.missing++; b.gate.missing > 1 {
+		b.gate.missing++
+		if b.gate.missing > 1 {
 			return
 		}
 		b.gate.open = make(chan struct{})

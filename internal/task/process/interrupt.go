@@ -119,7 +119,8 @@ func (r *Run) noteStray(returned <-chan outcome, deadline time.Time, leave func(
 		}
 		leave()
 		s.mu.Lock()
-		if s.strays[id]--; s.strays[id] == 0 {
+		s.strays[id]--
+		if s.strays[id] == 0 {
 			delete(s.strays, id)
 		}
 		s.mu.Unlock()

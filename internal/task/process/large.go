@@ -170,7 +170,8 @@ func (r *Run) readValue(v collection.Value, what string) ([]byte, error) {
 		case r.ctx.Err() != nil, r.hasEnded():
 			return nil, errStopped
 		case errors.Is(err, collection.ErrNoValue):
-			if misses++; misses == maxMisses {
+			misses++
+			if misses == maxMisses {
 				return nil, fmt.Errorf("%s cannot be read: %w", what, err)
 			}
 		default:

@@ -292,11 +292,13 @@ func (s *step) awaitRetry(isRetry bool) bool {
 func (s *step) setOverdue(is bool) {
 	switch r := s.run; {
 	case is && !s.isOverdue:
-		if r.overdue++; r.overdue == 1 {
+		r.overdue++
+		if r.overdue == 1 {
 			r.overdueAt = time.Now()
 		}
 	case !is && s.isOverdue:
-		if r.overdue--; r.overdue == 0 && r.atGates > 0 {
+		r.overdue--
+		if r.overdue == 0 && r.atGates > 0 {
 			r.wakeWaitsLocked() // and the attempts that it has held back
 		}
 	}

@@ -121,7 +121,8 @@ func TestRandomResults(t *testing.T) {
 		wasRight := oldErr == nil && err == nil && dump(oldBack) == want
 		b, err := encode(v)
 		if err != nil {
-			if counts["refused"]++; wasRight || !m.unstorable || !strings.HasPrefix(err.Error(), "result") {
+			counts["refused"]++
+			if wasRight || !m.unstorable || !strings.HasPrefix(err.Error(), "result") {
 				t.Fatalf("seed %d: %s is refused: %v", seed, want, err)
 			}
 			continue

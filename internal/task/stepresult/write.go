@@ -34,7 +34,8 @@ type writer struct {
 func (w *writer) write(v reflect.Value) (node, *refusal) {
 	w.depth++
 	defer func() { w.depth-- }()
-	if w.values++; w.values > maxValues || w.depth > maxDepth {
+	w.values++
+	if w.values > maxValues || w.depth > maxDepth {
 		return node{}, refuse("is in a result that is too large or too deep: return where the data are")
 	}
 	switch t := v.Type(); {

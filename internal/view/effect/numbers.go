@@ -112,7 +112,8 @@ func (n *numbers) Number(value int64, field protoreflect.FullName) string {
 	if isOther {
 		n.found.others[integer{n.actor, field, value}] = true
 	}
-	return cmp.Or(text, n.asTime(value, field))
+	asTime := n.asTime(value, field) // it also records the number, so it runs in any case
+	return cmp.Or(text, asTime)
 }
 
 // maxUnixSeconds is above each present time in seconds, and below each one in smaller units.

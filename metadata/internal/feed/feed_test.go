@@ -46,7 +46,8 @@ func TestSlowReaderIsCompacted(t *testing.T) {
 	const size = 64 << 10
 	added := 0
 	for f.Add(batch(int64(added+1), size)) {
-		if added++; added > 2*feed.Limit/size {
+		added++
+		if added > 2*feed.Limit/size {
 			t.Fatal("the feed takes without a bound")
 		}
 	}

@@ -208,7 +208,8 @@ func TestOutageOfReadsEndsWithTheDeadline(t *testing.T) {
 		defer cancel()
 		pid := probev1cajun.NewShelfPid(w.Node(0), "a")
 		r := w.request(func(ctx context.Context, s *shelf) error {
-			if s.request.Name += "!"; s.request.Name != "!" {
+			s.request.Name += "!"
+			if s.request.Name != "!" {
 				t.Error("the handler has got the request that its earlier run has changed")
 			}
 			_, err := s.Lines.First(ctx)

@@ -81,7 +81,8 @@ func watch(t *testing.T, room roomv1cajun.RoomPid, end int64) {
 			if err != nil { // The node was killed.
 				break
 			}
-			if last++; m.Number != last {
+			last++
+			if m.Number != last {
 				t.Errorf("the watcher gets the message %d after %d", m.Number, last-1)
 			}
 			if last == end || random.IntN(20) == 0 {

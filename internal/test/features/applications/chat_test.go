@@ -34,7 +34,8 @@ func (r *room) Join(ctx context.Context, req *roomv1.JoinRequest) (*emptypb.Empt
 	if known, err := r.rows.Members.Get(ctx, req.GetUser()); known != nil || err != nil {
 		return &emptypb.Empty{}, err
 	}
-	if r.state.Members++; r.state.Members == 1 {
+	r.state.Members++
+	if r.state.Members == 1 {
 		r.state.Keep = req.GetKeep()
 	}
 	return &emptypb.Empty{}, r.rows.Members.Put(ctx, &roomv1.Member{User: req.GetUser()})

@@ -79,7 +79,8 @@ func auditAccount(t *testing.T, account ledgerv1cajun.AccountPid, want map[strin
 	balance := int64(0)
 	for i, e := range entries {
 		got[e.Event] += e.Cents
-		if balance += e.Cents; e.Number != int64(i+1) || e.Balance != balance {
+		balance += e.Cents
+		if e.Number != int64(i+1) || e.Balance != balance {
 			t.Fatalf("entry %d of %s is %v, want the balance %d", i+1, account.Key(), e, balance)
 		}
 	}

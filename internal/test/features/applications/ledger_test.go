@@ -58,7 +58,8 @@ func (a *account) booked(ctx context.Context, id string) (*ledgerv1.Entry, error
 
 // add books an entry. It reads no rows.
 func (a *account) add(ctx context.Context, e *ledgerv1.Entry) (*ledgerv1.Entry, error) {
-	if a.state.Cents += e.Cents; a.state.Cents < 0 {
+	a.state.Cents += e.Cents
+	if a.state.Cents < 0 {
 		return nil, connect.NewError(connect.CodeFailedPrecondition, "not enough money")
 	}
 	e.Balance = a.state.Cents

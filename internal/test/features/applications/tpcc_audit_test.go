@@ -93,7 +93,8 @@ func (s *sales) order(t *testing.T, d tpccv1cajun.DistrictPid, district int) {
 	for _, line := range req.Lines {
 		s.taken[line.Item] += line.Quantity
 	}
-	if s.placed++; s.orders[district][order.Id] == nil { // Another client may have delivered it already.
+	s.placed++
+	if s.orders[district][order.Id] == nil { // Another client may have delivered it already.
 		s.orders[district][order.Id] = order
 	}
 }
@@ -107,7 +108,8 @@ func (s *sales) deliver(t *testing.T, d tpccv1cajun.DistrictPid, district int) b
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if before := s.orders[district][order.Id]; before != nil {
-		if before.Carrier++; !proto.Equal(before, order) {
+		before.Carrier++
+		if !proto.Equal(before, order) {
 			t.Errorf("%v is delivered twice, or differs from its order", order)
 		}
 	}

@@ -134,7 +134,8 @@ func (w *warehouse) Take(ctx context.Context, req *tpccv1.Lines) (*tpccv1.Lines,
 		if stock == nil {
 			return nil, connect.NewError(connect.CodeNotFound, "no such item") // undoes the earlier lines
 		}
-		if stock.Quantity -= line.Quantity; stock.Quantity < 10 {
+		stock.Quantity -= line.Quantity
+		if stock.Quantity < 10 {
 			stock.Quantity += 91
 		}
 		line.Cents = stock.Price * int64(line.Quantity)

@@ -205,7 +205,8 @@ func TestManyDeadLetters(t *testing.T) {
 					if listed%100 == 0 {
 						p.must(errors.Join(p.Client().Resend(t.Context(), l), p.Client().Resend(t.Context(), l)))
 					}
-					if listed++; listed == 1001 {
+					listed++
+					if listed == 1001 {
 						p.killOwner()
 					}
 				}

@@ -160,7 +160,8 @@ func (s *streams) follow(ctx context.Context, cancel func(), rnd *rand.Rand, act
 		s.events++
 		s.last[me] = last
 		s.mu.Unlock()
-		if left--; left == 0 {
+		left--
+		if left == 0 {
 			return
 		}
 		if patience > 0 {

@@ -362,7 +362,8 @@ func TestDaysOldTransactionIsNotStored(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			if runs++; runs == 1 {
+			runs++
+			if runs == 1 {
 				close(read)
 				during(guarantee.MaxCallTime + time.Hour)
 			}

@@ -98,7 +98,8 @@ func TestRetriedTurnKeepsMovedState(t *testing.T) {
 			if _, err := counterFrom(self, key(a)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{}); err != nil {
 				return err
 			}
-			if runs++; runs == 1 {
+			runs++
+			if runs == 1 {
 				_, err := a.Add(testContext(t), &probev1.AddRequest{Amount: 1}) // not a part of the transaction
 				return err
 			}

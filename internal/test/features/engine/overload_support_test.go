@@ -166,7 +166,8 @@ func (r *loadResult) add(err error, took time.Duration, isSteady bool) {
 			r.steady++
 		}
 	case errors.Is(err, cajun.ErrOverloaded) && cajun.OutcomeOf(err) == guarantee.NotExecuted && cajun.RetryAfter(err) > 0:
-		if r.refused++; took < 10*time.Millisecond {
+		r.refused++
+		if took < 10*time.Millisecond {
 			r.quickly++
 		}
 	default:

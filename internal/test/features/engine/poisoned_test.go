@@ -61,7 +61,8 @@ func TestPausesBetweenFailedActivations(t *testing.T) {
 		during(time.Minute) // the actor leaves memory
 		tries := 0
 		w.hook = func(context.Context, *cajun.Self) error {
-			if tries++; tries > 30 {
+			tries++
+			if tries > 30 {
 				t.Error("the actor is activated again and again without pauses")
 				return nil
 			}

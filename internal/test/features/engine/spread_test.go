@@ -48,7 +48,8 @@ func TestTransactionOverTwoDatabases(t *testing.T) {
 				check := func(what string, err error) {
 					t.Helper()
 					if !test.refuse {
-						if want++; err != nil {
+						want++
+						if err != nil {
 							t.Errorf("%s: %v", what, err)
 						}
 					} else if wantOutcome(t, err, guarantee.NotCommitted, "different databases", "one-way message"); connect.CodeOf(err) != connect.CodeFailedPrecondition {

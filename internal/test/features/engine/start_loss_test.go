@@ -35,7 +35,8 @@ func loseOne[T any](l *oneLoss, write func() (T, error)) (none T, _ error) {
 	if l.late != nil {
 		_, l.late = l.late(), nil
 	}
-	switch l.left--; {
+	l.left--
+	switch {
 	case l.left != 0:
 		return write()
 	case l.fate == "applied":

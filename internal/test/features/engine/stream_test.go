@@ -421,7 +421,8 @@ func TestStreamOverBadLink(t *testing.T) {
 			}
 			want := int64(0)
 			for e, err := range events {
-				if want++; err != nil || e.GetSum() != want {
+				want++
+				if err != nil || e.GetSum() != want {
 					t.Fatalf("got %v, %v; want the sum %d", e, err, want)
 				}
 			}

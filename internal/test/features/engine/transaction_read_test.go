@@ -127,7 +127,8 @@ func TestUnstoredChangePanics(t *testing.T) {
 		s.allSucceed(time.Second, func() error {
 			return s.add(testContext(t), s.Node(0), root, 1, func(ctx context.Context, from cajun.Caller) error {
 				_, err := s.read(ctx, from, x, nil)
-				if runs++; runs == 1 {
+				runs++
+				if runs == 1 {
 					during(30 * time.Millisecond) // x changes meanwhile
 				}
 				return err
@@ -355,7 +356,8 @@ func TestOneWayCallRunsAgain(t *testing.T) {
 			runs := 0
 			script := s.script(func(ctx context.Context, from cajun.Caller) error {
 				_, err := s.read(ctx, from, price, nil)
-				if runs++; runs == 1 {
+				runs++
+				if runs == 1 {
 					err = errors.Join(err, s.addAfter(0, price, 1)())
 				}
 				return errors.Join(err, counterFrom(from, "sink").NoteOnce(ctx, &probev1.AddRequest{}))

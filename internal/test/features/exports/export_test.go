@@ -253,7 +253,8 @@ func TestActorIsOfOneMoment(t *testing.T) {
 				grow(c.rowBytes)
 			}
 			s := &watched{Store: w.store.(*memstate.Store), hasMoments: c.hasMoments, reads: func() {
-				if c.changes--; c.changes >= 0 {
+				c.changes--
+				if c.changes >= 0 {
 					time.Sleep(time.Second)
 					grow(1)
 				}

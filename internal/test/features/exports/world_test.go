@@ -231,7 +231,8 @@ func (w world) load(file string, as *adminv1.Selection) (keys []string, _ export
 				last.Collections = append(last.Collections, items[0].Collection)
 				continue
 			}
-			if size += len(items[0].Row.GetValue()); len(last.Rows) == 100 || size > 300<<10 {
+			size += len(items[0].Row.GetValue())
+			if len(last.Rows) == 100 || size > 300<<10 {
 				w.step(key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_STAGE, Staged: last.GetStaged(), Rows: last.GetRows()})
 				last.Rows, last.Staged, size = nil, last.GetStaged()+1, len(items[0].Row.GetValue())
 			}

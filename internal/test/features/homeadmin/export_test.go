@@ -57,7 +57,8 @@ func TestLargeExport(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		err := w.home("acme").WithProgress(func(cajun.HomeProgress) {
-			switch pages++; pages {
+			pages++
+			switch pages {
 			case 1:
 				w.Pause(w.Owner(w.invoice("acme")))
 			case 2:

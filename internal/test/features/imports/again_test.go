@@ -128,7 +128,8 @@ func TestLineThatHasPanickedIsNotCalledAgain(t *testing.T) {
 			var isMended atomic.Bool
 			add := w.Request(homeadmin.Add(10))
 			faulty := w.Request(func(ctx context.Context, i *homeadmin.Invoice) (err error) {
-				if i.State.Cents++; isNested {
+				i.State.Cents++
+				if isNested {
 					_, err = tenantsv1cajun.NewInvoicePid(i.Self, "beta/1").Run(ctx, add)
 				}
 				if !isMended.Load() {

@@ -44,7 +44,8 @@ func TestDynamicWatch(t *testing.T) {
 					t.Fatalf("%s: the result is %T %v, %v", form, reply, reply, err)
 				}
 				for _, m := range page.GetTexts() {
-					if head++; m.GetNumber() != head {
+					head++
+					if m.GetNumber() != head {
 						t.Fatalf("%s: message %d has come in place of %d", form, m.GetNumber(), head)
 					}
 				}

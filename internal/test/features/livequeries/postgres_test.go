@@ -39,7 +39,8 @@ func TestLogsOnPostgres(t *testing.T) {
 				head := int64(0)
 				for page, err := range cajun.Watch(ctx, log, new(livev1.After)) {
 					for _, m := range page.GetTexts() {
-						if head++; m.GetNumber() != head {
+						head++
+						if m.GetNumber() != head {
 							t.Errorf("%s: message %d has come in place of %d", name, m.GetNumber(), head)
 							return
 						}

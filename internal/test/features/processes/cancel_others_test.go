@@ -20,7 +20,8 @@ import (
 func resendAgents(t *testing.T, c *cajuntest.Cluster) (count int) {
 	t.Helper()
 	for l, err := range c.Client().DeadLetters(t.Context(), agents.Name) {
-		if count++; err == nil {
+		count++
+		if err == nil {
 			err = c.Client().Resend(t.Context(), l)
 		}
 		if err != nil {

@@ -34,7 +34,8 @@ func holdSteps(t *testing.T, timeout time.Duration, long func(context.Context, *
 		cajun.HandleProcess(rated, run), cajun.HandleProcessWithReply(reply, answer.run)))
 	start = func(isRated bool, f func(*process) error) {
 		method := plain
-		if count++; isRated {
+		count++
+		if isRated {
 			method = rated
 		}
 		code.Store(count, f)

@@ -109,7 +109,8 @@ func TestRetries(t *testing.T) {
 		})
 		letters := func() (n int) {
 			for l, err := range c.Client().DeadLetters(t.Context(), orders.Name) {
-				if n++; err != nil || l.Method != "Fulfil" {
+				n++
+				if err != nil || l.Method != "Fulfil" {
 					t.Error(l, err)
 				}
 			}

@@ -196,7 +196,8 @@ type fleet struct {
 // disturb causes a fault at a random machine, and ends it.
 func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 	i := &f.machines[random.IntN(len(f.machines))]
-	switch f.faults[fault]++; fault {
+	f.faults[fault]++
+	switch fault {
 	case "kill":
 		f.Kill(*i)
 		f.Restart(*i)

@@ -109,7 +109,8 @@ func TestExportOfLargeQueueThatMoves(t *testing.T) {
 	inTenant(t, map[string]int64{"acme/a": 450}, func(h tenant) {
 		pages := 0
 		err := h.WithProgress(func(cajun.HomeProgress) {
-			if pages++; pages == 2 {
+			pages++
+			if pages == 2 {
 				h.runUntil("acme/a", 420)
 			}
 		}).Export(h.t.Context(), io.Discard)

@@ -36,7 +36,8 @@ func (m *model) hasRequest(queue, from, to int, names ...string) bool {
 func (m *model) checkEffects(done []int64) {
 	times := make(map[int64]int)
 	for _, n := range done {
-		if times[n]++; times[n] > 1 {
+		times[n]++
+		if times[n] > 1 {
 			m.t.Fatalf("%d is done twice", n)
 		}
 	}

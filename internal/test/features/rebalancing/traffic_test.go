@@ -27,7 +27,8 @@ func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond float
 	made := make([]int, len(parts))
 	sum := 0.0
 	call := func(ctx context.Context, home int) (err error) {
-		if made[home]++; made[home]%2 == 0 {
+		made[home]++
+		if made[home]%2 == 0 {
 			_, err = officev1cajun.NewDeskPid(from, tenant(home)+"/desk").Get(ctx, new(emptypb.Empty))
 		} else {
 			_, err = officev1cajun.NewOfficePid(from, tenant(home)).Get(ctx, new(emptypb.Empty))

@@ -51,7 +51,8 @@ func (w *world) changeLetter(name, kind string, position int, change func(*cajun
 			if err != nil {
 				return err
 			}
-			if position--; position < 0 {
+			position--
+			if position < 0 {
 				return change(w.Node(w.node), w.ctx, letter)
 			}
 		}

@@ -191,7 +191,8 @@ func giveUp(context.Context, *cell) error {
 // failing fails in its first runs, with a pause that is not random.
 func failing(runs int, retryIn time.Duration) handler {
 	return func(context.Context, *cell) error {
-		if runs--; runs >= 0 {
+		runs--
+		if runs >= 0 {
 			return cajun.RetryIn(errPlanned, retryIn)
 		}
 		return nil

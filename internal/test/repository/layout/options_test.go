@@ -90,7 +90,8 @@ func TestOptionsHaveTests(t *testing.T) {
 				!strings.HasSuffix(types.ExprString(f.Type.Results.List[0].Type), "Option") {
 				continue
 			}
-			if options++; !used[path.Dir(name)+"."+f.Name.Name] {
+			options++
+			if !used[path.Dir(name)+"."+f.Name.Name] {
 				t.Errorf("%s: no test uses the option %s: add a test of its effect", name, f.Name)
 			}
 		}

@@ -30,7 +30,8 @@ func (c *client) importFile(ctx context.Context, file []byte, o importer.Options
 	o.Folder = w.newFolder()
 	err := insist(func() error {
 		through := console{Service: serviceOf(w.cluster.Client()), client: c, rows: faults.Pick[uint32](c.Rand, 2, 10, 100)}
-		if interruptions--; interruptions >= 0 {
+		interruptions--
+		if interruptions >= 0 {
 			through.lasts = 1 + c.someTime(faults.Pick(c.Rand, 2, 10))
 		}
 		m, err := importer.Check(ctx, through, bytes.NewReader(file), o)

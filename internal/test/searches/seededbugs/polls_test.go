@@ -141,7 +141,8 @@ func TestPollsAreNotRefused(t *testing.T) {
 	thorough.Only(t, "a search takes seconds")
 	runs := 0
 	report := simtest.Search(t, func(s *cajuntest.Sim) {
-		if runs++; runs > 2 { // a refusal comes after two runs
+		runs++
+		if runs > 2 { // a refusal comes after two runs
 			s.Error("the search has begun")
 			return
 		}

@@ -98,7 +98,8 @@ func TestFailures(t *testing.T) {
 		}, []string{"Order/17.Fulfil still fails", "step Order/17 pay fails: no card"}},
 		{"FailingMessage", "1", func(s *cajuntest.Sim) {
 			change(s, func(ctx context.Context, a *thing, r *value) error {
-				if a.state.Number++; a.self.Key() == "a" {
+				a.state.Number++
+				if a.self.Key() == "a" {
 					return errors.Join(a.rows.Log.Append(ctx, &value{Text: "sent"}), a.pid("b").Tell(ctx, r))
 				}
 				return errors.New("not now")
@@ -214,7 +215,8 @@ func TestChance(t *testing.T) {
 	thorough.Slow(t, "a search takes seconds")
 	runs := 0
 	report := simtest.Search(t, func(s *cajuntest.Sim) {
-		if runs++; runs%2 == 0 {
+		runs++
+		if runs%2 == 0 {
 			s.Error("by chance")
 		}
 		change(s, adding)

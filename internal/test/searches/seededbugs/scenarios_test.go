@@ -299,7 +299,9 @@ func watchAsEvents(s *cajuntest.Sim, isMended bool) {
 		for v, err := range cajun.Watch(ctx, likes.Get, &value{}) {
 			if err != nil {
 				continue
-			} else if shown++; isMended {
+			}
+			shown++
+			if isMended {
 				shown = v.Number
 			}
 			if v.Number == 2 {

@@ -115,7 +115,8 @@ func (g *generator) access(writes bool) access {
 	}
 	key := g.lists[i]
 	if writes {
-		if g.appends[key]++; g.appends[key] == appendsPerList {
+		g.appends[key]++
+		if g.appends[key] == appendsPerList {
 			g.lists[i] = g.newList()
 		}
 	}

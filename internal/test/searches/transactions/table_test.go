@@ -246,7 +246,8 @@ func (t table[K, R]) loop() error {
 		if t.r.IntN(2) == 0 {
 			continue
 		}
-		if changes++; changes > 4 {
+		changes++
+		if changes > 4 {
 			return nil
 		}
 		if err := t.changeNear(next[0]); err != nil {
