@@ -20,7 +20,7 @@ const introductionWeight = 2
 export function search(sidebar: Item[]): DefaultTheme.LocalSearchOptions {
   const weights = pageWeights(sidebar)
   const weight = ({ id, titles }: Section) =>
-    (weights.get(id.slice(base.length - 1).replace(/(\.html)?(#.*)?$/, '')) ?? 1) * (titles.length === 0 ? introductionWeight : 1)
+    (weights.get(id.slice(base.length - 1).replace(/#.*/, '')) ?? 1) * (titles.length === 0 ? introductionWeight : 1)
 
   // VitePress sends these functions to the browser as source text. So only extractField, which runs during the build,
   // can use anything outside its own body.
@@ -57,7 +57,7 @@ function pageWeights(sidebar: Item[]): Map<string, number> {
   for (const [name, weight] of Object.entries(groupWeights)) {
     const group = sidebar.find(({ text }) => text === name)
     if (!group) throw new Error(`docs/README.md has no section "${name}": update groupWeights in search.ts`)
-    for (const link of links(group)) weights.set(link, weight)
+    for (const link of links(group)) weights.set(link.replace(/\.md$/, '.html'), weight)
   }
   return weights
 }
