@@ -27,8 +27,8 @@ import (
 // same time have no order, so the mailbox may reorder them (takeNext, takeRunningWork, putFirst). The protocol is for the three things
 // whose sender goes on before the handler has run:
 //
-//   - A stored message, which a handler sends. It commits with the sender's turn, and waits in the sender's outbox.
-//   - An accepted message, which the receiver has stored in its inbox. The messages of a sender that is no actor are of this sort.
+//   - A stored message (an outbox message), which a handler sends. It commits with the sender's turn, and waits in the sender's outbox.
+//   - An accepted message (an inbox message), which the receiver has stored. A sender that is no actor has no outbox, so it sends these.
 //   - A one-way call at AT_MOST_ONCE, which is only in memory, and which nobody repeats.
 //
 // Whatever the same sender sends to the same actor afterwards "follows" such a thing, and is its "follower".

@@ -37,7 +37,7 @@ import (
 // dead letters. The window drops these replies and keeps the watermark. The caller has at most guarantee.MaxOutstanding calls in a
 // window (outbox.Sequencer), which bounds its size.
 //
-// Some work needs no stored reply. A call inside a transaction commits with the coordinator's turn, so only the outermost call is
+// Some work needs no stored reply. A call inside a transaction commits with the root's turn, so only the outermost call is
 // deduplicated, unless the inner one has a key (see transaction.go). The turn of a timer or an accepted message changes or removes that
 // task in its own commit. A stored message at AT_LEAST_ONCE gets a reply only if its turn has called other actors (isRemembered).
 //
@@ -48,7 +48,8 @@ import (
 //  3. Before the handler, call.recall checks the caller's session (admitCaller), and looks the ID up in the actor's journal. A new
 //     call runs. A known one gets the stored reply (replay). One below the watermark is refused.
 //  4. After the handler, addReply adds the ID, the reply and the watermark to the write of the turn. An error of the handler is a
-//     reply, too. A timeout, or a rollback after a conflict, is none, so a repeat runs the handler again.
+//     reply, too: its changes roll back, and only the error is stored.
+//     A timeout, or a rollback after a conflict, is none, so a repeat runs the handler again.
 //  5. The write commits, and then the reply leaves (package group, call_reply.go).
 //
 // # Invariants

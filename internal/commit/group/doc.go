@@ -5,7 +5,8 @@
 //
 // # Terms
 //
-//   - A participant is one load of an actor. Its journal (journal.Actor) has its stored data, its version, and its staged turns.
+//   - A participant is an actor that takes part in group commit, from its load until it leaves memory. Unlike in a transaction, that
+//     includes the root. Its journal (journal.Actor) has its stored data, its version, and its staged turns.
 //   - A group is a set of participants whose staged turns must commit atomically. Each participant has its own group. A transaction
 //     merges the groups of the actors that it has changed, locked, or read while they had unstored turns.
 //   - A batch is the staged turns of a group, with the callbacks and deferred replies that wait for them. A flush writes one batch.
@@ -19,8 +20,8 @@
 //     first flushes it and waits. A turn that writes nothing only defers its reply, with Participant.DeferReply.
 //  2. Gather. The batch takes further turns until the last participant that has added one runs out of calls (Participant.Close), until
 //     maxGathering has passed, or until somebody needs it stored (Participant.Settle).
-//  3. Begin the flush. group.beginFlush encodes one commit for each participant, and sends each back to its own group. New turns go to
-//     a new batch, whose flush waits for this one.
+//  3. Begin the flush. group.beginFlush encodes each participant's share of the commit, and sends it back to its own group. New
+//     turns go to a new batch, whose flush waits for this one.
 //  4. Write. batch.run calls journal.Flush.Write without a lock. The journal may put unrelated batches into one transaction of the
 //     store. If the store refuses one of them, it writes the others again.
 //  5. Complete or abort. For each participant, batch.complete runs the callbacks, such as those that send the stored messages, and then
