@@ -31,7 +31,7 @@ package actor
 // sends all parts there (durable.handToStorer). The storer runs stages 3 and 4 (call.storeTransaction), and the coordinator stage 5.
 // A function of Atomically is a root without an actor, so it always delegates: to the storer, or else to one of its participants.
 // A participant is hot if it has queued calls or unstored turns. Its own node decides that, if the call allows a storer
-// (call.becomesStorer). The root allows that only while it has none, so a transaction has at most one (Scope.offerStorer).
+// (call.becomesStorer). A transaction has at most one storer: see transaction_storer.go.
 //
 // # Invariants
 //
