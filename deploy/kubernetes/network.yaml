@@ -8,9 +8,11 @@ spec:
     matchLabels: {app.kubernetes.io/name: greeter}
   policyTypes: [Ingress]
   ingress:
-    - from: # other nodes
+    - from: # other nodes, and client nodes
         - podSelector:
             matchLabels: {app.kubernetes.io/name: greeter}
+        - podSelector:
+            matchLabels: {greeter/client: "true"}
       ports: [{port: link}]
     - from: # clients: all pods of this namespace
         - podSelector: {}
@@ -32,6 +34,8 @@ spec:
     - from:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: greeter}
+        - podSelector:
+            matchLabels: {greeter/client: "true"}
       ports: [{port: client}]
     - from:
         - podSelector:

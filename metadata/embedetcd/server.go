@@ -8,8 +8,8 @@
 // metadata is unavailable, and there is no replica. Any client that can connect may read and write everything. In all
 // other cases, run an etcd cluster. The server speaks only gRPC, and serves no HTTP.
 //
-// To back up the server, stop the process and copy its folder. While the process runs, use the option WithClientAddress,
-// and take a snapshot. Restore it into the subfolder etcd of a new folder for Start, with exactly these names and addresses:
+// To back up the server, stop the process and copy its directory. While the process runs, use the option WithClientAddress,
+// and take a snapshot. Restore it into the subdirectory etcd of a new directory for Start, with exactly these names and addresses:
 //
 //	etcdctl --endpoints=127.0.0.1:2379 snapshot save cajun.db
 //	etcdutl snapshot restore cajun.db --data-dir=data/etcd --name=cajun \
@@ -32,7 +32,7 @@ import (
 // tick lets the shortest lease last one second.
 const tick = 100 * time.Millisecond
 
-// ErrInUse is returned by Start if another server uses the folder.
+// ErrInUse is returned by Start if another server uses the directory.
 var ErrInUse = etcdembed.ErrInUse
 
 // Server is a running etcd server. Use Start to create one.
@@ -41,13 +41,13 @@ type Server struct {
 	url    string
 }
 
-// Start starts a server with its data in the folder dir, and returns when the server is ready. Start creates the folder
+// Start starts a server with its data in the directory dir, and returns when the server is ready. Start creates the directory
 // if necessary, and keeps existing data. The server gets a new address on each start, unless WithClientAddress sets it.
-// If dir is empty, the server uses a temporary folder, which Close removes, and does not wait for the disk. ctx limits
-// only Start itself. Start fails if another server uses the folder, or if the folder lacks a part.
+// If dir is empty, the server uses a temporary directory, which Close removes, and does not wait for the disk. ctx limits
+// only Start itself. Start fails if another server uses the directory, or if the directory lacks a part.
 //
-// If the server cannot write to its folder any more, it ends the process. The last line on standard error contains the
-// reason and the folder.
+// If the server cannot write to its directory any more, it ends the process. The last line on standard error contains the
+// reason and the directory.
 func Start(ctx context.Context, dir string, opts ...Option) (*Server, error) {
 	o := defaults()
 	for _, opt := range opts {

@@ -39,9 +39,9 @@
 // revision 2.5 times per second, so a lost notification delays a watch by at most 0.4 seconds. Behind a pooler such as
 // pgbouncer there are no notifications. Then the store asks five times per second. Such a request reads two rows.
 //
-// # Networks and rights
+// # Networks and permissions
 //
-// Dead connections, poolers and the rights of the role are handled as in package pgstate. Open needs a role that may
+// Dead connections, poolers and the permissions of the role are handled as in package pgstate. Open needs a role that may
 // create the tables, unless they exist.
 package pgmeta
 

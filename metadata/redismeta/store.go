@@ -31,7 +31,7 @@
 //
 // Open checks the first two. Managed services hide the settings for appendonly. Turn on persistence or replicas there.
 //
-// # Rights
+// # Permissions
 //
 // The store needs one key, a stream with the name cajun:metadata: and the name of the cluster. Its user needs the
 // commands evalsha, eval, xadd, xrange, xrevrange, xread, xtrim and info, and if possible config|get. A database other than 0 also

@@ -13,7 +13,7 @@
 //     commits, so no stored data is damaged.
 //   - Such a node cannot change the metadata. Its changes fail, because the leader needs a majority for them.
 //
-// # Rights
+// # Permissions
 //
 // Anyone who reaches the servers can change the metadata, unless the connection has credentials:
 //

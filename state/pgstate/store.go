@@ -32,7 +32,7 @@
 // then prepares no statements. If the pooler refuses a parameter of the connection string, list it in pgbouncer's
 // ignore_startup_parameters, or remove it. The error names it if the string is a URL.
 //
-// # Rights
+// # Permissions
 //
 // Open creates and migrates the schema, and needs a role with the right to do that. If the schema is up to date, the
 // role only needs the right to use it: USAGE on the schema, SELECT, INSERT, UPDATE and DELETE on its tables, EXECUTE on

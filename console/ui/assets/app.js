@@ -353,9 +353,9 @@ ${a.length>Sr&&c`<li><a href="#/nodes">${ve(a.length-Sr,"more problem")}</a></li
 <${Ke} of=${n} label="Slowest methods" columns=${yr.filter(f=>f.brief)} sortBy="p99"
 rows=${fh(t.methods)} id=${f=>f.kind+f.method} empty="No calls in the last 30 seconds." />
 <//>
-<${F} id="busy" title="Busy actors"
+<${F} id="busy" title="Hot actors"
 actions=${c`<a href=${q(["actors"],{busy:"1"})}>All busy actors</a>`}>
-<${Ke} of=${l} label="Busy actors" columns=${ko} rows=${il(l.data?.actors)}
+<${Ke} of=${l} label="Hot actors" columns=${ko} rows=${il(l.data?.actors)}
 id=${f=>f.kind+f.key+f.session+f.waitingSince} empty="No running or waiting calls." />
 <//>
 </div>

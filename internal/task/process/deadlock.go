@@ -21,7 +21,7 @@ import (
 // This file tells the search for deadlocks which other processes a process waits for, and when that may have changed. The search is in
 // package waitgraph. In doubt, a process counts as one that can go on.
 
-// deadlockText begins the error of the victim of a deadlock.
+// deadlockText begins the error of the victim of a deadlock. Stored errors and other nodes match this text, so never reword it.
 const deadlockText = "a child process was not executed, because it is in a deadlock: "
 
 // DeadlockFailure returns the error of the process that is failed to break a cycle. Processes that have run pass it on to their callers,

@@ -53,7 +53,7 @@ it began, because an older version may have refreshed some actors.`,
 			}
 			begun := "begins"
 			if !reply.GetStarted() {
-				begun = "runs already, and goes on"
+				begun = "is already running"
 			}
 			return s.print(reply, "The refresh of %s %s. Watch it with cajun indexes -w.\n",
 				human.Clean(request.GetKind()),

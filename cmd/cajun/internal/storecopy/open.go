@@ -89,9 +89,9 @@ func open(ctx context.Context, address, cluster string, existing, withMetadata b
 	case address == "":
 		return nil, errors.New("the address of the store is empty: check that its environment variable is set")
 	case existing:
-		return nil, errors.New("the address of a store begins with postgres:// or etcd://, or is a folder in which a node has run")
+		return nil, errors.New("the address of a store begins with postgres:// or etcd://, or is the data directory of an embedded store")
 	}
-	return nil, errors.New("the address of a store begins with postgres:// or etcd://, or with ./ for a new folder")
+	return nil, errors.New("the address of a store begins with postgres:// or etcd://, or with ./ for a new data directory")
 }
 
 func openFolder(ctx context.Context, dir, cluster string) (*Stores, error) {

@@ -77,10 +77,10 @@ func TestMistakeMakesNoFolder(t *testing.T) {
 	source := t.TempDir()
 	newCounters(t, "").run(cajunlocal.With(source), 1)
 	t.Chdir(t.TempDir())
-	fails(t, "a folder in which a node has run", "state", "check", "./dta")
-	fails(t, "a folder in which a node has run", "state", "check", ".")
+	fails(t, "the data directory of an embedded store", "state", "check", "./dta")
+	fails(t, "the data directory of an embedded store", "state", "check", ".")
 	fails(t, "environment variable", "state", "copy", "--from", source, "--to", "")
-	fails(t, "./ for a new folder", "state", "copy", "--from", source, "--to", "postgres:/app:secret@db")
+	fails(t, "./ for a new data directory", "state", "copy", "--from", source, "--to", "postgres:/app:secret@db")
 	if entries, err := os.ReadDir("."); err != nil || len(entries) > 0 {
 		t.Errorf("the commands have left %v, %v", entries, err)
 	}

@@ -77,9 +77,9 @@ export function Overview() {
         <${List} of=${statistics} label="Slowest methods" columns=${methodColumns.filter(c => c.brief)} sortBy="p99"
           rows=${slowest(history.methods)} id=${m => m.kind + m.method} empty="No calls in the last 30 seconds." />
       <//>
-      <${Section} id="busy" title="Busy actors"
+      <${Section} id="busy" title="Hot actors"
         actions=${html`<a href=${link(["actors"], { busy: "1" })}>All busy actors</a>`}>
-        <${List} of=${busy} label="Busy actors" columns=${busyColumns} rows=${withoutEffects(busy.data?.actors)}
+        <${List} of=${busy} label="Hot actors" columns=${busyColumns} rows=${withoutEffects(busy.data?.actors)}
           id=${a => a.kind + a.key + a.session + a.waitingSince} empty="No running or waiting calls." />
       <//>
     </div>
