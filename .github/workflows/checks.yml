@@ -60,8 +60,11 @@ jobs:
         run: echo "number=$(date -u +%G-%V)" >>"$GITHUB_OUTPUT"
       - uses: actions/cache@v4
         with:
+          path: /go/pkg/mod
+          key: modules-${{ hashFiles('**/go.sum') }}
+      - uses: actions/cache@v4
+        with:
           path: |
-            /go/pkg/mod
             ~/.cache/go-build
             ~/.cache/staticcheck
           key: go-${{ matrix.part }}-${{ steps.week.outputs.number }}-${{ hashFiles('**/go.sum') }}

@@ -84,7 +84,7 @@ func (d *durable) earliestWork() dueWork {
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	j := d.journal
-	if j.Hold().GetUnpacking() != nil {
+	if j.IsTooLargeToCheck() || j.Hold().GetUnpacking() != nil {
 		return work
 	}
 

@@ -157,7 +157,6 @@ func (d *durable) afterCommit(f func(error)) {
 // settle frees the worker, and waits until the writes of the actor are stored. After an error, the actor must be loaded again.
 func (d *durable) settle() error {
 	d.activation.shard.node.workers.Yield(d.activation)
-	d.activation.assertYielded()
 	return d.participant.Settle()
 }
 

@@ -199,7 +199,7 @@ func (w *world) writes(group set, a int) bool {
 }
 
 // accepts reports whether all versions in the write of a group are current, and whether the write has each changed actor
-// once. It follows Launched.addOthers.
+// once. It follows Flush.addOthers.
 func (w *world) accepts(group set) bool {
 	for a := range actors {
 		e := &w.cells[a]

@@ -84,7 +84,7 @@ func TestPagesAreBoundedByBytes(t *testing.T) {
 		o.send()
 		keys = append(keys, keyOf(i))
 	}
-	o.land()
+	o.complete()
 	c := everything()
 	c.Limit = 1
 	all(t, o.begin(), c, func(state.Row) {})

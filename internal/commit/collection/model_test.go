@@ -101,7 +101,7 @@ func (o *owner) stage(turns ...*Changes) {
 
 // send confirms the previous commit, checks the size of the next one, and stores it. It has the staged turns.
 func (o *owner) send() {
-	o.land()
+	o.complete()
 	if len(o.staged) == 0 {
 		return
 	}
@@ -122,7 +122,7 @@ func (o *owner) send() {
 	o.version, o.staged, o.sent = o.version+1, nil, o.rows.Added()
 }
 
-func (o *owner) land() {
+func (o *owner) complete() {
 	if o.sent > 0 {
 		o.rows.Stored(o.sent, o.commitID())
 	}
@@ -152,7 +152,7 @@ func (o *owner) fill(n int) {
 		o.stage(turn.Changes())
 		o.send()
 	}
-	o.land()
+	o.complete()
 }
 
 // TestEqualsMap does random steps to a collection and to a map, while commits are on their way or are refused.
@@ -181,7 +181,7 @@ func (m *model) run() {
 			stored = maps.Clone(visible)
 		case n < 5:
 			if m.rnd.IntN(2) == 0 { // otherwise the cache is older than the store
-				m.land()
+				m.complete()
 			}
 			m.load()
 			visible = maps.Clone(stored)

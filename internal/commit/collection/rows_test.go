@@ -30,7 +30,7 @@ func TestStagingDuringRead(t *testing.T) {
 		}
 		o.stage(put(1))
 		o.send()
-		o.land()
+		o.complete()
 		o.rows.Release() // the cache is empty
 		prepared := put(2)
 		o.rows.source = func(ctx context.Context, q state.RowQuery) (state.RowPage, error) {

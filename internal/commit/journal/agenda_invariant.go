@@ -9,10 +9,21 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
+// maxCheckedItems bounds the cost of the assertions that read all items of an actor in each turn. Users' builds with the race detector
+// have them, too.
+const maxCheckedItems = 256
+
+// IsTooLargeToCheck reports whether such assertions skip the actor.
+func (a *Actor) IsTooLargeToCheck() bool {
+	a.assertLocked()
+	it := &a.items
+	return len(it.outbox)+len(it.inbox)+len(it.dead)+len(it.timers)+len(it.bySequence) > maxCheckedItems
+}
+
 // assertAgendaInTime asserts that the agenda of a commit makes the next owner wake the actor for its earliest work. Otherwise that work
 // would silently run late after a move or a crash, or never. It reads each row, while the agenda is computed from heaps and counts.
 func (a *Actor) assertAgendaInTime(agenda state.Agenda) {
-	if !invariant.Enabled {
+	if !invariant.Enabled || a.IsTooLargeToCheck() {
 		return
 	}
 	if agenda.Due == AtOnce || agenda.Dead > 0 { // the next owner loads the actor

@@ -71,7 +71,7 @@ func (k *Kind) Describe(key string, stored *journal.Actor, ss *Statuses, now int
 			all = append(all, &statev1.QueueStatus{Method: name, Rules: m.rulesAt(stored), NowNanos: now})
 		}
 	}
-	slices.SortFunc(all, func(a, ss *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), ss.GetMethod()) })
+	slices.SortFunc(all, func(a, b *statev1.QueueStatus) int { return strings.Compare(a.GetMethod(), b.GetMethod()) })
 	return all
 }
 
