@@ -8,7 +8,7 @@ import (
 	"unsafe"
 )
 
-// This file contains the search that both models use.
+// This file contains the search that all models use.
 
 // space describes the states of a model. All fields of S must have the size of one byte, so that S has no padding.
 type space[S any] struct {
