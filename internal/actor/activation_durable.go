@@ -212,7 +212,8 @@ func (d *durable) mustStoreUse(w *journal.Write) bool {
 	}
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return d.journal.MustStoreUse(*w)
+	isStoredAnyway := d.isWriteBehind() && d.journal.Waiting() > 0 // the next flush stores its own time
+	return !isStoredAnyway && d.journal.MustStoreUse(*w)
 }
 
 // encodeState encodes the state of an actor. Equal states have equal encodings. A panic of protobuf

@@ -75,7 +75,7 @@ func (d *durable) deferReply(c *call, r rpc.Result) (rpc.Result, bool) {
 		l.root.answer = d.replyAfterCommit(c, r)
 		return rpc.Result{}, true
 	}
-	if d == nil || (d.reply == nil && !d.participant.IsPending()) {
+	if d == nil || (d.reply == nil && (!d.participant.IsPending() || d.skipsCommit(c, r))) {
 		return r, false
 	}
 	if reply := d.reply; reply != nil {

@@ -47,6 +47,8 @@ type Hosted struct {
 	aliases func() *alias.Finder
 	// handlerReplay is nil unless a test runs the handlers twice.
 	handlerReplay *HandlerReplay
+	// hasWriteBehind is true if a method has the option store_within.
+	hasWriteBehind bool
 	// unique is the number of unique fields of the state.
 	unique int
 	// canNest reports whether messages of the state's type can contain each other without a limit.

@@ -231,6 +231,7 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		}
 	}
 
+	k.hasWriteBehind = slices.ContainsFunc(k.declared, func(m *hostedMethod) bool { return m.spec.Options.StoreWithin > 0 })
 	k.name(service)
 	k.addFeatures(stateType)
 	if host.State != nil && !host.ComparesReads && host.HandlerReplay == nil {

@@ -16,6 +16,7 @@ const finishPause = 50 * time.Microsecond
 // for actors that a transaction has locked while isOpen reports true for it. It returns false if ctx ends first.
 func (sys *System) AwaitFinished(ctx context.Context, isOpen func(transaction.ID) bool) bool {
 	for s := range sys.shards {
+		s.backlog.Hurry() // the jump would pass the time of write-behind turns
 		for _, a := range s.all() {
 			for a.isFinishing(isOpen) {
 				if !sleep.For(ctx, finishPause) {

@@ -50,6 +50,8 @@ type Load struct {
 	longestWait time.Duration
 	// overdue is the delay of the earliest timer or retry that has not begun.
 	overdue time.Duration
+	// unstored is the age of the oldest write-behind turn that is not stored.
+	unstored time.Duration
 }
 
 // count returns the load of a kind. It takes the lock of each actor for a moment, like a sweep.
@@ -61,6 +63,7 @@ func (h *Hosted) count() (l Load) {
 		scheduled, late := s.agenda.Count()
 		l.scheduled += scheduled
 		l.overdue = max(l.overdue, late)
+		l.unstored = max(l.unstored, s.backlog.Age(now))
 		for _, a := range s.all() {
 			l.add(a.status(), now)
 		}
@@ -122,6 +125,8 @@ var (
 		Help: "Actors that will be loaded for a timer or for the retry of a message."}
 	overdue = telemetry.Metric{Name: "cajun.agenda.delay", Unit: "s", Type: telemetry.Gauge,
 		Help: "Time since the earliest timer or retry was due that has not begun."}
+	oldestUnstored = telemetry.Metric{Name: "cajun.write_behind.oldest", Unit: "s", Type: telemetry.Gauge,
+		Help: "Age of the oldest change of a method with store_within that is not stored yet."}
 	streamsSent = telemetry.Metric{Name: "cajun.streams", Unit: "{stream}", Type: telemetry.Sum,
 		Help: "Open streams that actors of this node send."}
 	memoryLimit = telemetry.Metric{Name: "cajun.memory.limit", Unit: "By", Type: telemetry.Gauge,
@@ -138,7 +143,7 @@ var (
 func (n *node) observeGauges() {
 	n.observeQueues()
 	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
-		&scheduled, &overdue, &streamsSent, &memoryLimit, &memoryUsed, &rowCache, &rowReads}, func(yield func(telemetry.Sample)) {
+		&scheduled, &overdue, &oldestUnstored, &streamsSent, &memoryLimit, &memoryUsed, &rowCache, &rowReads}, func(yield func(telemetry.Sample)) {
 		for _, h := range n.Kinds {
 			h.count().collect(h.spec.Name, yield)
 		}
@@ -167,6 +172,7 @@ func (l Load) collect(kind string, yield func(telemetry.Sample)) {
 	add(&undelivered, float64(l.undelivered))
 	add(&scheduled, float64(l.scheduled))
 	add(&overdue, l.overdue.Seconds())
+	add(&oldestUnstored, l.unstored.Seconds())
 }
 
 // measure records the result of a turn and ends its span, unless that was done before. The time now

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature/queue"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -66,6 +67,8 @@ type Shard struct {
 	aside     asideRuns
 	// unplanned counts the reasons why the agenda may lack the times of processes. Only assertions use it, see beginUnplanned.
 	unplanned atomic.Int32
+	// backlog has the write-behind turns that are not stored yet.
+	backlog group.Backlog
 	// keyPruning belongs to the holder of System.pruning.
 	keyPruning journal.KeyPruning
 

@@ -33,6 +33,7 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 			s.notify(NoticeDeadLetter, "", "a message to "+m.GetKind()+"."+m.GetMethod()+" failed again and again", reason)
 		}})
 	s.agenda = agenda.New(n.Clock, s, s.kind.spec.Home != "")
+	s.backlog.Retries = s.noteRetry
 	s.processes = newProcesses(s)
 	s.processes.Barrier = n.barrierOf(k, id)
 	if k.spec.Home != "" {
@@ -100,6 +101,7 @@ func (s *Shard) resumeAgenda() {
 // Handlers that ignore their contexts are left behind, and the fence rejects their commits.
 func (s *Shard) drain(ctx context.Context) {
 	s.beginUnplanned() // no process starts here any more
+	s.backlog.Close() // first, because the waits below may use up the time
 	s.processes.Drain(ctx)
 
 	s.mu.Lock()
@@ -120,6 +122,7 @@ func (s *Shard) drain(ctx context.Context) {
 		s.waitForTurns(ctx)
 	}
 
+	s.awaitWriteBehind(ctx)
 	s.warnOfRunningCode("it has not returned in the time that a drain or a move gives it: " +
 		"shorten it, or give a node that stops a longer grace period")
 	s.drop(rpc.ErrMoved)

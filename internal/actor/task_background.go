@@ -269,9 +269,9 @@ func (a *activation) endDueWork() {
 	}
 }
 
-// afterCommit calls f when the actor's turns are stored or have failed.
+// afterCommit calls f when the actor's turns are stored or have failed. It does not wait for write-behind turns.
 func (a *activation) afterCommit(f func()) {
-	if d := a.durable; d != nil {
+	if d := a.durable; d != nil && !d.isWriteBehind() {
 		d.participant.Lock()
 		waits := d.participant.After(func(error) { f() })
 		d.participant.Unlock()

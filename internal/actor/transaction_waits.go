@@ -33,8 +33,12 @@ func (c *call) reportWaits(to *transaction.Changes, loaded bool) {
 		to.Loads += int(s.loads.Load())
 		to.NodeWait = time.Duration(s.nodeWait.Load())
 	}
-	if c.peer != nil {
-		to.NodeWait = max(to.NodeWait, c.activation.shard.node.gate.NodeWait())
+	shard := c.activation.shard
+	switch {
+	case c.isWatched() && shard.kind.hasWriteBehind: // its writers do not wait for the store, so a pause of the watch would not help them
+		to.NodeWait = max(to.NodeWait, shard.node.gate.ProcessorWait())
+	case c.isWatched(), c.peer != nil:
+		to.NodeWait = max(to.NodeWait, shard.node.gate.NodeWait())
 	}
 }
 

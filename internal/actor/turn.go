@@ -75,6 +75,9 @@ func (c *call) enter() *rpc.Failure {
 		}
 		c.activation.endStamp()
 	}
+	if fail := c.storeWriteBehind(); fail != nil {
+		return fail
+	}
 	if fail := c.loadActor(); fail != nil {
 		return fail
 	}
@@ -115,6 +118,7 @@ func (c *call) prepareHandler() *rpc.Failure {
 		}
 		return fail
 	}
+	c.assertNoWriteBehind()
 	c.durable = a.durable
 	return nil
 }
@@ -200,7 +204,7 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 	}
 
 	d := a.durable
-	waitsForCommit := d != nil && (d.reply != nil || d.hasPending())
+	waitsForCommit := d != nil && (d.reply != nil || (!d.skipsCommit(c, r) && d.hasPending()))
 	if waitsForCommit || a.lock.defersResult(c) {
 		return r // the owner is checked after the commit
 	}

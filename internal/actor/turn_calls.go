@@ -61,7 +61,11 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	// Store the earlier turns first if the call could otherwise make their changes visible.
 	o.HasWaited = true // the call may first wait for the state store
 	d := t.call.durable
-	if !joins || (d != nil && d.sends()) { // see followMessages
+	mustStore := !joins
+	if d.isWriteBehind() {
+		mustStore = !t.mayCarryWriteBehind(o, joins)
+	}
+	if mustStore || (d != nil && d.sends()) { // see followMessages
 		if fail := t.storeEarlierTurns(); fail != nil {
 			return nil, fail
 		}

@@ -181,10 +181,11 @@ func (t *Turn) takeAfterCommit() func(error) {
 	}
 }
 
-// runAfterCommit calls the functions of AfterCommit after a turn without changes, when earlier turns are stored.
+// runAfterCommit calls the functions of AfterCommit after a turn that awaits no commit of its own, when earlier turns are stored. They do
+// not wait for write-behind turns.
 func (c *call) runAfterCommit() {
 	run := c.turn.takeAfterCommit()
-	if d := c.activation.durable; d != nil {
+	if d := c.activation.durable; d != nil && !d.isWriteBehind() {
 		d.participant.Lock()
 		defer d.participant.Unlock()
 		if d.participant.Err() != nil {

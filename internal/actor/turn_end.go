@@ -142,6 +142,17 @@ func (d *durable) submitTurn(c *call, r rpc.Result, e *effects) rpc.Result {
 	if w.Reply != nil && fail != nil {
 		r = storedResult(w.Reply) // the same error as for a repeat
 	}
+	if fail == nil && d.isWriteBehindTurn(c, w, s) {
+		isStaged, lost := d.submitWriteBehind(c, w)
+		if lost != nil {
+			a.undoTurn(e)
+			return rpc.Failed(lost)
+		}
+		if isStaged {
+			d.base = turn.base
+			return r
+		}
+	}
 	w.Then(c.turn.span.Commit())
 	c.awaitCommit(w, e, fail == nil)
 	c.entry.Stores(len(turn.base))

@@ -34,6 +34,9 @@ func (c *call) noteOwnTurns(d *durable) {
 
 	d.participant.Lock()
 	needs.own = d.journal.TurnsUpTo(d.journal.Position())
+	if c.mayShowWriteBehind() {
+		needs.own = d.journal.TurnsBeforeWriteBehind()
+	}
 	d.participant.Unlock()
 	needs.hasOwn = true
 	c.turn.dependencies.Set(needs)
@@ -78,6 +81,7 @@ func (c *call) noteCalledTurns(parts []transaction.Part) {
 //   - Turns that are only prepared, which have no position. So a called actor replies before its transaction is stored. A root that
 //     has a storer does wait for the decision (actorLock.defersResult), but only its earlier turns are checked here.
 //   - A call without a caller, such as a timer or a one-way call. No reply leaves.
+//   - Write-behind turns, for a call that may show them (call.mayShowWriteBehind). All other turns before them are stored.
 func (c *call) assertStored(r rpc.Result) {
 	if !invariant.Enabled || r.Fail != nil {
 		return
@@ -93,6 +97,18 @@ func (c *call) assertStored(r rpc.Result) {
 	for _, turns := range needs.called {
 		invariant.Check(turns.IsStored(), "a reply leaves only when the turns that it has seen at called actors are stored")
 	}
+}
+
+// assertNoWriteBehind asserts that the handler of the call sees no unstored write-behind turn, unless it may show them.
+func (c *call) assertNoWriteBehind() {
+	d := c.activation.durable
+	if !invariant.Enabled || d == nil || c.mayShowWriteBehind() {
+		return
+	}
+
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	d.journal.AssertNoWriteBehind()
 }
 
 // assertOwnersEpoch asserts that the journal was loaded under the epoch with which this node got the actor's shard. The node may have

@@ -53,7 +53,7 @@ func (sys *System) Evaluate(ctx context.Context, eval Evaluation) (r WatchResult
 	eval.Call(f)
 	r.Seen = *s.closeWatched()
 	r.Waited = time.Duration(s.waited.Load())
-	r.NodeWait = max(time.Duration(s.nodeWait.Load()), sys.gate.NodeWait())
+	r.NodeWait = max(time.Duration(s.nodeWait.Load()), sys.gate.ProcessorWait())
 
 	r.Fail = f.retried()
 	if r.Fail == nil {
@@ -102,7 +102,11 @@ func (c *call) endWatched(r rpc.Result) rpc.Result {
 			r = rpc.Failed(fail)
 		}
 	}
-	if c.transaction.LockReads && a.lock == nil { // a locked actor would not store its earlier turns
+	if c.storeForLog(e) != nil && retry == nil {
+		retry = retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())
+	}
+	// A locked actor would not store its earlier turns, except for write-behind turns.
+	if c.transaction.LockReads && a.lock == nil && !a.durable.isWriteBehind() {
 		err := a.durable.flush()
 		if err != nil && retry == nil {
 			retry = retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())

@@ -137,6 +137,10 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 			return fail
 		}
 	}
+	showsWriteBehind := o.Task.Kind == link.TaskCall && o.target.showsWriteBehind
+	if showsWriteBehind && isStep(ctx) {
+		o.Level = guarantee.ExactlyOnce // the workflow stores the result, so the actor must store what the call has seen or changed
+	}
 	isMessage := o.Level > guarantee.AtMostOnce && spec.OneWay && o.Task.Kind == link.TaskCall
 	if isMessage {
 		o.Task.Kind = link.TaskAccept
@@ -181,6 +185,12 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		d.warnIfUndeclared(o)
 	}
 	return fail
+}
+
+// isStep reports whether the function of a workflow's step makes a call, outside of any transaction.
+func isStep(ctx context.Context) bool {
+	turn, scope := actor.Inside(ctx)
+	return turn == nil && scope == nil && process.AttemptID(ctx) != 0
 }
 
 // leavesTransaction reports whether a handler or a function of Atomically makes a call that its commit will not contain.

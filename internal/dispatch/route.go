@@ -193,6 +193,8 @@ type target struct {
 	habit actor.Habit
 	// needsWarning is true if the method has no declared guarantee, until the node has warned of a call outside of a transaction.
 	needsWarning atomic.Bool
+	// showsWriteBehind is the result of rpc.Method.ShowsWriteBehind.
+	showsWriteBehind bool
 	// routes has the latest route to each shard that calls of the method have used.
 	routes []atomic.Pointer[cachedRoute]
 	// lastOwners is shared by all methods of the kind.
@@ -258,6 +260,7 @@ func (rt *router) target(spec *rpc.Method) *target {
 	t := &target{kind: kind, local: rt.Actors.Hosted(kind.Identity),
 		level: spec.Declared(rt.Delivery), metrics: rt.Metrics.Caller(spec.Kind.Name, spec.Name),
 		routes: make([]atomic.Pointer[cachedRoute], kind.Shards), lastOwners: rt.lastOwners.of(&kind)}
+	t.showsWriteBehind = spec.ShowsWriteBehind()
 	t.generation.Store(generation)
 	t.needsWarning.Store(spec.IsUndeclared(rt.Delivery))
 

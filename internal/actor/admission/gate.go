@@ -137,13 +137,26 @@ func (g *Gate) step(p *pressure) (waiting bool) {
 
 // NodeWait returns how long work waits on this node, for the transactions of other nodes. It is 0 until the first measurement.
 func (g *Gate) NodeWait() time.Duration {
-	if !g.asked.Load() && !g.asked.Swap(true) {
-		g.waits.Ring()
-	}
-	if p := g.pressure.Load(); p != nil {
+	if p := g.askPressure(); p != nil {
 		return p.nodeWait()
 	}
 	return 0
+}
+
+// ProcessorWait is NodeWait for work that does not need the state store.
+func (g *Gate) ProcessorWait() time.Duration {
+	if p := g.askPressure(); p != nil {
+		return p.processorWait()
+	}
+	return 0
+}
+
+// askPressure returns the latest measurement, or nil, and makes Run go on measuring.
+func (g *Gate) askPressure() *pressure {
+	if !g.asked.Load() && !g.asked.Swap(true) {
+		g.waits.Ring()
+	}
+	return g.pressure.Load()
 }
 
 // dueLoadsTime is about how long the loads for stored work may keep the state store busy at a time.

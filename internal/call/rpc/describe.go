@@ -191,6 +191,25 @@ func (k *Kind) Internal() (names []string) {
 	return names
 }
 
+// ShowsWriteBehind reports whether a call of the method can return before what it has seen or changed is stored.
+func (m *Method) ShowsWriteBehind() bool {
+	if m.Options.StoreWithin > 0 {
+		return true
+	}
+	service, ok := m.Kind.Service()
+	if !ok || !m.Options.NoSideEffects || m.Streams {
+		return false
+	}
+
+	for i := range service.Methods().Len() {
+		options, _ := proto.GetExtension(service.Methods().Get(i).Options(), cajunv1.E_Method).(*cajunv1.Method)
+		if options.GetStoreWithin() != nil {
+			return true
+		}
+	}
+	return false
+}
+
 // HasSQLCopy reports whether the kind has the option sql_copy.
 func (k *Kind) HasSQLCopy() bool {
 	service, ok := k.Service()

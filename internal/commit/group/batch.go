@@ -29,6 +29,8 @@ type batch struct {
 	commit *journal.Flush
 	err    error
 	alone  bool
+	// behind is nil unless the turns are write-behind turns.
+	behind *writeBehind
 	// done is closed when the batch is completed or aborted for all participants.
 	done chan struct{}
 }
@@ -84,6 +86,9 @@ func (b *batch) run() {
 		if b.err != nil && len(b.steps) > 0 {
 			cut = b.writeRest(contexts)
 		}
+		if b.behind != nil {
+			b.writeAgain(contexts)
+		}
 	}
 
 	for i, m := range b.participants {
@@ -98,7 +103,7 @@ func (b *batch) run() {
 		}
 	}
 	cut.tellRefusals(b.err)
-	close(b.done)
+	b.end()
 
 	if slices.ContainsFunc(b.participants, (*Participant).IsPending) {
 		for range CallerSwitches {
@@ -107,7 +112,7 @@ func (b *batch) run() {
 	}
 	for _, m := range b.participants {
 		g := m.lock()
-		if g.next != nil {
+		if g.next != nil && !g.next.isEarly() {
 			g.next.timer.Reset(maxGathering)
 			if g.isClosed() {
 				g.flush()
@@ -127,7 +132,9 @@ func (b *batch) complete(i int, m *Participant) {
 		if m.Journal.Waiting() > 0 || m.waiting == nil {
 			b.commit.Complete(i)
 			m.flushing = nil
-			m.isPending.Store(m.failed != nil || m.Journal.Waiting() > 0)
+			if m.failed == nil && m.Journal.Waiting() == 0 {
+				m.pending.Store(nothingPending)
+			}
 			g.mu.Unlock()
 			return
 		}
@@ -166,6 +173,9 @@ func (b *batch) abandon(m *Participant, err error) (lost []*waiting, reason erro
 	for _, x := range m.members() {
 		lost = append(lost, x.take())
 		x.fail(ofOthers, b)
+	}
+	if g.next != nil && g.next.behind != nil {
+		g.next.end() // it is never flushed
 	}
 	g.split()
 	return lost, reason

@@ -32,11 +32,25 @@
 //  1. The staged turns of an actor are in exactly one group.
 //  2. An actor is in at most one flush, and its next flush begins only if that one is stored. So its turns become durable in order.
 //  3. A successful reply leaves only when all turns that it may show are stored. Replies within a transaction are the exception:
-//     the reply of the whole transaction waits instead.
+//     the reply of the whole transaction waits instead. So are write-behind turns, see below.
 //  4. A commit has the fence under which its actor was loaded, and the version that it replaces. The store checks both atomically.
 //  5. A participant that has failed stages nothing more. The actor is loaded again, and not before its flush has ended.
+//  6. The unstored turns of an actor are either all write-behind turns, or none of them is.
 //
-// Builds with invariants assert 2, 3 and the fence of 4 (journal/invariants.go, internal/actor/turn_invariants.go).
+// Builds with invariants assert 2, 3, 6 and the fence of 4 (journal/invariants.go, internal/actor/turn_invariants.go).
+//
+// # Write-behind
+//
+// A write-behind turn has replied before its commit, so nobody would repeat it after an abort. Therefore it never shares the fate of a
+// turn that the store may refuse (invariant 6): Participant.Stage first stores the write-behind turns, and Participant.StageWriteBehind
+// first stores the others. A write-behind batch differs in three ways:
+//
+//   - It has one participant, and gathers until it is due, or until something waits for it. Its turns coalesce, so it only grows with
+//     the number of different timers that they change.
+//   - After a failure that may pass, it is written again until the node loses the shard. The next batch gathers meanwhile.
+//   - The Backlog of its shard lists it. A shard that moves closes the backlog, and waits until it is empty.
+//
+// internal/actor/turn_writebehind.go decides which turns these are, and who may see them. docs/model/write-behind.md has the model.
 //
 // # Fencing
 //
@@ -73,7 +87,7 @@
 //
 // # If the node dies
 //
-//   - In stages 1 to 3, the staged turns are lost. No reply or stored message has shown them.
+//   - In stages 1 to 3, the staged turns are lost. No stored message has shown them, and no reply, except for write-behind turns.
 //   - In stage 4, the store applies the whole batch before the next owner raises the fence, or none of it. That owner loads the result.
 //   - In stage 5, the batch is durable, and replies and callbacks may be lost. The next owner finds the stored messages and timers.
 //

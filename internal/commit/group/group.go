@@ -61,6 +61,7 @@ func mergeGroups(joined []*Participant, more journal.Size) {
 	b := g.next
 	for _, m := range joined {
 		m.AssertLocked()
+		invariant.Check(!m.IsWriteBehind(), "no other turn joins a write-behind batch")
 		other := m.in.Load()
 		if other == g {
 			continue

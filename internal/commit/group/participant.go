@@ -19,10 +19,11 @@ type Participant struct {
 	in  atomic.Pointer[group]
 	own group
 
-	// isOpen is true while the actor may soon add turns to those that are staged, and isPending while turns or replies
-	// wait for a commit. Both are true after a failure. isContended is true if several replies have waited for the last
-	// commit.
-	isOpen, isPending, isContended atomic.Bool
+	// isOpen is true while the actor may soon add turns to those that are staged, and after a failure. isContended is true if several
+	// replies have waited for the last commit.
+	isOpen, isContended atomic.Bool
+	// pending tells what waits for a commit. It changes only under the lock of the group.
+	pending atomic.Uint32
 	// hasFailed is true if a write was not stored.
 	hasFailed atomic.Bool
 
@@ -33,6 +34,13 @@ type Participant struct {
 	// failed is nil unless the actor must be loaded again.
 	failed *failure
 }
+
+// These are the values of Participant.pending.
+const (
+	nothingPending     = iota
+	turnsPending       // turns or replies wait for a commit, or have failed
+	writeBehindPending // write-behind turns do, and no others
+)
 
 // failure is the reason why an actor must be loaded again. aborted is the batch that has failed then, or nil.
 type failure struct {
@@ -55,6 +63,8 @@ type Owner interface {
 	FlushStarted()
 	// Failed is called when the actor must be loaded again.
 	Failed(error)
+	// LostWriteBehind is called before Failed if write-behind turns may be lost.
+	LostWriteBehind(error)
 }
 
 // CommitResult is the result of a commit.
@@ -198,7 +208,7 @@ func (m *Participant) lock() *group {
 func (m *Participant) IsOpen() bool { return m.isOpen.Load() }
 
 // IsPending reports whether turns or replies may wait for a commit, or have failed. It takes no lock.
-func (m *Participant) IsPending() bool { return m.isPending.Load() }
+func (m *Participant) IsPending() bool { return m.pending.Load() != nothingPending }
 
 // HasFailed reports whether a write was not stored, so that the actor must be loaded again. It takes no lock.
 func (m *Participant) HasFailed() bool { return m.hasFailed.Load() }
@@ -230,6 +240,7 @@ func (m *Participant) DeferReply(reply func(CommitResult)) bool {
 		return false
 	}
 	m.addReply(reply)
+	m.Hurry()
 	return true
 }
 
@@ -240,6 +251,7 @@ func (m *Participant) After(f func(error)) bool {
 		return false
 	}
 	m.addAfter(f)
+	m.Hurry()
 	return true
 }
 
@@ -268,11 +280,15 @@ func (m *Participant) Settle() error {
 		if failed == nil && g.next != nil {
 			ahead = g.flush()
 		}
+		isLastBehind := ahead != nil && ahead.behind != nil && m.in.Load().next == nil
 		g.mu.Unlock()
 
 		switch {
 		case ahead != nil:
 			<-ahead.done
+			if isLastBehind && ahead.err == nil {
+				return nil // another goroutine than the actor's would never see the end of its write-behind turns
+			}
 			continue
 		case failed == nil:
 			return nil
@@ -298,9 +314,12 @@ func (m *Participant) Leave() {
 func (m *Participant) fail(err error, aborted *batch) {
 	m.AssertLocked()
 	if m.failed == nil {
+		if m.IsWriteBehind() {
+			m.owner.LostWriteBehind(err)
+		}
 		m.failed = &failure{err, aborted}
 		m.hasFailed.Store(true)
-		m.isPending.Store(true)
+		m.pending.Store(turnsPending)
 		m.isOpen.Store(true)
 		m.owner.Failed(err)
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
@@ -63,6 +64,10 @@ func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joine
 	if m.failed != nil {
 		return nil, m.failed.err
 	}
+	ahead = m.flushBehind()
+	if ahead != nil {
+		return ahead, nil
+	}
 	if shared != nil {
 		t.With, err = shared.Join()
 		if err != nil {
@@ -77,6 +82,7 @@ func (m *Participant) stageLocked(t journal.Write, called []Called, shared Joine
 		if p.failed != nil || p.Journal.Position() != p.Position {
 			return nil, ErrOutdated
 		}
+		invariant.Check(!p.IsWriteBehind(), "a transaction has seen no unstored write-behind turn")
 		switch {
 		case p.Commit != nil:
 			if !p.undoLaterTurns() {
@@ -154,7 +160,7 @@ func (m *Participant) staged(after func(error)) {
 	if after != nil {
 		m.addAfter(after)
 	}
-	m.isPending.Store(true)
+	m.pending.Store(turnsPending)
 	m.isOpen.Store(true)
 }
 

@@ -171,6 +171,7 @@ func (a *actor) LocksOthers() bool        { return false }
 func (a *actor) IsShared() bool           { return false }
 func (a *actor) FlushStarted()            {}
 func (a *actor) Failed(error)             {}
+func (a *actor) LostWriteBehind(error)    {}
 
 // sees returns the part of an actor that a transaction has read.
 func (a *actor) sees() group.Called {

@@ -225,7 +225,7 @@ func (f *Flush) writeUntilKnown(contexts []context.Context) error {
 		// This write can never be applied any more, so write it again.
 		if n == maxWrites {
 			return &Error{Outcome: guarantee.NotCommitted,
-				Err: fmt.Errorf("the state store has lost %d writes of these turns; nothing was stored", n)}
+				Err: fmt.Errorf("the state store has lost %d writes of these turns; %w", n, errWritesLost)}
 		}
 	}
 }

@@ -18,6 +18,9 @@ type audit struct {
 	fence state.Fence
 	// flushed is the position of the actor at the start of its latest flush.
 	flushed uint32
+	// isBehind is true if the latest staged turn is a write-behind turn. ordinary is then the position before the first of those in a row.
+	isBehind bool
+	ordinary uint32
 	// stored is the highest position up to which the state store has confirmed all turns.
 	stored atomic.Uint32
 }
@@ -78,6 +81,43 @@ func (a *Actor) auditFlush() Dependency {
 	previous := Dependency{audit, audit.flushed}
 	invariant.Check(previous.IsStored(), "a flush begins only after the previous flush of each actor is stored")
 	audit.flushed = a.position
+	return a.allTurns()
+}
+
+// auditStaged asserts that write-behind turns and other turns are never unstored together. t has just been staged.
+func (a *Actor) auditStaged(t *Write) {
+	if !invariant.Enabled {
+		return
+	}
+
+	audit := a.audit.Get()
+	before := Dependency{audit, a.position - 1}
+	if t.IsWriteBehind != audit.isBehind {
+		invariant.Check(before.IsStored(), "write-behind turns and other turns are staged only when those of the other sort are stored")
+	}
+	if t.IsWriteBehind {
+		invariant.Check(t.HasOnlyStateAndTimers(), "a write-behind turn changes only the state and the timers")
+	}
+	if t.IsWriteBehind && !audit.isBehind {
+		audit.ordinary = before.position
+	}
+	audit.isBehind = t.IsWriteBehind
+}
+
+// AssertNoWriteBehind asserts that all write-behind turns of the actor are stored.
+func (a *Actor) AssertNoWriteBehind() {
+	a.assertLocked()
+	if invariant.Enabled && a.audit.Get().isBehind {
+		invariant.Check(a.allTurns().IsStored(), "a transaction sees an actor only when its write-behind turns are stored")
+	}
+}
+
+// TurnsBeforeWriteBehind returns the turns that were staged so far, without the write-behind turns at their end.
+func (a *Actor) TurnsBeforeWriteBehind() Dependency {
+	a.assertLocked()
+	if invariant.Enabled && a.audit.Get().isBehind {
+		return a.TurnsUpTo(uint64(a.audit.Get().ordinary))
+	}
 	return a.allTurns()
 }
 

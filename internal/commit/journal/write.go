@@ -21,6 +21,8 @@ type Write struct {
 	Wakes bool
 	// Alone is set for a write that the store may refuse because of its contents. It should share its commit with no other one.
 	Alone bool
+	// IsWriteBehind is true for a write-behind turn. Only package group sets it.
+	IsWriteBehind bool
 	// IsRecorded is true when the history has seen the write.
 	IsRecorded bool
 	// hasState is true after SetState, deletes and clears are set by DeleteActor, and replaces by ReplaceActor.
@@ -178,4 +180,5 @@ func (a Writer) Stage(t Write) {
 	a.add(&a.staged, t, a.size(&a.staged, t))
 	a.position++ // only now, so that no later turn gets the same birth
 	a.addRows(t.Rows)
+	a.auditStaged(&t)
 }
