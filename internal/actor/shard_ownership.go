@@ -101,7 +101,7 @@ func (s *Shard) resumeAgenda() {
 // Handlers that ignore their contexts are left behind, and the fence rejects their commits.
 func (s *Shard) drain(ctx context.Context) {
 	s.beginUnplanned() // no process starts here any more
-	s.backlog.Close() // first, because the waits below may use up the time
+	s.backlog.Close()  // first, because the waits below may use up the time
 	s.processes.Drain(ctx)
 
 	s.mu.Lock()

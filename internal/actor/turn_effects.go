@@ -43,6 +43,8 @@ type effects struct {
 	hasQueried bool
 	// hasReadNumbered is true if the handler has read a range of rows whose keys are numbers. See activation.life.
 	hasReadNumbered bool
+	// hasReadLog is the same, but is also true if the collection has never had a row. See call.storeForLog.
+	hasReadLog bool
 	// deletion is set if the turn deletes the actor.
 	deletion deletion
 	// previewTasks describes the messages, timers and statements for a person. hasActivated is true if they contain those of OnActivate.

@@ -191,8 +191,9 @@ func (c Collection) Get(ctx context.Context, keys []string) (found map[string][]
 func (c Collection) Next(ctx context.Context, cursor *collection.Cursor) (row state.Row, ok bool, err error) {
 	err = useRows(ctx, c, false, func(a access) (err error) {
 		cursor.Number = a.spec.Number
-		if a.call.isInLog() && a.Header(a.spec.Number).Last > 0 {
-			a.effects.hasReadNumbered = true
+		if a.call.isInLog() {
+			a.effects.hasReadLog = a.effects.hasReadLog || a.spec.IsLog()
+			a.effects.hasReadNumbered = a.effects.hasReadNumbered || a.Header(a.spec.Number).Last > 0
 		}
 		row, ok, err = a.Next(a.reading, cursor)
 		return err

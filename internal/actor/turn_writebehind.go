@@ -92,7 +92,7 @@ func (c *call) storeWriteBehind() *rpc.Failure {
 // reader keeps its position through a crash, so it would skip the entries that get the positions of lost ones.
 func (c *call) storeForLog(e *effects) error {
 	d := c.activation.durable
-	if !d.isWriteBehind() || !c.isInLog() || e.hasReadNumbered {
+	if !d.isWriteBehind() || !c.isInLog() || e.hasReadLog {
 		return nil
 	}
 	return d.settle()

@@ -1,0 +1,259 @@
+package writebehind
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/guarantee"
+	roomsv1 "github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1"
+)
+
+// This file checks that nothing durable depends on a turn that can be lost.
+
+// TestTurnWithOtherEffectsIsStored also checks that the earlier turns get their own commit, which the store cannot refuse with it.
+func TestTurnWithOtherEffectsIsStored(t *testing.T) {
+	for name, s := range map[string]script{
+		"a message":           func(ctx context.Context, r *room) error { return r.other("b").Note(ctx, &move{}) },
+		"a message to itself": func(ctx context.Context, r *room) error { return r.me().Note(ctx, &move{}) },
+		"a queue element":     func(ctx context.Context, r *room) error { return r.me().Job(ctx, &move{}) },
+		"a row":               func(ctx context.Context, r *room) error { return r.rows.Entries.Append(ctx, new(roomsv1.Entry)) },
+		"a timer of another actor": func(ctx context.Context, r *room) error {
+			return cajun.Schedule(ctx, r.other("b").Tick, &move{}, cajun.Timer{Name: "t", After: time.Hour})
+		},
+		"a unique value": func(_ context.Context, r *room) error {
+			r.state.Name = new("mine")
+			return nil
+		},
+		"a transaction": func(ctx context.Context, r *room) error {
+			_, err := r.other("b").Add(ctx, &move{Points: 1})
+			return err
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 2, func(w *world) {
+				w.leaveUnstored("a", 1)
+				w.call(w.room("a").Report, w.with(10, s))
+				if got := slices.Compact(w.store.history("a")); !slices.Equal(got, []int64{1, 11}) {
+					w.Errorf("the commits have stored %v, want 1 and 11", got)
+				}
+			})
+		})
+	}
+}
+
+func TestDeletionAndReleaseAreStored(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.call(w.room("a").Report, w.with(1, func(_ context.Context, r *room) error {
+			r.state.Name = new("mine")
+			return nil
+		}))
+		w.call(w.room("a").Report, w.with(1, func(_ context.Context, r *room) error {
+			r.state.Name = nil
+			return nil
+		}))
+		w.wantStored("a", 2)
+
+		w.call(w.room("a").Report, w.with(1, func(ctx context.Context, r *room) error { return r.self.Delete(ctx) }))
+		w.wantStored("a", 0)
+	})
+}
+
+func TestRaisedCallIsStored(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		ctx := w.Context()
+		for i, raised := range []context.Context{cajun.WithLevel(ctx, guarantee.ExactlyOnce), cajun.WithIdempotencyKey(ctx, "key")} {
+			_, err := w.room("a").Input(raised, &move{Points: 1})
+			w.must(err)
+			w.wantStored("a", int64(i+1))
+		}
+
+		w.must(w.room("a").Tick(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &move{Points: 1}))
+		pass(tick)
+		w.wantStored("a", 3)
+	})
+}
+
+// TestOtherWorkSeesOnlyStoredTurns gives each sort of work a script that compares the state of its room with the store.
+func TestOtherWorkSeesOnlyStoredTurns(t *testing.T) {
+	read := func(w *world, m *move) func(context.Context) error {
+		return func(ctx context.Context) error {
+			_, err := w.room("a").Get(ctx, m)
+			return err
+		}
+	}
+	for name, work := range map[string]func(*world, *move){
+		"a call without the option": func(w *world, m *move) { w.call(w.room("a").Nudge, m) },
+		"a message":                 func(w *world, m *move) { w.must(w.room("a").Note(w.Context(), m)) },
+		"a queue element":           func(w *world, m *move) { w.must(w.room("a").Job(w.Context(), m)) },
+		"a timer without the option": func(w *world, m *move) {
+			w.call(w.room("a").Report, w.with(0, func(ctx context.Context, r *room) error {
+				return cajun.Schedule(ctx, r.me().Note, m, cajun.Timer{Name: "t", After: tick})
+			}))
+		},
+		"a read in a transaction": func(w *world, m *move) {
+			w.call(w.room("b").Add, w.with(1, func(ctx context.Context, r *room) error {
+				_, err := r.other("a").Get(ctx, m)
+				return err
+			}))
+		},
+		"a call with the option in a transaction": func(w *world, m *move) {
+			w.call(w.room("b").Add, w.with(1, func(ctx context.Context, r *room) error {
+				_, err := r.other("a").Report(ctx, m)
+				return err
+			}))
+		},
+		"Atomically": func(w *world, m *move) { w.must(cajun.Atomically(w.Context(), w.cluster.Client(), read(w, m))) },
+		"a preview": func(w *world, m *move) {
+			_, err := cajun.Preview(w.Context(), w.cluster.Node(0), "look", read(w, m))
+			w.must(err)
+		},
+		"an approval": func(w *world, m *move) {
+			w.must(cajun.AtomicallyIf(w.Context(), w.cluster.Node(0), "look", read(w, m), func(*cajun.Effect) error { return nil }))
+		},
+		"a read of a step": func(w *world, m *move) {
+			w.start("b", func(p *cajun.Process[*room]) error {
+				return p.Step("read", func(ctx context.Context, _ string) error { return read(w, m)(ctx) })
+			})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 2, func(w *world) {
+				var stored atomic.Int64
+				stored.Store(-1)
+				w.leaveUnstored("a", 1)
+				work(w, w.with(0, func(context.Context, *room) error {
+					stored.CompareAndSwap(-1, w.store.score("a"))
+					return nil
+				}))
+				pass(2 * tick)
+				if got := stored.Load(); got != 1 {
+					w.Errorf("the store had the score %d when the handler ran, want 1", got)
+				}
+			})
+		})
+	}
+}
+
+func TestCallOfHandlerWaitsForEarlierTurns(t *testing.T) {
+	for name, method := range map[string]func(pid, context.Context, *move) (*score, error){
+		"in its transaction": pid.Add, "a read": pid.Get, "outside of its transaction": pid.Nudge,
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 1, func(w *world) {
+				check := w.with(0, func(context.Context, *room) error {
+					w.wantStored("a", 1)
+					return nil
+				})
+				w.leaveUnstored("a", 1)
+				w.call(w.room("a").Report, w.with(10, func(ctx context.Context, r *room) error {
+					_, err := method(r.other("b"), ctx, check)
+					return err
+				}))
+			})
+		})
+	}
+}
+
+func TestCallOfStepIsStored(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.start("b", func(p *cajun.Process[*room]) error {
+			return p.Step("report", func(ctx context.Context, _ string) error {
+				_, err := w.room("a").Report(ctx, &move{Points: 1})
+				return errors.Join(err, w.room("a").Tick(ctx, &move{Points: 10}))
+			})
+		})
+		w.wantStored("a", 11)
+	})
+}
+
+func TestWaitEndsWithStoredState(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		var stored atomic.Int64
+		w.start("a", func(p *cajun.Process[*room]) error {
+			cajun.Wait(p, "three", time.Hour, func(r *room) (bool, bool) { return true, r.state.GetScore() == 3 })
+			return p.Step("pay", func(context.Context, string) error {
+				stored.Store(w.store.score("a"))
+				return nil
+			})
+		})
+		w.leaveUnstored("a", 1)
+		w.leaveUnstored("a", 1)
+
+		w.call(w.room("a").Report, &move{Points: 1})
+		w.wantStored("a", 3)
+		w.call(w.room("a").Report, &move{Points: 1}) // the workflow must not miss the state before
+		pass(tick)
+		if got := stored.Load(); got < 3 {
+			w.Errorf("the store had the score %d when the workflow went on", got)
+		}
+	})
+}
+
+func TestWatchOfLog(t *testing.T) {
+	t.Run("in the state", func(t *testing.T) {
+		inWorld(t, 1, func(w *world) {
+			shown := follow(w, cajun.Watch(w.Context(), w.room("a").Log, &move{}))
+			pass(tick)
+			w.store.stall(time.Second)
+			w.leaveUnstored("a", 1)
+			pass(900 * time.Millisecond)
+			if shown.get() != 0 {
+				w.Error("the watch shows an entry that is not stored")
+			}
+			pass(time.Second)
+			if shown.get() != 1 {
+				w.Error("the watch does not show the stored entry")
+			}
+		})
+	})
+	t.Run("in rows", func(t *testing.T) {
+		inWorld(t, 1, func(w *world) {
+			shown := follow(w, cajun.Watch(w.Context(), w.room("a").Log, &move{Script: "rows"}))
+			pass(tick)
+			w.leaveUnstored("a", 1)
+			pass(tick)
+			w.wantStored("a", 0)
+			if shown.get() != 1 {
+				w.Error("the watch does not show the state")
+			}
+		})
+	})
+}
+
+func TestImportSeesOnlyStoredTurns(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.call(w.room("a").Add, &move{Points: 1})
+		options := bulk.Options{Kind: kind, Update: true, Folder: w.TempDir()}
+		checked, err := bulk.Check(w.Context(), w.cluster.Node(0), strings.NewReader("key,score\na,50\n"), options)
+		w.must(err)
+		defer checked.Close()
+
+		w.leaveUnstored("a", 1)
+		_, err = checked.Apply(w.Context())
+		if !errors.Is(err, bulk.ErrIncomplete) {
+			w.Errorf("the import of an actor that has changed since its check returns %v", err)
+		}
+		w.wantStored("a", 2)
+	})
+}
+
+func TestExportHasOnlyStoredTurns(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.call(w.room("a").Add, &move{Points: 70001})
+		w.leaveUnstored("a", 1)
+
+		var file strings.Builder
+		w.must(bulk.Export(w.Context(), w.cluster.Node(0), bulk.Actor(kind, "a"), &file, bulk.ExportOptions{}))
+		if !strings.Contains(file.String(), `"70001"`) {
+			w.Errorf("the export lacks the stored score: %s", file.String())
+		}
+		w.wantStored("a", 70001)
+	})
+}

@@ -1,0 +1,291 @@
+package writebehind
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file checks what can lose a write-behind turn, and what cannot.
+
+func TestCrashTakesBackStateAndTimersTogether(t *testing.T) {
+	inWorld(t, 2, func(w *world) {
+		arm := func(points int64, after time.Duration) *move {
+			return w.with(1, func(ctx context.Context, r *room) error {
+				return cajun.Schedule(ctx, r.me().Tick, &move{Points: points}, cajun.Timer{Name: "offline", After: after})
+			})
+		}
+		w.call(w.room("a").Input, arm(100, 30*time.Second))
+		pass(1001 * time.Millisecond)
+		w.call(w.room("a").Input, arm(5000, 40*time.Second))
+
+		w.killOwner("a")
+		w.wantScore("a", 1)
+		pass(time.Minute)
+		w.wantScore("a", 101)
+	})
+}
+
+func TestLostTickRunsAgain(t *testing.T) {
+	inWorld(t, 2, func(w *world) {
+		w.call(w.room("a").Add, w.with(1, func(ctx context.Context, r *room) error {
+			return cajun.Schedule(ctx, r.me().Tick, &move{Points: 10}, cajun.Timer{Name: "once", After: time.Second})
+		}))
+		pass(1100 * time.Millisecond)
+		w.wantScore("a", 11)
+		w.wantStored("a", 1)
+
+		w.killOwner("a")
+		pass(10 * time.Second)
+		w.wantStored("a", 11)
+	})
+}
+
+func TestDrainLosesNothing(t *testing.T) {
+	for _, stall := range []time.Duration{0, 12 * time.Second} {
+		t.Run(fmt.Sprint("the store stalls for ", stall), func(t *testing.T) {
+			inWorld(t, 2, func(w *world) {
+				w.leaveUnstored("a", 1)
+				w.store.stall(stall)
+				w.must(w.cluster.Node(w.cluster.Owner(w.room("a"))).Drain(w.Context()))
+				w.wantScore("a", 1)
+			})
+		})
+	}
+}
+
+func TestMovesUnderLoadLoseNothing(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.store.set(func(_ context.Context, commit func() error) error {
+			pass(30 * time.Millisecond)
+			return commit()
+		})
+		moved := make(chan error)
+		go func() {
+			var err error
+			for i := range 3 {
+				w.cluster.Add()
+				pass(time.Second)
+				err = errors.Join(err, w.cluster.Node(i).Drain(w.Context()))
+			}
+			moved <- err
+		}()
+
+		for want := int64(1); ; want++ {
+			if got := w.call(w.room("a").Input, &move{Points: 1}); got != want {
+				w.Errorf("input %d returns %d", want, got)
+				want = got
+			}
+			select {
+			case err := <-moved:
+				w.must(err)
+				return
+			case <-time.After(7 * time.Millisecond):
+			}
+		}
+	})
+}
+
+// TestStuckNeighbourLosesNothing lets a handler of the same shard use up the time of a drain.
+func TestStuckNeighbourLosesNothing(t *testing.T) {
+	inWorld(t, 2, func(w *world) {
+		owner := w.cluster.Owner
+		w.leaveUnstored("a", 1)
+		shard, _ := w.cluster.Node(0).Cluster().Owner(w.room("a"))
+		neighbour := ""
+		for i := 0; neighbour == ""; i++ {
+			if other, _ := w.cluster.Node(0).Cluster().Owner(w.room(fmt.Sprint(i))); other.Number == shard.Number {
+				neighbour = fmt.Sprint(i)
+			}
+		}
+		w.must(w.room(neighbour).Tick(w.Context(), w.with(0, func(context.Context, *room) error {
+			<-w.Context().Done()
+			return nil
+		})))
+		pass(tick)
+
+		ctx, cancel := context.WithTimeout(w.Context(), time.Second)
+		defer cancel()
+		_ = w.cluster.Node(owner(w.room("a"))).Drain(ctx) // its time is over
+		w.wantStored("a", 1)
+	})
+}
+
+func TestEndOfInstanceLosesNothing(t *testing.T) {
+	fails := func(s script) func(*world) {
+		return func(w *world) {
+			if _, err := w.room("a").Report(w.Context(), w.with(100, s)); err == nil {
+				w.Error("the call has succeeded")
+			}
+		}
+	}
+	for name, end := range map[string]func(*world){
+		"an error": fails(func(context.Context, *room) error { return errors.New("refused") }),
+		"a panic":  fails(func(context.Context, *room) error { panic("ouch") }),
+		"an abandoned handler": func(w *world) {
+			w.store.stall(5*time.Minute + 50*time.Second) // so that the turn is still unstored
+			fails(func(context.Context, *room) error {
+				<-w.Context().Done()
+				return nil
+			})(w)
+			pass(6 * time.Minute)
+			if !w.hasLogged("abandon") {
+				w.Error("the handler was not abandoned")
+			}
+		},
+		"a refused unique value": func(w *world) {
+			takeName := func(_ context.Context, r *room) error {
+				r.state.Name = new("taken")
+				return nil
+			}
+			w.call(w.room("b").Add, w.with(0, takeName))
+			fails(takeName)(w)
+		},
+		"Passivate": func(w *world) {
+			w.call(w.room("a").Report, w.with(0, func(_ context.Context, r *room) error {
+				r.self.Passivate()
+				return nil
+			}))
+			pass(tick)
+			w.wantStored("a", 1)
+		},
+		"the idle timeout": func(w *world) {
+			pass(15 * time.Second)
+			w.wantStored("a", 1)
+		},
+		"a jump of the test's clock": func(w *world) {
+			w.cluster.Advance(2 * time.Second)
+			w.wantStored("a", 1)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 1, func(w *world) {
+				w.leaveUnstored("a", 1)
+				end(w)
+				w.wantScore("a", 1)
+				pass(time.Minute)
+				w.wantStored("a", 1)
+			}, cajun.WithLeaseTTL(time.Hour))
+		})
+	}
+}
+
+// heap is a memory with a limit, of which a test sets the use.
+type heap struct {
+	live   atomic.Int64
+	cycles atomic.Uint64
+}
+
+const memoryLimit = 100 << 20
+
+func (h *heap) Collect(bool) {}
+
+func (h *heap) Read() memory.Reading {
+	live := h.live.Load()
+	return memory.Reading{GoLimit: memoryLimit, Percent: 100, Cycles: h.cycles.Add(1), Live: live, Heap: live}
+}
+
+func TestEvictionLosesNothing(t *testing.T) {
+	h := new(heap)
+	inWorld(t, 1, func(w *world) {
+		w.leaveUnstored("a", 1)
+		h.live.Store(memoryLimit)
+		pass(3 * time.Second)
+		if w.metric("cajun_actors") != 0 {
+			w.Fatal("the actor was not evicted")
+		}
+		w.wantStored("a", 1)
+	}, cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		c.Gauge = h
+		return nil
+	}))
+}
+
+func TestFailedCommitIsRetried(t *testing.T) {
+	lost := errors.New("the connection is lost")
+	var writes atomic.Int64
+	for name, f := range map[string]fault{
+		"the store is full":        func(context.Context, func() error) error { return state.ErrFull },
+		"the store is unreachable": func(context.Context, func() error) error { return lost },
+		"the answers are lost": func(_ context.Context, commit func() error) error {
+			_ = commit()
+			return lost
+		},
+		"each write is lost, and no probe": func(_ context.Context, commit func() error) error {
+			if writes.Add(1)%2 == 1 {
+				return lost
+			}
+			return commit()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 1, func(w *world) {
+				w.store.set(f)
+				for want := int64(1); want <= 10; want++ {
+					if got := w.call(w.room("a").Input, &move{Points: 1}); got != want {
+						w.Fatalf("input %d returns %d", want, got)
+					}
+					pass(time.Second)
+				}
+
+				w.store.set(nil)
+				pass(3 * time.Second)
+				w.wantStored("a", 10)
+			})
+		})
+	}
+}
+
+func TestCommitThatCanNeverSucceedIsReported(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.call(w.room("a").Add, w.with(1, func(ctx context.Context, r *room) error {
+			return cajun.Schedule(ctx, r.me().Note, &move{Points: 100}, cajun.Timer{Name: "end", After: 10 * time.Second})
+		}))
+		w.store.set(func(context.Context, func() error) error { return state.ErrInvalid })
+		w.call(w.room("a").Input, w.with(1, func(ctx context.Context, r *room) error { return cajun.Unschedule(ctx, r.me(), "end") }))
+		pass(2 * time.Second)
+		w.store.set(nil)
+
+		if !w.hasLogged("write-behind turns cannot be stored") {
+			w.Error("no warning tells of the loss")
+		}
+		pass(10 * time.Second)
+		w.wantStored("a", 101)
+	})
+}
+
+// TestTurnWaitsForOrdinaryTurn checks that no reply shows a turn that the store then refuses, and that none is lost with it.
+func TestTurnWaitsForOrdinaryTurn(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.call(w.room("a").Add, &move{Points: 1})
+		w.store.set(func(context.Context, func() error) error {
+			w.store.set(nil)
+			pass(time.Second)
+			return state.ErrFull
+		})
+		refused := make(chan error)
+		go func() {
+			_, err := w.room("a").Nudge(w.Context(), &move{Points: 100})
+			refused <- err
+		}()
+		pass(tick)
+
+		want := int64(1)
+		reply, err := w.room("a").Input(w.Context(), &move{Points: 10})
+		if err == nil {
+			want = reply.GetScore()
+		}
+		if <-refused == nil {
+			w.Error("the ordinary turn was not refused")
+		}
+		w.wantScore("a", want)
+	})
+}

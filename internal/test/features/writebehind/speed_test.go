@@ -1,0 +1,202 @@
+package writebehind
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+)
+
+// This file checks that write-behind turns neither wait for the store nor keep it busy.
+
+const tick = 50 * time.Millisecond
+
+// startTicks lets a room add a point in each tick.
+func (w *world) startTicks(key string) {
+	w.call(w.room(key).Add, w.with(0, func(ctx context.Context, r *room) error {
+		return cajun.Schedule(ctx, r.me().Tick, &move{Points: 1}, cajun.Timer{Name: "tick", After: tick, Every: tick})
+	}))
+}
+
+func TestChangeIsStoredWithinItsTime(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.leaveUnstored("a", 1)
+		w.call(w.room("a").Input, &move{Points: 2}) // its shorter time counts for both turns
+		w.wantScore("a", 3)
+
+		pass(800 * time.Millisecond)
+		w.wantStored("a", 0)
+		if age := w.metric("cajun_write_behind_oldest_seconds"); age != 0.8 {
+			w.Errorf("the gauge shows %v s, want 0.8", age)
+		}
+
+		pass(201 * time.Millisecond)
+		w.wantStored("a", 3)
+		if age := w.metric("cajun_write_behind_oldest_seconds"); age != 0 {
+			w.Errorf("the gauge shows %v s after the commit", age)
+		}
+	})
+}
+
+func TestRoomCommitsOncePerSecond(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.startTicks("a")
+		events, err := w.room("a").Events(w.Context(), &move{})
+		w.must(err)
+		follow(w, events)
+		follow(w, cajun.Watch(w.Context(), w.room("a").Get, &move{}))
+
+		before := len(w.store.history("a"))
+		for range 5 * 20 {
+			for range 8 {
+				w.call(w.room("a").Input, &move{Points: 1000})
+			}
+			pass(tick)
+		}
+		pass(tick / 2)
+
+		w.wantScore("a", 800*1000+100)
+		if commits := len(w.store.history("a")) - before; commits < 4 || commits > 6 {
+			w.Errorf("5 s have taken %d commits", commits)
+		}
+	})
+}
+
+func TestActorsShareTransactions(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		const twins = 200
+		for i := range twins {
+			w.call(w.room(fmt.Sprint(i)).Input, &move{Points: 1})
+			pass(time.Second / twins)
+		}
+		pass(time.Second)
+
+		for i := range twins {
+			w.wantStored(fmt.Sprint(i), 1)
+		}
+		w.store.mu.Lock()
+		defer w.store.mu.Unlock()
+		if w.store.transactions > twins/4 {
+			w.Errorf("%d actors have taken %d transactions", twins, w.store.transactions)
+		}
+	})
+}
+
+// TestAbsentStoreStallsNothing also lets writes time out, and keeps ordinary commits of other actors waiting.
+func TestAbsentStoreStallsNothing(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		a := w.room("a")
+		w.startTicks("a")
+		watched := follow(w, cajun.Watch(w.Context(), a.Get, &move{}))
+		pass(tick / 2)
+		w.store.stall(12 * time.Second)
+		for i := range 20 {
+			w.must(w.room(fmt.Sprint(i)).Tick(w.Context(), &move{Points: 1}))
+		}
+
+		pass(2 * time.Second)
+		began := time.Now()
+		events, err := a.Events(w.Context(), &move{})
+		w.must(err)
+		streamed := follow(w, events)
+		const rounds = 90
+		for range rounds {
+			want := w.call(a.Input, &move{Points: 1000})
+			w.wantScore("a", want)
+			pass(2 * tick)
+			if watched.get() < want || streamed.get() < want {
+				w.Fatalf("after %v, the watch shows %d and the stream %d, want %d", time.Since(began), watched.get(), streamed.get(), want)
+			}
+		}
+		if took := time.Since(began); took != rounds*2*tick {
+			w.Errorf("the calls have waited for %v", took-rounds*2*tick)
+		}
+		if age := w.metric("cajun_write_behind_oldest_seconds"); age < 10 {
+			w.Errorf("the gauge shows %v s", age)
+		}
+
+		want := int64(rounds*1000 + 11*20)
+		w.wantScore("a", want)
+		pass(3 * time.Second)
+		if got := w.store.score("a"); got < want {
+			w.Errorf("the store has %d after its return, want at least %d", got, want)
+		}
+	})
+}
+
+func TestOrdinaryCallBlocksOnlyUntilItsDeadline(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.leaveUnstored("a", 1)
+		w.store.stall(4 * time.Second)
+
+		began := time.Now()
+		ctx, cancel := context.WithTimeout(w.Context(), time.Second)
+		defer cancel()
+		_, err := w.room("a").Nudge(ctx, &move{Points: 100})
+		if connect.CodeOf(err) != connect.CodeDeadlineExceeded || cajun.OutcomeOf(err) == guarantee.Answered {
+			w.Errorf("the ordinary call returns %v", err)
+		}
+
+		got := w.call(w.room("a").Input, &move{Points: 1})
+		if got != 2 || time.Since(began) > 1100*time.Millisecond {
+			w.Errorf("the next input returns %d after %v", got, time.Since(began))
+		}
+	})
+}
+
+func TestUnstoredTurnsHaveBound(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		setTimer := func(name string) {
+			w.call(w.room("a").Report, w.with(1, func(ctx context.Context, r *room) error {
+				return cajun.Schedule(ctx, r.me().Tick, &move{}, cajun.Timer{Name: name, After: time.Hour})
+			}))
+		}
+		w.leaveUnstored("a", 1)
+		w.store.stall(4 * time.Second)
+
+		began := time.Now()
+		const turns = 1000
+		for range turns {
+			setTimer("offline")
+		}
+		if time.Since(began) != 0 {
+			w.Fatalf("turns that set the same timer have waited for %v", time.Since(began))
+		}
+
+		timers := 0
+		for time.Since(began) == 0 && timers < turns {
+			setTimer(fmt.Sprint(timers))
+			timers++
+		}
+		if time.Since(began) != 4*time.Second {
+			w.Errorf("%d different timers have waited for %v, want the end of the stall", timers, time.Since(began))
+		}
+		w.Logf("turn %d has waited", timers)
+
+		w.call(w.room("a").Add, &move{})
+		w.wantStored("a", int64(1+turns+timers))
+	})
+}
+
+func TestCallsThatStoreNothingNeedNoCommit(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.leaveUnstored("a", 1)
+		w.call(w.room("a").Input, w.with(1, func(ctx context.Context, r *room) error {
+			_, err := r.other("b").Input(ctx, &move{Points: 1})
+			if err != nil {
+				return err
+			}
+			return r.other("b").Tick(ctx, &move{Points: 1})
+		}))
+		pass(tick)
+
+		w.wantScore("b", 2)
+		w.wantStored("a", 0)
+		w.wantStored("b", 0)
+	})
+}
