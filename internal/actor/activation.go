@@ -25,6 +25,7 @@ type activation struct {
 	self  Self
 	mailbox
 	background background
+	instances  instances
 	// lock reserves the actor for a transaction that has changed it, until the result of the
 	// transaction is known.
 	lock *actorLock
@@ -56,6 +57,8 @@ type rareFields struct {
 	passivated atomic.Pointer[guard]
 	// self is the Self of the instances since the latest abandonment, or nil if there was none.
 	self atomic.Pointer[Self]
+	// context is that of the latest instance, from its first use until its end. The activation's mutex guards it.
+	context *instanceContext
 	// birth names the instance of an actor without a state, once the watch of a log has read it.
 	birth atomic.Uint32
 	// provenFlood is the part of flood in which calls are refused on arrival. See floodProof.
@@ -93,7 +96,7 @@ type recovering struct {
 
 func newActivation(s *Shard, key string) *activation {
 	a := &activation{shard: s, mailbox: mailbox{lastUsed: s.node.coarseClock.Load()}}
-	a.self = Self{kind: s.kind.spec, key: key, owner: a}
+	a.self = Self{key: key, owner: a}
 	a.inheritStamp()
 	return a
 }
@@ -192,6 +195,9 @@ func (a *activation) passivate() {
 		a.requestPassivation()
 	}
 }
+
+// kindName implements owner.
+func (a *activation) kindName() string { return a.shard.kind.spec.Name }
 
 // epoch implements owner.
 func (a *activation) epoch() uint64 { return a.shard.epoch }

@@ -54,6 +54,7 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 		err = errors.New("the function that creates it returned nil")
 	}
 	if err != nil {
+		a.endContext(endNotActivated)
 		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
 	}
@@ -61,6 +62,7 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 	a.setInstance(actor)
 	if hook, ok := actor.(activator); ok {
 		if err := a.runActivator(hook, mode, c); err != nil {
+			a.endContext(endNotActivated)
 			a.dropMemory()
 			if a.shard.ctx.Err() != nil {
 				return a.shard.notOwner() // the next owner activates the actor
@@ -89,6 +91,7 @@ func (a *activation) activationPanicked(recovered any) *rpc.Failure {
 	p, stack := describePanic(recovered)
 	a.shard.notify(NoticePanic, a.self.key, "the actor panicked while it was activated", fmt.Sprint(p))
 	a.shard.node.Logger.Error("an actor panicked while it was activated", a.logFields("panic", p, "stack", stack)...)
+	a.endContext(endPanicked)
 	a.dropMemory()
 	return rpc.Refuse(connect.CodeInternal, "%s panicked while it was activated; its stack is in the log of node %s",
 		a.self.Kind(), a.shard.node.Node)
@@ -100,6 +103,7 @@ func (a *activation) deactivate() {
 		defer a.rareFields().stamp.Store(s) // a call may keep the activation in memory
 	}
 	defer a.dropMemory()
+	a.endContext(a.departureEnd())
 
 	if a.durable != nil {
 		a.durable.noteLink()
@@ -130,6 +134,7 @@ func (a *activation) isIdleSince(at int64) bool {
 func (a *activation) beginPassivation() {
 	invariant.Held(&a.mu)
 	a.departure = departIfUnused
+	a.instances.isEvicted = false
 	a.wake(false)
 }
 

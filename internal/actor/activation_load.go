@@ -150,6 +150,7 @@ func (a *activation) discardInstance() {
 // dropInstance drops the instance of an actor, and keeps its stored part. The next instance gets another message with
 // the state before the turn, because the old instance and its reply may still use the old message.
 func (a *activation) dropInstance() {
+	a.endContext(endRolledBack)
 	a.endStamp()
 	a.setInstance(nil)
 	a.endStreams(stream.ErrPassivated)
@@ -217,6 +218,7 @@ func (a *activation) reload() {
 // dropMemory drops the actor from memory, after the changes of earlier turns are stored or have failed. The next call
 // activates it again.
 func (a *activation) dropMemory() {
+	a.endContext(endReloaded)
 	a.endStamp()
 	if a.durable != nil {
 		a.shard.node.workers.Yield(a) // Leave waits for the unstored turns

@@ -486,6 +486,7 @@ func (a *activation) Evict(lastUsed int64) bool {
 		k.metrics.Count(telemetry.Eviction)
 	}
 	a.beginPassivation()
+	a.instances.isEvicted = true
 	return true
 }
 

@@ -10,13 +10,14 @@ import (
 
 // Self gives an actor access to its own identity and ownership.
 type Self struct {
-	kind  *rpc.Kind
 	key   string
 	owner owner
 }
 
 // owner is the activation of an actor.
 type owner interface {
+	kindName() string
+	contextOf(instance uint32) context.Context
 	epoch() uint64
 	logger() *slog.Logger
 	logsKeys() bool
@@ -24,15 +25,21 @@ type owner interface {
 	delete(ctx context.Context) *rpc.Failure
 }
 
-// NewSelf returns a Self for tests of handlers that run without an activation. Its Epoch is 0. Passivate and
-// Delete do nothing.
-func NewSelf(logger *slog.Logger, kind, key string) *Self {
-	return &Self{kind: &rpc.Kind{Name: kind}, key: key, owner: noActivation{logger}}
+// NewSelf returns a Self for tests of handlers that run without an activation. Its Epoch is 0, and its context ends with ctx. Passivate
+// and Delete do nothing.
+func NewSelf(ctx context.Context, logger *slog.Logger, kind, key string) Instance {
+	return Instance{Self: &Self{key: key, owner: noActivation{kind, &instanceContext{Context: ctx}, logger}}}
 }
 
 // noActivation is the owner in tests of handlers.
-type noActivation struct{ log *slog.Logger }
+type noActivation struct {
+	kind string
+	ctx  context.Context
+	log  *slog.Logger
+}
 
+func (n noActivation) kindName() string                  { return n.kind }
+func (n noActivation) contextOf(uint32) context.Context  { return n.ctx }
 func (noActivation) epoch() uint64                       { return 0 }
 func (n noActivation) logger() *slog.Logger              { return n.log }
 func (noActivation) logsKeys() bool                      { return false }
@@ -40,7 +47,7 @@ func (noActivation) passivate()                          {}
 func (noActivation) delete(context.Context) *rpc.Failure { return nil }
 
 // Kind returns the full name of the actor's service.
-func (s *Self) Kind() string { return s.kind.Name }
+func (s *Self) Kind() string { return s.owner.kindName() }
 
 // Key returns the actor's key.
 func (s *Self) Key() string { return s.key }
@@ -54,9 +61,9 @@ func (s *Self) Epoch() uint64 { return s.owner.epoch() }
 func (s *Self) Logger() *slog.Logger {
 	logger := s.owner.logger()
 	if s.owner.logsKeys() {
-		return logger.With("kind", s.kind.Name, "key", s.key)
+		return logger.With("kind", s.Kind(), "key", s.key)
 	}
-	return logger.With("kind", s.kind.Name, slog.Any("key", debugOnly{logger, s.key}))
+	return logger.With("kind", s.Kind(), slog.Any("key", debugOnly{logger, s.key}))
 }
 
 // Passivate makes the actor leave memory after the present turn and the queued calls.

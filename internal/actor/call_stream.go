@@ -44,7 +44,7 @@ func (c *call) openStream() (*stream.Producer, *rpc.Failure) {
 	}
 
 	config := stream.Config{Method: c.method.spec, Owner: streamOwner{a}, Turn: &c.turn,
-		Context: rpc.WithPrincipalOf(a.shard.ctx, c.Headers), MaxEvent: n.MaxMessage, Node: n.Node, Logger: n.Logger,
+		Context: rpc.WithPrincipalOf(a.shard.ends.streams, c.Headers), MaxEvent: n.MaxMessage, Node: n.Node, Logger: n.Logger,
 		About: func(others ...any) []any { return c.logFields(others...) }}
 	if c.stream != nil {
 		config.Deadline = c.stream.deadline

@@ -181,6 +181,7 @@ func (a *activation) dropAbandoned(name string, t *Turn) *rpc.Failure {
 	fail := rpc.Abandoned("%s of %s has not returned after its deadline, so node %s has abandoned it, and has stored none of its changes: %s",
 		name, a.self.Kind(), a.shard.node.Node, stuckAdvice)
 	a.revokeSelf()
+	a.endContext(endAbandoned)
 	if t != nil {
 		t.endAbandoned(fail) // first, because goroutines of the code may still load the actor
 	}

@@ -114,7 +114,7 @@ func (a *activation) callHook(ctx context.Context, name string, hook func(contex
 func (a *activation) callConstructor(state proto.Message) (any, error) {
 	var instance any
 	var err error
-	self := a.currentSelf()
+	self := a.beginInstance()
 	run := &asideRun{name: "the constructor", deadline: time.Now().Add(a.shard.node.CallTimeout)}
 	fail := a.runAside(run, func() { instance, err = a.shard.kind.spawn(self, state) })
 	if fail != nil {

@@ -19,6 +19,7 @@ import (
 func (c *call) invokeHere(ctx context.Context) (reply proto.Message, err error) {
 	w := &c.activation.shard.node.watchdog
 	instance := c.activation.actor
+	c.activation.assertContextLasts()
 	c.guard.enter(w.stamp(c.began))
 	defer func() {
 		isInTime := c.guard.leave()

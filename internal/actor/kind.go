@@ -37,7 +37,7 @@ type Hosted struct {
 	methods    map[string]*hostedMethod
 	declared   []*hostedMethod
 	identities map[string]string
-	spawn      func(self *Self, state proto.Message) (any, error)
+	spawn      func(self Instance, state proto.Message) (any, error)
 	newState   func() proto.Message // nil for kinds without state
 	index      journal.Index        // nil for kinds without state
 	// collections is empty for kinds without collections.

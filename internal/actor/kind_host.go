@@ -36,7 +36,7 @@ type Host struct {
 	Actor reflect.Type
 	// Spawn returns a new actor that the node activates. Its arguments are the actor's Self and its
 	// stored state, which is nil without State.
-	Spawn func(*Self, proto.Message) (any, error)
+	Spawn func(Instance, proto.Message) (any, error)
 	// Aliases is the result of NewAliases, or nil without State. The nodes that share a Host share what it learns.
 	Aliases Aliases
 	// State returns the type of the state. It is nil for actors without state.

@@ -110,7 +110,7 @@ func (sys *System) Close() (wait func()) {
 	shards := slices.Collect(sys.shards)
 	for _, s := range shards {
 		s.warnOfRunningCode("the node stops at once: to let it finish, stop the node with Drain or Run, and give it enough time")
-		s.drop(rpc.ErrClosed)
+		s.drop(rpc.ErrClosed, endWithShard)
 	}
 	return func() { sys.wait(shards) }
 }
@@ -266,7 +266,7 @@ func (sys *System) Drain(ctx context.Context, id state.Shard, epoch uint64) {
 // Drop implements placement.Host.
 func (sys *System) Drop(id state.Shard, epoch uint64) {
 	if s := sys.served(id); s != nil && s.epoch == epoch {
-		s.drop(rpc.ErrMoved)
+		s.drop(rpc.ErrMoved, endWithShard)
 		s.withdraw()
 	}
 }

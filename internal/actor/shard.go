@@ -55,6 +55,7 @@ type Shard struct {
 	// ctx ends with the ownership.
 	ctx    context.Context
 	cancel context.CancelCauseFunc
+	ends   shardEnds
 
 	// stored loads the actors of this ownership.
 	stored    journal.Shard

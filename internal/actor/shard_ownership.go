@@ -24,6 +24,7 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 	s := &Shard{node: n, kind: k, id: id, epoch: epoch, ownership: n.members.ownerships.Add(1),
 		idle: sleep.NewBell(), actors: make(map[string]*activation)}
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)
+	s.ends = newShardEnds(s.ctx)
 	s.stored = journal.Shard{Journal: n.journal, ID: id, Fence: s.fence(), Index: k.index, TTL: k.ttl, KeepsPast: k.processes.KeepsPast,
 		LatestWake: k.latestWake}
 	takeover := attempt.Takeover{Epoch: epoch, AfterCrash: afterCrash, Began: n.Clock.Now()}
@@ -125,7 +126,7 @@ func (s *Shard) drain(ctx context.Context) {
 	s.awaitWriteBehind(ctx)
 	s.warnOfRunningCode("it has not returned in the time that a drain or a move gives it: " +
 		"shorten it, or give a node that stops a longer grace period")
-	s.drop(rpc.ErrMoved)
+	s.drop(rpc.ErrMoved, endMoved)
 }
 
 // warnOfRunningCode logs the code of the program that drop is about to cancel.
@@ -161,11 +162,12 @@ func (s *Shard) stopTransactions() {
 }
 
 // drop ends the ownership at once. It refuses queued calls and cancels the contexts of running
-// turns with cause. No more replies are sent.
-func (s *Shard) drop(cause error) {
+// turns with cause. No more replies are sent. why is the end of the instances that are left.
+func (s *Shard) drop(cause error, why instanceEnd) {
 	s.mu.Lock()
 	s.phase.Store(shardGone)
 	s.mu.Unlock()
+	s.ends.leave(why, cause)
 	s.cancel(cause)
 	s.agenda.Stop()
 

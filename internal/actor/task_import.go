@@ -233,6 +233,7 @@ func (d *durable) reloadImported() {
 // endInstance lets the instance of the actor end as if it left memory.
 func (d *durable) endInstance() *rpc.Failure {
 	a := d.activation
+	a.endContext(endImported)
 	if a.actor != nil {
 		a.undoReadsForHook()
 		a.runPassivator(storeEffects, nil)

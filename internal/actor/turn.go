@@ -361,6 +361,7 @@ func (c *call) invoke(ctx context.Context, instance any) (proto.Message, error) 
 func (c *call) panicked(recovered any) *rpc.Failure {
 	a := c.activation
 	p, stack := describePanic(recovered)
+	a.endContext(endPanicked)
 	_, retry := c.turn.end() // before the memory is dropped, because goroutines of the handler may still load it
 	staleRead := c.checkReads()
 	retry = cmp.Or(retry, staleRead)

@@ -204,6 +204,7 @@ func (a *activation) endCleared(del storedtask.Cleared) {
 // retire removes the instance of a deleted actor from memory. The next call creates another instance with an empty state. needs is
 // that of runHook.
 func (a *activation) retire(needs *call) {
+	a.endContext(endDeleted)
 	if a.actor != nil {
 		a.runPassivator(dropTimers, needs)
 		a.shard.kind.metrics.Count(telemetry.Passivation)

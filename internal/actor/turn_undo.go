@@ -47,6 +47,7 @@ func (a *activation) undoTurn(e *effects) {
 		}
 	}
 	if e != nil && e.hasActivated {
+		a.endContext(endRolledBack)
 		a.discardInstance() // OnActivate has to set its timers again
 	}
 }
@@ -59,6 +60,7 @@ func (c *call) undoExitedTurn() *rpc.Failure {
 	if s := c.turn.scope(); s != nil {
 		s.leave(e.durable)
 	}
+	a.endContext(endPanicked)
 	a.discardInstance()
 	return c.notStored(endedGoroutine(c.method.spec))
 }
@@ -262,6 +264,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	}
 
 	kind.aliases().Retire(a.self.key, old, d.state)
+	a.endContext(endRolledBack)
 	a.runPassivator(mode, joined)
 	isAbandoned := a.actor == nil // the hook still uses the old instance, and the streams have ended
 	d.state = kind.newState()     // goroutines of the old instance may still use the old message
@@ -279,6 +282,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	// The earlier turns may not be stored yet, so a refused commit can take back a change of the activation, too.
 	d.isTentative = !bytes.Equal(before, d.base) || (joined != nil && joined.hasReplaced())
 	if err := a.runOnUndo(); err != nil {
+		a.endContext(endRolledBack)
 		a.runPassivator(mode, joined)
 		a.dropMemory()
 		return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))

@@ -23,8 +23,8 @@ var (
 // lifetime is the time in which a stream is open on the actor's node.
 type lifetime struct {
 	ctx    context.Context
-	cancel context.CancelCauseFunc
-	stop   context.CancelFunc // frees the deadline of ctx
+	cancel context.CancelCauseFunc // takes a cause that has its code
+	stop   context.CancelFunc      // frees the deadline of ctx
 }
 
 // newLifetime returns a lifetime that ends with parent, and at the deadline unless that is zero.
@@ -32,7 +32,7 @@ func newLifetime(parent context.Context, deadline time.Time) lifetime {
 	l := lifetime{stop: func() {}}
 	l.ctx, l.cancel = context.WithCancelCause(parent)
 	if !deadline.IsZero() {
-		l.ctx, l.stop = context.WithDeadline(l.ctx, deadline)
+		l.ctx, l.stop = context.WithDeadlineCause(l.ctx, deadline, WithCode(context.DeadlineExceeded))
 	}
 	return l
 }
@@ -53,7 +53,7 @@ func (l *lifetime) reason() *rpc.Failure {
 		fail.Message += "the actor is moving to another node"
 	case errors.Is(cause, rpc.ErrClosed):
 		fail.Message += "the actor's node was closed"
-	case errors.Is(cause, context.DeadlineExceeded), errors.Is(cause, errNoReader), errors.Is(cause, context.Canceled):
+	case isReaderGone(cause):
 		return rpc.Interrupted(cause, guarantee.MaybeExecuted, "while the stream was open")
 	default:
 		fail.Message += "the actor's node has lost it"

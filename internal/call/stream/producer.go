@@ -67,6 +67,8 @@ type Producer struct {
 	isOpen atomic.Bool
 	// readsTopic is true if the handler or its events have subscribed to a Topic.
 	readsTopic atomic.Bool
+	// isFinished is true if the events have ended the stream themselves, or one of them could not be sent.
+	isFinished atomic.Bool
 	// ended is true when the reader is being told the end. endSent is closed after that.
 	ended   atomic.Bool
 	endSent chan struct{}
@@ -80,13 +82,13 @@ func NewProducer(c Config) *Producer {
 // SendToReader sends the events to a reader on this node. With copyEvents, the reader gets copies. With convert, the
 // reader uses other types than the actor.
 func (p *Producer) SendToReader(r *Reader, copyEvents, convert bool) {
-	r.setOnClose(func() { p.cancel(errNoReader) })
+	r.setOnClose(p.loseReader)
 	p.sink = &localSink{r: r, copy: copyEvents, convert: convert}
 }
 
 // SendToPeer sends the events to another node, whose request with this ID has opened the stream.
 func (p *Producer) SendToPeer(s *Set, id uint64) {
-	p.sink = newRemoteSink(s, id, p.Method, &p.lifetime)
+	p.sink = newRemoteSink(s, id, p.Method, &p.lifetime, p.loseReader)
 }
 
 // Fill sets the events to those that a handler returns. ctx is the context from the inbound interceptors. The handler's
@@ -97,7 +99,7 @@ func (p *Producer) Fill(
 ) (err error) {
 	own := ctx
 	if _, same := ctx.(streamContext); !same {
-		stop := context.AfterFunc(ctx, func() { p.cancel(rpc.CauseOf(ctx)) })
+		stop := context.AfterFunc(ctx, func() { p.Cancel(rpc.CauseOf(ctx)) })
 		defer stop()
 		own = interceptedContext{streamContext{p}, ctx}
 	}
@@ -112,9 +114,6 @@ func (p *Producer) Fill(
 // IsFilled reports whether the handler has returned events.
 func (p *Producer) IsFilled() bool { return p.events != nil }
 
-// Cancel ends the stream with a cause.
-func (p *Producer) Cancel(cause error) { p.cancel(cause) }
-
 // IsOpen reports whether the reply of the turn was sent.
 func (p *Producer) IsOpen() bool { return p.isOpen.Load() }
 
@@ -127,14 +126,14 @@ func (p *Producer) Start(fail *rpc.Failure) bool {
 		p.Opening.Stop()
 	}
 	if fail != nil || p.sink == nil {
-		p.cancel(rpc.ErrTurnEnded)
+		p.Cancel(rpc.ErrTurnEnded)
 		p.release()
 		return false
 	}
 	p.isOpen.Store(true)
 	p.sink.open()
 	if !p.Owner.Start(p.run) {
-		p.cancel(rpc.ErrClosed)
+		p.Cancel(rpc.ErrClosed)
 		p.sink.begin()
 		p.sendEnd(p.reason())
 		p.release()
@@ -146,8 +145,7 @@ func (p *Producer) Start(fail *rpc.Failure) bool {
 func (p *Producer) run() {
 	fail := handlerFailure("the events of %s ended their goroutine instead of returning", p.Method.Path())
 	defer func() {
-		p.sendEnd(fail)
-		p.cancel(errNoReader)
+		p.finish(fail)
 		p.release()
 	}()
 	p.sink.begin()
@@ -183,8 +181,7 @@ func (p *Producer) pump() (fail *rpc.Failure) {
 	}()
 	for event, err := range p.events {
 		if more, fail := p.forward(event, err); !more {
-			p.sendEnd(fail)
-			p.cancel(errNoReader) // so that goroutines of the handler which wait for the context return
+			p.finish(fail)
 			return fail
 		}
 	}
@@ -199,7 +196,7 @@ func (p *Producer) forward(event proto.Message, err error) (more bool, fail *rpc
 	case err != nil:
 		return false, rpc.HandlerError(err)
 	case !p.Owner.MaySend():
-		p.cancel(ErrSuspended)
+		p.Cancel(ErrSuspended)
 		return false, p.reason()
 	}
 	size, fail := p.check(event)

@@ -29,11 +29,12 @@ const (
 // frames. So the parts of the stream have numbers, and are kept until the reader has confirmed
 // them.
 type remoteSink struct {
-	set    *Set
-	id     uint64
-	method *rpc.Method
-	life   *lifetime
-	room   sleep.Bell // rings when the reader has confirmed parts
+	set     *Set
+	id      uint64
+	method  *rpc.Method
+	life    *lifetime
+	onLeave func()     // ends life
+	room    sleep.Bell // rings when the reader has confirmed parts
 
 	mu sync.Mutex
 	// kept are the parts that the reader has not received. The other fields are numbers of parts: the
@@ -52,8 +53,8 @@ type remoteSink struct {
 	ended, gone bool
 }
 
-func newRemoteSink(set *Set, id uint64, m *rpc.Method, l *lifetime) *remoteSink {
-	return &remoteSink{set: set, id: id, method: m, life: l, room: sleep.NewBell(), consumed: 1}
+func newRemoteSink(set *Set, id uint64, m *rpc.Method, l *lifetime, onLeave func()) *remoteSink {
+	return &remoteSink{set: set, id: id, method: m, life: l, onLeave: onLeave, room: sleep.NewBell(), consumed: 1}
 }
 
 // open implements sink. After it, a cancel of the reader ends the stream and not the turn. open
@@ -239,5 +240,5 @@ func (s *remoteSink) leave() {
 	s.timer.Stop()
 	s.mu.Unlock()
 	s.set.removeSink(s.id)
-	s.life.cancel(errNoReader)
+	s.onLeave()
 }

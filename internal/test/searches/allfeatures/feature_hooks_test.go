@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
@@ -19,13 +20,17 @@ import (
 const (
 	wayHookTell way = "Tell of a hook"
 
-	hooksSend   promise = "fields: the messages of hooks are stored, also after a deletion"
-	hookIsWhole promise = "fields: the messages of OnActivate are stored with its change of an existing state"
+	hooksSend    promise = "fields: the messages of hooks are stored, also after a deletion"
+	hookIsWhole  promise = "fields: the messages of OnActivate are stored with its change of an existing state"
+	contextEnds  promise = "fields: the context of an instance ends before its node runs the constructor again"
+	contextLasts promise = "fields: each instance has a context of its own"
 )
 
 // Hooks lets OnActivate and OnPassivate call cells, and send messages.
 func (catalog) Hooks() feature {
-	return feature{50, []promise{hooksSend, hookIsWhole}, func(w *world, r *rand.Rand) {
+	return feature{50, []promise{hooksSend, hookIsWhole, contextEnds, contextLasts}, func(w *world, r *rand.Rand) {
+		w.checkContexts()
+
 		// The budget ends chains in which each hook activates the next actor.
 		var budget atomic.Int64
 		budget.Store(150)
@@ -64,6 +69,34 @@ func (catalog) Hooks() feature {
 			}
 		})
 	}}
+}
+
+// checkContexts compares the context of each new instance with that of its predecessor on the same machine.
+func (w *world) checkContexts() {
+	type place struct {
+		machine   int
+		kind, key string
+	}
+	type instance struct {
+		self *cajun.Self
+		ctx  context.Context
+	}
+	latest := map[place]instance{}
+
+	w.constructors = append(w.constructors, func(a *actor) {
+		at := place{a.machine, a.self.Kind(), a.self.Key()}
+		next := instance{a.self, a.self.Context()}
+		w.locked(func() {
+			if next.ctx.Err() != nil { // its shard is gone, so it may be older than the latest one
+				return
+			}
+			if old, ok := latest[at]; ok {
+				w.expect(contextEnds, old.ctx.Err() != nil, "%v has a new instance, and the context of the old one has not ended", at)
+				w.expect(contextLasts, old.self.Context().Err() != nil, "the old instance of %v gets a context that has not ended", at)
+			}
+			latest[at] = next
+		})
+	})
 }
 
 func isSentByHook(q *request) bool { return q.way == wayHookTell && q.err == nil }
