@@ -225,13 +225,13 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		m := newHostedMethod(handler)
 		m.hasRows = len(k.collections) > 0
 		k.methods[handler.spec.Name] = m
+		k.hasWriteBehind = k.hasWriteBehind || m.spec.Options.StoreWithin > 0
 		if m.spec.OneWay || m.process != nil {
 			m.queue.Rules = queue.Rules(m.spec.Options.Queue, m.process != nil)
 			m.queue.IsDeclared = m.spec.Options.Queue != nil
 		}
 	}
 
-	k.hasWriteBehind = slices.ContainsFunc(k.declared, func(m *hostedMethod) bool { return m.spec.Options.StoreWithin > 0 })
 	k.name(service)
 	k.addFeatures(stateType)
 	if host.State != nil && !host.ComparesReads && host.HandlerReplay == nil {

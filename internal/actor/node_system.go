@@ -105,12 +105,22 @@ func (sys *System) Resume() {
 // closeTimeout is how long a closing node waits for handlers to return.
 const closeTimeout = 5 * time.Second
 
-// Close refuses all calls, and cancels the contexts of running handlers. The returned function waits for the handlers.
+// lastWriteTimeout is how long a closing node waits until its write-behind turns are stored.
+const lastWriteTimeout = time.Second
+
+// Close refuses all calls, cancels the contexts of running handlers, and tries to store the write-behind turns.
+// The returned function waits for the handlers.
 func (sys *System) Close() (wait func()) {
 	shards := slices.Collect(sys.shards)
 	for _, s := range shards {
 		s.warnOfRunningCode("the node stops at once: to let it finish, stop the node with Drain or Run, and give it enough time")
 		s.drop(rpc.ErrClosed, endWithShard)
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), lastWriteTimeout)
+	defer cancel()
+	for _, s := range shards {
+		s.backlog.Wait(ctx) // each actor warns of its own loss
 	}
 	return func() { sys.wait(shards) }
 }

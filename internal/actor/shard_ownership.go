@@ -169,6 +169,7 @@ func (s *Shard) drop(cause error, why instanceEnd) {
 	s.mu.Unlock()
 	s.ends.leave(why, cause)
 	s.cancel(cause)
+	s.backlog.Close() // the store takes these turns unless the next owner is faster
 	s.agenda.Stop()
 
 	s.endSuspendedStamps()

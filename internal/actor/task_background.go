@@ -129,6 +129,10 @@ func (a *activation) runBackground() {
 	}
 
 	for do := a.takeChore(); do != nil; do = a.takeChore() {
+		if fail == nil && a.durable.isWriteBehind() { // a chore may report that the stored data is up to date
+			_ = a.durable.flush()
+			fail = a.load()
+		}
 		do(a, fail)
 		if fail == nil {
 			fail = a.load() // the chore may have dropped the actor

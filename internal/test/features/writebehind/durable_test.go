@@ -12,7 +12,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/actor"
 	roomsv1 "github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1"
+	"github.com/cajun-go/cajun/state"
 )
 
 // This file checks that nothing durable depends on a turn that can be lost.
@@ -27,6 +29,7 @@ func TestTurnWithOtherEffectsIsStored(t *testing.T) {
 		"a timer of another actor": func(ctx context.Context, r *room) error {
 			return cajun.Schedule(ctx, r.other("b").Tick, &move{}, cajun.Timer{Name: "t", After: time.Hour})
 		},
+		"an SQL statement": func(ctx context.Context, _ *room) error { return actor.Execute(ctx, state.Statement{SQL: "select 1"}) },
 		"a unique value": func(_ context.Context, r *room) error {
 			r.state.Name = new("mine")
 			return nil

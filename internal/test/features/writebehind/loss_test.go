@@ -62,6 +62,27 @@ func TestDrainLosesNothing(t *testing.T) {
 	}
 }
 
+func TestCloseStoresWhatItCan(t *testing.T) {
+	for stall, want := range map[time.Duration]int64{500 * time.Millisecond: 1, time.Hour: 0} {
+		t.Run(fmt.Sprint("the store stalls for ", stall), func(t *testing.T) {
+			inWorld(t, 1, func(w *world) {
+				w.leaveUnstored("a", 1)
+				w.store.stall(stall)
+				began := time.Now()
+				w.must(w.cluster.Node(0).Close())
+
+				w.wantStored("a", want)
+				if took := time.Since(began); took > 2*time.Second {
+					w.Errorf("Close has taken %v", took)
+				}
+				if warns := w.hasLogged("write-behind turns cannot be stored"); warns != (want == 0) {
+					w.Errorf("the node has warned of a loss: %v", warns)
+				}
+			})
+		})
+	}
+}
+
 func TestMovesUnderLoadLoseNothing(t *testing.T) {
 	inWorld(t, 1, func(w *world) {
 		w.store.set(func(_ context.Context, commit func() error) error {

@@ -69,12 +69,16 @@ func TestRoomCommitsOncePerSecond(t *testing.T) {
 
 func TestActorsShareTransactions(t *testing.T) {
 	inWorld(t, 1, func(w *world) {
+		w.store.set(func(_ context.Context, commit func() error) error {
+			pass(time.Millisecond)
+			return commit()
+		})
 		const twins = 200
 		for i := range twins {
 			w.call(w.room(fmt.Sprint(i)).Input, &move{Points: 1})
 			pass(time.Second / twins)
 		}
-		pass(time.Second)
+		pass(time.Second + tick)
 
 		for i := range twins {
 			w.wantStored(fmt.Sprint(i), 1)
@@ -106,9 +110,11 @@ func TestAbsentStoreStallsNothing(t *testing.T) {
 		streamed := follow(w, events)
 		const rounds = 90
 		for range rounds {
-			want := w.call(a.Input, &move{Points: 1000})
+			w.call(a.Input, &move{Points: 500})
+			pass(tick / 10) // a node measures its waits only while evaluations follow each other closely
+			want := w.call(a.Input, &move{Points: 500})
 			w.wantScore("a", want)
-			pass(2 * tick)
+			pass(2*tick - tick/10)
 			if watched.get() < want || streamed.get() < want {
 				w.Fatalf("after %v, the watch shows %d and the stream %d, want %d", time.Since(began), watched.get(), streamed.get(), want)
 			}
@@ -176,7 +182,6 @@ func TestUnstoredTurnsHaveBound(t *testing.T) {
 		if time.Since(began) != 4*time.Second {
 			w.Errorf("%d different timers have waited for %v, want the end of the stall", timers, time.Since(began))
 		}
-		w.Logf("turn %d has waited", timers)
 
 		w.call(w.room("a").Add, &move{})
 		w.wantStored("a", int64(1+turns+timers))
@@ -198,5 +203,25 @@ func TestCallsThatStoreNothingNeedNoCommit(t *testing.T) {
 		w.wantScore("b", 2)
 		w.wantStored("a", 0)
 		w.wantStored("b", 0)
+	})
+}
+
+// TestQueueWithRateRunsBesideTicks has an actor that is never without unstored turns.
+func TestQueueWithRateRunsBesideTicks(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		w.store.set(func(_ context.Context, commit func() error) error {
+			pass(tick + time.Millisecond)
+			return commit()
+		})
+		w.startTicks("a")
+		const rounds, points = 5, 1_000_000
+		for range rounds {
+			w.must(w.room("a").Round(w.Context(), &move{Points: points}))
+		}
+
+		pass((rounds + 1) * time.Second)
+		if got := w.store.score("a") / points; got != rounds {
+			w.Errorf("%d workflows have run, want %d", got, rounds)
+		}
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"iter"
 	"log/slog"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -52,6 +53,13 @@ func (s *store) OpenMoment(ctx context.Context, _ state.Store) (state.Moment, er
 	return s.Store.OpenMoment(ctx, s.Store)
 }
 
+// Limits allows SQL statements, which the store accepts without an effect.
+func (s *store) Limits() state.Limits {
+	limits := s.Store.Limits()
+	limits.Statements = 16
+	return limits
+}
+
 func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	s.mu.Lock()
 	f := s.fault
@@ -67,6 +75,10 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 func (s *store) commit(commits []state.Commit) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	commits = slices.Clone(commits)
+	for i := range commits {
+		commits[i].Statements = nil
+	}
 	if err := s.Store.Commit(context.Background(), commits); err != nil {
 		return err
 	}
@@ -107,7 +119,7 @@ func (s *store) stall(d time.Duration) {
 func (s *store) history(key string) []int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return append([]int64(nil), s.scores[key]...)
+	return slices.Clone(s.scores[key])
 }
 
 // score returns the stored score of a room.
@@ -148,6 +160,11 @@ func inWorld(t *testing.T, nodes int, test func(*world), opts ...cajun.Option) {
 		logger := slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))
 		w.cluster = cajuntest.Start(t, nodes, roomsv1cajun.HostRoom(spawn, w), cajun.WithState(w.store), cajun.WithLogger(logger), runsOnce,
 			cajun.Options(opts...))
+		for i := range 8 { // until the client knows the owners of the shards, its calls can take time
+			w.wantScore("warm-up "+strconv.Itoa(i), 0)
+		}
+		pass(tick)
+
 		test(w)
 		w.store.set(nil)
 	})
@@ -172,6 +189,11 @@ func (w *world) Play(p *cajun.Process[*room], _ *move) error {
 	play := w.play
 	w.mu.Unlock()
 	return play(p)
+}
+
+// Round is a workflow that adds its points.
+func (w *world) Round(p *cajun.Process[*room], m *move) error {
+	return p.Turn("add", func(ctx context.Context, r *room) error { return r.Note(ctx, m) })
 }
 
 // start starts a workflow in a room, and lets it run until it waits.

@@ -83,6 +83,12 @@ type Room interface {
 	// call returns once the start is persisted.
 	Play(context.Context, *roomsv1.Move) error
 
+	// Round handles calls of the method rooms.v1.Room.Round.
+	//
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. The rate limit is 1 per 1s.
+	Round(context.Context, *roomsv1.Move) error
+
 	// Get handles calls of the method rooms.v1.Room.Get.
 	//
 	// Delivery: at least once. The runtime retries the call until it gets an
@@ -125,6 +131,7 @@ type RoomHandlers interface {
 // alongside the actor: see [cajun.Process].
 type RoomProcesses[A any] interface {
 	Play(*cajun.Process[A], *roomsv1.Move) error
+	Round(*cajun.Process[A], *roomsv1.Move) error
 }
 
 // HostRoom returns the option for a node that hosts Room actors. The runtime
@@ -144,6 +151,7 @@ func HostRoom[A RoomHandlers](spawn func(*cajun.Self, *roomsv1.RoomState) (A, er
 		cajun.HandleOneWay(room_Note, A.Note),
 		cajun.HandleOneWay(room_Job, A.Job),
 		cajun.HandleProcess(room_Play, processes.Play),
+		cajun.HandleProcess(room_Round, processes.Round),
 		cajun.Handle(room_Get, A.Get),
 		cajun.Handle(room_Log, A.Log),
 		cajun.HandleStream(room_Events, A.Events),
@@ -212,6 +220,12 @@ func (p RoomPid) Job(ctx context.Context, req *roomsv1.Move) error {
 // handler.
 func (p RoomPid) Play(ctx context.Context, req *roomsv1.Move) error {
 	return room_Play.Send(ctx, p.Pid, req)
+}
+
+// Round calls [Room.Round] with exactly-once delivery, without waiting for the
+// handler.
+func (p RoomPid) Round(ctx context.Context, req *roomsv1.Move) error {
+	return room_Round.Send(ctx, p.Pid, req)
 }
 
 // Get calls [Room.Get] with at-least-once delivery.
@@ -303,6 +317,10 @@ func (UnimplementedRoom) Play(context.Context, *roomsv1.Move) error {
 	return cajun.Unimplemented(RoomKind, "Play")
 }
 
+func (UnimplementedRoom) Round(context.Context, *roomsv1.Move) error {
+	return cajun.Unimplemented(RoomKind, "Round")
+}
+
 func (UnimplementedRoom) Get(context.Context, *roomsv1.Move) (*roomsv1.Score, error) {
 	return nil, cajun.Unimplemented(RoomKind, "Get")
 }
@@ -347,11 +365,18 @@ var (
 		Delivery:    guarantee.AtMostOnce,
 		StoreWithin: time.Second,
 	})
-	room_Add    = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Add", cajun.MethodOptions{})
-	room_Nudge  = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Nudge", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
-	room_Note   = cajun.NewOneWay[*roomsv1.Move](roomKind, "Note", cajun.MethodOptions{})
-	room_Job    = cajun.NewOneWay[*roomsv1.Move](roomKind, "Job", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
-	room_Play   = cajun.NewOneWay[*roomsv1.Move](roomKind, "Play", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	room_Add   = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Add", cajun.MethodOptions{})
+	room_Nudge = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Nudge", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
+	room_Note  = cajun.NewOneWay[*roomsv1.Move](roomKind, "Note", cajun.MethodOptions{})
+	room_Job   = cajun.NewOneWay[*roomsv1.Move](roomKind, "Job", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
+	room_Play  = cajun.NewOneWay[*roomsv1.Move](roomKind, "Play", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	room_Round = cajun.NewOneWay[*roomsv1.Move](roomKind, "Round", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Queue: &cajun.QueueOptions{
+			Rate: 1,
+			Per:  time.Second,
+		},
+	})
 	room_Get    = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 	room_Log    = cajun.NewMethod[*roomsv1.Move, *roomsv1.Page](roomKind, "Log", cajun.MethodOptions{NoSideEffects: true})
 	room_Events = cajun.NewStream[*roomsv1.Move, *roomsv1.Score](roomKind, "Events", cajun.MethodOptions{})
@@ -365,6 +390,7 @@ func (roomPidMethods) List() []any {
 	return []any{
 		RoomPid{}.Job,
 		RoomPid{}.Play,
+		RoomPid{}.Round,
 		RoomPid{}.Get,
 		RoomPid{}.Log,
 	}
