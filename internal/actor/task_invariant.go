@@ -83,6 +83,9 @@ func (d *durable) earliestWork() dueWork {
 
 	d.participant.Lock()
 	defer d.participant.Unlock()
+	if d.participant.IsUnstored() { // even without turns of its own, work may wait for this flush, which then wakes the actor
+		return work
+	}
 	j := d.journal
 	if j.IsTooLargeToCheck() || j.Hold().GetUnpacking() != nil {
 		return work
