@@ -17,11 +17,12 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/examples/chat/demo"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 	"github.com/cajun-go/cajun/internal/test/support/chromium"
 )
 
 // startCluster starts the nodes of the example in child processes.
-func startCluster(t *testing.T) *demo.Cluster {
+func startCluster(t *testing.T) *harness.Site {
 	s, err := demo.Parse(nil, io.Discard)
 	check(t, err)
 	c, err := demo.Start(context.WithoutCancel(t.Context()), s)
@@ -40,7 +41,7 @@ type wire struct {
 	received strings.Builder
 }
 
-func newWire(t *testing.T, c *demo.Cluster) *wire {
+func newWire(t *testing.T, c *harness.Site) *wire {
 	w := &wire{}
 	server := httptest.NewServer(&httputil.ReverseProxy{
 		ErrorLog: log.New(io.Discard, "", 0),
@@ -88,7 +89,7 @@ type person struct {
 	name string
 }
 
-func arrive(t *testing.T, b *chromium.Browser, c *demo.Cluster, name string) person {
+func arrive(t *testing.T, b *chromium.Browser, c *harness.Site, name string) person {
 	p := person{tab{b.NewWindow(t)}, newWire(t, c), name}
 	p.Screen(1000, 640, "light")
 	p.Load(func() { p.Navigate(p.url) })
@@ -147,7 +148,7 @@ func (p person) log() []string {
 // party is three users in the channels general and lunch. All have general open.
 type party struct {
 	t            *testing.T
-	cluster      *demo.Cluster
+	cluster      *harness.Site
 	ann, bob, cy person
 }
 

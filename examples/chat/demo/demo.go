@@ -7,11 +7,8 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
-	"strconv"
-	"sync"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -59,7 +56,7 @@ func Run(args []string, chat Chat) int {
 	s, err := Parse(args, os.Stdout)
 	return harness.Main("chat", err, func(ctx context.Context) error {
 		if s.Name != "" {
-			return serveNode(ctx, s, chat)
+			return s.ServeSite(ctx, chat.StartNode, chat.NewSite)
 		}
 		return demonstrate(ctx, s)
 	})
@@ -91,31 +88,5 @@ func demonstrate(ctx context.Context, s Settings) error {
 	return nil
 }
 
-// serveNode runs the node of a child process until standard input ends. Its ready line has the address of its site.
-func serveNode(ctx context.Context, s Settings, chat Chat) error {
-	ctx = harness.UntilStdinEnds(ctx)
-	node, err := chat.StartNode(ctx, s.Options())
-	if err != nil {
-		return err
-	}
-	defer node.Close()
-	address, stop, err := serve(0, chat.NewSite(node))
-	if err != nil {
-		return err
-	}
-	defer stop()
-	fmt.Println(harness.ReadyLine, address)
-	return node.Run(ctx, harness.Grace)
-}
-
-// serve serves HTTP on a port of 127.0.0.1 until stop is called.
-func serve(port int, handler http.Handler) (address string, stop func(), err error) {
-	listener, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
-	if err != nil {
-		return "", nil, err
-	}
-	server := &http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second}
-	var serving sync.WaitGroup
-	serving.Go(func() { _ = server.Serve(listener) }) // it ends with Close
-	return listener.Addr().String(), func() { _ = server.Close(); serving.Wait() }, nil
-}
+// Start starts the store, the nodes and the proxy.
+func Start(ctx context.Context, s Settings) (*harness.Site, error) { return s.StartSite(ctx, s.port) }
