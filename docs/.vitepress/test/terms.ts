@@ -12,6 +12,8 @@ export const terms: Record<string, string[]> = {
   memory: ['eviction'],
   homes: ['partition key', 'co-location', 'tenant'],
   live: ['live query'],
+  realtime: ['write-behind', 'presence', 'singleton', 'digital twin', 'receive timeout', 'multiplayer'],
+  websocket: ['WebSocket'],
   history: ['audit log'],
   preview: ['dry run'],
   stores: ['embedded store', 'data directory'],

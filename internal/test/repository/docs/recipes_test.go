@@ -33,13 +33,29 @@ func TestRecipes(t *testing.T) {
 			t.Errorf("docs/%s has no code", page)
 		}
 		for _, b := range all {
-			name := filepath.Join("examples", filepath.FromSlash(folders[b.language]), b.mark)
-			source, err := os.ReadFile(filepath.Join("..", "..", "..", "..", name))
-			if err != nil {
-				t.Errorf("docs/%s:%d: write the name of the block's file behind its language: %v", page, b.line, err)
-			} else if b.text == "" || !strings.Contains("\n"+string(source), "\n"+b.text) {
-				t.Errorf("docs/%s:%d: the block differs from %s: copy it again", page, b.line, name)
-			}
+			wantExcerpt(t, page, b, folders[b.language])
 		}
+	}
+}
+
+// TestGamesAndDevices checks that this guide shows tested code. The mark of a block is the path of a file in examples.
+func TestGamesAndDevices(t *testing.T) {
+	const page = "realtime.md"
+	for _, b := range blocks(t, read(t, page)) {
+		if b.language != "js" {
+			wantExcerpt(t, page, b, "")
+		}
+	}
+}
+
+// wantExcerpt checks that a block is a part of the file that its mark names, in a folder of examples.
+func wantExcerpt(t *testing.T, page string, b block, folder string) {
+	t.Helper()
+	name := filepath.Join("examples", filepath.FromSlash(folder), filepath.FromSlash(b.mark))
+	source, err := os.ReadFile(filepath.Join("..", "..", "..", "..", name))
+	if err != nil {
+		t.Errorf("docs/%s:%d: write the name of the block's file behind its language: %v", page, b.line, err)
+	} else if b.text == "" || !strings.Contains("\n"+string(source), "\n"+b.text) {
+		t.Errorf("docs/%s:%d: the block differs from %s: copy it again", page, b.line, name)
 	}
 }

@@ -107,7 +107,8 @@ func TestSnippetsAreAllCompiled(t *testing.T) {
 	}
 	for _, document := range documents {
 		page := document.Name()
-		if _, ok := assumed(t)[page]; ok || filepath.Ext(page) != ".md" || page == "tutorial.md" || page == "buf.md" { // they have tests of their own
+		hasOwnTest := slices.Contains([]string{"tutorial.md", "buf.md", "realtime.md"}, page)
+		if _, ok := assumed(t)[page]; ok || filepath.Ext(page) != ".md" || hasOwnTest {
 			continue
 		}
 		for _, b := range blocks(t, read(t, page)) {
