@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/released/forum"
+	"github.com/cajun-go/cajun/internal/test/released/update/program/game"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
@@ -33,6 +34,7 @@ func main() {
 	client := flag.Bool("client", false, "make calls until standard input ends, and print a report")
 	shelves := flag.Bool("shelves", false, "also host shelves")
 	billers := flag.Bool("billers", false, "also host billers")
+	matches := flag.Bool("matches", false, "also host the rooms of a game")
 	copies := flag.Bool("copies", false, "set sql_copy everywhere")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
@@ -59,6 +61,8 @@ func main() {
 		opts = cajun.Options(opts, hostShelves())
 	} else if *billers {
 		opts = cajun.Options(opts, hostBillers())
+	} else if *matches {
+		opts = cajun.Options(opts, game.New().Host())
 	}
 	if err := run(ctx, opts); err != nil {
 		fmt.Fprintln(os.Stderr, *name, err)
