@@ -22,13 +22,15 @@ import (
 func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
 	headlines := flag.Bool("headlines", false, "draw headlines.svg from the tables in README.md")
-	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it")
+	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it; the length of a round in BenchmarkGames")
 	flag.Int("customers", 200_000, "the number of customers in BenchmarkRequests")
 	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
 	flag.Int("receivers", 5000, "the number of counters that BenchmarkMany raises")
 	flag.Int("timers", 1_000_000, "the number of timers in BenchmarkMidnight")
 	flag.Int("divisor", 20, "BenchmarkTPCC divides the items and customers of the specification by this number, from 1 to 100")
-	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC")
+	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC, or of the rooms with write-behind in BenchmarkGames")
+	flag.Int("gamerounds", 5, "the number of rounds in BenchmarkGames; the twins have at most three")
+	flag.Int("twins", 10_000, "the number of twins in BenchmarkGames")
 	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows")
 	flag.String("cases", "", "the cases of BenchmarkWatches that run, such as shared,calls; all if it is empty")
 	queueFlags()
@@ -84,6 +86,7 @@ func conclude(output string, publish bool) error {
 		{"lengths", lengthTable(f), "", nil},
 		{"watches", watchTables(f), "", nil},
 		{"collections", collectionTable(f), "", nil},
+		{"games", gameTables(f), "", nil},
 	} {
 		if part.text == "" { // the run contained no benchmark of the table
 			continue
