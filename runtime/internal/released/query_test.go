@@ -190,8 +190,7 @@ func TestQueries(t *testing.T) {
 	}
 	unordered := func(a, b *probev1.AuctionState) int { return 0 }
 	node := c.Node(1)
-	prices := probev1cajun.AuctionsByPrice(node)
-	ratings := probev1cajun.AuctionsByRating(node)
+	prices, ratings := probev1cajun.AuctionsByPrice(node), probev1cajun.AuctionsByRating(node)
 	check("seller", probev1cajun.AuctionsBySeller(node).Is("ann"), func(s *probev1.AuctionState) bool { return s.GetSeller() == "ann" }, unordered)
 	check("no seller", probev1cajun.AuctionsBySeller(node).Is(""), func(s *probev1.AuctionState) bool { return s.GetSeller() == "" }, unordered)
 	check("code", probev1cajun.AuctionsByItemCode(node).Is([]byte{1}), func(s *probev1.AuctionState) bool { return string(s.GetItem().GetCode()) == "\x01" }, unordered)
@@ -246,8 +245,7 @@ func checkPages(t *testing.T, q cajun.Query[probev1cajun.AuctionPid, int64], wan
 		for _, pid := range page {
 			got = append(got, pid.Key())
 		}
-		token = next
-		if next == "" {
+		if token = next; next == "" {
 			break
 		}
 	}
@@ -262,8 +260,7 @@ func TestTokens(t *testing.T) {
 	for i := range 9 {
 		put(t, c.Node(0), fmt.Sprint(i), &probev1.AuctionState{Price: int64(i), Seller: []string{"ann", "bob"}[i%2]})
 	}
-	prices := probev1cajun.AuctionsByPrice(c.Node(0)).Limit(2)
-	sellers := probev1cajun.AuctionsBySeller(c.Node(0)).Limit(1)
+	prices, sellers := probev1cajun.AuctionsByPrice(c.Node(0)).Limit(2), probev1cajun.AuctionsBySeller(c.Node(0)).Limit(1)
 	_, token, err := prices.Page(t.Context(), "")
 	if err != nil || token == "" {
 		t.Fatal(token, err)
@@ -306,11 +303,9 @@ func TestAcknowledgedChangesAreFound(t *testing.T) {
 	var all sync.WaitGroup
 	for w := range writers {
 		all.Go(func() {
-			rnd := rand.New(rand.NewPCG(3, uint64(w)))
-			before := make(map[string]int64)
+			rnd, before := rand.New(rand.NewPCG(3, uint64(w))), make(map[string]int64)
 			for n := range int64(rounds) {
-				key := fmt.Sprintf("%d-%d", w, rnd.IntN(actors))
-				price := int64(w)*1000 + n + 1
+				key, price := fmt.Sprintf("%d-%d", w, rnd.IntN(actors)), int64(w)*1000+n+1
 				put(t, client, key, &probev1.AuctionState{Seller: "same", Price: price})
 				from := c.Client()
 				if got := keys(t, probev1cajun.AuctionsByPrice(from).Is(price).All(t.Context())); !slices.Equal(got, []string{key}) {
