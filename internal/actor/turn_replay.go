@@ -105,8 +105,17 @@ func (c *call) runAttempt(ctx context.Context, instance any, req proto.Message) 
 func (c *call) runInSeam(ctx context.Context, s seam.Seam, instance any, req proto.Message) (proto.Message, error) {
 	a := c.activation
 	code := seam.Code{Sort: seam.Handler, Kind: a.self.Kind(), Key: a.self.key, Name: c.method.spec.Name, Request: req}
+	if a.shard.kind.hasWriteBehind && c.durable != nil {
+		code.WriteBehind = writeBehindSeam{c.durable}
+	}
 	return seam.Result(ctx, s, code, func(ctx context.Context) (proto.Message, error) { return c.method.run(ctx, instance, req) })
 }
+
+// writeBehindSeam implements seam.WriteBehind.
+type writeBehindSeam struct{ d *durable }
+
+func (w writeBehindSeam) IsUnstored() bool { return w.d.isWriteBehind() }
+func (w writeBehindSeam) Hurry()           { w.d.activation.shard.backlog.Hurry() }
 
 // runAndRollBack runs a handler and undoes it. The attempt counts instead if it fails, which undoes it anyway, or if it cannot be undone.
 // The undo may replace the instance.

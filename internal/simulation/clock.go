@@ -174,6 +174,8 @@ func (r *Run) keepTime() {
 			if !r.awaitDue(due[0], stuck.since) {
 				return
 			}
+		case r.hurryWriteBehind():
+			time.Sleep(time.Millisecond)
 		case r.jump(next):
 			stuck.due = nil
 			isTidy = false

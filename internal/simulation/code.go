@@ -68,6 +68,10 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 		p.outline = actorPoint(before, c.Kind, c.Key, " *").shape
 	}
 	n.awaitResume()
+	if c.WriteBehind != nil {
+		n.noteWriteBehind(c)
+		n.mayLoseUnstored(c.Kind, c.Key, c.Name)
+	}
 	n.reach(p.followedBy(" begins"), begins, true)
 	n.awaitResume()
 	if n.isDead.Load() {

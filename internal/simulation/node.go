@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/base/seam"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
@@ -51,6 +52,8 @@ type node struct {
 	// The lock of the run guards these. selves has the actors that have entered memory.
 	selves  map[actorID]engine.Self
 	resumes time.Time
+	// writeBehind has the actors that may have write-behind turns.
+	writeBehind map[actorID]seam.WriteBehind
 }
 
 // Start starts the nodes and the client.
@@ -185,6 +188,7 @@ func (r *Run) newNode(isClient bool) (*node, cajun.Option) {
 	r.launched++
 	n := &node{origin: origin{run: r, name: "client"}, version: r.version, selves: make(map[actorID]engine.Self)}
 	n.node = n
+	n.writeBehind = make(map[actorID]seam.WriteBehind)
 	if !isClient {
 		number := r.launched
 		if r.client != nil {

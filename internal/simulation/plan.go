@@ -24,12 +24,14 @@ const (
 	deploy      faults.Kind = "deploy"       // all nodes are replaced, while the point waits
 	slowDeploy  faults.Kind = "slow-deploy"  // old and new nodes work side by side for some seconds
 	rollBack    faults.Kind = "roll-back"    // the first program comes back
+
+	loseUnstored faults.Kind = "lose-unstored" // a node is killed while an actor has unstored write-behind turns
 )
 
 // kinds returns all faults in the order of the search. Those that are easy to understand come first.
 func kinds() []faults.Kind {
-	return []faults.Kind{evict, delay, timeout, crash, faults.Kill, faults.LoseReply, faults.LoseRequest, slowRequest, slowReply, undo, rerun,
-		deploy, slowDeploy, rollBack,
+	return []faults.Kind{evict, delay, timeout, crash, loseUnstored, faults.Kill, faults.LoseReply, faults.LoseRequest, slowRequest, slowReply,
+		undo, rerun, deploy, slowDeploy, rollBack,
 		faults.Partition, faults.Pause, faults.Late, faults.Lose, faults.Close, faults.Link, faults.Store, faults.Clock}
 }
 

@@ -62,6 +62,13 @@ func (r *Run) learnKind(h engine.Host) {
 	}
 }
 
+// nameOfKind returns the name that the program has for a stored kind.
+func (r *Run) nameOfKind(stored string) string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.kinds[stored].name
+}
+
 // store has the points of a node's state store.
 type store struct {
 	state.Store
@@ -126,6 +133,9 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	slices.SortFunc(actors, compareActors)
 	r := s.node.run
 	defer r.work()()
+	for _, a := range actors {
+		s.node.mayLoseUnstored(r.nameOfKind(a.Shard.Kind), a.Key, "its commit")
+	}
 	fault := s.reachAll("commit ", actors, 0, offer{others: []faults.Kind{delay, faults.Kill, faults.LoseRequest, faults.LoseReply, faults.Late}})
 	time.Sleep(r.lag("commit "+actorName(actors[0].Shard.Kind, actors[0].Key), commitLag))
 	var err error

@@ -49,6 +49,8 @@ func (o *origin) canHave(kind faults.Kind) bool {
 	switch kind {
 	case faults.Kill, faults.Close, faults.Lose:
 		return slices.Contains(r.nodes, o.node)
+	case loseUnstored:
+		return o.canHave(faults.Kill)
 	case faults.Pause:
 		return slices.Contains(r.nodes, o.node) && r.paused+o.node.pauseTime() <= maxPaused
 	case faults.Partition:
@@ -75,6 +77,9 @@ func (o *origin) strike(kind faults.Kind) (wait func()) {
 		return r.lasting(func() (end func()) { time.Sleep(delayTime); return func() {} }, 0)
 	case crash:
 		o.user.crash()
+	case loseUnstored:
+		o.node.noteLoss()
+		return o.strike(faults.Kill)
 	case faults.Kill, faults.Close:
 		r.remove(o.node)
 		return r.stop(o.node, kind)

@@ -46,6 +46,16 @@ type Code struct {
 	Name string
 	// Request is nil unless the code is a Handler.
 	Request proto.Message
+	// WriteBehind is nil unless the code is a Handler of a kind with the option store_within.
+	WriteBehind WriteBehind
+}
+
+// WriteBehind shows the write-behind turns of an actor in memory. It stays valid after the handler has returned.
+type WriteBehind interface {
+	// IsUnstored reports whether the actor has such turns that a crash would lose. It takes no lock.
+	IsUnstored() bool
+	// Hurry begins their commit. It does not wait for the store.
+	Hurry()
 }
 
 // Result is Seam.Run for code with a result.

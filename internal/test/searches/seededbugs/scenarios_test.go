@@ -57,6 +57,8 @@ func allMistakes() []mistake {
 		{"LateChargeBesidePoller", lateChargeBesidePoller, `^1; pause at step Order/last pay begins#1$`},
 		{"RandomSteps", randomSteps, `^1; pause at step Order/\* \* begins#1$`},
 		{"GivesUp", givesUp, `^1(; lose-reply at outside start#[123]){3}$`},
+		{"RewardForUnstoredScore", rewardForUnstoredScore, `^1; lose-unstored at Match/1 before its commit#1$`},
+		{"TicketsFromUnstoredScore", ticketsFromUnstoredScore, `^1; lose-unstored at Match/1 before Score#1$`},
 		{"RefundWithoutKey", refundWithoutKey, `^[0-9]+; [^;]*; [^;]*$`},
 		{"ThirdAttempt", thirdAttempt, `^[0-9]+; [^;]*; [^;]*$`},
 	}

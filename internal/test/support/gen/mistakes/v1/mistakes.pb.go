@@ -153,7 +153,13 @@ const file_mistakes_v1_mistakes_proto_rawDesc = "" +
 	"\aEnqueue\x12\x12.mistakes.v1.Value\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02B\x00\x12F\n" +
 	"\x0eEnqueueInOrder\x12\x12.mistakes.v1.Value\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04B\x02\b\x01\x122\n" +
 	"\x03Get\x12\x12.mistakes.v1.Value\x1a\x12.mistakes.v1.Value\"\x03\x90\x02\x01\x1a3\xaa\xfd\x1b/\n" +
-	"\x11mistakes.v1.Value\x10\x03Z\x15mistakes.v1.ThingRows\x80\x01\x01BLZJgithub.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1;mistakesv1b\x06proto3"
+	"\x11mistakes.v1.Value\x10\x03Z\x15mistakes.v1.ThingRows\x80\x01\x012\x96\x01\n" +
+	"\x05Match\x12;\n" +
+	"\x05Score\x12\x12.mistakes.v1.Value\x1a\x12.mistakes.v1.Value\"\n" +
+	"\xb2\xfd\x1b\x06\b\x01R\x02\b\n" +
+	"\x122\n" +
+	"\x03Get\x12\x12.mistakes.v1.Value\x1a\x12.mistakes.v1.Value\"\x03\x90\x02\x01\x1a\x1c\xaa\xfd\x1b\x18\n" +
+	"\x11mistakes.v1.Value\x10\x03\x80\x01\x01BLZJgithub.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1;mistakesv1b\x06proto3"
 
 var (
 	file_mistakes_v1_mistakes_proto_rawDescOnce sync.Once
@@ -184,17 +190,21 @@ var file_mistakes_v1_mistakes_proto_depIdxs = []int32{
 	1,  // 7: mistakes.v1.Thing.Enqueue:input_type -> mistakes.v1.Value
 	1,  // 8: mistakes.v1.Thing.EnqueueInOrder:input_type -> mistakes.v1.Value
 	1,  // 9: mistakes.v1.Thing.Get:input_type -> mistakes.v1.Value
-	2,  // 10: mistakes.v1.Order.Fulfil:output_type -> google.protobuf.Empty
-	1,  // 11: mistakes.v1.Order.Quote:output_type -> mistakes.v1.Value
-	1,  // 12: mistakes.v1.Order.Get:output_type -> mistakes.v1.Value
-	1,  // 13: mistakes.v1.Thing.Change:output_type -> mistakes.v1.Value
-	1,  // 14: mistakes.v1.Thing.Count:output_type -> mistakes.v1.Value
-	2,  // 15: mistakes.v1.Thing.Tell:output_type -> google.protobuf.Empty
-	2,  // 16: mistakes.v1.Thing.Enqueue:output_type -> google.protobuf.Empty
-	2,  // 17: mistakes.v1.Thing.EnqueueInOrder:output_type -> google.protobuf.Empty
-	1,  // 18: mistakes.v1.Thing.Get:output_type -> mistakes.v1.Value
-	10, // [10:19] is the sub-list for method output_type
-	1,  // [1:10] is the sub-list for method input_type
+	1,  // 10: mistakes.v1.Match.Score:input_type -> mistakes.v1.Value
+	1,  // 11: mistakes.v1.Match.Get:input_type -> mistakes.v1.Value
+	2,  // 12: mistakes.v1.Order.Fulfil:output_type -> google.protobuf.Empty
+	1,  // 13: mistakes.v1.Order.Quote:output_type -> mistakes.v1.Value
+	1,  // 14: mistakes.v1.Order.Get:output_type -> mistakes.v1.Value
+	1,  // 15: mistakes.v1.Thing.Change:output_type -> mistakes.v1.Value
+	1,  // 16: mistakes.v1.Thing.Count:output_type -> mistakes.v1.Value
+	2,  // 17: mistakes.v1.Thing.Tell:output_type -> google.protobuf.Empty
+	2,  // 18: mistakes.v1.Thing.Enqueue:output_type -> google.protobuf.Empty
+	2,  // 19: mistakes.v1.Thing.EnqueueInOrder:output_type -> google.protobuf.Empty
+	1,  // 20: mistakes.v1.Thing.Get:output_type -> mistakes.v1.Value
+	1,  // 21: mistakes.v1.Match.Score:output_type -> mistakes.v1.Value
+	1,  // 22: mistakes.v1.Match.Get:output_type -> mistakes.v1.Value
+	12, // [12:23] is the sub-list for method output_type
+	1,  // [1:12] is the sub-list for method input_type
 	1,  // [1:1] is the sub-list for extension type_name
 	1,  // [1:1] is the sub-list for extension extendee
 	0,  // [0:1] is the sub-list for field type_name
@@ -213,7 +223,7 @@ func file_mistakes_v1_mistakes_proto_init() {
 			NumEnums:      0,
 			NumMessages:   2,
 			NumExtensions: 0,
-			NumServices:   2,
+			NumServices:   3,
 		},
 		GoTypes:           file_mistakes_v1_mistakes_proto_goTypes,
 		DependencyIndexes: file_mistakes_v1_mistakes_proto_depIdxs,

@@ -2,12 +2,13 @@
 // source: mistakes/v1/mistakes.proto
 
 // Package mistakesv1cajun contains the actors of mistakes/v1/mistakes.proto:
-// Order and Thing.
+// Order, Thing and Match.
 package mistakesv1cajun
 
 import (
 	"context"
 	"iter"
+	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -386,5 +387,130 @@ func (thingPidMethods) List() []any {
 		ThingPid{}.Enqueue,
 		ThingPid{}.EnqueueInOrder,
 		ThingPid{}.Get,
+	}
+}
+
+// MatchKind is the full name of the service Match.
+const MatchKind = "mistakes.v1.Match"
+
+// Match is the actor type mistakes.v1.Match.
+//
+// Implement this interface and register the type with [HostMatch]. Call actors
+// with [MatchPid]. The runtime runs one call of an actor at a time. If a
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
+type Match interface {
+	// Score handles calls of the method mistakes.v1.Match.Score.
+	//
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
+	Score(context.Context, *mistakesv1.Value) (*mistakesv1.Value, error)
+
+	// Get handles calls of the method mistakes.v1.Match.Get.
+	//
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
+	Get(context.Context, *mistakesv1.Value) (*mistakesv1.Value, error)
+}
+
+// HostMatch returns the option for a node that hosts Match actors. The runtime
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
+//
+//	node, err := cajun.Start(ctx, mistakesv1cajun.HostMatch(newMatch), ...)
+func HostMatch[A Match](spawn func(*cajun.Self, *mistakesv1.Value) (A, error)) cajun.Option {
+	return cajun.HostWithState(matchKind, spawn,
+		cajun.Handle(match_Score, A.Score),
+		cajun.Handle(match_Get, A.Get),
+	)
+}
+
+// MatchPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
+// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
+// to raise the delivery level of a call. A handler that ignores its context
+// can block callers on the same node; see [cajun.Pid].
+type MatchPid struct {
+	cajun.Pid
+}
+
+var _ Match = MatchPid{}
+
+// NewMatchPid returns the address of the actor with the given key. The
+// argument from is a node, or the [cajun.Self] of the actor that makes the
+// calls.
+//
+//	reply, err := mistakesv1cajun.NewMatchPid(node, key).Score(ctx, req)
+func NewMatchPid(from cajun.Caller, key string) MatchPid {
+	return MatchPid{cajun.NewPid(from, matchKind, key)}
+}
+
+// Score calls [Match.Score] with at-most-once delivery.
+func (p MatchPid) Score(ctx context.Context, req *mistakesv1.Value) (*mistakesv1.Value, error) {
+	return match_Score.Call(ctx, p.Pid, req)
+}
+
+// Get calls [Match.Get] with at-least-once delivery.
+func (p MatchPid) Get(ctx context.Context, req *mistakesv1.Value) (*mistakesv1.Value, error) {
+	return match_Get.Call(ctx, p.Pid, req)
+}
+
+// ListMatches returns the Match actors with a persisted state, in the order of
+// their keys.
+//
+// Deprecated: use [MatchesByKey] and its method All.
+func ListMatches(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MatchPid, error] {
+	return cajun.List(ctx, from, matchKind, NewMatchPid, options...)
+}
+
+// MatchesByKey finds the Match actors with a persisted state by their keys,
+// and returns them in this order.
+//
+//	for match, err := range mistakesv1cajun.MatchesByKey(node).States(ctx) {
+func MatchesByKey(from cajun.Caller) cajun.StateQuery[MatchPid, string, *mistakesv1.Value] {
+	return cajun.NewKeyQuery[*mistakesv1.Value](from, matchKind, NewMatchPid)
+}
+
+// UnimplementedMatch returns an error with the code unimplemented from every
+// method. Embed it to satisfy [Match] before all methods are written, and when
+// the service gets new methods.
+type UnimplementedMatch struct{}
+
+func (UnimplementedMatch) Score(context.Context, *mistakesv1.Value) (*mistakesv1.Value, error) {
+	return nil, cajun.Unimplemented(MatchKind, "Score")
+}
+
+func (UnimplementedMatch) Get(context.Context, *mistakesv1.Value) (*mistakesv1.Value, error) {
+	return nil, cajun.Unimplemented(MatchKind, "Get")
+}
+
+// These variables describe the actor Match and its methods to the runtime, as
+// declared in mistakes/v1/mistakes.proto.
+var (
+	matchKind = &cajun.Kind{
+		Name:       MatchKind,
+		Schema:     &mistakesv1.File_mistakes_v1_mistakes_proto,
+		PidMethods: matchPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+	}
+	match_Score = cajun.NewMethod[*mistakesv1.Value, *mistakesv1.Value](matchKind, "Score", cajun.MethodOptions{
+		Delivery:    guarantee.AtMostOnce,
+		StoreWithin: 10 * time.Second,
+	})
+	match_Get = cajun.NewMethod[*mistakesv1.Value, *mistakesv1.Value](matchKind, "Get", cajun.MethodOptions{NoSideEffects: true})
+)
+
+// matchPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// MatchPid.
+type matchPidMethods struct{}
+
+func (matchPidMethods) List() []any {
+	return []any{
+		MatchPid{}.Get,
 	}
 }
