@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,14 +16,15 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-// An actor is an instance of a cell or of a desk.
+// An actor is an instance of a cell, a desk or a room.
 type actor struct {
 	// world is a function that all instances share, so that an undo can keep the instance.
 	world   func() *world
 	machine int
 	self    *cajun.Self
-	// state is nil for a desk.
+	// state is nil unless it is a cell, and room unless it is a room.
 	state *promisesv1.CellState
+	room  *promisesv1.RoomState
 	rows  promisesv1cajun.CellCollections
 	// defaults is nil, or points into the state. An undo then needs a new instance.
 	defaults *promisesv1.Defaults
@@ -32,7 +34,27 @@ type actor struct {
 
 func isCell(key string) bool { return strings.Contains(key, "/cell") }
 
-// hosts returns the option that hosts both kinds on a machine.
+func isRoom(key string) bool { return strings.Contains(key, "/room") }
+
+func kindOf(key string) string {
+	switch {
+	case isCell(key):
+		return promisesv1cajun.CellKind
+	case isRoom(key):
+		return promisesv1cajun.RoomKind
+	}
+	return promisesv1cajun.DeskKind
+}
+
+// hostedKinds returns the names of the kinds that the history has.
+func (w *world) hostedKinds() []string {
+	if w.rooms == nil {
+		return []string{promisesv1cajun.CellKind, promisesv1cajun.DeskKind}
+	}
+	return []string{promisesv1cajun.CellKind, promisesv1cajun.DeskKind, promisesv1cajun.RoomKind}
+}
+
+// hosts returns the option that hosts all kinds on a machine.
 func (w *world) hosts(machine int) cajun.Option {
 	shared := func() *world { return w }
 	construct := func(a *actor) (*actor, error) {
@@ -43,14 +65,21 @@ func (w *world) hosts(machine int) cajun.Option {
 		}
 		return a, nil
 	}
+	hostRooms := cajun.Options()
+	if w.rooms != nil {
+		hostRooms = promisesv1cajun.HostRoom(func(self *cajun.Self, s *promisesv1.RoomState) (*actor, error) {
+			return construct(&actor{self: self, room: s})
+		}, w.rooms)
+	}
 	return cajun.Options(
+		hostRooms,
 		promisesv1cajun.HostCell(func(self *cajun.Self, s *promisesv1.CellState) (*actor, error) {
 			return construct(&actor{self: self, state: s, rows: promisesv1cajun.NewCellCollections(self)})
 		}, processes{w}),
 		promisesv1cajun.HostDesk(func(self *cajun.Self) (*actor, error) { return construct(&actor{self: self}) }),
 		cajun.WithRuntimeConfig(func(c *engine.Config) error {
 			for i, h := range c.Hosts {
-				if kind := *h.Kind; kind.Name == promisesv1cajun.CellKind || kind.Name == promisesv1cajun.DeskKind {
+				if kind := *h.Kind; slices.Contains(w.hostedKinds(), kind.Name) {
 					for _, change := range w.kinds {
 						change(&kind)
 					}
@@ -75,6 +104,8 @@ func (a *actor) runHooks(ctx context.Context, hooks []func(context.Context, *act
 func (a *actor) handle(ctx context.Context, m *promisesv1.Request) (*run, error) {
 	w := a.world()
 	r := &run{w: w, caller: a.self, actor: a, key: a.self.Key()}
+	c, _ := cajun.CallFrom(ctx)
+	r.isGet = c.Method == "Get"
 	w.locked(func() {
 		r.plan, r.request, r.saw = w.plans[m.GetPlan()], subject[request](&w.trace, m.GetNumber()), subject[run](&w.trace, a.state.GetLast())
 		if r.request != nil && r.request.parts != nil {
@@ -115,6 +146,9 @@ func (r *run) execute(ctx context.Context) (err error) {
 			q.failures++
 		}
 	})
+	if isRoom(r.key) {
+		w.rooms.enter(r)
+	}
 	// A quiet run of an empty cell would store the defaults of its constructor, without a trace of the reason.
 	if q != nil && (q.isWork || (isCell(r.key) && (!r.plan.isQuiet || r.saw == nil))) {
 		if err := r.mark(ctx); err != nil {
@@ -141,8 +175,10 @@ func (r *run) mark(ctx context.Context) error {
 	}
 	if isCell(r.key) {
 		r.actor.state.Last, r.actor.state.Secret = int64(r.id), int64(r.id)
-	} else if err := r.prove(ctx); err != nil {
-		return err
+	} else if !isRoom(r.key) { // the state of a room has the run already
+		if err := r.prove(ctx); err != nil {
+			return err
+		}
 	}
 	r.w.locked(func() { r.isMarked = true })
 	return nil
@@ -173,9 +209,12 @@ func submit(ctx context.Context, from agent, q *request, f func(cajun.Caller, *p
 // oneWay is a one-way method of cells.
 type oneWay = func(promisesv1cajun.CellPid, context.Context, *promisesv1.Request) error
 
-// send sends a message. A desk gets it with Tell.
+// send sends a message. A desk or a room gets it with Tell.
 func send(ctx context.Context, from agent, q *request, method oneWay) error {
 	return submit(ctx, from, q, func(caller cajun.Caller, m *promisesv1.Request) error {
+		if isRoom(q.to) {
+			return promisesv1cajun.NewRoomPid(caller, q.to).Tell(ctx, m)
+		}
 		if !isCell(q.to) {
 			return promisesv1cajun.NewDeskPid(caller, q.to).Tell(ctx, m)
 		}

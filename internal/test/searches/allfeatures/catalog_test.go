@@ -42,7 +42,7 @@ func features() iter.Seq2[string, feature] {
 // parts has what features add to a world, in the order in which the world uses it.
 type parts struct {
 	options []cajun.Option
-	// kinds change the options of both kinds.
+	// kinds change the options of all kinds.
 	kinds []func(*cajun.Kind)
 	// constructors, activators and passivators run in the constructor and in the hooks of each actor.
 	constructors            []func(*actor)

@@ -97,7 +97,9 @@ func call(ctx context.Context, from agent, q *request) error {
 	w, caller := from.sign(q)
 	m := w.begin(q)
 	method := promisesv1cajun.NewCellPid(caller, q.to).Do
-	if q.way == wayGet {
+	if isRoom(q.to) {
+		ctx, method = roomMethod(ctx, promisesv1cajun.NewRoomPid(caller, q.to), q, m)
+	} else if q.way == wayGet {
 		m.Number, method = 0, promisesv1cajun.NewCellPid(caller, q.to).Get
 	} else if !isCell(q.to) {
 		method = promisesv1cajun.NewDeskPid(caller, q.to).Do

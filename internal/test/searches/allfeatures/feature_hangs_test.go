@@ -14,7 +14,6 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 )
 
 const (
@@ -105,10 +104,7 @@ func (h *hang) block(ctx context.Context, hasOperator bool) {
 
 // passivate repeats the request of the operator until it has succeeded, because of faults.
 func (h *hang) passivate() {
-	request := &adminv1.PassivateActorRequest{Kind: promisesv1cajun.DeskKind, Key: h.run.key}
-	if isCell(h.run.key) {
-		request.Kind = promisesv1cajun.CellKind
-	}
+	request := &adminv1.PassivateActorRequest{Kind: kindOf(h.run.key), Key: h.run.key}
 
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()

@@ -145,7 +145,7 @@ func (c *client) restore(ctx context.Context, key string) error {
 		err = errors.Join(w.makeStep(ctx, key, &statev1.ImportStep{Action: statev1.ImportStep_ACTION_CLOSE, Run: run}), c.replace(ctx, key))
 	}
 	err = errors.Join(err, insist(func() error {
-		_, err := bulk.Release(ctx, w.cluster.Client(), bulk.Actor(promisesv1cajun.CellKind, key))
+		_, err := bulk.Release(ctx, w.cluster.Client(), bulk.Actor(kindOf(key), key))
 		return err
 	}))
 	w.locked(func() { h.ended = w.note("an operator has released", key) })
@@ -156,7 +156,7 @@ func (c *client) replace(ctx context.Context, key string) error {
 	var file bytes.Buffer
 	err := insist(func() error {
 		file.Reset()
-		return bulk.Export(ctx, c.w.cluster.Client(), bulk.Actor(promisesv1cajun.CellKind, key), &file, bulk.ExportOptions{Hidden: true})
+		return bulk.Export(ctx, c.w.cluster.Client(), bulk.Actor(kindOf(key), key), &file, bulk.ExportOptions{Hidden: true})
 	})
 	if errors.Is(err, export.ErrEmpty) {
 		return nil

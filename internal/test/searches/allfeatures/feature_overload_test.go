@@ -14,6 +14,9 @@ import (
 
 const refusalsStoreNothing promise = "overload: a refused call has no effect"
 
+// overloadedCommit is the usual time of a commit during a burst.
+const overloadedCommit = 60 * time.Millisecond
+
 // Overload adds bursts of calls with short deadlines, a slow store, and sometimes small mailboxes.
 func (catalog) Overload() feature {
 	return feature{15, []promise{refusalsStoreNothing}, func(w *world, r *rand.Rand) {
@@ -44,7 +47,7 @@ func (catalog) Overload() feature {
 func (c *client) burst() {
 	w := c.w
 	d := c.draft
-	w.stores.SetPace(60*time.Millisecond, w.commit)
+	w.stores.SetPace(overloadedCommit, w.commit)
 	defer w.stores.SetPace(w.commit, w.commit/8)
 	var calls sync.WaitGroup
 	defer calls.Wait()

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 )
 
 const (
@@ -61,7 +60,7 @@ func (w *world) settle() (hasEnded bool) {
 }
 
 func (w *world) deadLetters(ctx context.Context) (all []cajun.DeadLetter, err error) {
-	for _, kind := range []string{promisesv1cajun.CellKind, promisesv1cajun.DeskKind} {
+	for _, kind := range w.hostedKinds() {
 		for letter, err := range w.cluster.Client().DeadLetters(ctx, kind) {
 			if err != nil {
 				return nil, err

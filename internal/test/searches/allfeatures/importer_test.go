@@ -16,7 +16,6 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
-	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -119,7 +118,7 @@ func interrupt[Q, R any](ctx context.Context, lasts time.Duration, method func(c
 func (w *world) makeStep(ctx context.Context, key string, step *statev1.ImportStep) error {
 	return insist(func() error {
 		reply, err := serviceOf(w.cluster.Client()).Import(ctx, &adminv1.ImportRequest{Actors: []*adminv1.ActorSteps{
-			{Kind: promisesv1cajun.CellKind, Key: key, Steps: []*statev1.ImportStep{step}}}})
+			{Kind: kindOf(key), Key: key, Steps: []*statev1.ImportStep{step}}}})
 		if err != nil {
 			return err
 		}

@@ -61,6 +61,8 @@ type run struct {
 	actor  *actor
 	key    string
 	isHook bool
+	// isGet is true for a run of the method Get.
+	isGet bool
 	// isHurried is true if it has begun shortly before its deadline.
 	isHurried bool
 	// request is nil for Get and for hooks.

@@ -51,6 +51,8 @@ type world struct {
 	// ledger is nil without the feature Sagas. turns has the request for each turn of its programs, by the name of the step.
 	ledger *randomprocess.Ledger
 	turns  sync.Map
+	// rooms is nil without the feature WriteBehind. Their keys are among the desks, because they run the same plans.
+	rooms *rooms
 	// holds has the times in which operators may have held each cell.
 	holds map[string][]*hold
 	// newFolder returns a folder that is removed after the history.

@@ -23,6 +23,113 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+type RoomState struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The latest run that has changed the actor.
+	Last int64 `protobuf:"varint,1,opt,name=last,proto3" json:"last,omitempty"`
+	// The run that has set the timer, or 0 without a timer.
+	Timer int64 `protobuf:"varint,2,opt,name=timer,proto3" json:"timer,omitempty"`
+	// Only imports write it.
+	Repaired      int64 `protobuf:"varint,3,opt,name=repaired,proto3" json:"repaired,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomState) Reset() {
+	*x = RoomState{}
+	mi := &file_promises_v1_promises_proto_msgTypes[0]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomState) ProtoMessage() {}
+
+func (x *RoomState) ProtoReflect() protoreflect.Message {
+	mi := &file_promises_v1_promises_proto_msgTypes[0]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomState.ProtoReflect.Descriptor instead.
+func (*RoomState) Descriptor() ([]byte, []int) {
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{0}
+}
+
+func (x *RoomState) GetLast() int64 {
+	if x != nil {
+		return x.Last
+	}
+	return 0
+}
+
+func (x *RoomState) GetTimer() int64 {
+	if x != nil {
+		return x.Timer
+	}
+	return 0
+}
+
+func (x *RoomState) GetRepaired() int64 {
+	if x != nil {
+		return x.Repaired
+	}
+	return 0
+}
+
+type RoomRows struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Entries       []*Entry               `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomRows) Reset() {
+	*x = RoomRows{}
+	mi := &file_promises_v1_promises_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomRows) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomRows) ProtoMessage() {}
+
+func (x *RoomRows) ProtoReflect() protoreflect.Message {
+	mi := &file_promises_v1_promises_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomRows.ProtoReflect.Descriptor instead.
+func (*RoomRows) Descriptor() ([]byte, []int) {
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *RoomRows) GetEntries() []*Entry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
 type Request struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Plan  int64                  `protobuf:"varint,1,opt,name=plan,proto3" json:"plan,omitempty"`
@@ -34,7 +141,7 @@ type Request struct {
 
 func (x *Request) Reset() {
 	*x = Request{}
-	mi := &file_promises_v1_promises_proto_msgTypes[0]
+	mi := &file_promises_v1_promises_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -46,7 +153,7 @@ func (x *Request) String() string {
 func (*Request) ProtoMessage() {}
 
 func (x *Request) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[0]
+	mi := &file_promises_v1_promises_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -59,7 +166,7 @@ func (x *Request) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Request.ProtoReflect.Descriptor instead.
 func (*Request) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{0}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Request) GetPlan() int64 {
@@ -85,7 +192,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_promises_v1_promises_proto_msgTypes[1]
+	mi := &file_promises_v1_promises_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -97,7 +204,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[1]
+	mi := &file_promises_v1_promises_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -110,7 +217,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{1}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Reply) GetRun() int64 {
@@ -129,7 +236,7 @@ type Proof struct {
 
 func (x *Proof) Reset() {
 	*x = Proof{}
-	mi := &file_promises_v1_promises_proto_msgTypes[2]
+	mi := &file_promises_v1_promises_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -141,7 +248,7 @@ func (x *Proof) String() string {
 func (*Proof) ProtoMessage() {}
 
 func (x *Proof) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[2]
+	mi := &file_promises_v1_promises_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -154,7 +261,7 @@ func (x *Proof) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Proof.ProtoReflect.Descriptor instead.
 func (*Proof) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{2}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Proof) GetText() string {
@@ -185,7 +292,7 @@ type CellState struct {
 
 func (x *CellState) Reset() {
 	*x = CellState{}
-	mi := &file_promises_v1_promises_proto_msgTypes[3]
+	mi := &file_promises_v1_promises_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -197,7 +304,7 @@ func (x *CellState) String() string {
 func (*CellState) ProtoMessage() {}
 
 func (x *CellState) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[3]
+	mi := &file_promises_v1_promises_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -210,7 +317,7 @@ func (x *CellState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CellState.ProtoReflect.Descriptor instead.
 func (*CellState) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{3}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *CellState) GetLast() int64 {
@@ -271,7 +378,7 @@ type Defaults struct {
 
 func (x *Defaults) Reset() {
 	*x = Defaults{}
-	mi := &file_promises_v1_promises_proto_msgTypes[4]
+	mi := &file_promises_v1_promises_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -283,7 +390,7 @@ func (x *Defaults) String() string {
 func (*Defaults) ProtoMessage() {}
 
 func (x *Defaults) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[4]
+	mi := &file_promises_v1_promises_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -296,7 +403,7 @@ func (x *Defaults) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Defaults.ProtoReflect.Descriptor instead.
 func (*Defaults) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{4}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Defaults) GetCurrency() string {
@@ -316,7 +423,7 @@ type CellRows struct {
 
 func (x *CellRows) Reset() {
 	*x = CellRows{}
-	mi := &file_promises_v1_promises_proto_msgTypes[5]
+	mi := &file_promises_v1_promises_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -328,7 +435,7 @@ func (x *CellRows) String() string {
 func (*CellRows) ProtoMessage() {}
 
 func (x *CellRows) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[5]
+	mi := &file_promises_v1_promises_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -341,7 +448,7 @@ func (x *CellRows) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CellRows.ProtoReflect.Descriptor instead.
 func (*CellRows) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{5}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *CellRows) GetMembers() []*Member {
@@ -367,7 +474,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_promises_v1_promises_proto_msgTypes[6]
+	mi := &file_promises_v1_promises_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -379,7 +486,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[6]
+	mi := &file_promises_v1_promises_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -392,7 +499,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{6}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Member) GetKey() string {
@@ -414,7 +521,7 @@ type Entry struct {
 
 func (x *Entry) Reset() {
 	*x = Entry{}
-	mi := &file_promises_v1_promises_proto_msgTypes[7]
+	mi := &file_promises_v1_promises_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -426,7 +533,7 @@ func (x *Entry) String() string {
 func (*Entry) ProtoMessage() {}
 
 func (x *Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[7]
+	mi := &file_promises_v1_promises_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -439,7 +546,7 @@ func (x *Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Entry.ProtoReflect.Descriptor instead.
 func (*Entry) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{7}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Entry) GetNumber() int64 {
@@ -472,7 +579,7 @@ type Position struct {
 
 func (x *Position) Reset() {
 	*x = Position{}
-	mi := &file_promises_v1_promises_proto_msgTypes[8]
+	mi := &file_promises_v1_promises_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -484,7 +591,7 @@ func (x *Position) String() string {
 func (*Position) ProtoMessage() {}
 
 func (x *Position) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[8]
+	mi := &file_promises_v1_promises_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -497,7 +604,7 @@ func (x *Position) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Position.ProtoReflect.Descriptor instead.
 func (*Position) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{8}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Position) GetAfter() int64 {
@@ -517,7 +624,7 @@ type Page struct {
 
 func (x *Page) Reset() {
 	*x = Page{}
-	mi := &file_promises_v1_promises_proto_msgTypes[9]
+	mi := &file_promises_v1_promises_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -529,7 +636,7 @@ func (x *Page) String() string {
 func (*Page) ProtoMessage() {}
 
 func (x *Page) ProtoReflect() protoreflect.Message {
-	mi := &file_promises_v1_promises_proto_msgTypes[9]
+	mi := &file_promises_v1_promises_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -542,7 +649,7 @@ func (x *Page) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Page.ProtoReflect.Descriptor instead.
 func (*Page) Descriptor() ([]byte, []int) {
-	return file_promises_v1_promises_proto_rawDescGZIP(), []int{9}
+	return file_promises_v1_promises_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Page) GetEntries() []*Entry {
@@ -563,7 +670,14 @@ var File_promises_v1_promises_proto protoreflect.FileDescriptor
 
 const file_promises_v1_promises_proto_rawDesc = "" +
 	"\n" +
-	"\x1apromises/v1/promises.proto\x12\vpromises.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"5\n" +
+	"\x1apromises/v1/promises.proto\x12\vpromises.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"W\n" +
+	"\tRoomState\x12\x18\n" +
+	"\x04last\x18\x01 \x01(\x03B\x04\xc0\xfd\x1b\x01R\x04last\x12\x14\n" +
+	"\x05timer\x18\x02 \x01(\x03R\x05timer\x12\x1a\n" +
+	"\brepaired\x18\x03 \x01(\x03R\brepaired\"F\n" +
+	"\bRoomRows\x12:\n" +
+	"\aentries\x18\x01 \x03(\v2\x12.promises.v1.EntryB\f\xd2\xfd\x1b\b\n" +
+	"\x06numberR\aentries\"5\n" +
 	"\aRequest\x12\x12\n" +
 	"\x04plan\x18\x01 \x01(\x03R\x04plan\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x03R\x06number\"\x19\n" +
@@ -617,7 +731,17 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\x04Desk\x12.\n" +
 	"\x02Do\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\x12B\n" +
 	"\x04Tell\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\x18\x01\"\x04\x12\x02\b\x01\x12:\n" +
-	"\x04Note\x12\x12.promises.v1.Proof\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x1a\x06\xda\xfd\x1b\x02(\bBLZJgithub.com/cajun-go/cajun/internal/test/support/gen/promises/v1;promisesv1b\x06proto3"
+	"\x04Note\x12\x12.promises.v1.Proof\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x1a\x06\xda\xfd\x1b\x02(\b2\xf3\x03\n" +
+	"\x04Room\x12.\n" +
+	"\x02Do\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\x124\n" +
+	"\x03Get\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x03\x90\x02\x01\x12B\n" +
+	"\x04Tell\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\x18\x01\"\x04\x12\x02\b\x01\x12@\n" +
+	"\x05Input\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\r\xb2\xfd\x1b\t\b\x01R\x05\x10\x80\xc2\xd7/\x12>\n" +
+	"\x06Report\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\n" +
+	"\xb2\xfd\x1b\x06\b\x01R\x02\b\x02\x12E\n" +
+	"\x04Tick\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\x0f\xb2\xfd\x1b\v\b\x01\x18\x01R\x05\x10\x80\xc2\xd7/\x12C\n" +
+	"\x05Audit\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x018\x01\x1a3\xda\xfd\x1b/\n" +
+	"\x15promises.v1.RoomState(\bZ\x14promises.v1.RoomRowsBLZJgithub.com/cajun-go/cajun/internal/test/support/gen/promises/v1;promisesv1b\x06proto3"
 
 var (
 	file_promises_v1_promises_proto_rawDescOnce sync.Once
@@ -631,66 +755,83 @@ func file_promises_v1_promises_proto_rawDescGZIP() []byte {
 	return file_promises_v1_promises_proto_rawDescData
 }
 
-var file_promises_v1_promises_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_promises_v1_promises_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
 var file_promises_v1_promises_proto_goTypes = []any{
-	(*Request)(nil),       // 0: promises.v1.Request
-	(*Reply)(nil),         // 1: promises.v1.Reply
-	(*Proof)(nil),         // 2: promises.v1.Proof
-	(*CellState)(nil),     // 3: promises.v1.CellState
-	(*Defaults)(nil),      // 4: promises.v1.Defaults
-	(*CellRows)(nil),      // 5: promises.v1.CellRows
-	(*Member)(nil),        // 6: promises.v1.Member
-	(*Entry)(nil),         // 7: promises.v1.Entry
-	(*Position)(nil),      // 8: promises.v1.Position
-	(*Page)(nil),          // 9: promises.v1.Page
-	(*emptypb.Empty)(nil), // 10: google.protobuf.Empty
+	(*RoomState)(nil),     // 0: promises.v1.RoomState
+	(*RoomRows)(nil),      // 1: promises.v1.RoomRows
+	(*Request)(nil),       // 2: promises.v1.Request
+	(*Reply)(nil),         // 3: promises.v1.Reply
+	(*Proof)(nil),         // 4: promises.v1.Proof
+	(*CellState)(nil),     // 5: promises.v1.CellState
+	(*Defaults)(nil),      // 6: promises.v1.Defaults
+	(*CellRows)(nil),      // 7: promises.v1.CellRows
+	(*Member)(nil),        // 8: promises.v1.Member
+	(*Entry)(nil),         // 9: promises.v1.Entry
+	(*Position)(nil),      // 10: promises.v1.Position
+	(*Page)(nil),          // 11: promises.v1.Page
+	(*emptypb.Empty)(nil), // 12: google.protobuf.Empty
 }
 var file_promises_v1_promises_proto_depIdxs = []int32{
-	4,  // 0: promises.v1.CellState.defaults:type_name -> promises.v1.Defaults
-	7,  // 1: promises.v1.CellState.last_entry:type_name -> promises.v1.Entry
-	6,  // 2: promises.v1.CellRows.members:type_name -> promises.v1.Member
-	7,  // 3: promises.v1.CellRows.entries:type_name -> promises.v1.Entry
-	7,  // 4: promises.v1.Page.entries:type_name -> promises.v1.Entry
-	8,  // 5: promises.v1.Page.next:type_name -> promises.v1.Position
-	0,  // 6: promises.v1.Cell.Do:input_type -> promises.v1.Request
-	0,  // 7: promises.v1.Cell.Get:input_type -> promises.v1.Request
-	8,  // 8: promises.v1.Cell.Entries:input_type -> promises.v1.Position
-	0,  // 9: promises.v1.Cell.Tell:input_type -> promises.v1.Request
-	0,  // 10: promises.v1.Cell.Hint:input_type -> promises.v1.Request
-	0,  // 11: promises.v1.Cell.Try:input_type -> promises.v1.Request
-	0,  // 12: promises.v1.Cell.Work:input_type -> promises.v1.Request
-	0,  // 13: promises.v1.Cell.Line:input_type -> promises.v1.Request
-	0,  // 14: promises.v1.Cell.Flow:input_type -> promises.v1.Request
-	0,  // 15: promises.v1.Cell.Job:input_type -> promises.v1.Request
-	0,  // 16: promises.v1.Cell.Saga:input_type -> promises.v1.Request
-	0,  // 17: promises.v1.Cell.Tree:input_type -> promises.v1.Request
-	0,  // 18: promises.v1.Cell.Twig:input_type -> promises.v1.Request
-	0,  // 19: promises.v1.Cell.Leaf:input_type -> promises.v1.Request
-	0,  // 20: promises.v1.Desk.Do:input_type -> promises.v1.Request
-	0,  // 21: promises.v1.Desk.Tell:input_type -> promises.v1.Request
-	2,  // 22: promises.v1.Desk.Note:input_type -> promises.v1.Proof
-	1,  // 23: promises.v1.Cell.Do:output_type -> promises.v1.Reply
-	1,  // 24: promises.v1.Cell.Get:output_type -> promises.v1.Reply
-	9,  // 25: promises.v1.Cell.Entries:output_type -> promises.v1.Page
-	10, // 26: promises.v1.Cell.Tell:output_type -> google.protobuf.Empty
-	10, // 27: promises.v1.Cell.Hint:output_type -> google.protobuf.Empty
-	10, // 28: promises.v1.Cell.Try:output_type -> google.protobuf.Empty
-	10, // 29: promises.v1.Cell.Work:output_type -> google.protobuf.Empty
-	10, // 30: promises.v1.Cell.Line:output_type -> google.protobuf.Empty
-	10, // 31: promises.v1.Cell.Flow:output_type -> google.protobuf.Empty
-	10, // 32: promises.v1.Cell.Job:output_type -> google.protobuf.Empty
-	10, // 33: promises.v1.Cell.Saga:output_type -> google.protobuf.Empty
-	1,  // 34: promises.v1.Cell.Tree:output_type -> promises.v1.Reply
-	1,  // 35: promises.v1.Cell.Twig:output_type -> promises.v1.Reply
-	1,  // 36: promises.v1.Cell.Leaf:output_type -> promises.v1.Reply
-	1,  // 37: promises.v1.Desk.Do:output_type -> promises.v1.Reply
-	10, // 38: promises.v1.Desk.Tell:output_type -> google.protobuf.Empty
-	10, // 39: promises.v1.Desk.Note:output_type -> google.protobuf.Empty
-	23, // [23:40] is the sub-list for method output_type
-	6,  // [6:23] is the sub-list for method input_type
-	6,  // [6:6] is the sub-list for extension type_name
-	6,  // [6:6] is the sub-list for extension extendee
-	0,  // [0:6] is the sub-list for field type_name
+	9,  // 0: promises.v1.RoomRows.entries:type_name -> promises.v1.Entry
+	6,  // 1: promises.v1.CellState.defaults:type_name -> promises.v1.Defaults
+	9,  // 2: promises.v1.CellState.last_entry:type_name -> promises.v1.Entry
+	8,  // 3: promises.v1.CellRows.members:type_name -> promises.v1.Member
+	9,  // 4: promises.v1.CellRows.entries:type_name -> promises.v1.Entry
+	9,  // 5: promises.v1.Page.entries:type_name -> promises.v1.Entry
+	10, // 6: promises.v1.Page.next:type_name -> promises.v1.Position
+	2,  // 7: promises.v1.Cell.Do:input_type -> promises.v1.Request
+	2,  // 8: promises.v1.Cell.Get:input_type -> promises.v1.Request
+	10, // 9: promises.v1.Cell.Entries:input_type -> promises.v1.Position
+	2,  // 10: promises.v1.Cell.Tell:input_type -> promises.v1.Request
+	2,  // 11: promises.v1.Cell.Hint:input_type -> promises.v1.Request
+	2,  // 12: promises.v1.Cell.Try:input_type -> promises.v1.Request
+	2,  // 13: promises.v1.Cell.Work:input_type -> promises.v1.Request
+	2,  // 14: promises.v1.Cell.Line:input_type -> promises.v1.Request
+	2,  // 15: promises.v1.Cell.Flow:input_type -> promises.v1.Request
+	2,  // 16: promises.v1.Cell.Job:input_type -> promises.v1.Request
+	2,  // 17: promises.v1.Cell.Saga:input_type -> promises.v1.Request
+	2,  // 18: promises.v1.Cell.Tree:input_type -> promises.v1.Request
+	2,  // 19: promises.v1.Cell.Twig:input_type -> promises.v1.Request
+	2,  // 20: promises.v1.Cell.Leaf:input_type -> promises.v1.Request
+	2,  // 21: promises.v1.Desk.Do:input_type -> promises.v1.Request
+	2,  // 22: promises.v1.Desk.Tell:input_type -> promises.v1.Request
+	4,  // 23: promises.v1.Desk.Note:input_type -> promises.v1.Proof
+	2,  // 24: promises.v1.Room.Do:input_type -> promises.v1.Request
+	2,  // 25: promises.v1.Room.Get:input_type -> promises.v1.Request
+	2,  // 26: promises.v1.Room.Tell:input_type -> promises.v1.Request
+	2,  // 27: promises.v1.Room.Input:input_type -> promises.v1.Request
+	2,  // 28: promises.v1.Room.Report:input_type -> promises.v1.Request
+	2,  // 29: promises.v1.Room.Tick:input_type -> promises.v1.Request
+	2,  // 30: promises.v1.Room.Audit:input_type -> promises.v1.Request
+	3,  // 31: promises.v1.Cell.Do:output_type -> promises.v1.Reply
+	3,  // 32: promises.v1.Cell.Get:output_type -> promises.v1.Reply
+	11, // 33: promises.v1.Cell.Entries:output_type -> promises.v1.Page
+	12, // 34: promises.v1.Cell.Tell:output_type -> google.protobuf.Empty
+	12, // 35: promises.v1.Cell.Hint:output_type -> google.protobuf.Empty
+	12, // 36: promises.v1.Cell.Try:output_type -> google.protobuf.Empty
+	12, // 37: promises.v1.Cell.Work:output_type -> google.protobuf.Empty
+	12, // 38: promises.v1.Cell.Line:output_type -> google.protobuf.Empty
+	12, // 39: promises.v1.Cell.Flow:output_type -> google.protobuf.Empty
+	12, // 40: promises.v1.Cell.Job:output_type -> google.protobuf.Empty
+	12, // 41: promises.v1.Cell.Saga:output_type -> google.protobuf.Empty
+	3,  // 42: promises.v1.Cell.Tree:output_type -> promises.v1.Reply
+	3,  // 43: promises.v1.Cell.Twig:output_type -> promises.v1.Reply
+	3,  // 44: promises.v1.Cell.Leaf:output_type -> promises.v1.Reply
+	3,  // 45: promises.v1.Desk.Do:output_type -> promises.v1.Reply
+	12, // 46: promises.v1.Desk.Tell:output_type -> google.protobuf.Empty
+	12, // 47: promises.v1.Desk.Note:output_type -> google.protobuf.Empty
+	3,  // 48: promises.v1.Room.Do:output_type -> promises.v1.Reply
+	3,  // 49: promises.v1.Room.Get:output_type -> promises.v1.Reply
+	12, // 50: promises.v1.Room.Tell:output_type -> google.protobuf.Empty
+	3,  // 51: promises.v1.Room.Input:output_type -> promises.v1.Reply
+	3,  // 52: promises.v1.Room.Report:output_type -> promises.v1.Reply
+	12, // 53: promises.v1.Room.Tick:output_type -> google.protobuf.Empty
+	12, // 54: promises.v1.Room.Audit:output_type -> google.protobuf.Empty
+	31, // [31:55] is the sub-list for method output_type
+	7,  // [7:31] is the sub-list for method input_type
+	7,  // [7:7] is the sub-list for extension type_name
+	7,  // [7:7] is the sub-list for extension extendee
+	0,  // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_promises_v1_promises_proto_init() }
@@ -704,9 +845,9 @@ func file_promises_v1_promises_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_promises_v1_promises_proto_rawDesc), len(file_promises_v1_promises_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   12,
 			NumExtensions: 0,
-			NumServices:   2,
+			NumServices:   3,
 		},
 		GoTypes:           file_promises_v1_promises_proto_goTypes,
 		DependencyIndexes: file_promises_v1_promises_proto_depIdxs,

@@ -2,7 +2,7 @@
 // source: promises/v1/promises.proto
 
 // Package promisesv1cajun contains the actors of promises/v1/promises.proto:
-// Cell and Desk.
+// Cell, Desk and Room.
 package promisesv1cajun
 
 import (
@@ -600,3 +600,276 @@ var (
 	desk_Tell = cajun.NewOneWay[*promisesv1.Request](deskKind, "Tell", cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxBackoff: time.Second}})
 	desk_Note = cajun.NewOneWay[*promisesv1.Proof](deskKind, "Note", cajun.MethodOptions{})
 )
+
+// RoomKind is the full name of the service Room.
+const RoomKind = "promises.v1.Room"
+
+// Room has write-behind methods, which a kind with a history cannot have.
+//
+// Implement [RoomHandlers] and [RoomProcesses], and register both types with
+// [HostRoom]. Call actors with [RoomPid]. The runtime runs one call of an
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
+type Room interface {
+	// Do handles calls of the method promises.v1.Room.Do.
+	//
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
+	Do(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
+	// Get handles calls of the method promises.v1.Room.Get.
+	//
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
+	Get(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
+	// Tell handles calls of the method promises.v1.Room.Tell.
+	//
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	Tell(context.Context, *promisesv1.Request) error
+
+	// Input handles calls of the method promises.v1.Room.Input.
+	//
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
+	Input(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
+	// Report handles calls of the method promises.v1.Room.Report.
+	//
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
+	Report(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
+	// Tick is for the timer. Request.number is the run that has set it.
+	//
+	// Delivery: one-way, at most once. The call returns when the message is sent.
+	// The message may get lost.
+	Tick(context.Context, *promisesv1.Request) error
+
+	// Audit handles calls of the method promises.v1.Room.Audit.
+	//
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
+	Audit(context.Context, *promisesv1.Request) error
+}
+
+// RoomHandlers has the methods of [Room] that run in the actor.
+type RoomHandlers interface {
+	Do(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+	Get(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+	Tell(context.Context, *promisesv1.Request) error
+	Input(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+	Report(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+	Tick(context.Context, *promisesv1.Request) error
+}
+
+// RoomProcesses has the workflows of Room actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
+type RoomProcesses[A any] interface {
+	Audit(*cajun.Process[A], *promisesv1.Request) error
+}
+
+// HostRoom returns the option for a node that hosts Room actors. The runtime
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
+//
+//	node, err := cajun.Start(ctx, promisesv1cajun.HostRoom(newRoom, processes), ...)
+func HostRoom[A RoomHandlers](spawn func(*cajun.Self, *promisesv1.RoomState) (A, error), processes RoomProcesses[A]) cajun.Option {
+	return cajun.HostWithState(roomKind, spawn,
+		cajun.Handle(room_Do, A.Do),
+		cajun.Handle(room_Get, A.Get),
+		cajun.HandleOneWay(room_Tell, A.Tell),
+		cajun.Handle(room_Input, A.Input),
+		cajun.Handle(room_Report, A.Report),
+		cajun.HandleOneWay(room_Tick, A.Tick),
+		cajun.HandleProcess(room_Audit, processes.Audit),
+	)
+}
+
+// RoomPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
+// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
+// to raise the delivery level of a call. A handler that ignores its context
+// can block callers on the same node; see [cajun.Pid].
+type RoomPid struct {
+	cajun.Pid
+}
+
+var _ Room = RoomPid{}
+
+// NewRoomPid returns the address of the actor with the given key. The argument
+// from is a node, or the [cajun.Self] of the actor that makes the calls.
+//
+//	reply, err := promisesv1cajun.NewRoomPid(node, key).Do(ctx, req)
+func NewRoomPid(from cajun.Caller, key string) RoomPid {
+	return RoomPid{cajun.NewPid(from, roomKind, key)}
+}
+
+// Do calls [Room.Do] with exactly-once delivery.
+func (p RoomPid) Do(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return room_Do.Call(ctx, p.Pid, req)
+}
+
+// Get calls [Room.Get] with at-least-once delivery.
+func (p RoomPid) Get(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return room_Get.Call(ctx, p.Pid, req)
+}
+
+// Tell calls [Room.Tell] with exactly-once delivery, without waiting for the
+// handler.
+func (p RoomPid) Tell(ctx context.Context, req *promisesv1.Request) error {
+	return room_Tell.Send(ctx, p.Pid, req)
+}
+
+// Input calls [Room.Input] with at-most-once delivery.
+func (p RoomPid) Input(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return room_Input.Call(ctx, p.Pid, req)
+}
+
+// Report calls [Room.Report] with at-most-once delivery.
+func (p RoomPid) Report(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return room_Report.Call(ctx, p.Pid, req)
+}
+
+// Tick calls [Room.Tick] with at-most-once delivery, without waiting for the
+// handler.
+func (p RoomPid) Tick(ctx context.Context, req *promisesv1.Request) error {
+	return room_Tick.Send(ctx, p.Pid, req)
+}
+
+// Audit calls [Room.Audit] with exactly-once delivery, without waiting for the
+// handler.
+func (p RoomPid) Audit(ctx context.Context, req *promisesv1.Request) error {
+	return room_Audit.Send(ctx, p.Pid, req)
+}
+
+// ListRooms returns the Room actors with a persisted state, in the order of
+// their keys.
+//
+// Deprecated: use [RoomsByKey] and its method All.
+func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
+	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
+}
+
+// RoomsByLast finds Room actors by the field last of their state, and returns
+// them in its order.
+//
+//	for room, err := range promisesv1cajun.RoomsByLast(node).Is(last).All(ctx) {
+func RoomsByLast(from cajun.Caller) cajun.StateQuery[RoomPid, int64, *promisesv1.RoomState] {
+	return cajun.NewStateQuery[int64, *promisesv1.RoomState](from, roomKind, 0, NewRoomPid)
+}
+
+// RoomsByKey finds the Room actors with a persisted state by their keys, and
+// returns them in this order.
+//
+//	for room, err := range promisesv1cajun.RoomsByKey(node).States(ctx) {
+func RoomsByKey(from cajun.Caller) cajun.StateQuery[RoomPid, string, *promisesv1.RoomState] {
+	return cajun.NewKeyQuery[*promisesv1.RoomState](from, roomKind, NewRoomPid)
+}
+
+// RoomCollections has the collections of one Room. Only its handlers can use
+// them.
+type RoomCollections struct {
+	// Entries has rows in the order of number.
+	Entries cajun.Log[*promisesv1.Entry]
+}
+
+// NewRoomCollections returns the collections of an actor. Call it in the
+// function that creates the actor. It reads nothing.
+func NewRoomCollections(self *cajun.Self) RoomCollections {
+	return RoomCollections{Entries: cajun.NewCollection[cajun.Log[*promisesv1.Entry], *promisesv1.RoomRows](self, 1)}
+}
+
+// UnimplementedRoom returns an error with the code unimplemented from every
+// method. Embed it to satisfy [Room] before all methods are written, and when
+// the service gets new methods.
+type UnimplementedRoom struct{}
+
+func (UnimplementedRoom) Do(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(RoomKind, "Do")
+}
+
+func (UnimplementedRoom) Get(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(RoomKind, "Get")
+}
+
+func (UnimplementedRoom) Tell(context.Context, *promisesv1.Request) error {
+	return cajun.Unimplemented(RoomKind, "Tell")
+}
+
+func (UnimplementedRoom) Input(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(RoomKind, "Input")
+}
+
+func (UnimplementedRoom) Report(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(RoomKind, "Report")
+}
+
+func (UnimplementedRoom) Tick(context.Context, *promisesv1.Request) error {
+	return cajun.Unimplemented(RoomKind, "Tick")
+}
+
+func (UnimplementedRoom) Audit(context.Context, *promisesv1.Request) error {
+	return cajun.Unimplemented(RoomKind, "Audit")
+}
+
+// These variables describe the actor Room and its methods to the runtime, as
+// declared in promises/v1/promises.proto.
+var (
+	roomKind = &cajun.Kind{
+		Name:   RoomKind,
+		Schema: &promisesv1.File_promises_v1_promises_proto,
+		Indexes: []cajun.Index{
+			{Name: "1:int", Fields: "last"},
+		},
+		PidMethods: roomPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
+		Comments: map[string]string{
+			"promises.v1.Request.number": "Identifies the request. It is 0 for Get, because watches only share the replies of equal requests.",
+			"promises.v1.Room":           "Room has write-behind methods, which a kind with a history cannot have.",
+			"promises.v1.Room.Tick":      "Tick is for the timer. Request.number is the run that has set it.",
+		},
+	}
+	room_Do    = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](roomKind, "Do", cajun.MethodOptions{})
+	room_Get   = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](roomKind, "Get", cajun.MethodOptions{NoSideEffects: true})
+	room_Tell  = cajun.NewOneWay[*promisesv1.Request](roomKind, "Tell", cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxBackoff: time.Second}})
+	room_Input = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](roomKind, "Input", cajun.MethodOptions{
+		Delivery:    guarantee.AtMostOnce,
+		StoreWithin: 100 * time.Millisecond,
+	})
+	room_Report = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](roomKind, "Report", cajun.MethodOptions{
+		Delivery:    guarantee.AtMostOnce,
+		StoreWithin: 2 * time.Second,
+	})
+	room_Tick = cajun.NewOneWay[*promisesv1.Request](roomKind, "Tick", cajun.MethodOptions{
+		Delivery:    guarantee.AtMostOnce,
+		StoreWithin: 100 * time.Millisecond,
+	})
+	room_Audit = cajun.NewOneWay[*promisesv1.Request](roomKind, "Audit", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+	})
+)
+
+// roomPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// RoomPid.
+type roomPidMethods struct{}
+
+func (roomPidMethods) List() []any {
+	return []any{
+		RoomPid{}.Get,
+		RoomPid{}.Audit,
+	}
+}
