@@ -33,7 +33,9 @@ func (a *Actor) assertAgendaInTime(agenda state.Agenda) {
 	earliest := int64(math.MaxInt64)
 	a.items.eachPlanned(func(at int64, row *statev1.StoredTask) {
 		isPlaceholder := at == 0 && row != nil && row.GetMessage() == nil // only tests store rows with nothing to run
-		if !isPlaceholder {
+		// An empty queue may keep the mark of a removed timer until the actor's next load, because it has no element to run.
+		isOnlyMark := at == 0 && row == nil && a.items.hold == nil && a.items.areAtRest()
+		if !isPlaceholder && !isOnlyMark {
 			earliest = min(earliest, at)
 		}
 	})
