@@ -61,7 +61,11 @@ func TestLinks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, match := range link.FindAllStringSubmatch(string(content), -1) {
+		prose := string(content)
+		for _, b := range blocks(t, prose) { // a generic function of Go looks like a link
+			prose = strings.Replace(prose, b.text, "", 1)
+		}
+		for _, match := range link.FindAllStringSubmatch(prose, -1) {
 			if strings.Contains(match[1], "://") {
 				continue
 			}
