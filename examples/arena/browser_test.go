@@ -123,7 +123,7 @@ func TestTwoPagesThroughKills(t *testing.T) {
 	ann.until(`(world.ticksLeft ?? 0) < 400`) // halfway, because each wait has a time limit
 	for _, p := range []person{ann, bob} {
 		p.until(`!$("#panel").hidden && $("#play").textContent === "Play again"`)
-		p.until(`$("#profile").textContent === %q + " · " + (pawn(%[1]q).score ?? 0) + " coins"`, p.name)
+		p.until(`$("#profile").textContent.startsWith(%q + " · " + (pawn(%[1]q).score ?? 0) + " coin")`, p.name)
 		p.until(`$("#leaders li") && $("#scores").textContent.includes(%q) && !$("i")`, bob.name)
 	}
 }

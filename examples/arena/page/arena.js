@@ -4,6 +4,7 @@ import { colors, showFrame } from "./draw.js";
 import { onSteer } from "./input.js";
 
 const $ = (id) => document.getElementById(id);
+const coins = (n) => `${n} ${Number(n) === 1 ? "coin" : "coins"}`;
 const lobbyKey = "main";
 const ticksPerSecond = 20;
 
@@ -94,7 +95,7 @@ function renderPanel(ranking, ticksLeft) {
   const waiting = lobby.waiting ?? [];
   const isWaiting = waiting.includes(me);
   const own = ranking.find(({ name }) => name === me);
-  $("profile").textContent = `${me} · ${profile.coins ?? 0} coins`;
+  $("profile").textContent = `${me} · ${coins(profile.coins ?? 0)}`;
   $("panel").hidden = Boolean(profile.room);
   $("play").hidden = isWaiting;
   if (isWaiting) {
@@ -103,7 +104,7 @@ function renderPanel(ranking, ticksLeft) {
   } else if (ownRoom && own && !ticksLeft) {
     const place = 1 + ranking.filter(({ score }) => score > own.score).length;
     $("headline").textContent = place === 1 ? "You win!" : `Place ${place} of ${ranking.length}`;
-    $("hint").textContent = `You collected ${own.score} coins.`;
+    $("hint").textContent = `You collected ${coins(own.score)}.`;
     $("play").textContent = "Play again";
   }
 }
