@@ -98,19 +98,24 @@ func (c *call) storeForLog(e *effects) error {
 	return d.settle()
 }
 
-// isWriteBehindTurn reports whether a turn that has succeeded is a write-behind turn. s is its transaction, or nil.
+// isWriteBehindTurn reports whether a turn that has succeeded is a write-behind turn, as far as earlier turns have no say in that.
+// needsOwnCommit has the rest. s is its transaction, or nil.
 func (d *durable) isWriteBehindTurn(c *call, w *journal.Write, s *Scope) bool {
-	if !c.mayWriteBehind() || s != nil || !w.HasOnlyStateAndTimers() {
-		return false
-	}
+	return c.mayWriteBehind() && s == nil && w.HasOnlyStateAndTimers() && !d.activation.shard.kind.recorder.IsOn()
+}
 
+// needsOwnCommit reports whether the condition of the actor rules out a write-behind turn. The participant is locked, and its ordinary
+// turns are stored.
+func (d *durable) needsOwnCommit(w *journal.Write) bool {
 	a := d.activation
-	needsOwnCommit := a.shard.kind.recorder.IsOn() || d.hold.Load() != nil || a.unsharedTurns.Load() > 0
-	return !needsOwnCommit && !d.takes(func(j *journal.Actor) bool { return j.ChangesUnique(j.StateAfter(w)) })
+	if d.hold.Load() != nil || a.unsharedTurns.Load() > 0 {
+		return true
+	}
+	return a.shard.kind.unique != 0 && d.journal.ChangesUnique(d.journal.StateAfter(w))
 }
 
 // submitWriteBehind stages a write-behind turn. It returns false without a failure if the turn has to be stored like any other, because
-// its shard moves.
+// its shard moves or because of needsOwnCommit.
 func (d *durable) submitWriteBehind(c *call, w *journal.Write) (isStaged bool, fail *rpc.Failure) {
 	a := d.activation
 	d.assertOwnersEpoch()
@@ -118,7 +123,8 @@ func (d *durable) submitWriteBehind(c *call, w *journal.Write) (isStaged bool, f
 
 	a.shard.node.workers.Yield(a) // the group may wait for the state store
 	a.assertYielded()
-	isStaged, err := d.participant.StageWriteBehind(*w, c.method.spec.Options.StoreWithin, &a.shard.backlog)
+	isRuledOut := func() bool { return d.needsOwnCommit(w) }
+	isStaged, err := d.participant.StageWriteBehind(*w, c.method.spec.Options.StoreWithin, &a.shard.backlog, isRuledOut)
 	if err != nil {
 		return false, undoneBy(err)
 	}

@@ -67,6 +67,9 @@ func (g *group) beginFlush() (_ *batch, isNew bool) {
 	}
 
 	b.commit, b.err = journal.BeginFlush(actors)
+	if b.behind != nil && b.err == nil {
+		invariant.Check(!b.commit.HasClaims(), "a write-behind flush neither takes nor releases a unique value")
+	}
 	b.participants[0].owner.BeginFlush()
 	g.split()
 	return b, true

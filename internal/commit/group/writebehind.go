@@ -27,8 +27,11 @@ func (m *Participant) IsWriteBehind() bool { return m.pending.Load() == writeBeh
 // StageWriteBehind stages a turn whose flush begins within this time, and whose reply does not wait. It first waits until the other
 // turns of the actor's group are stored. It also waits if the batch is full while the one before it is being flushed.
 //
-// It stages nothing and returns false if the backlog is closed, or with the error of Err if the actor must be loaded again.
-func (m *Participant) StageWriteBehind(t journal.Write, within time.Duration, backlog *Backlog) (isStaged bool, err error) {
+// It stages nothing and returns false if the backlog is closed or isRuledOut returns true, or with the error of Err if the actor must be
+// loaded again. isRuledOut is called under the lock after all waits, so that no commit outdates its result.
+func (m *Participant) StageWriteBehind(t journal.Write, within time.Duration, backlog *Backlog, isRuledOut func() bool) (
+	isStaged bool, err error,
+) {
 	t.IsWriteBehind = true
 	for {
 		g := m.lock()
@@ -40,7 +43,9 @@ func (m *Participant) StageWriteBehind(t journal.Write, within time.Duration, ba
 
 		size, ahead := m.roomBehind(g, t)
 		if ahead == nil {
-			isStaged = m.addBehind(g, t, size, within, backlog)
+			if !isRuledOut() {
+				isStaged = m.addBehind(g, t, size, within, backlog)
+			}
 			g.mu.Unlock()
 			return isStaged, nil
 		}

@@ -20,13 +20,17 @@ func (w *Write) HasOnlyStateAndTimers() bool {
 	return !hasOtherItems && !hasOtherData && !hasOtherActors && !removesActor
 }
 
-// ChangesUnique reports whether a commit with this state takes or releases the value of a unique index.
+// ChangesUnique reports whether a commit with this state takes or releases the value of a unique index. It compares with the latest
+// flush, so no turn that changes such a value may be staged.
 func (a *Actor) ChangesUnique(encoded []byte) bool {
 	a.assertLocked()
 	a.open()
 	put, remove := a.index.changes(encoded)
 	return slices.ContainsFunc(put, state.IndexEntry.IsUnique) || slices.ContainsFunc(remove, state.IndexEntry.IsUnique)
 }
+
+// HasClaims reports whether the commit takes or releases the value of a unique index.
+func (f *Flush) HasClaims() bool { return len(f.claims) > 0 }
 
 // coalescedSize is size for a write-behind turn that follows others. It replaces their state and their rows of the same timers, so any
 // number of such turns fit into a commit.

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -308,5 +310,38 @@ func TestTurnWaitsForOrdinaryTurn(t *testing.T) {
 			w.Error("the ordinary turn was not refused")
 		}
 		w.wantScore("a", want)
+	})
+}
+
+// TestUniqueValueIsTakenAgainAfterStagedRelease lets the turn that takes the value follow the release before that is flushed.
+func TestUniqueValueIsTakenAgainAfterStagedRelease(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		take := func(_ context.Context, r *room) error {
+			r.state.Name = new("mine")
+			return nil
+		}
+		release := w.with(1, func(_ context.Context, r *room) error {
+			pass(2 * tick)
+			r.state.Name = nil
+			return nil
+		})
+		w.call(w.room("a").Add, w.with(1, take))
+		released := make(chan error)
+		go func() {
+			_, err := w.room("a").Nudge(w.Context(), release)
+			released <- err
+		}()
+		pass(tick)
+
+		w.call(w.room("a").Report, w.with(10, take))
+		w.must(<-released)
+		w.wantStored("a", 12)
+
+		_, err := w.room("b").Add(w.Context(), w.with(1, take))
+		if connect.CodeOf(err) != connect.CodeAlreadyExists {
+			w.Errorf("another room takes the same value, and gets %v", err)
+		}
+		pass(2 * time.Minute)
+		w.wantScore("a", 12)
 	})
 }
