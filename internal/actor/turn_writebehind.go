@@ -46,14 +46,13 @@ func (c *call) mayShowWriteBehind() bool {
 	return isRead || c.isWatched() || c.mayWriteBehind()
 }
 
-// mayCarryWriteBehind reports whether a handler may make a call while its actor has unstored write-behind turns. The call must not store
-// anything by the time of its reply.
+// mayCarryWriteBehind reports whether a handler may make a call while its actor has unstored write-behind turns. The called handler must
+// not be able to store its request. One with store_within is, for example in a message.
 func (t *Turn) mayCarryWriteBehind(o *rpc.Call, joins bool) bool {
 	if joins {
 		return t.call.isWatched()
 	}
-	options := &o.Method.Options
-	return o.Level == guarantee.AtMostOnce && (options.NoSideEffects || options.StoreWithin > 0)
+	return o.Level == guarantee.AtMostOnce && o.Method.Options.NoSideEffects
 }
 
 // isWriteBehind reports whether the actor has unstored write-behind turns. It then has no other unstored turns. d may be nil.

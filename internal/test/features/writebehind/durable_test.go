@@ -146,7 +146,7 @@ func TestOtherWorkSeesOnlyStoredTurns(t *testing.T) {
 
 func TestCallOfHandlerWaitsForEarlierTurns(t *testing.T) {
 	for name, method := range map[string]func(pid, context.Context, *move) (*score, error){
-		"in its transaction": pid.Add, "a read": pid.Get, "outside of its transaction": pid.Nudge,
+		"in its transaction": pid.Add, "a read": pid.Get, "outside of its transaction": pid.Nudge, "with the option": pid.Input,
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, 1, func(w *world) {
@@ -258,5 +258,22 @@ func TestExportHasOnlyStoredTurns(t *testing.T) {
 			w.Errorf("the export lacks the stored score: %s", file.String())
 		}
 		w.wantStored("a", 70001)
+	})
+}
+
+// TestCalleeCannotStoreWhatIsLost passes the state in a request to a method with store_within, whose handler stores it in a message.
+func TestCalleeCannotStoreWhatIsLost(t *testing.T) {
+	inWorld(t, 2, func(w *world) {
+		w.leaveUnstored("a", 7)
+		w.call(w.room("a").Report, w.with(0, func(ctx context.Context, r *room) error {
+			seen := &move{Points: r.state.GetScore()}
+			_, err := r.other("b").Input(ctx, w.with(0, func(ctx context.Context, r *room) error { return r.me().Note(ctx, seen) }))
+			return err
+		}))
+		pass(2 * tick)
+		w.wantStored("b", 7)
+
+		w.killOwner("a")
+		w.wantScore("a", 7)
 	})
 }

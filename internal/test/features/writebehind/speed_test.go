@@ -188,21 +188,17 @@ func TestUnstoredTurnsHaveBound(t *testing.T) {
 	})
 }
 
-func TestCallsThatStoreNothingNeedNoCommit(t *testing.T) {
+func TestReadAtMostOnceNeedsNoCommit(t *testing.T) {
 	inWorld(t, 1, func(w *world) {
 		w.leaveUnstored("a", 1)
 		w.call(w.room("a").Input, w.with(1, func(ctx context.Context, r *room) error {
-			_, err := r.other("b").Input(ctx, &move{Points: 1})
-			if err != nil {
-				return err
-			}
-			return r.other("b").Tick(ctx, &move{Points: 1})
+			_, err := r.other("b").Peek(ctx, &move{})
+			return err
 		}))
 		pass(tick)
 
-		w.wantScore("b", 2)
+		w.wantScore("a", 2)
 		w.wantStored("a", 0)
-		w.wantStored("b", 0)
 	})
 }
 

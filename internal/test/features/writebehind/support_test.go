@@ -325,6 +325,8 @@ func (r *room) Get(ctx context.Context, m *move) (*score, error) {
 	return &score{Score: r.state.GetScore()}, r.run(ctx, m)
 }
 
+func (r *room) Peek(ctx context.Context, m *move) (*score, error) { return r.Get(ctx, m) }
+
 func (r *room) Log(ctx context.Context, m *move) (*roomsv1.Page, error) {
 	last := r.state.GetScore()
 	if m.GetScript() != "" {

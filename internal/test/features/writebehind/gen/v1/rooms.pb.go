@@ -333,7 +333,7 @@ const file_rooms_v1_rooms_proto_rawDesc = "" +
 	"\x05score\x18\x01 \x01(\x03R\x05score\"@\n" +
 	"\x04Page\x12\x14\n" +
 	"\x05score\x18\x01 \x01(\x03R\x05score\x12\"\n" +
-	"\x04next\x18\x02 \x01(\v2\x0e.rooms.v1.MoveR\x04next2\xb3\x05\n" +
+	"\x04next\x18\x02 \x01(\v2\x0e.rooms.v1.MoveR\x04next2\xe7\x05\n" +
 	"\x04Room\x124\n" +
 	"\x05Input\x12\x0e.rooms.v1.Move\x1a\x0f.rooms.v1.Score\"\n" +
 	"\xb2\xfd\x1b\x06\b\x01R\x02\b\x01\x125\n" +
@@ -346,7 +346,8 @@ const file_rooms_v1_rooms_proto_rawDesc = "" +
 	"\x03Job\x12\x0e.rooms.v1.Move\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02B\x00\x126\n" +
 	"\x04Play\x12\x0e.rooms.v1.Move\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x12A\n" +
 	"\x05Round\x12\x0e.rooms.v1.Move\x1a\x16.google.protobuf.Empty\"\x10\xb2\xfd\x1b\f8\x01B\b\x1a\x06\b\x01\x12\x02\b\x01\x12+\n" +
-	"\x03Get\x12\x0e.rooms.v1.Move\x1a\x0f.rooms.v1.Score\"\x03\x90\x02\x01\x12*\n" +
+	"\x03Get\x12\x0e.rooms.v1.Move\x1a\x0f.rooms.v1.Score\"\x03\x90\x02\x01\x122\n" +
+	"\x04Peek\x12\x0e.rooms.v1.Move\x1a\x0f.rooms.v1.Score\"\t\xb2\xfd\x1b\x02\b\x01\x90\x02\x01\x12*\n" +
 	"\x03Log\x12\x0e.rooms.v1.Move\x1a\x0e.rooms.v1.Page\"\x03\x90\x02\x01\x12+\n" +
 	"\x06Events\x12\x0e.rooms.v1.Move\x1a\x0f.rooms.v1.Score0\x01\x1a6\xda\xfd\x1b2\n" +
 	"\x12rooms.v1.RoomState\x1a\x02\b\x05(\x02J\x03\b\x90\x1cZ\x11rooms.v1.RoomRowsBMZKgithub.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1;roomsv1b\x06proto3"
@@ -386,22 +387,24 @@ var file_rooms_v1_rooms_proto_depIdxs = []int32{
 	3,  // 9: rooms.v1.Room.Play:input_type -> rooms.v1.Move
 	3,  // 10: rooms.v1.Room.Round:input_type -> rooms.v1.Move
 	3,  // 11: rooms.v1.Room.Get:input_type -> rooms.v1.Move
-	3,  // 12: rooms.v1.Room.Log:input_type -> rooms.v1.Move
-	3,  // 13: rooms.v1.Room.Events:input_type -> rooms.v1.Move
-	4,  // 14: rooms.v1.Room.Input:output_type -> rooms.v1.Score
-	4,  // 15: rooms.v1.Room.Report:output_type -> rooms.v1.Score
-	6,  // 16: rooms.v1.Room.Tick:output_type -> google.protobuf.Empty
-	4,  // 17: rooms.v1.Room.Add:output_type -> rooms.v1.Score
-	4,  // 18: rooms.v1.Room.Nudge:output_type -> rooms.v1.Score
-	6,  // 19: rooms.v1.Room.Note:output_type -> google.protobuf.Empty
-	6,  // 20: rooms.v1.Room.Job:output_type -> google.protobuf.Empty
-	6,  // 21: rooms.v1.Room.Play:output_type -> google.protobuf.Empty
-	6,  // 22: rooms.v1.Room.Round:output_type -> google.protobuf.Empty
-	4,  // 23: rooms.v1.Room.Get:output_type -> rooms.v1.Score
-	5,  // 24: rooms.v1.Room.Log:output_type -> rooms.v1.Page
-	4,  // 25: rooms.v1.Room.Events:output_type -> rooms.v1.Score
-	14, // [14:26] is the sub-list for method output_type
-	2,  // [2:14] is the sub-list for method input_type
+	3,  // 12: rooms.v1.Room.Peek:input_type -> rooms.v1.Move
+	3,  // 13: rooms.v1.Room.Log:input_type -> rooms.v1.Move
+	3,  // 14: rooms.v1.Room.Events:input_type -> rooms.v1.Move
+	4,  // 15: rooms.v1.Room.Input:output_type -> rooms.v1.Score
+	4,  // 16: rooms.v1.Room.Report:output_type -> rooms.v1.Score
+	6,  // 17: rooms.v1.Room.Tick:output_type -> google.protobuf.Empty
+	4,  // 18: rooms.v1.Room.Add:output_type -> rooms.v1.Score
+	4,  // 19: rooms.v1.Room.Nudge:output_type -> rooms.v1.Score
+	6,  // 20: rooms.v1.Room.Note:output_type -> google.protobuf.Empty
+	6,  // 21: rooms.v1.Room.Job:output_type -> google.protobuf.Empty
+	6,  // 22: rooms.v1.Room.Play:output_type -> google.protobuf.Empty
+	6,  // 23: rooms.v1.Room.Round:output_type -> google.protobuf.Empty
+	4,  // 24: rooms.v1.Room.Get:output_type -> rooms.v1.Score
+	4,  // 25: rooms.v1.Room.Peek:output_type -> rooms.v1.Score
+	5,  // 26: rooms.v1.Room.Log:output_type -> rooms.v1.Page
+	4,  // 27: rooms.v1.Room.Events:output_type -> rooms.v1.Score
+	15, // [15:28] is the sub-list for method output_type
+	2,  // [2:15] is the sub-list for method input_type
 	2,  // [2:2] is the sub-list for extension type_name
 	2,  // [2:2] is the sub-list for extension extendee
 	0,  // [0:2] is the sub-list for field type_name

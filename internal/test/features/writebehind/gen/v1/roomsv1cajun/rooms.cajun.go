@@ -96,6 +96,12 @@ type Room interface {
 	// has no side effects.
 	Get(context.Context, *roomsv1.Move) (*roomsv1.Score, error)
 
+	// Peek handles calls of the method rooms.v1.Room.Peek.
+	//
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. The method has no side effects.
+	Peek(context.Context, *roomsv1.Move) (*roomsv1.Score, error)
+
 	// Log has the entries of the collection if the request has a script, and otherwise takes the score as their number.
 	//
 	// Delivery: at least once. The runtime retries the call until it gets an
@@ -123,6 +129,7 @@ type RoomHandlers interface {
 	Note(context.Context, *roomsv1.Move) error
 	Job(context.Context, *roomsv1.Move) error
 	Get(context.Context, *roomsv1.Move) (*roomsv1.Score, error)
+	Peek(context.Context, *roomsv1.Move) (*roomsv1.Score, error)
 	Log(context.Context, *roomsv1.Move) (*roomsv1.Page, error)
 	Events(context.Context, *roomsv1.Move) (iter.Seq2[*roomsv1.Score, error], error)
 }
@@ -153,6 +160,7 @@ func HostRoom[A RoomHandlers](spawn func(*cajun.Self, *roomsv1.RoomState) (A, er
 		cajun.HandleProcess(room_Play, processes.Play),
 		cajun.HandleProcess(room_Round, processes.Round),
 		cajun.Handle(room_Get, A.Get),
+		cajun.Handle(room_Peek, A.Peek),
 		cajun.Handle(room_Log, A.Log),
 		cajun.HandleStream(room_Events, A.Events),
 	)
@@ -231,6 +239,11 @@ func (p RoomPid) Round(ctx context.Context, req *roomsv1.Move) error {
 // Get calls [Room.Get] with at-least-once delivery.
 func (p RoomPid) Get(ctx context.Context, req *roomsv1.Move) (*roomsv1.Score, error) {
 	return room_Get.Call(ctx, p.Pid, req)
+}
+
+// Peek calls [Room.Peek] with at-most-once delivery.
+func (p RoomPid) Peek(ctx context.Context, req *roomsv1.Move) (*roomsv1.Score, error) {
+	return room_Peek.Call(ctx, p.Pid, req)
 }
 
 // Log calls [Room.Log] with at-least-once delivery.
@@ -325,6 +338,10 @@ func (UnimplementedRoom) Get(context.Context, *roomsv1.Move) (*roomsv1.Score, er
 	return nil, cajun.Unimplemented(RoomKind, "Get")
 }
 
+func (UnimplementedRoom) Peek(context.Context, *roomsv1.Move) (*roomsv1.Score, error) {
+	return nil, cajun.Unimplemented(RoomKind, "Peek")
+}
+
 func (UnimplementedRoom) Log(context.Context, *roomsv1.Move) (*roomsv1.Page, error) {
 	return nil, cajun.Unimplemented(RoomKind, "Log")
 }
@@ -377,7 +394,11 @@ var (
 			Per:  time.Second,
 		},
 	})
-	room_Get    = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Get", cajun.MethodOptions{NoSideEffects: true})
+	room_Get  = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Get", cajun.MethodOptions{NoSideEffects: true})
+	room_Peek = cajun.NewMethod[*roomsv1.Move, *roomsv1.Score](roomKind, "Peek", cajun.MethodOptions{
+		Delivery:      guarantee.AtMostOnce,
+		NoSideEffects: true,
+	})
 	room_Log    = cajun.NewMethod[*roomsv1.Move, *roomsv1.Page](roomKind, "Log", cajun.MethodOptions{NoSideEffects: true})
 	room_Events = cajun.NewStream[*roomsv1.Move, *roomsv1.Score](roomKind, "Events", cajun.MethodOptions{})
 )
@@ -392,6 +413,7 @@ func (roomPidMethods) List() []any {
 		RoomPid{}.Play,
 		RoomPid{}.Round,
 		RoomPid{}.Get,
+		RoomPid{}.Peek,
 		RoomPid{}.Log,
 	}
 }
