@@ -82,6 +82,9 @@ func (m *Participant) addBehind(g *group, t journal.Write, size journal.Size, wi
 
 	now := time.Now()
 	due := dueTime(now, within)
+	if m.waiting != nil {
+		due = now // it has begun to wait during a flush, when Hurry found no batch, and now waits for this one
+	}
 	if g.next == nil {
 		b := &batch{participants: m.members(), done: make(chan struct{}), behind: &writeBehind{backlog: backlog, began: now, due: due}}
 		if !backlog.add(b) {

@@ -3,13 +3,16 @@ package writebehind
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // This file checks that write-behind turns neither wait for the store nor keep it busy.
@@ -220,4 +223,57 @@ func TestQueueWithRateRunsBesideTicks(t *testing.T) {
 			w.Errorf("%d workflows have run, want %d", got, rounds)
 		}
 	})
+}
+
+// TestWorkflowDoesNotWaitForLaterBatch lets a workflow wake up during a flush, and a further turn begin a batch before that flush ends.
+func TestWorkflowDoesNotWaitForLaterBatch(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		var isPaid atomic.Bool
+		began := time.Now()
+		w.start("a", func(p *cajun.Process[*room]) error {
+			p.Sleep("pause", 120*time.Second)
+			return p.Step("pay", func(context.Context, string) error {
+				isPaid.Store(true)
+				return nil
+			})
+		})
+		pass(time.Until(began.Add(118 * time.Second)))
+		w.call(w.room("a").Input, &move{Points: 1})
+		w.store.stall(2500 * time.Millisecond)
+		pass(2200 * time.Millisecond)
+		w.call(w.room("a").Report, &move{Points: 1})
+
+		pass(time.Second)
+		if !isPaid.Load() {
+			w.Error("the step has not run, although the store has answered")
+		}
+	})
+}
+
+func TestLargeStateCommitsOncePerSecond(t *testing.T) {
+	for name, option := range map[string]cajun.Option{
+		"without a memory limit": cajun.Options(),
+		"with a memory limit": cajun.WithRuntimeConfig(func(c *engine.Config) error {
+			c.Gauge = new(heap)
+			return nil
+		}),
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 1, func(w *world) {
+				w.call(w.room("a").Add, w.with(1, func(_ context.Context, r *room) error {
+					field := protowire.AppendTag(nil, 15, protowire.BytesType)
+					r.state.ProtoReflect().SetUnknown(protowire.AppendBytes(field, make([]byte, 256<<10)))
+					return nil
+				}))
+				for range 5 * 20 {
+					w.call(w.room("a").Input, &move{Points: 1})
+					pass(tick)
+				}
+
+				if commits := len(w.store.history("a")) - 1; commits < 4 || commits > 6 {
+					w.Errorf("5 s have taken %d commits", commits)
+				}
+			}, option)
+		})
+	}
 }
