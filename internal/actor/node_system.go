@@ -250,7 +250,8 @@ func (sys *System) Serve(id state.Shard, epoch uint64, afterCrash bool) {
 	}
 }
 
-// AwaitGap lets a move for balance wait until no step of a process runs. Package placement finds it by its name.
+// AwaitGap lets a move for balance wait until no step of a process runs, and all write-behind turns are stored. Package placement finds it
+// by its name.
 func (sys *System) AwaitGap(ctx context.Context, id state.Shard, epoch uint64) bool {
 	s := sys.served(id)
 	if s == nil || s.epoch != epoch {
@@ -258,7 +259,7 @@ func (sys *System) AwaitGap(ctx context.Context, id state.Shard, epoch uint64) b
 	}
 
 	s.beginUnplanned() // after a gap, no process starts here any more
-	hasGap := s.processes.AwaitGap(ctx)
+	hasGap := s.processes.AwaitGap(ctx, s.backlog.Empty)
 	if !hasGap {
 		s.endUnplanned()
 	}

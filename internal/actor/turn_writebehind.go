@@ -151,7 +151,8 @@ func (s *Shard) noteRetry(err error) {
 	s.node.Stalled.NoteFailure(stall.Task{Work: stall.ActorUpkeep, Subject: s.kind.Spec().Name + ": write-behind"}, err)
 }
 
-// awaitWriteBehind waits until the write-behind turns of a shard that moves are stored, at most until ctx ends.
+// awaitWriteBehind waits until the write-behind turns of a shard that moves are stored, at most until ctx ends. Only a node that stops
+// or is unreachable has any left: other moves have waited in System.AwaitGap.
 func (s *Shard) awaitWriteBehind(ctx context.Context) {
 	if !s.backlog.Wait(ctx) {
 		s.node.Logger.Warn("a shard moves before its write-behind turns are stored, so they may be lost: "+

@@ -48,7 +48,8 @@
 //   - It has one participant, and gathers until it is due, or until something waits for it. Its turns coalesce, so it only grows with
 //     the number of different timers that they change.
 //   - After a failure that may pass, it is written again until the node loses the shard. The next batch gathers meanwhile.
-//   - The Backlog of its shard lists it. A shard that moves closes the backlog, and waits until it is empty.
+//   - The Backlog of its shard lists it. A shard that moves closes the backlog, and waits until it is empty. A move for balance
+//     begins only after that (Backlog.Empty).
 //
 // internal/actor/turn_writebehind.go decides which turns these are, and who may see them. docs/model/write-behind.md has the model.
 //

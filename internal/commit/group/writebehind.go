@@ -190,16 +190,17 @@ type Backlog struct {
 	// Retries gets the error of each write that is repeated. Set it before the first turn.
 	Retries func(error)
 
-	mu       sync.Mutex
-	batches  map[*batch]struct{}
-	isClosed bool
+	mu      sync.Mutex
+	batches map[*batch]struct{}
+	// isClosed is final. isSuspended is set by Empty, which may take it back.
+	isClosed, isSuspended bool
 }
 
-// add adds a batch, unless the backlog is closed.
+// add adds a batch, unless the backlog is closed or suspended.
 func (l *Backlog) add(b *batch) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.isClosed {
+	if l.isClosed || l.isSuspended {
 		return false
 	}
 
@@ -242,6 +243,28 @@ func (l *Backlog) Close() {
 	l.isClosed = true
 	l.mu.Unlock()
 	l.Hurry()
+}
+
+// Empty stores all batches, and refuses further ones. If ctx ends first, it returns false, and the backlog takes batches as before.
+//
+// It refuses none until the store has taken the present ones, so that actors go on while the store is absent.
+func (l *Backlog) Empty(ctx context.Context) bool {
+	l.Hurry()
+	if !l.Wait(ctx) {
+		return false
+	}
+
+	l.suspend(true)
+	l.Hurry()
+	isEmpty := l.Wait(ctx)
+	l.suspend(isEmpty)
+	return isEmpty
+}
+
+func (l *Backlog) suspend(isSuspended bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.isSuspended = isSuspended
 }
 
 // Hurry makes the present batches due. It does not wait for the store.

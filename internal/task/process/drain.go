@@ -59,7 +59,9 @@ const (
 //
 // Steps that overlap leave no gap, so it has to hold new ones back. It does so for a limited time, because a running step may take
 // hours. It uses a gap also between these attempts, so that all shards of a home find the same one.
-func (s *Processes) AwaitGap(ctx context.Context) bool {
+//
+// It calls finish in the gap, for the other work that a move must not cut. If that returns false, so does AwaitGap.
+func (s *Processes) AwaitGap(ctx context.Context, finish func(context.Context) bool) bool {
 	c := s.Barrier.close()
 	defer s.Barrier.open(c)
 	for hold := firstHold; !isClosed(c.empty); hold = min(2*hold, maxHold) {
@@ -73,6 +75,10 @@ func (s *Processes) AwaitGap(ctx context.Context) bool {
 		if hold == maxHold {
 			awaitSignal(ctx, c.empty, holdPause)
 		}
+	}
+
+	if !finish(ctx) {
+		return false
 	}
 	s.stopSteps()
 	return true

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -343,5 +344,58 @@ func TestUniqueValueIsTakenAgainAfterStagedRelease(t *testing.T) {
 		}
 		pass(2 * time.Minute)
 		w.wantScore("a", 12)
+	})
+}
+
+// TestMoveWaitsForAbsentStore adds a node, so that one of the two shards has to move.
+func TestMoveWaitsForAbsentStore(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		keys := []string{"a", "b", "c", "d", "e", "f"}
+		hasMoved := func(key string) bool { return w.cluster.Owner(w.room(key)) != 0 }
+		for _, key := range keys {
+			w.leaveUnstored(key, 1)
+		}
+		w.cluster.Add()
+		w.store.set(func(context.Context, func() error) error { return context.DeadlineExceeded })
+
+		const rounds = 200
+		for range rounds {
+			pass(3 * time.Second) // less than the idle timeout
+			for _, key := range keys {
+				w.call(w.room(key).Input, &move{Points: 1})
+			}
+		}
+		if slices.ContainsFunc(keys, hasMoved) {
+			w.Error("a room has moved without the store")
+		}
+
+		w.store.set(nil)
+		pass(2 * time.Minute)
+		for _, key := range keys {
+			w.wantScore(key, 1+rounds)
+		}
+		if !slices.ContainsFunc(keys, hasMoved) {
+			w.Error("no room has moved after the return of the store")
+		}
+	})
+}
+
+func TestStoppingNodeDoesNotWaitForPostponedMove(t *testing.T) {
+	inWorld(t, 1, func(w *world) {
+		for _, key := range []string{"a", "b", "c", "d", "e", "f"} {
+			w.leaveUnstored(key, 1)
+		}
+		w.cluster.Add()
+		w.store.stall(time.Hour)
+		pass(time.Minute)
+
+		began := time.Now()
+		_ = w.cluster.Node(0).Drain(w.Context()) // it may report the store
+		if took := time.Since(began); took > time.Minute {
+			w.Errorf("the drain has taken %v", took)
+		}
+		if !w.hasLogged("a shard moves before its write-behind turns are stored") {
+			w.Error("no warning tells of the loss")
+		}
 	})
 }
