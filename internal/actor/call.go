@@ -159,6 +159,8 @@ type callExtras struct {
 	converts bool
 	// awaitedReply is set by the turn of a call that waits for a process, until its answer.
 	awaitedReply *awaitedReply
+	// mayBeStep is the result of node.mayHideStep at a kind with write-behind.
+	mayBeStep bool
 }
 
 // origin is what a turn runs for.
