@@ -17,11 +17,15 @@ import (
 //   - messages to other actors, and dead letters that are being sent again (the outbox);
 //   - the tasks of an actor with a suspect of a crash (the quarantine);
 //   - the processes of a shard in which one runs (the end of each run), or which is about to move.
+//
+// It also leaves out the background jobs. Their times come only from the planner's own functions, so there is nothing to compare.
+//
+// The assertion reads what other goroutines change, so it needs invariant.Thorough, and does not run in a user's build with -race.
 
 // assertWakesInTime asserts that the actor will be woken for its earliest stored work. Only the activation's own goroutine calls it,
 // between two pieces of work. d is the stored part that the actor has, or had until its passivation. It may be nil.
 func (a *activation) assertWakesInTime(d *durable) {
-	if !invariant.Enabled || d == nil || a.continuesWithoutAgenda(d) {
+	if !invariant.Thorough || d == nil || a.continuesWithoutAgenda(d) {
 		return
 	}
 
@@ -87,16 +91,7 @@ func (d *durable) earliestWork() dueWork {
 		return work
 	}
 	j := d.journal
-	if j.IsTooLargeToCheck() || j.Hold().GetUnpacking() != nil {
-		return work
-	}
-
-	for i, job := range s.kind.jobs {
-		if at := job.Due(j).Latest; at != 0 {
-			work.add("the job "+job.Name, max(at, d.restEnd(i)), postponement)
-		}
-	}
-	if j.Hold() != nil {
+	if j.IsTooLargeToCheck() || j.Hold() != nil {
 		return work
 	}
 
@@ -164,13 +159,13 @@ func (d *durable) addTasks(work *dueWork, isResending bool) (hasSuspect bool) {
 
 // beginUnplanned tells the assertion that the agenda may lack the times of the shard's processes, until endUnplanned.
 func (s *Shard) beginUnplanned() {
-	if invariant.Enabled {
+	if invariant.Thorough {
 		s.unplanned.Add(1)
 	}
 }
 
 func (s *Shard) endUnplanned() {
-	if invariant.Enabled {
+	if invariant.Thorough {
 		s.unplanned.Add(-1)
 	}
 }
@@ -178,7 +173,7 @@ func (s *Shard) endUnplanned() {
 // goForProcess starts a goroutine of package process. A process that runs needs no entry in the agenda, because this goroutine wakes the
 // actor before it ends.
 func (s *Shard) goForProcess(f func()) {
-	if !invariant.Enabled {
+	if !invariant.Thorough {
 		s.node.Tasks.Go(f)
 		return
 	}

@@ -4,6 +4,9 @@
 // and the compiler removes them. It still evaluates arguments that have effects, such as function calls, so put those behind
 // "if invariant.Enabled".
 //
+// Users build with the race detector, too. So an assertion that reads what other goroutines change, and could raise a false alarm, goes
+// behind [Thorough], which needs the build tag.
+//
 // A violation ends the program. It is no ordinary panic, because the engine recovers the panics of handlers, and would
 // turn the violation into the error of one call.
 package invariant

@@ -26,7 +26,7 @@ type Agenda struct {
 	// isLimited is true if MaxWorking applies. working then counts the woken actors whose work is not stored.
 	isLimited bool
 	working   int
-	// expected counts the wake-ups of each actor that are on their way. It is nil in builds without assertions. See ExpectWake.
+	// expected counts the wake-ups of each actor that are on their way. It is nil without invariant.Thorough. See ExpectWake.
 	expected map[string]int
 }
 

@@ -2,12 +2,12 @@ package agenda
 
 import "github.com/cajun-go/cajun/internal/base/invariant"
 
-// This file lets assertions ask when an actor will be woken. It does nothing in builds without assertions.
+// This file lets assertions ask when an actor will be woken. It does nothing without invariant.Thorough.
 
 // ExpectWake notes that a goroutine or a timer will wake an actor, although the agenda may have no entry for it. Call EndExpectedWake
 // after that wake-up.
 func (g *Agenda) ExpectWake(key string) {
-	if invariant.Enabled {
+	if invariant.Thorough {
 		g.mu.Lock()
 		defer g.mu.Unlock()
 		g.countExpected(key, 1)
@@ -16,7 +16,7 @@ func (g *Agenda) ExpectWake(key string) {
 
 // EndExpectedWake ends one ExpectWake.
 func (g *Agenda) EndExpectedWake(key string) {
-	if invariant.Enabled {
+	if invariant.Thorough {
 		g.mu.Lock()
 		defer g.mu.Unlock()
 		g.countExpected(key, -1)
@@ -25,7 +25,7 @@ func (g *Agenda) EndExpectedWake(key string) {
 
 // countExpected changes the number of an actor's expected wake-ups. g.mu is held.
 func (g *Agenda) countExpected(key string, change int) {
-	if !invariant.Enabled {
+	if !invariant.Thorough {
 		return
 	}
 	invariant.Held(&g.mu)
