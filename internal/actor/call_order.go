@@ -64,6 +64,7 @@ import (
 //   - Calls overtake a message whose handler has failed. Later messages do so only when it has become a dead letter.
 //   - The calls of a turn overtake the messages of the same turn, because those leave with its commit.
 //   - Calls overtake accepted messages while messages are paused, or the actor is on hold after an import (messageBefore).
+//     A stored message then overtakes an accepted broadcast of its sender, too. That is a bug, see docs/known-issues.md.
 //   - An actor that a transaction has locked runs only the calls of that transaction (nextWorkWhileLocked).
 //   - A follower overtakes if the order is a deadlock that no rollback resolves (call.letPass, follower.CountDeadlock).
 //     docs/limits.md lists these cases.
