@@ -10,6 +10,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 	"unsafe"
 
@@ -265,6 +266,7 @@ func TestContextOfLivingInstance(t *testing.T) {
 			_, _ = pid.Get(t.Context(), &probev1.GetRequest{Script: "leave"})
 			time.Sleep(time.Millisecond)
 		}
+		synctest.Wait() // the hooks have read w.leaving
 		w.forgetHooks()
 		atHook := make(chan error, 1)
 		w.leaving = func(key string) {
