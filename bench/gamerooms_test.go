@@ -111,7 +111,8 @@ func (m *match) TickBehind(ctx context.Context, none *emptypb.Empty) error { ret
 // file for a CPU profile or nothing.
 func serveMatches(argument string) (address string, stop func(), err error) {
 	postgres, profile, _ := strings.Cut(argument, "\n")
-	node, err := cajun.Start(context.Background(), cajunpg.With(postgres), cajun.WithLogger(quiet()), gateway.With("127.0.0.1:0"),
+	node, err := cajun.Start(context.Background(), cajunpg.With(postgres), cajun.WithLogger(quiet()),
+		gateway.With("127.0.0.1:0", gateway.WithSocket()),
 		benchv1cajun.HostMatch(func(self *cajun.Self, world *benchv1.World) (*match, error) {
 			return &match{self: self, world: world}, nil
 		}))

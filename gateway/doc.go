@@ -33,8 +33,8 @@
 //
 // # WebSocket
 //
-// A WebSocket at /cajun/socket carries calls, streams and watches, in order for each actor. Browsers
-// use it through /cajun/watch.js. See docs/websocket.md.
+// With WithSocket, a WebSocket at /cajun/socket carries calls, streams and watches, in order for each
+// actor. Browsers use it through /cajun/watch.js. See docs/websocket.md.
 //
 // # Security
 //

@@ -85,6 +85,12 @@ func closeWith(code websocket.StatusCode, format string, args ...any) error {
 
 // serveSocket upgrades a request, and returns when the socket and all its operations have ended.
 func (h *handler) serveSocket(t *transfer, r *http.Request) {
+	if !h.config.socket {
+		h.fail(withStatus{t, http.StatusNotFound}, r, refuse(connect.CodeUnimplemented,
+			"the gateway serves no WebSocket: add the option gateway.WithSocket, or call over HTTP"))
+		return
+	}
+
 	h.sockets.enter()
 	defer h.sockets.leave()
 

@@ -38,7 +38,7 @@ func (i *inputs) Add(context.Context, *probev1.AddRequest) (*probev1.AddReply, e
 func BenchmarkInput(b *testing.B) {
 	handled := make(chan struct{}, 1)
 	host := probev1cajun.HostCounter(func(*cajun.Self, *probev1.CounterState) (*inputs, error) { return &inputs{handled: handled}, nil })
-	base := baseOf(b, cajuntest.Start(b, 1, host, gateway.With("127.0.0.1:0")).Node(0))
+	base := baseOf(b, cajuntest.Start(b, 1, host, gateway.With("127.0.0.1:0", gateway.WithSocket())).Node(0))
 	const request = `{"amount":1}`
 	measure := func(b *testing.B, input func() error) {
 		b.ReportAllocs()

@@ -75,13 +75,13 @@ func TestSocketBounds(t *testing.T) {
 		},
 		"memory": func(t *testing.T, o *office, _ *pipeServer) {
 			o.block()
-			h := gateway.NewHandler(o.Node(0))
+			h := socketHandler(o.Node(0))
 			gateway.FillFrameMemory(h, 150)
 			s := servePipes(t, h).open(t).greet().desk("call", 1, "Try", "a", blocking)
 			s.desk("call", 2, "Try", "a", blocking).wantClose(1013, "too many frames")
 		},
 		"hidden Hijack": func(t *testing.T, o *office, _ *pipeServer) {
-			h := gateway.NewHandler(o.Node(0))
+			h := socketHandler(o.Node(0))
 			hiding := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.ServeHTTP(struct{ http.ResponseWriter }{w}, r) })
 			_, response := servePipes(t, hiding).handshake(t)
 			if body, _ := io.ReadAll(response.Body); !strings.Contains(string(body), "Unwrap") {
@@ -178,7 +178,7 @@ func FuzzSocketFrame(f *testing.F) {
 func TestSocketSurvivesMutatedFrames(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		o, _ := socketOffice(t)
-		h := gateway.NewHandler(o.Node(0), gateway.WithLogger(discard()))
+		h := socketHandler(o.Node(0), gateway.WithLogger(discard()))
 		server := servePipes(t, h)
 		random := seed.For(t)
 		const alphabet = "{}[]\":,\\/.-0 9aAu\x00\xff"

@@ -86,7 +86,7 @@ func checkSocketOrder(t *testing.T, random seed.Random, gatewayHosts bool) {
 			return next(ctx, spec, stream)
 		}
 	}
-	s := servePipes(t, gateway.NewHandler(c.Node(0), gateway.WithInterceptors(delay))).open(t).greet()
+	s := servePipes(t, socketHandler(c.Node(0), gateway.WithInterceptors(delay))).open(t).greet()
 
 	const frames, actors = 450, 3
 	methods := []string{"Add", "Note", "AddSure", "NoteSure", "AddOnce", "NoteOnce"}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/coder/websocket"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/gateway/internal/board"
@@ -97,10 +98,14 @@ func (p *pipeServer) open(t testing.TB, headers ...string) *socket {
 	return newSocket(t, conn)
 }
 
+func socketHandler(n *cajun.Node, opts ...gateway.Option) http.Handler {
+	return gateway.NewHandler(n, append(opts, gateway.WithSocket())...)
+}
+
 // socketOffice starts a node with desks and boards, and serves its gateway without a network.
 func socketOffice(t testing.TB, opts ...gateway.Option) (*office, *pipeServer) {
 	o := &office{t: t, Cluster: cajuntest.Start(t, 0), runs: map[string]int{}, scripts: map[string]func(context.Context) error{}}
-	return o, servePipes(t, gateway.NewHandler(o.Node(o.Add(o.host(), board.Host())), opts...))
+	return o, servePipes(t, socketHandler(o.Node(o.Add(o.host(), board.Host())), opts...))
 }
 
 // socketFrame is a frame from a gateway.

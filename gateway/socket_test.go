@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"slices"
 	"strings"
@@ -45,6 +46,19 @@ func TestSocketCalls(t *testing.T) {
 		synctest.Wait()
 		if f := s.send(`{"type":"cancel","id":6}`).next(); f.Error.Code != "canceled" || !f.Last {
 			t.Errorf("a cancelled call got %v", f)
+		}
+	})
+}
+
+func TestSocketNeedsItsOption(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		conn, response := servePipes(t, gateway.NewHandler(cajuntest.Start(t, 1).Node(0))).handshake(t)
+		if conn != nil {
+			t.Fatal("the gateway has opened a socket")
+		}
+		body, _ := io.ReadAll(response.Body)
+		if response.StatusCode != http.StatusNotFound || !strings.Contains(string(body), "gateway.WithSocket") {
+			t.Errorf("got %s: %s", response.Status, body)
 		}
 	})
 }
@@ -192,7 +206,7 @@ func TestSocketChecksOrigin(t *testing.T) {
 			{gateway.WithCORS("*"), []string{"Origin", app, "Cookie", cookie}, "refused"},
 		} {
 			got := "refused"
-			server := servePipes(t, gateway.NewHandler(o.Node(0), c.option, gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
+			server := servePipes(t, socketHandler(o.Node(0), c.option, gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
 				got = r.Header.Get("Cookie") + r.Header.Get("Authorization")
 				return got, nil
 			})))
@@ -210,7 +224,7 @@ func TestSocketChecksOrigin(t *testing.T) {
 func TestSocketIgnoresCertificateOfOtherOrigin(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		o, _ := socketOffice(t)
-		h := gateway.NewHandler(o.Node(0), gateway.WithCORS("https://app.example.com"),
+		h := socketHandler(o.Node(0), gateway.WithCORS("https://app.example.com"),
 			gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
 				if r.PeerCertificate() == nil {
 					return "", errors.New("no certificate")
@@ -241,7 +255,7 @@ func (quotes) Quote(_ *cajun.Process[order], v *mistakesv1.Value) (*mistakesv1.V
 func TestSocketRefusesWorkflowWithReply(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		host := mistakesv1cajun.HostOrder(func(*cajun.Self, *mistakesv1.Value) (order, error) { return order{}, nil }, quotes{})
-		s := servePipes(t, gateway.NewHandler(cajuntest.Start(t, 1, host).Node(0))).open(t).greet()
+		s := servePipes(t, socketHandler(cajuntest.Start(t, 1, host).Node(0))).open(t).greet()
 		f := s.send(`{"type":"call","id":1,"method":"mistakes.v1.Order/Quote","key":"a"}`).want("1 unimplemented NOT_EXECUTED last")
 		if !strings.Contains(f.Error.Message, "over HTTP") {
 			t.Errorf("got %q", f.Error.Message)
@@ -336,7 +350,7 @@ func TestSocketDrains(t *testing.T) {
 
 // TestClosingNodeFinishesSocketCalls uses the gateway's own server, which does not know the connections of sockets.
 func TestClosingNodeFinishesSocketCalls(t *testing.T) {
-	o := open(t)
+	o := open(t, gateway.WithSocket())
 	release := o.block()
 	s := dialSocket(t, o.elsewhere).greet().desk("call", 1, "Try", "a", blocking).desk("call", 2, "Add", "a", addOne)
 	s.desk("call", 3, "Look", "b", "").want(`3 {"desk":"b"} last`)
@@ -356,7 +370,7 @@ func TestClosingNodeFinishesSocketCalls(t *testing.T) {
 func TestSocketEndsWithItsNode(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		n := cajuntest.Start(t, 1).Node(0)
-		server := servePipes(t, gateway.NewHandler(n))
+		server := servePipes(t, socketHandler(n))
 		s := server.open(t).greet()
 		n.Close()
 		s.wantClose(1001, "the gateway is closing")

@@ -1,6 +1,6 @@
 // The types of /cajun/watch.js.
 
-/** Returns a client that sends calls, streams and watches over one WebSocket. It falls back to HTTP at a gateway without sockets. */
+/** Returns a client that sends calls, streams and watches over one WebSocket. Without `gateway.WithSocket()`, it warns and falls back to HTTP. */
 export function connect(baseUrl: string | URL | readonly (string | URL)[] | undefined, options: SocketOptions): LiveSocket;
 /** Returns a client for a gateway. With a list, it takes the next gateway after each failure. The default is the page's own origin. */
 export function connect(baseUrl?: string | URL | readonly (string | URL)[], options?: Options): Live;

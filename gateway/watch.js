@@ -33,6 +33,8 @@ const WAIT_MS = 10_000; // how long a call without a timeout waits for a connect
 const LATE_MS = 1000; // after its deadline, a call still waits for the gateway's error, which has the exact outcome
 const FIRST_RETRY_MS = 100; // of a socket and of a stream on it
 const RENEW_MS = 10_000; // a socket asks for the headers again, so that it has a new token before the old one expires
+const NO_SOCKET = "cajun: no WebSocket could be opened, so calls use HTTP, and their order is not guaranteed. The gateway needs gateway.WithSocket(), " +
+  "a proxy must pass WebSockets on, and a page from another origin must have no cookies for the gateway.";
 const PASSING = ["unavailable", "resource_exhausted", "deadline_exceeded", "aborted"];
 
 export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {}, onError = console.error, socket = false } = {}) {
@@ -109,6 +111,7 @@ class Session {
   #isReady = false; // the link takes frames
   #isConnecting = false;
   #isClosed = false;
+  #hasWarned = false;
   #next; // the timer for the next link
   #failures = 0;
   #failedAt; // when the failures in a row began
@@ -212,6 +215,8 @@ class Session {
     if (this.#link !== socket) return;
     this.#isConnecting = false;
     if (fallsBack && !this.#isClosed) {
+      if (!this.#hasWarned) console.warn(NO_SOCKET);
+      this.#hasWarned = true;
       this.#link = new HttpLink(client, url, events);
       events.ready();
     }

@@ -22,7 +22,7 @@ var page embed.FS
 // newSite serves the page, and the gateway with its WebSocket. Each node has one, and none has sessions.
 func newSite(node *cajun.Node) http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/", gateway.NewHandler(node, gateway.WithAuthorize(authorize), gateway.WithHosts("localhost")))
+	mux.Handle("/", gateway.NewHandler(node, gateway.WithSocket(), gateway.WithAuthorize(authorize), gateway.WithHosts("localhost")))
 	mux.Handle("GET /page/", http.FileServerFS(page))
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'")

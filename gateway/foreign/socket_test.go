@@ -31,8 +31,8 @@ func TestSocketScript(t *testing.T) {
 		}
 		return "", connect.NewError(connect.CodeUnauthenticated, "log in again")
 	})
-	h := gateway.NewHandler(o.Node(o.Add()), authorize)
-	closing := o.Add(gateway.With("127.0.0.1:0"))
+	h := gateway.NewHandler(o.Node(o.Add()), authorize, gateway.WithSocket())
+	closing := o.Add(gateway.With("127.0.0.1:0", gateway.WithSocket()))
 
 	mux := http.NewServeMux()
 	mux.Handle("/", h)
@@ -41,6 +41,7 @@ func TestSocketScript(t *testing.T) {
 		r.URL.Path = "/cajun/unknown" // a gateway of v0.5.0 takes the route for a method
 		h.ServeHTTP(w, r)
 	})
+	mux.Handle("/plain/", http.StripPrefix("/plain", gateway.NewHandler(o.Node(o.Add()))))
 	mux.HandleFunc("/proxied/", func(w http.ResponseWriter, r *http.Request) {
 		r.Header.Del("Upgrade")
 		http.StripPrefix("/proxied", h).ServeHTTP(w, r)
@@ -67,7 +68,7 @@ func TestBrowserUsesSocket(t *testing.T) {
 	thorough.Only(t, "it starts a browser")
 	o := open(t)
 	var foreignCalls atomic.Int32
-	foreign := httptest.NewServer(gateway.NewHandler(o.Node(0), gateway.WithAuthorize(func(context.Context, gateway.Request) (string, error) {
+	foreign := httptest.NewServer(gateway.NewHandler(o.Node(0), gateway.WithSocket(), gateway.WithAuthorize(func(context.Context, gateway.Request) (string, error) {
 		foreignCalls.Add(1)
 		return "", nil
 	})))
@@ -75,7 +76,7 @@ func TestBrowserUsesSocket(t *testing.T) {
 
 	report := make(chan string, 1)
 	mux := http.NewServeMux()
-	mux.Handle("/", gateway.NewHandler(o.Node(0), gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
+	mux.Handle("/", gateway.NewHandler(o.Node(0), gateway.WithSocket(), gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
 		return r.Header.Get("Upgrade") + " " + r.Header.Get("Cookie") + " " + r.Header.Get("Authorization"), nil
 	})))
 	mux.Handle("GET /socket.html", http.FileServer(http.Dir(filepath.Join("testdata", "js"))))

@@ -128,5 +128,5 @@ func (s settings) gatewayOption() cajun.Option {
 	if s.gateway == "" {
 		return nil
 	}
-	return gateway.With(s.gateway)
+	return gateway.With(s.gateway, gateway.WithSocket())
 }

@@ -78,7 +78,7 @@ func TestDocumentedPython(t *testing.T) {
 // TestDocumentedSocketClient runs both branches of the program in docs/websocket.md.
 func TestDocumentedSocketClient(t *testing.T) {
 	for refuses, answer := range map[bool]string{false: "reply Hello Ann, this is bob.", true: "error not_found ANSWERED"} {
-		n := cajuntest.Start(t, 1, gateway.With("127.0.0.1:0"),
+		n := cajuntest.Start(t, 1, gateway.With("127.0.0.1:0", gateway.WithSocket()),
 			greeterv1cajun.HostGreeter(func(self *cajun.Self, _ *greeterv1.GreeterState) (*greeter, error) {
 				return &greeter{key: self.Key(), refuses: refuses}, nil
 			})).Node(0)

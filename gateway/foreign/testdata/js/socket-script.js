@@ -1,12 +1,13 @@
 // This program tests the script's socket: node socket-script.js <base URL> <base URL of a gateway that may be closed>. The first one
-// accepts each header Authorization but "expired". Under /old, it has no sockets, and under /proxied, a proxy drops the header Upgrade.
+// accepts each header Authorization but "expired". Under /old and /plain, it has no sockets, and under /proxied, a proxy drops the header Upgrade.
 import assert from "node:assert/strict";
 import Socket from "ws";
 
 const [base, closing] = process.argv.slice(2);
 const { connect } = await import("data:text/javascript," + encodeURIComponent(await (await fetch(base + "/cajun/watch.js")).text()));
 
-let sockets = [];
+let sockets = [], warnings = [];
+console.warn = (text) => warnings.push(text);
 globalThis.WebSocket = class extends Socket {
   sent = [];
   constructor(url) {
@@ -65,11 +66,19 @@ async function everything(url, key) {
 const tests = {
   async "calls, sends, streams and watches share one socket, also through a move"() {
     await everything(base, "a/ü");
+    assert.deepEqual(warnings, []);
     assert.equal(sockets.length, 1);
   },
   async "they use HTTP at a gateway without sockets"() {
     await everything(base + "/old", "old");
     assert.equal(sockets.length, 1);
+  },
+  async "and at one without the option, with a warning"() {
+    const live = connect(base + "/plain", { socket: true });
+    assert.equal((await live.call(DESK + "Add", "plain", { amount: 1 })).sum, "1");
+    assert.equal(warnings.length, 1);
+    assert.match(warnings[0], /order is not guaranteed.*WithSocket/);
+    live.close();
   },
   async "and behind a proxy without sockets"() {
     const live = connect(base + "/proxied", { socket: true });
@@ -160,6 +169,7 @@ const tests = {
 for (const [name, test] of Object.entries(tests)) {
   console.log(name);
   sockets = [];
+  warnings = [];
   await test();
 }
 console.log("all passed");
