@@ -33,17 +33,20 @@ func trustedHandshake(c *config, r *http.Request) (*http.Request, error) {
 	isNamed := len(named) > 0 && cors.New(cors.Options{AllowedOrigins: named}).OriginAllowed(r)
 	allowsAll := len(named) < len(c.cors.origins)
 	hasCertificate := r.TLS != nil && len(r.TLS.PeerCertificates) > 0
-	hasCredentials := hasCertificate || r.Header.Get("Cookie") != "" || r.Header.Get("Authorization") != ""
+	hasCookies := len(r.Header.Values("Cookie")) > 0
+	hasCredentials := hasCertificate || r.Header.Get("Authorization") != ""
 	switch {
 	case !isNamed && !allowsAll:
 		return nil, foreignOrigin(origin)
+	case hasCookies: // a middleware may have turned them into an identity already
+		return nil, refuse(connect.CodePermissionDenied,
+			"a WebSocket from the origin %.100q must not have cookies: serve the page from the gateway's origin, or call over HTTP", origin)
 	case !isNamed && hasCredentials: // a proxy may have turned them into other headers
 		return nil, refuse(connect.CodePermissionDenied,
 			`the browser has attached credentials to a WebSocket from %.100q, which "*" does not allow: name the origin in gateway.WithCORS`, origin)
 	}
 
 	// As with CORS, what the browser attaches by itself does not count for another origin.
-	trusted.Header.Del("Cookie")
 	trusted.Header.Del("Authorization")
 	if hasCertificate {
 		anonymous := *r.TLS
