@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"net"
 	"net/http"
 	"strings"
@@ -26,6 +27,9 @@ const (
 	socketPath = "/cajun/socket"
 	// maxOpenPerSocket bounds the unfinished calls, streams and watches of one socket.
 	maxOpenPerSocket = 1024
+	// maxSocketAge bounds how long one handshake counts. Each socket retires up to socketAgeJitter earlier, so that clients spread out.
+	maxSocketAge    = 15 * time.Minute
+	socketAgeJitter = 3 * time.Minute
 	// maxCloseReason is the room for a reason in a close frame, in bytes.
 	maxCloseReason = 123
 )
@@ -166,7 +170,10 @@ func (h *hijacked) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return conn, buffers, err
 }
 
-const socketClosingText = "the gateway is closing: connect again, to any gateway"
+const (
+	socketClosingText = "the gateway is closing: connect again, to any gateway"
+	closingFrame      = `{"closing":true}`
+)
 
 // run serves the socket until it ends.
 func (s *socket) run() {
@@ -176,11 +183,15 @@ func (s *socket) run() {
 	s.slowWrite.Stop()
 	s.tasks.Go(s.readFrames)
 	s.tasks.Go(s.keepAlive)
+	aged := time.NewTimer(maxSocketAge - rand.N(socketAgeJitter))
+	defer aged.Stop()
 
 	select {
 	case <-s.ctx.Done():
 	case <-s.left:
 		s.finishCalls()
+	case <-aged.C:
+		s.retire(closeWith(websocket.StatusNormalClosure, "the socket has reached its maximum age: connect again"))
 	case <-s.idle:
 		s.drain(closeWith(websocket.StatusNormalClosure, "the socket was idle for %v: connect again when you need it", s.config.idleTimeout))
 	case <-s.closing.Done():
@@ -212,7 +223,34 @@ func (s *socket) drain(frame error) {
 	timeout := time.AfterFunc(s.config.grace, func() { s.end(frame) })
 	defer timeout.Stop()
 
-	s.tasks.Go(func() { _ = s.write([]byte(`{"closing":true}`)) }) // a client that does not read must not delay the end
+	s.tasks.Go(func() { _ = s.write([]byte(closingFrame)) }) // a client that does not read must not delay the end
+	s.finishFrames(frame)
+}
+
+// retire is drain for a gateway that continues to run. There is no hurry, so it also waits for a distant client and for slow calls.
+func (s *socket) retire(frame error) {
+	limit := max(s.config.grace, dispatch.Of(s.node).CallTimeout)
+	timeout := time.AfterFunc(limit, func() { s.end(frame) })
+	defer timeout.Stop()
+	forget := context.AfterFunc(s.closing, func() { timeout.Reset(s.config.grace) })
+	defer forget()
+
+	informed := make(chan struct{})
+	s.tasks.Go(func() {
+		defer close(informed)
+		_ = s.write([]byte(closingFrame)) // after an error, the ping fails too
+		s.ping(time.Now().Add(limit))     // the pong follows all frames that the client has sent before it got the notice
+	})
+	select {
+	case <-informed:
+	case <-s.left:
+	case <-s.ctx.Done():
+	}
+	s.finishFrames(frame)
+}
+
+// finishFrames runs the frames that are still on their way, waits for all calls, and ends the socket.
+func (s *socket) finishFrames(frame error) {
 	select {
 	case <-time.After(drainTimeout):
 	case <-s.ctx.Done():

@@ -112,6 +112,7 @@ class Session {
   #isConnecting = false;
   #isClosed = false;
   #hasWarned = false;
+  #closedAt = -Infinity; // when the last planned close has ended, or Infinity during one
   #next; // the timer for the next link
   #failures = 0;
   #failedAt; // when the failures in a row began
@@ -146,10 +147,18 @@ class Session {
     if (op.type === "call") {
       const calls = [...this.#waiting].filter((other) => other.type === "call").length;
       if (calls >= MAX_WAITING) return this.#refuse(op, "resource_exhausted", "too many calls wait for a connection");
-      op.timer = setTimeout(() => this.#refuse(op, "unavailable", "there is no connection to a gateway"), op.deadline ? op.deadline - Date.now() : WAIT_MS);
+      this.#limitWait(op);
     }
     this.#waiting.add(op);
     if (!this.#isConnecting && !this.#link) this.#connect();
+  }
+
+  // Without a timeout, a call outlasts a planned close, which can wait for a slow call.
+  #limitWait(op) {
+    op.timer = setTimeout(() => {
+      if (!op.deadline && Date.now() - this.#closedAt < WAIT_MS) this.#limitWait(op);
+      else this.#refuse(op, "unavailable", "there is no connection to a gateway");
+    }, op.deadline ? op.deadline - Date.now() : WAIT_MS);
   }
 
   #transmit(op) {
@@ -192,8 +201,12 @@ class Session {
         client.report();
       },
       frame: (frame) => this.#receive(frame),
-      closing: () => (this.#isReady = false), // later calls wait for the next link, so that they overtake none
+      closing: () => {
+        this.#isReady = false; // later calls wait for the next link, so that they overtake none
+        this.#closedAt = Infinity;
+      },
       lost: (error, isPlanned) => {
+        this.#closedAt = Math.min(this.#closedAt, Date.now());
         this.#link = undefined;
         this.#isReady = false;
         if (this.#isClosed) return;
