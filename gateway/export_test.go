@@ -63,6 +63,21 @@ func FrameBytes(h http.Handler) int64 {
 // FillFrameMemory leaves a handler of NewHandler this room for frames.
 func FillFrameMemory(h http.Handler, free int64) { h.(*handler).freeFrameBytes.Store(free) }
 
+// HeldSlots returns how many slots of a handler of NewHandler are taken.
+func HeldSlots(h http.Handler) int {
+	s := &h.(*handler).slots
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return h.(*handler).config.maxRequests - s.free
+}
+
+// CountRefusedFrames gives a handler of NewHandler an intake, and returns the function that reads its count.
+func CountRefusedFrames(h http.Handler) func() uint64 {
+	in := newIntake()
+	h.(*handler).intake = in
+	return in.refused.Load
+}
+
 // MaxDecisions is how many calls of the authorizer for watches run at once.
 const MaxDecisions = maxDecisions
 

@@ -71,6 +71,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	base, abort := context.WithCancelCause(context.Background())
 	g := &gateway{handler: h, address: cmp.Or(c.advertise, listener.Addr().String()), serving: make(chan struct{}), abort: abort}
 	in := newIntake()
+	h.intake = in
 	g.server = &http.Server{
 		Handler:           in.counting(allowOrigins(c, h)),
 		ReadHeaderTimeout: c.headerTimeout,

@@ -48,10 +48,14 @@ func (in *intake) counting(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		header := w.Header() // after the status, this call would copy them
 		next.ServeHTTP(w, r)
-		if slices.Contains(header[OutcomeHeader], "NOT_EXECUTED") {
+		if isRefusal(header) {
 			in.noteRefusal()
 		}
 	})
+}
+
+func isRefusal(response http.Header) bool {
+	return slices.Contains(response[OutcomeHeader], "NOT_EXECUTED")
 }
 
 // noteRefusal counts a refusal. The last one of a round makes the pause, or extends it.

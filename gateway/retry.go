@@ -39,7 +39,7 @@ func retryAfter(e *connect.Error) time.Duration {
 		return cmp.Or(time.Duration(exceeded.GetRetryAfterMillis())*time.Millisecond, usualRetry)
 	}
 	text := e.Message()
-	isGatewayFull := strings.HasPrefix(text, noSlot) || strings.HasPrefix(text, noStream) || strings.HasPrefix(text, laneFull)
+	isGatewayFull := strings.HasPrefix(text, noSlot) || strings.HasPrefix(text, noStream) || strings.HasPrefix(text, socketFull)
 	if isGatewayFull || text == heldCalls || text == tooManyStreams {
 		return usualRetry
 	}

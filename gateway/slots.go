@@ -72,6 +72,8 @@ type place struct {
 	slots   *slots
 	method  string
 	hasSlot bool
+	// share has a token for each slot of a socket. It is nil for an HTTP request.
+	share   chan struct{}
 	streams int64
 }
 
@@ -101,6 +103,9 @@ func (p *place) releaseSlot() {
 	if p != nil && p.hasSlot {
 		p.hasSlot = false
 		p.slots.release(p.method)
+		if p.share != nil {
+			<-p.share
+		}
 	}
 }
 

@@ -27,6 +27,8 @@ const (
 	socketPath = "/cajun/socket"
 	// maxOpenPerSocket bounds the unfinished calls, streams and watches of one socket.
 	maxOpenPerSocket = 1024
+	// maxBytesPerSocket bounds the unfinished frames of one socket. A single frame can be larger.
+	maxBytesPerSocket = 16 << 20
 	// maxSocketAge bounds how long one handshake counts. Each socket retires up to socketAgeJitter earlier, so that clients spread out.
 	maxSocketAge    = 15 * time.Minute
 	socketAgeJitter = 3 * time.Minute
@@ -67,6 +69,8 @@ type socket struct {
 	slowWrite *time.Timer
 
 	lanes lanes
+	// share has a token for each of the gateway's slots that the socket holds.
+	share chan struct{}
 	// running counts the operations, and tasks also the reader and the keeper.
 	running inFlight
 	tasks   sync.WaitGroup
@@ -79,8 +83,12 @@ type socket struct {
 	// open has the unfinished operations, and byID those with an ID.
 	open       map[*operation]struct{}
 	byID       map[uint64]*operation
-	isRefusing bool // the socket starts no more operations
+	openBytes  int64 // the size of their frames
+	isRefusing bool  // the socket starts no more operations
 }
+
+// slotsPerSocket returns how many slots one socket may hold, so that a client that does not read leaves most of them to the others.
+func slotsPerSocket(c *config) int { return min(maxPerConnection, max(c.maxRequests/4, 1)) }
 
 // closeWith returns the cause for socket.end that sends a close frame.
 func closeWith(code websocket.StatusCode, format string, args ...any) error {
@@ -121,7 +129,7 @@ func (h *handler) serveSocket(t *transfer, r *http.Request) {
 
 	s := &socket{handler: h, conn: conn, raw: upgraded.conn, handshake: handshake, info: h.describer.describe(handshake),
 		closing: t.closing, greeted: make(chan struct{}), left: make(chan struct{}), writing: make(chan struct{}, 1), idle: sleep.NewBell(),
-		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation)}
+		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation), share: make(chan struct{}, slotsPerSocket(h.config))}
 	s.ctx, s.end = context.WithCancelCause(r.Context())
 	s.run()
 }

@@ -41,6 +41,8 @@ type operation struct {
 	isReceived bool
 	// reply is the member with the reply of a call.
 	reply []byte
+	// hasFailed is set if the last frame is an error.
+	hasFailed bool
 }
 
 // start puts the operation into the lane of its actor, or refuses it. The reader calls it, so lanes have the order of the frames. An
@@ -93,8 +95,8 @@ func (op *operation) readAddress() error {
 	return nil
 }
 
-// laneFull begins the error of a frame for which its lane has no room.
-const laneFull = "too many frames of this socket wait for the actor"
+// socketFull begins the error of a frame for which its socket or its lane has no room.
+const socketFull = "too many frames of this socket wait"
 
 // join adds the operation to its socket and its lane. The caller holds the socket's mu.
 func (op *operation) join() error {
@@ -103,6 +105,9 @@ func (op *operation) join() error {
 	if s.isRefusing {
 		return refuse(connect.CodeUnavailable, "the socket is closing: connect again, to any gateway")
 	}
+	if s.openBytes > 0 && s.openBytes+op.held > maxBytesPerSocket {
+		return refuse(connect.CodeResourceExhausted, "%s, with over %d bytes: send less, or wait for replies", socketFull, maxBytesPerSocket)
+	}
 
 	lane := laneID{kind: op.address.service, key: op.address.key}
 	if kind, isKnown := dispatch.Of(s.node).Table.Kind(lane.kind); isKnown {
@@ -110,11 +115,12 @@ func (op *operation) join() error {
 	}
 	op.ticket = s.lanes.join(lane)
 	if op.ticket == nil {
-		return refuse(connect.CodeResourceExhausted, "%s: send less, or wait for replies", laneFull)
+		return refuse(connect.CodeResourceExhausted, "%s for the actor: send less, or wait for replies", socketFull)
 	}
 
 	s.running.enter()
 	s.open[op] = struct{}{}
+	s.openBytes += op.held
 	if op.ID != 0 {
 		s.byID[op.ID] = op
 	}
@@ -133,10 +139,13 @@ func (op *operation) run(arrived time.Time) {
 		ctx, cancel = context.WithDeadline(ctx, arrived.Add(time.Duration(op.TimeoutMs)*time.Millisecond))
 		defer cancel()
 	}
-	room := &place{slots: &s.slots, method: op.Method}
+	room := &place{slots: &s.slots, method: op.Method, share: s.share}
 	defer room.release() // after the write, so that slots also bound the replies in memory
 
 	last := op.serve(ctx, room)
+	if op.hasFailed {
+		room.releaseSlot() // otherwise a client without any rights could hold slots, by not reading its denials
+	}
 	if last != nil {
 		_ = s.write(last) // before the next call, so that replies keep the order of their calls
 	}
@@ -145,6 +154,7 @@ func (op *operation) run(arrived time.Time) {
 	s.freeFrameBytes.Add(op.held)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.openBytes -= op.held
 	delete(s.open, op)
 	delete(s.byID, op.ID)
 }
@@ -159,6 +169,7 @@ func (op *operation) serve(ctx context.Context, room *place) []byte {
 
 	room.hasSlot = s.slots.take(op.Method)
 	if !room.hasSlot {
+		<-s.share
 		dispatch.Of(s.node).Actors.NoteRefusal()
 		return op.failure(noSlotError())
 	}
@@ -176,10 +187,16 @@ func (op *operation) serve(ctx context.Context, room *place) []byte {
 	return nil
 }
 
-// awaitTurn waits until the earlier frames for the actor are done. Without a timeout, it waits for the node's call timeout.
+// awaitTurn waits until the earlier frames for the actor are done, and then puts a token into the socket's share. Without a timeout, it
+// waits for the node's call timeout.
 func (op *operation) awaitTurn(ctx context.Context) error {
+	share := op.socket.share
 	if op.ticket.isFirst == nil {
-		return nil
+		select {
+		case share <- struct{}{}:
+			return nil
+		default:
+		}
 	}
 	if op.TimeoutMs == 0 {
 		var cancel context.CancelFunc
@@ -187,19 +204,27 @@ func (op *operation) awaitTurn(ctx context.Context) error {
 		defer cancel()
 	}
 
-	select {
-	case <-op.ticket.isFirst:
-	case <-ctx.Done():
+	if op.ticket.isFirst != nil {
+		select {
+		case <-op.ticket.isFirst:
+		case <-ctx.Done():
+		}
 	}
+	if ctx.Err() == nil {
+		select {
+		case share <- struct{}{}:
+			return nil
+		case <-ctx.Done():
+		}
+	}
+
 	switch {
-	case ctx.Err() == nil:
-		return nil
 	case errors.Is(context.Cause(ctx), errClosing):
 		return refuse(connect.CodeUnavailable, closingText)
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return refuse(connect.CodeDeadlineExceeded, "the deadline passed while the frame waited for earlier frames to the actor")
+		return refuse(connect.CodeDeadlineExceeded, "the deadline passed while the frame waited for earlier frames of its socket")
 	}
-	return refuse(connect.CodeCanceled, "the frame was cancelled while it waited for earlier frames to the actor")
+	return refuse(connect.CodeCanceled, "the frame was cancelled while it waited for earlier frames of its socket")
 }
 
 // call makes a call or serves a stream, and returns the last frame.
@@ -241,7 +266,7 @@ func (op *operation) call(ctx context.Context, t *transfer, headers *recorded) [
 	switch {
 	case err != nil:
 		_ = s.errors.Write(headers, plainRequest(), err) // memory takes every write
-		return op.answer(errorMember(headers), replayed, []byte(lastMember))
+		return op.errorFrame(headers, replayed)
 	case op.Type == typeCall && op.reply == nil:
 		err = withOutcome(connect.NewError(connect.CodeInternal, "an interceptor has sent no reply and no error"), in.outcomeWithoutReply())
 		return op.failure(err)
@@ -300,7 +325,16 @@ func (op *operation) sendUpdates(b *batch) error {
 func (op *operation) failure(err error) []byte {
 	response := &recorded{header: make(http.Header)}
 	op.socket.fail(response, plainRequest(), err)
-	return op.answer(errorMember(response), []byte(lastMember))
+	return op.errorFrame(response, nil)
+}
+
+// errorFrame returns the last frame for the response to a failed operation. It counts refusals as intake.counting does for requests.
+func (op *operation) errorFrame(response *recorded, replayed []byte) []byte {
+	op.hasFailed = true
+	if op.socket.intake != nil && isRefusal(response.header) {
+		op.socket.intake.noteRefusal()
+	}
+	return op.answer(errorMember(response), replayed, []byte(lastMember))
 }
 
 // plainRequest returns a request whose errors are written as JSON.

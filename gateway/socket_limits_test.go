@@ -144,6 +144,79 @@ func TestSocketBounds(t *testing.T) {
 	}
 }
 
+func TestSlowReaderLeavesSlotsToOthers(t *testing.T) {
+	for name, c := range map[string]struct {
+		denial            error
+		maxRequests, held int
+	}{
+		"replies":       {nil, 4096, 256},
+		"small gateway": {nil, 40, 10},
+		"denials":       {errors.New("no member"), 1024, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				o, _ := socketOffice(t)
+				h := socketHandler(o.Node(0), gateway.WithMaxRequests(c.maxRequests),
+					gateway.WithAuthorize(func(context.Context, gateway.Request) (string, error) { return "", c.denial }))
+				conn, _ := servePipes(t, h).handshake(t)
+				unread := (&socket{t: t, conn: conn}).greet()
+				_, _, _ = conn.Read(t.Context()) // the answer to the first frame
+
+				const calls = 300
+				for i := range calls {
+					unread.desk("call", i+1, "Look", fmt.Sprint(i), "")
+				}
+				time.Sleep(time.Second)
+				if held := gateway.HeldSlots(h); held != c.held {
+					t.Errorf("the socket holds %d slots, want %d", held, c.held)
+				}
+
+				s := newSocket(t, conn)
+				for range calls {
+					if f := s.next(); c.denial == nil && f.Error.Code != "" {
+						t.Fatalf("a frame that waited for a slot got %v", f)
+					}
+				}
+			})
+		})
+	}
+}
+
+func TestSocketBoundsTheBytesOfItsFrames(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o, server := socketOffice(t)
+		release := o.block()
+		padding := strings.Repeat(" ", 7<<19)
+		s := server.open(t).greet().desk("call", 0, "Try", "a", blocking)
+		for range 4 {
+			s.desk("call", 0, "Add", "a", addOne+padding)
+		}
+		f := s.desk("call", 1, "Look", "b", padding).want("1 resource_exhausted NOT_EXECUTED last")
+		if f.Error.RetryAfter != 1 {
+			t.Errorf("the refusal has retryAfter %d", f.Error.RetryAfter)
+		}
+
+		release()
+		time.Sleep(time.Second)
+		s.desk("call", 2, "Look", "a", padding).want(`2 {"desk":"a","sum":"4"} last`)
+	})
+}
+
+func TestIntakeCountsRefusedFrames(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o, _ := socketOffice(t)
+		h := socketHandler(o.Node(0))
+		refused := gateway.CountRefusedFrames(h)
+		s := servePipes(t, h).open(t).greet()
+		s.desk("call", 1, "Add", "", "").want("1 invalid_argument NOT_EXECUTED last")
+		s.desk("call", 2, "Add", "a", `,"request":{"amount":"x"}`).want("2 invalid_argument NOT_EXECUTED last")
+		s.desk("call", 3, "Add", "a", `,"request":{"amount":-1}`).want("3 out_of_range ANSWERED last")
+		if n := refused(); n != 2 {
+			t.Errorf("the intake has counted %d refusals, want 2", n)
+		}
+	})
+}
+
 func validFrames() []string {
 	return []string{
 		`{"type":"headers","headers":{"Authorization":"ann"}}`,

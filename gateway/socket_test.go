@@ -307,7 +307,9 @@ func TestSlowActorDelaysOnlyItsOwnFrames(t *testing.T) {
 
 func TestSocketSharesTheGatewaysLimits(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		o, server := socketOffice(t, gateway.WithMaxRequests(1), gateway.WithMaxStreams(2))
+		o, server := socketOffice(t, gateway.WithMaxRequests(1), gateway.WithMaxStreams(3))
+		other := server.open(t).greet()
+		synctest.Wait()
 		s := server.open(t).greet()
 		s.desk("stream", 1, "Watch", "a", "").want(`1 {"desk":"a"}`)
 		s.desk("watch", 2, "Look", "a", "").want("2 resource_exhausted NOT_EXECUTED last")
@@ -318,7 +320,9 @@ func TestSocketSharesTheGatewaysLimits(t *testing.T) {
 		o.block()
 		s.desk("call", 3, "Try", "a", blocking)
 		synctest.Wait()
-		s.desk("call", 4, "Look", "b", "").want("4 resource_exhausted NOT_EXECUTED last")
+		s.desk("call", 4, "Look", "b", `,"timeoutMs":50`).want("4 deadline_exceeded NOT_EXECUTED last")
+		other.desk("call", 1, "Look", "b", "").want("1 resource_exhausted NOT_EXECUTED last")
+		other.desk("call", 2, "Look", "b", "").want("2 resource_exhausted NOT_EXECUTED last")
 	})
 }
 
