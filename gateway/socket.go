@@ -78,6 +78,8 @@ type socket struct {
 	hasFrames atomic.Bool
 	// idle rings when the socket has been unused for the idle timeout.
 	idle sleep.Bell
+	// closeAsked rings after a frame of the type close.
+	closeAsked sleep.Bell
 
 	mu sync.Mutex
 	// open has the unfinished operations, and byID those with an ID.
@@ -129,7 +131,8 @@ func (h *handler) serveSocket(t *transfer, r *http.Request) {
 
 	s := &socket{handler: h, conn: conn, raw: upgraded.conn, handshake: handshake, info: h.describer.describe(handshake),
 		closing: t.closing, greeted: make(chan struct{}), left: make(chan struct{}), writing: make(chan struct{}, 1), idle: sleep.NewBell(),
-		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation), share: make(chan struct{}, slotsPerSocket(h.config))}
+		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation), share: make(chan struct{}, slotsPerSocket(h.config)),
+		closeAsked: sleep.NewBell()}
 	s.ctx, s.end = context.WithCancelCause(r.Context())
 	s.run()
 }
@@ -200,6 +203,8 @@ func (s *socket) run() {
 		s.finishCalls()
 	case <-aged.C:
 		s.retire(closeWith(websocket.StatusNormalClosure, "the socket has reached its maximum age: connect again"))
+	case <-s.closeAsked:
+		s.retire(closeWith(websocket.StatusNormalClosure, "the client has asked to close the socket"))
 	case <-s.idle:
 		s.drain(closeWith(websocket.StatusNormalClosure, "the socket was idle for %v: connect again when you need it", s.config.idleTimeout))
 	case <-s.closing.Done():

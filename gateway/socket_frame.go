@@ -25,6 +25,7 @@ const (
 	typeStream  = "stream"
 	typeWatch   = "watch"
 	typeCancel  = "cancel"
+	typeClose   = "close"
 )
 
 // maxFrameID is the highest integer that JavaScript represents exactly.
@@ -96,11 +97,11 @@ func parseFrame(data []byte) (*clientFrame, error) {
 func (f *clientFrame) check() error {
 	isCall := f.Type == typeCall || f.Type == typeStream
 	isOperation := isCall || f.Type == typeWatch
-	needsID := f.Type != typeCall && f.Type != typeHeaders
+	needsID := f.Type != typeCall && f.Type != typeHeaders && f.Type != typeClose
 
 	switch {
-	case !isOperation && f.Type != typeHeaders && f.Type != typeCancel:
-		return fmt.Errorf("the type %.20q is unknown: send headers, call, stream, watch or cancel", f.Type)
+	case !isOperation && f.Type != typeHeaders && f.Type != typeCancel && f.Type != typeClose:
+		return fmt.Errorf("the type %.20q is unknown: send headers, call, stream, watch, cancel or close", f.Type)
 	case f.ID > maxFrameID, f.ID == 0 && needsID:
 		return fmt.Errorf("a %s frame needs an id from 1 to 2^53-1", f.Type)
 	case f.Type != typeHeaders && f.Headers != nil:

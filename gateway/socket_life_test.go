@@ -40,3 +40,15 @@ func TestOldSocketClosesWithoutLosingCalls(t *testing.T) {
 		s.wantClose(1000, "maximum age")
 	})
 }
+
+func TestCloseFrameWaitsForCallsWithoutID(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o, server := socketOffice(t)
+		o.on("slow", func(context.Context) error { time.Sleep(2 * gateway.DefaultGrace); return nil })
+		s := server.open(t).greet().desk("call", 0, "Try", "a", `,"request":{"script":"slow"}`).desk("call", 0, "Add", "a", addOne)
+		s.send(`{"type":"close"}`).wantClose(1000, "has asked")
+		if n := o.runsOf("a"); n != 2 {
+			t.Errorf("%d calls have run before the close frame, want 2", n)
+		}
+	})
+}

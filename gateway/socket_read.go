@@ -128,6 +128,9 @@ func (r *frameReader) handle(data []byte) error {
 		return r.setHeaders(f.Headers, len(data))
 	case r.request == nil:
 		return closeWith(statusInvalidFrame, `invalid frame: send {"type":"headers"} first`)
+	case f.Type == typeClose:
+		r.closeAsked.Ring()
+		return nil
 	case f.Type == typeCancel:
 		r.cancel(f.ID)
 		return nil

@@ -111,6 +111,9 @@ class Session {
   #isReady = false; // the link takes frames
   #isConnecting = false;
   #isClosed = false;
+  #isHidden = false; // between pagehide and pageshow
+  #listening = new AbortController();
+  #retiredAt = -Infinity; // when a socket was last replaced for its cookies
   #hasWarned = false;
   #closedAt = -Infinity; // when the last planned close has ended, or Infinity during one
   #next; // the timer for the next link
@@ -123,6 +126,26 @@ class Session {
 
   constructor(client) {
     this.#client = client;
+    const { signal } = this.#listening;
+    globalThis.addEventListener?.("pagehide", () => this.#hide(), { signal });
+    globalThis.addEventListener?.("pageshow", () => this.#show(), { signal });
+  }
+
+  // A browser can keep a page that the user has left in its back/forward cache, with the socket open. Its streams would not end.
+  #hide() {
+    this.#isHidden = true;
+    clearTimeout(this.#next);
+    this.#link?.close();
+    this.#link = undefined;
+    this.#isReady = this.#isConnecting = false;
+    this.#closedAt = -Infinity;
+    this.#abandon({ code: "unavailable", message: "the user has left the page before the reply arrived" });
+  }
+
+  #show() {
+    if (!this.#isHidden) return;
+    this.#isHidden = false;
+    if (this.#waiting.size > 0 || this.failed) this.#connect();
   }
 
   // add returns the function that stops the operation.
@@ -135,6 +158,7 @@ class Session {
 
   close() {
     this.#isClosed = true;
+    this.#listening.abort();
     clearTimeout(this.#next);
     for (const op of this.#subscriptions) this.#stop(op);
     for (const op of this.#waiting) this.#refuse(op, "canceled", "close was called before the call was sent");
@@ -150,7 +174,7 @@ class Session {
       this.#limitWait(op);
     }
     this.#waiting.add(op);
-    if (!this.#isConnecting && !this.#link) this.#connect();
+    if (!this.#isConnecting && !this.#link && !this.#isHidden) this.#connect();
   }
 
   // Without a timeout, a call outlasts a planned close, which can wait for a slow call.
@@ -265,7 +289,7 @@ class Session {
   #receive({ id, method, key, reply, error, tag, last }) {
     if (error) error = { message: "", details: [], ...error, last: Boolean(last) };
     const isExpired = error?.code === "unauthenticated" && error.outcome !== "ANSWERED";
-    const renewal = isExpired ? this.#link.renew() : undefined;
+    const renewal = isExpired ? this.#renew() : undefined;
     if (id === undefined) return guard(this.#client.onError, { ...error, method, key });
 
     const op = this.#open.get(id);
@@ -293,6 +317,14 @@ class Session {
     if (!isKnown) guard(op.callback, reply, error);
   }
 
+  // renew follows an expired credential. If the page has no new headers, it may have a new cookie, which only a handshake carries.
+  async #renew() {
+    const link = this.#link, isSame = await link.renew();
+    if (!isSame || link !== this.#link || !this.#isReady || Date.now() - this.#retiredAt < RENEW_MS) return;
+    this.#retiredAt = Date.now();
+    link.retire();
+  }
+
   // reopen opens a stream or a watch again after a failure that may pass, such as a move of its actor.
   #reopen(op, error) {
     if (Date.now() - op.workedAt > HEALTHY_MS) op.failures = 0;
@@ -310,6 +342,7 @@ class SocketLink {
   #events;
   #socket;
   #isOver = false;
+  #isClosing = false;
   #silence; // the timer for a missing heartbeat
   #heardAt = 0;
   #headers; // the last headers frame
@@ -344,7 +377,7 @@ class SocketLink {
   #handshake() {
     return new Promise((resolve) => {
       const socket = (this.#socket = new WebSocket(new URL(this.#url, globalThis.location?.href).href.replace(/^http/, "ws")));
-      let isOpen = false, isReady = false, isClosing = false;
+      let isOpen = false, isReady = false;
       socket.onopen = () => {
         resolve((isOpen = true));
         socket.send(this.#headers);
@@ -353,7 +386,7 @@ class SocketLink {
       socket.onclose = ({ code, reason }) => {
         resolve(false);
         const error = { code: CODE_OF_CLOSE[code] ?? "unavailable", message: reason || "the connection has ended" };
-        if (isOpen) this.#lose(error, isClosing);
+        if (isOpen) this.#lose(error, this.#isClosing);
       };
       socket.onmessage = ({ data }) => {
         if (this.#isOver) return;
@@ -361,11 +394,10 @@ class SocketLink {
         this.#expectFrame();
         if (Date.now() - this.#renewedAt >= RENEW_MS) this.renew();
         if (frame.closing) {
-          isClosing = true;
-          this.#events.closing();
+          this.#beginClosing();
         } else if (frame.id !== undefined || frame.error) {
           this.#events.frame(frame);
-        } else if (!isReady && !isClosing) {
+        } else if (!isReady && !this.#isClosing) {
           isReady = true;
           this.#events.ready();
         }
@@ -382,15 +414,33 @@ class SocketLink {
     this.#socket.send(JSON.stringify({ type: "cancel", id }));
   }
 
-  // renew sends the page's headers if they have changed. If it cannot get them in time, the old ones stay.
+  // renew sends the page's headers if they have changed. If it cannot get them in time, the old ones stay. It returns true if
+  // the page has given the same ones again.
   renew() {
     this.#renewedAt = Date.now();
+    let isSame = false;
     return (this.#renewal ??= new Promise((resolve) => {
       const timer = setTimeout(resolve, RENEW_MS);
       this.#headersFrame().then((frame) => {
-        if (frame !== this.#headers && !this.#isOver) this.#socket.send((this.#headers = frame));
+        isSame = frame === this.#headers;
+        if (!isSame && !this.#isOver) this.#socket.send((this.#headers = frame));
       }).catch((error) => guard(this.#client.onError, asFailure(error))).then(() => resolve(clearTimeout(timer)));
-    }).then(() => (this.#renewal = undefined)));
+    }).then(() => {
+      this.#renewal = undefined;
+      return isSame;
+    }));
+  }
+
+  // retire asks the gateway to close the socket after its calls. Only the gateway knows when those of send have ended.
+  retire() {
+    if (this.#isOver) return;
+    this.#socket.send(JSON.stringify({ type: "close" }));
+    this.#beginClosing();
+  }
+
+  #beginClosing() {
+    this.#isClosing = true;
+    this.#events.closing();
   }
 
   close() {

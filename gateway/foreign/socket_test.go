@@ -26,7 +26,7 @@ func TestSocketScript(t *testing.T) {
 	o := open(t)
 	o.Add(board.Host())
 	authorize := gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
-		if token := r.Header.Get("Authorization"); token != "expired" {
+		if token := r.Header.Get("Authorization"); token != "expired" && r.Header.Get("Cookie") != "session=expired" {
 			return token, nil
 		}
 		return "", connect.NewError(connect.CodeUnauthenticated, "log in again")

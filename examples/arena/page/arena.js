@@ -146,7 +146,5 @@ $("panel").addEventListener("submit", (event) => {
 onSteer($("field"), () => room.world.pawns?.find(({ name }) => name === me), (direction) => {
   if (profile.room) live.send("arena.v1.Room/Steer", profile.room, direction, { timeoutMs: 500 });
 });
-// A browser can keep a page that the user has left in its back/forward cache, with the socket open. The player would stay present.
-addEventListener("pagehide", () => live.close());
-addEventListener("pageshow", follow);
+follow();
 loadLeaders();

@@ -6,12 +6,14 @@ import Socket from "ws";
 const [base, closing] = process.argv.slice(2);
 const { connect } = await import("data:text/javascript," + encodeURIComponent(await (await fetch(base + "/cajun/watch.js")).text()));
 
-let sockets = [], warnings = [];
+let sockets = [], warnings = [], cookie;
+const page = new EventTarget();
+globalThis.addEventListener = page.addEventListener.bind(page);
 console.warn = (text) => warnings.push(text);
 globalThis.WebSocket = class extends Socket {
   sent = [];
   constructor(url) {
-    super(url);
+    super(url, { headers: cookie && { Cookie: cookie } });
     sockets.push(this);
   }
   send(text) {
@@ -136,6 +138,42 @@ const tests = {
     assert(counts[0].code === "unauthenticated" && counts[0].last);
     never.close();
   },
+  async "a refreshed cookie gets a new socket, after the open calls"() {
+    cookie = "session=expired";
+    const statuses = [], live = connect(base, { socket: true, onStatus: (status) => statuses.push(status) });
+    const counts = follow(live.watch, BOARD + "Count", "cookie");
+    const refused = [1, 2].map(() => failure(live.call(DESK + "Add", "cookie", { amount: 1 })));
+    await until(() => sockets.length === 1);
+    cookie = "session=fresh";
+    assert.deepEqual(await Promise.all(refused), Array(2).fill("unauthenticated NOT_EXECUTED"));
+    assert.equal((await live.call(DESK + "Add", "cookie", { amount: 1 })).sum, "1");
+    await until(() => counts.length > 0);
+    assert.deepEqual([[...counts], sockets.length, statuses], [[{}], 2, ["online"]]);
+    live.close();
+  },
+  async "a cookie that stays expired gets only one"() {
+    cookie = "session=expired";
+    const live = connect(base, { socket: true });
+    for (let i = 0; i < 4; i++) assert.equal(await failure(live.call(DESK + "Look", "cookie", {})), "unauthenticated NOT_EXECUTED");
+    assert.equal(sockets.length, 2);
+    live.close();
+  },
+  async "a page in the back/forward cache has no socket"() {
+    const live = connect(base, { socket: true }), sums = follow(live.stream, DESK + "Watch", "cached");
+    page.dispatchEvent(new Event("pageshow")); // of the first load
+    await until(() => sums.length === 1);
+    page.dispatchEvent(new Event("pagehide"));
+    assert.notEqual(sockets[0].readyState, Socket.OPEN);
+    const added = live.call(DESK + "Add", "cached", { amount: 1 });
+    await until(() => sockets[0].readyState === Socket.CLOSED);
+    assert.equal(sockets.length, 1);
+
+    page.dispatchEvent(new Event("pageshow"));
+    assert.equal((await added).sum, "1");
+    await until(() => sums.at(-1).sum === "1");
+    assert.equal(sockets.length, 2);
+    live.close();
+  },
   async "calls that were never sent are NOT_EXECUTED"() {
     const forbidden = connect(base, { socket: true, headers: { "X-User": "ann" } });
     assert.equal(await failure(forbidden.call(DESK + "Add", "a", {})), "invalid_argument NOT_EXECUTED");
@@ -170,6 +208,7 @@ for (const [name, test] of Object.entries(tests)) {
   console.log(name);
   sockets = [];
   warnings = [];
+  cookie = undefined;
   await test();
 }
 console.log("all passed");
