@@ -55,7 +55,7 @@ type socket struct {
 	handshake *http.Request
 	// info describes the connection for interceptors.
 	info *connect.CallInfo
-	// closing ends when the gateway or its server closes.
+	// closing ends when the gateway, its server or its node closes.
 	closing context.Context
 
 	// ctx is the parent of all operations. end cancels it, and its cause is the close frame.
@@ -108,12 +108,19 @@ func (h *handler) serveSocket(t *transfer, r *http.Request) {
 	h.sockets.enter()
 	defer h.sockets.leave()
 
-	handshake, err := h.admitSocket(t, r)
+	closing, beginClosing := context.WithCancel(t.closing)
+	defer beginClosing()
+	releaseNode := h.node.Hold(beginClosing)
+	defer releaseNode()
+
+	handshake, err := h.admitSocket(closing, t, r)
 	if err != nil {
+		releaseNode() // the client may not read the error
 		h.fail(t, r, err)
 		return
 	}
 	if !isUpgrade(r) {
+		releaseNode()
 		t.Header().Set("Upgrade", "websocket")
 		h.fail(withStatus{t, http.StatusUpgradeRequired}, r, refuse(connect.CodeInvalidArgument,
 			"the request is no WebSocket handshake: connect over HTTP/1.1, and let proxies pass the headers Upgrade and Connection on"))
@@ -130,22 +137,23 @@ func (h *handler) serveSocket(t *transfer, r *http.Request) {
 	conn.SetReadLimit(-1) // the reader has its own limit, with a clearer reason
 
 	s := &socket{handler: h, conn: conn, raw: upgraded.conn, handshake: handshake, info: h.describer.describe(handshake),
-		closing: t.closing, greeted: make(chan struct{}), left: make(chan struct{}), writing: make(chan struct{}, 1), idle: sleep.NewBell(),
+		closing: closing, greeted: make(chan struct{}), left: make(chan struct{}), writing: make(chan struct{}, 1), idle: sleep.NewBell(),
 		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation), share: make(chan struct{}, slotsPerSocket(h.config)),
 		closeAsked: sleep.NewBell()}
 	s.ctx, s.end = context.WithCancelCause(r.Context())
 	s.run()
+	releaseNode() // an interceptor that ignores its context must not keep the node from stopping
+	s.tasks.Wait()
 }
 
 // admitSocket checks a handshake and reserves room for its socket, which counts as a stream. It returns the request for the calls.
-func (h *handler) admitSocket(t *transfer, r *http.Request) (*http.Request, error) {
+func (h *handler) admitSocket(closing context.Context, t *transfer, r *http.Request) (*http.Request, error) {
 	handshake, err := trustedHandshake(h.config, r)
 	if err != nil {
 		return nil, err
 	}
 
-	isClosed := t.closing.Err() != nil || dispatch.Of(h.node).Context.Err() != nil
-	if isClosed {
+	if closing.Err() != nil {
 		return nil, refuse(connect.CodeUnavailable, socketClosingText)
 	}
 	if isUpgrade(r) && !canHijack(t.ResponseWriter) {
@@ -186,7 +194,7 @@ const (
 	closingFrame      = `{"closing":true}`
 )
 
-// run serves the socket until it ends.
+// run serves the socket until it has closed the connection.
 func (s *socket) run() {
 	s.slowWrite = time.AfterFunc(s.config.transferTimeout, func() {
 		s.end(closeWith(statusTooSlow, "a frame could not be sent within %v: read faster, or open fewer streams", s.config.transferTimeout))
@@ -209,15 +217,12 @@ func (s *socket) run() {
 		s.drain(closeWith(websocket.StatusNormalClosure, "the socket was idle for %v: connect again when you need it", s.config.idleTimeout))
 	case <-s.closing.Done():
 		s.drain(closeWith(websocket.StatusGoingAway, socketClosingText))
-	case <-dispatch.Of(s.node).Context.Done(): // the handler of NewHandler outlives its node
-		s.drain(closeWith(websocket.StatusGoingAway, socketClosingText))
 	}
 
 	frame := websocket.CloseError{Code: websocket.StatusGoingAway, Reason: socketClosingText}
 	errors.As(context.Cause(s.ctx), &frame)
 	_ = s.raw.SetDeadline(time.Now().Add(lastWrites))
 	_ = s.conn.Close(frame.Code, frame.Reason) // the client may be gone
-	s.tasks.Wait()
 }
 
 // finishCalls ends a socket that its client has closed. The calls that it has sent before still run, for the grace period.

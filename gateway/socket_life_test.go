@@ -2,11 +2,13 @@ package gateway_test
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
 	"github.com/coder/websocket"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
@@ -49,6 +51,50 @@ func TestCloseFrameWaitsForCallsWithoutID(t *testing.T) {
 		s.send(`{"type":"close"}`).wantClose(1000, "has asked")
 		if n := o.runsOf("a"); n != 2 {
 			t.Errorf("%d calls have run before the close frame, want 2", n)
+		}
+	})
+}
+
+func TestNodeFinishesTheSocketsOfItsHandler(t *testing.T) {
+	for name, stop := range map[string]func(context.Context, *pipeServer, *cajun.Node) error{
+		"Shutdown and Close": func(ctx context.Context, p *pipeServer, n *cajun.Node) error {
+			return errors.Join(p.Shutdown(ctx), n.Close())
+		},
+		"Close of both": func(_ context.Context, p *pipeServer, n *cajun.Node) error { return errors.Join(p.Close(), n.Close()) },
+		"Drain":         func(ctx context.Context, _ *pipeServer, n *cajun.Node) error { return n.Drain(ctx) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				o, _ := socketOffice(t)
+				o.on("slow", func(context.Context) error { time.Sleep(3 * time.Second); return nil })
+				n := o.Node(o.Add())
+				server := servePipes(t, socketHandler(n))
+				s := server.open(t).greet().desk("call", 0, "Try", "a", `,"request":{"script":"slow"}`).desk("call", 1, "Add", "a", addOne)
+				time.Sleep(100 * time.Millisecond)
+
+				if err := stop(t.Context(), server, n); err != nil {
+					t.Fatal(err)
+				}
+				s.want("0 closing")
+				s.want(`1 {"desk":"a","sum":"1"} last`)
+				s.wantClose(1001, "the gateway is closing")
+			})
+		})
+	}
+}
+
+func TestStuckSocketDelaysItsNodeOnlyForTheGrace(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o, server := socketOffice(t, gateway.WithAuthorize(func(context.Context, gateway.Request) (string, error) {
+			time.Sleep(time.Minute)
+			return "", nil
+		}))
+		server.open(t).greet().desk("call", 1, "Look", "a", "").send(`{"type":"close"}`).want("0 closing")
+
+		began := time.Now()
+		o.Node(0).Close()
+		if took := time.Since(began); took < gateway.DefaultGrace || took > 2*gateway.DefaultGrace {
+			t.Errorf("Close took %v", took)
 		}
 	})
 }

@@ -96,6 +96,7 @@ type lifecycle struct {
 	tasks  goroutines.Group
 
 	services []Service
+	holds    holds
 	// closeStores close the stores that the node has opened.
 	closeStores []func() error
 
@@ -276,9 +277,11 @@ func (n *Parts) stop(err error) {
 	defer close(n.done)
 	n.err = err
 
+	n.holds.close()
 	for _, s := range slices.Backward(n.services) {
 		n.warnIf(s.Close(), "a service did not close cleanly")
 	}
+	n.holds.open.Wait()
 	n.cancel(rpc.ErrClosed)
 	n.sessionWatch.Wait()
 
