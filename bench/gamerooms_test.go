@@ -239,7 +239,7 @@ func (r *plainRoom) send(ctx context.Context, conn *websocket.Conn, disconnect c
 		case <-ctx.Done():
 			return
 		case frame := <-frames:
-			err := conn.Write(ctx, websocket.MessageText, frame) // it needs no timeout, because a full buffer ends ctx
+			err := conn.Write(context.Background(), websocket.MessageText, frame) // it needs no timeout, because a full buffer ends ctx
 			if err != nil {
 				return
 			}
@@ -259,9 +259,11 @@ func (s *plainRooms) play(ctx context.Context, conn *websocket.Conn) error {
 	defer writers.Wait()
 	ctx, disconnect := context.WithCancel(ctx)
 	defer disconnect()
+	// As in the gateway, reads and writes get a context without an end, for which the library has less work. Closing the socket ends them.
+	context.AfterFunc(ctx, func() { _ = conn.CloseNow() })
 
 	for {
-		_, text, err := conn.Read(ctx)
+		_, text, err := conn.Read(context.Background())
 		if err != nil {
 			return err
 		}
