@@ -110,7 +110,7 @@ func (h *handler) serveSocket(t *transfer, r *http.Request) {
 
 	closing, beginClosing := context.WithCancel(t.closing)
 	defer beginClosing()
-	releaseNode := h.node.Hold(beginClosing)
+	releaseNode := h.node.DelayStop(beginClosing)
 	defer releaseNode()
 
 	handshake, err := h.admitSocket(closing, t, r)

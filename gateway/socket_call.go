@@ -144,7 +144,7 @@ func (op *operation) run(arrived time.Time) {
 
 	last := op.serve(ctx, room)
 	if op.hasFailed {
-		room.releaseSlot() // otherwise a client without any rights could hold slots, by not reading its denials
+		room.releaseSlot() // otherwise a client without any permission could hold slots, by not reading its denials
 	}
 	if last != nil {
 		_ = s.write(last) // before the next call, so that replies keep the order of their calls

@@ -35,7 +35,7 @@ func (n *Parts) drain(ctx context.Context) error {
 	n.logger.Info("node is draining: it hands off its shards, and then stops", "shards", len(n.manager.Owned()))
 	err := n.handOver(ctx)
 	if err == nil {
-		n.holds.close() // first, because their clients would keep the exchange going
+		n.stopDelays.close() // first, because their clients would keep the exchange going
 		n.finishExchange(ctx)
 		n.stop(nil)
 		return n.err

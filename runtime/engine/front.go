@@ -36,7 +36,7 @@ type Front interface {
 	Run(ctx context.Context, grace time.Duration) error
 	Drain(ctx context.Context) error
 	Draining() bool
-	Hold(finish func()) (release func())
+	DelayStop(finish func()) (release func())
 	Close() error
 	Done() <-chan struct{}
 	Err() error

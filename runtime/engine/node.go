@@ -95,8 +95,8 @@ type lifecycle struct {
 	cancel context.CancelCauseFunc
 	tasks  goroutines.Group
 
-	services []Service
-	holds    holds
+	services   []Service
+	stopDelays stopDelays
 	// closeStores close the stores that the node has opened.
 	closeStores []func() error
 
@@ -277,11 +277,11 @@ func (n *Parts) stop(err error) {
 	defer close(n.done)
 	n.err = err
 
-	n.holds.close()
+	n.stopDelays.close()
 	for _, s := range slices.Backward(n.services) {
 		n.warnIf(s.Close(), "a service did not close cleanly")
 	}
-	n.holds.open.Wait()
+	n.stopDelays.open.Wait()
 	n.cancel(rpc.ErrClosed)
 	n.sessionWatch.Wait()
 
