@@ -88,11 +88,12 @@ func BenchmarkInput(b *testing.B) {
 
 			id := 0
 			measure(b, func() error {
+				frame := fmt.Appendf(nil, `{"type":"call","method":"probe.v1.Counter/Add","key":"room","request":%s`, request)
 				if name == "socket call" {
 					id++
+					frame = fmt.Appendf(frame, `,"id":%d`, id)
 				}
-				err := conn.Write(ctx, websocket.MessageText,
-					fmt.Appendf(nil, `{"type":"call","id":%d,"method":"probe.v1.Counter/Add","key":"room","request":%s}`, id, request))
+				err := conn.Write(ctx, websocket.MessageText, append(frame, '}'))
 				for answer := []byte("{}"); id > 0 && err == nil && string(answer) == "{}"; {
 					_, answer, err = conn.Read(ctx)
 				}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -35,8 +36,9 @@ const maxFrameID = 1<<53 - 1
 type clientFrame struct {
 	Type    string            `json:"type"`
 	Headers map[string]string `json:"headers"`
-	// ID is 0 in a call whose client wants no reply.
-	ID      uint64          `json:"id"`
+	// ID is 0 in a call whose client wants no reply. SentID tells that from a client that counts from 0, and would wait for ever.
+	ID      uint64          `json:"-"`
+	SentID  *uint64         `json:"id"`
 	Method  string          `json:"method"`
 	Key     exactString     `json:"key"`
 	Request json.RawMessage `json:"request"`
@@ -82,7 +84,7 @@ func parseFrame(data []byte) (*clientFrame, error) {
 	var wrongType *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &wrongType) && wrongType.Field != "":
-		return nil, fmt.Errorf("the field %s cannot be this %s", wrongType.Field, wrongType.Value)
+		return nil, fmt.Errorf("the field %s must be %s, not this %s", wrongType.Field, jsonTypeOf(wrongType.Type), wrongType.Value)
 	case wrongType != nil, errors.Is(err, io.EOF):
 		return nil, errors.New("send a JSON object")
 	case err != nil:
@@ -90,14 +92,33 @@ func parseFrame(data []byte) (*clientFrame, error) {
 	case len(bytes.Trim(data[decoder.InputOffset():], " \t\r\n")) > 0:
 		return nil, errors.New("send one JSON object per frame")
 	}
+
+	if f.SentID != nil {
+		f.ID = *f.SentID
+	}
 	return f, f.check()
+}
+
+// jsonTypeOf describes the JSON that fits a field of a frame.
+func jsonTypeOf(field reflect.Type) string {
+	switch field.Kind() {
+	case reflect.Uint32, reflect.Uint64:
+		return "a positive integer"
+	case reflect.Bool:
+		return "true or false"
+	case reflect.Map:
+		return "an object"
+	default:
+		return "a string"
+	}
 }
 
 // check returns an error if the fields do not fit the type.
 func (f *clientFrame) check() error {
 	isCall := f.Type == typeCall || f.Type == typeStream
 	isOperation := isCall || f.Type == typeWatch
-	needsID := f.Type != typeCall && f.Type != typeHeaders && f.Type != typeClose
+	mayLackID := f.Type == typeCall || f.Type == typeHeaders || f.Type == typeClose
+	needsID := !mayLackID || f.SentID != nil
 
 	switch {
 	case !isOperation && f.Type != typeHeaders && f.Type != typeCancel && f.Type != typeClose:

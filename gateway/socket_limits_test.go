@@ -23,6 +23,8 @@ import (
 // invalidFrames has a part of the close reason for each frame.
 func invalidFrames() map[string]string {
 	return map[string]string{
+		`{"type":"call","id":0}`:                 "an id from 1",
+		`{"type":"call","timeoutMs":1500.0}`:     "must be a positive integer",
 		``:                                       "send a JSON object",
 		`[]`:                                     "send a JSON object",
 		`null`:                                   "is unknown",

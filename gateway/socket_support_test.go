@@ -175,9 +175,12 @@ func (s *socket) send(text string) *socket {
 	return s
 }
 
-// desk sends a frame for a desk. rest has further members.
+// desk sends a frame for a desk. rest has further members. The ID 0 is left out.
 func (s *socket) desk(frameType string, id int, method, key, rest string) *socket {
-	return s.send(fmt.Sprintf(`{"type":%q,"id":%d,"method":"desk.v1.Desk/%s","key":%q%s}`, frameType, id, method, key, rest))
+	if id != 0 {
+		rest += fmt.Sprintf(`,"id":%d`, id)
+	}
+	return s.send(fmt.Sprintf(`{"type":%q,"method":"desk.v1.Desk/%s","key":%q%s}`, frameType, method, key, rest))
 }
 
 func (s *socket) next() socketFrame {
