@@ -46,7 +46,8 @@ func (c *carrying) carry(old, next reflect.Value) {
 	if (!s.hasTopics && !s.hasChannels && (!s.opens || !next.IsValid())) || isMessage(s.Type) {
 		return
 	}
-	if c.steps++; c.steps > maxCarrySteps {
+	c.steps++
+	if c.steps > maxCarrySteps {
 		c.IsComplete = false
 		return
 	}

@@ -207,7 +207,8 @@ func (p *part) contains(v reflect.Value, a *addresses, depth int) bool {
 	if p == nil || p.below&a.classes == 0 {
 		return false
 	}
-	if depth++; depth > maxDepth {
+	depth++
+	if depth > maxDepth {
 		return true
 	}
 	switch v.Kind() {

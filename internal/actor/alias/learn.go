@@ -89,7 +89,8 @@ type mark struct {
 // enter begins the walk of the memory at p.
 func (w *walk) enter(p unsafe.Pointer) mark {
 	m := mark{w.doubts, w.steps, w.inDependency}
-	if w.depth++; !w.inDependency && w.knowledge != nil {
+	w.depth++
+	if !w.inDependency && w.knowledge != nil {
 		_, w.inDependency = w.knowledge.shared[p]
 	}
 	return m

@@ -58,10 +58,12 @@ func (s *linkSearch) run(l *layout, state proto.Message) bool {
 // repeats reports whether v, which lies in field, has memory that was seen before.
 func (s *linkSearch) repeats(seen map[uintptr]string, p *part, v reflect.Value, field string, depth int) bool {
 	k := v.Kind()
-	if depth++; p == nil || p.below == 0 || depth > maxDepth || (k != reflect.Struct && v.IsNil()) {
+	depth++
+	if p == nil || p.below == 0 || depth > maxDepth || (k != reflect.Struct && v.IsNil()) {
 		return false
 	}
-	if s.steps++; s.skipsValues && p.isValue {
+	s.steps++
+	if s.skipsValues && p.isValue {
 		return false
 	}
 	if k == reflect.Map || (k == reflect.Pointer && v.Elem().Kind() == reflect.Struct) ||

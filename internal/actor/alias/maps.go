@@ -64,7 +64,8 @@ func (f *Finder) KeepMaps(watch *Watch, state proto.Message, restore func() erro
 
 // eachMap calls f for each map field in v, with the number of the field counted from 0.
 func (p *part) eachMap(v reflect.Value, depth int, f func(int, reflect.Value)) {
-	if depth++; p == nil || !p.hasMaps || depth > maxDepth {
+	depth++
+	if p == nil || !p.hasMaps || depth > maxDepth {
 		return
 	}
 	switch v.Kind() {

@@ -117,7 +117,8 @@ func (w *walk) step(z zone) bool {
 	default:
 		w.sharedSteps = 0
 	}
-	if w.steps++; w.steps > maxSteps {
+	w.steps++
+	if w.steps > maxSteps {
 		w.doubts++
 	}
 	return w.steps <= maxSteps
