@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"runtime"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -42,6 +43,8 @@ type watchdog struct {
 	// abandoned counts the abandoned goroutines that have not ended.
 	abandoned atomic.Int64
 	attempts  abandonedAttempts
+	// dropped has as keys the shards that the node no longer serves, as long as their actors run.
+	dropped sync.Map
 
 	// Only System.watchCode uses the other fields. late has the code that was late at the latest scan, with true after its warning.
 	late map[*guard]bool
@@ -68,6 +71,25 @@ func (sys *System) watchCode() {
 		sys.watchdog.report(overdue, now)
 		for _, code := range overdue {
 			sys.watchdog.abandonIfDue(code, now)
+		}
+		sys.watchdog.scanDropped(now)
+	}
+}
+
+// scanDropped abandons the code that shards have left behind. It no longer blocks its own actor, but its transaction still locks others.
+func (w *watchdog) scanDropped(now time.Time) {
+	for key := range w.dropped.Range {
+		s := key.(*Shard)
+		if s.busy.Load() == 0 {
+			w.dropped.Delete(s)
+			continue
+		}
+
+		for _, a := range s.all() {
+			code, isRunning := a.runningCode()
+			if isRunning {
+				w.abandonIfDue(code, now)
+			}
 		}
 	}
 }

@@ -182,6 +182,10 @@ func (s *Shard) drop(cause error, why instanceEnd) {
 	for _, a := range all {
 		a.rejectQueued(s.notOwner())
 	}
+
+	if s.busy.Load() > 0 {
+		s.node.watchdog.dropped.Store(s, nil)
+	}
 }
 
 // lateTime is how long a shard that moves waits for handlers whose deadlines have passed, and for all other work.

@@ -364,6 +364,41 @@ func TestStuckTransaction(t *testing.T) {
 	}
 }
 
+// TestStuckTransactionOfMovedShard checks that a handler releases its locks although its shard has moved to another node meanwhile.
+func TestStuckTransactionOfMovedShard(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		const pairs = 16
+		trap := w.newTrap(pairs)
+		block := func(context.Context, *cell) error {
+			trap.block()
+			return nil
+		}
+		var roots, locked []string
+		var calls []func()
+		for i := range pairs {
+			roots = append(roots, w.on(0))
+			locked = append(locked, w.on(0))
+			calls = append(calls, func() { _ = w.try(w.ctx, roots[i], call(locked[i], add(1)), block) })
+		}
+		together(calls...)
+
+		w.Add()
+		time.Sleep(abandonTime)
+
+		separated := 0
+		for i := range pairs {
+			w.do(locked[i], note("free"))
+			w.want(locked[i], 0, "free")
+			if w.Owner(w.cell(roots[i])) == 1 && w.Owner(w.cell(locked[i])) == 0 {
+				separated++
+			}
+		}
+		if separated == 0 {
+			w.t.Error("no root has moved without the actor that it has locked")
+		}
+	})
+}
+
 func TestMailboxGoesToNewInstance(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		trap := w.newTrap(1)
