@@ -2,6 +2,7 @@ package allfeatures
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -62,7 +63,9 @@ func (catalog) Hangs() feature {
 		w.reasons = append(w.reasons, func(q *request) bool {
 			hasNoTimeLeft := w.timeOf(q.ended)-w.timeOf(q.began) > cajun.DefaultCallTimeout-time.Second
 			isLate := hasNoTimeLeft || connect.CodeOf(q.err) == connect.CodeDeadlineExceeded
-			return isLate && slices.ContainsFunc(hangs, func(h *hang) bool { return h.overlaps(q) })
+			// An actor also refuses the calls that would wait too long behind the hang, or behind a handler that waits for it.
+			isRefused := errors.Is(q.err, cajun.ErrOverloaded) && says(q.err, "too many calls wait for one actor")
+			return (isLate || isRefused) && slices.ContainsFunc(hangs, func(h *hang) bool { return h.overlaps(q) })
 		})
 		w.checks = append(w.checks, func() {
 			for _, h := range hangs {
