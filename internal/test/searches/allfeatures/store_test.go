@@ -102,6 +102,10 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	now := s.w.note("commit of", keys)
 	for _, c := range written {
 		s.read(c, now)
+	}
+
+	// The proof of a run can be in the part of another actor, so observers come after all parts.
+	for _, c := range written {
 		for _, observe := range s.observers {
 			observe(c, now)
 		}
