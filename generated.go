@@ -59,6 +59,8 @@ type Kind = rpc.Kind
 //	NoSideEffects bool                     // the method is read-only
 //	Immutable     bool                     // local calls pass pointers to requests and replies instead of copies
 //	StoreWithin   time.Duration            // write-behind: changes are stored within this time, after the reply
+//	Version       uint32                   // the version of new workflows, or 0
+//	OldestVersion uint32                   // the oldest version that the workflow's code supports
 //	KeyField      protoreflect.FieldNumber // the field of the request with the actor's key, or 0
 //	Queue         *QueueOptions            // the settings of the method's queue, or nil without one
 //	Process       bool                     // the method is a workflow with a reply

@@ -42,6 +42,8 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 		NoSideEffects: native.GetIdempotencyLevel() == descriptorpb.MethodOptions_NO_SIDE_EFFECTS,
 		Immutable:     options.GetImmutable(),
 		StoreWithin:   options.GetStoreWithin().AsDuration(),
+		Version:       options.GetVersion(),
+		OldestVersion: options.GetOldestVersion(),
 		Queue:         queuespec.Of(options.GetQueue()),
 		Process:       options.GetProcess() && !spec.OneWay,
 	}
