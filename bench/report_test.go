@@ -28,10 +28,10 @@ func report(m *testing.M) (code int) {
 	flag.Int("receivers", 5000, "the number of counters that BenchmarkMany raises")
 	flag.Int("timers", 1_000_000, "the number of timers in BenchmarkMidnight")
 	flag.Int("divisor", 20, "BenchmarkTPCC divides the items and customers of the specification by this number, from 1 to 100")
-	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC, or of the rooms with write-behind in BenchmarkGames")
+	flag.String("nodeprofile", "", "the file for a CPU profile of one node in the last case of BenchmarkTPCC, of the rooms with write-behind in BenchmarkGames, or the prefix for those of BenchmarkFrameworks")
 	flag.Int("gamerounds", 5, "the number of rounds in BenchmarkGames; the twins have at most three")
 	flag.Int("twins", 10_000, "the number of twins in BenchmarkGames")
-	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows")
+	flag.String("before", "", "the test binary of this folder in an earlier release, with which BenchmarkCollections compares kinds without rows, and BenchmarkFrameworks all cases")
 	flag.String("cases", "", "the cases of BenchmarkWatches that run, such as shared,calls; all if it is empty")
 	queueFlags()
 	if err := flag.Set("test.benchtime", "500ms"); err != nil { // with this value, a round takes about five minutes
@@ -76,6 +76,7 @@ func conclude(output string, publish bool) error {
 		draw             func(figures) string
 	}{
 		{"figures", table(f), "calls.svg", plot},
+		{"frameworks", frameworkTables(f), "", nil},
 		{"requests", requestTable(f), "", nil},
 		{"hot accounts", hotTable(f), "hot.svg", hotPlot},
 		{"overload", overloadTable(f), "overload.svg", overloadPlot},
