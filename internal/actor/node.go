@@ -147,6 +147,7 @@ type node struct {
 	suspects     attempt.Quarantine
 	transactions registry.Registry[Scope, actorLock]
 	waits        waits
+	remoteDelays remoteDelays
 	marks        maphash.Seed // see durable.mark
 	stamps       stamps
 	parcels      parcels

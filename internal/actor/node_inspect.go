@@ -31,12 +31,14 @@ type Inspector struct{ *System }
 // kinds.
 func (in Inspector) Actors(identity string) func(yield func(Status) bool) {
 	return func(yield func(Status) bool) {
+		hot := in.remoteDelays.hot(time.Now())
 		for s := range in.shards {
 			if identity != "" && s.id.Kind != identity {
 				continue
 			}
 			for _, a := range s.all() {
 				status := a.status()
+				status.Remote = hot[a.id()]
 				if status.Running != "" || status.Queued > 0 {
 					status.WaitsFor = a.waitsFor()
 					status.Overdue = a.overdueName()

@@ -35,6 +35,8 @@ type Status struct {
 	// WaitsFor is the actor that has not answered a call of this one, or else the one whose transaction locks it. Only
 	// Inspector.Actors sets it, and only for busy actors.
 	WaitsFor Awaited
+	// Remote is set by Inspector.Actors if transactions across nodes limit the throughput of the actor.
+	Remote RemoteDelay
 }
 
 // Load is what the actors of a kind do now.

@@ -51,7 +51,7 @@ func (c *call) storeForOtherNode() *rpc.Failure {
 		return nil
 	}
 
-	err := c.activation.durable.flush()
+	err := c.activation.flushForOtherNode()
 	switch {
 	case isOutdated(err):
 		return earlierTurnConflicted()

@@ -170,6 +170,16 @@ func (w *Wait) GoesTo(session string) {
 
 // End removes the wait, because the call has returned.
 func (w *Wait) End() {
+	session := w.remove()
+
+	isRemoteCallOfTransaction := w.isJoined && w.turn != nil && session != w.node.Session.ID()
+	if isRemoteCallOfTransaction {
+		w.turn.call.activation.noteRemoteDelay(w.began)
+	}
+}
+
+// remove returns the session of the node that got the latest attempt.
+func (w *Wait) remove() (session string) {
 	ws := &w.node.waits
 	key := w.waiter()
 	ws.mu.Lock()
@@ -183,6 +193,7 @@ func (w *Wait) End() {
 	if len(ws.of[key]) == 0 {
 		delete(ws.of, key)
 	}
+	return w.session
 }
 
 // search looks for a deadlock with this call, breaks it, and plans the next search.

@@ -105,6 +105,9 @@ func (l *actorLock) end() {
 	a.lock = nil
 	a.mu.Unlock()
 
+	if l.isSent || l.ID.Session != a.shard.node.Session.ID() {
+		a.noteRemoteDelay(l.began)
+	}
 	if j := a.shard.node.journal; j != nil && l.isSent {
 		j.NoteCommit(state.Actor{Shard: a.shard.id, Key: a.self.key})
 	}

@@ -74,7 +74,7 @@ func (c *call) storeRead(r rpc.Result) rpc.Result {
 	if a.lock.isAtStorer() || (r.Fail != nil && r.Fail.RetryTransaction) {
 		return r
 	}
-	if err := a.durable.flush(); err != nil {
+	if err := a.flushForOtherNode(); err != nil {
 		return rpc.Result{Fail: retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())}
 	}
 	if r.Changes == nil || a.durable == nil {
@@ -129,7 +129,7 @@ func (d *durable) handToStorer(c *call, r rpc.Result, e *effects) rpc.Result {
 	turn := new(encodedTurn)
 	unstorable := d.encodeTurn(turn, c, r, e)
 	if unstorable == nil {
-		if err := d.flush(); err != nil { // the other node must not store turns that may still fail
+		if err := a.flushForOtherNode(); err != nil { // the other node must not store turns that may still fail
 			return undo(retryTransaction("an earlier turn of %s could not be stored", a.self.Kind()))
 		}
 		unstorable = d.checkSize(&turn.Write)

@@ -27,6 +27,8 @@ func sortBusy(list []*adminv1.Actor) {
 	long := time.Now().Add(-longBusy).UnixNano()
 	rank := func(a *adminv1.Actor) int {
 		switch {
+		case a.GetRemoteShare() > 0: // it always waits for some actor, but only briefly
+			return 0
 		case a.GetWaitsFor() != nil:
 			return 2
 		case busySince(a) <= long || a.GetBlocks() > 0:

@@ -269,7 +269,7 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 		}
 	}
 	for s := range l.Actors.Actors(info.Identity) {
-		if !strings.HasPrefix(s.Key, r.GetKeyPrefix()) || (r.GetBusy() && ((s.Queued == 0 && s.Running == "") || s.AwaitsRoom)) ||
+		if !strings.HasPrefix(s.Key, r.GetKeyPrefix()) || (r.GetBusy() && !isBusy(s)) ||
 			(!r.GetBusy() && actorToken(s.Kind, s.Key) <= r.GetPageToken()) {
 			continue
 		}
@@ -284,6 +284,12 @@ func (l *Local) listActors(r *adminv1.ListActorsRequest) *adminv1.ListActorsResp
 	}
 	cut()
 	return &adminv1.ListActorsResponse{Actors: list, LeftOut: slices.Collect(maps.Values(omitted))}
+}
+
+// isBusy reports whether an actor belongs in the list of busy ones. A hot actor does so also between two calls.
+func isBusy(s actor.Status) bool {
+	hasWork := s.Queued > 0 || s.Running != ""
+	return (hasWork && !s.AwaitsRoom) || s.Remote.Share > 0
 }
 
 // actorToken returns the position of an actor in the list of all actors.
@@ -319,6 +325,7 @@ func (l *Local) describe(s actor.Status, failures map[state.Actor]actor.PastCall
 		Queued: uint32(s.Queued), WaitingSince: timestampOf(s.WaitingSince), Running: s.Running,
 		RunningSince: timestampOf(s.RunningSince), Overdue: s.Overdue,
 		Locked: s.Locked, Streams: uint32(s.Streams),
+		RemoteShare: float32(s.Remote.Share), RemoteSince: timestampOf(s.Remote.Since),
 	}
 	if c, ok := failures[state.Actor{Shard: state.Shard{Kind: s.Kind, Number: s.Shard}, Key: s.Key}]; ok {
 		a.LastError = &adminv1.ActorError{Method: c.Method, Text: c.Error, Time: timestamppb.New(c.Began.Add(c.Took))}

@@ -33,7 +33,8 @@ func newWaiting(g *globals) *cobra.Command {
      running node can serve, failing background work (such as an sql_copy table), and actors
      that an import holds or has closed (see "cajun release")
   2. actors with a long-running handler or waiting calls; the one that blocks the most actors
-     comes first, followed by one line that summarizes those it blocks
+     comes first, followed by one line that summarizes those it blocks; then hot actors that
+     transactions across nodes block for at least half of the time
   3. workflow (process) steps that have been running for more than a minute
   4. queues that are blocked, paused, failing or backlogged (see "cajun queues")
   5. async messages and workflows that have failed and are being retried
@@ -100,7 +101,7 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 		}
 	}
 	c := s.clock()
-	first := slices.Concat(causes, held, slow, c.slowSteps(failing.GetSlowSteps()))
+	first := slices.Concat(causes, held, slow, hotActors(busy.GetActors(), atLeast), c.slowSteps(failing.GetSlowSteps()))
 	queued := queues.findings(cluster, queueRunning, atLeast)
 	last := slices.Concat(c.failingMessages(queues.otherFailing(failing.GetMessages()), atLeast), c.deadLetters(queues.otherDead(dead.GetDeadLetters())),
 		pausedTimers(paused.GetTimers()))

@@ -1408,8 +1408,8 @@ type ListActorsRequest struct {
 	KeyPrefix string `protobuf:"bytes,2,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`
 	// Only actors in the memory of the node with this name or session.
 	Node string `protobuf:"bytes,3,opt,name=node,proto3" json:"node,omitempty"`
-	// Only actors for which calls wait, or whose handler runs. Those that keep the most others waiting are first. Actors that only
-	// wait for room on their node are left out, because NodeLoad.lanes has them.
+	// Only actors for which calls wait, whose handler runs, or that have a remote_share. Those that keep the most others waiting are
+	// first. Actors that only wait for room on their node are left out, because NodeLoad.lanes has them.
 	Busy bool `protobuf:"varint,4,opt,name=busy,proto3" json:"busy,omitempty"`
 	// At most 1,000. 0 is 100.
 	PageSize uint32 `protobuf:"varint,5,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -1600,7 +1600,11 @@ type Actor struct {
 	Blocks      uint32                 `protobuf:"varint,16,opt,name=blocks,proto3" json:"blocks,omitempty"`
 	BlocksSince *timestamppb.Timestamp `protobuf:"bytes,17,opt,name=blocks_since,json=blocksSince,proto3" json:"blocks_since,omitempty"`
 	// The code that holds the actor after its deadline, for example "the handler Transfer". Empty if there is none.
-	Overdue       string `protobuf:"bytes,18,opt,name=overdue,proto3" json:"overdue,omitempty"`
+	Overdue string `protobuf:"bytes,18,opt,name=overdue,proto3" json:"overdue,omitempty"`
+	// Set for a hot actor that transactions across nodes block for at least half of the time while other calls wait: the share of the
+	// last second, up to 1, and the time since which it has been that hot.
+	RemoteShare   float32                `protobuf:"fixed32,19,opt,name=remote_share,json=remoteShare,proto3" json:"remote_share,omitempty"`
+	RemoteSince   *timestamppb.Timestamp `protobuf:"bytes,20,opt,name=remote_since,json=remoteSince,proto3" json:"remote_since,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1759,6 +1763,20 @@ func (x *Actor) GetOverdue() string {
 		return x.Overdue
 	}
 	return ""
+}
+
+func (x *Actor) GetRemoteShare() float32 {
+	if x != nil {
+		return x.RemoteShare
+	}
+	return 0
+}
+
+func (x *Actor) GetRemoteSince() *timestamppb.Timestamp {
+	if x != nil {
+		return x.RemoteSince
+	}
+	return nil
 }
 
 // ActorWait names an actor that others wait for.
@@ -7658,7 +7676,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\amissing\x18\x03 \x03(\tR\amissing\x12\x1d\n" +
 	"\n" +
 	"not_stored\x18\x04 \x01(\tR\tnotStored\x124\n" +
-	"\bleft_out\x18\x05 \x03(\v2\x19.cajun.admin.v1.ActorWaitR\aleftOut\"\x8e\x05\n" +
+	"\bleft_out\x18\x05 \x03(\v2\x19.cajun.admin.v1.ActorWaitR\aleftOut\"\xf0\x05\n" +
 	"\x05Actor\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x12\n" +
@@ -7679,7 +7697,9 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x05cause\x18\x0f \x01(\v2\x19.cajun.admin.v1.ActorWaitR\x05cause\x12\x16\n" +
 	"\x06blocks\x18\x10 \x01(\rR\x06blocks\x12=\n" +
 	"\fblocks_since\x18\x11 \x01(\v2\x1a.google.protobuf.TimestampR\vblocksSince\x12\x18\n" +
-	"\aoverdue\x18\x12 \x01(\tR\aoverdue\"\x99\x01\n" +
+	"\aoverdue\x18\x12 \x01(\tR\aoverdue\x12!\n" +
+	"\fremote_share\x18\x13 \x01(\x02R\vremoteShare\x12=\n" +
+	"\fremote_since\x18\x14 \x01(\v2\x1a.google.protobuf.TimestampR\vremoteSince\"\x99\x01\n" +
 	"\tActorWait\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x120\n" +
@@ -8411,145 +8431,146 @@ var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
 	20,  // 17: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
 	20,  // 18: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
 	101, // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	101, // 20: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	101, // 21: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
-	19,  // 22: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
-	36,  // 23: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
-	34,  // 24: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
-	34,  // 25: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
-	39,  // 26: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	35,  // 27: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
-	30,  // 28: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	26,  // 29: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	103, // 30: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
-	104, // 31: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
-	4,   // 32: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
-	86,  // 33: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	29,  // 34: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	101, // 35: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
-	5,   // 36: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	101, // 37: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	101, // 38: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
-	33,  // 39: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	105, // 40: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
-	101, // 41: cajun.admin.v1.Process.cancelled:type_name -> google.protobuf.Timestamp
-	31,  // 42: cajun.admin.v1.Process.parent:type_name -> cajun.admin.v1.RelatedProcess
-	101, // 43: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	101, // 44: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	101, // 45: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	6,   // 46: cajun.admin.v1.ProcessStep.status:type_name -> cajun.admin.v1.ProcessStep.Status
-	7,   // 47: cajun.admin.v1.ProcessStep.type:type_name -> cajun.admin.v1.ProcessStep.Type
-	101, // 48: cajun.admin.v1.ProcessStep.next_attempt:type_name -> google.protobuf.Timestamp
-	31,  // 49: cajun.admin.v1.ProcessStep.child:type_name -> cajun.admin.v1.RelatedProcess
-	32,  // 50: cajun.admin.v1.ProcessStep.result:type_name -> cajun.admin.v1.ProcessValue
-	101, // 51: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	101, // 52: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
-	101, // 53: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	102, // 54: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	102, // 55: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	101, // 56: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	102, // 57: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
-	36,  // 58: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	101, // 59: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	101, // 60: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
-	39,  // 61: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	47,  // 62: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	46,  // 63: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	45,  // 64: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
-	44,  // 65: cajun.admin.v1.ListFailingMessagesResponse.stalled:type_name -> cajun.admin.v1.StalledWork
-	101, // 66: cajun.admin.v1.StalledWork.since:type_name -> google.protobuf.Timestamp
-	101, // 67: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	101, // 68: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	101, // 69: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	48,  // 70: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	48,  // 71: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	98,  // 72: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
-	45,  // 73: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
-	101, // 74: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	66,  // 75: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	99,  // 76: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	67,  // 77: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	67,  // 78: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	70,  // 79: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	101, // 80: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 81: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	73,  // 82: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	74,  // 83: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	100, // 84: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
-	101, // 85: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	101, // 86: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	75,  // 87: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 88: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 89: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	86,  // 90: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	87,  // 91: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	90,  // 92: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	106, // 93: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	95,  // 94: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	101, // 95: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	106, // 96: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	101, // 97: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	95,  // 98: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	57,  // 99: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
-	8,   // 100: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	17,  // 101: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	84,  // 102: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	22,  // 103: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	37,  // 104: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	40,  // 105: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	42,  // 106: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	49,  // 107: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	51,  // 108: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	53,  // 109: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	55,  // 110: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	58,  // 111: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	60,  // 112: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	62,  // 113: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	71,  // 114: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	76,  // 115: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	78,  // 116: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	64,  // 117: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	68,  // 118: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	80,  // 119: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	82,  // 120: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	88,  // 121: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	91,  // 122: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	93,  // 123: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	96,  // 124: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	27,  // 125: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	24,  // 126: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	9,   // 127: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	18,  // 128: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	85,  // 129: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	23,  // 130: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	38,  // 131: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	41,  // 132: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	43,  // 133: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	50,  // 134: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	52,  // 135: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	54,  // 136: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	56,  // 137: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	59,  // 138: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	61,  // 139: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	63,  // 140: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	72,  // 141: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	77,  // 142: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	79,  // 143: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	65,  // 144: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	69,  // 145: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	81,  // 146: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	83,  // 147: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	89,  // 148: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	92,  // 149: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	94,  // 150: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	97,  // 151: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	28,  // 152: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	25,  // 153: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	127, // [127:154] is the sub-list for method output_type
-	100, // [100:127] is the sub-list for method input_type
-	100, // [100:100] is the sub-list for extension type_name
-	100, // [100:100] is the sub-list for extension extendee
-	0,   // [0:100] is the sub-list for field type_name
+	101, // 20: cajun.admin.v1.Actor.remote_since:type_name -> google.protobuf.Timestamp
+	101, // 21: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	101, // 22: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	19,  // 23: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
+	36,  // 24: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
+	34,  // 25: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
+	34,  // 26: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
+	39,  // 27: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	35,  // 28: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
+	30,  // 29: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
+	26,  // 30: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
+	103, // 31: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
+	104, // 32: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	4,   // 33: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
+	86,  // 34: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	29,  // 35: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
+	101, // 36: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	5,   // 37: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
+	101, // 38: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	101, // 39: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	33,  // 40: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
+	105, // 41: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
+	101, // 42: cajun.admin.v1.Process.cancelled:type_name -> google.protobuf.Timestamp
+	31,  // 43: cajun.admin.v1.Process.parent:type_name -> cajun.admin.v1.RelatedProcess
+	101, // 44: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	101, // 45: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	101, // 46: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	6,   // 47: cajun.admin.v1.ProcessStep.status:type_name -> cajun.admin.v1.ProcessStep.Status
+	7,   // 48: cajun.admin.v1.ProcessStep.type:type_name -> cajun.admin.v1.ProcessStep.Type
+	101, // 49: cajun.admin.v1.ProcessStep.next_attempt:type_name -> google.protobuf.Timestamp
+	31,  // 50: cajun.admin.v1.ProcessStep.child:type_name -> cajun.admin.v1.RelatedProcess
+	32,  // 51: cajun.admin.v1.ProcessStep.result:type_name -> cajun.admin.v1.ProcessValue
+	101, // 52: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	101, // 53: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
+	101, // 54: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	102, // 55: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	102, // 56: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	101, // 57: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	102, // 58: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	36,  // 59: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
+	101, // 60: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	101, // 61: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	39,  // 62: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	47,  // 63: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	46,  // 64: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	45,  // 65: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
+	44,  // 66: cajun.admin.v1.ListFailingMessagesResponse.stalled:type_name -> cajun.admin.v1.StalledWork
+	101, // 67: cajun.admin.v1.StalledWork.since:type_name -> google.protobuf.Timestamp
+	101, // 68: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	101, // 69: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	101, // 70: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	48,  // 71: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	48,  // 72: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	98,  // 73: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
+	45,  // 74: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
+	101, // 75: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	66,  // 76: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	99,  // 77: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	67,  // 78: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	67,  // 79: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	70,  // 80: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	101, // 81: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 82: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	73,  // 83: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	74,  // 84: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	100, // 85: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
+	101, // 86: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	101, // 87: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	75,  // 88: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 89: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	3,   // 90: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	86,  // 91: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	87,  // 92: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	90,  // 93: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	106, // 94: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	95,  // 95: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	101, // 96: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	106, // 97: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	101, // 98: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	95,  // 99: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	57,  // 100: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
+	8,   // 101: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	17,  // 102: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	84,  // 103: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	22,  // 104: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	37,  // 105: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	40,  // 106: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	42,  // 107: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	49,  // 108: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	51,  // 109: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	53,  // 110: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	55,  // 111: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	58,  // 112: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	60,  // 113: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	62,  // 114: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	71,  // 115: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	76,  // 116: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	78,  // 117: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	64,  // 118: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	68,  // 119: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	80,  // 120: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	82,  // 121: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	88,  // 122: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	91,  // 123: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	93,  // 124: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	96,  // 125: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	27,  // 126: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	24,  // 127: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	9,   // 128: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	18,  // 129: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	85,  // 130: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	23,  // 131: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	38,  // 132: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	41,  // 133: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	43,  // 134: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	50,  // 135: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	52,  // 136: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	54,  // 137: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	56,  // 138: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	59,  // 139: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	61,  // 140: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	63,  // 141: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	72,  // 142: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	77,  // 143: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	79,  // 144: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	65,  // 145: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	69,  // 146: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	81,  // 147: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	83,  // 148: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	89,  // 149: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	92,  // 150: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	94,  // 151: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	97,  // 152: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	28,  // 153: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	25,  // 154: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	128, // [128:155] is the sub-list for method output_type
+	101, // [101:128] is the sub-list for method input_type
+	101, // [101:101] is the sub-list for extension type_name
+	101, // [101:101] is the sub-list for extension extendee
+	0,   // [0:101] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }

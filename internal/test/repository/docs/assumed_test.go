@@ -102,6 +102,7 @@ message NotifyRequest {}`,
 	"service Account {", `service Account {
   rpc Withdraw(WithdrawRequest) returns (WithdrawResponse);
   rpc Notify(NotifyRequest) returns (google.protobuf.Empty) { option (cajun.v1.method) = {one_way: true}; }
+  rpc Credit(DepositRequest) returns (google.protobuf.Empty) { option (cajun.v1.method) = {one_way: true}; }
   rpc PayInterest(DepositRequest) returns (google.protobuf.Empty) { option (cajun.v1.method) = {one_way: true}; }`,
 )
 

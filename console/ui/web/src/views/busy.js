@@ -14,6 +14,8 @@ export const busyColumns = [
     cell: a => html`<${ActorName} kind=${a.kind} actorKey=${a.key} short />
       ${isStuck(a) && html` <${Badge} tone="bad">stuck<//>`}${a.locked && html` <${Badge}>locked<//>`}
       ${a.blocks > 0 && html`<div class="detail bad">blocking ${plural(a.blocks, "actor")}</div>`}
+      ${a.remoteShare > 0 && html`<div class="detail bad">Transactions across nodes block it ${Math.round(100 * a.remoteShare)}% of the time.${" "}
+        Use a home, or one-way calls.</div>`}
       ${a.waitsFor && html`<div class="detail">waiting for <${ActorName} kind=${a.waitsFor.kind} actorKey=${a.waitsFor.key} short /></div>`}`,
   },
   {
