@@ -1,0 +1,166 @@
+package script
+
+import (
+	"runtime"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+)
+
+// This file has what the goroutines of the program call. They touch no state of the script, but send requests to its leader.
+
+// action is what a branch asks for.
+type action uint8
+
+const (
+	beginStep action = iota
+	beginGroup
+	addCompensation
+	refuse
+	// finish is the last request of a goroutine.
+	finish
+)
+
+type request struct {
+	action action
+	name   string
+	kind   statev1.Step_Kind
+	work   any
+	// limit and branches are those of a group.
+	limit        int
+	branches     []Code
+	compensation Code
+	// isInPanic is true if a deferred function makes the request during a panic.
+	isInPanic bool
+	// err is the reason of refuse, or with finish the result of the code or the error of its panic.
+	err                      error
+	hasReturned, hasPanicked bool
+}
+
+type answer struct {
+	// row is that of a step. index and err are those of the branch that has decided a group.
+	row   *statev1.Step
+	index int
+	err   error
+	// exits ends the goroutine of the branch.
+	exits bool
+}
+
+// Do is a step of the code. It returns the row that End has got, or ErrRefused. It ends the goroutine if the step gets no result.
+func (x *Script) Do(name string, kind statev1.Step_Kind, work any) (*statev1.Step, error) {
+	a := x.ask(request{action: beginStep, name: name, kind: kind, work: work})
+	return a.row, a.err
+}
+
+// Group is a First or All of the code. At most limit branches run at the same time, or all if that is 0. It returns the number and
+// the error of the branch that has decided, or -1.
+func (x *Script) Group(name string, kind statev1.Step_Kind, limit int, branches []Code) (int, error) {
+	a := x.ask(request{action: beginGroup, name: name, kind: kind, limit: limit, branches: branches})
+	return a.index, a.err
+}
+
+// Compensate adds a compensation to the branch that calls it.
+func (x *Script) Compensate(f Code) { x.ask(request{action: addCompensation, compensation: f}) }
+
+// Refuse fails the script in the place of a step. It returns only outside of branches.
+func (x *Script) Refuse(name string, reason error) {
+	x.ask(request{action: refuse, name: name, err: reason})
+}
+
+// ask sends a request of the code to the leader, and returns the answer.
+func (x *Script) ask(r request) answer {
+	isBranch, isInPanic := whereAmI()
+	if isBranch && x.isAbandoned() {
+		runtime.Goexit()
+	}
+	b := x.current.Load()
+	if !isBranch || b == nil {
+		err := outsideOfBranches(r)
+		x.fail(err)
+		x.host.Refused(err)
+		return answer{index: -1, err: ErrRefused}
+	}
+
+	r.isInPanic = isInPanic
+	x.send(r)
+	a := answer{exits: true}
+	select {
+	case a = <-b.wake:
+	case <-x.abandoned:
+	}
+	if a.exits {
+		runtime.Goexit()
+	}
+	return a
+}
+
+func outsideOfBranches(r request) error {
+	if r.action == addCompensation {
+		return misuse("Compensate is called in a goroutine of the program, or inside of a step: call it in the method or in a branch of " +
+			"All or First, before its step")
+	}
+	return misuse("the step %q begins in a goroutine of the program, or inside of a step: use All or First, or begin it after that step", r.name)
+}
+
+func (x *Script) send(r request) {
+	select {
+	case x.requests <- r:
+	case <-x.abandoned:
+	}
+}
+
+// runBranch is the goroutine of a branch.
+func (x *Script) runBranch(code Code) {
+	last := request{action: finish}
+	defer func() {
+		if cause := recover(); cause != nil {
+			last.err, last.hasPanicked = x.host.Panicked(cause), true
+		}
+		x.send(last)
+	}()
+	last.err = callCode(code)
+	last.hasReturned = true
+}
+
+// callCode runs the code of a branch. No other goroutine has it in its stack.
+//
+//go:noinline
+func callCode(code Code) error { return code() }
+
+// inBranch is the address to which the code of a branch returns. inPanic is that of a deferred function during a panic. Both are constant.
+var inBranch, inPanic = returnOfBranch(), returnInPanic()
+
+func returnOfBranch() uintptr {
+	var caller [1]uintptr
+	_ = callCode(func() error {
+		runtime.Callers(2, caller[:])
+		return nil
+	})
+	return caller[0]
+}
+
+func returnInPanic() (address uintptr) {
+	defer func() {
+		var caller [1]uintptr
+		runtime.Callers(2, caller[:])
+		address = caller[0]
+		_ = recover()
+	}()
+	panic("script: this panic only shows its return address")
+}
+
+// whereAmI reports whether the caller is in the goroutine of a branch, and whether a panic has called it.
+func whereAmI() (isBranch, isInPanic bool) {
+	var few [32]uintptr
+	for callers := few[:]; ; callers = make([]uintptr, 4*len(callers)) {
+		n := runtime.Callers(3, callers)
+		for _, address := range callers[:n] {
+			isInPanic = isInPanic || address == inPanic
+			if address == inBranch {
+				return true, isInPanic
+			}
+		}
+		if n < len(callers) {
+			return false, false
+		}
+	}
+}

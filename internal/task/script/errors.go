@@ -1,0 +1,43 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+)
+
+// Difference is the failure of a script whose code does not fit its log.
+type Difference struct {
+	// Number is that of the first entry that differs. It is 0 if the difference is not in an entry.
+	Number uint32
+	// Stored describes what is stored, and Code what the code does in its place.
+	Stored, Code string
+}
+
+// Error implements error.
+func (d *Difference) Error() string {
+	return fmt.Sprintf("the workflow has stopped, because its code differs from its stored steps: it has stored %s, but the code %s. "+
+		"No step has run since. Deploy the earlier code, or put the change behind a new version", d.Stored, d.Code)
+}
+
+// Misuse is the failure of a script whose code breaks a rule. The code has to be corrected.
+type Misuse struct{ text string }
+
+// Error implements error.
+func (m *Misuse) Error() string { return m.text }
+
+func misuse(format string, args ...any) error { return &Misuse{fmt.Sprintf(format, args...)} }
+
+// CompensationError is the failure of a script in which a compensation has returned an error.
+type CompensationError struct{ Err error }
+
+// Error implements error.
+func (e *CompensationError) Error() string { return "a compensation has failed: " + e.Err.Error() }
+
+// ErrRefused is what the code gets from a step that does not run. Its script has failed with the reason.
+var ErrRefused = errors.New("the step was refused")
+
+// DeferredStep returns the Misuse of a step in a deferred function.
+func DeferredStep(name string) error {
+	return misuse("the step %q is in a deferred function, so it cannot run after a cancellation or a panic: use Compensate, or call it "+
+		"before the function returns", name)
+}
