@@ -59,6 +59,7 @@ func readFile(protos *protoFiles, file *protogen.File, found *Problems) *File {
 			actor := readActor(protos, service, found)
 			f.Actors = append(f.Actors, actor)
 			f.Warnings = append(f.Warnings, warnOfUndeclaredDelivery(service, actor)...)
+			f.Warnings = append(f.Warnings, warnOfMissingVersions(service, actor)...)
 			continue
 		}
 		for _, method := range service.Methods {

@@ -205,7 +205,14 @@ const file_golden_process_v1_process_proto_rawDesc = "" +
 	"\"\x02\x18\x018\x01B\x02\x10\x04\x1a\x1b\xaa\xfd\x1b\x17\n" +
 	"\x15process.v1.OrderState2Q\n" +
 	"\x06Report\x12A\n" +
-	"\x05Build\x12\x18.process.v1.BuildRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x1a\x04\xaa\xfd\x1b\x00BbZ`github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/process/v1;processv1b\x06proto3"
+	"\x05Build\x12\x18.process.v1.BuildRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x1a\x04\xaa\xfd\x1b\x002\xf6\x01\n" +
+	"\x04Trip\x12B\n" +
+	"\x04Book\x12\x18.process.v1.BuildRequest\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x048\x01X\x01\x12F\n" +
+	"\x06Refund\x12\x18.process.v1.BuildRequest\x1a\x16.google.protobuf.Empty\"\n" +
+	"\xb2\xfd\x1b\x068\x01X\x03`\x02\x12E\n" +
+	"\x05Price\x12\x18.process.v1.BuildRequest\x1a\x16.process.v1.OrderState\"\n" +
+	"\xb2\xfd\x1b\x068\x01X\x01`\x01\x1a\x1b\xda\xfd\x1b\x17\n" +
+	"\x15process.v1.OrderStateBbZ`github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/process/v1;processv1b\x06proto3"
 
 var (
 	file_golden_process_v1_process_proto_rawDescOnce sync.Once
@@ -233,13 +240,19 @@ var file_golden_process_v1_process_proto_depIdxs = []int32{
 	1, // 2: process.v1.Order.Remind:input_type -> process.v1.FulfilRequest
 	1, // 3: process.v1.Order.Quote:input_type -> process.v1.FulfilRequest
 	3, // 4: process.v1.Report.Build:input_type -> process.v1.BuildRequest
-	4, // 5: process.v1.Order.Fulfil:output_type -> google.protobuf.Empty
-	0, // 6: process.v1.Order.Status:output_type -> process.v1.OrderState
-	4, // 7: process.v1.Order.Remind:output_type -> google.protobuf.Empty
-	0, // 8: process.v1.Order.Quote:output_type -> process.v1.OrderState
-	4, // 9: process.v1.Report.Build:output_type -> google.protobuf.Empty
-	5, // [5:10] is the sub-list for method output_type
-	0, // [0:5] is the sub-list for method input_type
+	3, // 5: process.v1.Trip.Book:input_type -> process.v1.BuildRequest
+	3, // 6: process.v1.Trip.Refund:input_type -> process.v1.BuildRequest
+	3, // 7: process.v1.Trip.Price:input_type -> process.v1.BuildRequest
+	4, // 8: process.v1.Order.Fulfil:output_type -> google.protobuf.Empty
+	0, // 9: process.v1.Order.Status:output_type -> process.v1.OrderState
+	4, // 10: process.v1.Order.Remind:output_type -> google.protobuf.Empty
+	0, // 11: process.v1.Order.Quote:output_type -> process.v1.OrderState
+	4, // 12: process.v1.Report.Build:output_type -> google.protobuf.Empty
+	4, // 13: process.v1.Trip.Book:output_type -> google.protobuf.Empty
+	4, // 14: process.v1.Trip.Refund:output_type -> google.protobuf.Empty
+	0, // 15: process.v1.Trip.Price:output_type -> process.v1.OrderState
+	8, // [8:16] is the sub-list for method output_type
+	0, // [0:8] is the sub-list for method input_type
 	0, // [0:0] is the sub-list for extension type_name
 	0, // [0:0] is the sub-list for extension extendee
 	0, // [0:0] is the sub-list for field type_name
@@ -258,7 +271,7 @@ func file_golden_process_v1_process_proto_init() {
 			NumEnums:      0,
 			NumMessages:   4,
 			NumExtensions: 0,
-			NumServices:   2,
+			NumServices:   3,
 		},
 		GoTypes:           file_golden_process_v1_process_proto_goTypes,
 		DependencyIndexes: file_golden_process_v1_process_proto_depIdxs,

@@ -2,7 +2,7 @@
 // source: golden/process/v1/process.proto
 
 // Package processv1cajun contains the actors of
-// golden/process/v1/process.proto: Order and Report.
+// golden/process/v1/process.proto: Order, Report and Trip.
 package processv1cajun
 
 import (
@@ -18,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV2
 
 // OrderKind is the full name of the service Order.
 const OrderKind = "process.v1.Order"
@@ -299,5 +299,171 @@ type reportPidMethods struct{}
 func (reportPidMethods) List() []any {
 	return []any{
 		ReportPid{}.Build,
+	}
+}
+
+// TripKind is the full name of the service Trip.
+const TripKind = "process.v1.Trip"
+
+// Trip has workflows with versions. Only Book needs the engine for those without one.
+//
+// Implement [TripHandlers] and [TripProcesses], and register both types with
+// [HostTrip]. Call actors with [TripPid]. The runtime runs one call of an
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
+type Trip interface {
+	// Book handles calls of the method process.v1.Trip.Book.
+	//
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
+	Book(context.Context, *processv1.BuildRequest) error
+
+	// Refund handles calls of the method process.v1.Trip.Refund.
+	//
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
+	Refund(context.Context, *processv1.BuildRequest) error
+
+	// Price handles calls of the method process.v1.Trip.Price.
+	//
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
+	Price(context.Context, *processv1.BuildRequest) (*processv1.OrderState, error)
+}
+
+// TripHandlers has the methods of [Trip] that run in the actor.
+type TripHandlers interface{}
+
+// TripProcesses has the workflows of Trip actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
+type TripProcesses[A any] interface {
+	Book(*cajun.Process[A], *processv1.BuildRequest) error
+	Refund(*cajun.Process[A], *processv1.BuildRequest) error
+	Price(*cajun.Process[A], *processv1.BuildRequest) (*processv1.OrderState, error)
+}
+
+// HostTrip returns the option for a node that hosts Trip actors. The runtime
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
+//
+//	node, err := cajun.Start(ctx, processv1cajun.HostTrip(newTrip, processes), ...)
+func HostTrip[A TripHandlers](spawn func(*cajun.Self, *processv1.OrderState) (A, error), processes TripProcesses[A]) cajun.Option {
+	return cajun.HostWithState(tripKind, spawn,
+		cajun.HandleProcess(trip_Book, processes.Book),
+		cajun.HandleProcess(trip_Refund, processes.Refund),
+		cajun.HandleProcessWithReply(trip_Price, processes.Price),
+	)
+}
+
+// TripPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
+// [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
+// to raise the delivery level of a call. A handler that ignores its context
+// can block callers on the same node; see [cajun.Pid].
+type TripPid struct {
+	cajun.Pid
+}
+
+var _ Trip = TripPid{}
+
+// NewTripPid returns the address of the actor with the given key. The argument
+// from is a node, or the [cajun.Self] of the actor that makes the calls.
+//
+//	err := processv1cajun.NewTripPid(node, key).Book(ctx, req)
+func NewTripPid(from cajun.Caller, key string) TripPid {
+	return TripPid{cajun.NewPid(from, tripKind, key)}
+}
+
+// Book calls [Trip.Book] with exactly-once delivery, without waiting for the
+// handler.
+func (p TripPid) Book(ctx context.Context, req *processv1.BuildRequest) error {
+	return trip_Book.Send(ctx, p.Pid, req)
+}
+
+// Refund calls [Trip.Refund] with exactly-once delivery, without waiting for
+// the handler.
+func (p TripPid) Refund(ctx context.Context, req *processv1.BuildRequest) error {
+	return trip_Refund.Send(ctx, p.Pid, req)
+}
+
+// Price calls [Trip.Price] with exactly-once delivery.
+func (p TripPid) Price(ctx context.Context, req *processv1.BuildRequest) (*processv1.OrderState, error) {
+	return trip_Price.Call(ctx, p.Pid, req)
+}
+
+// ListTrips returns the Trip actors with a persisted state, in the order of
+// their keys.
+//
+// Deprecated: use [TripsByKey] and its method All.
+func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
+	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
+}
+
+// TripsByKey finds the Trip actors with a persisted state by their keys, and
+// returns them in this order.
+//
+//	for trip, err := range processv1cajun.TripsByKey(node).States(ctx) {
+func TripsByKey(from cajun.Caller) cajun.StateQuery[TripPid, string, *processv1.OrderState] {
+	return cajun.NewKeyQuery[*processv1.OrderState](from, tripKind, NewTripPid)
+}
+
+// UnimplementedTrip returns an error with the code unimplemented from every
+// method. Embed it to satisfy [Trip] before all methods are written, and when
+// the service gets new methods.
+type UnimplementedTrip struct{}
+
+func (UnimplementedTrip) Book(context.Context, *processv1.BuildRequest) error {
+	return cajun.Unimplemented(TripKind, "Book")
+}
+
+func (UnimplementedTrip) Refund(context.Context, *processv1.BuildRequest) error {
+	return cajun.Unimplemented(TripKind, "Refund")
+}
+
+func (UnimplementedTrip) Price(context.Context, *processv1.BuildRequest) (*processv1.OrderState, error) {
+	return nil, cajun.Unimplemented(TripKind, "Price")
+}
+
+// These variables describe the actor Trip and its methods to the runtime, as
+// declared in golden/process/v1/process.proto.
+var (
+	tripKind = &cajun.Kind{
+		Name:       TripKind,
+		Schema:     &processv1.File_golden_process_v1_process_proto,
+		PidMethods: tripPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"process.v1.Trip": "Trip has workflows with versions. Only Book needs the engine for those without one."},
+	}
+	trip_Book = cajun.NewOneWay[*processv1.BuildRequest](tripKind, "Book", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Version:  1,
+	})
+	trip_Refund = cajun.NewOneWay[*processv1.BuildRequest](tripKind, "Refund", cajun.MethodOptions{
+		Delivery:      guarantee.ExactlyOnce,
+		Version:       3,
+		OldestVersion: 2,
+	})
+	trip_Price = cajun.NewMethod[*processv1.BuildRequest, *processv1.OrderState](tripKind, "Price", cajun.MethodOptions{
+		Delivery:      guarantee.ExactlyOnce,
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
+	})
+)
+
+// tripPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// TripPid.
+type tripPidMethods struct{}
+
+func (tripPidMethods) List() []any {
+	return []any{
+		TripPid{}.Book,
+		TripPid{}.Refund,
+		TripPid{}.Price,
 	}
 }
