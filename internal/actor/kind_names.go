@@ -27,7 +27,8 @@ func Declare(h Host) *declared.Kind {
 	for _, handler := range h.Handlers {
 		spec := handler.spec
 		m := declared.Method{Name: spec.Name, Aliases: spec.Aliases, IsProcess: handler.code != nil, Queue: spec.Options.Queue,
-			HidesRequest: declared.CanHide(spec.Request().Descriptor())}
+			HidesRequest: declared.CanHide(spec.Request().Descriptor()),
+			Versions:     declared.Versions{From: spec.Options.OldestVersion, To: spec.Options.Version}}
 		if spec.OneWay || m.IsProcess {
 			m.Request = spec.Request().Descriptor()
 		}

@@ -26,7 +26,7 @@ func coversService(s, other *statev1.ServiceSchema) bool {
 	for _, old := range other.GetMethods() {
 		if !slices.ContainsFunc(s.GetMethods(), func(m *statev1.SchemaMethod) bool {
 			hasNames := (m.Name == old.Name && old.Names == nil) || (slices.Contains(m.Names, old.Name) && containsAll(m.Names, old.Names))
-			return hasNames && (m.OneWay || !old.OneWay) && (m.Process || !old.Process)
+			return hasNames && (m.OneWay || !old.OneWay) && (!old.Process || coversProcess(m, old))
 		}) {
 			return false
 		}
@@ -37,6 +37,12 @@ func coversService(s, other *statev1.ServiceSchema) bool {
 		}
 	}
 	return s.GetHasState() || !other.GetHasState()
+}
+
+// coversProcess reports whether a method is a process that has, or remembers, all versions of another one.
+func coversProcess(m, old *statev1.SchemaMethod) bool {
+	hasOldest := m.HadOlderVersions || (m.OldestVersion <= old.OldestVersion && !old.HadOlderVersions) || m.OldestVersion == 0
+	return m.Process && hasOldest && m.Version >= old.Version
 }
 
 func containsAll(list, other []string) bool {

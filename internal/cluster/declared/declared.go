@@ -48,6 +48,8 @@ type Method struct {
 	HidesRequest bool
 	IsProcess    bool
 	Queue        *queuespec.Options
+	// Versions are those that the code of a process supports.
+	Versions Versions
 }
 
 // Lineage has the schemas of earlier programs for the parts of a kind. The latest one of each list is the last.
@@ -175,7 +177,7 @@ func (k *Kind) service(earlier Lineage) *statev1.ServiceSchema {
 	slices.SortFunc(s.Collections, func(a, b *statev1.SchemaCollection) int { return cmp.Compare(a.Number, b.Number) })
 	for _, m := range k.Methods {
 		s.Methods = append(s.Methods, &statev1.SchemaMethod{Name: m.Name, Names: append(slices.Clone(m.Aliases), m.Name),
-			OneWay: m.Request != nil, Process: m.IsProcess, Queue: queueText(m.Queue)})
+			OneWay: m.Request != nil, Process: m.IsProcess, Queue: queueText(m.Queue), OldestVersion: m.Versions.From, Version: m.Versions.To})
 		if m.HidesRequest {
 			s.HiddenRequests = append(s.HiddenRequests, m.Name)
 		}
@@ -183,6 +185,7 @@ func (k *Kind) service(earlier Lineage) *statev1.ServiceSchema {
 	slices.Sort(s.HiddenRequests)
 	slices.SortFunc(s.Methods, func(a, b *statev1.SchemaMethod) int { return cmp.Compare(a.Name, b.Name) })
 	inheritNames(s.Methods, earlier.Services())
+	inheritVersions(s.Methods, earlier.Services())
 	k.recordOptions(s)
 	return s
 }

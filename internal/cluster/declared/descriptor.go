@@ -79,7 +79,7 @@ func methodOf(d protoreflect.MethodDescriptor) Method {
 	native := optionsOf(d, new(descriptorpb.MethodOptions))
 	options := proto.GetExtension(native, cajunv1.E_Method).(*cajunv1.Method)
 	m := Method{Name: string(d.Name()), Aliases: options.GetAliases(), IsProcess: options.GetProcess(), Queue: queuespec.Of(options.GetQueue()),
-		HidesRequest: CanHide(d.Input())}
+		HidesRequest: CanHide(d.Input()), Versions: Versions{options.GetOldestVersion(), options.GetVersion()}}
 	isOneWay := queuespec.IsOneWay(d, options)
 	if isOneWay || m.IsProcess {
 		m.Request = d.Input()

@@ -44,7 +44,8 @@ func Collection(number uint32) Part { return Part(fmt.Sprint(number, "/", rows))
 
 // Method returns the name of the method to which the part belongs, or "".
 func (p Part) Method() string {
-	if name, sort, _ := strings.Cut(string(p), "/"); sort == requests || sort == processes || sort == replies {
+	name, sort, _ := strings.Cut(string(p), "/")
+	if sort == requests || sort == processes || sort == replies || strings.HasPrefix(sort, versionsPrefix) {
 		return name
 	}
 	return ""
@@ -102,8 +103,12 @@ func Served(services ...*statev1.ServiceSchema) (all []Part) {
 	return slices.Compact(all)
 }
 
-// Serves reports whether Served has a part.
+// Serves reports whether Served has a part. For a result of Versions.Part, it reports whether the service supports one of the versions.
 func Serves(s *statev1.ServiceSchema, p Part) bool {
+	if versions, ok := p.Versions(); ok {
+		m := MethodIn(s, p.Method())
+		return m.GetProcess() && VersionsOf(m).overlaps(versions)
+	}
 	if name := p.Method(); name != "" {
 		m := MethodIn(s, name)
 		return (p == Requests(name) && m.GetOneWay()) || (p == Processes(name) && m.GetProcess())

@@ -60,7 +60,7 @@ func Count(ctx context.Context, store state.Store, table *placement.Table, targe
 	defer c.silence.Stop()
 	for _, t := range targets {
 		c.wanted[t.Kind] = append(c.wanted[t.Kind], t.Part)
-		c.wantsMessages = c.wantsMessages || isWork(t.Part)
+		c.wantsMessages = c.wantsMessages || (isWork(t.Part) && !isVersions(t.Part))
 	}
 	for _, kind := range table.Kinds() {
 		workErr := c.countWork(ctx, kind.Identity)
@@ -84,7 +84,7 @@ func isWork(p declared.Part) bool { return p == declared.Whole || (p.Method() !=
 type counter struct {
 	store state.Store
 	table *placement.Table
-	// wanted has the parts by the identities of their kinds. wantsMessages is true if isWork is for one of them.
+	// wanted has the parts by the identities of their kinds. wantsMessages is true if other kinds can have messages for one of them.
 	wanted        map[string][]declared.Part
 	wantsMessages bool
 	silence       *time.Timer
@@ -112,7 +112,7 @@ func (c *counter) add(t Target, count func(*adminv1.StoredWork)) {
 // countWork counts the work that the actors of a kind have stored. Each kind can have messages for the wanted ones.
 func (c *counter) countWork(ctx context.Context, kind string) error {
 	wantsWork := slices.ContainsFunc(c.wanted[kind], isWork)
-	if !c.wantsMessages {
+	if !c.wantsMessages && !wantsWork {
 		return nil
 	}
 	loads, ctx := errgroup.WithContext(ctx)
@@ -152,12 +152,18 @@ func (c *counter) countActor(ctx context.Context, a state.Actor) error {
 			c.add(Target{kind, declared.Requests(method)}, func(w *adminv1.StoredWork) { w.Queued += n })
 		}
 	}
+
+	versions := versionCount{counter: c, kind: kind, stepless: make(map[uint64][]versionMatch)}
 	for task, err := range journal.ReadTasks(ctx, c.store, a, stored, "") {
 		if err != nil {
 			return err
 		}
 		c.silence.Reset(patience)
-		if task.Damage == nil && task.Sort != journal.Step && task.Sort != journal.EndedProcess { // the others call no method
+		if task.Damage != nil {
+			continue
+		}
+		versions.read(task)
+		if task.Sort != journal.Step && task.Sort != journal.EndedProcess { // the others call no method
 			c.countTask(kind, task)
 		}
 	}

@@ -147,13 +147,17 @@ func (t *term) look(ctx context.Context, recent []*member.Member) error {
 	return t.retireCollections(ctx, known)
 }
 
-// withoutHost returns the kinds without a host, and the earlier parts of the other kinds that no host serves.
+// withoutHost returns the kinds without a host, and the earlier parts and versions of the other kinds that no host serves.
 func withoutHost(kinds []string, lineages map[string]declared.Lineage, hosts []*member.Member) (missing []Target) {
 	for _, kind := range kinds {
 		isServed := func(p declared.Part) bool { return len(Hosts(slices.Values(hosts), Target{kind, p})) > 0 }
 		parts := []declared.Part{declared.Whole}
 		if isServed(declared.Whole) {
-			parts = lineages[kind].Missing(isServed)
+			var services []*statev1.ServiceSchema
+			for _, host := range hosts {
+				services = append(services, host.Services[kind])
+			}
+			parts = slices.Concat(lineages[kind].Missing(isServed), lineages[kind].MissingVersions(services...))
 		}
 		for _, p := range parts {
 			missing = append(missing, Target{kind, p})
@@ -198,7 +202,14 @@ func (u *Unserved) warnOfNew(found []*adminv1.StoredWork) {
 
 // Advice says what an operator can do about something that no node serves.
 func Advice(w *adminv1.StoredWork) string {
-	switch part := TargetOf(w).Part; {
+	part := TargetOf(w).Part
+	versions, lacksVersion := part.Versions()
+
+	switch {
+	case lacksVersion && versions.From == 0:
+		return "no node supports workflows with " + versions.String() + ", so start a program with a lower oldest_version"
+	case lacksVersion:
+		return "no node supports workflows with " + versions.String() + ", so start a program that does"
 	case part.Collection() != 0:
 		return "declare it again, or delete it with cajun drop " + w.GetKind() + " --undeclared"
 	case part == declared.State:

@@ -41,7 +41,8 @@ func (c *Cluster) GetStateSchemas(ctx context.Context, r *adminv1.GetStateSchema
 func (c *Cluster) schemasOf(ctx context.Context, kind string) (*adminv1.GetStateSchemasResponse, error) {
 	known, err := declared.Load(ctx, c.State, kind)
 	info, _ := c.Table.Kind(kind)
-	reply := &adminv1.GetStateSchemasResponse{Parts: make(map[string]*adminv1.Schemas), Shards: uint32(info.Shards), Home: info.Home}
+	reply := &adminv1.GetStateSchemasResponse{Parts: make(map[string]*adminv1.Schemas), Shards: uint32(info.Shards), Home: info.Home,
+		CountsVersions: true}
 	for part, schemas := range known {
 		all := new(adminv1.Schemas)
 		for _, s := range schemas {

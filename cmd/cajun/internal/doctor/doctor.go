@@ -33,10 +33,10 @@ func Check(ctx context.Context, dir string) (Report, error) {
 
 	set := p.tree.Read(ctx, gocmd.Offline)
 	kinds, _ := kindsIn(set) // the generator explains the error
-	ofProcesses, hints := checkProcesses(p)
+	ofProcesses, hints := checkProcesses(p, kinds...)
 	ofSignatures, later := checkSignatures(ctx, p)
 	ofCode := slices.Concat(checkVersions(p), checkDuplicates(p), checkStale(p, set), checkOrphans(p))
-	ofRules := slices.Concat(checkUndo(p, kinds), checkSecrets(kinds), checkHandlers(p), checkCodes(ctx, p, kinds),
+	ofRules := slices.Concat(checkUndo(p, kinds), checkUnversioned(p, kinds), checkSecrets(kinds), checkHandlers(p), checkCodes(ctx, p, kinds),
 		checkHomes(p, homeKinds(kinds)))
 	ofProtos := p.inSettings(func(p *project) []Finding { return checkProtos(ctx, p) })
 

@@ -69,6 +69,7 @@ func editsOf(k projectKind, before *EarlierKind) []difference {
 		d.compareMethods()
 		d.compareOptions()
 		d.findMissing()
+		d.findMissingVersions()
 	}
 
 	for _, e := range d.inMessages {
@@ -160,6 +161,7 @@ func (d *differ) compareMethods() {
 		}
 		d.compareCalls(m.Name, old.Name)
 		d.compareMethodOptions(m, old)
+		d.findNewVersions(m, old)
 		e.back = waitsAfter
 		if m.Process && !old.Process {
 			e.change = "makes " + m.Name + " a process"

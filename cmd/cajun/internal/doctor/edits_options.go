@@ -192,7 +192,7 @@ func (d *differ) compareMethodOptions(m, old *statev1.SchemaMethod) {
 // judgeMethodOption judges an option of a method.
 func (d *differ) judgeMethodOption(o optionEdit, m, old *statev1.SchemaMethod) difference {
 	switch o.name {
-	case "process", "queue", "queue.strict_order", "queue.at_once", "queue.rate", "queue.max_length":
+	case "process", "version", "oldest_version", "queue", "queue.strict_order", "queue.at_once", "queue.rate", "queue.max_length":
 		return listedElsewhere()
 	case "timeout", "retry.initial_backoff", "retry.max_backoff", "retry.max_attempts", "deprecated":
 		return o.harmless("")

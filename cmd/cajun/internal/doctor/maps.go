@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// checkMaps finds loops over maps that decide the order of steps, compensations or branches.
-func checkMaps(f codeFile, steps []step, types typeFinder) (hints []Finding) {
+// checkMaps finds loops over maps that decide the order of steps, compensations or branches. With a version, that is a certain mistake.
+func checkMaps(f codeFile, steps []step, types typeFinder, code *processCode) (found, hints []Finding) {
+	const do = "loop over the sorted keys, such as slices.Sorted(maps.Keys(m))"
 	ast.PreorderStack(f.syntax, nil, func(n ast.Node, above []ast.Node) bool {
 		loop, ok := n.(*ast.RangeStmt)
 		if !ok || loop.Key == nil {
@@ -17,16 +18,20 @@ func checkMaps(f codeFile, steps []step, types typeFinder) (hints []Finding) {
 		if declaration := above[1]; !f.isUnordered(types, declaration, loop.X) {
 			return true
 		}
-		if work, what, effect := f.orderedWork(types, loop); work != nil {
-			hints = append(hints, Finding{
-				f.at(loop),
-				fmt.Sprintf("hint: %s (line %d) in a loop over a map, whose order differs in each run: %s", what, f.line(work), effect),
-				"loop over the sorted keys, such as slices.Sorted(maps.Keys(m))",
-			})
+		work, what, effect := f.orderedWork(types, loop)
+		if work == nil {
+			return true
+		}
+
+		wrong := fmt.Sprintf("%s (line %d) in a loop over a map, whose order differs in each run", what, f.line(work))
+		if code.versionsAt(f, work).has(withVersion) {
+			found = append(found, Finding{f.at(loop), wrong + ": a workflow with a version stops when it is replayed in another order", do})
+		} else {
+			hints = append(hints, Finding{f.at(loop), "hint: " + wrong + ": " + effect, do})
 		}
 		return true
 	})
-	return hints
+	return found, hints
 }
 
 // isUnordered reports whether an expression is a map, or has its keys or values in the map's order.

@@ -7,14 +7,21 @@ import (
 	"strings"
 )
 
-// checkProcesses finds code of processes that works only until a run is repeated. Hints are about code that may be right.
-func checkProcesses(p *project) (found, hints []Finding) {
+// checkProcesses finds code of processes that works only until a run is repeated. Hints are about code that may be right. The kinds tell
+// which processes have a version.
+func checkProcesses(p *project, kinds ...projectKind) (found, hints []Finding) {
 	types := typeFinder{p, map[string][]codeFile{}}
-	for _, f := range parseCode(p) {
+	files := parseCode(p)
+	code := newProcessCode(p, files, kinds)
+
+	for _, f := range files {
 		steps := f.steps()
-		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps))
-		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f), checkInnerTurns(f, steps), checkReaders(f, steps),
-			checkMaps(f, steps, types), checkArrivals(f, steps, types))
+		ofMaps, hintsOfMaps := checkMaps(f, steps, types, code)
+		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps), ofMaps, checkStrayWork(f, code), checkInnerSteps(f, steps, code))
+
+		unversioned := slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return !code.versionsAt(f, s.call).has(withoutVersion) })
+		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f, code), checkInnerTurns(f, unversioned), checkReaders(f, steps),
+			hintsOfMaps, checkArrivals(f, unversioned, types), checkIsNew(f, code))
 	}
 	return found, hints
 }
@@ -78,11 +85,13 @@ func (f codeFile) asksForAttempt(s step) bool {
 	return false
 }
 
-// checkSelects finds a select among the statements of a process. Those in function literals mostly belong to steps, or stop
-// goroutines.
-func checkSelects(f codeFile) (hints []Finding) {
+// checkSelects finds a select among the statements of a process without a version. Those in function literals mostly belong to steps,
+// or stop goroutines.
+func checkSelects(f codeFile, code *processCode) (hints []Finding) {
 	ast.PreorderStack(f.syntax, nil, func(n ast.Node, above []ast.Node) bool {
-		if s, ok := n.(*ast.SelectStmt); ok && len(s.Body.List) > 1 && f.isInProcess(above) {
+		s, isSelect := n.(*ast.SelectStmt)
+		chooses := isSelect && len(s.Body.List) > 1 && f.isInProcess(above)
+		if chooses && code.versionsAt(f, s).has(withoutVersion) {
 			hints = append(hints, Finding{
 				f.at(s),
 				"hint: has a select in a process: its choice is not stored, so a later run may take another branch",

@@ -4854,7 +4854,7 @@ type GetStateSchemasRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The parts that the node counts, which can take minutes: "kind", "any", "state", "NUMBER/rows", and for a method "NAME/request",
-	// "NAME/process" and "NAME/reply".
+	// "NAME/process", "NAME/reply" and "NAME/versions/FROM-TO".
 	Count         []string `protobuf:"bytes,2,rep,name=count,proto3" json:"count,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4917,9 +4917,11 @@ type GetStateSchemasResponse struct {
 	Shards     uint32        `protobuf:"varint,5,opt,name=shards,proto3" json:"shards,omitempty"`
 	Home       string        `protobuf:"bytes,6,opt,name=home,proto3" json:"home,omitempty"`
 	// The sessions that host the kind.
-	Hosts         []string `protobuf:"bytes,7,rep,name=hosts,proto3" json:"hosts,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Hosts []string `protobuf:"bytes,7,rep,name=hosts,proto3" json:"hosts,omitempty"`
+	// The node can count the parts "NAME/versions/FROM-TO". Nodes before v0.6.0 report them as empty.
+	CountsVersions bool `protobuf:"varint,8,opt,name=counts_versions,json=countsVersions,proto3" json:"counts_versions,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *GetStateSchemasResponse) Reset() {
@@ -4999,6 +5001,13 @@ func (x *GetStateSchemasResponse) GetHosts() []string {
 		return x.Hosts
 	}
 	return nil
+}
+
+func (x *GetStateSchemasResponse) GetCountsVersions() bool {
+	if x != nil {
+		return x.CountsVersions
+	}
+	return false
 }
 
 // Schemas are the declarations that a part of a kind has had.
@@ -8014,7 +8023,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\tabandoned\x18\x02 \x01(\tR\tabandoned\"B\n" +
 	"\x16GetStateSchemasRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
-	"\x05count\x18\x02 \x03(\tR\x05count\"\xf0\x02\n" +
+	"\x05count\x18\x02 \x03(\tR\x05count\"\x99\x03\n" +
 	"\x17GetStateSchemasResponse\x12\x18\n" +
 	"\aschemas\x18\x01 \x03(\fR\aschemas\x12\x1f\n" +
 	"\vrow_schemas\x18\x02 \x03(\fR\n" +
@@ -8024,7 +8033,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"storedWork\x12\x16\n" +
 	"\x06shards\x18\x05 \x01(\rR\x06shards\x12\x12\n" +
 	"\x04home\x18\x06 \x01(\tR\x04home\x12\x14\n" +
-	"\x05hosts\x18\a \x03(\tR\x05hosts\x1aQ\n" +
+	"\x05hosts\x18\a \x03(\tR\x05hosts\x12'\n" +
+	"\x0fcounts_versions\x18\b \x01(\bR\x0ecountsVersions\x1aQ\n" +
 	"\n" +
 	"PartsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12-\n" +
