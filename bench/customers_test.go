@@ -23,7 +23,7 @@ import (
 	"github.com/cajun-go/cajun/gateway"
 )
 
-// This file has the service of BenchmarkRequests twice: with actors, and with net/http and pgx.
+// This file has the service of BenchmarkRequests and BenchmarkLatency twice: with actors, and with net/http and pgx.
 
 func customerKey(i int) string { return fmt.Sprintf("cus-%08d", i) }
 

@@ -23,7 +23,7 @@ func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
 	headlines := flag.Bool("headlines", false, "draw headlines.svg from the tables in README.md")
 	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it; the length of a round in BenchmarkGames")
-	flag.Int("customers", 200_000, "the number of customers in BenchmarkRequests")
+	flag.Int("customers", 200_000, "the number of customers in BenchmarkRequests and BenchmarkLatency")
 	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
 	flag.Int("receivers", 5000, "the number of counters that BenchmarkMany raises")
 	flag.Int("timers", 1_000_000, "the number of timers in BenchmarkMidnight")
@@ -78,6 +78,8 @@ func conclude(output string, publish bool) error {
 		{"figures", table(f), "calls.svg", plot},
 		{"frameworks", frameworkTables(f), "", nil},
 		{"requests", requestTable(f), "", nil},
+		{"latency", latencyTable(f), "", nil},
+		{"shared commit", sharedCommitTable(f), "", nil},
 		{"hot accounts", hotTable(f), "hot.svg", hotPlot},
 		{"overload", overloadTable(f), "overload.svg", overloadPlot},
 		{"tpcc", tpccTable(f), "tpcc.svg", tpccPlot},

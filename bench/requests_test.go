@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -55,7 +56,8 @@ type customerService struct {
 	client      *http.Client
 	address     string
 	pid         int
-	order       []int // in which the customers get their requests
+	order       []int   // in which the customers get their requests
+	diskBytes   float64 // of a new customer
 	// used counts the customers with a request, and reused those with a second one.
 	used, reused, orders atomic.Int64
 }
@@ -66,14 +68,10 @@ func BenchmarkRequests(b *testing.B) {
 	if !strings.Contains(flagValue[string]("test.bench"), "Requests") {
 		b.Skip("it runs only if it is named")
 	}
-	customers := flagValue[int]("customers")
-	if customers < 1000 {
-		b.Fatal("-customers must be at least 1000")
-	}
-	order := rand.Perm(customers)
-	services := []*customerService{
-		startCustomers(b, "sql", "customer", order, createRows),
-		startCustomers(b, "cajun", "actors.customer", order, createActors),
+	sql, actors := startCustomerServices(b)
+	services := []*customerService{sql, actors}
+	for _, s := range services {
+		fmt.Printf("BenchmarkRequests/disk/%s 1 %.0f bytes\n", s.name, s.diskBytes)
 	}
 	takeTurns := func(load requestLoad, prepare func(*customerService)) {
 		for round := range requestRounds {
@@ -91,12 +89,22 @@ func BenchmarkRequests(b *testing.B) {
 		s.exec("alter system set full_page_writes = on", "select pg_reload_conf(), pg_sleep(0.1)", "checkpoint")
 	})
 	for _, s := range services {
-		if stored := s.number("select sum(orders) from " + s.table); int64(stored) != s.orders.Load() {
-			b.Errorf("%s has stored %.0f orders, want %d", s.name, stored, s.orders.Load())
-		}
+		s.audit()
 	}
-	b.ReportMetric(float64(customers), "customers")
+	b.ReportMetric(float64(len(actors.order)), "customers")
 	b.ReportMetric(0, "ns/op")
+}
+
+// startCustomerServices starts both services with the same customers.
+func startCustomerServices(b *testing.B) (sql, actors *customerService) {
+	customers := flagValue[int]("customers")
+	if customers < 1000 {
+		b.Fatal("-customers must be at least 1000")
+	}
+	order := rand.Perm(customers)
+	sql = startCustomers(b, "sql", "customer", order, createRows)
+	actors = startCustomers(b, "cajun", "actors.customer", order, createActors)
+	return sql, actors
 }
 
 func startCustomers(b *testing.B, name, table string, order []int, create func(context.Context, *pgx.Conn, int) error) *customerService {
@@ -116,12 +124,20 @@ func startCustomers(b *testing.B, name, table string, order []int, create func(c
 		b.Fatal(err)
 	}
 	s.exec("vacuum analyze")
-	fmt.Printf("BenchmarkRequests/disk/%s 1 %.0f bytes\n", name, (s.number(size)-empty)/float64(len(order)))
+	s.diskBytes = (s.number(size) - empty) / float64(len(order))
 	if _, err := fmt.Sscan(mustSpawn(b, "customers-"+name, postgres), &s.address, &s.pid); err != nil {
 		b.Fatal(err)
 	}
 	s.send(requestLoad{method: "Charge", callers: 64, oneOf: 20}) // opens connections, and lets the node claim its shards
 	return s
+}
+
+// audit checks that the database has each acknowledged write once.
+func (s *customerService) audit() {
+	stored := s.number("select sum(orders) from " + s.table)
+	if int64(stored) != s.orders.Load() {
+		s.b.Errorf("%s has stored %.0f orders, want %d", s.name, stored, s.orders.Load())
+	}
 }
 
 func (s *customerService) exec(statements ...string) {
@@ -160,34 +176,12 @@ func (s *customerService) cpu() (program, database float64) {
 	return float64(tpcc.ProcessCPU(s.pid).Microseconds()), float64(server.Microseconds())
 }
 
-// send makes the requests of a round, checks the balance in each reply, and returns their number.
+// send makes the requests of a round, and returns their number.
 func (s *customerService) send(load requestLoad) int {
 	n := len(s.order) / load.oneOf
-	body := "{}"
-	price := int32(0)
-	if load.method == "Charge" {
-		body = `{"cents":1}`
-		price = 1
-		s.orders.Add(int64(n))
-	}
-	next := &s.used
-	if load.isWarm {
-		next = &s.reused
-		price = 2 * price
-	}
 	_, err := drive(load.callers, n, func(int) error {
 		defer time.Sleep(load.pause)
-		i := s.order[next.Add(1)-1]
-		key := ""
-		if load.hasKey {
-			key = fmt.Sprintf("%016x%016x", rand.Uint64(), rand.Uint64())
-		}
-		var reply amount
-		err := postJSON(s.client, "http://"+s.address+"/keys/"+customerKey(i)+"/bench.v1.Customer/"+load.method, key, body, &reply)
-		if want := newCustomer(i).Cents - price; err == nil && reply.Cents != want {
-			return fmt.Errorf("customer %d has %d cents, want %d", i, reply.Cents, want)
-		}
-		return err
+		return s.request(load)
 	})
 	if err != nil {
 		s.b.Fatal(s.name, ": ", err)
@@ -195,12 +189,49 @@ func (s *customerService) send(load requestLoad) int {
 	return n
 }
 
+// request calls the next customer, and checks the balance in the reply.
+func (s *customerService) request(load requestLoad) error {
+	body := "{}"
+	price := int32(0)
+	if load.method == "Charge" {
+		body = `{"cents":1}`
+		price = 1
+	}
+	next := &s.used
+	if load.isWarm {
+		next = &s.reused
+		price = 2 * price
+	}
+	key := ""
+	if load.hasKey {
+		key = fmt.Sprintf("%016x%016x", rand.Uint64(), rand.Uint64())
+	}
+
+	i := s.order[next.Add(1)-1]
+	var reply amount
+	err := postJSON(s.client, "http://"+s.address+"/keys/"+customerKey(i)+"/bench.v1.Customer/"+load.method, key, body, &reply)
+	if err != nil {
+		return err
+	}
+	if load.method == "Charge" {
+		s.orders.Add(1)
+	}
+	if want := newCustomer(i).Cents - price; reply.Cents != want {
+		return fmt.Errorf("customer %d has %d cents, want %d", i, reply.Cents, want)
+	}
+	return nil
+}
+
 // httpClient returns a client for HTTP/1.1 that keeps a connection for each caller.
 func httpClient(b *testing.B) *http.Client {
-	client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: maxCallers, DisableCompression: true}, Timeout: time.Minute}
+	const connections = 4096 // an open loop has no fixed number of callers
+	client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: connections, DisableCompression: true}, Timeout: time.Minute}
 	b.Cleanup(client.CloseIdleConnections)
 	return client
 }
+
+// errTooManyRequests is the error of a request that an overloaded service has refused.
+var errTooManyRequests = errors.New("429 Too Many Requests")
 
 // postJSON sends a request, with an idempotency key unless that is empty.
 func postJSON(client *http.Client, url, key, body string, reply any) error {
@@ -220,6 +251,9 @@ func postJSON(client *http.Client, url, key, body string, reply any) error {
 	text, err := io.ReadAll(res.Body)
 	if err != nil {
 		return err
+	}
+	if res.StatusCode == http.StatusTooManyRequests {
+		return fmt.Errorf("%w: %s", errTooManyRequests, text)
 	}
 	if res.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s: %s", res.Status, text)
