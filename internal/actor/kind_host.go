@@ -313,8 +313,8 @@ func newHostedMethod(h Handler) *hostedMethod {
 			return canBeInvalid(h.spec.Reply().Descriptor(), make(map[protoreflect.FullName]bool))
 		}),
 	}
-	if h.code != nil {
-		m.process = &process.Method{Spec: h.spec, Run: h.code.(processCode)} // each node has metrics of its own
+	if p, ok := h.code.(*processCode); ok {
+		m.process = &process.Method{Spec: h.spec, Code: p.code, Engine: p.newEngine()} // each node has metrics of its own
 	}
 	return m
 }

@@ -20,14 +20,14 @@ type storedCauses struct {
 
 // is reports whether the error had target in it. It ends the run if only a cause that it cannot restore could tell.
 func (s *storedCauses) is(target error) bool {
-	if target == errStopped || target == ErrRunEnded { // they are about the present run
+	if target == ErrStopped || target == ErrRunEnded || target == ErrAgain { // they are about the present run
 		return false
 	}
 	isSure := true
 	for _, c := range s.all {
 		matches, isKnown := isCause(c, target)
 		if matches {
-			s.run.needsNewNodes()
+			s.run.NeedsNewNodes()
 			return true
 		}
 		isSure = isSure && isKnown
@@ -98,7 +98,7 @@ func (s *storedCauses) as(target reflect.Value) bool {
 		}
 		if value.IsValid() {
 			target.Set(value)
-			s.run.needsNewNodes()
+			s.run.NeedsNewNodes()
 			return true
 		}
 	}
@@ -149,17 +149,17 @@ func (s *storedCauses) restoreInterface(c *statev1.Cause, t reflect.Type) (value
 
 // warnOnce logs the first doubtful answer about a type in the method of the process.
 func (s *storedCauses) warnOnce(t reflect.Type, text string) {
-	m := s.run.method
-	if _, hasWarned := m.warned.LoadOrStore(t, true); !hasWarned {
-		s.run.process.Logger.Warn(text, "kind", m.Spec.Kind.Name, "method", m.Spec.Name, "type", t.String())
+	m := s.run.Method
+	if m.WarnsOnce(t) {
+		s.run.Process.Logger.Warn(text, "kind", m.Spec.Kind.Name, "method", m.Spec.Name, "type", t.String())
 	}
 }
 
 // refuse ends the run, so that no further step begins. The function of a step or a turn that has begun ends with a panic, because its
 // result would be stored with a wrong answer in it.
 func (s *storedCauses) refuse(mistake error) {
-	s.run.finish(mistake)
-	if role := identify().role; role == inStep || role == inTurn {
+	s.run.Finish(mistake)
+	if s.run.Driver.IsInStep() {
 		panic(mistake)
 	}
 }

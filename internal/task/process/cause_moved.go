@@ -51,7 +51,9 @@ func (l *lookalikes) add(pair uint64) {
 	}
 }
 
-// known returns Step.distinct_errors for a new step.
+// DistinctErrors returns Step.distinct_errors for a new step.
+func (p *Process) DistinctErrors() []uint64 { return p.lookalikes.known() }
+
 func (l *lookalikes) known() []uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -60,7 +62,7 @@ func (l *lookalikes) known() []uint64 {
 
 // checkMoved returns the mistake of a question for t, if that may be the moved type of a cause. It is only for a lookalike.
 func (s *storedCauses) checkMoved(c *statev1.Cause, t reflect.Type) error {
-	l := &s.run.process.lookalikes
+	l := &s.run.Process.lookalikes
 	stored, _ := parseType(c.GetType())
 	pair := hashOfPair(stored, typeName(t))
 

@@ -10,8 +10,8 @@ import statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 
 // causeReaders is what a run knows about the nodes that have seen the causes of its errors.
 type causeReaders struct {
-	// hasCauses is true if a step has an error with causes. Run.mu guards it.
-	hasCauses bool
+	// HasCauses is true if a step has an error with causes. Run.Mu guards it.
+	HasCauses bool
 	// lastUnaware is the latest begin of a step without knows_causes that was stored before the run.
 	lastUnaware int64
 }
@@ -26,7 +26,7 @@ func (c *causeReaders) noteStored(s *statev1.Step) {
 
 // noteEnded notes the result of a step, before a later one can begin.
 func (c *causeReaders) noteEnded(s *statev1.Step) {
-	c.hasCauses = c.hasCauses || len(s.GetFailure().GetCauses()) > 0
+	c.HasCauses = c.HasCauses || len(s.GetFailure().GetCauses()) > 0
 }
 
 // causesIn returns the causes of a step that count. No old node gets the answer of a child, which also does not pass noteEnded.

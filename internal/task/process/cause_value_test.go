@@ -35,42 +35,51 @@ type (
 )
 
 func (e *APIError) Error() string { return fmt.Sprint("api ", e.Code) }
+
 func (e *APIError) Is(target error) bool {
 	other, ok := target.(*APIError)
 	return ok && other.Code == e.Code && other.Reason == e.Reason
 }
-func (*APIError) String() string   { return "" }
-func (*APIError) Timeout() int     { return 0 }
+
+func (*APIError) String() string { return "" }
+
+func (*APIError) Timeout() int { return 0 }
+
 func (*LockedError) Error() string { return "locked" }
+
+// betweenSteps is a driver whose code is in no step.
+type betweenSteps struct{ Driver }
+
+func (betweenSteps) IsInStep() bool { return false }
 
 // restored returns the error of a step that has failed with a cause, with its run and its log.
 func restored(cause error) (*Run, *bytes.Buffer, error) {
 	log := new(bytes.Buffer)
-	r := &Run{closed: make(chan struct{}), method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
-		process: &process{Processes: New(Config{Logger: slog.New(slog.NewTextHandler(log, nil))})}}
-	return r, log, r.errorOf("a", &statev1.Step{Failure: storedFailure(cause)})
+	r := &Run{Driver: betweenSteps{}, Closed: make(chan struct{}), Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
+		Process: &Process{Processes: New(Config{Logger: slog.New(slog.NewTextHandler(log, nil))})}}
+	return r, log, r.ErrorOf("a", &statev1.Step{Failure: storedFailure(cause)})
 }
 
 func TestOwnIs(t *testing.T) {
 	r, _, err := restored(&APIError{Code: 7, Reason: "quota", token: "secret", Err: io.EOF, Body: []byte("a")})
 	if !errors.Is(err, &APIError{Code: 7, Reason: "quota"}) || errors.Is(err, &APIError{Code: 7}) ||
-		errors.Is(err, &APIError{Code: 8, Reason: "quota"}) || r.over != nil {
-		t.Errorf("errors.Is has a wrong answer, and the run has ended with %v", r.over)
+		errors.Is(err, &APIError{Code: 8, Reason: "quota"}) || r.Over != nil {
+		t.Errorf("errors.Is has a wrong answer, and the run has ended with %v", r.Over)
 	}
 	r, _, err = restored(&APIError{Code: 7, Header: map[string]string{}})
-	if errors.Is(err, io.EOF) || r.over != nil {
-		t.Errorf("after a question about another type, the run has ended with %v", r.over)
+	if errors.Is(err, io.EOF) || r.Over != nil {
+		t.Errorf("after a question about another type, the run has ended with %v", r.Over)
 	}
-	if errors.Is(err, &APIError{Code: 8}) || !strings.Contains(fmt.Sprint(r.over), "needs the method Is") {
-		t.Errorf("without a value, the run has ended with %v", r.over)
+	if errors.Is(err, &APIError{Code: 8}) || !strings.Contains(fmt.Sprint(r.Over), "needs the method Is") {
+		t.Errorf("without a value, the run has ended with %v", r.Over)
 	}
 }
 
 func TestUnknownInterfaceEndsNoRun(t *testing.T) {
 	r, log, err := restored(&APIError{Code: 7})
 	for range 2 {
-		if errors.As(err, new(interface{ RetryAfter() time.Duration })) || errors.As(err, new(interface{ Timeout() bool })) || r.over != nil {
-			t.Errorf("the run has ended with %v", r.over)
+		if errors.As(err, new(interface{ RetryAfter() time.Duration })) || errors.As(err, new(interface{ Timeout() bool })) || r.Over != nil {
+			t.Errorf("the run has ended with %v", r.Over)
 		}
 	}
 	if strings.Count(log.String(), "\n") != 1 || !strings.Contains(log.String(), "RetryAfter") {
@@ -98,7 +107,7 @@ func TestAsReturnsAllStringsOrEndsRun(t *testing.T) {
 		t.Errorf("errors.As returns %#v", api)
 	}
 	r, _, err := restored(&APIError{token: "secret"})
-	if api, _ := errors.AsType[*APIError](err); api != nil || !strings.Contains(fmt.Sprint(r.over), "unexported field") {
-		t.Errorf("errors.As returns %#v, and the run has ended with %v", api, r.over)
+	if api, _ := errors.AsType[*APIError](err); api != nil || !strings.Contains(fmt.Sprint(r.Over), "unexported field") {
+		t.Errorf("errors.As returns %#v, and the run has ended with %v", api, r.Over)
 	}
 }

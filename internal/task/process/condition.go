@@ -18,20 +18,34 @@ import (
 
 // This file checks the conditions of waits in each turn that changes the state of the actor.
 
-// condition is what a wait of a process is for.
-type condition struct {
+// Condition is what a wait of a process is for.
+type Condition struct {
 	name string
 	row  *statev1.Step
 	// check is the function of the program, and step has got it. Both are nil if no run has reached the wait yet.
 	check Check
-	step  *step
+	step  *Step
 	// isLost is true if a search has not found it. isUnseen is true if a turn could not check it, so its process must look itself.
 	// isOver is true if a turn had no room to store that its time is over. Processes.mu guards all three.
 	isLost, isUnseen, isOver bool
 }
 
+// NewCondition returns the condition of a wait whose row has its due time.
+func (s *Step) NewCondition(check Check) *Condition {
+	return &Condition{name: s.Name, row: s.Row, check: check, step: s}
+}
+
+// Look is the look of the process itself, in one of its turns. It returns the ended step, which is not stored yet, or nil.
+func (c *Condition) Look(a Actor) (*statev1.Step, error) {
+	p := c.step.Run.Process
+	if p.isOver(c.name) {
+		return c.ended(p.Clock.Now(), nil, true), nil
+	}
+	return c.look(a, p.Clock.Now())
+}
+
 // look returns the ended step if the actor now has what the wait is for, or if its time is over. Otherwise it returns nil.
-func (c *condition) look(a Actor, now int64) (*statev1.Step, error) {
+func (c *Condition) look(a Actor, now int64) (*statev1.Step, error) {
 	var value []byte
 	var ended bool
 	var unstorable error
@@ -43,7 +57,7 @@ func (c *condition) look(a Actor, now int64) (*statev1.Step, error) {
 	}
 
 	if ended && unstorable == nil {
-		unstorable = c.step.run.process.checkResult(c.name, value)
+		unstorable = c.step.Run.Process.CheckResult(c.name, value)
 	}
 	if unstorable != nil {
 		return nil, fmt.Errorf("%s: %w", c.name, unstorable)
@@ -55,9 +69,9 @@ func (c *condition) look(a Actor, now int64) (*statev1.Step, error) {
 }
 
 // ended returns the step of the wait with its result.
-func (c *condition) ended(now int64, value []byte, elapsed bool) *statev1.Step {
+func (c *Condition) ended(now int64, value []byte, elapsed bool) *statev1.Step {
 	s := proto.CloneOf(c.row)
-	s.EndedNanos = max(now, placeOf(s))
+	s.EndedNanos = max(now, PlaceOf(s))
 	s.Value = value
 	s.Elapsed = elapsed
 	if !elapsed {
@@ -67,32 +81,45 @@ func (c *condition) ended(now int64, value []byte, elapsed bool) *statev1.Step {
 }
 
 // openConditions returns the conditions of the stored waits that go on, without their functions.
-func openConditions(row *statev1.StoredTask, steps map[string]*statev1.Step) map[string]*condition {
-	open := make(map[string]*condition)
+func openConditions(row *statev1.StoredTask, steps map[string]*statev1.Step) map[string]*Condition {
+	open := make(map[string]*Condition)
 	for name, s := range steps {
-		if s.GetKind() == statev1.Step_KIND_WAIT && s.GetEndedNanos() == 0 && !isCancelled(s, row, in(steps)) {
-			open[name] = &condition{name: name, row: s}
+		if s.GetKind() == statev1.Step_KIND_WAIT && s.GetEndedNanos() == 0 && !IsCancelled(s, row, in(steps)) {
+			open[name] = &Condition{name: name, row: s}
 		}
 	}
 	return open
 }
 
-// register lets the turns of the actor check a wait. The actor calls it in a turn, so no change is missed.
-func (p *process) register(c *condition) {
+// Register lets the turns of the actor check the wait. Call it in the turn of Look, so that no change is missed.
+func (c *Condition) Register() {
+	p := c.step.Run.Process
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.conditions[c.name], c.isLost, c.isUnseen = c, false, false
+	p.conditions[c.name] = c
+	c.isLost = false
+	c.isUnseen = false
 }
 
-func (p *process) unregister(name string) {
+// Unregister is called when the wait has ended.
+func (c *Condition) Unregister() {
+	p := c.step.Run.Process
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	delete(p.conditions, name)
+	delete(p.conditions, c.name)
+}
+
+// OutdateConditions is called before the code goes on without the results of its steps. It may then change the variables that its conditions
+// read, so the next turn searches for them again.
+func (r *Run) OutdateConditions() {
+	r.conditions.Lock()
+	defer r.conditions.Unlock()
+	r.isOutdated = true
 }
 
 // keepOnly forgets the conditions of other waits, which the code does not have any more. It returns false if the process has to look
 // at one of these.
-func (p *process) keepOnly(waits map[string]bool) (isSeen bool) {
+func (p *Process) keepOnly(waits map[string]bool) (isSeen bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	isSeen = true
@@ -131,7 +158,7 @@ type Ends struct {
 	// Left gets a checksum of each result without room, unless it is nil. It leaves out waits whose time is over.
 	Left  map[WaitID]uint32
 	bytes int
-	// needsGuard is true if a wait of the present process has got a large result.
+	// NeedsGuard is true if a wait of the present process has got a large result.
 	needsGuard bool
 }
 
@@ -156,7 +183,7 @@ func (s *Processes) EndWaits(key string, a Actor, numbers []uint64, e *Ends) {
 		hasEnded, wakes := s.present(key, number, a).endWaits(a, now, e)
 		retries := hasEnded && row.GetRetry().GetRetryNanos() > now
 		if e.needsGuard {
-			row = guarded(row)
+			row = Guarded(row)
 		}
 		switch {
 		case !retries && !e.needsGuard && (row.GetWaitsNanos() == 0 || (!hasEnded && !wakes)): // it is awake, or goes on to wait
@@ -180,16 +207,18 @@ func (s *Processes) hasQueue(row *statev1.StoredTask) bool {
 }
 
 // endWaits adds the results of the waits of the process to e. wakes is true if the process has to look at further ones.
-func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
+func (p *Process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 	e.needsGuard = false
 	p.mu.Lock()
 	names := slices.Collect(maps.Keys(p.conditions))
 	p.mu.Unlock()
 	for _, name := range names {
-		_, isInTime := e.InTime[WaitID{p.number, name}]
+		_, isInTime := e.InTime[WaitID{p.Number, name}]
 		ended, err := p.check(name, a, now, e.IsLate || isInTime, e.Err == nil)
 		if ended != nil {
-			p.stepOf(name).expectEnd()
+			if s := p.stepOf(name); s != nil {
+				s.Scope.ExpectEnd()
+			}
 			p.putWaitApart(a, name, ended, e)
 		}
 		switch size := e.bytes + proto.Size(ended); {
@@ -203,10 +232,10 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 			// The turn of a caller must not fail because of waits.
 			e.IsPartial = true
 			if e.Left != nil && !ended.GetElapsed() {
-				e.Left[WaitID{p.number, name}] = crc32.ChecksumIEEE(ended.GetValue())
+				e.Left[WaitID{p.Number, name}] = crc32.ChecksumIEEE(ended.GetValue())
 			}
 		case p.roomFor(a, e.bytes, ended) == nil:
-			e.Changes = append(e.Changes, journal.PutStep(p.number, name, &statev1.StoredTask{Step: ended}))
+			e.Changes = append(e.Changes, journal.PutStep(p.Number, name, &statev1.StoredTask{Step: ended}))
 			e.bytes = size
 			hasEnded = true
 			continue
@@ -223,7 +252,7 @@ func (p *process) endWaits(a Actor, now int64, e *Ends) (hasEnded, wakes bool) {
 }
 
 // stepOf returns the step of a wait in the latest run that has reached it, or nil.
-func (p *process) stepOf(name string) *step {
+func (p *Process) stepOf(name string) *Step {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if c := p.conditions[name]; c != nil {
@@ -233,7 +262,7 @@ func (p *process) stepOf(name string) *step {
 }
 
 // markUnseen notes that the process has to look at a wait itself. It returns false if the wait has ended meanwhile.
-func (p *process) markUnseen(name string, isOver bool) bool {
+func (p *Process) markUnseen(name string, isOver bool) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	c := p.conditions[name]
@@ -245,7 +274,7 @@ func (p *process) markUnseen(name string, isOver bool) bool {
 }
 
 // isOver reports whether the time of a wait was over before the latest change of the state.
-func (p *process) isOver(name string) bool {
+func (p *Process) isOver(name string) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	c := p.conditions[name]
@@ -262,8 +291,8 @@ var (
 
 // check returns the ended step of a wait, or nil. After an error, the process has to look itself. After errUnread, a later turn can also
 // try again.
-func (p *process) check(name string, a Actor, now int64, isLate, maySearch bool) (*statev1.Step, error) {
-	if a.Step(p.number, name).GetEndedNanos() != 0 {
+func (p *Process) check(name string, a Actor, now int64, isLate, maySearch bool) (*statev1.Step, error) {
+	if a.Step(p.Number, name).GetEndedNanos() != 0 {
 		return nil, nil
 	}
 	for range maxSearches {
@@ -273,7 +302,7 @@ func (p *process) check(name string, a Actor, now int64, isLate, maySearch bool)
 		isOver := c != nil && c.isOver
 		p.mu.Unlock()
 		switch {
-		case c == nil, isCancelled(c.row, a.Process(p.number), func(name string) *statev1.Step { return a.Step(p.number, name) }):
+		case c == nil, IsCancelled(c.row, a.Process(p.Number), func(name string) *statev1.Step { return a.Step(p.Number, name) }):
 			return nil, nil
 		case isLost:
 			return nil, errUnchecked
@@ -293,11 +322,11 @@ func (p *process) check(name string, a Actor, now int64, isLate, maySearch bool)
 }
 
 // lookSafely is look for a turn that does not belong to the process. It returns ok as false if the code panics or fails.
-func (c *condition) lookSafely(a Actor, now int64) (ended *statev1.Step, ok, isOutdated bool) {
+func (c *Condition) lookSafely(a Actor, now int64) (ended *statev1.Step, ok, isOutdated bool) {
 	if c.step == nil {
 		return nil, false, true
 	}
-	r := c.step.run
+	r := c.step.Run
 	r.conditions.RLock()
 	defer r.conditions.RUnlock()
 	if r.isOutdated {
@@ -313,42 +342,53 @@ func (c *condition) lookSafely(a Actor, now int64) (ended *statev1.Step, ok, isO
 	return ended, err == nil, false
 }
 
-// search is the aim of a run that only finds the conditions of waits.
-type search struct {
+// Search is the aim of a run that only finds the conditions of waits.
+type Search struct {
 	// missing has the names of the waits that it has not reached yet.
 	missing map[string]bool
-	// done is closed when it will find no more.
+	// done is closed when it will find no more. IsDone is true then.
 	done   chan struct{}
-	isDone bool
+	IsDone bool
 	// reads counts its running reads of large values. since is its begin, or the latest begin or end of such a read.
 	reads int
 	since time.Time
 }
 
-func (s *search) end() {
-	if !s.isDone {
-		s.isDone = true
+// End lets the turn go on that waits for the search. Run.Mu is held.
+func (s *Search) End() {
+	if !s.IsDone {
+		s.IsDone = true
 		close(s.done)
 	}
 }
 
+// Extend begins searchTime again, because the engine has held the code back. s may be nil. Run.Mu is held.
+func (s *Search) Extend() {
+	if s != nil {
+		s.since = time.Now()
+	}
+}
+
+// searchTime is how long a turn waits for the code of a search, and for each of its reads.
+const searchTime = 2 * time.Second
+
 // searchConditions runs the code of the process up to its waits, because their conditions exist only in the code. The turn that has
 // changed the state waits for it, since the next turn may take the change back. It returns false if it has given up because of the store.
-func (p *process) searchConditions(a Actor) bool {
-	row := a.Process(p.number)
-	steps := a.Steps(p.number)
+func (p *Process) searchConditions(a Actor) bool {
+	row := a.Process(p.Number)
+	steps := a.Steps(p.Number)
 	r := p.newRun(row, steps)
-	r.search = &search{missing: make(map[string]bool), done: make(chan struct{}), since: time.Now()}
-	var sought []*condition
+	r.Search = &Search{missing: make(map[string]bool), done: make(chan struct{}), since: time.Now()}
+	var sought []*Condition
 	p.mu.Lock()
 	for name, c := range p.conditions {
-		if steps[name].GetEndedNanos() == 0 && !isCancelled(c.row, row, in(steps)) {
-			c.isLost, r.search.missing[name] = true, true // until the search replaces it
+		if steps[name].GetEndedNanos() == 0 && !IsCancelled(c.row, row, in(steps)) {
+			c.isLost, r.Search.missing[name] = true, true // until the search replaces it
 			sought = append(sought, c)
 		}
 	}
 	p.mu.Unlock()
-	if r.method == nil {
+	if r.Method == nil {
 		r.cancel(nil)
 		return true
 	}
@@ -356,7 +396,7 @@ func (p *process) searchConditions(a Actor) bool {
 	p.Go(func() {
 		defer end()
 		defer r.cancel(nil)
-		_ = r.execute()
+		_ = r.Driver.Execute()
 	})
 	a.Yield()
 	if r.awaitSearch(ended) {
@@ -370,20 +410,20 @@ func (p *process) searchConditions(a Actor) bool {
 	return false
 }
 
-// awaitSearch gives up if one read takes longHold, or the code since the latest read or gap. It returns false if that is a read.
+// awaitSearch gives up if one read takes searchTime, or the code since the latest read or gap. It returns false if that is a read.
 func (r *Run) awaitSearch(ended context.Context) bool {
-	for left := longHold; ; {
+	for left := searchTime; ; {
 		select {
-		case <-r.search.done:
+		case <-r.Search.done:
 			return true
 		case <-ended.Done():
 			return true
 		case <-time.After(left):
 		}
-		r.mu.Lock()
-		left = longHold - r.waitedForCode(r.search.since)
-		isReading := r.search.reads > 0
-		r.mu.Unlock()
+		r.Mu.Lock()
+		left = searchTime - time.Since(r.Search.since)
+		isReading := r.Search.reads > 0
+		r.Mu.Unlock()
 		if left <= 0 {
 			r.cancel(nil)
 			return !isReading
@@ -393,25 +433,25 @@ func (r *Run) awaitSearch(ended context.Context) bool {
 
 // countRead tells a search that a read begins, or with -1 that it has ended.
 func (r *Run) countRead(n int) {
-	if r.search != nil {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.search.reads, r.search.since = r.search.reads+n, time.Now()
+	if r.Search != nil {
+		r.Mu.Lock()
+		defer r.Mu.Unlock()
+		r.Search.reads, r.Search.since = r.Search.reads+n, time.Now()
 	}
 }
 
-// reportCondition passes the condition of a wait from a search to its process.
-func (r *Run) reportCondition(c *condition) {
-	p := r.process
+// ReportCondition passes the condition of a wait from a search to its process.
+func (r *Run) ReportCondition(c *Condition) {
+	p := r.Process
 	p.mu.Lock()
 	if old := p.conditions[c.name]; old != nil {
 		p.conditions[c.name], c.isUnseen, c.isOver = c, old.isUnseen, old.isOver
 	}
 	p.mu.Unlock()
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	delete(r.search.missing, c.name)
-	if len(r.search.missing) == 0 {
-		r.search.end()
+	r.Mu.Lock()
+	defer r.Mu.Unlock()
+	delete(r.Search.missing, c.name)
+	if len(r.Search.missing) == 0 {
+		r.Search.End()
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -36,7 +35,7 @@ func DeadlockFailure(victim *linkv1.DeadlockVictim) *statev1.Failure {
 // Refuse returns the changes that end a process whose code has not begun, and send the failure to its awaiter.
 func (s *Processes) Refuse(key string, number uint64, row *statev1.StoredTask, failure *statev1.Failure) []journal.Change {
 	var n Notices
-	changes := s.ended(key, number, row, nil, ending{failure: failure}, &n)
+	changes := s.ended(key, number, row, nil, Ending{failure: failure}, &n)
 	return append(changes, s.Post(n)...)
 }
 
@@ -53,21 +52,21 @@ func (s *Processes) NoteStart(key, method string, j *journal.Actor) {
 }
 
 // noteIdle is called when a run stores that it only waits. That also follows each question of an Await for its child, so the search is
-// repeated without a timer of its own. r.mu is held.
+// repeated without a timer of its own. r.Mu is held.
 func (r *Run) noteIdle() {
-	for s := range r.active {
-		if s.kind == statev1.Step_KIND_CALL {
-			r.process.SearchDeadlock(r.process.key, r.process.number)
+	for s := range r.Driver.Active {
+		if s.Kind == statev1.Step_KIND_CALL {
+			r.Process.SearchDeadlock(r.Process.Key, r.Process.Number)
 			return
 		}
 	}
 }
 
-// noteStepRests is called when a step ends or begins to wait. If another one is blocked in a call, the run does not store that it only waits,
-// although it may. r.mu is held.
-func (r *Run) noteStepRests() {
+// NoteStepRests is called when a step ends or begins to wait. If another one is blocked in a call, the run does not store that it only waits,
+// although it may. r.Mu is held.
+func (r *Run) NoteStepRests() {
 	if r.blockedCalls > 0 {
-		r.process.SearchDeadlock(r.process.key, r.process.number)
+		r.Process.SearchDeadlock(r.Process.Key, r.Process.Number)
 	}
 }
 
@@ -77,9 +76,9 @@ func (s *Processes) WaitsOf(key string, number uint64, j *journal.Actor) []*link
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if p := s.byKey[key][number]; p != nil && p.run != nil {
-		p.run.mu.Lock()
-		defer p.run.mu.Unlock()
-		if p.run.over != errWaits {
+		p.run.Mu.Lock()
+		defer p.run.Mu.Unlock()
+		if p.run.Over != ErrWaits {
 			return p.run.activeWaits(j)
 		}
 	}
@@ -99,12 +98,12 @@ func (s *Processes) storedWaits(key string, number uint64, j *journal.Actor) []*
 		switch {
 		case step.GetEndedNanos() != 0:
 		case step.GetChild() != nil:
-			isDropped := step.GetChild().GetIsPostponed() && isCancelled(step, row, stored) && !step.GetIsCompensation()
+			isDropped := step.GetChild().GetIsPostponed() && IsCancelled(step, row, stored) && !step.GetIsCompensation()
 			if !isDropped {
 				waits[name] = waitForChild(s.awaiter(key, number), name, step)
 			}
 		case step.GetKind() == statev1.Step_KIND_WAIT, step.GetKind() == statev1.Step_KIND_SLEEP:
-			if step.GetIsCompensation() || !isCancelled(step, row, stored) {
+			if step.GetIsCompensation() || !IsCancelled(step, row, stored) {
 				return nil
 			}
 		}
@@ -112,41 +111,34 @@ func (s *Processes) storedWaits(key string, number uint64, j *journal.Actor) []*
 	return byStepName(waits)
 }
 
-// activeWaits is WaitsOf for a process with a run. r.mu is held.
+// activeWaits is WaitsOf for a process with a run. r.Mu is held.
 func (r *Run) activeWaits(j *journal.Actor) []*linkv1.ProcessWait {
-	isIdle := r.over == nil && r.result == nil && len(r.queue) == 0 && r.choosing.Load() == 0 && time.Since(r.since) >= shortHold
-	if !isIdle {
+	if r.Over != nil {
 		return nil
 	}
 
-	p := r.process
-	isProcessCancelled := j.Process(p.number).GetMessage().GetCancelledNanos() != 0
+	p := r.Process
+	isProcessCancelled := j.Process(p.Number).GetMessage().GetCancelledNanos() != 0
 	waits := make(map[string]*linkv1.ProcessWait)
 	hasCall := false
-	for s := range r.active {
-		stored := j.Step(p.number, s.name)
-		missesCancellation := (s.isLost() || (isProcessCancelled && !s.isCompensation)) && !stored.GetIsCancelled()
+	for s := range r.Driver.Active {
+		stored := j.Step(p.Number, s.Name)
+		missesCancellation := (s.Scope.IsLost() || (isProcessCancelled && !s.Scope.IsCompensation())) && !stored.GetIsCancelled()
 		switch {
-		case s.hasBranches():
+		case HasBranches(s.Kind):
 		case missesCancellation:
 			return nil
 		case s.calling.wait != nil:
-			waits[s.name] = s.calling.wait
+			waits[s.Name] = s.calling.wait
 			hasCall = true
-		case s.isWaiting && stored.GetChild() != nil && stored.GetEndedNanos() == 0:
-			waits[s.name] = waitForChild(p.awaiter(p.key, p.number), s.name, stored)
+		case s.IsWaiting && stored.GetChild() != nil && stored.GetEndedNanos() == 0:
+			waits[s.Name] = waitForChild(p.awaiter(p.Key, p.Number), s.Name, stored)
 		default:
 			return nil
 		}
 	}
 
-	var onlyWaits bool
-	if hasCall { // while a step runs, nothing looks whether the goroutines of the program are blocked
-		onlyWaits = !r.hasForeign && len(r.ofSteps) == 0 && !r.isBetweenSteps()
-	} else {
-		onlyWaits = r.isSurelyIdle()
-	}
-	if !onlyWaits {
+	if !r.Driver.OnlyWaits(hasCall) {
 		return nil
 	}
 	return byStepName(waits)
@@ -177,17 +169,32 @@ func byStepName(waits map[string]*linkv1.ProcessWait) (sorted []*linkv1.ProcessW
 type calling struct {
 	// attemptEnds is the channel Done of the latest attempt's context.
 	attemptEnds <-chan struct{}
+	// goroutine is the number of the one that runs its function, or 0 in a first attempt.
+	goroutine uint64
 	// wait is the call in which the function is blocked, or nil.
 	wait *linkv1.ProcessWait
-	// hasWaited is true if the latest attempt has been blocked in a call.
+	// HasWaited is true if the latest attempt has been blocked in a call.
 	hasWaited bool
 }
 
 // noteAttempt is called with the context of each attempt of a Step.
-func (s *step) noteAttempt(ctx context.Context) {
-	s.run.mu.Lock()
-	defer s.run.mu.Unlock()
+func (s *Step) noteAttempt(ctx context.Context) {
+	s.Run.Mu.Lock()
+	defer s.Run.Mu.Unlock()
 	s.calling = calling{attemptEnds: ctx.Done()}
+}
+
+// noteGoroutine is called with that context in the goroutine of the function. Its number is slow to find, and only retries need it.
+func (s *Step) noteGoroutine(ctx context.Context) {
+	if AttemptFrom(ctx).Number == 1 {
+		return
+	}
+	goroutine := goroutineid.Own()
+	s.Run.Mu.Lock()
+	defer s.Run.Mu.Unlock()
+	if s.calling.attemptEnds == ctx.Done() {
+		s.calling.goroutine = goroutine
+	}
 }
 
 // BeginCall is called before a call waits for the reply of a process, and its result after that.
@@ -201,11 +208,11 @@ func BeginCall(ctx context.Context, to rpc.ActorID, method, callKey string) (end
 		return func() {}
 	}
 
-	r := s.run
+	r := s.Run
 	goroutine := goroutineid.Own()
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if s.hasTimeLimit() || !r.inner[goroutine] || ctx.Done() != s.calling.attemptEnds {
+	r.Mu.Lock()
+	defer r.Mu.Unlock()
+	if s.hasTimeLimit() || goroutine != s.calling.goroutine || ctx.Done() != s.calling.attemptEnds {
 		return func() {}
 	}
 
@@ -214,16 +221,16 @@ func BeginCall(ctx context.Context, to rpc.ActorID, method, callKey string) (end
 		Key:        to.Key,
 		Method:     method,
 		Awaiter:    &statev1.Awaiter{CallKey: callKey},
-		BeganNanos: s.row.GetBeganNanos(),
+		BeganNanos: s.Row.GetBeganNanos(),
 		Attempt:    attempt.id,
 	}
 	s.calling.wait = wait
 	s.calling.hasWaited = true
 	r.blockedCalls++
-	r.process.SearchDeadlock(r.process.key, r.process.number)
+	r.Process.SearchDeadlock(r.Process.Key, r.Process.Number)
 	return func() {
-		r.mu.Lock()
-		defer r.mu.Unlock()
+		r.Mu.Lock()
+		defer r.Mu.Unlock()
 		r.blockedCalls--
 		if s.calling.wait == wait {
 			s.calling.wait = nil
@@ -232,23 +239,23 @@ func BeginCall(ctx context.Context, to rpc.ActorID, method, callKey string) (end
 }
 
 // hasTimeLimit reports whether the step may stop waiting for a process by itself. Each attempt has a timeout, at which the function may give
-// up. That is no limit once the step has been retried, because each attempt waits for the same process. r.mu is held.
-func (s *step) hasTimeLimit() bool {
-	m := s.run.row.GetMessage()
-	hasLastAttempt := s.options.Retry.MaxAttempts > 0 || m.GetMaxAttempts() > 0
-	isFirstAttempt := s.row.GetFailures() == 0
+// up. That is no limit once the step has been retried, because each attempt waits for the same process. r.Mu is held.
+func (s *Step) hasTimeLimit() bool {
+	m := s.Run.Row.GetMessage()
+	hasLastAttempt := s.Options.Retry.MaxAttempts > 0 || m.GetMaxAttempts() > 0
+	isFirstAttempt := s.Row.GetFailures() == 0
 	return hasLastAttempt || isFirstAttempt
 }
 
 // isDeadlockVictim reports whether the function of a step has returned the error of a process that was failed to break a deadlock. That
 // error is the stored reply for the key of the call, so each retry would get it again, and the step would keep the others waiting.
-func (s *step) isDeadlockVictim(err error) bool {
+func (s *Step) isDeadlockVictim(err error) bool {
 	reply, ok := errors.AsType[*connect.Error](err)
 	if !ok || reply.Code() != connect.CodeFailedPrecondition || !strings.HasPrefix(reply.Message(), deadlockText) {
 		return false
 	}
 
-	s.run.mu.Lock()
-	defer s.run.mu.Unlock()
+	s.Run.Mu.Lock()
+	defer s.Run.Mu.Unlock()
 	return s.calling.hasWaited
 }

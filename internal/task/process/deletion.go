@@ -1,9 +1,7 @@
 package process
 
 import (
-	"context"
 	"iter"
-	"maps"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
@@ -22,16 +20,6 @@ type Compensating struct {
 	HasMore bool
 }
 
-// compensating describes a branch within a shield.
-func (b *Branch) compensating() *Compensating {
-	r := b.run
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	isEnding := r.root.isLost()
-	isLast := b.runsLast && b.outer == r.root
-	return &Compensating{Process: r.process.number, IsEnding: isEnding, HasMore: !isLast && (isEnding || r.root.mayCompensate)}
-}
-
 // OwesDeletion reports whether a process with this row and these steps has yet to pass its DeletionStep.
 func OwesDeletion(row *statev1.StoredTask, steps iter.Seq2[string, *statev1.Step]) bool {
 	owes := row.GetMessage().GetInheritsDeletion()
@@ -42,22 +30,4 @@ func OwesDeletion(row *statev1.StoredTask, steps iter.Seq2[string, *statev1.Step
 		owes = owes || s.GetWantsDeletion()
 	}
 	return owes
-}
-
-// deleteIfOwed runs the DeletionStep as the last compensation of the method.
-func (b *Branch) deleteIfOwed() {
-	r := b.run
-	r.mu.Lock()
-	owes := r.over == nil && r.deferred == nil && (r.steps[DeletionStep] != nil || OwesDeletion(r.row, maps.All(r.steps)))
-	if owes {
-		b.compensations = []compensation{{deleteActor, b}}
-	}
-	r.mu.Unlock()
-	if owes {
-		b.compensateMethod()
-	}
-}
-
-func deleteActor(b *Branch) error {
-	return b.turnOfActor(DeletionStep, StepOptions{}, func(ctx context.Context, a Actor) ([]byte, error) { return nil, a.Delete(ctx) }, Result{})
 }

@@ -4,21 +4,20 @@
 // begins at the top, and skips the steps that have a result. It ends when the code returns, or when the
 // process only waits. So a waiting process has no goroutine, and its actor need not be in memory.
 //
+// An Engine leads the code through its stored steps, and decides when a step runs. This package has all that engines share, and imports
+// none of them. So a program links only the engines of its methods.
+//
 //   - A process and its steps are rows of the actor, see package journal. The actor stores each of them in a turn.
 //   - Processes has the processes of one shard. The actor tells it when a process may run, and when its state changes.
-//   - Run is one run of a process, and Branch is where its code begins steps.
+//   - Run is one run of a process, and Step one of its steps. The engine's parts of them are Driver and Scope (engine.go).
 //
 // The life of a run:
 //
-//  1. Run.execute starts the code (run.go).
-//  2. step.do takes each step through its stages (step.go). Stored results return in their first order (replay.go), and an unknown
-//     step does not run before stored ones (unknown.go), unless the code only has another order (survey.go).
-//  3. A step runs a function (attempt.go), waits (wait.go), awaits a child (await.go), or runs branches (first.go, all.go, lane.go), which may
-//     be cancelled (cancel.go). Its result is stored (commit.go).
-//     The result of the last step needs no commit before the end (held.go). A step that fails waits for its next attempt (retry.go).
-//     A large result is stored apart from its row (large.go).
-//  4. Run.watch ends the run (watch.go), and Run.unwind its goroutines (unwind.go). A move or an import ends it early (interrupt.go).
-//  5. Run.conclude stores how it has ended (conclude.go), and who has to be told (end.go).
+//  1. Processes.Start makes it (processes.go, run.go), and Driver.Execute runs the code.
+//  2. A step makes attempts (attempt.go), waits (condition.go), or awaits a child (await.go). Its result is stored (commit.go), and a large
+//     one apart from its row (large.go). A step that fails gets a plan for its next attempt (retry.go).
+//  3. The driver ends the run. A move or an import ends it early (drain.go, interrupt.go).
+//  4. Run.conclude stores how it has ended (conclude.go), and who has to be told (end.go).
 //
 // Package waitgraph finds processes that wait for each other. It only needs to know what each one waits for (deadlock.go).
 //

@@ -7,7 +7,11 @@ import (
 
 // This file ends the runs of a shard that moves to another node.
 
-func (s *Processes) isDraining() bool { return isClosed(s.draining) }
+// IsDraining reports whether the shard is about to move, so that no step begins.
+func (s *Processes) IsDraining() bool { return isClosed(s.draining) }
+
+// Draining returns a channel that is closed when IsDraining becomes true.
+func (s *Processes) Draining() <-chan struct{} { return s.draining }
 
 // stopSteps lets no step begin any more.
 func (s *Processes) stopSteps() {
@@ -18,31 +22,23 @@ func (s *Processes) stopSteps() {
 
 // passBarrier waits until the function of the step may run, and returns what to call after it. It returns nil if the run has to end, or
 // if the context of the step ends first.
-func (s *step) passBarrier(timeout time.Duration) (leave func()) {
-	r := s.run
-	p := s.run.process
-	// The function of a step may have started this goroutine, or may have called this process or its parent.
-	e := entrant{timeout: timeout, isInner: s.role == inStep, mayBeAwaited: s.role.isOfProgram() || r.row.GetAwaiter() != nil}
-	number, wasHeld := p.Barrier.enter(s.ctx, e)
+func (s *Step) passBarrier(c Call, timeout time.Duration) (leave func()) {
+	r := s.Run
+	p := s.Run.Process
+	// The function of a step may have called this process or its parent.
+	e := entrant{timeout: timeout, isInner: c.IsInner, mayBeAwaited: c.MayBeAwaited || r.Row.GetAwaiter() != nil}
+	number, wasHeld := p.Barrier.enter(s.Scope.Context(), e)
 	switch {
 	case number == 0:
 		return nil
-	case p.isDraining() && !e.isInner:
-	case wasHeld && r.method.Spec.Options.Queue != nil && r.hasOneAttempt(): // its rate has counted the run long ago
-		r.finish(errYields)
+	case p.IsDraining() && !e.isInner:
+	case wasHeld && r.Method.Spec.Options.Queue != nil && (c.Yields == nil || c.Yields()):
+		r.Finish(ErrYields)
 	default:
 		return func() { p.Barrier.leave(number) }
 	}
 	p.Barrier.leave(number)
 	return nil
-}
-
-// hasOneAttempt reports whether no attempt runs beside that of the caller. The end of the run would wait for another one, and nothing could
-// cancel it meanwhile.
-func (r *Run) hasOneAttempt() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.attempting == 1
 }
 
 const (
@@ -84,7 +80,7 @@ func (s *Processes) AwaitGap(ctx context.Context, finish func(context.Context) b
 	return true
 }
 
-// lateTime is how long a run that has ended waits for its code, and a drain for the runs whose steps it has cancelled.
+// lateTime is how long a drain waits for the runs whose steps it has cancelled.
 const lateTime = time.Second
 
 // Drain prepares the shard for its next owner. Steps may run for half of the time that ctx has left. Then it cancels them. New steps
@@ -96,7 +92,7 @@ func (s *Processes) Drain(ctx context.Context) {
 		limit = time.Until(end) / 2
 	}
 	c := s.Barrier.close()
-	if s.hasRuns() && !s.isDraining() {
+	if s.hasRuns() && !s.IsDraining() {
 		awaitSignal(ctx, s.Barrier.hold(c), limit/2)
 	}
 	s.stopSteps()

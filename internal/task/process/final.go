@@ -42,6 +42,17 @@ func Mistake(format string, args ...any) error {
 	return &Final{err: fmt.Errorf(format, args...), mistake: true}
 }
 
+// IsMistake reports whether the outermost Final in an error is a Mistake.
+func IsMistake(err error) bool {
+	final, ok := errors.AsType[*Final](err)
+	return ok && final.mistake
+}
+
+// CompensationFailed returns the end of a run in which a compensation has returned an error.
+func CompensationFailed(err error) error {
+	return NewFinal(fmt.Errorf("a compensation has failed: %w", err))
+}
+
 // IsFinal reports whether an error contains a Final.
 func IsFinal(err error) bool {
 	_, ok := errors.AsType[*Final](err)
@@ -128,8 +139,8 @@ func failureOf(err error) *rpc.Failure {
 // errInternalText is the cause of the error of a step whose text no client of a gateway may see.
 var errInternalText = errors.New("the text of the error is internal")
 
-// errorOf returns the final error of a stored step, or nil. The first run gets the same error as all later ones.
-func (r *Run) errorOf(name string, s *statev1.Step) error {
+// ErrorOf returns the final error of a stored step, or nil. The first run gets the same error as all later ones.
+func (r *Run) ErrorOf(name string, s *statev1.Step) error {
 	f := s.GetFailure()
 	if f == nil {
 		return nil
@@ -142,4 +153,12 @@ func (r *Run) errorOf(name string, s *statev1.Step) error {
 		err = err.WithCause(errInternalText)
 	}
 	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, row: s, all: r.causesIn(s)}}
+}
+
+// StepOf returns the name of the step whose result is in an error, or "".
+func StepOf(err error) string {
+	if final, ok := errors.AsType[*Final](err); ok {
+		return final.step
+	}
+	return ""
 }

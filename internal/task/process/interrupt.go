@@ -1,13 +1,9 @@
 package process
 
 import (
-	"maps"
 	"slices"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
@@ -19,25 +15,7 @@ import (
 func (r *Run) interrupt() {
 	defer r.cancel(rpc.ErrMoved)
 	defer time.AfterFunc(lateTime/2, func() { r.cancel(rpc.ErrMoved) }).Stop()
-	if r.storeHeld() != nil {
-		return
-	}
-	r.mu.Lock()
-	found := r.saveBegun()
-	r.mu.Unlock()
-	if found {
-		_ = r.commit(r.awakeChanges) // the move must not fail because of that
-	}
-}
-
-// saveBegun lets the next commit store that the running steps have begun, and reports whether that is new for one. r.mu is held.
-func (r *Run) saveBegun() (found bool) {
-	for s := range r.active {
-		if s.isWorking && s.kind == statev1.Step_KIND_STEP && s.row.GetEndedNanos() == 0 && r.steps[s.name] == nil && r.unsaved[s.name] == nil {
-			r.unsaved[s.name], found = s.row, true
-		}
-	}
-	return found
+	r.Driver.StoreBegun()
 }
 
 // EndAll is End for all processes of an actor, which stay stored. It reports whether a run has yet to end. Only a run knows which of its steps
@@ -53,46 +31,16 @@ func (s *Processes) EndAll(key string, j *journal.Actor, cause error) (begun [][
 			s.forget(p)
 			continue
 		}
-		r.mu.Lock()
-		changes := r.begunChanges(j)
+		r.Mu.Lock()
+		changes := r.Driver.BegunChanges(j)
 		if len(changes) == 0 {
 			r.cancel(cause)
 		}
-		r.mu.Unlock()
-		begun = slices.AppendSeq(begun, slices.Chunk(changes, maxUnsaved))
+		r.Mu.Unlock()
+		begun = slices.AppendSeq(begun, slices.Chunk(changes, MaxUnsaved))
 		isRunning = true
 	}
 	return begun, isRunning
-}
-
-// begunChanges returns the changes that store the unsaved steps, if j lacks one that may have had its effect. r.mu is held.
-func (r *Run) begunChanges(j *journal.Actor) []journal.Change {
-	number := r.process.number
-	if row := j.Process(number); r.ctx.Err() != nil || row == nil || row.GetMessage().GetContinuations() != r.row.GetMessage().GetContinuations() {
-		return nil
-	}
-	steps := make(map[string]*statev1.Step)
-	addHeld := func(name string, s *statev1.Step) {
-		if s.GetKind() == statev1.Step_KIND_STEP && j.Step(number, name) == nil {
-			steps[name] = proto.CloneOf(s)
-			steps[name].Value, steps[name].ResultMessages, steps[name].EndedNanos = nil, nil, 0
-		}
-	}
-	if h := r.held; h != nil {
-		addHeld(h.name, h.row)
-	}
-	for name, s := range r.steps { // the last result of a process is only there, see settleHeld
-		addHeld(name, s)
-	}
-	r.saveBegun()
-	maps.Copy(steps, r.unsaved)
-	maps.DeleteFunc(steps, func(name string, s *statev1.Step) bool { return proto.Equal(s, j.Step(number, name)) })
-	for _, s := range steps {
-		if s.GetKind() == statev1.Step_KIND_STEP {
-			return r.stepChanges(j.Step, steps)
-		}
-	}
-	return nil
 }
 
 type processID struct {
@@ -103,8 +51,8 @@ type processID struct {
 // noteStray is called for a function that ignores the end of its run. The next run waits until it has returned, or its step has timed out, and
 // so does a move for balance, until leave is called. Places.steps bounds such functions.
 func (r *Run) noteStray(returned <-chan outcome, deadline time.Time, leave func()) {
-	s := r.process.Processes
-	id := processID{r.process.key, r.process.number}
+	s := r.Process.Processes
+	id := processID{r.Process.Key, r.Process.Number}
 	ended := make(chan struct{})
 	s.mu.Lock()
 	s.strays[id]++
@@ -125,7 +73,7 @@ func (r *Run) noteStray(returned <-chan outcome, deadline time.Time, leave func(
 		}
 		s.mu.Unlock()
 		close(ended)
-		if s.Context.Err() == nil && !s.isDraining() {
+		if s.Context.Err() == nil && !s.IsDraining() {
 			s.Wake(id.key)
 		}
 	})
@@ -133,13 +81,13 @@ func (r *Run) noteStray(returned <-chan outcome, deadline time.Time, leave func(
 
 // awaitStrays is called before a run that has ended is replaced by the next one, which does not pass Processes.Start.
 func (r *Run) awaitStrays() {
-	r.process.mu.Lock()
+	r.Process.mu.Lock()
 	strays := r.strays
-	r.process.mu.Unlock()
+	r.Process.mu.Unlock()
 	for _, ended := range strays {
 		select {
 		case <-ended:
-		case <-r.ctx.Done():
+		case <-r.Context.Done():
 		}
 	}
 }

@@ -42,8 +42,8 @@ func (s *Processes) checkValue(value []byte, inline, most int) error {
 	return nil
 }
 
-// checkResult returns the mistake of a step whose result is too large, or nil.
-func (s *Processes) checkResult(name string, value []byte) error {
+// CheckResult returns the mistake of a step whose result is too large, or nil.
+func (s *Processes) CheckResult(name string, value []byte) error {
 	if err := s.checkValue(value, MaxResult, MaxValue); err != nil {
 		return Mistake("the result of the step %q %w: return where the data are", name, err)
 	}
@@ -67,7 +67,7 @@ type Space interface {
 // NeedsApart reports whether a result is stored apart. Its step would have this size with it. row is that of its process, or nil.
 func (s *Processes) NeedsApart(a Space, row *statev1.StoredTask, result []byte, size int) bool {
 	return s.HasCollections && len(result) > minApart &&
-		(len(result) > MaxResult || a.Room(size) != nil || (isGuarded(row) && a.Bytes() >= crowdedBytes))
+		(len(result) > MaxResult || a.Room(size) != nil || (IsGuarded(row) && a.Bytes() >= crowdedBytes))
 }
 
 // FitsReserve reports whether an actor without room, whose items have so many bytes, still takes a step of this size.
@@ -76,7 +76,7 @@ func (s *Processes) FitsReserve(bytes, size int) bool {
 }
 
 // roomFor returns an error if the actor has no room for a step, after other ones of the turn with so many bytes.
-func (p *process) roomFor(a Actor, others int, s *statev1.Step) error {
+func (p *Process) roomFor(a Actor, others int, s *statev1.Step) error {
 	size := proto.Size(s)
 	if err := a.Room(others + size); err != nil && !p.FitsReserve(a.Bytes()+others, size) {
 		return err
@@ -89,11 +89,11 @@ func isLarge(s *statev1.Step) bool { return len(s.GetValue()) > MaxResult }
 
 // putApart replaces the result in a new row of a step by a reference, if it is too large for the actor. It reports whether it has done so.
 // The commit of the row must then guard the process.
-func (p *process) putApart(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) (bool, error) {
+func (p *Process) putApart(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) (bool, error) {
 	if !p.NeedsApart(a, row, s.GetValue(), proto.Size(s)) {
 		return false, nil
 	}
-	v, err := a.PutValue(p.number, s.GetValue())
+	v, err := a.PutValue(p.Number, s.GetValue())
 	switch isRefused := errors.Is(err, collection.ErrLimit); {
 	case isRefused && !isLarge(s):
 		return false, nil
@@ -108,7 +108,7 @@ func (p *process) putApart(a Actor, row *statev1.StoredTask, name string, s *sta
 }
 
 // putWaitApart is putApart for a wait that the turn of another call ends. Only a late turn can write before its commit.
-func (p *process) putWaitApart(a Actor, name string, ended *statev1.Step, e *Ends) {
+func (p *Process) putWaitApart(a Actor, name string, ended *statev1.Step, e *Ends) {
 	if e.PutsValues && len(e.Changes) < e.Room {
 		isApart, err := p.putApart(a, nil, name, ended)
 		e.needsGuard, e.Err = e.needsGuard || isApart, cmp.Or(e.Err, err)
@@ -116,11 +116,11 @@ func (p *process) putWaitApart(a Actor, name string, ended *statev1.Step, e *End
 }
 
 // storedEnding returns the ending of the run as its turn stores it. For a parent, the value is the whole request of its message.
-func (r *Run) storedEnding(a Actor, to *statev1.Awaiter) (e ending, err error) {
+func (r *Run) storedEnding(a Actor, to *statev1.Awaiter) (e Ending, err error) {
 	var v collection.Value
-	switch e = r.ending; {
+	switch e = r.Ending; {
 	case e.next != nil && len(e.next.request) > maxReply:
-		v, err = a.PutValue(r.process.number, e.next.request)
+		v, err = a.PutValue(r.Process.Number, e.next.request)
 		e.next = &continuation{ApartRequest(v)}
 	case len(e.reply) <= maxReply || to == nil:
 	case to.GetCallKey() != "":
@@ -139,7 +139,7 @@ func WakeFor(s *statev1.Step, number uint64, row *statev1.StoredTask, now int64)
 	if _, isApart := collection.ValueIn(s.GetValue()); !isApart || row == nil {
 		return Wake(number, row, now)
 	}
-	row = guarded(row)
+	row = Guarded(row)
 	if changes := Wake(number, row, now); changes != nil {
 		return changes
 	}
@@ -148,38 +148,38 @@ func WakeFor(s *statev1.Step, number uint64, row *statev1.StoredTask, now int64)
 
 // request returns the encoded request of the process. An error is the reason why the run must end.
 func (r *Run) request() ([]byte, error) {
-	stored := RequestOf(r.row.GetMessage())
+	stored := RequestOf(r.Row.GetMessage())
 	v, isApart := collection.ValueIn(stored)
 	if !isApart {
 		return stored, nil
 	}
-	return r.readValue(v, "the request")
+	return r.ReadValue(v, "the request")
 }
 
-// readValue reads a value, also after an outage. It needs no turn, because one may wait for a search. An error is the reason why the
+// ReadValue reads a value, also after an outage. It needs no turn, because one may wait for a search. An error is the reason why the
 // run must end.
-func (r *Run) readValue(v collection.Value, what string) ([]byte, error) {
-	p := r.process
+func (r *Run) ReadValue(v collection.Value, what string) ([]byte, error) {
+	p := r.Process
 	r.countRead(1)
 	defer r.countRead(-1)
 	for attempt, misses := 1, 0; ; attempt++ {
-		data, err := p.ReadValue(r.ctx, p.key, v)
+		data, err := p.ReadValue(r.Context, p.Key, v)
 		switch {
 		case err == nil:
 			return data, nil
-		case r.ctx.Err() != nil, r.hasEnded():
-			return nil, errStopped
+		case r.Context.Err() != nil, r.HasEnded():
+			return nil, ErrStopped
 		case errors.Is(err, collection.ErrNoValue):
 			misses++
 			if misses == maxMisses {
 				return nil, fmt.Errorf("%s cannot be read: %w", what, err)
 			}
 		default:
-			p.Logger.Warn("a large value of a workflow cannot be read; trying again", "kind", r.method.Spec.Kind.Name,
-				"method", r.method.Spec.Name, "error", err)
+			p.Logger.Warn("a large value of a workflow cannot be read; trying again", "kind", r.Method.Spec.Kind.Name,
+				"method", r.Method.Spec.Name, "error", err)
 		}
-		if !backoff.Wait(r.ctx, attempt) {
-			return nil, errStopped
+		if !backoff.Wait(r.Context, attempt) {
+			return nil, ErrStopped
 		}
 	}
 }

@@ -63,7 +63,7 @@ func (s *Processes) Compensate(number uint64, row *statev1.StoredTask, j *journa
 
 // Cancelled returns a copy of the row of a process, of its accepted start or of its dead letter, with a cancellation at this time.
 func Cancelled(row *statev1.StoredTask, now int64) *statev1.StoredTask {
-	row = guarded(row)
+	row = Guarded(row)
 	row.Message.CancelledNanos = now
 	return row
 }
@@ -71,7 +71,7 @@ func Cancelled(row *statev1.StoredTask, now int64) *statev1.StoredTask {
 // KnowsAllRuns reports whether each ended run of a process has left a trace, because it has had no other owner, has met no import, and
 // was never a dead letter, which has no awaiter.
 func (s *Processes) KnowsAllRuns(number uint64, row *statev1.StoredTask) bool {
-	return number > max(s.FirstNumber, s.heldBelow.Load()) && number < s.NextNumber() && row.GetAwaiter() != nil && !s.isDraining()
+	return number > max(s.FirstNumber, s.heldBelow.Load()) && number < s.NextNumber() && row.GetAwaiter() != nil && !s.IsDraining()
 }
 
 // IsRemovableUntilBegun reports whether Unschedule or Cancel may remove a process without a run, as long as it has no stored step.
@@ -109,7 +109,7 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 	}
 	s.End(row.GetMessage().GetKey(), errAllowed, number) // a run that has begun meanwhile would stop again
 	next := restartedRow(row, latestPlace(number, j), latestFailure(number, j))
-	if strings.HasPrefix(row.GetRetry().GetReason(), stoppedUndo) {
+	if strings.HasPrefix(row.GetRetry().GetReason(), StoppedUndo) {
 		next.WaivedNanos, next.AllowedNanos = max(next.AllowedNanos, 1), row.GetAllowedNanos() // it may have no step
 	}
 	changes := []journal.Change{journal.PutProcess(number, next)}
@@ -151,7 +151,7 @@ func restartedRow(row *statev1.StoredTask, allowed, restarted int64) *statev1.St
 // latestPlace returns the place of the latest stored step of a process.
 func latestPlace(number uint64, j *journal.Actor) (latest int64) {
 	for _, s := range j.Steps(number) {
-		latest = max(latest, placeOf(s))
+		latest = max(latest, PlaceOf(s))
 	}
 	return latest
 }
@@ -175,4 +175,16 @@ func (s *Processes) SkipWait(number uint64, row *statev1.StoredTask, j *journal.
 		}
 	}
 	return nil, rpc.FailedPrecondition("the process %d does not wait", number)
+}
+
+// StoppedUndo begins the reason of a process that has stopped because it may lack compensations.
+const StoppedUndo = Stopped + " its compensations"
+
+// Stopped begins the reason of a process that has stopped before an unknown step, or before its compensations.
+// Stored reasons and other nodes match this text, so never reword it.
+const Stopped = "the process has stopped before"
+
+// HasStopped reports whether the latest run of a process has stopped, so that an operator can allow it to go on.
+func HasStopped(row *statev1.StoredTask) bool {
+	return strings.HasPrefix(row.GetRetry().GetReason(), Stopped)
 }

@@ -1,6 +1,9 @@
 package process
 
-import "sync"
+import (
+	"sync"
+	"sync/atomic"
+)
 
 const (
 	// MaxSteps bounds how many steps run on a node at the same time, and how many processes.
@@ -14,7 +17,8 @@ const (
 type Places struct {
 	// steps and turns have a value for each one that runs.
 	steps, turns chan struct{}
-	blocked      blockedRuns
+	// EngineState is for what the runs of a node share in package unversioned.
+	EngineState atomic.Value
 
 	mu sync.Mutex
 	// runs is the number of processes that run, and waiting has a function for each shard's actor that waits for a place.
@@ -39,8 +43,8 @@ func (p *Places) run(free func()) bool {
 	return true
 }
 
-// isCrowded reports whether so many processes run that none may stay in memory while it only waits.
-func (p *Places) isCrowded() bool {
+// IsCrowded reports whether so many processes run that none may stay in memory while it only waits.
+func (p *Places) IsCrowded() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.runs > MaxSteps/2

@@ -33,10 +33,10 @@ var reachIntoGo = map[string][]string{
 	"internal/task/stepresult/types.go":    {memory},
 
 	// Replay finds the goroutines of a workflow, and the call sites of its steps.
-	"internal/base/goroutineid/id.go":    {stacks},
-	"internal/task/process/ancestors.go": {stacks},
-	"internal/task/process/blocked.go":   {frames, profiles},
-	"internal/task/process/goroutine.go": {frames},
+	"internal/base/goroutineid/id.go":                {stacks},
+	"internal/task/process/unversioned/ancestors.go": {stacks},
+	"internal/task/process/unversioned/blocked.go":   {frames, profiles},
+	"internal/task/process/unversioned/goroutine.go": {frames},
 
 	// Old generated code does not list the methods of its Pids.
 	"internal/dispatch/capture_fallback.go": {frames},
