@@ -77,7 +77,8 @@ func matchesValue(c *statev1.Cause, target error) (matches, isKnown bool) {
 	}
 	flat := new(flattening).copyOf(target)
 	fillHashes(value, flat)
-	if isEqual = isEqual && stepresult.Same(flat, value); isEqual || !hasIs {
+	isEqual = isEqual && stepresult.Same(flat, value)
+	if isEqual || !hasIs {
 		return isEqual, true
 	}
 	defer func() { _ = recover() }() // the method may need an error that the value lacks

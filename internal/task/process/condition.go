@@ -158,7 +158,7 @@ type Ends struct {
 	// Left gets a checksum of each result without room, unless it is nil. It leaves out waits whose time is over.
 	Left  map[WaitID]uint32
 	bytes int
-	// NeedsGuard is true if a wait of the present process has got a large result.
+	// needsGuard is true if a wait of the present process has got a large result.
 	needsGuard bool
 }
 

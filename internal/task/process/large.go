@@ -118,7 +118,8 @@ func (p *Process) putWaitApart(a Actor, name string, ended *statev1.Step, e *End
 // storedEnding returns the ending of the run as its turn stores it. For a parent, the value is the whole request of its message.
 func (r *Run) storedEnding(a Actor, to *statev1.Awaiter) (e Ending, err error) {
 	var v collection.Value
-	switch e = r.Ending; {
+	e = r.Ending
+	switch {
 	case e.next != nil && len(e.next.request) > maxReply:
 		v, err = a.PutValue(r.Process.Number, e.next.request)
 		e.next = &continuation{ApartRequest(v)}

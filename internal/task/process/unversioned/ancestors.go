@@ -68,7 +68,8 @@ func (a *ancestry) update(records map[string]bool) {
 	*a = ancestry{}
 	if runtime.NumGoroutine() <= maxTraced {
 		var hasRun bool
-		if a.ancestors, hasRun = ancestorsAt(places); !hasRun {
+		a.ancestors, hasRun = ancestorsAt(places)
+		if !hasRun {
 			a.unrelated = records
 		}
 	}
@@ -90,7 +91,8 @@ func ancestorsAt(places map[string]bool) (ancestors map[uint64]bool, hasRun bool
 		}
 		_, place, _ := bytes.Cut(frames, []byte("\n\t"))
 		place, _, _ = bytes.Cut(place, []byte("\n"))
-		if place, _, _ = bytes.Cut(place, []byte(" +0x")); places[string(place)] {
+		place, _, _ = bytes.Cut(place, []byte(" +0x"))
+		if places[string(place)] {
 			found = append(found, id)
 		}
 	}

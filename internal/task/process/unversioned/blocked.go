@@ -122,7 +122,8 @@ func (b *blockedRuns) after(since time.Time) (blocked sighting, wait time.Durati
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.taken.Before(since) {
-		if wait = time.Until(b.next); wait > 0 {
+		wait = time.Until(b.next)
+		if wait > 0 {
 			return sighting{}, wait
 		}
 		b.taken = time.Now()

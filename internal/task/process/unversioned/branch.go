@@ -199,7 +199,8 @@ func (g *group) next() *Branch {
 			delete(g.running, b)
 			return b
 		}
-		if g.isStuck = g.hasWaitedInVain(began); g.isStuck {
+		g.isStuck = g.hasWaitedInVain(began)
+		if g.isStuck {
 			r.since = time.Now() // the code goes on, so the run is not idle
 			r.Nudge()
 			return nil

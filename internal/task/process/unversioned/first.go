@@ -18,7 +18,8 @@ func (b *Branch) First(name string, branches []func(process.Branch) error) (int,
 	var chosen *Branch
 	index := -1
 	s := b.newStep(name, statev1.Step_KIND_FIRST, process.Result{Read: func(result []byte) (err error) {
-		if index, err = strconv.Atoi(string(result)); err != nil || index >= len(branches) {
+		index, err = strconv.Atoi(string(result))
+		if err != nil || index >= len(branches) {
 			index = -1
 			return fmt.Errorf("the process has stopped, because it has taken the branch %s of %q, which is not there any more", result, name)
 		}
@@ -33,7 +34,8 @@ func (b *Branch) First(name string, branches []func(process.Branch) error) (int,
 	}
 	if chosen == nil {
 		defer s.abandonGroup()
-		if chosen = s.repeatChoice(branches, index); chosen == nil {
+		chosen = s.repeatChoice(branches, index)
+		if chosen == nil {
 			_, _ = s.leave()
 			return -1, process.ErrRunEnded
 		}

@@ -25,7 +25,8 @@ type gate struct {
 // list, because it returns soon. But a compensation may take long, so it counts for the branches around the cancelled ones.
 func (b *Branch) gated(yield func(*Branch) bool) {
 	for isShielded := false; b != nil; b = b.outer {
-		switch isShielded = isShielded || b.isShield(); {
+		isShielded = isShielded || b.isShield()
+		switch {
 		case b.IsLost() && !isShielded:
 			return
 		case b.gate != nil && !b.IsLost() && !yield(b):

@@ -23,7 +23,8 @@ type moments struct{ lastValue, lastCode uint64 }
 func (b *Branch) noteCode(s *step) {
 	r := b.run
 	hasResult := s != nil && !s.hasBranches() && s.Kind != statev1.Step_KIND_MARK
-	for r.moment++; b.outer != nil && !b.isShield(); b = b.outer {
+	r.moment++
+	for ; b.outer != nil && !b.isShield(); b = b.outer {
 		if hasResult && s.Read != nil && s.Kind != statev1.Step_KIND_SLEEP {
 			b.lastValue = r.moment
 		}
@@ -121,13 +122,15 @@ func (s *step) awaitNewRun() {
 	r.endForNewRun()
 	s.rest.set(r, true)
 	defer s.setOverdue(false)
-	for overdue := time.After(stuckTime); r.Over == nil; s.setOverdue(true) {
+	overdue := time.After(stuckTime)
+	for r.Over == nil {
 		r.Mu.Unlock()
 		select {
 		case <-r.Closed:
 		case <-overdue:
 		}
 		r.Mu.Lock()
+		s.setOverdue(true)
 	}
 }
 

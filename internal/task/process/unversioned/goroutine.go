@@ -65,7 +65,8 @@ func identify() (c caller) {
 			case f.Name() == "runtime.gopanic":
 				c.panics = true
 			case c.role == inPlain && f.Name() != "runtime.goexit":
-				if c.role = roleOf(f.Name()); c.role == inPlain {
+				c.role = roleOf(f.Name())
+				if c.role == inPlain {
 					c.entry = f.Entry()
 				}
 			}
@@ -103,7 +104,8 @@ func (k *knownStacks) identify() caller {
 	if isKnown {
 		return c
 	}
-	if c = identify(); isWhole && hasRoom && c.role.isOwn() { // the others have the number of their goroutine
+	c = identify()
+	if isWhole && hasRoom && c.role.isOwn() { // the others have the number of their goroutine
 		c.source = findSource()
 		k.mu.Lock()
 		defer k.mu.Unlock()

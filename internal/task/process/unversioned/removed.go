@@ -27,7 +27,9 @@ func (b *Branch) missedSteps() (missed []missedStep) {
 	hasFewer := mayCompensate && b.hasFewer(steps) // other steps can stand between a step and its compensation
 	newSides := make(map[int64]uint32)             // by strand, the compensations at a missed IsNew
 	for from, to := 0, 0; from < len(steps); from = to + 1 {
-		for to = from; to < len(steps) && !r.hasUsed(steps[to].name); to++ {
+		to = from
+		for to < len(steps) && !r.hasUsed(steps[to].name) {
+			to++
 		}
 		lacks := hasFewer || b.addsFewer(steps, from, to)
 		if lacks && from > 0 { // it may have followed the last step of an inner branch

@@ -377,7 +377,8 @@ func (s *step) exit(ran bool) bool {
 	r := s.run
 	r.Mu.Lock()
 	defer r.Mu.Unlock()
-	if s.isLate = ran && s.isTooLate(); s.isLate || s.isSilenced() {
+	s.isLate = ran && s.isTooLate()
+	if s.isLate || s.isSilenced() {
 		return false
 	}
 	s.Branch.noteResult(s.Row)

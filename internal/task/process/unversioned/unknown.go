@@ -221,7 +221,8 @@ func (r *run) stopAt(s *step, blockers []string, lane laneID) {
 		beyond: make(map[uint64]bool), effects: make(map[statev1.Step_Kind]bool),
 		isAlone: isOfRun && s.role == inCode && len(r.active) == 1, isUnclear: !isOfRun || s.isBehindChoice() || s.Kind == statev1.Step_KIND_MARK}
 	missed := slices.Concat(u.skipped, blockers)
-	if u.latest = missed[len(missed)-1]; isRepairable(r.steps[u.latest]) {
+	u.latest = missed[len(missed)-1]
+	if isRepairable(r.steps[u.latest]) {
 		u.ignored = s.ignoredAnswer()
 		u.ignoredSide = sideOf(r.steps[u.ignored])
 	}

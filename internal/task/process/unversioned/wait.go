@@ -105,7 +105,8 @@ func (s *step) look(c *process.Condition) (bool, error) {
 	var ended *statev1.Step
 	var value []byte
 	err := r.Commit(func(ctx context.Context, a process.Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
-		if ended = a.Step(p.Number, s.Name); ended.GetEndedNanos() != 0 {
+		ended = a.Step(p.Number, s.Name)
+		if ended.GetEndedNanos() != 0 {
 			return nil, nil // a turn of the actor has stored the result
 		}
 		ended = nil

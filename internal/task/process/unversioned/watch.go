@@ -38,7 +38,8 @@ func (r *run) watch() {
 		pause, act := r.decide()
 		r.Mu.Unlock()
 		if act != nil {
-			if pause = act(); pause == 0 {
+			pause = act()
+			if pause == 0 {
 				continue
 			}
 		}
@@ -123,7 +124,8 @@ func (r *run) decide() (pause time.Duration, act func() time.Duration) {
 		since := r.since
 		return pause, func() time.Duration { return r.endIdle(since) }
 	case !r.IsAsleep && hasPassed(r.byGoroutines(0, startTime, settleTime), r.since):
-		if r.IsAsleep = r.NextDue() > r.Process.Clock.Now()+int64(shortHold); r.IsAsleep {
+		r.IsAsleep = r.NextDue() > r.Process.Clock.Now()+int64(shortHold)
+		if r.IsAsleep {
 			return pause, r.fallAsleep
 		}
 	}
@@ -205,10 +207,13 @@ func (r *run) endIdle(since time.Time) (wait time.Duration) {
 	r.Mu.Unlock()
 	var blocked sighting
 	if places := r.Process.Places; mayStay && !places.IsCrowded() {
-		if wait = time.Until(r.nextLook); wait > 0 {
+		wait = time.Until(r.nextLook)
+		if wait > 0 {
 			return wait
 		}
-		if blocked, wait = stateIn[blockedRuns](&places.EngineState).after(slices.MaxFunc([]time.Time{since.Add(shortHold), r.nextLook}, time.Time.Compare)); wait > 0 {
+		earliest := slices.MaxFunc([]time.Time{since.Add(shortHold), r.nextLook}, time.Time.Compare)
+		blocked, wait = stateIn[blockedRuns](&places.EngineState).after(earliest)
+		if wait > 0 {
 			return wait
 		}
 	}
