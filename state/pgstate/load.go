@@ -17,6 +17,9 @@ const (
 	// loadActors and loadBytes limit a statement that loads several actors.
 	loadActors = 128
 	loadBytes  = 4 << 20
+	// loadGather is longer than a load from a server nearby. Each further statement at the same time would only take CPU time from
+	// that server, and from the node.
+	loadGather = time.Millisecond
 	// loadLinger is how long a load goes on without a caller. pgx closes the connection of a cancelled statement, so impatient
 	// callers would otherwise make a busy server start a process for each of their loads.
 	loadLinger = time.Second
@@ -38,14 +41,14 @@ select what, epoch::text, version, name, value, n, fits from (
 // newLoads returns the queue of a store's loads. They use at most a quarter of the connections, because commits and seals must not
 // wait for them.
 func newLoads(s *Store, connections int32) *loads.Queue {
-	return loads.New(loads.Config{Requests: max(1, int(connections)/4), Actors: loadActors, Linger: loadLinger,
-		One: s.loadOne, Many: s.loadMany})
+	return loads.New(loads.Config{Requests: max(1, int(connections)/4), Actors: loadActors, Gather: loadGather,
+		Linger: loadLinger, One: s.loadOne, Many: s.loadMany})
 }
 
 // Load implements state.Store with one statement, which sees the database at one moment. A seal waits for running
 // commits, so the holder of the fence sees every commit that was applied before its seal. Load locks nothing.
 //
-// Loads use at most a quarter of the connections. Those that wait meanwhile share the next statement.
+// Loads use at most a quarter of the connections. Those that arrive during a statement wait up to 1 ms for its end, and share the next one.
 func (s *Store) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
 	return s.loads.Load(ctx, actor, fence)
 }

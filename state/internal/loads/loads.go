@@ -32,6 +32,9 @@ type Load struct {
 type Config struct {
 	// Requests is the maximum number of requests at the same time, and Actors that of the loads in one request.
 	Requests, Actors int
+	// Gather is how long loads wait for a request that is on its way before they get a further one. A full request does not wait.
+	// The cost of a request is mostly fixed, so a database that answers faster than this gets few and large ones.
+	Gather time.Duration
 	// Linger is how long a request goes on when nobody waits for it. It is for stores whose cancelled requests cost a connection.
 	Linger time.Duration
 	// One sends the request for one load, and Many that for several. An error of Many is the result of all its loads.
@@ -50,6 +53,8 @@ type Queue struct {
 	waiting list.List // of *waiter
 	running int       // the number of senders
 	sent    map[*request]struct{}
+	// gathering ends the wait of Config.Gather. It is nil if no load waits for that.
+	gathering *time.Timer
 }
 
 // waiter is a load with its caller. Queue.mu guards the last three fields. The caller reads Load after done is closed.
@@ -75,8 +80,9 @@ type request struct {
 // New returns an empty queue.
 func New(c Config) *Queue { return &Queue{config: c, sent: make(map[*request]struct{})} }
 
-// Load returns the result of a request that is sent after the call, so it contains all earlier commits. The load waits only while
-// all requests are in use. If ctx ends, Load returns at once, and a load that was not sent yet is never sent.
+// Load returns the result of a request that is sent after the call, so it contains all earlier commits. The load waits while all
+// requests are in use, and up to Config.Gather while only some are. If ctx ends, Load returns at once, and a load that was not sent
+// yet is never sent.
 //
 // A caller with inflight.WithPatience sends the request itself if no other load is on its way, which saves two switches between
 // goroutines. Then Load returns at most Config.Linger after the end of ctx.
@@ -129,23 +135,58 @@ func (q *Queue) sendOwn(r *request) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.running--
-	if q.waiting.Len() > 0 {
-		q.addSender()
-	}
+	q.startSender()
 }
 
-// addSender starts a sender, unless all requests are in use. The caller holds q.mu.
+// addSender starts a sender for the waiting loads, at once or after Config.Gather. The caller holds q.mu.
 func (q *Queue) addSender() {
 	invariant.Held(&q.mu)
 
-	if q.running < q.config.Requests && !q.closed {
-		q.running++
-		q.senders.Go(func() {
-			for r := q.take(); r != nil; r = q.take() {
-				q.send(r)
-				q.finish(r)
-			}
-		})
+	isFull := q.waiting.Len() >= q.config.Actors
+	if q.running == 0 || isFull || q.config.Gather == 0 {
+		q.startSender()
+		return
+	}
+	if q.gathering != nil || !q.needsSender() {
+		return
+	}
+	q.gathering = time.AfterFunc(q.config.Gather, func() {
+		q.mu.Lock()
+		defer q.mu.Unlock()
+		q.stopGathering()
+		q.startSender()
+	})
+}
+
+// needsSender reports whether loads wait although a request is free. The caller holds q.mu.
+func (q *Queue) needsSender() bool {
+	invariant.Held(&q.mu)
+	return q.waiting.Len() > 0 && q.running < q.config.Requests && !q.closed
+}
+
+// startSender starts a sender if one is needed. The caller holds q.mu.
+func (q *Queue) startSender() {
+	invariant.Held(&q.mu)
+
+	if !q.needsSender() {
+		return
+	}
+	q.running++
+	q.senders.Go(func() {
+		for r := q.take(); r != nil; r = q.take() {
+			q.send(r)
+			q.finish(r)
+		}
+	})
+}
+
+// stopGathering ends the wait of Config.Gather. The caller holds q.mu.
+func (q *Queue) stopGathering() {
+	invariant.Held(&q.mu)
+
+	if q.gathering != nil {
+		q.gathering.Stop()
+		q.gathering = nil
 	}
 }
 
@@ -186,10 +227,12 @@ func (q *Queue) take() *request {
 			all = append(all, w)
 		}
 	}
+	q.stopGathering()
 	if len(all) == 0 {
 		q.running--
 		return nil
 	}
+	q.addSender() // for the loads that did not fit
 	return q.begin(all)
 }
 
@@ -259,6 +302,7 @@ func (w *waiter) fail(err error) {
 func (q *Queue) Close() {
 	q.mu.Lock()
 	q.closed = true
+	q.stopGathering()
 	for q.waiting.Len() > 0 {
 		q.waiting.Remove(q.waiting.Front()).(*waiter).fail(state.ErrClosed)
 	}

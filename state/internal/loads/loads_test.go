@@ -29,9 +29,13 @@ type database struct {
 }
 
 func withDatabase(t *testing.T, requests int, test func(*database)) {
+	withGathering(t, requests, 0, test)
+}
+
+func withGathering(t *testing.T, requests int, gather time.Duration, test func(*database)) {
 	bubble.Test(t, func(t *testing.T) {
 		d := &database{t: t}
-		d.Queue = loads.New(loads.Config{Requests: requests, Actors: 3, Linger: time.Second, Many: d.many,
+		d.Queue = loads.New(loads.Config{Requests: requests, Actors: 3, Gather: gather, Linger: time.Second, Many: d.many,
 			One: func(ctx context.Context, a state.Actor, _ state.Fence) (state.Snapshot, error) {
 				return state.Snapshot{Record: []byte(a.Key)}, d.request(ctx, a.Key)
 			}})
@@ -98,6 +102,53 @@ func TestWaitingLoadsShareRequests(t *testing.T) {
 		d.want("a", "b") // at once, and the second load of a does not take the old result
 		d.callers.Wait()
 		d.want("a", "acd", "b", "ef")
+	})
+}
+
+func TestLoadsGatherBehindFastRequest(t *testing.T) {
+	withGathering(t, 4, 2*time.Minute, func(d *database) {
+		d.load("abc", 2*time.Minute+time.Second, nil) // b and c begin at the end of a
+		d.want("a")
+		d.callers.Wait()
+		d.want("a", "bc")
+	})
+}
+
+func TestSlowRequestDelaysOthersBriefly(t *testing.T) {
+	withGathering(t, 3, time.Second, func(d *database) {
+		d.load("ab", time.Hour, nil)
+		time.Sleep(time.Second / 2)
+		d.load("A", time.Hour, nil) // cannot share a request with b, and does not prolong its wait
+		d.want("a")
+		time.Sleep(time.Second / 2)
+		d.want("a", "b")
+		time.Sleep(time.Second)
+		d.want("A", "a", "b")
+
+		d.load("c", time.Hour, nil)
+		time.Sleep(10 * time.Second)
+		d.want("A", "a", "b") // all requests are in use
+		d.callers.Wait()
+	})
+}
+
+func TestFullRequestDoesNotGather(t *testing.T) {
+	withGathering(t, 4, time.Second, func(d *database) {
+		d.load("abcde", time.Hour, nil)
+		d.want("a", "bcd")
+		d.callers.Wait()
+	})
+}
+
+func TestLoadGathersAfterCancelledOne(t *testing.T) {
+	withGathering(t, 2, time.Second, func(d *database) {
+		d.load("a", time.Hour, nil)
+		d.load("b", time.Second/2, context.DeadlineExceeded)
+		time.Sleep(2 * time.Second)
+		d.load("c", time.Hour, nil)
+		time.Sleep(time.Second)
+		d.want("a", "c")
+		d.callers.Wait()
 	})
 }
 
