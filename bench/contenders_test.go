@@ -40,11 +40,11 @@ type contender struct {
 
 func contenders() []contender {
 	return []contender{
-		{"cajun", "cajun", false, startLocalWallets},
-		{"client", "cajun, client", true, func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }},
-		{"gateway2", "cajun, HTTP/2", true, overHTTP(2, startRemoteWallets)},
+		{"cajun", "Cajun", false, startLocalWallets},
+		{"client", "Cajun, client", true, func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }},
+		{"gateway2", "Cajun, HTTP/2", true, overHTTP(2, startRemoteWallets)},
 		{"plain2", "SQL with a limit, HTTP/2", true, overHTTP(2, startPlainService)},
-		{"gateway1", "cajun, HTTP/1.1", true, overHTTP(1, startRemoteWallets)},
+		{"gateway1", "Cajun, HTTP/1.1", true, overHTTP(1, startRemoteWallets)},
 		{"plain1", "SQL with a limit, HTTP/1.1", true, overHTTP(1, startPlainService)},
 		{"sql", "SQL with a limit", false, startSQLWallets},
 	}

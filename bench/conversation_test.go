@@ -30,6 +30,9 @@ func (trips) Talk(p *cajun.Process[*trip], r *benchv1.TalkRequest) (*benchv1.Tri
 }
 
 // BenchmarkConversation measures the CPU time of a round in a short and in a long conversation, on the stores in memory.
+//
+// A round has a step and a wait, and each of them causes a replay. Without Continue, each replay goes through all recorded steps, so the
+// cost of a round grows with the length.
 func BenchmarkConversation(b *testing.B) {
 	for _, continues := range []bool{true, false} {
 		for _, rounds := range []int64{300, 3000} {

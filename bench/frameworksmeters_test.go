@@ -22,8 +22,8 @@ type framework struct {
 
 func frameworks() []framework {
 	return []framework{
-		{"cajun", "cajun", true, startCajunMeters(false)},
-		{"cajun-defaults", "cajun, defaults", true, startCajunMeters(true)},
+		{"cajun", "Cajun", true, startCajunMeters(false)},
+		{"cajun-defaults", "Cajun, defaults", true, startCajunMeters(true)},
 		{"protoactor", "Proto.Actor", false, startProtoActorMeters()},
 		{"protoactor-lock-free", "Proto.Actor, lock-free", false, startProtoActorMeters(actor.WithMailbox(actor.UnboundedLockfree()))},
 		{"channels", "channels", false, startChannelMeters},

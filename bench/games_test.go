@@ -24,6 +24,11 @@ const (
 )
 
 // BenchmarkGames measures rooms and device twins with and without write-behind. It has rounds of its own, and runs only if it is named.
+//
+// README.md describes the part rooms. Each twin reports once per second, and each report sets an "offline" timer again. The callers are on
+// the node. Fewer twins share fewer commits. The part input sends one input at a time to an actor that changes nothing, as a POST and over a
+// socket. Its CPU time includes a minimal client. Each frame of a socket passes to another goroutine, so a socket is not cheaper on an idle
+// machine.
 func BenchmarkGames(b *testing.B) {
 	if !strings.Contains(flagValue[string]("test.bench"), "Games") {
 		b.Skip("it runs only if it is named")
@@ -301,11 +306,11 @@ func gameTables(f figures) string {
 	}
 	text := render("Games/rooms/", []string{"durable", "behind", "plain"},
 		[]string{"rooms", "", "durable", "`store_within: 1s`", "plain server"},
-		line{"a room and second", "commits ↓", "commits", 2},
+		line{"per room and second", "commits ↓", "commits", 2},
 		line{"", "WAL, bytes ↓", "bytes", 0},
 		line{"", "CPU, ms ↓", "cpu-ms", 1},
-		line{"", "of it the program", "program-ms", 1},
-		line{"", "of it the database", "database-ms", 1},
+		line{"", "in the program", "program-ms", 1},
+		line{"", "in the database", "database-ms", 1},
 		line{"", "CPU, × plain server ↓", "ratio", 2},
 		line{"", "frames, of 160 ↑", "frames", 0},
 		line{"", "inputs, of 160 ↑", "inputs", 0},

@@ -43,6 +43,9 @@ func (p payer) Show(context.Context, *emptypb.Empty) (*benchv1.PayerState, error
 }
 
 // BenchmarkImport loads customers and their rows from CSV, with "cajun import" and with COPY. It runs only if it is named.
+//
+// Each customer has a unique and an indexed field, and five rows. COPY fills two tables with the same indexes. For each file, the node reads
+// each actor for the dry run, loads it, and commits it with its fence and version. So the cost of an import follows the number of actors.
 func BenchmarkImport(b *testing.B) {
 	if !strings.Contains(flagValue[string]("test.bench"), "Import") {
 		b.Skip("it runs only if it is named")

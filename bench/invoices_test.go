@@ -35,6 +35,11 @@ type invoicing struct {
 }
 
 // BenchmarkInvoices gives out numbers without a gap, and inserts a row for each. It has rounds of its own, in which the ways take turns.
+//
+// 64 callers use three nodes in one process. The database rejects some rows, because their order has an invoice. The ways are a SQL
+// transaction, one SQL statement, a customer that calls the counter and inserts with Exec, and a counter that inserts with ExecNoWait. The
+// actors also store their replies. A rejection costs the counter a second commit and a load, and rolls back its later turns. An audit checks
+// that no number is skipped, and that each caller has got the number of its row.
 func BenchmarkInvoices(b *testing.B) {
 	postgres, db := connectPostgres(b)
 	ways := slices.Concat(invoicesInSQL(b, postgres), invoicesInCajun(b, postgres))

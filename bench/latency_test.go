@@ -114,7 +114,7 @@ func latencyTable(f figures) string {
 	}
 	for _, percent := range latencyLoads() {
 		load := fmt.Sprint("load=", percent, "/")
-		for _, system := range []struct{ name, title string }{{"sql", "SQL"}, {"cajun", "cajun"}} {
+		for _, system := range []struct{ name, title string }{{"sql", "SQL"}, {"cajun", "Cajun"}} {
 			name := load + system.name
 			rate := of(name, "calls/s")
 			rows = append(rows, []string{

@@ -185,6 +185,9 @@ func medianOf(costs []cost, of func(cost) float64) float64 {
 }
 
 // BenchmarkMany raises the counters of many actors with SendAll, and by turns those of as many others through relays.
+//
+// Three nodes run in one process, and the CPU time includes PostgreSQL. The first rounds create the actors, which then stay in memory. The
+// keys of SendAll are in a collection, and the relays compute theirs.
 func BenchmarkMany(b *testing.B) {
 	const warmUps, rounds, perCall = 2, 9, 5000
 	c := startCrowd(b, "Many")

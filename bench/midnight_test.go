@@ -17,6 +17,9 @@ import (
 )
 
 // BenchmarkMidnight lets many timers become due at one time: one on each actor, and then all on few actors. A client makes calls meanwhile.
+//
+// No actor is in memory before. The timers are counted in tenths, and it reports the slowest and the fastest one. The heap is the highest
+// live heap of the process. It includes the agendas, which have an entry for each actor with a timer. An actor has all its timers in memory.
 func BenchmarkMidnight(b *testing.B) {
 	timers := flag.Lookup("timers").Value.(flag.Getter).Get().(int)
 	for _, actors := range []int{timers, 10} {

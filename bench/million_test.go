@@ -30,6 +30,22 @@ func BenchmarkMillionActors(b *testing.B) {
 	}
 }
 
+// memoryTable returns the table of BenchmarkMillionActors, or nothing if that has not run.
+func memoryTable(f figures) string {
+	rows := [][]string{{"use of the actor", "heap, bytes ↓", "resident memory, bytes ↓"}, {"---", "---:", "---:"}}
+	for _, use := range footprint.Uses() {
+		name := "MillionActors/" + use.Name
+		heap := median(f[[2]string{name, "heap-B/actor"}])
+		if heap > 0 {
+			rows = append(rows, []string{use.Name, thousands(heap), thousands(median(f[[2]string{name, "RSS-B/actor"}]))})
+		}
+	}
+	if len(rows) == 2 {
+		return ""
+	}
+	return align(rows)
+}
+
 // residentBytes returns the resident memory of the process.
 func residentBytes(b *testing.B) int64 {
 	statm, err := os.ReadFile("/proc/self/statm")

@@ -56,6 +56,10 @@ func bottlenecks() []bottleneck {
 
 // BenchmarkOverload offers payments at 1, 2 and 10 times the capacity, for each bottleneck, to Cajun and to SQL with a limit.
 // It takes minutes, so it is skipped unless the flag -bench contains Overload.
+//
+// README.md has the method. A proxy in front of the database makes the store slow, and the metadata does not pass it. With the bottleneck
+// remote, the callers run in another process. They call from a client node, or over HTTP/1.1 and HTTP/2 to a gateway and to the program with
+// SQL behind net/http. Loads shorter than 4 s make a system look better than it is.
 func BenchmarkOverload(b *testing.B) {
 	pattern := flag.Lookup("test.bench").Value.String()
 	phase := flag.Lookup("phase").Value.(flag.Getter).Get().(time.Duration)

@@ -37,18 +37,17 @@ func (o overloadCase) cells(times int) []string {
 	} else if of("recovery-s") >= o.median("phase-s") {
 		back = "> " + back
 	}
+	capacity := (o.median("capacity-before/s") + o.median("capacity-after/s")) / 2
 	return []string{
-		thousands(o.median("capacity-before/s")) + ", " + thousands(o.median("capacity-after/s")), fmt.Sprint(times, "×"),
-		thousands(of("offered/s")), thousands(of("first-good/s")), thousands(of("good/s")), thousands(o.percent(times)),
-		thousands(of("refused-%")), thousands(of("late-%") + of("failed-%")), thousands(of("p50-ms")), thousands(of("p99-ms")),
-		thousands(of("goroutines")), back,
+		fmt.Sprint(times, "×"), thousands(capacity), thousands(of("offered/s")), thousands(of("good/s")), thousands(o.percent(times)),
+		thousands(of("refused-%")), thousands(of("late-%") + of("failed-%")), thousands(of("p50-ms")), thousands(of("p99-ms")), back,
 	}
 }
 
 // overloadTable returns a link to the plot and a table of the loads, or nothing if they were not measured.
 func overloadTable(f figures) string {
-	rows := [][]string{{"bottleneck", "system", "capacity before, after", "load", "offered/s", "good in first second", "good/s", "% of capacity",
-		"% refused", "% late or unknown", "p50 ms", "p99 ms", "goroutines", "normal after s"}, {"---", "---"}}
+	rows := [][]string{{"bottleneck", "system", "load", "capacity/s", "offered/s", "goodput/s ↑", "% of capacity",
+		"% rejected", "% timed out or failed", "p50 ms", "p99 ms", "recovery, s"}, {"---", "---"}}
 	for range rows[0][2:] {
 		rows[1] = append(rows[1], "---:")
 	}
@@ -64,7 +63,7 @@ func overloadTable(f figures) string {
 	if len(rows) == 2 {
 		return ""
 	}
-	return "![Goodput of cajun and of SQL at 1, 2 and 10 times their capacity](overload.svg)\n\n" + align(rows)
+	return "![Goodput of Cajun and SQL at 1, 2 and 10 times their capacity](overload.svg)\n\n" + align(rows)
 }
 
 // overloadPlot returns a chart of the goodput in percent of the capacity. All bars have the same scale.

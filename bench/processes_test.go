@@ -39,7 +39,7 @@ type processPair struct {
 
 func processPairs() []processPair {
 	return []processPair{
-		{"in the program", processSystem{"cajun", "cajun", startTrips}, processSystem{"dbos", "DBOS", startWorkflows}},
+		{"in-process", processSystem{"cajun", "cajun", startTrips}, processSystem{"dbos", "DBOS", startWorkflows}},
 		{"over HTTP", processSystem{"gateway", "cajun", startGatewayTrips}, processSystem{"restate", "Restate", startRestate}},
 	}
 }
@@ -210,7 +210,7 @@ func startWorkflows(b *testing.B) booking {
 
 // processTable returns a table of processes, or nothing if no pair was measured.
 func processTable(f figures) string {
-	rows := [][]string{{"callers", "peer", "at once", "cajun, processes/s ↑", "the peer", "× peer", "spread"},
+	rows := [][]string{{"callers", "compared with", "concurrent workflows", "Cajun, workflows/s ↑", "other, workflows/s", "× other", "spread"},
 		{"---", "---", "---:", "---:", "---:", "---:", "---:"}}
 	for _, pair := range processPairs() {
 		for _, n := range atSameTime() {

@@ -98,6 +98,13 @@ func jobSystems() map[string]func(context.Context, *queueCase) (jobSystem, error
 }
 
 // BenchmarkQueues compares the jobs per second of Cajun, River and DBOS. It has rounds of its own, and runs only if it is named.
+//
+// With 1,000 queues, Cajun has an actor for each, and runs one workflow of each at a time. River has 50 workers for each, and polls every 10
+// s. DBOS has partitions of one queue, with 50 at once in each. The backlog is that of all queues together.
+//
+// With several backlogs, it also measures the median time to add one job to a paused queue and to load its actor, and the heap of the
+// process, which includes the row cache. A short backlog is worked off whole, again and again, so its rate includes the time to begin and to
+// end.
 func BenchmarkQueues(b *testing.B) {
 	postgres := startQueueServer(b, "Queues")
 	for _, setup := range queueSetups() {

@@ -19,7 +19,7 @@ type adding struct {
 }
 
 func addings() []adding {
-	return []adding{{"one", "1 caller, one job a call", 1, 1}, {"many", "20 callers, one job a call", 20, 1}, {"batch", "1 caller, 1,000 jobs a call", 1, 1000}}
+	return []adding{{"one", "1 caller, 1 job per call", 1, 1}, {"many", "20 callers, 1 job per call", 20, 1}, {"batch", "1 caller, 1,000 jobs per call", 1, 1000}}
 }
 
 // BenchmarkAdding measures what it costs to add jobs to a paused queue. It has rounds of its own, and runs only if it is named.
@@ -82,7 +82,7 @@ func (c *queueCase) measureAdding(a adding) {
 
 // addingTable returns the table of BenchmarkAdding, or nothing if that has not run with River.
 func addingTable(f figures) string {
-	rows := [][]string{{"added by", "system", "jobs/s ↑", "× River", "CPU, µs/job ↓"}, {"---", "---", "---:", "---:", "---:"}}
+	rows := [][]string{{"enqueued by", "system", "jobs/s ↑", "× River", "CPU, µs/job ↓"}, {"---", "---", "---:", "---:", "---:"}}
 	for _, a := range addings() {
 		of := func(system, unit string) float64 {
 			return median(f[[2]string{"Adding/" + system, a.name + "-" + unit}])

@@ -4,7 +4,7 @@ import "fmt"
 
 // jobTitles returns the name and the title of each system with queues.
 func jobTitles() [][2]string {
-	return [][2]string{{"messages", "cajun, messages"}, {"processes", "cajun, processes"}, {"river", "River"}, {"dbos", "DBOS"}}
+	return [][2]string{{"messages", "Cajun, messages"}, {"processes", "Cajun, workflows"}, {"river", "River"}, {"dbos", "DBOS"}}
 }
 
 func (s queueSetup) figure(f figures, system, unit string) float64 {
@@ -13,18 +13,18 @@ func (s queueSetup) figure(f figures, system, unit string) float64 {
 
 // queueTable returns the rates of BenchmarkQueues, or nothing if that has not run with River.
 func queueTable(f figures) string {
-	rows := [][]string{{"queues, backlog, wait", "system", "jobs/s ↑", "spread", "× River", "program, µs/job ↓", "PostgreSQL, µs/job ↓"},
-		{"---", "---", "---:", "---:", "---:", "---:", "---:"}}
+	rows := [][]string{{"job waits", "system", "queues", "backlog", "jobs/s ↑", "spread", "× River", "program CPU, µs/job ↓",
+		"database CPU, µs/job ↓"}, {"---", "---", "---:", "---:", "---:", "---:", "---:", "---:", "---:"}}
 	for _, setup := range queueSetups() {
-		title := fmt.Sprintf("%d, %d, %d ms", setup.queues, setup.backlog, setup.wait)
 		river := setup.figure(f, "river", "jobs/s")
 		for _, s := range jobTitles() {
 			of := func(unit string) float64 { return setup.figure(f, s[0], unit) }
+			row := []string{fmt.Sprint(setup.wait, " ms"), s[1], thousands(float64(setup.queues)), thousands(float64(setup.backlog))}
 			if of("given-up") > 0 {
-				rows = append(rows, []string{title, s[1], "not in time", "", "", "", ""})
+				rows = append(rows, append(row, "not in time", "", "", "", ""))
 			} else if of("jobs/s") > 0 && river > 0 {
-				rows = append(rows, []string{title, s[1], thousands(of("jobs/s")), fmt.Sprintf("%.0f%%", of("spread-%")),
-					fmt.Sprintf("%.2f", of("jobs/s")/river), thousands(of("program-µs/job")), thousands(of("postgres-µs/job"))})
+				rows = append(rows, append(row, thousands(of("jobs/s")), fmt.Sprintf("%.0f%%", of("spread-%")),
+					fmt.Sprintf("%.2f", of("jobs/s")/river), thousands(of("program-µs/job")), thousands(of("postgres-µs/job"))))
 			}
 		}
 	}

@@ -21,7 +21,7 @@ import (
 // as the flag -count requires. So the runs that are compared are close in time.
 func report(m *testing.M) (code int) {
 	publish := flag.Bool("publish", false, "write the tables into README.md and draw the plots anew")
-	headlines := flag.Bool("headlines", false, "draw headlines.svg from the tables in README.md")
+	headlines := flag.Bool("headlines", false, "write the summary in README.md and headlines.svg from the other tables of the page")
 	flag.Duration("phase", 3*time.Second, "the length of each load in BenchmarkOverload, and of the time after it; the length of a round in BenchmarkGames")
 	flag.Int("customers", 200_000, "the number of customers in BenchmarkRequests and BenchmarkLatency")
 	flag.Int("rows", 10_000_000, "the size of the large collection in BenchmarkCollections")
@@ -54,7 +54,7 @@ func report(m *testing.M) (code int) {
 		err = conclude(output, *publish)
 	}
 	if err == nil && *headlines {
-		err = drawHeadlines("README.md", "headlines.svg")
+		err = publishHeadlines("README.md", "headlines.svg")
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -71,6 +71,7 @@ func conclude(output string, publish bool) error {
 	if err != nil {
 		return err
 	}
+	fmt.Print(lengthTable(f)) // the page does not have it
 	for _, part := range []struct {
 		name, text, plot string
 		draw             func(figures) string
@@ -86,10 +87,10 @@ func conclude(output string, publish bool) error {
 		{"processes", processTable(f), "", nil},
 		{"queues", queueTable(f), "", nil},
 		{"adding", addingTable(f), "", nil},
-		{"lengths", lengthTable(f), "", nil},
 		{"watches", watchTables(f), "", nil},
 		{"collections", collectionTable(f), "", nil},
 		{"games", gameTables(f), "", nil},
+		{"memory", memoryTable(f), "", nil},
 	} {
 		if part.text == "" { // the run contained no benchmark of the table
 			continue
@@ -204,11 +205,14 @@ func spreadOf(values []float64) string {
 	return fmt.Sprintf("%.0f%%", 100*(slices.Max(values)-slices.Min(values))/median(values))
 }
 
+// remoteCalls is the title of the rows of BenchmarkRemote.
+const remoteCalls = "throughput of remote calls ↑"
+
 func comparisons() []comparison {
 	var all []comparison
 	for _, c := range []comparison{
-		{what: "calls/s to another process ↑", unit: "calls/s", group: "Remote"},
-		{what: "calls/s to a node in the same process ↑", unit: "calls/s", group: "Pair"},
+		{what: remoteCalls, unit: "calls/s", group: "Remote"},
+		{what: "same, both nodes in one process ↑", unit: "calls/s", group: "Pair"},
 		{what: "CPU time of both nodes per call ↓", unit: "cpu-ns/call", group: "Pair"},
 	} {
 		for _, base := range []string{"tcp-limit", "tcp-handoff", "grpc-go", "protoactor-go"} {
@@ -219,9 +223,9 @@ func comparisons() []comparison {
 		}
 	}
 	for _, c := range []comparison{
-		{what: "time of a local call ↓", subject: "copied-cancellable"},
+		{what: "latency of a local call ↓", subject: "copied-cancellable"},
 		{what: "same, `immutable` ↓", subject: "immutable-cancellable"},
-		{what: "same, context without end ↓", subject: "copied"},
+		{what: "same, context that cannot be cancelled ↓", subject: "copied"},
 		{what: "same, both ↓", subject: "immutable"},
 	} {
 		c.with = "channel ping-pong"
@@ -231,16 +235,16 @@ func comparisons() []comparison {
 		all = append(all, c)
 	}
 	return append(all,
-		comparison{"calls/s through a gateway, actor on its node ↑", "plain Connect server", "calls/s", "Gateway", "same-node", "connect"},
+		comparison{"throughput of a gateway, actor on its node ↑", "plain Connect server", "calls/s", "Gateway", "same-node", "connect"},
 		comparison{"same, actor on another node ↑", "plain Connect server", "calls/s", "Gateway", "other-node", "connect"},
-		comparison{"EXACTLY_ONCE calls/s, an actor per caller ↑", "raw etcd transactions", "calls/s", "GroupCommit", "own-actor", "raw-etcd"},
+		comparison{"throughput of durable calls, an actor per caller ↑", "raw etcd transactions", "calls/s", "GroupCommit", "own-actor", "raw-etcd"},
 		comparison{"same, one actor for all ↑", "raw etcd transactions", "calls/s", "GroupCommit", "one-actor", "raw-etcd"},
 	)
 }
 
 // table returns the ratios as a Markdown table. It omits empty rows.
 func table(f figures) string {
-	rows := [][]string{{"cajun", "compared with"}, {"---", "---"}}
+	rows := [][]string{{"Cajun ÷ comparison", "compared with"}, {"---", "---"}}
 	columns := callers()
 	for _, n := range columns {
 		rows[0] = append(rows[0], atOnce(n))
@@ -264,7 +268,7 @@ func table(f figures) string {
 	if len(rows) == 2 {
 		return ""
 	}
-	return align(rows)
+	return "![Remote calls per second of Cajun, grpc-go and protoactor-go](calls.svg)\n\n" + align(rows)
 }
 
 func atOnce(callers int) string {

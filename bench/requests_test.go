@@ -267,19 +267,19 @@ func requestTable(f figures) string {
 	if customers == 0 {
 		return ""
 	}
-	rows := [][]string{{thousands(customers) + " customers", "cost ↓", "SQL", "cajun", "× SQL", "spread"}, {"---", "---", "---:", "---:", "---:", "---:"}}
+	rows := [][]string{{thousands(customers) + " customers", "cost ↓", "SQL", "Cajun", "× SQL", "spread"}, {"---", "---", "---:", "---:", "---:", "---:"}}
 	for _, r := range []struct{ name, title, unit, cost string }{
 		{"write", "write, one at a time", "cpu-µs", "CPU, µs"},
-		{"write", "", "program-µs", "of it the program"},
-		{"write", "", "database-µs", "of it the database"},
+		{"write", "", "program-µs", "in the program"},
+		{"write", "", "database-µs", "in the database"},
 		{"key", "the same with an idempotency key", "cpu-µs", "CPU, µs"},
 		{"warm", "write to an actor in memory", "cpu-µs", "CPU, µs"},
 		{"read", "read, one at a time", "cpu-µs", "CPU, µs"},
-		{"read", "", "program-µs", "of it the program"},
-		{"read", "", "database-µs", "of it the database"},
+		{"read", "", "program-µs", "in the program"},
+		{"read", "", "database-µs", "in the database"},
 		{"busy", "write, 64 at a time", "cpu-µs", "CPU, µs"},
-		{"write", "write, one at a time", "bytes", "WAL without images of pages, bytes"},
-		{"images", "write after a checkpoint", "bytes", "WAL with them, bytes"},
+		{"write", "write, one at a time", "bytes", "WAL, bytes"},
+		{"images", "write after a checkpoint", "bytes", "WAL with full-page images, bytes"},
 		{"disk", "a customer", "bytes", "disk, bytes"},
 	} {
 		sql := "Requests/" + r.name + "/sql"

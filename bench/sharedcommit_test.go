@@ -189,7 +189,7 @@ func (c *committer) commitOutdated(actors []state.Commit) {
 func sharedCommitTable(f figures) string {
 	const unit = "database-µs"
 	rows := [][]string{
-		{"actors in a commit", "refused commits", "database CPU per actor, µs ↓", "with the function of v0.5.0", "× v0.5.0", "spread"},
+		{"actors in a commit", "rejected commits", "database CPU per actor, µs ↓", "with the function of v0.5.0", "× v0.5.0", "spread"},
 		{"---", "---", "---:", "---:", "---:", "---:"},
 	}
 	for _, size := range commitSizes() {

@@ -123,6 +123,9 @@ func connectPostgres(b *testing.B) (string, *pgx.Conn) {
 }
 
 // BenchmarkTables measures reports over 10,000 actors, and what their view costs commits. It has rounds of its own.
+//
+// The actors are visits with ten fields, and PostgreSQL has its default settings. A report is a "group by" on the view, a loop over States,
+// or one call after the other to actors that are not in memory.
 func BenchmarkTables(b *testing.B) {
 	const n = 10_000
 	postgres, db := connectPostgres(b)
@@ -152,6 +155,9 @@ func BenchmarkTables(b *testing.B) {
 }
 
 // BenchmarkTableCopy measures reports over many actors without and with the option sql_copy, and beside a plain table. It runs only if it is named.
+//
+// The queries are prepared: a "group by", and a page of one tenant that is sorted or comes from an index. The view also checks that the
+// table is exact.
 func BenchmarkTableCopy(b *testing.B) {
 	if !strings.Contains(flag.Lookup("test.bench").Value.String(), "TableCopy") {
 		b.Skip("it takes minutes")

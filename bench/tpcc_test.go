@@ -78,6 +78,8 @@ func reportCost(b *testing.B, load string, c tpcc.Cost) {
 
 // BenchmarkTPCCFlood offers ten times its capacity to one node. The capacity is the better of the rounds before and after that. New orders
 // are counted apart, because a node could finish more transactions by refusing the expensive ones.
+//
+// Under this load, new orders are a larger share of the completed transactions, because all payments of a warehouse pass through one actor.
 func BenchmarkTPCCFlood(b *testing.B) {
 	full := tpcc.Round{Duration: 2 * time.Second}
 	flood := tpcc.Round{Duration: 25 * time.Second, Times: 10, Profile: flag.Lookup("nodeprofile").Value.String()}
@@ -96,6 +98,8 @@ func BenchmarkTPCCFlood(b *testing.B) {
 }
 
 // BenchmarkTPCCKills kills nodes under load, and measures the time until the homes are together again.
+//
+// It uses SIGKILL, has its terminals on a client node, and ends with the audit of BenchmarkTPCC.
 func BenchmarkTPCCKills(b *testing.B) {
 	const nodes, kills, transactions = 3, 5, 2000
 	all, err := tpcc.Kill(b.Context(), startTPCC(b), tpccCase(nodes, tpcc.Cajun), kills, transactions)
@@ -113,7 +117,7 @@ func BenchmarkTPCCKills(b *testing.B) {
 }
 
 func tpccTitle(s tpcc.System) string {
-	return map[tpcc.System]string{tpcc.Cajun: "cajun", tpcc.Pipelined: "SQL, pipelined", tpcc.SQL: "SQL, one by one"}[s]
+	return map[tpcc.System]string{tpcc.Cajun: "Cajun", tpcc.Pipelined: "SQL, pipelined", tpcc.SQL: "SQL, one by one"}[s]
 }
 
 func tpccLoads() []string { return []string{"full", "light"} }
@@ -154,7 +158,7 @@ func tpccTable(f figures) string {
 	if len(rows) == 2 {
 		return ""
 	}
-	text := "![CPU time of a transaction for cajun and for SQL, with 1, 3 and 6 nodes](tpcc.svg)\n\n" + align(rows)
+	text := "![CPU time of a transaction for Cajun and SQL, by number of nodes](tpcc.svg)\n\n" + align(rows)
 	if of := func(unit string) float64 { return median(f[[2]string{"TPCCKills", unit}]) }; of("kills") > 0 {
 		text += fmt.Sprintf("\nOne of %.0f nodes was killed and replaced, %.0f times. No transaction failed. The homes were together and even again %.1f s "+
 			"after a kill (at most %.1f s),\nand %.1f s after the start of the new process (at most %.1f s).\n",
@@ -179,9 +183,13 @@ func tpccPlot(f figures) string {
 			}
 			for _, s := range tpccSystems() {
 				cpu := median(f[[2]string{"TPCC/" + tpccName(nodes, s), load + "-cpu-µs"}])
-				g.names, g.rates, most = append(g.names, tpccTitle(s)), append(g.rates, cpu), max(most, cpu)
+				if cpu > 0 {
+					g.names, g.rates, most = append(g.names, tpccTitle(s)), append(g.rates, cpu), max(most, cpu)
+				}
 			}
-			groups = append(groups, g)
+			if len(g.names) > 0 {
+				groups = append(groups, g)
+			}
 		}
 	}
 	for i := range groups {

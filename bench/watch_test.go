@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	watchRounds = 5
+	watchRounds = 3
 	// manyReaders follow one room, and manyUsers each have a call of their own.
 	manyReaders, manyUsers = 5000, 1000
 	// otherHeap stands for the other data of a program. Without it, the garbage collector would run far more often in the cases
@@ -29,6 +29,10 @@ const (
 )
 
 // BenchmarkWatches measures what live reads cost. It has rounds of its own, and runs only if it is named.
+//
+// README.md describes the parts writes, http and delay. In the part sums, an actor for each of 1,000 users calls ten rooms: with requests
+// that differ, so that no reply can be reused, with equal ones, and without a watch. In the part large, the watches share no evaluations,
+// and read a small or a large state.
 func BenchmarkWatches(b *testing.B) {
 	if !strings.Contains(flagValue[string]("test.bench"), "Watches") {
 		b.Skip("it takes minutes")

@@ -22,23 +22,23 @@ func watchParts() []watchPart {
 		{"writes", "20 writers, one room", [][3]string{{"writes/s ↑", "writes/s", "%.0f"},
 			{"results/s of the slowest reader", "results/s", "%.1f"}, {"CPU, µs/write", "cpu-µs/write", "%.0f"}}, []watchLine{
 			{"none", "no reader"},
-			{"watch", "5,000 watches"},
-			{"topic", "5,000 readers of a `Topic`"}}},
+			{"watch", "5,000 live queries"},
+			{"topic", "5,000 subscribers of a `Topic`"}}},
 		{"http", "one change, 5,000 readers over HTTP", [][3]string{cpu}, []watchLine{
-			{"plain-events", "plain server, events"},
-			{"events", "gateway, events"},
+			{"plain-events", "plain server, SSE"},
+			{"events", "gateway, SSE"},
 			{"plain-connect", "plain server, Connect"},
 			{"connect", "gateway, `WatchService`"}}},
 		{"sums", "one change, 1,000 sums over ten rooms", [][3]string{cpu, handlers}, []watchLine{
-			{"unshared", "watches that can reuse no reply"},
-			{"shared", "watches"},
+			{"unshared", "live queries that can reuse no reply"},
+			{"shared", "live queries"},
 			{"calls", "a call for each user"}}},
-		{"delay", "from the writer's reply to another node", [][3]string{{"µs ↓", "µs", "%.0f"}}, []watchLine{
+		{"delay", "latency of an update on another node", [][3]string{{"µs ↓", "µs", "%.0f"}}, []watchLine{
 			{"call", "a remote call"},
-			{"watch", "a watch"},
+			{"watch", "a live query"},
 			{"topic", "a `Topic`"},
 			{"loop", "a remote call in a busy loop"}}},
-		{"large", "one change, 1,000 different watches", [][3]string{cpu, handlers}, []watchLine{
+		{"large", "one change, 1,000 different live queries", [][3]string{cpu, handlers}, []watchLine{
 			{"small", "a state of 100 bytes"},
 			{"large", "a state of 500 KB"}}},
 	}

@@ -75,6 +75,8 @@ func report(b *testing.B, node *cajun.Node, dir string) {
 	node.Close()
 }
 
+// BenchmarkChanges changes four actors of 4 KB again and again. It reports the heap and the disk space of the running node after the last
+// change, and the time of the next start.
 func BenchmarkChanges(b *testing.B) {
 	for _, changes := range []int{10_000, 100_000} {
 		b.Run(fmt.Sprint(changes), func(b *testing.B) {

@@ -1,4 +1,4 @@
-// This program measures all links and metadata stores in one run, and prints the tables of bench/README.md. It starts
+// This program measures all links and metadata stores in one run, and prints their throughput and failover times. It starts
 // the servers that it needs:
 //
 //	go -C examples/adapters run ./compare

@@ -81,6 +81,8 @@ func TestKeepKeepsAnInstanceWithAliases(t *testing.T) {
 
 // BenchmarkBusyUndo has 32 callers of one actor, a share of whose calls fail after a change. The values of the option take turns, so
 // that other work on the machine slows them alike.
+//
+// The constructor does almost nothing, so a program adds the time of its own constructor and hooks to each rollback with UNDO_RENEW.
 func BenchmarkBusyUndo(b *testing.B) {
 	const callers, calls = 32, 20
 	for _, entries := range []int{1, 100} {
