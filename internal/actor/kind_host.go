@@ -103,6 +103,10 @@ func (h *Host) Check(hasState bool) error {
 		if isProcess && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
 		}
+		if p, ok := handler.code.(*processCode); ok && p.needsVersion && m.Options.OldestVersion == 0 {
+			return fmt.Errorf("cajun: %s may have workflows without a version, which its handler cannot run: set oldest_version, or use "+
+				"HandleProcess", m.Path())
+		}
 		if m.Options.Process != (isProcess && m.Replies()) {
 			return fmt.Errorf("cajun: %s needs both the option Process and HandleProcessWithReply, or neither", m.Path())
 		}
@@ -224,6 +228,9 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 	for _, handler := range host.Handlers {
 		m := newHostedMethod(handler)
 		m.hasRows = len(k.collections) > 0
+		if older, ok := host.Processes.OlderVersions[process.NameOf(m.spec)]; ok && m.process != nil {
+			m.process.Older = &older
+		}
 		k.methods[handler.spec.Name] = m
 		k.hasWriteBehind = k.hasWriteBehind || m.spec.Options.StoreWithin > 0
 		if m.spec.OneWay || m.process != nil {

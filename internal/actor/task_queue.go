@@ -127,14 +127,29 @@ func (d *durable) grantProcesses(now int64) bool {
 	return d.flush() == nil
 }
 
-// admitProcess reports whether the run of a process may begin. The caller holds d.participant.
-func (d *durable) admitProcess(method string, number uint64) bool {
+// processQueues implements process.Queues. The caller of its methods holds the lock of the participant.
+type processQueues durable
+
+// Admit implements process.Queues.
+func (q *processQueues) Admit(method string, number uint64) bool {
+	d := (*durable)(q)
 	d.participant.AssertLocked()
 
 	if !d.hasQueues() {
 		return true
 	}
 	return d.queues().BeginProcess(method, number)
+}
+
+// Granted implements process.Queues.
+func (q *processQueues) Granted(method string) (attempts int, hasRate bool) {
+	d := (*durable)(q)
+	d.participant.AssertLocked()
+
+	if !d.hasQueues() {
+		return 0, false
+	}
+	return d.queues().Granted(method)
 }
 
 // enqueueInTransaction takes the place of the handler for a call that enters a queue as a part of a transaction. Only previews and

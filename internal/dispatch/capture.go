@@ -85,6 +85,20 @@ func captureExpression(ctx context.Context, pid reflect.Type, method any, f func
 	return capture(ctx, f, 0)
 }
 
+// MethodOfExpression returns the method for a method expression of a Pid type, such as OrderPid.Fulfil. It calls no other function.
+func MethodOfExpression(method any) (_ *rpc.Method, ok bool) {
+	t := reflect.TypeOf(method)
+	hasRequest := t != nil && t.Kind() == reflect.Func && t.NumIn() == 3 && t.In(2).Kind() == reflect.Pointer
+	if !hasRequest || t.In(0).Kind() != reflect.Struct || t.In(1) != reflect.TypeFor[context.Context]() {
+		return nil, false
+	}
+	c, err := captureExpression(context.Background(), t.In(0), method, func(ctx context.Context) error {
+		reflect.ValueOf(method).Call([]reflect.Value{reflect.Zero(t.In(0)), reflect.ValueOf(ctx), reflect.New(t.In(2).Elem())})
+		return nil
+	})
+	return c.spec, err == nil
+}
+
 // codeOf returns the address of the code of a function, or 0 for nil. The values of one method have the same address for all receivers.
 func codeOf(function any) uintptr { return reflect.ValueOf(function).Pointer() }
 

@@ -221,7 +221,7 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 		r.note(&r.summary.Unserved, "work for "+name+", until a program has this method or alias", "")
 	}
 
-	request, isGuarded := bytes.CutPrefix(m.GetPayload(), []byte{0})
+	request, isGuarded := bytes.CutPrefix(m.GetPayload(), guardOf(m))
 	switch {
 	case to == nil && l.Request != nil && receiver.message(part) == nil:
 		return fmt.Errorf("the file and the cluster have no method %s", name)
@@ -253,7 +253,7 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 	}
 	m.Payload = request
 	if isGuarded {
-		m.Payload = append([]byte{0}, request...)
+		m.Payload = append(guardOf(m), request...)
 	}
 	return err
 }

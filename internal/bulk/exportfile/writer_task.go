@@ -116,17 +116,25 @@ func (w *Writer) setRequest(l *line, m *statev1.Message) (err error) {
 	if receiver != nil {
 		d = receiver.messages[declared.Requests(m.GetMethod())]
 	}
-	request, isGuarded := bytes.CutPrefix(m.GetPayload(), []byte{0})
+	request, isGuarded := bytes.CutPrefix(m.GetPayload(), guardOf(m))
 	if _, isApart := collection.ValueIn(m.GetPayload()); isApart {
 		request = m.GetPayload()
 		isGuarded = false
 	}
 	l.Request, m.Payload, err = w.payload(l, d, request, "the request")
 	if isGuarded && l.Request == nil {
-		m.Payload = append([]byte{0}, m.GetPayload()...)
+		m.Payload = append(guardOf(m), m.GetPayload()...)
 	}
 	l.IsGuarded = isGuarded && l.Request != nil
 	return err
+}
+
+// guardOf returns the bytes before a guarded request. See guard.go in package process.
+func guardOf(m *statev1.Message) []byte {
+	if m.GetVersion() != 0 {
+		return []byte{0, 0}
+	}
+	return []byte{0}
 }
 
 // payload is value for a request or a reply. The engine stores some of these without reading them, so one that cannot be read is no damage.

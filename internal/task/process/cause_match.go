@@ -159,7 +159,7 @@ func (s *storedCauses) warnOnce(t reflect.Type, text string) {
 // refuse ends the run, so that no further step begins. The function of a step or a turn that has begun ends with a panic, because its
 // result would be stored with a wrong answer in it.
 func (s *storedCauses) refuse(mistake error) {
-	s.run.Finish(mistake)
+	s.run.Refuse(mistake)
 	if s.run.Driver.IsInStep() {
 		panic(mistake)
 	}

@@ -102,11 +102,21 @@ func (c *Condition) Register() {
 }
 
 // Unregister is called when the wait has ended.
-func (c *Condition) Unregister() {
-	p := c.step.Run.Process
+func (c *Condition) Unregister() { c.step.Run.Process.Unregister(c.name) }
+
+// Unregister forgets the condition of a wait that has ended.
+func (p *Process) Unregister(name string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	delete(p.conditions, c.name)
+	delete(p.conditions, name)
+}
+
+// IsUnseen reports whether the process has to look at a wait itself, because a turn could not check it or store its result.
+func (p *Process) IsUnseen(name string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	c := p.conditions[name]
+	return c != nil && c.isUnseen
 }
 
 // OutdateConditions is called before the code goes on without the results of its steps. It may then change the variables that its conditions
@@ -292,7 +302,11 @@ var (
 // check returns the ended step of a wait, or nil. After an error, the process has to look itself. After errUnread, a later turn can also
 // try again.
 func (p *Process) check(name string, a Actor, now int64, isLate, maySearch bool) (*statev1.Step, error) {
-	if a.Step(p.Number, name).GetEndedNanos() != 0 {
+	stored := a.Step(p.Number, name)
+	if stored.GetEndedNanos() != 0 {
+		return nil, nil
+	}
+	if stored == nil && a.Process(p.Number).GetMessage().GetVersion() != 0 { // its begin was not stored, so its end would leave a gap in the log
 		return nil, nil
 	}
 	for range maxSearches {
@@ -388,7 +402,11 @@ func (p *Process) searchConditions(a Actor) bool {
 		}
 	}
 	p.mu.Unlock()
-	if r.Method == nil {
+	hasCode := r.Method != nil
+	if hasCode {
+		_, hasCode = r.Method.VersionFor(row, len(steps) > 0)
+	}
+	if !hasCode {
 		r.cancel(nil)
 		return true
 	}

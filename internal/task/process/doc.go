@@ -5,7 +5,8 @@
 // process only waits. So a waiting process has no goroutine, and its actor need not be in memory.
 //
 // An Engine leads the code through its stored steps, and decides when a step runs. This package has all that engines share, and imports
-// none of them. So a program links only the engines of its methods.
+// none of them. So a program links only the engines of its methods. Package versioned runs processes with a version (version.go), and
+// package unversioned the others.
 //
 //   - A process and its steps are rows of the actor, see package journal. The actor stores each of them in a turn.
 //   - Processes has the processes of one shard. The actor tells it when a process may run, and when its state changes.

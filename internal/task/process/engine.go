@@ -23,6 +23,8 @@ type Method struct {
 	Spec   *rpc.Method
 	Code   Code
 	Engine Engine
+	// Older is nil if the node starts the newest version.
+	Older *OlderVersion
 	// Metrics is nil without metrics.
 	Metrics *telemetry.ProcessCounters
 	// Admit waits until the node has room for a step, or ctx ends. The result is called after the step. Admit may be nil.
@@ -60,12 +62,13 @@ type Branch interface {
 	All(name string, limit int, branches []func(Branch) error) error
 	Compensate(f func(Branch) error)
 	IsNew(name string) bool
+	Version() int
 	Continue(req proto.Message) error
 }
 
 // Driver is the engine's part of a Run.
 type Driver interface {
-	// Execute runs the code, and returns why the run has ended: ErrDone, ErrWaits, ErrYields, ErrStopped, ErrAgain, a Pause, or a failure.
+	// Execute runs the code, and returns why the run has ended: ErrDone, ErrWaits, ErrYields, ErrStopped, ErrAgain, a Pause, a StopAt, or a failure.
 	Execute() error
 	// Next is called with an end that is ErrAgain. It returns the result of Run.Renew, or nil to load the process again.
 	Next(end error) *Run

@@ -42,6 +42,18 @@ func (s *Step) Deliver() error {
 	return s.Read(s.Value)
 }
 
+// UnreadableResult returns the error of a Read that cannot decode the result of a step as a type.
+func UnreadableResult(name string, as reflect.Type, cause error) error {
+	err := Mistake("the recorded result of the step %q cannot be read as %v: %v: restore a compatible type, and resend the workflow", name, as, cause)
+	return &Mismatch{Stored: fmt.Sprintf("a result of %q", name), Code: fmt.Sprintf("cannot read it as %v (%v)", as, cause), Err: err}
+}
+
+// UnreadableReply is UnreadableResult for the reply of a child.
+func UnreadableReply(name string, cause error) error {
+	err := Mistake("the recorded reply of the step %q cannot be read: %v: restore a compatible type, and resend the workflow", name, cause)
+	return &Mismatch{Stored: fmt.Sprintf("a reply of %q", name), Code: fmt.Sprintf("cannot read it (%v)", cause), Err: err}
+}
+
 // errOtherMessage begins the reason of a process whose stored result has another message type than the code expects.
 var errOtherMessage = errors.New("the process has stopped, because a stored result has another message type")
 
@@ -56,8 +68,9 @@ func (s *Step) checkMessages() error {
 	if was == "" {
 		return nil
 	}
-	return fmt.Errorf("%w: the step %q has stored %s, and the code reads it as %s. Deploy code in which this step returns the stored type. "+
+	err := fmt.Errorf("%w: the step %q has stored %s, and the code reads it as %s. Deploy code in which this step returns the stored type. "+
 		"For the new type, add a step with another name behind Process.IsNew", errOtherMessage, s.Name, was, now)
+	return &Mismatch{Stored: fmt.Sprintf("%s in the result of %q", was, s.Name), Code: "reads it as " + now, Err: err}
 }
 
 // resultMessages returns the message types that the step stores with its result.

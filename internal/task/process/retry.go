@@ -195,6 +195,12 @@ func (r *Run) UntilDue(plan *statev1.StepRetry) time.Duration {
 	}
 }
 
+// DueOf returns the time of the next attempt of a plan, or 0 if its retries have ended. r.Mu is held.
+func (r *Run) DueOf(plan *statev1.StepRetry) int64 { return dueOf(plan, r.retried) }
+
+// Retried returns a value that changes when an operator ends the pauses of steps. r.Mu is held.
+func (r *Run) Retried() int64 { return r.retried }
+
 // noteRetried ends the pauses of the steps that have failed until this time, when they look again.
 func (r *Run) noteRetried(until int64) {
 	r.Mu.Lock()

@@ -67,6 +67,9 @@ type Branch struct {
 // Key returns the key of the actor.
 func (b *Branch) Key() string { return b.run.Process.Key }
 
+// Version returns 0.
+func (b *Branch) Version() int { return 0 }
+
 // Started returns the time at which the process was started, or the due time of its timer.
 func (b *Branch) Started() time.Time { return b.run.Started() }
 

@@ -1,0 +1,309 @@
+package versioned
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/process"
+)
+
+// This file makes the attempts of steps, and the other turns of the actor that steps need.
+
+// outcome is how an attempt or another turn of a step has ended.
+type outcome struct {
+	step *step
+	// row is the step as the turn has stored it, or nil.
+	row   *statev1.Step
+	value []byte
+	// err is the error of an attempt. end is a reason why the run must end.
+	err, end error
+}
+
+// inTurns calls f for each item, and waits for all. f takes a turn of the actor. Several run at the same time, so that they share commits.
+// It then applies their outcomes, and returns the first reason why the run must end.
+func inTurns[T any](d *driver, items []T, f func(T) outcome) (end error) {
+	if len(items) == 0 {
+		return nil
+	}
+	outcomes := make([]outcome, len(items))
+	if len(items) == 1 && d.canTakeAlong() {
+		d.offer()
+		outcomes[0] = f(items[0])
+		d.setOffered(process.Writes{})
+	} else {
+		if err := d.storeLog(); err != nil {
+			return err
+		}
+		var all sync.WaitGroup
+		for i, item := range items {
+			all.Go(func() { outcomes[i] = f(item) })
+		}
+		all.Wait()
+	}
+
+	for _, o := range outcomes {
+		err := d.apply(o)
+		end = cmp.Or(end, err)
+	}
+	return end
+}
+
+// apply brings a step to its next stage after an outcome. An error is the reason why the run must end.
+func (d *driver) apply(o outcome) error {
+	s := o.step
+	d.setWorking(s, false)
+	s.stage = waiting
+	s.Value = o.value
+
+	switch {
+	case o.end != nil:
+		return o.end
+	case o.row != nil:
+		s.setRow(o.row)
+	case o.err == nil && s.Kind == statev1.Step_KIND_STEP:
+		if err := d.Process.CheckResult(s.Name, o.value); err != nil {
+			return err
+		}
+		d.setResult(s, s.Ended(o.value, nil), false)
+	case o.err == nil, s.IsLost(), o.err == process.ErrCut:
+	case errors.Is(o.err, process.ErrStopped) && d.Process.IsDraining(): // the other attempts can still end in time
+	default:
+		return d.judge(o)
+	}
+	d.schedule(s)
+	return nil
+}
+
+// judge is apply for an attempt that has failed.
+func (d *driver) judge(o outcome) error {
+	s := o.step
+	failure, end := s.Judge(o.err, false)
+	switch {
+	case end != nil && s.IsLost(): // the cancellation has come just now
+		d.schedule(s)
+	case end != nil:
+		return end
+	case failure != nil:
+		d.setResult(s, s.Ended(nil, failure), false)
+	default:
+		s.stage = queued
+		d.failures = append(d.failures, o)
+	}
+	return nil
+}
+
+func (d *driver) setWorking(s *step, works bool) {
+	d.Mu.Lock()
+	defer d.Mu.Unlock()
+	s.IsWorking = works
+	if works {
+		s.Began = d.NextTime()
+	}
+}
+
+// storeFailures stores the failed attempts with the plans for their retries.
+func (d *driver) storeFailures() error {
+	failures := slices.DeleteFunc(d.failures, func(o outcome) bool { return o.step.stage != queued })
+	d.failures = nil
+	for _, o := range failures {
+		o.step.isRetry = true
+	}
+	return inTurns(d, failures, func(o outcome) outcome {
+		row, end := o.step.StoreFailure(o.err)
+		return outcome{step: o.step, row: row, end: end}
+	})
+}
+
+// look lets the queued Waits look at the actor. Those that go on are registered then, so each later change of the state checks them.
+func (d *driver) look() error {
+	steps := take(&d.looks)
+	for _, s := range steps {
+		s.condition = s.newCondition()
+	}
+	return inTurns(d, steps, func(s *step) outcome {
+		c := s.condition
+		var ended *statev1.Step
+		err := d.Commit(func(_ context.Context, a process.Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
+			ended = a.Step(d.Process.Number, s.Name)
+			if ended.GetEndedNanos() != 0 {
+				return nil, nil
+			}
+			ended = nil
+			if s.IsCancelledIn(a, row) {
+				return nil, nil
+			}
+
+			ended, err = c.Look(a)
+			if err != nil {
+				return nil, err
+			}
+			if ended == nil {
+				c.Register()
+				return nil, nil
+			}
+			return d.ProgressChanges(a, row, s.Name, ended)
+		})
+		if err != nil {
+			return outcome{step: s, end: err}
+		}
+		return outcome{step: s, row: ended}
+	})
+}
+
+// storeAndPoll stores the pending entries. The same turn finds the Waits that other turns have ended, or could not check.
+func (d *driver) storeAndPoll() error {
+	d.mustPoll = false
+	waits := slices.Collect(maps.Values(d.waits))
+	stored := make([]*statev1.Step, len(waits))
+	err := d.flush(func(_ context.Context, a process.Actor, _ *statev1.StoredTask) ([]journal.Change, error) {
+		for i, s := range waits {
+			stored[i] = a.Step(d.Process.Number, s.Name)
+		}
+		return nil, nil
+	})
+	if err != nil {
+		return err
+	}
+
+	for i, s := range waits {
+		switch {
+		case s.stage != waiting:
+		case stored[i].GetEndedNanos() != 0:
+			s.setRow(stored[i])
+			d.schedule(s)
+		case d.Process.IsUnseen(s.Name):
+			s.condition = nil
+			d.schedule(s)
+		}
+	}
+	return nil
+}
+
+// prepare is called before each attempt.
+func (d *driver) prepare(s *step) {
+	s.Earlier = s.EarlierFailures()
+	isEnding := d.pass.IsCancelled() || d.pass.IsUndoing()
+	s.compensating = process.Compensating{Process: d.Process.Number, IsEnding: isEnding, HasMore: !d.pass.IsLast(s.of)}
+	d.setWorking(s, true)
+}
+
+// beginAttempts begins the queued Steps, and runs the queued Turns.
+func (d *driver) beginAttempts() error {
+	var turns []*step
+	for _, s := range take(&d.attempts) {
+		d.prepare(s)
+		if s.Kind == statev1.Step_KIND_STEP {
+			d.beginCall(s)
+		} else {
+			turns = append(turns, s)
+		}
+	}
+
+	return inTurns(d, turns, func(s *step) outcome {
+		f := s.work().turn
+		row, value, err := s.RunTurn(func(ctx context.Context, a process.Actor) ([]byte, error) {
+			value, err := f(ctx, a)
+			return value, cmp.Or(d.Refusal(), err) // it may have ignored the error of a step inside of it
+		})
+		return outcome{step: s, row: row, value: value, err: err}
+	})
+}
+
+// serveChildren starts the children of the queued Awaits, cancels them, or asks whether they still exist.
+func (d *driver) serveChildren() error {
+	steps := take(&d.children)
+	for _, s := range steps {
+		d.prepare(s)
+	}
+	return inTurns(d, steps, func(s *step) outcome {
+		if s.hasChild() {
+			row, end := s.AskChild(s.isLost.Load())
+			return outcome{step: s, row: row, end: end}
+		}
+		row, err := s.StartChild(s.work().start)
+		return outcome{step: s, row: row, err: err}
+	})
+}
+
+// beginCall runs the function of a Step beside the driver.
+func (d *driver) beginCall(s *step) {
+	invariant.Check(!d.hasUnstored(), "no attempt begins before its entry is stored")
+	outer := d.RootContext
+	if s.isCompensation {
+		outer = d.CodeContext
+	}
+	s.ctx, s.cancel = context.WithCancelCause(outer)
+	s.stage = running
+	d.running.Add(1)
+
+	call := process.Call{Func: s.work().call, Yields: d.hasOneAttempt}
+	go func() {
+		value, err := s.Call(call)
+		d.Mu.Lock()
+		d.returned = append(d.returned, outcome{step: s, value: value, err: err})
+		d.Mu.Unlock()
+		d.Nudge()
+	}()
+}
+
+// hasOneAttempt reports whether no attempt runs beside that of the caller. The end of the run would wait for another one.
+func (d *driver) hasOneAttempt() bool { return d.running.Load() == 1 }
+
+// takeReturned applies the outcomes of the Steps whose functions have returned. An error is the reason why the run must end.
+func (d *driver) takeReturned() (end error) {
+	d.Mu.Lock()
+	returned := d.returned
+	d.returned = nil
+	d.Mu.Unlock()
+
+	for _, o := range returned {
+		d.running.Add(-1)
+		o.end = d.Refusal() // the function may have ignored the error of a step inside of it
+		err := d.apply(o)
+		end = cmp.Or(end, err)
+		o.step.cancel(nil)
+	}
+	return end
+}
+
+// passesQueue reports whether the queue of the process lets its first attempts begin. Otherwise the run asks, unless it must not.
+func (d *driver) passesQueue() bool {
+	if !d.isAdmitted && !d.HasPassedQueue {
+		d.isAdmitted = d.askQueue()
+	}
+	return d.isAdmitted
+}
+
+// askQueue reports whether the queue has admitted one attempt, which has to begin now. Otherwise the answer wakes the run.
+func (d *driver) askQueue() bool {
+	if d.Admission.Take() {
+		return true
+	}
+	if d.Admission.Ask() {
+		d.Process.Wake(d.Process.Key)
+	}
+	return false
+}
+
+// admitRetries lets retries begin while an attempt keeps the run from ending. Otherwise they belong to the next run, which gives their
+// functions fresh variables. The rate of a queue counts each of them.
+func (d *driver) admitRetries() {
+	hasQueue := d.Method.Spec.Options.Queue != nil
+	for len(d.retries) > 0 && d.running.Load() > 0 {
+		s := d.retries[0]
+		if s.stage == queued {
+			if hasQueue && !d.askQueue() {
+				return
+			}
+			d.enqueueAttempt(s)
+		}
+		d.retries = d.retries[1:]
+	}
+}

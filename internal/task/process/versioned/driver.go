@@ -1,0 +1,388 @@
+package versioned
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/process"
+)
+
+// This file has the loop of a run.
+
+// engine implements process.Engine.
+type engine struct {
+	// unversioned may be nil.
+	unversioned process.Engine
+}
+
+// New returns the engine of a method. unversioned runs its processes without a version. It is nil if the method has none.
+func New(unversioned process.Engine) process.Engine { return engine{unversioned} }
+
+// NewDriver implements process.Engine.
+func (e engine) NewDriver(r *process.Run, steps map[string]*statev1.Step) process.Driver {
+	if r.Row.GetMessage().GetVersion() == 0 && e.unversioned != nil {
+		return e.unversioned.NewDriver(r, steps)
+	}
+	version, _ := r.Method.VersionFor(r.Row, len(steps) > 0)
+	return newDriver(r, version, steps)
+}
+
+// driver implements process.Driver. Only the goroutine of Execute uses the fields without a comment about that.
+type driver struct {
+	*process.Run
+	version uint32
+	pass    *pass
+	log     log
+	// stored is the header in the store.
+	stored header
+
+	agenda
+	// waits has the open Waits. mustPoll is true if another turn may have ended one.
+	waits    map[string]*step
+	mustPoll bool
+	// changed and retried are Run.Changed and Run.Retried when the driver has last looked at them.
+	changed <-chan struct{}
+	retried int64
+	// isAdmitted is true if the queue allows first attempts.
+	isAdmitted bool
+	// idleSince is when the driver has first been idle with idleAt as Run.Latest.
+	idleSince time.Time
+	idleAt    int64
+	// running counts the functions of Steps whose outcomes the driver has not taken.
+	running atomic.Int32
+
+	// Run.Mu guards the other fields. Only the driver changes open, so it reads it without the lock.
+	open     map[string]*step
+	returned []outcome
+	offered  process.Writes
+	// isBlocked is true while the driver has nothing to do.
+	isBlocked bool
+}
+
+func newDriver(r *process.Run, version uint32, steps map[string]*statev1.Step) *driver {
+	if steps == nil {
+		steps = make(map[string]*statev1.Step)
+	}
+	return &driver{Run: r, version: version, log: log{rows: steps}, stored: headerOf(r.Row), waits: make(map[string]*step),
+		open: make(map[string]*step)}
+}
+
+// Execute implements process.Driver.
+func (d *driver) Execute() error {
+	defer d.EndCode()
+	if d.Search != nil {
+		d.findConditions()
+		return process.ErrWaits
+	}
+
+	d.HasWaited.Store(true)
+	d.Mu.Lock()
+	d.changed, d.retried = d.Changed, d.Retried()
+	d.isAdmitted = !d.HasPassedQueue && !d.AsksQueue
+	d.Mu.Unlock()
+
+	d.pass = newPass(d.Run, d.version, &d.log)
+	end := d.pass.replay()
+	if end == nil {
+		d.takeChanged()
+	}
+	for end == nil {
+		end = d.advance()
+	}
+	return d.end(endOf(end))
+}
+
+// advance does the most urgent thing. It returns why the run ends, or nil.
+func (d *driver) advance() error {
+	if err := d.collect(); err != nil {
+		return err
+	}
+	isCancelled := d.Cancellation.Err() != nil && d.pass.MayCancel()
+
+	switch {
+	case len(d.looks) > 0 && !isCancelled: // a condition that holds already comes before a time limit
+		return d.look()
+	case len(d.results) > 0:
+		return d.giveResults()
+	case isCancelled:
+		return d.cancel()
+	case d.pass.IsDone():
+		return process.ErrDone
+	case len(d.failures) > 0:
+		return d.storeFailures()
+	case d.Process.IsDraining() && d.running.Load() == 0:
+		return process.ErrStopped
+	case d.mustStoreFirst():
+		return d.storeAndPoll()
+	case d.Process.IsDraining():
+		return d.block()
+	}
+
+	d.admitRetries()
+	switch {
+	case len(d.attempts) > 0 && d.passesQueue():
+		return d.beginAttempts()
+	case len(d.children) > 0:
+		return d.serveChildren()
+	}
+	return d.block()
+}
+
+// collect notes all that has happened beside the driver. An error is the reason why the run must end.
+func (d *driver) collect() error {
+	err := d.takeReturned()
+	if d.Context.Err() != nil {
+		return process.ErrStopped
+	}
+
+	d.Mu.Lock()
+	over := d.Over
+	isWoken := d.changed != d.Changed
+	isRetried := d.retried != d.Retried()
+	d.changed, d.retried = d.Changed, d.Retried()
+	d.Mu.Unlock()
+	if over != nil || err != nil {
+		return cmp.Or(over, err)
+	}
+
+	d.mustPoll = len(d.waits) > 0 && (d.mustPoll || isWoken)
+	if isRetried {
+		for _, s := range d.open {
+			d.schedule(s)
+		}
+	}
+	d.takeAnswers()
+	d.takeDue()
+	for len(d.attempts) > 0 && d.attempts[0].stage != queued { // the queue must not be asked for them
+		d.attempts = d.attempts[1:]
+	}
+	return nil
+}
+
+// mustStoreFirst reports whether a turn has to store the log or to poll the Waits, before attempts begin or the run waits.
+func (d *driver) mustStoreFirst() bool {
+	if d.mustPoll || !d.hasUnstored() {
+		return d.mustPoll
+	}
+	if !d.canTakeAlong() || len(d.waits) > 0 || d.running.Load() > 0 || d.Process.IsDraining() {
+		return true
+	}
+
+	// What comes next is one turn, which takes the entries along.
+	switch len(d.attempts) + len(d.children) {
+	case 0:
+		return !d.sleepsLong()
+	case 1:
+		return len(d.attempts) == 1 && (d.attempts[0].Kind != statev1.Step_KIND_TURN || !d.isAdmitted)
+	}
+	return true
+}
+
+// giveResults ends the steps that have a result in the script, the earliest one first.
+func (d *driver) giveResults() error {
+	if d.Process.Replay {
+		if err := d.replayAgain(); err != nil {
+			return err
+		}
+	}
+	slices.SortFunc(d.results, func(x, y *step) int {
+		return cmp.Or(cmp.Compare(x.resultTime(), y.resultTime()), cmp.Compare(x.Row.GetBegins(), y.Row.GetBegins()))
+	})
+
+	for range len(d.results) { // those that follow from them have to wait for the looks of new Waits
+		s := d.results[0]
+		d.results = d.results[1:]
+		if s.isLost.Load() {
+			s.cutUnlessCertain(d.pass.Now())
+		}
+		d.remove(s)
+		d.log.rows[s.Name] = s.result
+		s.work().value = s.Value
+
+		if err := d.pass.End(s.of, s.result, s.isStored); err != nil {
+			return err
+		}
+		d.takeChanged()
+	}
+	return nil
+}
+
+func (d *driver) cancel() error {
+	if err := d.pass.Cancel(); err != nil {
+		return err
+	}
+	d.takeChanged()
+	return nil
+}
+
+// replayAgain replaces the pass by a new one, as after a crash. So tests find code that relies on the memory of a run.
+func (d *driver) replayAgain() error {
+	if err := d.pass.close(); err != nil {
+		return err
+	}
+	d.pass = newPass(d.Run, d.version, &d.log)
+	if err := d.pass.replay(); err != nil {
+		return err
+	}
+	d.takeChanged()
+	return nil
+}
+
+const (
+	// lingerTime is how long an idle run waits in memory. That saves a replay and a commit if a result comes soon.
+	lingerTime = 200 * time.Millisecond
+	// queueTime is how long an idle run waits for the answer of its queue.
+	queueTime = time.Second
+)
+
+// sleepsLong reports whether an idle run ends at once with ErrWaits, because only a time can end its steps, and that is far away.
+func (d *driver) sleepsLong() bool {
+	next := d.timers.next()
+	if len(d.open) != 1 || next == 0 {
+		return false
+	}
+	return d.timers[0].step.Kind == statev1.Step_KIND_SLEEP && d.Process.Clock.Until(next) > lingerTime
+}
+
+// block waits until something happens. It returns the end of a run that only waits, or nil.
+func (d *driver) block() error {
+	wait, end := d.patience()
+	if wait <= 0 {
+		return end
+	}
+	if next := d.timers.next(); next != 0 && d.Process.Clock.Until(next) <= wait {
+		wait, end = d.Process.Clock.Until(next), nil
+	}
+
+	var over <-chan time.Time
+	if wait != process.Never {
+		timer := time.NewTimer(wait)
+		defer timer.Stop()
+		over = timer.C
+	}
+	var cancelled, draining <-chan struct{}
+	if d.pass.MayCancel() {
+		cancelled = d.Cancellation.Done()
+	}
+	if !d.Process.IsDraining() {
+		draining = d.Process.Draining()
+	}
+
+	d.setBlocked(true)
+	defer d.setBlocked(false)
+	select {
+	case <-over:
+		return end
+	case <-d.Nudged:
+	case <-d.changed:
+	case <-cancelled:
+	case <-draining:
+	case <-d.Context.Done():
+	}
+	return nil
+}
+
+// patience returns how long the run waits for something to happen, and how it ends after that.
+func (d *driver) patience() (time.Duration, error) {
+	if d.running.Load() > 0 {
+		return process.Never, nil
+	}
+	if len(d.attempts) > 0 && d.HasPassedQueue {
+		return 0, process.ErrYields
+	}
+	if len(d.attempts) > 0 {
+		return d.untilIdleFor(queueTime), process.ErrYields
+	}
+	if pause := d.pause(); pause != nil {
+		return 0, pause
+	}
+
+	// A queue has to admit what follows the wait. Operators can only skip a wait that is stored.
+	mayLinger := d.Method.Spec.Options.Queue == nil && !d.Process.SkipsWaits && !d.Process.Places.IsCrowded()
+	if !mayLinger || d.sleepsLong() {
+		return 0, process.ErrWaits
+	}
+	return d.untilIdleFor(lingerTime), process.ErrWaits
+}
+
+// untilIdleFor returns the time until no step has begun or ended for a while.
+func (d *driver) untilIdleFor(idle time.Duration) time.Duration {
+	d.Mu.Lock()
+	defer d.Mu.Unlock()
+	if d.idleAt != d.Latest || d.idleSince.IsZero() {
+		d.idleAt, d.idleSince = d.Latest, time.Now()
+	}
+	return idle - time.Since(d.idleSince)
+}
+
+// pause returns the end of an idle run in which a step waits for its next attempt, or nil.
+func (d *driver) pause() error {
+	d.Mu.Lock()
+	defer d.Mu.Unlock()
+	if len(d.Plans) == 0 {
+		return nil
+	}
+	return process.Pause(slices.Collect(maps.Values(d.Plans)))
+}
+
+func (d *driver) setBlocked(isBlocked bool) {
+	d.Mu.Lock()
+	defer d.Mu.Unlock()
+	d.isBlocked = isBlocked
+	if isBlocked {
+		d.NoteStepRests()
+	}
+}
+
+// findConditions is the work of a search.
+func (d *driver) findConditions() {
+	p := newPass(d.Run, d.version, &d.log)
+	err := p.replay()
+	_ = p.close() // a run reports a deferred step
+	if err != nil {
+		return
+	}
+	for _, of := range p.Open() {
+		if of.Row.GetKind() == statev1.Step_KIND_WAIT {
+			d.ReportCondition(newStep(d.Run, of).newCondition())
+		}
+	}
+}
+
+// Active implements process.Driver.
+func (d *driver) Active(yield func(*process.Step) bool) {
+	for _, s := range d.open {
+		if !yield(&s.Step) {
+			return
+		}
+	}
+}
+
+// Unsaved implements process.Driver.
+func (d *driver) Unsaved() process.Writes { return d.offered }
+
+// OnlyWaits implements process.Driver.
+func (d *driver) OnlyWaits(bool) bool { return d.isBlocked }
+
+// MayReach implements process.Driver. The code has come to all stored steps.
+func (d *driver) MayReach(string) bool { return true }
+
+// IsInStep implements process.Driver. No function has to be ended, because its result is dropped after Run.Refuse.
+func (d *driver) IsInStep() bool { return false }
+
+// NoteStored implements process.Driver. The next run reads all rows again.
+func (d *driver) NoteStored(string, *statev1.Step) {}
+
+// Held implements process.Driver. The begin of each step is stored, so nobody needs it.
+func (d *driver) Held() (string, *statev1.Step) { return "", nil }
+
+// StoreBegun implements process.Driver. The begin of each attempt is stored.
+func (d *driver) StoreBegun() {}
+
+// BegunChanges implements process.Driver. The begin of each attempt is stored.
+func (d *driver) BegunChanges(*journal.Actor) []journal.Change { return nil }

@@ -1,0 +1,118 @@
+package versioned
+
+import (
+	"errors"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/script"
+)
+
+// This file ends a run.
+
+// end ends the code and the attempts of a run, and stores what they leave. It returns the end for package process.
+func (d *driver) end(reason error) error {
+	if reason == process.ErrDone {
+		reason = d.setEnding()
+	}
+	if misuse := d.pass.close(); misuse != nil {
+		reason = d.afterDeferredStep(reason, misuse)
+	}
+	reason = d.finish(reason)
+
+	if process.IsMistake(reason) {
+		d.EndCode()
+	}
+	d.awaitAttempts()
+
+	switch {
+	case d.Context.Err() != nil:
+		return process.ErrStopped
+	case reason == process.ErrDone && !d.Ending.MayCompensate: // the end removes all steps
+		return reason
+	case reason == process.ErrWaits && d.canTakeAlong():
+		d.offer()
+		return reason
+	case !d.pass.IsAtEnd() && len(d.log.pending) == 0: // it has not come far enough to know its header
+		return reason
+	}
+
+	if err := d.storeRest(reason); err != nil {
+		return err
+	}
+	return reason
+}
+
+// isIdleEnd reports whether a run ends because all its steps wait.
+func isIdleEnd(reason error) bool {
+	return reason == process.ErrWaits || reason == process.ErrYields || process.IsPause(reason)
+}
+
+// setEnding sets how a process ends whose script is done. It returns ErrDone, or the failure of the run.
+func (d *driver) setEnding() (end error) {
+	o := d.pass.Outcome()
+	if d.pass.IsCancelled() {
+		d.Ending, end = process.CancelledEnding(), process.ErrDone
+	} else {
+		d.Ending, end = d.EndingOf(d.pass.reply, o.Err, o.IsCompensated)
+	}
+	d.Ending.Steps = d.log.rows
+	d.Ending.MayCompensate = d.Ending.Continues() && o.HasCompensations
+	return end
+}
+
+// afterDeferredStep returns the end of a run whose end has reached a step in a deferred function. That step has lost nothing, because a later
+// run comes to it again. But it would be refused after a cancellation, so a test cluster refuses it now.
+func (d *driver) afterDeferredStep(reason, misuse error) error {
+	if d.Process.Replay && isIdleEnd(reason) {
+		return endOf(misuse)
+	}
+	if d.Method.WarnsOnce("deferred step") {
+		d.Process.Logger.Error("a workflow has a step in a deferred function, and fails if it is cancelled: use Compensate",
+			"kind", d.Method.Spec.Kind.Name, "method", d.Method.Spec.Name)
+	}
+	return reason
+}
+
+// finish sets the end of the run, and returns it. An earlier one holds, unless the code has been refused because it differs.
+func (d *driver) finish(reason error) error {
+	d.Mu.Lock()
+	defer d.Mu.Unlock()
+	d.FinishLocked(reason)
+	if isDifference(reason) {
+		return reason
+	}
+	return d.Over
+}
+
+// awaitAttempts waits for the functions of Steps. Their failures are not counted, because the run has its end already.
+func (d *driver) awaitAttempts() {
+	for d.running.Load() > 0 {
+		_ = d.takeReturned()
+		if d.running.Load() > 0 {
+			<-d.Nudged
+		}
+	}
+}
+
+// storeRest stores the pending entries, and the results of Steps that the code has not got.
+func (d *driver) storeRest(reason error) error {
+	if !isIdleEnd(reason) {
+		d.log.dropLastBegins()
+	}
+	for _, s := range d.results {
+		if s.Kind == statev1.Step_KIND_STEP && s.result != nil && !s.isStored {
+			d.log.add(script.Entry{Sort: script.End, Name: s.Name, Row: s.result})
+		}
+	}
+	if len(d.log.pending) == 0 && (isDifference(reason) || errors.Is(reason, process.ErrStopped)) {
+		return nil
+	}
+	return d.storeLog()
+}
+
+// Next implements process.Driver. The next run reads the rows again, because another turn has changed them.
+func (d *driver) Next(error) *process.Run {
+	_ = d.storeLog() // after an error, the next run repeats the last step
+	return nil
+}

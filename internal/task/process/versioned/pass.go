@@ -1,0 +1,159 @@
+package versioned
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/script"
+)
+
+// This file connects a script to a run.
+
+const (
+	// stuckTime bounds the code between two steps. It decides no result: the run fails, and is retried.
+	stuckTime = time.Minute
+	// lateTime is how long a run that has lost its actor waits for its code.
+	lateTime = time.Second
+)
+
+// pass is one script of a run. It implements script.Host.
+type pass struct {
+	*script.Script
+	branch branch
+	log    *log
+	// reply is that of the method.
+	reply proto.Message
+	// watchdog and endWatch abandon code that does not come to a step.
+	watchdog *time.Timer
+	endWatch func() bool
+}
+
+// newPass returns a pass that has not begun. The caller must close it.
+func newPass(r *process.Run, version uint32, l *log) *pass {
+	p := &pass{log: l}
+	p.Script = script.New(p)
+	p.branch = branch{run: r, script: p.Script, version: version}
+	p.endWatch = context.AfterFunc(r.Context, func() {
+		time.AfterFunc(lateTime, func() { p.Abandon(process.ErrStopped) })
+	})
+	return p
+}
+
+// replay runs the code through the log, and on until each branch waits.
+func (p *pass) replay() error {
+	r := p.branch.run
+	req, err := r.DecodeRequest()
+	if err != nil {
+		return asDifference(err)
+	}
+	return p.Replay(p.log.rows, func() (err error) {
+		p.reply, err = r.Method.Code(&p.branch, req)
+		return err
+	})
+}
+
+// close ends the goroutines of the code. It returns the misuse of a deferred function that has begun a step meanwhile, or nil.
+func (p *pass) close() error {
+	defer p.endWatch()
+	if name := p.Close(); name != "" {
+		return script.DeferredStep(name)
+	}
+	return nil
+}
+
+// NewRow implements script.Host.
+func (p *pass) NewRow(w any) (*statev1.Step, error) {
+	if len(p.log.rows) >= process.MaxStored {
+		return nil, process.TooManySteps()
+	}
+	r := p.branch.run
+	row := &statev1.Step{BeganNanos: p.Now(), KnowsCauses: true, DistinctErrors: r.Process.DistinctErrors()}
+	if w, ok := w.(*work); ok && w.limit != nil {
+		row.DueNanos = w.limit(r.Process.Clock.Now())
+	}
+	return row, nil
+}
+
+// Now implements script.Host.
+func (p *pass) Now() int64 {
+	r := p.branch.run
+	r.Mu.Lock()
+	defer r.Mu.Unlock()
+	return r.NextTime()
+}
+
+// Write implements script.Host.
+func (p *pass) Write(e script.Entry) {
+	if p.branch.run.Refusal() == nil { // or else the code has gone on with a wrong answer
+		p.log.add(e)
+	}
+}
+
+// Deliver implements script.Host. It reads a large result.
+func (p *pass) Deliver(s *script.Step) error {
+	w := s.Work.(*work)
+	ended := process.Step{Run: p.branch.run, Name: s.Name, Row: s.Row, Read: w.result.Read, Value: w.value}
+	err := ended.LoadValue()
+	w.value = ended.Value
+	return err
+}
+
+// NeedsUndo implements script.Host.
+func (p *pass) NeedsUndo(err error) bool {
+	return !process.IsMistake(err) && !process.IsContinuation(err)
+}
+
+// LastCompensation implements script.Host.
+func (p *pass) LastCompensation() script.Code {
+	rows := p.log.rows
+	if rows[process.DeletionStep] != nil || process.OwesDeletion(p.branch.run.Row, maps.All(rows)) {
+		return p.branch.deleteActor
+	}
+	return nil
+}
+
+// Watch implements script.Host.
+func (p *pass) Watch(codeRuns bool) {
+	switch {
+	case !codeRuns:
+		p.watchdog.Stop()
+	case p.watchdog != nil:
+		p.watchdog.Reset(stuckTime)
+	default:
+		p.watchdog = time.AfterFunc(stuckTime, func() {
+			p.Abandon(fmt.Errorf("the code of the process has been outside of steps for %v: put slow work into a step. Branches take "+
+				"turns, so they must not wait for each other at a channel or a lock", stuckTime))
+		})
+	}
+}
+
+// Panicked implements script.Host.
+func (p *pass) Panicked(cause any) error { return p.branch.run.Panicked(cause) }
+
+// Refused implements script.Host.
+func (p *pass) Refused(err error) { p.branch.run.Refuse(endOf(err)) }
+
+// endOf returns the end of a run whose script has failed.
+func endOf(err error) error {
+	switch err := err.(type) {
+	case *script.Difference:
+		return process.StopAt(err)
+	case *script.Misuse:
+		return process.Mistake("%w", err)
+	case *script.CompensationError:
+		return process.CompensationFailed(err.Err)
+	}
+	return err
+}
+
+func isDifference(err error) bool {
+	_, ok := errors.AsType[*script.Difference](err)
+	return ok
+}

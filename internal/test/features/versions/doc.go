@@ -1,0 +1,2 @@
+// Package versions tests processes that have a version.
+package versions
