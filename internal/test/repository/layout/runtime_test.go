@@ -32,7 +32,7 @@ var reachIntoGo = map[string][]string{
 	"internal/task/stepresult/read.go":     {memory},
 	"internal/task/stepresult/types.go":    {memory},
 
-	// Replay finds the goroutines of a workflow, and the call sites of its steps.
+	// Replay without a version finds the goroutines of a workflow, and the call sites of its steps.
 	"internal/base/goroutineid/id.go":                {stacks},
 	"internal/task/process/unversioned/ancestors.go": {stacks},
 	"internal/task/process/unversioned/blocked.go":   {frames, profiles},
