@@ -47,7 +47,7 @@ func headlines() []headline {
 		{"Write to an actor that is not in memory", "requests-to-rarely-used-actors", "SQL", "CPU time", "requests",
 			[]string{"write, one at a time", "CPU, µs"}, "× SQL", nil},
 		{"The same write at 80% load", "latency", "SQL", "median latency", "latency", []string{"80%", "Cajun"}, "× SQL", nil},
-		{"Twice the load that the disk can take", "overload", "SQL with a limit", "median latency", "overload",
+		{"Overload at twice the capacity", "overload", "SQL with a limit", "median latency", "overload",
 			[]string{"disk", "Cajun", "2×"}, "p50 ms", []string{"disk", "SQL with a limit", "2×"}},
 
 		{"Workflows of three steps", "workflows", "DBOS", throughput, "processes", []string{"DBOS", "20"}, "× other", nil},

@@ -59,7 +59,7 @@ func bottlenecks() []bottleneck {
 //
 // README.md has the method. A proxy in front of the database makes the store slow, and the metadata does not pass it. With the bottleneck
 // remote, the callers run in another process. They call from a client node, or over HTTP/1.1 and HTTP/2 to a gateway and to the program with
-// SQL behind net/http. Loads shorter than 4 s make a system look better than it is.
+// SQL behind net/http.
 func BenchmarkOverload(b *testing.B) {
 	pattern := flag.Lookup("test.bench").Value.String()
 	phase := flag.Lookup("phase").Value.(flag.Getter).Get().(time.Duration)
