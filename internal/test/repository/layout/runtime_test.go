@@ -38,6 +38,9 @@ var reachIntoGo = map[string][]string{
 	"internal/task/process/unversioned/blocked.go":   {frames, profiles},
 	"internal/task/process/unversioned/goroutine.go": {frames},
 
+	// Replay with a version refuses steps outside of its own goroutines, and during a panic.
+	"internal/task/script/code.go": {frames},
+
 	// Old generated code does not list the methods of its Pids.
 	"internal/dispatch/capture_fallback.go": {frames},
 
