@@ -7,6 +7,8 @@
 //  3. Waiting work begins in the order of its deadlines. Stored work, and callers with short and long timeouts take turns (queue.go).
 //  4. A call that has waited until too little of its time is left is refused. From then on the lane is overloaded, and refuses
 //     calls on arrival if they would wait too long (refusal.go). So nothing is refused while all callers have time.
+//  5. If the refusals go on, the overload is proven, and the lane keeps its queue short (proof.go). The limits do the same for the
+//     queue inside the state store (shorten.go).
 //
 // A handler that waits for something else, such as another service, causes none of these waits. The limit of its lane rises as far
 // as it is needed.

@@ -30,7 +30,7 @@ func rules() []rule {
 		{"A pause between falls", "very slow service before commits", 2, "calls good", 36},
 		{"A fall follows the size of the wait", "service before commits", 2, "calls good", 29},
 		{"A fall is at most a half", "service before processors", 2, "calls good", 32},
-		{"A fall aims below the target", "mixed timeouts", 64, "calls good", 19},
+		{"A fall aims below the target", "common actor", 2, "calls median", 150},
 		{"Handlers that wait do not count for a fall", "very slow service before commits", 2, "calls good", 47},
 		{"A pause between rises", "queries beside loads", 2, "query late", 5},
 		{"A rise is at most the waiting work", "very slow service before commits", 64, "calls good", 46},
@@ -84,12 +84,12 @@ func rules() []rule {
 		{"Full processors explain a wait for the store", "short timeout beside full processors", 2, "users good", 83},
 		{"The wait for the store counts only for heavy lanes", "light method beside a full store", 2, "light good", 66},
 		{"Each load of a call counts", "loads", 2, "calls median", 597},
-		{"The wait outside of the store counts", "mixed timeouts", 64, "calls good", 18},
+		{"The wait outside of the store counts", "common actor", 2, "calls median", 165},
 		{"A few stuck requests are no queue", "stuck commits", 2, "calls good", 87},
 		{"The expected time bounds the lower estimate", "stuck commits", 64, "calls good", 41},
 		{"The expected time raises the higher estimate", "bursts", 2, "commit time", 289},
 		{"Targets follow the shortest timeout", "batch beside users", 2, "users good", 68},
-		{"That timeout falls slowly", "mixed timeouts", 64, "calls good", 15},
+		{"That timeout falls slowly", "several calls with one deadline", 2, "calls good", 28},
 		{"A slow store gets a longer target", "slow and narrow store", 2, "calls good", 22},
 		{"That stays below the timeout", "twelve nodes on one store", 2, "calls late", 5},
 		{"Slow handlers get a shorter target", "service before commits", 2, "calls good", 30},
@@ -106,6 +106,20 @@ func rules() []rule {
 		{"Queries give way to loads", "queries beside loads", 2, "calls good", 53},
 		{"Their own time counts", "queries", 2, "query late", 30},
 		{"Not at a small limit", "slow queries", 2, "query good", 62},
+		{"A proven overload has short queues", "lasting overload", 2, "calls steady median", 100},
+		{"They cost no throughput", "lasting overload", 2, "calls goodput", 49.5},
+		{"Also on nodes that share a store", "lasting overload of three nodes", 2, "calls steady median", 150},
+		{"Nor there", "lasting overload of three nodes", 2, "calls goodput", 49.5},
+		{"A short queue keeps most throughput of a slower store", "store gets slower in an overload", 2, "calls goodput", 43},
+		{"Slow handlers get their limit back", "service gets slow", 2, "calls goodput", 39},
+		{"Calls that are overtaken may wait", "mixed timeouts", 64, "calls good", 6.1},
+		{"One burst proves nothing", "bursts after a refused one", 2, "calls last refusal", 0},
+		{"A proof ends with its refusals", "burst after an overload", 2, "burst last refusal", 0},
+		{"A proof does not last", "workers after a flood", 2, "workers last refusal", 19000},
+		{"A probe waits until refused callers are back", "workers with long pauses after a flood", 2, "workers last refusal", 20000},
+		{"A growing queue renews the proof", "untimed calls", 2, "calls steady median", 130},
+		{"A full gateway proves an overload", "untimed calls in a full gateway", 2, "calls steady median", 130},
+		{"Untimed calls have their own queue", "untimed calls beside a flood", 2, "untimed median", 200},
 	}
 }
 
@@ -127,7 +141,7 @@ func TestRules(t *testing.T) {
 				}
 			}
 			got, exists := known[where][r.result]
-			if isLeast := strings.HasSuffix(r.result, " good"); !exists || (isLeast && got < r.bound) || (!isLeast && got > r.bound) {
+			if isLeast := strings.Contains(r.result, " good"); !exists || (isLeast && got < r.bound) || (!isLeast && got > r.bound) {
 				t.Errorf("%s: %q is %.1f, and the bound is %v", where, r.result, got, r.bound)
 			}
 		})
@@ -193,17 +207,23 @@ func simulate(t *testing.T, s scenario, cores int, seed uint64) map[string]float
 	results := map[string]float64{"processor wait": float64(w.processorWait / ms), "commit time": float64(w.commitTime / ms)}
 	offered := make(map[string]int)
 	took := make(map[string][]time.Duration)
+	steady := make(map[string][]time.Duration)
 	for _, f := range w.flows {
+		steady[f.name] = append(steady[f.name], f.steady...)
 		offered[f.name] += f.offered
 		took[f.name] = append(took[f.name], f.took...)
 	}
 	for _, f := range w.flows {
 		percent := 100 / float64(offered[f.name])
 		results[f.name+" good"] += float64(f.good) * percent
+		results[f.name+" goodput"] += float64(f.during) * percent
 		results[f.name+" late"] += float64(f.late) * percent
-		if all := took[f.name]; len(all) > 0 {
-			slices.Sort(all)
-			results[f.name+" median"] = float64(all[len(all)/2] / ms)
+		results[f.name+" last refusal"] = max(results[f.name+" last refusal"], float64(f.lastRefusal/ms))
+		for result, all := range map[string][]time.Duration{" median": took[f.name], " steady median": steady[f.name]} {
+			if len(all) > 0 {
+				slices.Sort(all)
+				results[f.name+result] = float64(all[len(all)/2] / ms)
+			}
 		}
 	}
 	return results

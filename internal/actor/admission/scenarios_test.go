@@ -44,7 +44,7 @@ func (w *world) spin(perCore int, from, until time.Duration) {
 func scenarios() map[string]scenario {
 	all := make(map[string]scenario)
 	for _, add := range []func(map[string]scenario){loadScenarios, processorScenarios, serviceScenarios, storeScenarios, sharingScenarios,
-		transactionScenarios, queryScenarios, gatewayScenarios} {
+		transactionScenarios, queryScenarios, gatewayScenarios, proofScenarios} {
 		add(all)
 	}
 	return all
@@ -420,4 +420,62 @@ func gatewayScenarios(all map[string]scenario) {
 			w.add(flow{name: "calls", perSecond: w.ofCores(10, each), until: 6*second + 200*each, timeout: second + 25*each, does: steps(computes(each), fast())})
 		}
 	}
+}
+
+// proofScenarios have overloads that last, and loads that only look like one. A commit alone takes 12.5 ms.
+func proofScenarios(all map[string]scenario) {
+	disk := store{each: second / storeCapacity, latency: 10 * ms, writers: 4}
+	lasting := func(nodes int, times float64, f flow) scenario {
+		return func(w *world) {
+			w.store = disk
+			for i := range nodes {
+				w.add(flow{name: "first", lane: "calls", node: i, burst: 1, from: time.Duration(i) * 20 * ms, timeout: second, does: fast()})
+				own := f
+				own.name, own.node, own.does = "calls", i, fast()
+				own.from, own.perSecond = second/2, w.ofStore(times)/float64(nodes)
+				w.add(own)
+			}
+		}
+	}
+	all["lasting overload"] = lasting(1, 2, flow{until: 25 * second, timeout: second})
+	all["lasting overload of three nodes"] = lasting(3, 2, flow{until: 25 * second, timeout: second})
+	all["slight overload"] = lasting(1, 1.1, flow{until: 45 * second, timeout: second})
+	all["slight overload of three nodes"] = lasting(3, 1.1, flow{until: 45 * second, timeout: second})
+	all["untimed calls"] = lasting(1, 2, flow{until: 50 * second, timeout: 30 * second, isUntimed: true})
+	all["untimed calls in a full gateway"] = lasting(1, 2, flow{until: 25 * second, timeout: 30 * second, isUntimed: true, slots: 1024})
+	all["untimed calls beside a flood"] = func(w *world) {
+		lasting(1, 2, flow{until: 10 * second, timeout: second})(w)
+		w.add(flow{name: "untimed", lane: "calls", perSecond: w.ofStore(0.1), until: 10 * second, timeout: 30 * second, isUntimed: true, does: fast()})
+	}
+	all["untimed calls that run long"] = func(w *world) {
+		w.add(flow{name: "calls", perSecond: w.ofCores(2, 200*ms), until: time.Minute, timeout: 30 * second, isUntimed: true,
+			does: handler(computes(200*ms), waits(12*second))})
+	}
+	all["store gets slower in an overload"] = func(w *world) {
+		lasting(1, 2, flow{until: 25 * second, timeout: second})(w)
+		w.store.writers = 0
+		w.after(5*second, func() { w.store.latency = 120 * ms })
+	}
+	all["overload beside a batch of another node"] = func(w *world) {
+		lasting(1, 1.5, flow{until: 25 * second, timeout: second})(w)
+		w.add(flow{name: "batch", node: 1, workers: int(60 * w.scale), until: 25 * second, timeout: time.Minute, does: fast()})
+	}
+	all["bursts after a refused one"] = func(w *world) {
+		w.store = disk
+		w.add(flow{name: "large", lane: "calls", burst: w.ofStore(2), timeout: second, does: fast()})
+		w.add(flow{name: "calls", perSecond: w.ofStore(4), from: 1200 * ms, until: 1250 * ms, timeout: second, does: fast()})
+	}
+	all["burst after an overload"] = func(w *world) {
+		lasting(1, 2, flow{until: 5 * second, timeout: second})(w)
+		w.add(flow{name: "burst", lane: "calls", perSecond: w.ofStore(6), from: 7 * second, until: 7100 * ms, timeout: second, does: fast()})
+	}
+	afterFlood := func(waits, timeout, pause time.Duration) scenario {
+		return func(w *world) {
+			lasting(1, 3, flow{until: 8 * second, timeout: timeout})(w)
+			w.add(flow{name: "workers", lane: "calls", workers: int(w.ofStore(waits.Seconds())), pause: pause, from: second / 2, until: 40 * second,
+				timeout: timeout, does: fast()})
+		}
+	}
+	all["workers after a flood"] = afterFlood(350*ms, second, leastRetry)
+	all["workers with long pauses after a flood"] = afterFlood(1500*ms, 4*second, second)
 }

@@ -218,9 +218,22 @@ type flow struct {
 	connections, reading int
 	// hasNoSlots is true if the gateway itself refuses all these requests.
 	hasNoSlots bool
+	// isUntimed is true if timeout is only the default of a gateway. That gateway has so many slots, or any number with 0.
+	isUntimed   bool
+	slots, open int
+	// crowded is when it has refused a call last.
+	crowded time.Time
+	// workers is the number of callers that each wait for their reply, and for pause after a refusal.
+	workers int
+	pause   time.Duration
 
 	offered, good, late int
-	took                []time.Duration
+	// during counts the good calls that have ended while calls still arrived. A long queue does not raise it.
+	during int
+	// took has the times of the good calls, and steady of those that have ended after a third of the flow.
+	took, steady []time.Duration
+	// lastRefusal is when a call was refused last.
+	lastRefusal time.Duration
 }
 
 func (w *world) add(f flow) {
@@ -244,7 +257,12 @@ func (w *world) add(f flow) {
 		for range int(f.burst) {
 			n.begin(&f)
 		}
-		arrive()
+		for range f.workers {
+			n.begin(&f)
+		}
+		if f.perSecond > 0 {
+			arrive()
+		}
 	})
 }
 
@@ -255,12 +273,18 @@ type call struct {
 	flow *flow
 	does step
 	// number counts the earlier calls of its caller.
-	number int
+	number   int
+	deadline time.Time
 }
 
 func (n *node) begin(f *flow) {
 	f.offered++
 	deadline := time.Now().Add(f.timeout)
+	if f.slots > 0 && f.open == f.slots {
+		f.crowded = time.Now()
+		return
+	}
+	f.open++
 	if f.arrival == 0 {
 		n.enter(f, deadline, 0)
 	} else if f.reading < f.connections {
@@ -281,14 +305,28 @@ func (n *node) enter(f *flow, deadline time.Time, number int) {
 		lane = n.lanes["query"]
 		does = f.query
 	}
-	work := Work{Arrived: time.Now(), Deadline: deadline}
+	work := Work{Arrived: time.Now(), Deadline: deadline, IsUntimed: f.isUntimed, IsCrowded: time.Since(f.crowded) < leastRetry}
 	if lane.Check(work) != nil {
+		n.end(f, true)
 		return
 	}
-	c := &call{node: n, flow: f, does: does, number: number}
+	c := &call{node: n, flow: f, does: does, number: number, deadline: deadline}
 	c.Entry = lane.Enter(work, c)
 	if !c.Waits() {
 		c.Decided()
+	}
+}
+
+// end gives a caller its answer. A worker then makes its next call.
+func (n *node) end(f *flow, isRefused bool) {
+	f.open--
+	var pause time.Duration
+	if isRefused {
+		f.lastRefusal = n.now
+		pause = f.pause
+	}
+	if f.workers > 0 && n.now < f.until {
+		n.after(n.about(pause), func() { n.begin(f) })
 	}
 }
 
@@ -296,21 +334,35 @@ func (c *call) Decided() {
 	f := c.flow
 	if c.Refusal() != nil {
 		c.Leave()
+		c.end(f, true)
 		return
 	}
 	c.wake(func() {
 		c.does(c, func() {
 			c.Leave()
-			switch left := time.Until(c.Deadline); {
+			switch left := time.Until(c.deadline); {
 			case left <= 0:
 				f.late++
+				c.end(f, false)
 			case c.number < f.follows:
-				c.enter(f, c.Deadline, c.number+1)
+				c.enter(f, c.deadline, c.number+1)
 			default:
-				f.good, f.took = f.good+1, append(f.took, f.timeout-left)
+				f.noteGood(f.timeout-left, c.now)
+				c.end(f, false)
 			}
 		})
 	})
+}
+
+func (f *flow) noteGood(took, now time.Duration) {
+	f.good++
+	f.took = append(f.took, took)
+	if now <= f.until || f.perSecond == 0 {
+		f.during++
+	}
+	if now >= f.from+(f.until-f.from)/3 {
+		f.steady = append(f.steady, took)
+	}
 }
 
 // A step is a part of a call. It begins with a core, and calls next with one.
