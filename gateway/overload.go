@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"maps"
 	"net/http"
 	"strconv"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/link"
 )
 
 // This file refuses calls before their requests are decoded. In a flood, most requests are refused, so their cost decides how much
@@ -40,6 +42,13 @@ func (h *handler) admit(t *transfer, r *http.Request, m *schema.Method, key stri
 		h.refusals.get(known, func(w http.ResponseWriter) { h.fail(w, r, publicError(fail.Err())) }).writeTo(t)
 	}
 	return fail == nil
+}
+
+// withClient tells the admission control about a request. Browsers and curl send no timeout, and yet nobody wants to wait in a queue for
+// all of the default one.
+func (in *inbound) withClient(ctx context.Context) context.Context {
+	_, isBounded := ctx.Deadline()
+	return dispatch.WithClient(ctx, link.Client{Untimed: !isBounded, Crowded: in.response.place.isCrowded()})
 }
 
 // callForm is how a client sends a call with one reply.

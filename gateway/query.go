@@ -41,6 +41,7 @@ type queries struct{ kinds *kindServers }
 // selection is a query that a client may make.
 type selection struct {
 	query.Query
+	in    *inbound
 	token string
 	state protoreflect.MessageType
 	types *schema.Types
@@ -55,7 +56,7 @@ func (qs queries) methods() []connect.Method {
 				if err != nil {
 					return err
 				}
-				return answer(s, ctx, stream)
+				return answer(s, s.in.withClient(ctx), stream)
 			}}
 	}
 	return []connect.Method{method("ListStates", selection.list), method("StreamStates", selection.stream), method("CountActors", selection.count)}
@@ -83,7 +84,7 @@ func (qs queries) receive(ctx context.Context, stream connect.ServerStream) (s s
 	if _, err := authorize(ctx, c.config.authorize, in.asking(string(kind.Descriptor().FullName()), ReadState, "")); err != nil {
 		return s, err
 	}
-	s = selection{token: r.GetPageToken(), types: kind.Types()}
+	s = selection{in: in, token: r.GetPageToken(), types: kind.Types()}
 	s.state, err = kind.State()
 	if err != nil {
 		return s, publicError(err)

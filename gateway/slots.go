@@ -17,6 +17,8 @@ func noSlotError() error { return refuse(connect.CodeResourceExhausted, "%s: try
 const (
 	// crowdedFor is how long a gateway counts as crowded after it has refused a request. Refused clients return within this time.
 	crowdedFor = 2 * usualRetry
+	// justRefused is shorter than the time that proves an overload to a node, so that the refusals of one burst do not.
+	justRefused = 250 * time.Millisecond
 	// heldPerFree is how many slots one method may hold for each free one, in a crowded gateway.
 	heldPerFree = 8
 )
@@ -75,6 +77,18 @@ type place struct {
 	// share has a token for each slot of a socket. It is nil for an HTTP request.
 	share   chan struct{}
 	streams int64
+}
+
+// isCrowded reports whether the gateway has just refused a request, and the method of this one holds many slots. Its calls then wait
+// at their node, which would never see enough of them to find its overload.
+func (p *place) isCrowded() bool {
+	if p == nil {
+		return false
+	}
+	s := p.slots
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.held[p.method] > s.free && time.Since(s.refused) < justRefused
 }
 
 // reserveStreams takes room for n streams or watches.

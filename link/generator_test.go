@@ -55,7 +55,7 @@ func (g generator) frame() link.Frame {
 			ID: g.number(), Kind: g.text(), Key: g.text(), Method: g.text(),
 			Shard: uint32(g.number()), Epoch: g.number(),
 			Envelope: link.Envelope{
-				Level: guarantee.Level(g.IntN(4)), Hops: uint32(g.number()),
+				Level: guarantee.Level(g.IntN(4)), Hops: uint32(g.number()), Client: link.Client{Untimed: g.flag(), Crowded: g.flag()},
 				CallID: guarantee.CallID{Session: g.text(), Sequence: g.number(), Key: g.text()},
 			},
 			OneWay: g.flag(), Repeat: g.flag(),
@@ -144,7 +144,7 @@ func toProto(f link.Frame) *linkv1.Batch {
 			Level: uint32(r.Level), OneWay: r.OneWay, CallSession: r.CallID.Session,
 			CallSequence: r.CallID.Sequence, CallKey: r.CallID.Key, Watermark: r.Watermark,
 			TimeoutNanos: int64(r.Timeout), Chain: r.Chain, Payload: r.Payload, Repeat: r.Repeat,
-			Hops: r.Hops, OpenBelow: r.OpenBelow,
+			Hops: r.Hops, OpenBelow: r.OpenBelow, Untimed: r.Client.Untimed, Crowded: r.Client.Crowded,
 			Headers: r.Headers, Stream: r.Stream, StreamTimeoutNanos: int64(r.StreamTimeout),
 		}
 		if e := r.Task; e != nil {

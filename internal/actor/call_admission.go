@@ -29,7 +29,15 @@ func (c *call) work() admission.Work {
 	if c.isSent() {
 		return admission.Work{Arrived: c.began}
 	}
-	return admission.Work{Arrived: c.began, Deadline: c.turn.deadline, IsRepeat: c.repeat}
+	if c.repeat { // an early refusal would leave its outcome unknown
+		return admission.Work{Arrived: c.began, Deadline: c.turn.deadline, IsRepeat: true}
+	}
+	return firstAttempt(c.began, c.turn.deadline, c.Client)
+}
+
+// firstAttempt describes work for whose result a caller waits, and that has not run before.
+func firstAttempt(arrived, deadline time.Time, client link.Client) admission.Work {
+	return admission.Work{Arrived: arrived, Deadline: deadline, IsUntimed: client.Untimed, IsCrowded: client.Crowded}
 }
 
 // isSent reports whether the sender of a call has gone on without a reply. Its later calls must not overtake this one.
@@ -52,7 +60,7 @@ func (s *Shard) refuseOnArrival(key string, c *call) *rpc.Failure {
 		return nil // it needs no admission
 	}
 
-	w := admission.Work{Arrived: c.began, Deadline: c.turn.deadline}
+	w := firstAttempt(c.began, c.turn.deadline, c.Client)
 	refusal := s.floodRefusal(key, lane, w)
 	if refusal == nil {
 		refusal = lane.Check(w)

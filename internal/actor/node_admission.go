@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/link"
 )
 
 // This file sets up the admission of new work on a node, and shows it to operators.
@@ -41,9 +42,9 @@ func (n *node) openGate() {
 }
 
 // admit waits until a lane admits work that has the caller's goroutine. The caller has to leave the entry, which may be nil.
-func (n *node) admit(ctx context.Context, lane *admission.Lane) (*admission.Entry, *rpc.Failure) {
-	w := admission.Work{Arrived: time.Now()}
-	w.Deadline, _ = ctx.Deadline()
+func (n *node) admit(ctx context.Context, lane *admission.Lane, client link.Client) (*admission.Entry, *rpc.Failure) {
+	deadline, _ := ctx.Deadline()
+	w := firstAttempt(time.Now(), deadline, client)
 	if refusal := lane.Check(w); refusal != nil {
 		return nil, n.overloaded(refusal)
 	}
@@ -55,10 +56,10 @@ func (n *node) admit(ctx context.Context, lane *admission.Lane) (*admission.Entr
 }
 
 // AdmitQuery waits until the node has room for a query. Those of running work do not wait. Call leave at least once, also after a failure.
-func (sys *System) AdmitQuery(ctx context.Context) (leave func(), fail *rpc.Failure) {
+func (sys *System) AdmitQuery(ctx context.Context, client link.Client) (leave func(), fail *rpc.Failure) {
 	var e *admission.Entry
 	if !IsInside(ctx) {
-		e, fail = sys.admit(ctx, sys.queries)
+		e, fail = sys.admit(ctx, sys.queries, client)
 	}
 	return e.Leave, fail
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -64,7 +65,7 @@ func (sys *System) transact(ctx context.Context, preview transaction.Preview, na
 	var entry *admission.Entry
 	if preview == transaction.NoPreview {
 		var fail *rpc.Failure
-		entry, fail = sys.admit(ctx, sys.functions)
+		entry, fail = sys.admit(ctx, sys.functions, link.Client{})
 		defer entry.Leave()
 		if fail != nil {
 			return rpc.CallerError(ctx, time.Time{}, fail.Err())

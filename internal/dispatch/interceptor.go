@@ -60,6 +60,7 @@ func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failu
 		o.OwnDeadline = true
 	} else if d.Before(o.Deadline) {
 		o.Deadline = d
+		o.Client.Untimed = false
 	}
 
 	headers := rpc.AddPrincipal(callOptionsFrom(ctx).headers, o.options.headers[rpc.PrincipalHeader])

@@ -133,6 +133,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		o.options.isSet = true
 	}
 	if o.options.isSet {
+		o.Client = withTimeouts(ctx, o.options.client, spec.OwnTimeout())
 		if fail := o.applyOptions(); fail != nil {
 			return fail
 		}

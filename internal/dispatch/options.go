@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"sync/atomic"
+	"time"
 	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
@@ -62,6 +63,30 @@ func Principal(ctx context.Context) string {
 	return rpc.InheritedPrincipal(ctx)
 }
 
+// WithClient returns a context for the calls and queries that a gateway makes for one request.
+func WithClient(ctx context.Context, c link.Client) context.Context {
+	if c == (link.Client{}) {
+		return ctx
+	}
+	o := callOptionsFrom(ctx)
+	o.client = c
+	return o.in(ctx)
+}
+
+// ClientOf returns the value of WithClient for a call or query with ctx. ownTimeout is the one that it declares, or 0.
+func ClientOf(ctx context.Context, ownTimeout time.Duration) link.Client {
+	return withTimeouts(ctx, callOptionsFrom(ctx).client, ownTimeout)
+}
+
+// withTimeouts returns a client that counts as untimed only if the program has not chosen a timeout either.
+func withTimeouts(ctx context.Context, c link.Client, ownTimeout time.Duration) link.Client {
+	if c.Untimed {
+		_, isBounded := ctx.Deadline()
+		c.Untimed = !isBounded && ownTimeout == 0
+	}
+	return c
+}
+
 type callOptionsKey struct{}
 
 // callOptions are the options that a context contains. They are immutable.
@@ -71,6 +96,7 @@ type callOptions struct {
 	level   guarantee.Level
 	key     *callKey
 	headers map[string]string
+	client  link.Client
 	// isCaptured is true if a capture takes the call, which is not made.
 	isCaptured bool
 	// replayed is set if the reply was stored for an earlier call. See NoteReplay.

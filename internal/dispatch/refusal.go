@@ -6,13 +6,14 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/link"
 )
 
 // An Arrival is a call from outside of the cluster whose request has not been read yet.
 type Arrival struct {
 	Method *rpc.Method
 	Key    string
-	// Timeout shortens the deadline of the context, unless it is 0.
+	// Timeout shortens the deadline of the context. It is 0 if the client has sent none.
 	Timeout time.Duration
 }
 
@@ -50,6 +51,7 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 	if end := o.Began.Add(a.Timeout); a.Timeout > 0 && (o.OwnDeadline || end.Before(o.Deadline)) {
 		o.Deadline = end
 	}
+	o.Client = withTimeouts(ctx, link.Client{Untimed: a.Timeout == 0}, a.Method.OwnTimeout())
 
 	r, _ := d.route(o)
 	isRemote := r.peer != nil && r.hasMethod

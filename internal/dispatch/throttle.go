@@ -52,7 +52,14 @@ func (o *outgoing) isThrottled() bool {
 	return o.timeout() <= admission.HastyTimeout
 }
 
-func (o *outgoing) timeout() time.Duration { return o.Deadline.Sub(o.Began) }
+// timeout returns the timeout that counts for the admission of a call.
+func (o *outgoing) timeout() time.Duration {
+	timeout := o.Deadline.Sub(o.Began)
+	if o.Client.Untimed {
+		return min(timeout, admission.HastyTimeout)
+	}
+	return timeout
+}
 
 // check returns the failure of a call that is not sent to the node with this session, or nil. Then it counts so many calls as sent.
 func (ts *throttles) check(session string, timeout time.Duration, sends int) *rpc.Failure {

@@ -69,7 +69,7 @@ func runSearch(ctx context.Context, q Query, r state.Range, timeout time.Duratio
 	r.Index = q.index.Name
 	limited, cancel := context.WithTimeout(ctx, cmp.Or(timeout, d.CallTimeout))
 	defer cancel()
-	leave, fail := d.Actors.AdmitQuery(limited)
+	leave, fail := d.Actors.AdmitQuery(limited, dispatch.ClientOf(ctx, timeout))
 	defer leave()
 	if fail != nil {
 		return rpc.CallerError(ctx, time.Time{}, fail.Err())

@@ -1,0 +1,119 @@
+package gateway_test
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/test/features/dryrun"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/state/memstate"
+)
+
+// untimedWorld runs f with a gateway on the actors' node, and with one on another node. The store takes 100 calls per second.
+func untimedWorld(t *testing.T, lab *dryrun.Lab, f func(t *testing.T, node *cajun.Node)) {
+	for _, where := range []string{"local", "remote"} {
+		t.Run(where, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				c := cajuntest.Start(t, 1, lab.Host(), cajun.WithState(dryrun.SlowStore(memstate.New())), cajun.WithLogger(discard()),
+					cajun.WithDelivery(cajun.ExactlyOnce))
+				if where == "remote" {
+					f(t, c.Client())
+				} else {
+					f(t, c.Node(0))
+				}
+			})
+		})
+	}
+}
+
+func runUntimed(h http.Handler, key, body string) *http.Response {
+	return run(h, key, "application/json", body, "Connect-Timeout-Ms", "")
+}
+
+// TestUntimedOverload sends twice the capacity without a timeout. The node finds the overload itself, or learns of it from a full gateway.
+func TestUntimedOverload(t *testing.T) {
+	thorough.Slow(t, "it makes thousands of requests")
+	for slots, short := range map[int]time.Duration{4096: 15 * time.Second, 128: 7 * time.Second} {
+		t.Run(fmt.Sprint(slots, " slots"), func(t *testing.T) {
+			untimedWorld(t, new(dryrun.Lab), func(t *testing.T, node *cajun.Node) {
+				const counted = 3 * time.Second
+				h := gateway.NewHandler(node, gateway.WithMaxRequests(slots))
+				runUntimed(h, "first", "{}") // the node sees how long a commit takes alone
+				from := time.Now().Add(short)
+				var mu sync.Mutex
+				var good []time.Duration
+				stop := every(5*time.Millisecond, func(i int) {
+					began := time.Now()
+					r := runUntimed(h, fmt.Sprint(i), "{}")
+					took := time.Since(began)
+					isRefused := r.StatusCode == http.StatusTooManyRequests && r.Header.Get(gateway.OutcomeHeader) == "NOT_EXECUTED" &&
+						r.Header.Get("Retry-After") != ""
+					if took > 6*time.Second || (r.StatusCode != http.StatusOK && !isRefused) {
+						t.Errorf("after %v: %s", took, shown(r))
+					}
+
+					mu.Lock()
+					defer mu.Unlock()
+					if r.StatusCode == http.StatusOK && began.After(from) {
+						good = append(good, took)
+					}
+				})
+				<-time.After(short + counted)
+				stop()
+
+				if len(good) < 270 {
+					t.Fatalf("%d calls have succeeded, and the store can take 300", len(good))
+				}
+				slices.Sort(good)
+				if median := good[len(good)/2]; median > 150*time.Millisecond {
+					t.Errorf("the median call took %v", median)
+				}
+			})
+		})
+	}
+}
+
+// TestUntimedBurst checks that requests without a timeout wait for some seconds, and that one with a long timeout waits longer.
+func TestUntimedBurst(t *testing.T) {
+	untimedWorld(t, new(dryrun.Lab), func(t *testing.T, node *cajun.Node) {
+		h := gateway.NewHandler(node)
+		for timeout, calls := range map[string]int{"": 300, "30000": 800} {
+			var all sync.WaitGroup
+			for i := range calls {
+				all.Go(func() {
+					if r := run(h, fmt.Sprint(i), "application/json", "{}", "Connect-Timeout-Ms", timeout); r.StatusCode != http.StatusOK {
+						t.Errorf("with the timeout %q: %s", timeout, shown(r))
+					}
+				})
+			}
+			all.Wait()
+		}
+	})
+}
+
+// TestUntimedRunsLong checks that a handler keeps the default timeout.
+func TestUntimedRunsLong(t *testing.T) {
+	lab := &dryrun.Lab{Scripts: map[string]dryrun.Script{
+		"slow": func(ctx context.Context, _ *dryrun.Account, _ string) error {
+			select {
+			case <-time.After(cajun.DefaultCallTimeout - time.Second):
+			case <-ctx.Done():
+			}
+			return ctx.Err()
+		},
+	}}
+	untimedWorld(t, lab, func(t *testing.T, node *cajun.Node) {
+		if r := runUntimed(gateway.NewHandler(node), "a", `{"name": "slow"}`); r.StatusCode != http.StatusOK {
+			t.Error(shown(r))
+		}
+	})
+}
