@@ -286,7 +286,7 @@ func (a *activation) enterFor(c *call) {
 	if err := a.awaitRoom(r, c.turn.deadline, c.entry); err != nil {
 		c.loadFailure = a.noRoom(c, err)
 		a.leaveUnlessUsed()
-		c.runCall()
+		c.runCall(nil)
 		return
 	}
 
@@ -303,7 +303,7 @@ func (a *activation) enterFor(c *call) {
 	a.keepRoom(a.entered())
 	defer c.leaveRoom()
 	if isWithdrawn {
-		c.runCall()
+		c.runCall(nil)
 	} else {
 		a.runInOrder(c)
 	}

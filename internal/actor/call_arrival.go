@@ -281,7 +281,8 @@ func (to *callee) call(session string, r *link.Request, now time.Time) (*call, *
 			return nil, fail
 		}
 	} else {
-		if err := proto.Unmarshal(payload, c.req); err != nil {
+		intoEmpty := proto.UnmarshalOptions{Merge: true} // saves a reset
+		if err := intoEmpty.Unmarshal(payload, c.req); err != nil {
 			return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be read: %v", m.spec.Path(), err)
 		}
 	}

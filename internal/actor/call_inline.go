@@ -141,7 +141,7 @@ func (a *activation) runInline(c *call) (answered bool) {
 		a.shard.leave()
 	}()
 
-	waits := c.runCall()
+	waits := c.runCall(nil)
 	return !waits
 }
 

@@ -159,6 +159,16 @@ func (s *Shard) waitIdle(ctx context.Context) bool {
 // owner in the shard's record, so that the caller's node can try that one.
 func (s *Shard) notOwner() *rpc.Failure { return s.node.notOwner(s.id.Kind, s.id.Number) }
 
+// isOwnerAt reports whether checkOwner returns nil without a wait.
+func (s *Shard) isOwnerAt(now time.Time) bool {
+	hasLease := s.node.Session.CheckAt(now) == nil
+	return hasLease && !s.hasLeft()
+}
+
+// hasLeft reports whether the shard has left this node. A node that closes ends the contexts first. From then on, its actors cannot find
+// out whether a transaction is stored.
+func (s *Shard) hasLeft() bool { return s.phase.Load() == shardGone || s.ctx.Err() != nil }
+
 // checkOwner returns nil if this node still owns the actor, so that results may be sent. While the
 // node's session is suspended, checkOwner waits. If the caller has run the turn of c itself, the
 // wait ends with the caller's context.
@@ -166,8 +176,7 @@ func (s *Shard) checkOwner(c *call, now time.Time) *rpc.Failure {
 	session := s.node.Session.Get()
 	for ; ; now = time.Now() {
 		err := session.CheckAt(now)
-		// A node that closes ends the contexts first. From then on, its actors cannot find out whether a transaction is stored.
-		if s.phase.Load() == shardGone || s.ctx.Err() != nil {
+		if s.hasLeft() {
 			break
 		}
 		if err == nil {

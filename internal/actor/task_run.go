@@ -170,7 +170,7 @@ func (a *activation) runTask(c *call) (done bool) {
 		r.Fail = c.loadRequest()
 	}
 	if r.Fail == nil {
-		r = c.execute()
+		r = c.execute(nil)
 	}
 	returned = true
 

@@ -135,8 +135,8 @@ func (c *call) end(r rpc.Result) rpc.Result {
 }
 
 // runCall runs the turn of a call from the mailbox, and sends its result. It returns true if the result waits until something
-// is stored.
-func (c *call) runCall() (waits bool) {
+// is stored. clock is nil unless the call begins at once.
+func (c *call) runCall(clock *turnClock) (waits bool) {
 	if !c.start() {
 		c.skipWithdrawn()
 		return false
@@ -149,7 +149,7 @@ func (c *call) runCall() (waits bool) {
 			c.finish(rpc.Failed(c.undoExitedTurn()))
 		}
 	}()
-	r := c.execute()
+	r := c.execute(clock)
 	returned = true
 	if c.isTakenOver() {
 		return true
@@ -158,9 +158,9 @@ func (c *call) runCall() (waits bool) {
 }
 
 // execute runs the turn of a call, a message or a timer, if this node owns the actor before and after it.
-func (c *call) execute() rpc.Result {
+func (c *call) execute(clock *turnClock) rpc.Result {
 	a := c.activation
-	began := c.begin()
+	began := c.begin(clock)
 	wasActive := a.actor != nil
 	if fail := c.admit(began); fail != nil {
 		return rpc.Failed(fail)
@@ -181,11 +181,11 @@ func (c *call) execute() rpc.Result {
 	if wasActive { // a new actor has reserved its room
 		a.shard.node.room.Resized(a.stateSize() - size)
 	}
-	return c.conclude(r, began, wasActive)
+	return c.conclude(r, began, wasActive, clock)
 }
 
 // conclude is the part of execute after the turn. wasActive is true if the actor had an instance before the turn.
-func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Result {
+func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool, clock *turnClock) rpc.Result {
 	a := c.activation
 	if c.durableOneWay() {
 		r.Fail = c.countAttempt(r.Fail)
@@ -208,8 +208,13 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 	if waitsForCommit || a.lock.defersResult(c) {
 		return r // the owner is checked after the commit
 	}
-	if fail := a.shard.checkOwner(c, ended); fail != nil {
-		return rpc.Failed(fail)
+
+	if !a.shard.isOwnerAt(ended) {
+		if fail := a.shard.checkOwner(c, ended); fail != nil {
+			return rpc.Failed(fail)
+		}
+	} else if clock != nil && c.endsAtOnce(r) {
+		clock.ended = ended
 	}
 	if r.Fail == nil {
 		c.measure(r, ended) // saves a reading of the clock
@@ -218,11 +223,11 @@ func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool) rpc.Resul
 }
 
 // begin returns the start of the turn. It records how long the call has waited.
-func (c *call) begin() time.Time {
+func (c *call) begin(clock *turnClock) time.Time {
 	s := c.activation.shard
 	arrived := c.began
 	if !c.inline {
-		c.began = time.Now()
+		c.began = clock.begin(arrived)
 	}
 	c.turn.timing.begin(s.node.recent, c.began)
 	if !arrived.IsZero() { // no stored task

@@ -176,9 +176,8 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 
 	// An actor deduplicates by number only for a limited time, so no retry may come later.
 	isDeduplicatedByNumber := o.Level == guarantee.ExactlyOnce && o.CallID.Key == ""
-	latest := o.Began.Add(guarantee.MaxCallTime)
-	if isDeduplicatedByNumber && latest.Before(o.Deadline) {
-		o.Deadline = latest
+	if isDeduplicatedByNumber && o.Deadline.Sub(o.Began) > guarantee.MaxCallTime {
+		o.Deadline = o.Began.Add(guarantee.MaxCallTime)
 		o.OwnDeadline = true
 	}
 

@@ -62,9 +62,12 @@ func Attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, l
 	if fail := r.encode(now); fail != nil {
 		return rpc.Failed(fail)
 	}
+	if r.frame.OneWay {
+		return rpc.Failed(r.send(ctx))
+	}
+
 	timeout := r.setDeadline(now)
-	fail := r.send(ctx)
-	if fail != nil || r.frame.OneWay {
+	if fail := r.send(ctx); fail != nil {
 		return rpc.Failed(fail)
 	}
 
