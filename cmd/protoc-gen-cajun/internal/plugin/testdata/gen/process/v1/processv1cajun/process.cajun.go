@@ -354,8 +354,8 @@ type TripProcesses[A any] interface {
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *processv1.OrderState) (A, error), processes TripProcesses[A]) cajun.Option {
 	return cajun.HostWithState(tripKind, spawn,
 		cajun.HandleProcess(trip_Book, processes.Book),
-		cajun.HandleProcess(trip_Refund, processes.Refund),
-		cajun.HandleProcessWithReply(trip_Price, processes.Price),
+		cajun.HandleVersionedProcess(trip_Refund, processes.Refund),
+		cajun.HandleVersionedProcessWithReply(trip_Price, processes.Price),
 	)
 }
 
