@@ -374,8 +374,8 @@ type TripProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, benchv1cajun.HostTrip(newTrip, processes), ...)
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *benchv1.TripState) (A, error), processes TripProcesses[A]) cajun.Option {
 	return cajun.HostWithState(tripKind, spawn,
-		cajun.HandleProcessWithReply(trip_Book, processes.Book),
-		cajun.HandleProcessWithReply(trip_Talk, processes.Talk),
+		cajun.HandleVersionedProcessWithReply(trip_Book, processes.Book),
+		cajun.HandleVersionedProcessWithReply(trip_Talk, processes.Talk),
 		cajun.Handle(trip_Show, A.Show),
 	)
 }
@@ -463,12 +463,16 @@ var (
 		},
 	}
 	trip_Book = cajun.NewMethod[*benchv1.BookRequest, *benchv1.TripState](tripKind, "Book", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Process:  true,
+		Delivery:      guarantee.ExactlyOnce,
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
 	})
 	trip_Talk = cajun.NewMethod[*benchv1.TalkRequest, *benchv1.TripState](tripKind, "Talk", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Process:  true,
+		Delivery:      guarantee.ExactlyOnce,
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
 	})
 	trip_Show = cajun.NewMethod[*benchv1.ShowRequest, *benchv1.TripState](tripKind, "Show", cajun.MethodOptions{NoSideEffects: true})
 )

@@ -84,8 +84,8 @@ type JobsProcesses[A any] interface {
 func HostJobs[A JobsHandlers](spawn func(*cajun.Self) (A, error), processes JobsProcesses[A]) cajun.Option {
 	return cajun.Host(jobsKind, spawn,
 		cajun.HandleOneWay(jobs_Handle, A.Handle),
-		cajun.HandleProcess(jobs_Work, processes.Work),
-		cajun.HandleProcess(jobs_WorkAlone, processes.WorkAlone),
+		cajun.HandleVersionedProcess(jobs_Work, processes.Work),
+		cajun.HandleVersionedProcess(jobs_WorkAlone, processes.WorkAlone),
 		cajun.Handle(jobs_Add, A.Add),
 		cajun.Handle(jobs_Unload, A.Unload),
 	)
@@ -185,12 +185,16 @@ var (
 	}
 	jobs_Handle = cajun.NewOneWay[*benchv1.Job](jobsKind, "Handle", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
 	jobs_Work   = cajun.NewOneWay[*benchv1.Job](jobsKind, "Work", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Queue:    &cajun.QueueOptions{AtOnce: 256},
+		Delivery:      guarantee.ExactlyOnce,
+		Version:       1,
+		OldestVersion: 1,
+		Queue:         &cajun.QueueOptions{AtOnce: 256},
 	})
 	jobs_WorkAlone = cajun.NewOneWay[*benchv1.Job](jobsKind, "WorkAlone", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Queue:    &cajun.QueueOptions{},
+		Delivery:      guarantee.ExactlyOnce,
+		Version:       1,
+		OldestVersion: 1,
+		Queue:         &cajun.QueueOptions{},
 	})
 	jobs_Add    = cajun.NewMethod[*benchv1.AddJobsRequest, *emptypb.Empty](jobsKind, "Add", cajun.MethodOptions{})
 	jobs_Unload = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](jobsKind, "Unload", cajun.MethodOptions{NoSideEffects: true})

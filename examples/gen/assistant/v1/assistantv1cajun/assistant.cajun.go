@@ -84,7 +84,7 @@ type ConversationProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, assistantv1cajun.HostConversation(newConversation, processes), ...)
 func HostConversation[A ConversationHandlers](spawn func(*cajun.Self, *assistantv1.Draft) (A, error), processes ConversationProcesses[A]) cajun.Option {
 	return cajun.HostWithState(conversationKind, spawn,
-		cajun.HandleProcessWithReply(conversation_Ask, processes.Ask),
+		cajun.HandleVersionedProcessWithReply(conversation_Ask, processes.Ask),
 		cajun.Handle(conversation_Stop, A.Stop),
 		cajun.Handle(conversation_Write, A.Write),
 		cajun.Handle(conversation_Show, A.Show),
@@ -187,9 +187,11 @@ var (
 		},
 	}
 	conversation_Ask = cajun.NewMethod[*assistantv1.Question, *assistantv1.Text](conversationKind, "Ask", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Retry:    guarantee.RetryPolicy{MaxAttempts: 6},
-		Process:  true,
+		Delivery:      guarantee.ExactlyOnce,
+		Retry:         guarantee.RetryPolicy{MaxAttempts: 6},
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
 	})
 	conversation_Stop  = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](conversationKind, "Stop", cajun.MethodOptions{})
 	conversation_Write = cajun.NewMethod[*assistantv1.Piece, *emptypb.Empty](conversationKind, "Write", cajun.MethodOptions{})
@@ -243,7 +245,7 @@ type ResearcherProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, assistantv1cajun.HostResearcher(newResearcher, processes), ...)
 func HostResearcher[A ResearcherHandlers](spawn func(*cajun.Self) (A, error), processes ResearcherProcesses[A]) cajun.Option {
 	return cajun.Host(researcherKind, spawn,
-		cajun.HandleProcessWithReply(researcher_Research, processes.Research),
+		cajun.HandleVersionedProcessWithReply(researcher_Research, processes.Research),
 	)
 }
 
@@ -293,9 +295,11 @@ var (
 		Comments:   map[string]string{"assistant.v1.Researcher": "Researcher works on one topic of a question."},
 	}
 	researcher_Research = cajun.NewMethod[*assistantv1.Topic, *assistantv1.Text](researcherKind, "Research", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Retry:    guarantee.RetryPolicy{MaxAttempts: 6},
-		Process:  true,
+		Delivery:      guarantee.ExactlyOnce,
+		Retry:         guarantee.RetryPolicy{MaxAttempts: 6},
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
 	})
 )
 

@@ -369,7 +369,7 @@ type PurchaseProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostPurchase(newPurchase, processes), ...)
 func HostPurchase[A PurchaseHandlers](spawn func(*cajun.Self, *libraryv1.PurchaseState) (A, error), processes PurchaseProcesses[A]) cajun.Option {
 	return cajun.HostWithState(purchaseKind, spawn,
-		cajun.HandleProcess(purchase_Buy, processes.Buy),
+		cajun.HandleVersionedProcess(purchase_Buy, processes.Buy),
 		cajun.Handle(purchase_Approve, A.Approve),
 	)
 }
@@ -449,7 +449,11 @@ var (
 			"library.v1.Purchase.Buy":     "Buy is the process of the purchase.",
 		},
 	}
-	purchase_Buy     = cajun.NewOneWay[*libraryv1.BuyRequest](purchaseKind, "Buy", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	purchase_Buy = cajun.NewOneWay[*libraryv1.BuyRequest](purchaseKind, "Buy", cajun.MethodOptions{
+		Delivery:      guarantee.ExactlyOnce,
+		Version:       1,
+		OldestVersion: 1,
+	})
 	purchase_Approve = cajun.NewMethod[*libraryv1.ApproveRequest, *libraryv1.ApproveResponse](purchaseKind, "Approve", cajun.MethodOptions{})
 )
 
@@ -498,7 +502,7 @@ type DealerProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostDealer(newDealer, processes), ...)
 func HostDealer[A DealerHandlers](spawn func(*cajun.Self) (A, error), processes DealerProcesses[A]) cajun.Option {
 	return cajun.Host(dealerKind, spawn,
-		cajun.HandleProcessWithReply(dealer_Quote, processes.Quote),
+		cajun.HandleVersionedProcessWithReply(dealer_Quote, processes.Quote),
 	)
 }
 
@@ -551,8 +555,10 @@ var (
 		},
 	}
 	dealer_Quote = cajun.NewMethod[*libraryv1.BuyRequest, *libraryv1.Offer](dealerKind, "Quote", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Process:  true,
+		Delivery:      guarantee.ExactlyOnce,
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
 	})
 )
 

@@ -63,7 +63,7 @@ type ShareProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostShare(newShare, processes), ...)
 func HostShare[A ShareHandlers](spawn func(*cajun.Self) (A, error), processes ShareProcesses[A]) cajun.Option {
 	return cajun.Host(shareKind, spawn,
-		cajun.HandleProcessWithReply(share_Run, processes.Run),
+		cajun.HandleVersionedProcessWithReply(share_Run, processes.Run),
 		cajun.Handle(share_SetPlan, A.SetPlan),
 	)
 }
@@ -123,9 +123,11 @@ var (
 		Comments:   map[string]string{"recipes.v1.Share": "Share has the jobs of the tenant with its key."},
 	}
 	share_Run = cajun.NewMethod[*recipesv1.Job, *recipesv1.JobResult](shareKind, "Run", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Process:  true,
-		Queue:    &cajun.QueueOptions{AtOnce: 4},
+		Delivery:      guarantee.ExactlyOnce,
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
+		Queue:         &cajun.QueueOptions{AtOnce: 4},
 	})
 	share_SetPlan = cajun.NewMethod[*recipesv1.Plan, *emptypb.Empty](shareKind, "SetPlan", cajun.MethodOptions{})
 )
@@ -175,7 +177,7 @@ type PoolProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostPool(newPool, processes), ...)
 func HostPool[A PoolHandlers](spawn func(*cajun.Self) (A, error), processes PoolProcesses[A]) cajun.Option {
 	return cajun.Host(poolKind, spawn,
-		cajun.HandleProcessWithReply(pool_Work, processes.Work),
+		cajun.HandleVersionedProcessWithReply(pool_Work, processes.Work),
 	)
 }
 
@@ -224,10 +226,12 @@ var (
 		Comments:   map[string]string{"recipes.v1.Pool": "Pool has the limit that all tenants share."},
 	}
 	pool_Work = cajun.NewMethod[*recipesv1.Job, *recipesv1.JobResult](poolKind, "Work", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Retry:    guarantee.RetryPolicy{MaxAttempts: 5},
-		Process:  true,
-		Queue:    &cajun.QueueOptions{AtOnce: 4},
+		Delivery:      guarantee.ExactlyOnce,
+		Retry:         guarantee.RetryPolicy{MaxAttempts: 5},
+		Process:       true,
+		Version:       1,
+		OldestVersion: 1,
+		Queue:         &cajun.QueueOptions{AtOnce: 4},
 	})
 )
 

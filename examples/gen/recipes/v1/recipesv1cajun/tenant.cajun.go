@@ -189,7 +189,7 @@ type DepartureProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostDeparture(newDeparture, processes), ...)
 func HostDeparture[A DepartureHandlers](spawn func(*cajun.Self, *recipesv1.DepartureState) (A, error), processes DepartureProcesses[A]) cajun.Option {
 	return cajun.HostWithState(departureKind, spawn,
-		cajun.HandleProcess(departure_Run, processes.Run),
+		cajun.HandleVersionedProcess(departure_Run, processes.Run),
 		cajun.Handle(departure_Progress, A.Progress),
 	)
 }
@@ -266,8 +266,10 @@ var (
 		Comments:   map[string]string{"recipes.v1.Departure": "Departure exports and deletes the tenant with its key. It has no home, so that it does not delete itself."},
 	}
 	departure_Run = cajun.NewOneWay[*emptypb.Empty](departureKind, "Run", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Timeout:  time.Hour,
+		Delivery:      guarantee.ExactlyOnce,
+		Timeout:       time.Hour,
+		Version:       1,
+		OldestVersion: 1,
 	})
 	departure_Progress = cajun.NewMethod[*emptypb.Empty, *recipesv1.DepartureState](departureKind, "Progress", cajun.MethodOptions{NoSideEffects: true})
 )
@@ -340,7 +342,7 @@ func HostProject[A ProjectHandlers](spawn func(*cajun.Self, *recipesv1.ProjectSt
 	return cajun.HostWithState(projectKind, spawn,
 		cajun.Handle(project_AddTask, A.AddTask),
 		cajun.HandleOneWay(project_Remind, A.Remind),
-		cajun.HandleProcess(project_Mail, processes.Mail),
+		cajun.HandleVersionedProcess(project_Mail, processes.Mail),
 	)
 }
 
@@ -442,8 +444,10 @@ var (
 	project_AddTask = cajun.NewMethod[*recipesv1.Task, *recipesv1.Task](projectKind, "AddTask", cajun.MethodOptions{})
 	project_Remind  = cajun.NewOneWay[*recipesv1.Task](projectKind, "Remind", cajun.MethodOptions{})
 	project_Mail    = cajun.NewOneWay[*recipesv1.Task](projectKind, "Mail", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Queue:    &cajun.QueueOptions{},
+		Delivery:      guarantee.ExactlyOnce,
+		Version:       1,
+		OldestVersion: 1,
+		Queue:         &cajun.QueueOptions{},
 	})
 )
 

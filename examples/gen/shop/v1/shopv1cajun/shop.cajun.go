@@ -72,7 +72,7 @@ type OrderProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, shopv1cajun.HostOrder(newOrder, processes), ...)
 func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *shopv1.OrderState) (A, error), processes OrderProcesses[A]) cajun.Option {
 	return cajun.HostWithState(orderKind, spawn,
-		cajun.HandleProcess(order_Fulfil, processes.Fulfil),
+		cajun.HandleVersionedProcess(order_Fulfil, processes.Fulfil),
 		cajun.Handle(order_DecideRefund, A.DecideRefund),
 		cajun.Handle(order_Show, A.Show),
 	)
@@ -166,8 +166,10 @@ var (
 		},
 	}
 	order_Fulfil = cajun.NewOneWay[*shopv1.FulfilRequest](orderKind, "Fulfil", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Delivery:      guarantee.ExactlyOnce,
+		Retry:         guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Version:       1,
+		OldestVersion: 1,
 	})
 	order_DecideRefund = cajun.NewMethod[*shopv1.DecideRefundRequest, *shopv1.DecideRefundResponse](orderKind, "DecideRefund", cajun.MethodOptions{})
 	order_Show         = cajun.NewMethod[*shopv1.ShowRequest, *shopv1.OrderState](orderKind, "Show", cajun.MethodOptions{NoSideEffects: true})
@@ -231,7 +233,7 @@ type SalesProcesses[A any] interface {
 func HostSales[A SalesHandlers](spawn func(*cajun.Self, *shopv1.SalesState) (A, error), processes SalesProcesses[A]) cajun.Option {
 	return cajun.HostWithState(salesKind, spawn,
 		cajun.HandleOneWay(sales_Add, A.Add),
-		cajun.HandleProcess(sales_Report, processes.Report),
+		cajun.HandleVersionedProcess(sales_Report, processes.Report),
 	)
 }
 
@@ -314,8 +316,10 @@ var (
 	}
 	sales_Add    = cajun.NewOneWay[*shopv1.AddRequest](salesKind, "Add", cajun.MethodOptions{})
 	sales_Report = cajun.NewOneWay[*shopv1.ReportRequest](salesKind, "Report", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Delivery:      guarantee.ExactlyOnce,
+		Retry:         guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Version:       1,
+		OldestVersion: 1,
 	})
 )
 
@@ -364,7 +368,7 @@ type EndpointProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, shopv1cajun.HostEndpoint(newEndpoint, processes), ...)
 func HostEndpoint[A EndpointHandlers](spawn func(*cajun.Self) (A, error), processes EndpointProcesses[A]) cajun.Option {
 	return cajun.Host(endpointKind, spawn,
-		cajun.HandleProcess(endpoint_Deliver, processes.Deliver),
+		cajun.HandleVersionedProcess(endpoint_Deliver, processes.Deliver),
 	)
 }
 
@@ -419,8 +423,10 @@ var (
 		},
 	}
 	endpoint_Deliver = cajun.NewOneWay[*shopv1.Webhook](endpointKind, "Deliver", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Delivery:      guarantee.ExactlyOnce,
+		Retry:         guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Version:       1,
+		OldestVersion: 1,
 		Queue: &cajun.QueueOptions{
 			StrictOrder: true,
 			Rate:        5,
