@@ -31,6 +31,9 @@ func TestRemoteDelays(t *testing.T) {
 				for i := range n {
 					r.add(rpc.ActorID{Key: fmt.Sprint(now.UnixNano(), "-", i)}, now.Add(-ms), now)
 				}
+				if len(r.of) > maxDelayedActors {
+					t.Fatalf("the table has %d actors", len(r.of))
+				}
 			}
 			delayOthers(100*tt.others, start)
 			for now := start; !now.After(end); now = now.Add(tt.step) {
@@ -44,9 +47,6 @@ func TestRemoteDelays(t *testing.T) {
 			}
 			if tt.share > 0 && got.Since.After(start.Add(hotWindow/2)) {
 				t.Errorf("it is hot only since %v after the start", got.Since.Sub(start))
-			}
-			if len(r.of) > maxDelayedActors {
-				t.Errorf("the table has %d actors", len(r.of))
 			}
 			if later := r.hot(end.Add(hotWindow)); len(later) > 0 {
 				t.Errorf("after the load, these are still hot: %v", later)
