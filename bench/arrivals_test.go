@@ -15,7 +15,9 @@ type call struct {
 	// planned is the time of the arrival, from the start of its stage. The times lag and took count from the planned arrival,
 	// until the call began and until it ended.
 	planned, lag, took time.Duration
-	err                error
+	// timeout is how long its caller waits.
+	timeout time.Duration
+	err     error
 	// undone is true if the error promises that nothing was stored.
 	undone bool
 }
@@ -32,7 +34,7 @@ const (
 
 func (c call) fate() fate {
 	switch {
-	case c.took >= deadline:
+	case c.took >= c.timeout:
 		return late
 	case c.err == nil:
 		return good
@@ -44,10 +46,10 @@ func (c call) fate() fate {
 
 // call makes a payment that should have arrived at the time due.
 func (t *trial) call(due time.Time) call {
-	ctx, cancel := context.WithDeadline(context.Background(), due.Add(deadline))
+	ctx, cancel := context.WithDeadline(context.Background(), due.Add(t.timeout))
 	defer cancel()
 	from, p := t.payment()
-	c := call{id: p.Id, lag: time.Since(due)}
+	c := call{id: p.Id, lag: time.Since(due), timeout: t.timeout}
 	c.undone, c.err = t.pay(ctx, from, p)
 	c.took = time.Since(due)
 	return c
@@ -135,28 +137,32 @@ func (t *trial) settle(b *testing.B) {
 	}
 }
 
-// summarize returns the metrics of a load, by unit. A call counts for the goodput in the second in which it ends. So calls that
-// are served only after the load do not count.
+// summarize returns the metrics of a load, by unit. A call counts for the goodput at the time at which it ends. So calls that
+// are served only after the load do not count. The rejections and the latencies are those of the calls that arrive after the onset.
 func summarize(calls []call, length time.Duration) map[string]float64 {
-	m := map[string]float64{"offered/s": 0, "first-good/s": 0, "good/s": 0, "refused-%": 0, "late-%": 0, "failed-%": 0}
+	m := map[string]float64{"offered/s": 0, "good/s": 0, "refused-%": 0, "late-%": 0, "failed-%": 0}
 	lags := make([]time.Duration, len(calls))
 	for i, c := range calls {
 		lags[i] = c.lag
 		if c.planned+c.lag < length {
 			m["offered/s"] += 1 / length.Seconds()
 		}
-		switch ended := c.planned + c.took; {
-		case c.fate() != good:
-			m[string(c.fate())+"-%"] += 100 / float64(len(calls))
-		case ended < time.Second:
-			m["first-good/s"]++
-		case ended < length:
-			m["good/s"] += 1 / (length - time.Second).Seconds()
+		if ended := c.planned + c.took; c.fate() == good && ended >= onset && ended < length {
+			m["good/s"] += 1 / (length - onset).Seconds()
 		}
 	}
-	took := latencies(calls)
-	m["p50-ms"], m["p99-ms"] = milliseconds(percentile(took, 50)), milliseconds(percentile(took, 99))
 	m["lag-p99-ms"] = milliseconds(percentile(lags, 99))
+
+	first := slices.IndexFunc(calls, func(c call) bool { return c.planned >= onset })
+	steady := calls[first:]
+	for _, c := range steady {
+		if c.fate() != good {
+			m[string(c.fate())+"-%"] += 100 / float64(len(steady))
+		}
+	}
+	took := latencies(steady)
+	m["p50-ms"], m["p99-ms"] = milliseconds(percentile(took, 50)), milliseconds(percentile(took, 99))
+	m["onset-p99-ms"] = milliseconds(percentile(latencies(calls[:first]), 99))
 	return m
 }
 

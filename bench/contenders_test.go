@@ -36,17 +36,24 @@ type contender struct {
 	name, title string
 	remote      bool // the callers are in another process than the work
 	start       func(*testing.B, walletDatabase) system
+	// only is the one bottleneck with which it is measured by default, or empty.
+	only string
+	// untimed is true if its callers send no timeout.
+	untimed bool
 }
 
 func contenders() []contender {
+	fromClient := func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }
 	return []contender{
-		{"cajun", "Cajun", false, startLocalWallets},
-		{"client", "Cajun, client", true, func(b *testing.B, db walletDatabase) system { s, _ := startRemoteWallets(b, db); return s }},
-		{"gateway2", "Cajun, HTTP/2", true, overHTTP(2, startRemoteWallets)},
-		{"plain2", "SQL with a limit, HTTP/2", true, overHTTP(2, startPlainService)},
-		{"gateway1", "Cajun, HTTP/1.1", true, overHTTP(1, startRemoteWallets)},
-		{"plain1", "SQL with a limit, HTTP/1.1", true, overHTTP(1, startPlainService)},
-		{"sql", "SQL with a limit", false, startSQLWallets},
+		{name: "cajun", title: "Cajun", start: startLocalWallets},
+		{name: "three", title: "Cajun, 3 nodes", start: startThreeNodes, only: "disk"},
+		{name: "untimed", title: "Cajun, gateway, no timeout", start: withoutTimeout, only: "disk", untimed: true},
+		{name: "client", title: "Cajun, client", remote: true, start: fromClient},
+		{name: "gateway2", title: "Cajun, HTTP/2", remote: true, start: overHTTP(2, startRemoteWallets)},
+		{name: "plain2", title: "SQL with a limit, HTTP/2", remote: true, start: overHTTP(2, startPlainService)},
+		{name: "gateway1", title: "Cajun, HTTP/1.1", remote: true, start: overHTTP(1, startRemoteWallets)},
+		{name: "plain1", title: "SQL with a limit, HTTP/1.1", remote: true, start: overHTTP(1, startPlainService)},
+		{name: "sql", title: "SQL with a limit", start: startSQLWallets},
 	}
 }
 
@@ -109,6 +116,17 @@ func startLocalWallets(b *testing.B, db walletDatabase) system {
 	s := walletsOf(node)
 	s.stored = func(ctx context.Context) ([]*benchv1.WalletState, error) {
 		return walletsOf(startClient(b, db)).stored(ctx)
+	}
+	return s
+}
+
+// startThreeNodes runs the wallets on three nodes, which call in turn. Together they have about the connections of one node.
+func startThreeNodes(b *testing.B, db walletDatabase) system {
+	db.Slow += " pool_max_conns=10"
+	nodes := []system{startLocalWallets(b, db), startLocalWallets(b, db), startLocalWallets(b, db)}
+	s := nodes[0]
+	s.pay = func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
+		return nodes[p.GetId()%int64(len(nodes))].pay(ctx, from, p)
 	}
 	return s
 }

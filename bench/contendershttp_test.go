@@ -23,18 +23,25 @@ func overHTTP(version int, start func(*testing.B, walletDatabase) (system, strin
 	return func(b *testing.B, db walletDatabase) system {
 		s, address := start(b, db)
 		if version == 2 {
-			s.pay = postPayments(address, http2Transports(b, 16)...)
+			s.pay = postPayments(address, true, http2Transports(b, 16)...)
 			return s
 		}
 		const connections = gateway.DefaultMaxConnections / 2 // which stay open, as those of a proxy
 		transport := &http.Transport{MaxConnsPerHost: connections, MaxIdleConnsPerHost: connections}
 		b.Cleanup(transport.CloseIdleConnections)
-		s.pay = postPayments(address, transport)
+		s.pay = postPayments(address, true, transport)
 		return s
 	}
 }
 
-func postPayments(address string, transports ...*http.Transport) func(context.Context, string, *benchv1.Payment) (bool, error) {
+// withoutTimeout sends the payments to a gateway over HTTP/2, as a browser does.
+func withoutTimeout(b *testing.B, db walletDatabase) system {
+	s, address := startRemoteWallets(b, db)
+	s.pay = postPayments(address, false, http2Transports(b, 16)...)
+	return s
+}
+
+func postPayments(address string, sendsTimeout bool, transports ...*http.Transport) func(context.Context, string, *benchv1.Payment) (bool, error) {
 	return func(ctx context.Context, from string, p *benchv1.Payment) (bool, error) {
 		body, err := proto.Marshal(p)
 		if err != nil {
@@ -44,10 +51,12 @@ func postPayments(address string, transports ...*http.Transport) func(context.Co
 		if err != nil {
 			return true, err
 		}
-		end, _ := ctx.Deadline()
 		req.Header.Set("Content-Type", "application/proto")
-		// Rounded up, so that a timeout at the gateway does not look like an error before the deadline.
-		req.Header.Set("Connect-Timeout-Ms", fmt.Sprint(max(time.Until(end).Milliseconds(), 0)+1))
+		if sendsTimeout {
+			// Rounded up, so that a timeout at the gateway does not look like an error before the deadline.
+			end, _ := ctx.Deadline()
+			req.Header.Set("Connect-Timeout-Ms", fmt.Sprint(max(time.Until(end).Milliseconds(), 0)+1))
+		}
 		res, err := transports[p.GetId()%int64(len(transports))].RoundTrip(req)
 		if err != nil {
 			return false, err

@@ -13,19 +13,27 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 )
 
 const (
-	// deadline is the time that a caller waits, from the planned arrival of its call.
+	// deadline is the time that a caller waits, from the planned arrival of its call, unless its contender is untimed.
 	deadline = time.Second
+	// onset is the first part of each load, in which a system finds the overload. It is counted separately.
+	onset = 4 * time.Second
 	// warmWallets is the number of wallets between which payments choose, unless they take new ones.
 	warmWallets = 4096
 )
 
 // loads returns the rates of arrivals, as multiples of the capacity.
-func loads() []int { return []int{1, 2, 10} }
+func (c contender) loads() []int {
+	if c.only != "" {
+		return []int{2}
+	}
+	return []int{2, 10}
+}
 
 // bottleneck is a workload and a database, chosen so that one resource limits the payments per second.
 type bottleneck struct {
@@ -54,7 +62,7 @@ func bottlenecks() []bottleneck {
 	}
 }
 
-// BenchmarkOverload offers payments at 1, 2 and 10 times the capacity, for each bottleneck, to Cajun and to SQL with a limit.
+// BenchmarkOverload offers payments at 2 and 10 times the capacity, for each bottleneck, to Cajun and to SQL with a limit.
 // It takes minutes, so it is skipped unless the flag -bench contains Overload.
 //
 // README.md has the method. A proxy in front of the database makes the store slow, and the metadata does not pass it. With the bottleneck
@@ -68,17 +76,19 @@ func BenchmarkOverload(b *testing.B) {
 		b.Skip("run it with -bench Overload")
 	case pgserver.Binaries() == "":
 		b.Skip(pgserver.ErrNone)
-	case phase <= time.Second:
-		b.Fatal("-phase must be longer than 1s, because the first second of a load is counted separately")
 	}
 	for _, neck := range bottlenecks() {
 		b.Run(neck.name, func(b *testing.B) {
 			for _, c := range contenders() {
-				if c.remote != neck.remote && !strings.Contains(pattern, c.name) {
+				isUsual := c.only == neck.name || (c.only == "" && c.remote == neck.remote)
+				if !isUsual && !strings.Contains(pattern, c.name) {
 					continue
 				}
 				b.Run(c.name, func(b *testing.B) {
-					t := &trial{neck: neck, phase: phase, note: make([]byte, neck.note)}
+					t := &trial{neck: neck, phase: phase, note: make([]byte, neck.note), loads: c.loads(), timeout: deadline}
+					if c.untimed {
+						t.timeout = cajun.DefaultCallTimeout
+					}
 					t.system = c.start(b, startDatabase(b, neck))
 					t.run(b)
 				})
@@ -90,10 +100,11 @@ func BenchmarkOverload(b *testing.B) {
 // trial measures one system with one bottleneck.
 type trial struct {
 	system
-	neck  bottleneck
-	phase time.Duration
-	note  []byte
-	ids   atomic.Int64
+	neck           bottleneck
+	loads          []int
+	phase, timeout time.Duration
+	note           []byte
+	ids            atomic.Int64
 
 	mu sync.Mutex
 	// calls has all calls that have ended, for the audit.
@@ -106,21 +117,16 @@ func (t *trial) run(b *testing.B) {
 	calm := t.offer(stage{before / 2, t.phase / 3})
 	normal := percentile(latencies(calm), 50)
 	b.ReportMetric(milliseconds(normal), "normal-ms")
-	for _, times := range loads() {
+	for _, times := range t.loads {
 		t.settle(b)
 		t.peak(b)
-		load := stage{before * float64(times), t.phase}
+		load := stage{before * float64(times), onset + t.phase}
 		relief := stage{before / 2, t.phase}
-		if times == 1 {
-			relief.length = 0
-		}
 		calls := t.offer(load, relief)
 		t.settle(b)
 		metrics := summarize(calls[:load.calls()], load.length)
 		metrics["goroutines"] = float64(t.peak(b))
-		if times > 1 {
-			metrics["recovery-s"] = recovery(calls[load.calls():], relief.length, normal).Seconds()
-		}
+		metrics["recovery-s"] = recovery(calls[load.calls():], relief.length, normal).Seconds()
 		for unit, value := range metrics {
 			b.ReportMetric(value, loadUnit(times, unit))
 		}

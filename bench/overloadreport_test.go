@@ -32,29 +32,28 @@ func (o overloadCase) percent(times int) float64 {
 func (o overloadCase) cells(times int) []string {
 	of := func(unit string) float64 { return o.median(loadUnit(times, unit)) }
 	back := fmt.Sprintf("%.1f", of("recovery-s"))
-	if times == 1 {
-		back = ""
-	} else if of("recovery-s") >= o.median("phase-s") {
+	if of("recovery-s") >= o.median("phase-s") {
 		back = "> " + back
 	}
 	capacity := (o.median("capacity-before/s") + o.median("capacity-after/s")) / 2
 	return []string{
 		fmt.Sprint(times, "×"), thousands(capacity), thousands(of("offered/s")), thousands(of("good/s")), thousands(o.percent(times)),
-		thousands(of("refused-%")), thousands(of("late-%") + of("failed-%")), thousands(of("p50-ms")), thousands(of("p99-ms")), back,
+		thousands(of("refused-%")), thousands(of("late-%") + of("failed-%")), thousands(of("p50-ms")), thousands(of("p99-ms")),
+		thousands(of("onset-p99-ms")), back,
 	}
 }
 
 // overloadTable returns a link to the plot and a table of the loads, or nothing if they were not measured.
 func overloadTable(f figures) string {
 	rows := [][]string{{"bottleneck", "system", "load", "capacity/s", "offered/s", "goodput/s ↑", "% of capacity",
-		"% rejected", "% timed out or failed", "p50 ms", "p99 ms", "recovery, s"}, {"---", "---"}}
+		"% rejected", "% timed out or failed", "p50 ms", "p99 ms", "p99 ms, first 4 s", "recovery, s"}, {"---", "---"}}
 	for range rows[0][2:] {
 		rows[1] = append(rows[1], "---:")
 	}
 	for _, neck := range bottlenecks() {
 		for _, c := range contenders() {
 			if o, measured := overloadCaseOf(f, neck, c); measured {
-				for _, times := range loads() {
+				for _, times := range c.loads() {
 					rows = append(rows, append([]string{neck.name, c.title}, o.cells(times)...))
 				}
 			}
@@ -63,7 +62,7 @@ func overloadTable(f figures) string {
 	if len(rows) == 2 {
 		return ""
 	}
-	return "![Goodput of Cajun and SQL at 1, 2 and 10 times their capacity](overload.svg)\n\n" + align(rows)
+	return "![Goodput of Cajun and of SQL at 2 and 10 times their capacity](overload.svg)\n\n" + align(rows)
 }
 
 // overloadPlot returns a chart of the goodput in percent of the capacity. All bars have the same scale.
@@ -74,7 +73,7 @@ func overloadPlot(f figures) string {
 		g := bars{title: "Bottleneck: " + neck.title}
 		for _, c := range contenders() {
 			if o, measured := overloadCaseOf(f, neck, c); measured {
-				for _, times := range loads() {
+				for _, times := range c.loads() {
 					g.names = append(g.names, fmt.Sprintf("%s, %d×", c.title, times))
 					g.rates, most = append(g.rates, o.percent(times)), max(most, o.percent(times))
 				}
