@@ -68,7 +68,7 @@ func (x *Script) Refuse(name string, reason error) {
 
 // ask sends a request of the code to the leader, and returns the answer.
 func (x *Script) ask(r request) answer {
-	isBranch, isInPanic := whereAmI()
+	isBranch, isInPanic := findReturn(inBranch)
 	if isBranch && x.isAbandoned() {
 		runtime.Goexit()
 	}
@@ -126,12 +126,24 @@ func (x *Script) runBranch(code Code) {
 //go:noinline
 func callCode(code Code) error { return code() }
 
-// inBranch is the address to which the code of a branch returns. inPanic is that of a deferred function during a panic. Both are constant.
-var inBranch, inPanic = returnOfBranch(), returnInPanic()
+// CallStep runs the function of a Step, a Turn or a Wait, so that IsInStep finds it.
+//
+//go:noinline
+func CallStep(f Code) error { return f() }
 
-func returnOfBranch() uintptr {
+// IsInStep reports whether CallStep is in the stack of the caller.
+func IsInStep() bool {
+	found, _ := findReturn(inStep)
+	return found
+}
+
+// These are the addresses to which the code of a branch, the function of a step, and a deferred function during a panic return. They are
+// constant.
+var inBranch, inStep, inPanic = returnOf(callCode), returnOf(CallStep), returnInPanic()
+
+func returnOf(call func(Code) error) uintptr {
 	var caller [1]uintptr
-	_ = callCode(func() error {
+	_ = call(func() error {
 		runtime.Callers(2, caller[:])
 		return nil
 	})
@@ -148,14 +160,14 @@ func returnInPanic() (address uintptr) {
 	panic("script: this panic only shows its return address")
 }
 
-// whereAmI reports whether the caller is in the goroutine of a branch, and whether a panic has called it.
-func whereAmI() (isBranch, isInPanic bool) {
+// findReturn reports whether the stack of the caller has a return address, and whether a panic has begun since that call.
+func findReturn(wanted uintptr) (found, isInPanic bool) {
 	var few [32]uintptr
 	for callers := few[:]; ; callers = make([]uintptr, 4*len(callers)) {
 		n := runtime.Callers(3, callers)
 		for _, address := range callers[:n] {
 			isInPanic = isInPanic || address == inPanic
-			if address == inBranch {
+			if address == wanted {
 				return true, isInPanic
 			}
 		}

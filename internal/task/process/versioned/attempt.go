@@ -209,8 +209,7 @@ func (d *driver) beginAttempts() error {
 	return inTurns(d, turns, func(s *step) outcome {
 		f := s.work().turn
 		row, value, err := s.RunTurn(func(ctx context.Context, a process.Actor) ([]byte, error) {
-			value, err := f(ctx, a)
-			return value, cmp.Or(d.Refusal(), err) // it may have ignored the error of a step inside of it
+			return callStep(d.Run, func() ([]byte, error) { return f(ctx, a) })
 		})
 		return outcome{step: s, row: row, value: value, err: err}
 	})
@@ -243,7 +242,10 @@ func (d *driver) beginCall(s *step) {
 	s.stage = running
 	d.running.Add(1)
 
-	call := process.Call{Func: s.work().call, Yields: d.hasOneAttempt}
+	f := s.work().call
+	call := process.Call{Yields: d.hasOneAttempt, Func: func(ctx context.Context, key string) ([]byte, error) {
+		return callStep(d.Run, func() ([]byte, error) { return f(ctx, key) })
+	}}
 	go func() {
 		value, err := s.Call(call)
 		d.Mu.Lock()
@@ -265,7 +267,6 @@ func (d *driver) takeReturned() (end error) {
 
 	for _, o := range returned {
 		d.running.Add(-1)
-		o.end = d.Refusal() // the function may have ignored the error of a step inside of it
 		err := d.apply(o)
 		end = cmp.Or(end, err)
 		o.step.cancel(nil)

@@ -10,6 +10,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/task/script"
 )
 
 // This file has the loop of a run.
@@ -372,8 +373,8 @@ func (d *driver) OnlyWaits(bool) bool { return d.isBlocked }
 // MayReach implements process.Driver. The code has come to all stored steps.
 func (d *driver) MayReach(string) bool { return true }
 
-// IsInStep implements process.Driver. No function has to be ended, because its result is dropped after Run.Refuse.
-func (d *driver) IsInStep() bool { return false }
+// IsInStep implements process.Driver.
+func (d *driver) IsInStep() bool { return script.IsInStep() }
 
 // NoteStored implements process.Driver. The next run reads all rows again.
 func (d *driver) NoteStored(string, *statev1.Step) {}

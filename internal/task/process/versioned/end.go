@@ -33,8 +33,6 @@ func (d *driver) end(reason error) error {
 	case reason == process.ErrWaits && d.canTakeAlong():
 		d.offer()
 		return reason
-	case !d.pass.IsAtEnd() && len(d.log.pending) == 0: // it has not come far enough to know its header
-		return reason
 	}
 
 	if err := d.storeRest(reason); err != nil {
@@ -74,12 +72,16 @@ func (d *driver) afterDeferredStep(reason, misuse error) error {
 	return reason
 }
 
-// finish sets the end of the run, and returns it. An earlier one holds, unless the code has been refused because it differs.
+// finish sets the end of the run, and returns it. An earlier one holds. But a step in a goroutine that takes the place of a stored one is a
+// difference, although it was refused first.
 func (d *driver) finish(reason error) error {
+	refusal := d.Refusal()
+	_, isMisuse := errors.AsType[*script.Misuse](refusal)
+
 	d.Mu.Lock()
 	defer d.Mu.Unlock()
 	d.FinishLocked(reason)
-	if isDifference(reason) {
+	if isDifference(reason) && (refusal == nil || isMisuse) {
 		return reason
 	}
 	return d.Over
@@ -105,7 +107,8 @@ func (d *driver) storeRest(reason error) error {
 			d.log.add(script.Entry{Sort: script.End, Name: s.Name, Row: s.result})
 		}
 	}
-	if len(d.log.pending) == 0 && (isDifference(reason) || errors.Is(reason, process.ErrStopped)) {
+	hasFitted := d.pass.IsAtEnd() && !isDifference(reason)
+	if len(d.log.pending) == 0 && !hasFitted { // the header stays as it is
 		return nil
 	}
 	return d.storeLog()

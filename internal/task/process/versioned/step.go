@@ -108,9 +108,23 @@ func newStep(r *process.Run, of *script.Step) *step {
 func (s *step) newCondition() *process.Condition {
 	r, check := s.Run, s.work().check
 	return s.NewCondition(func(actor any) ([]byte, bool, error) {
-		value, hasEnded, err := check(actor)
-		return value, hasEnded, cmp.Or(r.Refusal(), err)
+		var hasEnded bool
+		value, err := callStep(r, func() (value []byte, err error) {
+			value, hasEnded, err = check(actor)
+			return value, err
+		})
+		return value, hasEnded, err
 	})
+}
+
+// callStep runs the function that the code has given to a step. Its result does not count after a refusal, because it may have ignored the error
+// of a step inside of it.
+func callStep(r *process.Run, f func() ([]byte, error)) (value []byte, _ error) {
+	err := script.CallStep(func() (err error) {
+		value, err = f()
+		return err
+	})
+	return value, cmp.Or(r.Refusal(), err)
 }
 
 func (s *step) setRow(row *statev1.Step) {

@@ -210,3 +210,18 @@ func TestWithProcessVersionRefuses(t *testing.T) {
 		}
 	}
 }
+
+// New code has moved a stored step into a goroutine. The process must wait for the earlier code, instead of becoming a dead letter.
+func TestMisuseInPlaceOfStoredStepOnlyWaits(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.run(s.stepCode("charge", time.Hour))
+		time.Sleep(time.Second)
+		s.deploy(1, 1, func(p *process) error {
+			var g errgroup.Group
+			g.Go(func() error { return s.step(p, "charge", 0) })
+			return g.Wait()
+		})
+		s.wantEffects(time.Minute, "charge")
+		s.wantWaiting(`it has stored the Step "charge"`, "begins in a goroutine")
+	})
+}

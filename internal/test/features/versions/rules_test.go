@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
 	"strings"
 	"sync/atomic"
@@ -269,5 +270,23 @@ func TestLargeValues(t *testing.T) {
 		time.Sleep(time.Second)
 		s.deploy(1, 1, c)
 		s.wantEnded(3*time.Minute, "307200 true, 307201 true")
+	})
+}
+
+// The stored error lacks the value that the step asks for. So the step must not go on with the answer false.
+func TestStepDoesNotGoOnWithWrongAnswer(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.run(func(p *process) error {
+			err := p.Step("open", func(context.Context, string) error {
+				return cajun.Final(&fs.PathError{Op: "open", Path: "a", Err: fs.ErrNotExist})
+			})
+			return p.Step("ask", func(context.Context, string) error {
+				_, ok := errors.AsType[*fs.PathError](err)
+				s.note(fmt.Sprint(ok))
+				return nil
+			})
+		})
+		s.wantEffects(time.Second, "")
+		s.wantOpen(true, "could not be stored")
 	})
 }

@@ -46,7 +46,7 @@ func (o *order) add(name string) {
 }
 
 var (
-	orders = &cajun.Kind{Name: "shop.v1.Order", Delivery: guarantee.ExactlyOnce}
+	orders = &cajun.Kind{Name: "shop.v1.Order", Shards: 4, Delivery: guarantee.ExactlyOnce}
 	// These are the methods as callers know them.
 	fulfil = cajun.NewOneWay[*text](orders, "Fulfil", cajun.MethodOptions{Version: 3, OldestVersion: 1})
 	quote  = cajun.NewMethod[*text, *text](orders, "Quote", cajun.MethodOptions{Process: true, Version: 1, OldestVersion: 1})
@@ -74,6 +74,10 @@ func (p orderPid) Signal(ctx context.Context, req *text) (*structpb.Struct, erro
 type countingStore struct {
 	*memstate.Store
 	commits, delay atomic.Int64
+
+	// rows has the names of all rows that it has stored.
+	mu   sync.Mutex
+	rows []string
 }
 
 func (*countingStore) AllowsRows(state.Store) bool { return true }
@@ -81,7 +85,18 @@ func (*countingStore) AllowsRows(state.Store) bool { return true }
 func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
 	s.commits.Add(1)
 	time.Sleep(time.Duration(s.delay.Load()))
-	return s.Store.Commit(ctx, commits)
+	if err := s.Store.Commit(ctx, commits); err != nil {
+		return err
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range commits {
+		for _, row := range c.Put {
+			s.rows = append(s.rows, row.Name)
+		}
+	}
+	return nil
 }
 
 // shop is a cluster with one node.

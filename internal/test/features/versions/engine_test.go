@@ -1,0 +1,357 @@
+package versions
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
+)
+
+// This file tests what processes with a version share with the rest of a node.
+
+func TestCommits(t *testing.T) {
+	nothing := func(p *process, name string) error {
+		return p.Step(name, func(context.Context, string) error { return nil })
+	}
+	for name, c := range map[string]struct {
+		code code
+		most int64
+	}{
+		"one Step": {func(p *process) error { return nothing(p, "a") }, 3},
+		"Steps and Turns": {func(p *process) error {
+			return errors.Join(nothing(p, "a"), turn(p, "b", "n"), nothing(p, "c"), turn(p, "d", "n"))
+		}, 6},
+		"100 Steps at once": {func(p *process) error { return parallel(p, 100, nothing) }, 7},
+		"100 Turns at once": {func(p *process) error {
+			return parallel(p, 100, func(p *process, name string) error { return turn(p, name, "n") })
+		}, 7},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inPlainShop(t, func(s *shop) {
+				s.deploy(1, 1, c.code)
+				s.signal("warm")
+				s.store.delay.Store(int64(time.Millisecond))
+				before := s.store.commits.Load()
+				s.start("")
+				s.wantEnded(time.Second, "")
+				got := s.store.commits.Load() - before
+				if got > c.most {
+					t.Errorf("the process has taken %d commits, want at most %d", got, c.most)
+				}
+				t.Log(got, "commits")
+			})
+		})
+	}
+}
+
+// isStored reports whether the store has the row of a step.
+func (s *shop) isStored(step string) bool {
+	s.store.mu.Lock()
+	defer s.store.mu.Unlock()
+	return slices.ContainsFunc(s.store.rows, func(name string) bool { return strings.HasPrefix(name, "s/") && strings.HasSuffix(name, step) })
+}
+
+func TestBeginIsStoredBeforeAttempt(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.store.delay.Store(int64(10 * time.Millisecond))
+		checked := func(p *process, name string) error {
+			return p.Step("step "+name, func(context.Context, string) error {
+				if !s.isStored("step " + name) {
+					s.note(name)
+				}
+				return nil
+			})
+		}
+		s.run(func(p *process) error {
+			return errors.Join(checked(p, "first"), turn(p, "turn", "n"), checked(p, "second"), parallel(p, 150, checked))
+		})
+		s.wantEnded(10*time.Second, "")
+	})
+}
+
+// The first compensation asks for the deletion, which has to wait for the other one.
+func TestDeleteInCompensation(t *testing.T) {
+	inShop(t, func(s *shop) {
+		c := func(p *process) error {
+			p.Compensate(s.stepCode("refund", time.Minute))
+			p.Compensate(func(p *process) error {
+				return p.Turn("delete", func(ctx context.Context, o *order) error { return o.self.Delete(ctx) })
+			})
+			p.Sleep("month", time.Hour)
+			return nil
+		}
+		s.run(c)
+		s.signal("exists")
+		s.cancel()
+		s.wantEffects(time.Second, "refund")
+		if s.signal("").count("exists") != 1 {
+			s.t.Fatal("the actor is deleted before the last compensation")
+		}
+
+		s.deploy(1, 1, c)
+		s.wantEnded(2*time.Minute, "refund, refund")
+		if s.signal("").count("exists") != 0 {
+			s.t.Error("the actor is not deleted")
+		}
+	})
+}
+
+func TestSlowStepsAreListed(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.run(func(p *process) error {
+			return cajun.All(p, "all", 0, s.stepCode("slow", time.Hour), func(p *process) error {
+				p.Sleep("asleep", time.Hour)
+				return nil
+			})
+		})
+		time.Sleep(2 * time.Minute)
+		reply, err := s.Client().Runtime().Admin().ListFailingMessages(s.t.Context(), new(adminv1.ListFailingMessagesRequest))
+		s.must(err)
+		if slow := reply.GetSlowSteps(); len(slow) != 1 || slow[0].GetStep() != "slow" {
+			s.t.Errorf("the slow steps are %v", slow)
+		}
+
+		steps := s.wantOpen(false).GetSteps()
+		i := slices.IndexFunc(steps, func(step *adminv1.ProcessStep) bool { return step.GetName() == "slow" })
+		if i < 0 || steps[i].GetStatus() != adminv1.ProcessStep_STATUS_RUNNING {
+			s.t.Errorf("the steps are %v", steps)
+		}
+	})
+}
+
+// The Quote of b waits for that of c, which waits for a second one of b. c waits in an Await, or in the call of a Step.
+func TestDeadlockIsBroken(t *testing.T) {
+	for name, ask := range map[string]func(*process) error{
+		"Await": func(p *process) error {
+			_, err := cajun.Await(p, "back", orderOf(p, "b").Quote, new(text))
+			return err
+		},
+		"Step": func(p *process) error {
+			return p.Step("back", func(ctx context.Context, key string) error {
+				_, err := orderOf(p, "b").Quote(cajun.WithIdempotencyKey(ctx, key), new(text))
+				return err
+			})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inShop(t, func(s *shop) {
+				s.quote = func(p *process, _ *text) (*text, error) {
+					if p.Key() == "c" {
+						return nil, ask(p)
+					}
+					return cajun.Await(p, "on", orderOf(p, "c").Quote, new(text))
+				}
+				s.run(func(p *process) error {
+					_, err := cajun.Await(p, "quote", orderOf(p, "b").Quote, new(text))
+					return s.step(p, fmt.Sprint("deadlock ", strings.Contains(fmt.Sprint(err), "it is in a deadlock")), 0)
+				})
+				s.wantEnded(8*time.Minute, "deadlock true")
+			})
+		})
+	}
+}
+
+// Steps of two processes always overlap, so a move has to hold new ones back. It does so for a bounded time, and cuts none.
+func TestHoldsAreBounded(t *testing.T) {
+	inPlainShop(t, func(s *shop) {
+		const keys = 8
+		var longest, cut atomic.Int64
+		s.options.Queue = &cajun.QueueOptions{AtOnce: 3}
+		s.options.Timeout = time.Hour
+		loop := func(p *process, name string, takes time.Duration) (err error) {
+			for i, last := 0, int64(0); err == nil; i++ {
+				last, err = cajun.Step(p, fmt.Sprint(name, i), func(ctx context.Context, _ string) (int64, error) {
+					if held := time.Now().UnixNano() - last; last != 0 && held > longest.Load() {
+						longest.Store(held)
+					}
+					select {
+					case <-time.After(takes):
+					case <-ctx.Done():
+						cut.Add(1)
+					}
+					return time.Now().UnixNano(), ctx.Err()
+				})
+			}
+			return err
+		}
+		c := func(p *process) error {
+			return cajun.All(p, "all", 0, func(p *process) error { return loop(p, "a", 170*time.Second) }, func(p *process) error {
+				p.Sleep("offset", 85*time.Second)
+				return loop(p, "b", 170*time.Second)
+			}, func(p *process) error { return loop(p, "short", 5*time.Second) })
+		}
+		s.deploy(1, 1, c)
+		for key := range keys {
+			s.must(orderOf(s.Client(), fmt.Sprint(key)).Fulfil(s.t.Context(), new(text)))
+		}
+		time.Sleep(90 * time.Second)
+		s.Add(s.host(1, 1, c))
+		time.Sleep(15 * time.Minute)
+		if held := time.Duration(longest.Load()); held < 15*time.Second || held > 62*time.Second || cut.Load() > 0 {
+			s.t.Errorf("a step was held for %v, and %d were cut", held, cut.Load())
+		}
+	})
+}
+
+func TestDrainKeepsResults(t *testing.T) {
+	inShop(t, func(s *shop) {
+		c := func(p *process) error {
+			return errors.Join(s.step(p, "a", 2*time.Second), s.step(p, "b", 2*time.Second))
+		}
+		s.run(c)
+		time.Sleep(time.Second)
+		s.Add(s.host(1, 1, c))
+		ctx, cancel := context.WithTimeout(s.t.Context(), time.Minute)
+		defer cancel()
+		s.must(s.Node(s.node).Drain(ctx))
+		s.wantEnded(time.Minute, "a, b")
+	})
+}
+
+// Signal answers before its change is stored. But a step must not be stored without the change that it has made or seen.
+func TestWriteBehind(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.storeWithin = 30 * time.Second
+		c := func(p *process) error {
+			waitFor(p, "paid", time.Hour)
+			err := p.Step("tell", func(ctx context.Context, _ string) error {
+				_, err := orderOf(p, "b").Signal(ctx, wrapperspb.String("told"))
+				return err
+			})
+			p.Sleep("pause", time.Minute)
+			return err
+		}
+		s.run(c)
+		for _, key := range []string{"b", "c"} { // the first change of an actor is stored at once
+			_, err := orderOf(s.Client(), key).Signal(s.t.Context(), wrapperspb.String("exists"))
+			s.must(err)
+		}
+		time.Sleep(time.Minute)
+		s.signal("paid")
+		time.Sleep(time.Second)
+		_, err := orderOf(s.Client(), "c").Signal(s.t.Context(), wrapperspb.String("lost"))
+		s.must(err)
+
+		s.deploy(1, 1, c)
+		s.wantEnded(2*time.Minute, "")
+		for key, want := range map[string]int{"a": 1, "b": 2, "c": 1} {
+			counters, err := orderOf(s.Client(), key).Signal(s.t.Context(), new(text))
+			if err != nil || len(counters.GetFields()) != want {
+				s.t.Errorf("%s has %v, %v", key, counters, err)
+			}
+		}
+	})
+}
+
+// The variable is only set in the run that makes the attempt.
+func TestReplayFindsCodeThatReliesOnMemory(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.run(func(p *process) error {
+			hasRun := false
+			_ = p.Step("set", func(context.Context, string) error { hasRun = true; return nil })
+			return s.step(p, fmt.Sprint(hasRun), 0)
+		})
+		s.wantEnded(time.Second, fmt.Sprint(strings.HasSuffix(s.t.Name(), "plain")))
+	})
+}
+
+// Commits take different times. The attempts must keep the rate all the same, and their order.
+func TestQueueKeepsItsRate(t *testing.T) {
+	inShop(t, func(s *shop) {
+		const jobs = 12
+		s.options.Queue = &cajun.QueueOptions{AtOnce: 8, Rate: 1, Per: time.Second}
+		var begins []time.Time
+		s.deploy(1, 1, func(p *process) error {
+			s.mu.Lock()
+			job := s.request
+			s.mu.Unlock()
+			return p.Step("call", func(context.Context, string) error {
+				s.mu.Lock()
+				defer s.mu.Unlock()
+				begins = append(begins, time.Now())
+				s.effects = append(s.effects, job)
+				s.store.delay.Store(int64(len(begins)%3) * int64(40*time.Millisecond))
+				return nil
+			})
+		})
+		var want []string
+		for i := range jobs {
+			want = append(want, fmt.Sprint(i))
+			s.start(want[i])
+		}
+
+		s.wantEnded(2*jobs*time.Second, strings.Join(want, ", "))
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for i := 1; i < jobs; i++ {
+			if gap := begins[i].Sub(begins[i-1]); gap < time.Second {
+				s.t.Errorf("attempt %d begins %v after the one before", i, gap)
+			}
+		}
+	})
+}
+
+func TestPausedQueueHoldsAttemptAfterWait(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.options.Queue = new(cajun.QueueOptions)
+		s.run(func(p *process) error {
+			p.Sleep("short", 100*time.Millisecond)
+			return s.step(p, "call", 0)
+		})
+		time.Sleep(50 * time.Millisecond)
+		queue := cajun.QueueOf(s.order().Fulfil)
+		s.must(queue.Pause(s.t.Context()))
+		s.wantEffects(time.Minute, "")
+		s.must(queue.Resume(s.t.Context()))
+		s.wantEnded(time.Second, "call")
+	})
+}
+
+// A simulation repeats each Step and each Turn, and kills the node at each point. Each effect still has one key.
+func TestSimulate(t *testing.T) {
+	thorough.Slow(t)
+	var repeats atomic.Int64
+	cajuntest.Simulate(t, func(sim *cajuntest.Sim) {
+		var mu sync.Mutex
+		keys := make(map[string]int)
+		program := new(shop).host(1, 1, func(p *process) error {
+			err := p.Step("charge", func(ctx context.Context, key string) error {
+				return sim.Outside(ctx, "bank", func() {
+					mu.Lock()
+					defer mu.Unlock()
+					keys[key]++
+					repeats.Add(int64(keys[key] - 1))
+				})
+			})
+			return errors.Join(err, turn(p, "book", "paid"))
+		})
+		order := orderOf(sim.Start(2, program), "a")
+		sim.Go("ann", func(ctx context.Context) { _ = order.Fulfil(cajun.WithIdempotencyKey(ctx, "1"), new(text)) })
+		sim.Settle(time.Minute)
+
+		sim.Go("audit", func(ctx context.Context) {
+			counters, err := order.Signal(ctx, new(text))
+			mu.Lock()
+			defer mu.Unlock()
+			if paid := int(counters.GetFields()["paid"].GetNumberValue()); err == nil && (paid != len(keys) || paid > 1) {
+				sim.Errorf("the order is paid %d times, with the keys %v", paid, keys)
+			}
+		})
+		sim.Settle(time.Minute)
+	})
+	if repeats.Load() == 0 {
+		t.Error("the simulation has never repeated the step")
+	}
+}
