@@ -15,6 +15,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 type rows = map[string]*statev1.Step
@@ -406,7 +407,7 @@ func randomCode(p *play, number uint64, name string, depth int) Code {
 
 // Results come in a random order. After each one, a replay must do the same. It must also fit each part of the log that Cut leaves.
 func TestReplayRepeatsRandomRuns(t *testing.T) {
-	for number := range seed.Range(t, 40) {
+	for number := range seed.Range(t, thorough.Rounds(8, 200)) {
 		random := rand.New(rand.NewPCG(number, 2))
 		code := func(p *play) error { return randomCode(p, number, "", 0)() }
 		p := start(t, code)

@@ -130,6 +130,7 @@ func (d *driver) look() error {
 	return inTurns(d, steps, func(s *step) outcome {
 		c := s.condition
 		var ended *statev1.Step
+		var value []byte
 		err := d.Commit(func(_ context.Context, a process.Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
 			ended = a.Step(d.Process.Number, s.Name)
 			if ended.GetEndedNanos() != 0 {
@@ -148,12 +149,13 @@ func (d *driver) look() error {
 				c.Register()
 				return nil, nil
 			}
+			value = ended.GetValue()
 			return d.ProgressChanges(a, row, s.Name, ended)
 		})
 		if err != nil {
 			return outcome{step: s, end: err}
 		}
-		return outcome{step: s, row: ended}
+		return outcome{step: s, row: ended, value: value}
 	})
 }
 

@@ -165,10 +165,10 @@ func (d *driver) collect() error {
 	return nil
 }
 
-// mustStoreFirst reports whether a turn has to store the log or to poll the Waits, before attempts begin or the run waits.
+// mustStoreFirst reports whether a turn has to store the log, before attempts begin or the run waits.
 func (d *driver) mustStoreFirst() bool {
-	if d.mustPoll || !d.hasUnstored() {
-		return d.mustPoll
+	if !d.hasUnstored() {
+		return false
 	}
 	if !d.canTakeAlong() || len(d.waits) > 0 || d.running.Load() > 0 || d.Process.IsDraining() {
 		return true
@@ -186,6 +186,13 @@ func (d *driver) mustStoreFirst() bool {
 
 // giveResults ends the steps that have a result in the script, the earliest one first.
 func (d *driver) giveResults() error {
+	isSuspect := d.Row.GetRetry().GetCrashes() > 0 && !d.HasProgressed
+	if isSuspect { // the code behind a step may kill each node before the commit
+		d.log.addResults(d.results)
+		if err := d.storeLog(); err != nil {
+			return err
+		}
+	}
 	if d.Process.Replay {
 		if err := d.replayAgain(); err != nil {
 			return err
@@ -255,6 +262,9 @@ func (d *driver) block() error {
 	wait, end := d.patience()
 	if wait <= 0 {
 		return end
+	}
+	if d.mustPoll { // only now, because a busy actor wakes the run during each poll
+		return d.storeAndPoll()
 	}
 	if next := d.timers.next(); next != 0 && d.Process.Clock.Until(next) <= wait {
 		wait, end = d.Process.Clock.Until(next), nil

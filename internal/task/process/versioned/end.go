@@ -3,7 +3,6 @@ package versioned
 import (
 	"errors"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
@@ -102,11 +101,7 @@ func (d *driver) storeRest(reason error) error {
 	if !isIdleEnd(reason) {
 		d.log.dropLastBegins()
 	}
-	for _, s := range d.results {
-		if s.Kind == statev1.Step_KIND_STEP && s.result != nil && !s.isStored {
-			d.log.add(script.Entry{Sort: script.End, Name: s.Name, Row: s.result})
-		}
-	}
+	d.log.addResults(d.results)
 	hasFitted := d.pass.IsAtEnd() && !isDifference(reason)
 	if len(d.log.pending) == 0 && !hasFitted { // the header stays as it is
 		return nil

@@ -35,6 +35,16 @@ func (l *log) add(e script.Entry) {
 	l.pending = append(l.pending, e)
 }
 
+// addResults lets the next commit store the results of Steps before the code gets them. Their rows have no number for the end, like those
+// that a turn stores.
+func (l *log) addResults(steps []*step) {
+	for _, s := range steps {
+		if s.Kind == statev1.Step_KIND_STEP && s.result != nil && !s.isStored {
+			l.add(script.Entry{Sort: script.End, Name: s.Name, Row: s.result})
+		}
+	}
+}
+
 // chunk returns the number of the pending entries that the next commit takes.
 func (l *log) chunk() int {
 	size := 0

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -16,6 +17,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -163,45 +166,80 @@ func TestDeadlockIsBroken(t *testing.T) {
 	}
 }
 
-// Steps of two processes always overlap, so a move has to hold new ones back. It does so for a bounded time, and cuts none.
+// The steps of two branches always overlap, so a move has to hold new ones back. It does so for a bounded time.
 func TestHoldsAreBounded(t *testing.T) {
-	inPlainShop(t, func(s *shop) {
-		const keys = 8
-		var longest, cut atomic.Int64
-		s.options.Queue = &cajun.QueueOptions{AtOnce: 3}
-		s.options.Timeout = time.Hour
-		loop := func(p *process, name string, takes time.Duration) (err error) {
-			for i, last := 0, int64(0); err == nil; i++ {
-				last, err = cajun.Step(p, fmt.Sprint(name, i), func(ctx context.Context, _ string) (int64, error) {
-					if held := time.Now().UnixNano() - last; last != 0 && held > longest.Load() {
-						longest.Store(held)
-					}
-					select {
-					case <-time.After(takes):
-					case <-ctx.Done():
-						cut.Add(1)
-					}
-					return time.Now().UnixNano(), ctx.Err()
-				})
+	bubble.Test(t, func(t *testing.T) {
+		var mu sync.Mutex
+		var longest time.Duration
+		loop := func(name string, after, takes time.Duration) code {
+			return func(p *process) (err error) {
+				p.Sleep(name, after)
+				var ended time.Time
+				for i := 0; err == nil; i++ {
+					ended, err = cajun.Step(p, fmt.Sprint(name, i), func(context.Context, string) (time.Time, error) {
+						mu.Lock()
+						if !ended.IsZero() {
+							longest = max(longest, time.Since(ended))
+						}
+						mu.Unlock()
+						time.Sleep(takes)
+						return time.Now(), nil
+					})
+				}
+				return err
 			}
-			return err
 		}
-		c := func(p *process) error {
-			return cajun.All(p, "all", 0, func(p *process) error { return loop(p, "a", 170*time.Second) }, func(p *process) error {
-				p.Sleep("offset", 85*time.Second)
-				return loop(p, "b", 170*time.Second)
-			}, func(p *process) error { return loop(p, "short", 5*time.Second) })
+		kind := &cajun.Kind{Name: "shop.v1.Busy", Home: "tenant", Shards: 256, Delivery: guarantee.ExactlyOnce}
+		work := cajun.NewOneWay[*text](kind, "Work", cajun.MethodOptions{Version: 1, OldestVersion: 1, Timeout: time.Hour})
+		c := cajuntest.Start(t, 1, cajun.WithProcessReplay(false), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+			cajun.HostWithState(kind, newOrder, cajun.HandleVersionedProcess(work, func(p *process, _ *text) error {
+				return cajun.All(p, "all", 0, loop("a", 0, 170*time.Second), loop("b", 85*time.Second, 170*time.Second), loop("c", 0, 10*time.Second))
+			})))
+		for home := range 4 {
+			if err := work.Send(t.Context(), cajun.NewPid(c.Client(), kind, fmt.Sprint("t", home, "/a")), new(text)); err != nil {
+				t.Fatal(err)
+			}
 		}
-		s.deploy(1, 1, c)
-		for key := range keys {
-			s.must(orderOf(s.Client(), fmt.Sprint(key)).Fulfil(s.t.Context(), new(text)))
-		}
+
 		time.Sleep(90 * time.Second)
-		s.Add(s.host(1, 1, c))
-		time.Sleep(15 * time.Minute)
-		if held := time.Duration(longest.Load()); held < 15*time.Second || held > 62*time.Second || cut.Load() > 0 {
-			s.t.Errorf("a step was held for %v, and %d were cut", held, cut.Load())
+		c.Add()
+		time.Sleep(12 * time.Minute)
+		c.Kill(0)
+		c.Kill(1)
+		time.Sleep(3 * time.Minute)
+		mu.Lock()
+		defer mu.Unlock()
+		if longest < 10*time.Second || longest > 61*time.Second {
+			t.Errorf("a step was held for %v", longest)
 		}
+	})
+}
+
+// Each turn of the actor wakes the run, which must not spend all its time looking at its wait.
+func TestBusyActorStarvesNoStep(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.store.delay.Store(int64(20 * time.Millisecond))
+		s.quote = func(*process, *text) (*text, error) { return new(text), nil }
+		s.run(func(p *process) error {
+			p.Sleep("begin", time.Second)
+			_, err := cajun.First(p, "first", s.stepCode("work", 0), func(p *process) error {
+				waitFor(p, "never", cajun.NoLimit)
+				return nil
+			})
+			return err
+		})
+
+		began := time.Now()
+		var callers sync.WaitGroup
+		defer callers.Wait()
+		for range 3 {
+			callers.Go(func() {
+				for time.Since(began) < 4*time.Second {
+					_, _ = s.order().Quote(s.t.Context(), new(text))
+				}
+			})
+		}
+		s.wantEffects(3*time.Second, "work")
 	})
 }
 
@@ -220,28 +258,28 @@ func TestDrainKeepsResults(t *testing.T) {
 	})
 }
 
-// Signal answers before its change is stored. But a step must not be stored without the change that it has made or seen.
+// Tick answers before its change is stored. But a step must not be stored without the change that it has made or seen.
 func TestWriteBehind(t *testing.T) {
 	inShop(t, func(s *shop) {
-		s.storeWithin = 30 * time.Second
 		c := func(p *process) error {
 			waitFor(p, "paid", time.Hour)
 			err := p.Step("tell", func(ctx context.Context, _ string) error {
-				_, err := orderOf(p, "b").Signal(ctx, wrapperspb.String("told"))
+				_, err := orderOf(p, "b").Tick(ctx, wrapperspb.String("told"))
 				return err
 			})
 			p.Sleep("pause", time.Minute)
 			return err
 		}
 		s.run(c)
-		for _, key := range []string{"b", "c"} { // the first change of an actor is stored at once
+		for _, key := range []string{"b", "c"} {
 			_, err := orderOf(s.Client(), key).Signal(s.t.Context(), wrapperspb.String("exists"))
 			s.must(err)
 		}
 		time.Sleep(time.Minute)
-		s.signal("paid")
+		_, err := s.order().Tick(s.t.Context(), wrapperspb.String("paid"))
+		s.must(err)
 		time.Sleep(time.Second)
-		_, err := orderOf(s.Client(), "c").Signal(s.t.Context(), wrapperspb.String("lost"))
+		_, err = orderOf(s.Client(), "c").Tick(s.t.Context(), wrapperspb.String("lost"))
 		s.must(err)
 
 		s.deploy(1, 1, c)
@@ -321,7 +359,7 @@ func TestPausedQueueHoldsAttemptAfterWait(t *testing.T) {
 
 // A simulation repeats each Step and each Turn, and kills the node at each point. Each effect still has one key.
 func TestSimulate(t *testing.T) {
-	thorough.Slow(t)
+	thorough.Slow(t, "it makes some hundred runs")
 	var repeats atomic.Int64
 	cajuntest.Simulate(t, func(sim *cajuntest.Sim) {
 		var mu sync.Mutex

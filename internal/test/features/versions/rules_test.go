@@ -290,3 +290,27 @@ func TestStepDoesNotGoOnWithWrongAnswer(t *testing.T) {
 		s.wantOpen(true, "could not be stored")
 	})
 }
+
+// The node dies twice in the code behind a step. The second run stores the result before that code.
+func TestResultIsStoredFirstAfterCrash(t *testing.T) {
+	inPlainShop(t, func(s *shop) {
+		passed, killed := make(chan struct{}), make(chan struct{})
+		var runs atomic.Int32
+		c := func(p *process) error {
+			err := s.step(p, "charge", 0)
+			if runs.Add(1) <= 2 {
+				passed <- struct{}{}
+				<-killed
+			}
+			return err
+		}
+		s.run(c)
+		for range 2 {
+			<-passed
+			s.Kill(s.node)
+			killed <- struct{}{}
+			s.Restart(s.node)
+		}
+		s.wantEnded(time.Minute, "charge, charge")
+	})
+}

@@ -36,6 +36,10 @@ type order struct {
 	state *structpb.Struct
 }
 
+func newOrder(self *cajun.Self, state *structpb.Struct) (*order, error) {
+	return &order{self, state}, nil
+}
+
 func (o *order) count(name string) int { return int(o.state.GetFields()[name].GetNumberValue()) }
 
 func (o *order) add(name string) {
@@ -45,11 +49,20 @@ func (o *order) add(name string) {
 	o.state.Fields[name] = structpb.NewNumberValue(float64(o.count(name) + 1))
 }
 
+// Signal adds 1 to a counter, unless the request is empty, and returns all counters.
+func (o *order) Signal(_ context.Context, req *text) (*structpb.Struct, error) {
+	if req.GetValue() != "" {
+		o.add(req.GetValue())
+	}
+	return o.state, nil
+}
+
 var (
-	orders = &cajun.Kind{Name: "shop.v1.Order", Shards: 4, Delivery: guarantee.ExactlyOnce}
+	orders = &cajun.Kind{Name: "shop.v1.Order", Shards: 16, Delivery: guarantee.ExactlyOnce}
 	// These are the methods as callers know them.
 	fulfil = cajun.NewOneWay[*text](orders, "Fulfil", cajun.MethodOptions{Version: 3, OldestVersion: 1})
 	quote  = cajun.NewMethod[*text, *text](orders, "Quote", cajun.MethodOptions{Process: true, Version: 1, OldestVersion: 1})
+	tick   = cajun.NewMethod[*text, *structpb.Struct](orders, "Tick", cajun.MethodOptions{Delivery: guarantee.AtMostOnce, StoreWithin: 30 * time.Second})
 	signal = cajun.NewMethod[*text, *structpb.Struct](orders, "Signal", cajun.MethodOptions{})
 )
 
@@ -65,7 +78,11 @@ func (p orderPid) Quote(ctx context.Context, req *text) (*text, error) {
 	return quote.Call(ctx, p.Pid, req)
 }
 
-// Signal adds 1 to a counter, unless the request is empty, and returns all counters.
+// Tick is Signal with write-behind.
+func (p orderPid) Tick(ctx context.Context, req *text) (*structpb.Struct, error) {
+	return tick.Call(ctx, p.Pid, req)
+}
+
 func (p orderPid) Signal(ctx context.Context, req *text) (*structpb.Struct, error) {
 	return signal.Call(ctx, p.Pid, req)
 }
@@ -109,8 +126,6 @@ type shop struct {
 	// These describe the next deployment.
 	options cajun.MethodOptions
 	quote   func(*process, *text) (*text, error)
-	// storeWithin is that of Signal.
-	storeWithin time.Duration
 
 	mu      sync.Mutex
 	effects []string
@@ -155,8 +170,7 @@ func (s *shop) host(oldest, version uint32, c code) cajun.Option {
 		handle = cajun.HandleVersionedProcess[*order, *text]
 	}
 
-	spawn := func(self *cajun.Self, state *structpb.Struct) (*order, error) { return &order{self, state}, nil }
-	return cajun.HostWithState(orders, spawn,
+	return cajun.HostWithState(orders, newOrder,
 		handle(cajun.NewOneWay[*text](orders, "Fulfil", options), func(p *process, req *text) error {
 			s.mu.Lock()
 			s.request = req.GetValue()
@@ -164,13 +178,7 @@ func (s *shop) host(oldest, version uint32, c code) cajun.Option {
 			return c(p)
 		}),
 		cajun.HandleVersionedProcessWithReply(quote, s.quote),
-		cajun.Handle(cajun.NewMethod[*text, *structpb.Struct](orders, "Signal", cajun.MethodOptions{StoreWithin: s.storeWithin}),
-			func(o *order, _ context.Context, req *text) (*structpb.Struct, error) {
-				if req.GetValue() != "" {
-					o.add(req.GetValue())
-				}
-				return o.state, nil
-			}))
+		cajun.Handle(signal, (*order).Signal), cajun.Handle(tick, (*order).Signal))
 }
 
 // deploy kills the node, and starts one with this program.
