@@ -3,6 +3,7 @@ package console
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -33,19 +34,20 @@ func eventOf(a admission, method string, request proto.Message) *adminv1.Event {
 	return e
 }
 
-// addFields sets the actor of an event, and the name of its timer. It returns the other fields that contain no data of actors.
+// addFields sets the actor of an event, and the name of its timer or step. It returns the other fields that contain no data of actors.
 func addFields(e *adminv1.Event, m protoreflect.Message) (facts []string) {
 	key := m.Descriptor().Fields().ByName("key")
+	technicalFields := []protoreflect.Name{"effect_id", "in_pages", "page_token", "plan"}
 	for _, f := range column.AllFields(m.Descriptor()) {
 		switch v := m.Get(f); {
-		case !m.Has(f) || f.IsList() || f.IsMap() || f.Name() == "effect_id" || f.Name() == "in_pages":
+		case !m.Has(f) || f.IsList() || f.IsMap() || slices.Contains(technicalFields, f.Name()):
 		case f.Message() != nil:
 			facts = append(facts, addFields(e, v.Message())...)
 		case f == key:
 			e.Key = cut(v.String())
 		case f.Name() == "kind" && key != nil && m.Has(key):
 			e.Kind = cut(v.String())
-		case f.Name() == "name":
+		case f.Name() == "name", f.Name() == "step":
 			e.Detail = cut(v.String())
 		case column.IsHidden(f):
 		case f.Enum() != nil && f.Enum().Values().ByNumber(v.Enum()) != nil:

@@ -41,7 +41,8 @@ func rightsOf(procedure string) (needed rights, isDeclared bool) {
 		api.HomeServiceExportHomeProcedure,
 		api.HomeServiceGetHomeProcedure,
 		api.LiveServiceAwaitCommitProcedure,
-		api.ProcessServiceGetProcessProcedure:
+		api.ProcessServiceGetProcessProcedure,
+		api.ProcessServicePlanRewindProcedure:
 		return rights{data: true}, true
 
 	// These stop a node, or start work that the program has asked for. They destroy nothing.
@@ -62,6 +63,8 @@ func rightsOf(procedure string) (needed rights, isDeclared bool) {
 		api.AdminServiceResetStateSchemasProcedure,
 		api.HomeServiceDeleteHomeProcedure,
 		api.LiveServiceWatchCallProcedure,
+		api.ProcessServiceMoveProcessesProcedure,
+		api.ProcessServiceRewindProcessProcedure,
 		api.QueueServiceChangeQueueProcedure:
 		return rights{data: true, changes: true}, true
 

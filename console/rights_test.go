@@ -21,9 +21,11 @@ var neededRights = map[protoreflect.Name]string{
 	"ListProcesses": "", "ListQueues": "",
 
 	"GetActor": "D", "ReadTable": "D", "ReadHistory": "D", "ReadRows": "D", "ExportHome": "D", "GetHome": "D", "AwaitCommit": "D", "GetProcess": "D",
+	"PlanRewind": "D",
 
 	"DrainNode": "C", "RefreshActors": "C", "ResendDeadLetters": "C", "ResumeCluster": "C",
 
+	"MoveProcesses": "DC", "RewindProcess": "DC",
 	"CallActor": "DC", "ChangeProcess": "DC", "ChangeTimer": "DC", "DecideApproval": "DC", "DeleteActor": "DC", "DiscardDeadLetters": "DC",
 	"PassivateActor": "DC", "ResetStateSchemas": "DC", "DeleteHome": "DC", "WatchCall": "DC", "ChangeQueue": "DC",
 

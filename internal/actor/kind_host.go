@@ -326,6 +326,15 @@ func newHostedMethod(h Handler) *hostedMethod {
 	return m
 }
 
+// ProcessOf returns the code of a process for a replay without a node. It returns nil for other handlers.
+func ProcessOf(h Handler) *process.Method {
+	p, isProcess := h.code.(*processCode)
+	if !isProcess {
+		return nil
+	}
+	return &process.Method{Spec: h.spec, Code: p.code}
+}
+
 // isRecursive reports whether messages of the type can be nested without a limit. The map visited
 // has true for the types that contain m, and false for types that are known not to be recursive.
 func isRecursive(m protoreflect.MessageDescriptor, visited map[protoreflect.FullName]bool) bool {

@@ -273,6 +273,8 @@ type Inspection struct {
 	Steps map[uint64]map[string]int64
 	// Queues describes the stored queues, and the empty ones that the kind declares. It is ordered by method.
 	Queues []*statev1.QueueStatus
+	// Process returns the code that this node has for the processes of a method, or nil.
+	Process func(method string) *process.Method
 	// SkipsWaits is true if operators may end the waits of processes.
 	SkipsWaits bool
 	// State is the stored state as JSON without the fields with debug_redact, or nil if the kind has no state.
@@ -295,6 +297,7 @@ func (in Inspector) inspectWork(ctx context.Context, s *Shard, id state.Actor) (
 		found.InMemory = true
 	}
 	found.Steps = s.processes.Running(id.Key)
+	found.Process = s.kind.process
 	found.SkipsWaits = s.kind.processes.SkipsWaits
 	if in.journal == nil {
 		return found, nil

@@ -149,7 +149,12 @@ func Discard(ctx context.Context, from Caller, l DeadLetter) error {
 // Change deletes an actor as its own handler would, or changes one of its dead letters. It reports whether there was
 // anything to change.
 func Change(ctx context.Context, from Caller, kind, key string, task link.Task) (found bool, err error) {
-	reply, err := deadLetterTask(ctx, from, kind, key, task, nil)
+	return ChangeWith(ctx, from, kind, key, task, nil)
+}
+
+// ChangeWith is Change for a task with a payload.
+func ChangeWith(ctx context.Context, from Caller, kind, key string, task link.Task, payload []byte) (found bool, err error) {
+	reply, err := deadLetterTask(ctx, from, kind, key, task, payload)
 	return reply.GetFound(), err
 }
 

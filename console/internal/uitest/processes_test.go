@@ -16,9 +16,16 @@ func testProcesses(t *testing.T, b *browser) {
 	p.audit("wcag2a", "wcag2aa", "best-practice")
 	p.photograph("processes")
 
+	p = b.open(t, view{1280, 560, "light", 1}, s.address+"/#/processes")
+	p.sees("Open workflows of Auction", `the code comes to "weigh"`)
+	p.Until(`[...document.querySelectorAll("table[aria-label=Counts] tbody tr")].map(r => r.innerText.replace(/\s+/g, "")).join() ===
+		"Ship2–1–––1––,Ship3–2––––––"`)
+	p.audit("wcag2a", "wcag2aa", "best-practice")
+	p.photograph("versions")
+
 	p = b.open(t, view{1280, 640, "light", 1}, s.address+"/#/processes?kind=bank.v1.Account&status=FAILING")
 	p.sees("Remind")
-	p.Until(`!document.body.innerText.includes("Fulfil")`)
+	p.Until(`$("table[aria-label=Workflows]")?.innerText.includes("Fulfil") === false`)
 	p.press("Remind")
 	p.sees("not needed", "branch 0 finished first", `"receipt":"<b>r-81</b>"`, "48 bytes, not shown", "after 2 failed attempts", "next attempt in")
 	p.Until(`$("td a[href='#/actors/shop.v1.Auction/lamp']") && $("dd a[href='#/processes/shop.v1.Auction/lamp?id=12']") && true`)

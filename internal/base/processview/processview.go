@@ -23,7 +23,8 @@ func StatusOf(s *adminv1.ProcessStep, p *adminv1.Process) adminv1.ProcessStep_St
 		return adminv1.ProcessStep_STATUS_UNFINISHED
 	case s.GetLatestError() != "":
 		return adminv1.ProcessStep_STATUS_FAILING
-	case p.GetStatus() == adminv1.Process_STATUS_DEAD, p.GetStatus() == adminv1.Process_STATUS_HELD && isAttempted:
+	case p.GetStatus() == adminv1.Process_STATUS_DEAD, p.GetStatus() == adminv1.Process_STATUS_STOPPED,
+		p.GetStatus() == adminv1.Process_STATUS_HELD && isAttempted:
 		return adminv1.ProcessStep_STATUS_UNFINISHED
 	case isAttempted:
 		return adminv1.ProcessStep_STATUS_RUNNING

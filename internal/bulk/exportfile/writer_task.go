@@ -158,6 +158,9 @@ func (w *Writer) payload(l *line, d protoreflect.MessageDescriptor, stored []byt
 
 // hideInTask removes the parts of a task of which nobody has declared what is secret.
 func (w *Writer) hideInTask(l *line, t *statev1.StoredTask) {
+	if past := t.GetPast(); past != nil {
+		past.Values = nil // they are only shown, so an import lacks nothing
+	}
 	w.hide(l, t.ProtoReflect())
 	m := t.GetMessage()
 	showsRequest := l.Request != nil && len(l.Lacks) == 0 && m.GetContinuations() == 0 // then its hash tells nothing more

@@ -35,6 +35,8 @@ func Requests(hasHistory bool) feature.Requests {
 		link.TaskRetryProcess:      {Name: "retry process", Change: changeProcess},
 		link.TaskSkipWait:          {Name: "skip wait of process", Change: changeProcess},
 		link.TaskAllowSteps:        {Name: "allow steps of process", Change: changeProcess},
+		link.TaskMoveProcess:       {Name: "move process", Change: moveProcess},
+		link.TaskRewindProcess:     {Name: "rewind process", Change: rewindProcess},
 	}
 }
 
@@ -63,6 +65,15 @@ func changeDead(a feature.Actor, c feature.Call, w *journal.Write, most int) *rp
 		numbers = numbers[:1]
 		archived = nil
 	}
+	if c.Kind == link.TaskResend {
+		i := slices.IndexFunc(numbers, func(n uint64) bool { return needsRewind(a.Journal().Dead(n)) })
+		if i >= 0 {
+			numbers = numbers[:max(i, 1)]
+		}
+		if fail := PrepareResend(a, numbers[0]); fail != nil {
+			return fail
+		}
+	}
 	result, fail := a.Tasks().ChangeDeadLetters(c.Kind, numbers, archived)
 	if fail != nil {
 		return fail
@@ -81,6 +92,11 @@ func isAscending(numbers []uint64) bool {
 func changeProcess(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
 	if fail := fetchIfArchived(a, c.Sequence, c.Kind); fail != nil {
 		return fail
+	}
+	if c.Kind == link.TaskRetryProcess {
+		if fail := PrepareResend(a, c.Sequence); fail != nil {
+			return fail
+		}
 	}
 	changes, then, fail := a.Tasks().ChangeProcess(c.Task)
 	w.Changes = changes

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
+	"github.com/cajun-go/cajun/internal/feature/archive"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 )
@@ -79,12 +80,27 @@ func (qs *Queues) change(task link.Task, w *journal.Write) *rpc.Failure {
 	}
 	w.UseReserve = true
 	for _, task.Name = range names {
+		if task.Kind == link.TaskRetryQueue {
+			if fail := qs.prepareRetry(rules, task); fail != nil {
+				return fail
+			}
+		}
 		fail = r.change(w, rules, task)
 		if isForAll := task.Kind == link.TaskPauseQueue || task.Kind == link.TaskResumeQueue; fail != nil || (!isForAll && len(w.Changes) > 0) {
 			break
 		}
 	}
 	return fail
+}
+
+// prepareRetry rewinds the process that blocks a queue to its final error.
+func (qs *Queues) prepareRetry(rules *statev1.QueueRules, task link.Task) *rpc.Failure {
+	r := tasks{qs.actor.Tasks()}
+	number, _ := firstFailing(r.Journal, r.queueOrNew(task.Name, rules))
+	if task.Sequence != 0 && task.Sequence != number {
+		return nil
+	}
+	return archive.PrepareResend(qs.actor, number)
 }
 
 // change is Queues.change for one queue. It adds nothing if there is nothing to change.

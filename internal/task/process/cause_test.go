@@ -46,7 +46,7 @@ func TestCausesFitIntoAStep(t *testing.T) {
 }
 
 func TestEndedProcessHasNoCauses(t *testing.T) {
-	past := pastRow(nil, map[string]*statev1.Step{"a": {Failure: storedFailure(errors.New("secret"))}}, 1)
+	past := pastRow(nil, nil, map[string]*statev1.Step{"a": {Failure: storedFailure(errors.New("secret"))}}, 1)
 	if strings.Contains(past.String(), "secret") {
 		t.Error(past)
 	}

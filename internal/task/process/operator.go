@@ -104,6 +104,10 @@ func (s *Processes) Retry(number uint64, row *statev1.StoredTask, j *journal.Act
 // Allow returns the changes that let a process or its dead letter run the unknown steps before which it has stopped. If it has
 // stopped before its compensations, they waive the missing ones instead: the operator allows only what the reason has told.
 func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Actor) ([]journal.Change, *rpc.Failure) {
+	if row.GetMessage().GetVersion() != 0 {
+		return nil, rpc.FailedPrecondition("nothing was allowed, because the workflow has a version, so its replay is strict: " +
+			`deploy code that fits its stored steps, or use "cajun processes move" or "cajun processes rewind"`)
+	}
 	if !HasStopped(row) {
 		return nil, rpc.FailedPrecondition("the process %d has not stopped before an unknown step, so there is nothing to allow", number)
 	}
@@ -120,8 +124,11 @@ func (s *Processes) Allow(number uint64, row *statev1.StoredTask, j *journal.Act
 }
 
 // Continue returns the changes that let the process of a dead letter continue. The step whose final error it has returned runs
-// again, although later steps may be stored.
+// again, although later steps may be stored. With a version, the writes of PlanResend have to come first for that.
 func Continue(number uint64, dead *statev1.StoredTask, j *journal.Actor) []journal.Change {
+	if dead.GetMessage().GetVersion() != 0 {
+		return []journal.Change{journal.PutProcess(number, rewoundRow(number, dead, j))}
+	}
 	restarted := latestFailure(number, j)
 	if failed := dead.GetFailedStep(); failed != "" {
 		next := restartedRow(dead, latestPlace(number, j), restarted)

@@ -13,8 +13,9 @@ import (
 // maxPastSteps is the maximum number of steps in the record of an ended process.
 const maxPastSteps = 50
 
-// pastRow returns what remains of a process with these steps after its end: names and times, without the request and without results.
-func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int64) *statev1.StoredTask {
+// pastRow returns what remains of a process with these steps after its end: names and times, and with a version also some values. method
+// may be nil.
+func pastRow(method *Method, row *statev1.StoredTask, steps map[string]*statev1.Step, ended int64) *statev1.StoredTask {
 	past := &statev1.PastProcess{EndedNanos: ended}
 	for _, name := range slices.SortedFunc(maps.Keys(steps), func(x, y string) int {
 		return cmp.Or(cmp.Compare(steps[x].GetBeganNanos(), steps[y].GetBeganNanos()), cmp.Compare(x, y))
@@ -34,6 +35,11 @@ func pastRow(row *statev1.StoredTask, steps map[string]*statev1.Step, ended int6
 		past.Omitted = uint32(more)
 		past.Steps = past.Steps[more:]
 	}
-	return &statev1.StoredTask{Message: &statev1.Message{Method: row.GetMessage().GetMethod(), Continuations: row.GetMessage().GetContinuations()},
+
+	m := row.GetMessage()
+	if m.GetVersion() != 0 {
+		past.Values = newPastValues(method, row, past.GetSteps(), steps)
+	}
+	return &statev1.StoredTask{Message: &statev1.Message{Method: m.GetMethod(), Continuations: m.GetContinuations(), Version: m.GetVersion()},
 		StartedNanos: row.GetStartedNanos(), Past: past}
 }

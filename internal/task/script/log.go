@@ -126,6 +126,9 @@ func numbered(steps map[string]*statev1.Step) ([]Entry, error) {
 	}
 
 	for name, row := range steps {
+		if isKept(row) {
+			continue
+		}
 		first := Entry{Number: row.GetBegins(), Sort: Begin, Name: name, Row: row}
 		if name == CancelName {
 			first.Sort = Cancellation

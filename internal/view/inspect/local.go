@@ -175,6 +175,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return l.readProcesses(ctx, r)
 	case *adminv1.GetProcessRequest:
 		return l.getProcess(ctx, r)
+	case *adminv1.PlanRewindRequest:
+		return l.planRewind(ctx, r)
 	case *adminv1.ListQueuesRequest:
 		return l.listQueues(r), nil
 	case *adminv1.TakeTraffic:

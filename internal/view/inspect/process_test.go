@@ -8,6 +8,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/processview"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
@@ -24,11 +25,11 @@ func TestSafeJSON(t *testing.T) {
 		`"a text"`:                                                                   `"a text"`,
 		"\x00\x01s\x02ab":                                                            "", // the exact form
 	} {
-		if got := shownValue(safeJSON([]byte(stored), map[string]bool{"doorcode": true}), 0).GetJson(); got != want {
+		if got := shownValue(processview.SafeJSON([]byte(stored), map[string]bool{"doorcode": true}), 0).GetJson(); got != want {
 			t.Errorf("%q is shown as %q, want %q", stored, got, want)
 		}
 	}
-	if v := shownValue([]byte(`"`+strings.Repeat("ä", maxValueText)+`"`), 0); !v.GetIsCut() || len(v.GetJson()) != maxValueText-1 {
+	if v := shownValue([]byte(`"`+strings.Repeat("ä", processview.MaxValueText)+`"`), 0); !v.GetIsCut() || len(v.GetJson()) != processview.MaxValueText-1 {
 		t.Errorf("a long value has %d bytes", len(v.GetJson()))
 	}
 }

@@ -21,7 +21,7 @@ const maxTimelineSteps = 200
 // GetProcess implements the API.
 func (c Processes) GetProcess(ctx context.Context, r *adminv1.GetProcessRequest) (*adminv1.GetProcessResponse, error) {
 	if r.GetNumber() == 0 {
-		return nil, unknownProcess(r).Err()
+		return nil, unknownProcess(r.GetNumber()).Err()
 	}
 	reply := new(adminv1.GetProcessResponse)
 	if fail := c.askOwner(ctx, r.GetKind(), r.GetKey(), r, reply); fail != nil {
@@ -31,8 +31,8 @@ func (c Processes) GetProcess(ctx context.Context, r *adminv1.GetProcessRequest)
 	return reply, nil
 }
 
-func unknownProcess(r *adminv1.GetProcessRequest) *rpc.Failure {
-	return rpc.Refuse(connect.CodeNotFound, "the actor has no workflow %d: it may have ended long ago", r.GetNumber())
+func unknownProcess(number uint64) *rpc.Failure {
+	return rpc.Refuse(connect.CodeNotFound, "the actor has no workflow %d: it may have ended long ago", number)
 }
 
 // getProcess returns a process of an actor whose shard this node serves.
@@ -46,10 +46,11 @@ func (l *Local) getProcess(ctx context.Context, r *adminv1.GetProcessRequest) (*
 	case err != nil:
 		return nil, unreadProcesses(err)
 	case p == nil:
-		return nil, unknownProcess(r)
+		return nil, unknownProcess(r.GetNumber())
 	case p.GetEnded() != nil:
 		p.Steps = asTree(p.GetSteps())
-		return &adminv1.GetProcessResponse{Process: p}, nil
+		request := (&processValues{Local: l}).ended(ctx, a.id, row, p.GetSteps())
+		return &adminv1.GetProcessResponse{Process: p, Request: request}, nil
 	}
 	steps := a.steps(p, row)
 	if row.GetIsArchived() {

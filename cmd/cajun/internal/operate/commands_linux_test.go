@@ -61,6 +61,10 @@ func (*counting) DecideApproval(context.Context, *adminv1.DecideApprovalRequest)
 	return new(adminv1.DecideApprovalResponse), nil
 }
 
+func (*counting) PlanRewind(context.Context, *adminv1.PlanRewindRequest) (*adminv1.PlanRewindResponse, error) {
+	return new(adminv1.PlanRewindResponse), nil
+}
+
 func (*counting) PlanDrop(context.Context, *adminv1.PlanDropRequest) (*adminv1.PlanDropResponse, error) {
 	return new(adminv1.PlanDropResponse), nil
 }

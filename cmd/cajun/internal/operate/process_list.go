@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -16,7 +17,7 @@ import (
 // This file lists the processes of a kind.
 
 // statusWords are the values of the flag --status.
-const statusWords = "running, waiting, in-line, failing, cancelling, dead, ended, cancelled"
+const statusWords = "running, waiting, in-line, failing, stopped, cancelling, dead, ended, cancelled"
 
 // statusFilter is the value of the flag --status.
 type statusFilter struct {
@@ -83,7 +84,7 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 		if p.GetNumber() != 0 {
 			id = fmt.Sprint(p.GetNumber())
 		}
-		t.Row(actorName(p.GetKind(), p.GetKey()), p.GetMethod(), id, c.age(p.GetStarted())+" ago",
+		t.Row(actorName(p.GetKind(), p.GetKey()), withVersion(p), id, c.age(p.GetStarted())+" ago",
 			human.Cut(human.Clean(strings.Join(names, ", ")), 40), c.processStatus(p))
 	}
 	if s.output != asJSON && list.GetNextPageToken() != "" { // the token does not tell whether a further process matches
@@ -93,5 +94,20 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 		defer s.warn("The list lacks the actors that cannot be read: %d. The first one is %s: %s", len(all),
 			actorName(request.GetKind(), all[0].GetKey()), human.Clean(cmp.Or(all[0].GetError(), "(hidden)")))
 	}
-	return s.printTable(list, t, "No workflow matches.")
+	if err := s.printTable(list, t, "No workflow matches."); err != nil {
+		return err
+	}
+
+	hasVersions := slices.ContainsFunc(list.GetProcesses(), func(p *adminv1.Process) bool { return p.GetVersion() != 0 })
+	switch {
+	case s.output == asJSON, !hasVersions, len(request.GetStatuses()) > 0:
+		return nil
+	case list.GetNextPageToken() != "", len(list.GetSkipped()) > 0:
+		s.warn("cajun processes versions counts all workflows by version.")
+		return nil
+	}
+	var counts versionCounts
+	counts.add(list.GetProcesses())
+	fmt.Fprintln(s.out)
+	return counts.table().WithoutFirst().Print(s.out, "")
 }

@@ -25,7 +25,8 @@ func newTimeline(g *globals) *cobra.Command {
 and results. With METHOD, show that method's first open workflow, or else its latest one.
 
 Fields with debug_redact are omitted. Values that might contain such fields show only their size.
-A workflow that has ended has no results, and only the codes of its errors.`,
+A workflow that has ended has only the codes of its errors. It keeps its request and its latest
+results only if it has a version.`,
 		Example:           "  cajun processes show Order/17 Fulfil",
 		Args:              actorAndPart(oneProcess),
 		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),
@@ -111,6 +112,9 @@ func printTimeline(s *session, c clock, reply *adminv1.GetProcessResponse) error
 		}
 	}
 	fact("Workflow", p.GetMethod()+" of "+actorName(p.GetKind(), p.GetKey()))
+	if p.GetVersion() != 0 {
+		fact("Version", fmt.Sprint(p.GetVersion()))
+	}
 	fact("Began", c.age(p.GetStarted())+" ago")
 	fact("Status", c.processStatus(p))
 	if p.GetEnded() != nil && p.GetError() != "" {

@@ -63,7 +63,7 @@ func (c bulkCalls) EraseHistory(ctx context.Context, r *adminv1.EraseHistoryRequ
 	return remote.Change(ctx, c.Client, c.Client.EraseHistory, r)
 }
 
-// explainOlder explains the error of a console that lacks BulkService.
+// explainOlder explains the error of a node that lacks a method of the API.
 func explainOlder(err error) error {
 	if remote.IsUnknownService(err) {
 		return errors.New("nothing was changed, because the node runs a release without this command: update all nodes first")

@@ -41,7 +41,8 @@ async function repeat(task, every, signal, wake) {
   }
 }
 
-// useCall makes a call now and again every few milliseconds. Other requests begin with empty data.
+// useCall makes a call now and again every few milliseconds. Other requests begin with empty data. The method is a name, or a
+// function that makes calls for the request.
 export function useCall(method, request, every, receive = undefined) {
   const id = method + JSON.stringify(request)
   const [result, setResult] = useState({})
@@ -52,7 +53,7 @@ export function useCall(method, request, every, receive = undefined) {
     const stop = new AbortController()
     const task = async signal => {
       try {
-        const data = await call(method, request, signal)
+        const data = await (typeof method === "function" ? method(request, signal) : call(method, request, signal))
         if (signal.aborted) return true
         latest.current.receive?.(data)
         setResult({ id, data, time: Date.now() })

@@ -360,21 +360,25 @@ const (
 	Process_STATUS_HELD Process_Status = 8
 	// The process was cancelled, and ends when its compensations have run.
 	Process_STATUS_CANCELLING Process_Status = 9
+	// The program of the actor's node lacks the version of the process, or its code differs from the stored steps. error has the reason.
+	// The process goes on when the code fits again.
+	Process_STATUS_STOPPED Process_Status = 10
 )
 
 // Enum value maps for Process_Status.
 var (
 	Process_Status_name = map[int32]string{
-		0: "STATUS_UNSPECIFIED",
-		1: "STATUS_QUEUED",
-		2: "STATUS_RUNNING",
-		3: "STATUS_WAITING",
-		4: "STATUS_FAILING",
-		5: "STATUS_ENDED",
-		6: "STATUS_CANCELLED",
-		7: "STATUS_DEAD",
-		8: "STATUS_HELD",
-		9: "STATUS_CANCELLING",
+		0:  "STATUS_UNSPECIFIED",
+		1:  "STATUS_QUEUED",
+		2:  "STATUS_RUNNING",
+		3:  "STATUS_WAITING",
+		4:  "STATUS_FAILING",
+		5:  "STATUS_ENDED",
+		6:  "STATUS_CANCELLED",
+		7:  "STATUS_DEAD",
+		8:  "STATUS_HELD",
+		9:  "STATUS_CANCELLING",
+		10: "STATUS_STOPPED",
 	}
 	Process_Status_value = map[string]int32{
 		"STATUS_UNSPECIFIED": 0,
@@ -387,6 +391,7 @@ var (
 		"STATUS_DEAD":        7,
 		"STATUS_HELD":        8,
 		"STATUS_CANCELLING":  9,
+		"STATUS_STOPPED":     10,
 	}
 )
 
@@ -1239,7 +1244,9 @@ type Kind struct {
 	// All names that the kind has had.
 	Names []string `protobuf:"bytes,6,rep,name=names,proto3" json:"names,omitempty"`
 	// The option home. Since protocol 5.
-	Home          string `protobuf:"bytes,7,opt,name=home,proto3" json:"home,omitempty"`
+	Home string `protobuf:"bytes,7,opt,name=home,proto3" json:"home,omitempty"`
+	// The youngest host declares a process. Since protocol 6.
+	HasProcesses  bool `protobuf:"varint,8,opt,name=has_processes,json=hasProcesses,proto3" json:"has_processes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1321,6 +1328,13 @@ func (x *Kind) GetHome() string {
 		return x.Home
 	}
 	return ""
+}
+
+func (x *Kind) GetHasProcesses() bool {
+	if x != nil {
+		return x.HasProcesses
+	}
+	return false
 }
 
 type Shard struct {
@@ -2659,8 +2673,12 @@ type Process struct {
 	// How often the process has continued with a new request.
 	Continuations uint64 `protobuf:"varint,35,opt,name=continuations,proto3" json:"continuations,omitempty"`
 	// Who waits for the reply: another process, or a caller.
-	Parent        *RelatedProcess `protobuf:"bytes,36,opt,name=parent,proto3" json:"parent,omitempty"`
-	HasCaller     bool            `protobuf:"varint,37,opt,name=has_caller,json=hasCaller,proto3" json:"has_caller,omitempty"`
+	Parent    *RelatedProcess `protobuf:"bytes,36,opt,name=parent,proto3" json:"parent,omitempty"`
+	HasCaller bool            `protobuf:"varint,37,opt,name=has_caller,json=hasCaller,proto3" json:"has_caller,omitempty"` // Nodes before v0.6.0 set none of the fields from here on.
+	// The version of the process, or 0 if it has none.
+	Version uint32 `protobuf:"varint,38,opt,name=version,proto3" json:"version,omitempty"`
+	// The version with which the actor's node starts new processes of the method. Missing after the end, and if that node lacks the method.
+	HostVersion   *uint32 `protobuf:"varint,39,opt,name=host_version,json=hostVersion,proto3,oneof" json:"host_version,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2835,6 +2853,20 @@ func (x *Process) GetHasCaller() bool {
 	return false
 }
 
+func (x *Process) GetVersion() uint32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
+func (x *Process) GetHostVersion() uint32 {
+	if x != nil && x.HostVersion != nil {
+		return *x.HostVersion
+	}
+	return 0
+}
+
 // RelatedProcess is the parent or a child of a process.
 type RelatedProcess struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2919,7 +2951,7 @@ type ProcessValue struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// JSON without the fields with debug_redact. It is empty if the value cannot be shown, because it is unknown which parts have that option.
 	Json string `protobuf:"bytes,1,opt,name=json,proto3" json:"json,omitempty"`
-	// json has only the first 2,000 bytes, or none if the value is stored in pieces.
+	// json has only the first 2,000 bytes at most, or none if the value is stored in pieces, or too large for the record of an ended process.
 	IsCut bool `protobuf:"varint,2,opt,name=is_cut,json=isCut,proto3" json:"is_cut,omitempty"`
 	// The stored size in bytes.
 	Size          uint32 `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
@@ -7655,7 +7687,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x120\n" +
 	"\x05since\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x14\n" +
-	"\x05error\x18\x04 \x01(\tR\x05error\"\xa4\x01\n" +
+	"\x05error\x18\x04 \x01(\tR\x05error\"\xc9\x01\n" +
 	"\x04Kind\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x14\n" +
@@ -7663,7 +7695,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06actors\x18\x04 \x01(\x04R\x06actors\x12\x18\n" +
 	"\amethods\x18\x05 \x03(\tR\amethods\x12\x14\n" +
 	"\x05names\x18\x06 \x03(\tR\x05names\x12\x12\n" +
-	"\x04home\x18\a \x01(\tR\x04home\"w\n" +
+	"\x04home\x18\a \x01(\tR\x04home\x12#\n" +
+	"\rhas_processes\x18\b \x01(\bR\fhasProcesses\"w\n" +
 	"\x05Shard\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\rR\x06number\x12\x14\n" +
@@ -7791,7 +7824,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\rCollectionRow\x12\x14\n" +
 	"\x05cells\x18\x01 \x03(\tR\x05cells\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\tR\x04json\x12\x14\n" +
-	"\x05error\x18\x03 \x01(\tR\x05error\"\xe6\a\n" +
+	"\x05error\x18\x03 \x01(\tR\x05error\"\xcd\b\n" +
 	"\aProcess\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x124\n" +
 	"\astarted\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x126\n" +
@@ -7814,7 +7847,9 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\rcontinuations\x18# \x01(\x04R\rcontinuations\x126\n" +
 	"\x06parent\x18$ \x01(\v2\x1e.cajun.admin.v1.RelatedProcessR\x06parent\x12\x1d\n" +
 	"\n" +
-	"has_caller\x18% \x01(\bR\thasCaller\"\xd0\x01\n" +
+	"has_caller\x18% \x01(\bR\thasCaller\x12\x18\n" +
+	"\aversion\x18& \x01(\rR\aversion\x12&\n" +
+	"\fhost_version\x18' \x01(\rH\x00R\vhostVersion\x88\x01\x01\"\xe4\x01\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rSTATUS_QUEUED\x10\x01\x12\x12\n" +
@@ -7825,7 +7860,10 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x10STATUS_CANCELLED\x10\x06\x12\x0f\n" +
 	"\vSTATUS_DEAD\x10\a\x12\x0f\n" +
 	"\vSTATUS_HELD\x10\b\x12\x15\n" +
-	"\x11STATUS_CANCELLING\x10\t\"\x84\x01\n" +
+	"\x11STATUS_CANCELLING\x10\t\x12\x12\n" +
+	"\x0eSTATUS_STOPPED\x10\n" +
+	"B\x0f\n" +
+	"\r_host_version\"\x84\x01\n" +
 	"\x0eRelatedProcess\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -8589,6 +8627,7 @@ func file_cajun_admin_v1_admin_proto_init() {
 		return
 	}
 	file_cajun_admin_v1_queue_proto_init()
+	file_cajun_admin_v1_admin_proto_msgTypes[22].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[25].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[33].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[53].OneofWrappers = []any{}

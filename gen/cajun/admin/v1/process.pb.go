@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: cajun/admin/v1/process.proto
 
-// This file defines the part of the API for operators that shows processes.
+// This file defines the part of the API for operators that shows processes, and changes their versions and logs.
 
 package adminv1
 
@@ -292,7 +292,7 @@ type GetProcessResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The steps of branches follow their parent, branch by branch.
 	Process *Process `protobuf:"bytes,1,opt,name=process,proto3" json:"process,omitempty"`
-	// Missing after the end.
+	// Missing after the end of a process without a version.
 	Request *ProcessValue `protobuf:"bytes,2,opt,name=request,proto3" json:"request,omitempty"`
 	// Always false. Nodes of v0.5.0 set it for an actor on a node of v0.4.0.
 	IsPartial     bool `protobuf:"varint,3,opt,name=is_partial,json=isPartial,proto3" json:"is_partial,omitempty"`
@@ -351,6 +351,591 @@ func (x *GetProcessResponse) GetIsPartial() bool {
 	return false
 }
 
+// ProcessCounts is the output of "cajun processes versions".
+type ProcessCounts struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Counts        []*ProcessCount        `protobuf:"bytes,1,rep,name=counts,proto3" json:"counts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProcessCounts) Reset() {
+	*x = ProcessCounts{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProcessCounts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProcessCounts) ProtoMessage() {}
+
+func (x *ProcessCounts) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProcessCounts.ProtoReflect.Descriptor instead.
+func (*ProcessCounts) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *ProcessCounts) GetCounts() []*ProcessCount {
+	if x != nil {
+		return x.Counts
+	}
+	return nil
+}
+
+// ProcessCount is the number of the open processes and dead letters with a method, a version and a status.
+type ProcessCount struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Method        string                 `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
+	Version       uint32                 `protobuf:"varint,3,opt,name=version,proto3" json:"version,omitempty"`
+	Status        Process_Status         `protobuf:"varint,4,opt,name=status,proto3,enum=cajun.admin.v1.Process_Status" json:"status,omitempty"`
+	Count         uint64                 `protobuf:"varint,5,opt,name=count,proto3" json:"count,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProcessCount) Reset() {
+	*x = ProcessCount{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProcessCount) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProcessCount) ProtoMessage() {}
+
+func (x *ProcessCount) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProcessCount.ProtoReflect.Descriptor instead.
+func (*ProcessCount) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ProcessCount) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *ProcessCount) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *ProcessCount) GetVersion() uint32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
+func (x *ProcessCount) GetStatus() Process_Status {
+	if x != nil {
+		return x.Status
+	}
+	return Process_STATUS_UNSPECIFIED
+}
+
+func (x *ProcessCount) GetCount() uint64 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+type MoveProcessesRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// Only the processes of this actor.
+	Key    string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Method string `protobuf:"bytes,3,opt,name=method,proto3" json:"method,omitempty"`
+	// A page ends after 100 processes, or as in ListProcesses.
+	PageToken     string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MoveProcessesRequest) Reset() {
+	*x = MoveProcessesRequest{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MoveProcessesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MoveProcessesRequest) ProtoMessage() {}
+
+func (x *MoveProcessesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MoveProcessesRequest.ProtoReflect.Descriptor instead.
+func (*MoveProcessesRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *MoveProcessesRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *MoveProcessesRequest) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *MoveProcessesRequest) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *MoveProcessesRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+type MoveProcessesResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The numbers of the processes of this page that have got the version, and of those that had it already.
+	Moved     uint32 `protobuf:"varint,1,opt,name=moved,proto3" json:"moved,omitempty"`
+	Unchanged uint32 `protobuf:"varint,2,opt,name=unchanged,proto3" json:"unchanged,omitempty"`
+	// The others. Those that have ended meanwhile are left out.
+	Unmoved []*UnmovedProcess `protobuf:"bytes,3,rep,name=unmoved,proto3" json:"unmoved,omitempty"`
+	// The actors of this page whose processes are missing, or some of them.
+	Skipped       []*SkippedActor `protobuf:"bytes,4,rep,name=skipped,proto3" json:"skipped,omitempty"`
+	NextPageToken string          `protobuf:"bytes,5,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MoveProcessesResponse) Reset() {
+	*x = MoveProcessesResponse{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MoveProcessesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MoveProcessesResponse) ProtoMessage() {}
+
+func (x *MoveProcessesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MoveProcessesResponse.ProtoReflect.Descriptor instead.
+func (*MoveProcessesResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *MoveProcessesResponse) GetMoved() uint32 {
+	if x != nil {
+		return x.Moved
+	}
+	return 0
+}
+
+func (x *MoveProcessesResponse) GetUnchanged() uint32 {
+	if x != nil {
+		return x.Unchanged
+	}
+	return 0
+}
+
+func (x *MoveProcessesResponse) GetUnmoved() []*UnmovedProcess {
+	if x != nil {
+		return x.Unmoved
+	}
+	return nil
+}
+
+func (x *MoveProcessesResponse) GetSkipped() []*SkippedActor {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
+func (x *MoveProcessesResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
+// UnmovedProcess is a process that keeps its version, or whose move is not confirmed.
+type UnmovedProcess struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
+	Version       uint32                 `protobuf:"varint,3,opt,name=version,proto3" json:"version,omitempty"`
+	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UnmovedProcess) Reset() {
+	*x = UnmovedProcess{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UnmovedProcess) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UnmovedProcess) ProtoMessage() {}
+
+func (x *UnmovedProcess) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UnmovedProcess.ProtoReflect.Descriptor instead.
+func (*UnmovedProcess) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *UnmovedProcess) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *UnmovedProcess) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *UnmovedProcess) GetVersion() uint32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
+func (x *UnmovedProcess) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+type PlanRewindRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	// Process.number.
+	Number        uint64 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
+	Step          string `protobuf:"bytes,4,opt,name=step,proto3" json:"step,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PlanRewindRequest) Reset() {
+	*x = PlanRewindRequest{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PlanRewindRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PlanRewindRequest) ProtoMessage() {}
+
+func (x *PlanRewindRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PlanRewindRequest.ProtoReflect.Descriptor instead.
+func (*PlanRewindRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *PlanRewindRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *PlanRewindRequest) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *PlanRewindRequest) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *PlanRewindRequest) GetStep() string {
+	if x != nil {
+		return x.Step
+	}
+	return ""
+}
+
+type PlanRewindResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The steps that are dropped, and the cancelled ones that run again, in the order of their begins.
+	Steps []*ProcessStep `protobuf:"bytes,1,rep,name=steps,proto3" json:"steps,omitempty"`
+	// Identifies the stored steps for which this plan holds.
+	Plan          uint64 `protobuf:"fixed64,2,opt,name=plan,proto3" json:"plan,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PlanRewindResponse) Reset() {
+	*x = PlanRewindResponse{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PlanRewindResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PlanRewindResponse) ProtoMessage() {}
+
+func (x *PlanRewindResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PlanRewindResponse.ProtoReflect.Descriptor instead.
+func (*PlanRewindResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *PlanRewindResponse) GetSteps() []*ProcessStep {
+	if x != nil {
+		return x.Steps
+	}
+	return nil
+}
+
+func (x *PlanRewindResponse) GetPlan() uint64 {
+	if x != nil {
+		return x.Plan
+	}
+	return 0
+}
+
+type RewindProcessRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Kind   string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key    string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Number uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
+	Step   string                 `protobuf:"bytes,4,opt,name=step,proto3" json:"step,omitempty"`
+	// From PlanRewind. The request is refused if the process has gone on since then.
+	Plan          uint64 `protobuf:"fixed64,5,opt,name=plan,proto3" json:"plan,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RewindProcessRequest) Reset() {
+	*x = RewindProcessRequest{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RewindProcessRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RewindProcessRequest) ProtoMessage() {}
+
+func (x *RewindProcessRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RewindProcessRequest.ProtoReflect.Descriptor instead.
+func (*RewindProcessRequest) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *RewindProcessRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *RewindProcessRequest) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *RewindProcessRequest) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *RewindProcessRequest) GetStep() string {
+	if x != nil {
+		return x.Step
+	}
+	return ""
+}
+
+func (x *RewindProcessRequest) GetPlan() uint64 {
+	if x != nil {
+		return x.Plan
+	}
+	return 0
+}
+
+type RewindProcessResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// False if the actor has no such process, or if it has ended.
+	Found         bool `protobuf:"varint,1,opt,name=found,proto3" json:"found,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RewindProcessResponse) Reset() {
+	*x = RewindProcessResponse{}
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RewindProcessResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RewindProcessResponse) ProtoMessage() {}
+
+func (x *RewindProcessResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_process_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RewindProcessResponse.ProtoReflect.Descriptor instead.
+func (*RewindProcessResponse) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_process_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *RewindProcessResponse) GetFound() bool {
+	if x != nil {
+		return x.Found
+	}
+	return false
+}
+
 var File_cajun_admin_v1_process_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_process_proto_rawDesc = "" +
@@ -379,11 +964,56 @@ const file_cajun_admin_v1_process_proto_rawDesc = "" +
 	"\aprocess\x18\x01 \x01(\v2\x17.cajun.admin.v1.ProcessR\aprocess\x126\n" +
 	"\arequest\x18\x02 \x01(\v2\x1c.cajun.admin.v1.ProcessValueR\arequest\x12\x1d\n" +
 	"\n" +
-	"is_partial\x18\x03 \x01(\bR\tisPartial2\xcd\x01\n" +
+	"is_partial\x18\x03 \x01(\bR\tisPartial\"E\n" +
+	"\rProcessCounts\x124\n" +
+	"\x06counts\x18\x01 \x03(\v2\x1c.cajun.admin.v1.ProcessCountR\x06counts\"\xa2\x01\n" +
+	"\fProcessCount\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
+	"\x06method\x18\x02 \x01(\tR\x06method\x12\x18\n" +
+	"\aversion\x18\x03 \x01(\rR\aversion\x126\n" +
+	"\x06status\x18\x04 \x01(\x0e2\x1e.cajun.admin.v1.Process.StatusR\x06status\x12\x14\n" +
+	"\x05count\x18\x05 \x01(\x04R\x05count\"x\n" +
+	"\x14MoveProcessesRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
+	"\x06method\x18\x03 \x01(\tR\x06method\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\"\xe5\x01\n" +
+	"\x15MoveProcessesResponse\x12\x14\n" +
+	"\x05moved\x18\x01 \x01(\rR\x05moved\x12\x1c\n" +
+	"\tunchanged\x18\x02 \x01(\rR\tunchanged\x128\n" +
+	"\aunmoved\x18\x03 \x03(\v2\x1e.cajun.admin.v1.UnmovedProcessR\aunmoved\x126\n" +
+	"\askipped\x18\x04 \x03(\v2\x1c.cajun.admin.v1.SkippedActorR\askipped\x12&\n" +
+	"\x0fnext_page_token\x18\x05 \x01(\tR\rnextPageToken\"v\n" +
+	"\x0eUnmovedProcess\x12\x15\n" +
+	"\x03key\x18\x01 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
+	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
+	"\aversion\x18\x03 \x01(\rR\aversion\x12\x1b\n" +
+	"\x06reason\x18\x04 \x01(\tB\x03\x80\x01\x01R\x06reason\"o\n" +
+	"\x11PlanRewindRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
+	"\x06number\x18\x03 \x01(\x04R\x06number\x12\x17\n" +
+	"\x04step\x18\x04 \x01(\tB\x03\x80\x01\x01R\x04step\"[\n" +
+	"\x12PlanRewindResponse\x121\n" +
+	"\x05steps\x18\x01 \x03(\v2\x1b.cajun.admin.v1.ProcessStepR\x05steps\x12\x12\n" +
+	"\x04plan\x18\x02 \x01(\x06R\x04plan\"\x86\x01\n" +
+	"\x14RewindProcessRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
+	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
+	"\x06number\x18\x03 \x01(\x04R\x06number\x12\x17\n" +
+	"\x04step\x18\x04 \x01(\tB\x03\x80\x01\x01R\x04step\x12\x12\n" +
+	"\x04plan\x18\x05 \x01(\x06R\x04plan\"-\n" +
+	"\x15RewindProcessResponse\x12\x14\n" +
+	"\x05found\x18\x01 \x01(\bR\x05found2\xe3\x03\n" +
 	"\x0eProcessService\x12a\n" +
 	"\rListProcesses\x12$.cajun.admin.v1.ListProcessesRequest\x1a%.cajun.admin.v1.ListProcessesResponse\"\x03\x90\x02\x01\x12X\n" +
 	"\n" +
-	"GetProcess\x12!.cajun.admin.v1.GetProcessRequest\x1a\".cajun.admin.v1.GetProcessResponse\"\x03\x90\x02\x01B6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
+	"GetProcess\x12!.cajun.admin.v1.GetProcessRequest\x1a\".cajun.admin.v1.GetProcessResponse\"\x03\x90\x02\x01\x12\\\n" +
+	"\rMoveProcesses\x12$.cajun.admin.v1.MoveProcessesRequest\x1a%.cajun.admin.v1.MoveProcessesResponse\x12X\n" +
+	"\n" +
+	"PlanRewind\x12!.cajun.admin.v1.PlanRewindRequest\x1a\".cajun.admin.v1.PlanRewindResponse\"\x03\x90\x02\x01\x12\\\n" +
+	"\rRewindProcess\x12$.cajun.admin.v1.RewindProcessRequest\x1a%.cajun.admin.v1.RewindProcessResponseB6Z4github.com/cajun-go/cajun/gen/cajun/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_cajun_admin_v1_process_proto_rawDescOnce sync.Once
@@ -397,32 +1027,53 @@ func file_cajun_admin_v1_process_proto_rawDescGZIP() []byte {
 	return file_cajun_admin_v1_process_proto_rawDescData
 }
 
-var file_cajun_admin_v1_process_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
+var file_cajun_admin_v1_process_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_cajun_admin_v1_process_proto_goTypes = []any{
 	(*ListProcessesRequest)(nil),  // 0: cajun.admin.v1.ListProcessesRequest
 	(*ListProcessesResponse)(nil), // 1: cajun.admin.v1.ListProcessesResponse
 	(*SkippedActor)(nil),          // 2: cajun.admin.v1.SkippedActor
 	(*GetProcessRequest)(nil),     // 3: cajun.admin.v1.GetProcessRequest
 	(*GetProcessResponse)(nil),    // 4: cajun.admin.v1.GetProcessResponse
-	(Process_Status)(0),           // 5: cajun.admin.v1.Process.Status
-	(*Process)(nil),               // 6: cajun.admin.v1.Process
-	(*ProcessValue)(nil),          // 7: cajun.admin.v1.ProcessValue
+	(*ProcessCounts)(nil),         // 5: cajun.admin.v1.ProcessCounts
+	(*ProcessCount)(nil),          // 6: cajun.admin.v1.ProcessCount
+	(*MoveProcessesRequest)(nil),  // 7: cajun.admin.v1.MoveProcessesRequest
+	(*MoveProcessesResponse)(nil), // 8: cajun.admin.v1.MoveProcessesResponse
+	(*UnmovedProcess)(nil),        // 9: cajun.admin.v1.UnmovedProcess
+	(*PlanRewindRequest)(nil),     // 10: cajun.admin.v1.PlanRewindRequest
+	(*PlanRewindResponse)(nil),    // 11: cajun.admin.v1.PlanRewindResponse
+	(*RewindProcessRequest)(nil),  // 12: cajun.admin.v1.RewindProcessRequest
+	(*RewindProcessResponse)(nil), // 13: cajun.admin.v1.RewindProcessResponse
+	(Process_Status)(0),           // 14: cajun.admin.v1.Process.Status
+	(*Process)(nil),               // 15: cajun.admin.v1.Process
+	(*ProcessValue)(nil),          // 16: cajun.admin.v1.ProcessValue
+	(*ProcessStep)(nil),           // 17: cajun.admin.v1.ProcessStep
 }
 var file_cajun_admin_v1_process_proto_depIdxs = []int32{
-	5, // 0: cajun.admin.v1.ListProcessesRequest.statuses:type_name -> cajun.admin.v1.Process.Status
-	6, // 1: cajun.admin.v1.ListProcessesResponse.processes:type_name -> cajun.admin.v1.Process
-	2, // 2: cajun.admin.v1.ListProcessesResponse.skipped:type_name -> cajun.admin.v1.SkippedActor
-	6, // 3: cajun.admin.v1.GetProcessResponse.process:type_name -> cajun.admin.v1.Process
-	7, // 4: cajun.admin.v1.GetProcessResponse.request:type_name -> cajun.admin.v1.ProcessValue
-	0, // 5: cajun.admin.v1.ProcessService.ListProcesses:input_type -> cajun.admin.v1.ListProcessesRequest
-	3, // 6: cajun.admin.v1.ProcessService.GetProcess:input_type -> cajun.admin.v1.GetProcessRequest
-	1, // 7: cajun.admin.v1.ProcessService.ListProcesses:output_type -> cajun.admin.v1.ListProcessesResponse
-	4, // 8: cajun.admin.v1.ProcessService.GetProcess:output_type -> cajun.admin.v1.GetProcessResponse
-	7, // [7:9] is the sub-list for method output_type
-	5, // [5:7] is the sub-list for method input_type
-	5, // [5:5] is the sub-list for extension type_name
-	5, // [5:5] is the sub-list for extension extendee
-	0, // [0:5] is the sub-list for field type_name
+	14, // 0: cajun.admin.v1.ListProcessesRequest.statuses:type_name -> cajun.admin.v1.Process.Status
+	15, // 1: cajun.admin.v1.ListProcessesResponse.processes:type_name -> cajun.admin.v1.Process
+	2,  // 2: cajun.admin.v1.ListProcessesResponse.skipped:type_name -> cajun.admin.v1.SkippedActor
+	15, // 3: cajun.admin.v1.GetProcessResponse.process:type_name -> cajun.admin.v1.Process
+	16, // 4: cajun.admin.v1.GetProcessResponse.request:type_name -> cajun.admin.v1.ProcessValue
+	6,  // 5: cajun.admin.v1.ProcessCounts.counts:type_name -> cajun.admin.v1.ProcessCount
+	14, // 6: cajun.admin.v1.ProcessCount.status:type_name -> cajun.admin.v1.Process.Status
+	9,  // 7: cajun.admin.v1.MoveProcessesResponse.unmoved:type_name -> cajun.admin.v1.UnmovedProcess
+	2,  // 8: cajun.admin.v1.MoveProcessesResponse.skipped:type_name -> cajun.admin.v1.SkippedActor
+	17, // 9: cajun.admin.v1.PlanRewindResponse.steps:type_name -> cajun.admin.v1.ProcessStep
+	0,  // 10: cajun.admin.v1.ProcessService.ListProcesses:input_type -> cajun.admin.v1.ListProcessesRequest
+	3,  // 11: cajun.admin.v1.ProcessService.GetProcess:input_type -> cajun.admin.v1.GetProcessRequest
+	7,  // 12: cajun.admin.v1.ProcessService.MoveProcesses:input_type -> cajun.admin.v1.MoveProcessesRequest
+	10, // 13: cajun.admin.v1.ProcessService.PlanRewind:input_type -> cajun.admin.v1.PlanRewindRequest
+	12, // 14: cajun.admin.v1.ProcessService.RewindProcess:input_type -> cajun.admin.v1.RewindProcessRequest
+	1,  // 15: cajun.admin.v1.ProcessService.ListProcesses:output_type -> cajun.admin.v1.ListProcessesResponse
+	4,  // 16: cajun.admin.v1.ProcessService.GetProcess:output_type -> cajun.admin.v1.GetProcessResponse
+	8,  // 17: cajun.admin.v1.ProcessService.MoveProcesses:output_type -> cajun.admin.v1.MoveProcessesResponse
+	11, // 18: cajun.admin.v1.ProcessService.PlanRewind:output_type -> cajun.admin.v1.PlanRewindResponse
+	13, // 19: cajun.admin.v1.ProcessService.RewindProcess:output_type -> cajun.admin.v1.RewindProcessResponse
+	15, // [15:20] is the sub-list for method output_type
+	10, // [10:15] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_process_proto_init() }
@@ -437,7 +1088,7 @@ func file_cajun_admin_v1_process_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_process_proto_rawDesc), len(file_cajun_admin_v1_process_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   5,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -76,3 +76,8 @@ func (p Stored) read(ctx context.Context, v collection.Value) ([]byte, error) {
 	}
 	return p.ReadValue(ctx, v)
 }
+
+// Compare implements process.Comparer.
+func (engine) Compare(ctx context.Context, version uint32, l process.Log) error {
+	return Compare(ctx, l.Method, version, Stored{Key: l.Key, Row: l.Row, Steps: l.Steps, ReadValue: l.ReadValue})
+}

@@ -129,7 +129,7 @@ func (w *write) addTo(a process.Actor, row *statev1.StoredTask, changes []journa
 	for _, e := range slices.Backward(w.entries) {
 		isChanged := slices.ContainsFunc(changes, journal.RemoveStep(number, e.Name).IsAboutSame)
 		// A commit that has reported nothing may have stored the begin, and a later turn the result.
-		isStored := e.Sort == script.Begin && a.Step(number, e.Name) != nil
+		isStored := e.Sort == script.Begin && a.Step(number, e.Name).GetBegins() != 0
 		if isChanged || isStored {
 			continue
 		}

@@ -33,6 +33,7 @@ const (
 type Service struct {
 	adminv1connect.UnimplementedAdminServiceHandler
 	adminv1connect.UnimplementedHomeServiceHandler
+	adminv1connect.UnimplementedProcessServiceHandler
 	began time.Time
 
 	mu sync.Mutex
@@ -102,7 +103,7 @@ func (s *Service) GetCluster(_ context.Context, r *adminv1.GetClusterRequest) (*
 		c.Members = append(c.Members, m)
 	}
 	for _, kind := range []string{Account, Auction} {
-		c.Kinds = append(c.Kinds, &adminv1.Kind{Name: kind, Shards: 64, Owned: 63, Actors: 18_150,
+		c.Kinds = append(c.Kinds, &adminv1.Kind{Name: kind, Shards: 64, Owned: 63, Actors: 18_150, HasProcesses: kind == Auction,
 			Methods: []string{"Get", "Refund", "Transfer"}})
 		for n := range uint32(63) {
 			shard := &adminv1.Shard{Kind: kind, Number: n, Owner: "session-" + nodes[n%3], Epoch: 3}

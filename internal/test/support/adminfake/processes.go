@@ -13,7 +13,11 @@ import (
 // ListProcesses implements the API. One actor has processes.
 func (s *Service) ListProcesses(_ context.Context, r *adminv1.ListProcessesRequest) (*adminv1.ListProcessesResponse, error) {
 	reply := new(adminv1.ListProcessesResponse)
-	for _, p := range s.processes() {
+	all := s.processes()
+	if r.GetKind() == Auction {
+		all = s.versionedProcesses()
+	}
+	for _, p := range all {
 		if (len(r.GetStatuses()) == 0 && p.GetEnded() == nil) || slices.Contains(r.GetStatuses(), p.GetStatus()) {
 			p.Kind = r.GetKind()
 			p.Key = "acc-001"
@@ -22,6 +26,17 @@ func (s *Service) ListProcesses(_ context.Context, r *adminv1.ListProcessesReque
 		}
 	}
 	return reply, nil
+}
+
+// versionedProcesses returns processes of two versions. One of them has stopped.
+func (s *Service) versionedProcesses() []*adminv1.Process {
+	waiting := func(number uint64, version uint32) *adminv1.Process {
+		return &adminv1.Process{Number: number, Method: "Ship", Version: version, Started: s.at(-time.Hour), Status: adminv1.Process_STATUS_WAITING}
+	}
+	stopped := waiting(4, 2)
+	stopped.Status = adminv1.Process_STATUS_STOPPED
+	stopped.Error = `the next stored step is "pack", but the code comes to "weigh"`
+	return []*adminv1.Process{waiting(1, 2), waiting(2, 3), waiting(3, 3), stopped}
 }
 
 // GetProcess implements the API. Each process has the same steps.

@@ -1,6 +1,7 @@
 import { html } from "htm/preact"
+import { call } from "../api.js"
 import { useCall } from "../data.js"
-import { keyText, number, plural } from "../format.js"
+import { keyText, number, plural, split } from "../format.js"
 import { go, link } from "../route.js"
 import { ActorName, Ago, Badge, KindSelect, List, Section, Until, useCluster, usePages } from "../parts.js"
 import { queueStatus } from "./queues.js"
@@ -54,6 +55,7 @@ const statuses = {
   QUEUED: ["", "queued"],
   HELD: ["warn", "held"],
   FAILING: ["bad", "failing"],
+  STOPPED: ["bad", "stopped"],
   CANCELLING: ["warn", "cancelling"],
   DEAD: ["bad", "dead letter"],
   ENDED: ["", "ended"],
@@ -68,7 +70,7 @@ export function ProcessNow({ of: p }) {
   return html`<${Badge} tone=${tone}>${text}<//>
     ${p.heldBy && ` Its queue is ${queueStatus(p.heldBy)}.`}
     ${p.ended && html` <${Ago} stored time=${p.ended} />${p.error && ` with an error: ${p.error}`}`}
-    ${p.attempts > 0 && html` ${number(p.attempts)} × ${p.error}${p.nextRun && html`, next run <${Until} time=${p.nextRun} />`}`}`
+    ${p.status === "STATUS_STOPPED" ? ` ${p.error ?? ""}` : p.attempts > 0 && html` ${number(p.attempts)} × ${p.error}${p.nextRun && html`, next run <${Until} time=${p.nextRun} />`}`}`
 }
 
 function stepText(s) {
@@ -93,10 +95,54 @@ export const StepNow = ({ of: s }) => html`${s.isCompensation && html`<${Badge} 
 const columns = [
   { title: "Actor", cell: p => html`<${ActorName} kind=${p.kind} actorKey=${p.key} short />` },
   { title: "Workflow", cell: p => html`<${ProcessName} of=${p} />` },
+  { title: "Version", num: true, cell: p => p.version ?? "–" },
   { title: "Started", by: p => p.started, cell: p => html`<${Ago} stored time=${p.started} />` },
   { title: "Steps", style: "cut", cell: p => p.steps?.map(s => s.name ?? "(hidden)").join(", ") },
   { title: "Status", style: "breaks", cell: p => html`<${ProcessNow} of=${p} />` },
 ]
+
+// countedPages bounds the pages of the list that one count reads.
+const countedPages = 10
+
+// count returns a row for each method and version of a kind, with the numbers of its open processes by status.
+async function count(request, signal) {
+  const rows = new Map()
+  let [pageToken, isPartial] = ["", false]
+  for (let pages = 0; pages === 0 || (pageToken && pages < countedPages); pages++) {
+    const page = await call("ListProcesses", { ...request, pageSize: 1000, pageToken }, signal)
+    for (const { method, version = 0, status } of page.processes ?? []) {
+      const id = `${method} ${version}`
+      const row = rows.get(id) ?? { id, method, version }
+      row[word(status)] = (row[word(status)] ?? 0) + 1
+      rows.set(id, row)
+    }
+    pageToken = page.nextPageToken
+    isPartial ||= Boolean(page.skipped)
+  }
+  const sorted = [...rows.values()].sort((x, y) => x.method.localeCompare(y.method) || x.version - y.version)
+  return { rows: sorted, isPartial: isPartial || Boolean(pageToken) }
+}
+
+function Counts({ kind }) {
+  const counts = useCall(count, { kind }, 30_000)
+  const rows = counts.data?.rows
+  const filtered = status => link(["processes"], { kind, status: /QUEUED|HELD/.test(status) ? "QUEUED,HELD" : status })
+  const columns = [
+    { title: "Workflow", cell: r => html`<b>${r.method}</b>` },
+    { title: "Version", num: true, cell: r => r.version || "–" },
+    ...Object.entries(statuses)
+      .filter(([status]) => !/ENDED|CANCELLED/.test(status))
+      .map(([status, [, text]]) => ({
+        title: text[0].toUpperCase() + text.slice(1),
+        num: true,
+        cell: r => (r[status] ? html`<a href=${filtered(status)}>${number(r[status])}</a>` : "–"),
+      })),
+  ]
+  const note = counts.data?.isPartial && "Not all actors are counted. Run cajun processes versions for the totals."
+  return html`<${Section} id="counts" title=${`Open workflows of ${split(kind)[1]}`} note=${note}>
+    <${List} of=${counts} label="Counts" columns=${columns} rows=${rows} empty="No open workflows." />
+  <//>`
+}
 
 function ProcessesOf({ kind, status }) {
   const [pageToken, pages] = usePages(kind + status)
@@ -119,13 +165,15 @@ const filters = [
 
 export function Processes({ query: { kind, status = "" } }) {
   const { cluster } = useCluster()
-  kind ??= cluster.data?.kinds?.[0]?.name
+  const kinds = cluster.data?.kinds ?? []
+  kind ??= (kinds.find(k => k.hasProcesses) ?? kinds[0])?.name
   const show = other => go(link(["processes"], { kind, status, ...other }))
   const selects = html`<${KindSelect} value=${kind} all="" change=${kind => show({ kind })} />
     <label>Status <select value=${status} onChange=${e => show({ status: e.target.value })}>
       ${filters.map(([value, text]) => html`<option value=${value}>${text}</option>`)}
     </select></label>`
-  return html`<${Section} id="processes" title="Workflows" actions=${selects}>
+  return html`${kind && html`<${Counts} kind=${kind} />`}
+  <${Section} id="processes" title="Workflows" actions=${selects}>
     ${kind && html`<${ProcessesOf} kind=${kind} status=${status} />`}
   <//>`
 }

@@ -9,7 +9,7 @@ import { ProcessActions, ProcessNow, StepNow, timelineLink, word } from "./proce
 const Value = ({ of: v }) =>
   v.json
     ? html`<code class="value" tabindex="0">${v.json}${v.isCut && "…"}</code>`
-    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because ${v.isCut ? "it is stored in chunks" : "it may contain redacted fields"}</div>`
+    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because ${v.isCut ? "it is too large" : "it may contain redacted fields"}</div>`
 
 const tones = { FAILING: "bad", FAILED: "bad", NOT_NEEDED: "quiet", UNFINISHED: "quiet" }
 
@@ -54,6 +54,7 @@ function Details({ reply: { process: p, request }, pages }) {
   return html`<dl class="facts">
       <${Fact} name="Started"><${Ago} stored time=${p.started} /><//>
       <${Fact} name="Status"><${ProcessNow} of=${p} /><//>
+      ${p.version && html`<${Fact} name="Version">${p.version}<//>`}
       ${p.continuations && html`<${Fact} name="Continued as new">${plural(p.continuations, "time")}<//>`}
       ${parent && html`<${Fact} name="Parent"><a href=${timelineLink(parent)}>${split(parent.kind)[1]} / ${keyText(parent.key)}</a>, step ${parent.step}<//>`}
       ${p.hasCaller && html`<${Fact} name="Reply">for a caller<//>`}

@@ -2,7 +2,7 @@
 //
 // Source: cajun/admin/v1/process.proto
 
-// This file defines the part of the API for operators that shows processes.
+// This file defines the part of the API for operators that shows processes, and changes their versions and logs.
 package adminv1connect
 
 import (
@@ -30,6 +30,14 @@ const (
 	ProcessServiceListProcessesProcedure = "/cajun.admin.v1.ProcessService/ListProcesses"
 	// ProcessServiceGetProcessProcedure is the procedure name of the ProcessService's GetProcess RPC.
 	ProcessServiceGetProcessProcedure = "/cajun.admin.v1.ProcessService/GetProcess"
+	// ProcessServiceMoveProcessesProcedure is the procedure name of the ProcessService's MoveProcesses
+	// RPC.
+	ProcessServiceMoveProcessesProcedure = "/cajun.admin.v1.ProcessService/MoveProcesses"
+	// ProcessServicePlanRewindProcedure is the procedure name of the ProcessService's PlanRewind RPC.
+	ProcessServicePlanRewindProcedure = "/cajun.admin.v1.ProcessService/PlanRewind"
+	// ProcessServiceRewindProcessProcedure is the procedure name of the ProcessService's RewindProcess
+	// RPC.
+	ProcessServiceRewindProcessProcedure = "/cajun.admin.v1.ProcessService/RewindProcess"
 )
 
 var (
@@ -49,6 +57,28 @@ var (
 			IdempotencyLevel: connect.IdempotencyNoSideEffects,
 		}
 	})
+	processServiceMoveProcessesSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType: connect.StreamTypeUnary,
+			Schema:     v1.File_cajun_admin_v1_process_proto.Services().ByName("ProcessService").Methods().ByName("MoveProcesses"),
+			Procedure:  ProcessServiceMoveProcessesProcedure,
+		}
+	})
+	processServicePlanRewindSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_process_proto.Services().ByName("ProcessService").Methods().ByName("PlanRewind"),
+			Procedure:        ProcessServicePlanRewindProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	processServiceRewindProcessSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType: connect.StreamTypeUnary,
+			Schema:     v1.File_cajun_admin_v1_process_proto.Services().ByName("ProcessService").Methods().ByName("RewindProcess"),
+			Procedure:  ProcessServiceRewindProcessProcedure,
+		}
+	})
 )
 
 // ProcessServiceClient is a client for the cajun.admin.v1.ProcessService service.
@@ -58,6 +88,15 @@ type ProcessServiceClient interface {
 	ListProcesses(context.Context, *v1.ListProcessesRequest) (*v1.ListProcessesResponse, error)
 	// GetProcess returns one process with its request and the results of its steps.
 	GetProcess(context.Context, *v1.GetProcessRequest) (*v1.GetProcessResponse, error)
+	// MoveProcesses gives the open processes and dead letters of a method the version with which their owners start new ones, if their
+	// stored steps fit that version. A running attempt of such a process is cancelled, and repeated with its key. It is safe to repeat
+	// the request. Since v0.6.0, like the following methods.
+	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
+	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
+	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
+	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
+	// it was a dead letter. No compensation runs for the dropped steps.
+	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
 }
 
 // NewProcessServiceClient constructs a client for the cajun.admin.v1.ProcessService service.
@@ -73,6 +112,15 @@ type ProcessServiceHandler interface {
 	ListProcesses(context.Context, *v1.ListProcessesRequest) (*v1.ListProcessesResponse, error)
 	// GetProcess returns one process with its request and the results of its steps.
 	GetProcess(context.Context, *v1.GetProcessRequest) (*v1.GetProcessResponse, error)
+	// MoveProcesses gives the open processes and dead letters of a method the version with which their owners start new ones, if their
+	// stored steps fit that version. A running attempt of such a process is cancelled, and repeated with its key. It is safe to repeat
+	// the request. Since v0.6.0, like the following methods.
+	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
+	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
+	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
+	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
+	// it was a dead letter. No compensation runs for the dropped steps.
+	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
 }
 
 // RegisterProcessServiceHandler registers svc as the cajun.admin.v1.ProcessService implementation
@@ -82,6 +130,9 @@ func RegisterProcessServiceHandler(server *connect.Server, svc ProcessServiceHan
 	server.Register(
 		connect.Method{Spec: processServiceListProcessesSpec(), Handler: adapter.listProcesses},
 		connect.Method{Spec: processServiceGetProcessSpec(), Handler: adapter.getProcess},
+		connect.Method{Spec: processServiceMoveProcessesSpec(), Handler: adapter.moveProcesses},
+		connect.Method{Spec: processServicePlanRewindSpec(), Handler: adapter.planRewind},
+		connect.Method{Spec: processServiceRewindProcessSpec(), Handler: adapter.rewindProcess},
 	)
 }
 
@@ -94,6 +145,18 @@ func (UnimplementedProcessServiceHandler) ListProcesses(context.Context, *v1.Lis
 
 func (UnimplementedProcessServiceHandler) GetProcess(context.Context, *v1.GetProcessRequest) (*v1.GetProcessResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.GetProcess is not implemented")
+}
+
+func (UnimplementedProcessServiceHandler) MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.MoveProcesses is not implemented")
+}
+
+func (UnimplementedProcessServiceHandler) PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.PlanRewind is not implemented")
+}
+
+func (UnimplementedProcessServiceHandler) RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.RewindProcess is not implemented")
 }
 
 type processServiceClient struct {
@@ -111,6 +174,30 @@ func (c *processServiceClient) ListProcesses(ctx context.Context, req *v1.ListPr
 func (c *processServiceClient) GetProcess(ctx context.Context, req *v1.GetProcessRequest) (*v1.GetProcessResponse, error) {
 	var res v1.GetProcessResponse
 	if err := c.client.CallUnary(ctx, processServiceGetProcessSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *processServiceClient) MoveProcesses(ctx context.Context, req *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error) {
+	var res v1.MoveProcessesResponse
+	if err := c.client.CallUnary(ctx, processServiceMoveProcessesSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *processServiceClient) PlanRewind(ctx context.Context, req *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error) {
+	var res v1.PlanRewindResponse
+	if err := c.client.CallUnary(ctx, processServicePlanRewindSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *processServiceClient) RewindProcess(ctx context.Context, req *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error) {
+	var res v1.RewindProcessResponse
+	if err := c.client.CallUnary(ctx, processServiceRewindProcessSpec(), req, &res); err != nil {
 		return nil, err
 	}
 	return &res, nil
@@ -136,6 +223,42 @@ func (h processServiceHandler) getProcess(ctx context.Context, _ connect.Spec, s
 		return err
 	}
 	res, err := h.svc.GetProcess(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h processServiceHandler) moveProcesses(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.MoveProcessesRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.MoveProcesses(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h processServiceHandler) planRewind(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.PlanRewindRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.PlanRewind(ctx, &req)
+	if err != nil {
+		return err
+	}
+	return stream.Send(res)
+}
+
+func (h processServiceHandler) rewindProcess(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+	var req v1.RewindProcessRequest
+	if err := stream.Receive(&req); err != nil {
+		return err
+	}
+	res, err := h.svc.RewindProcess(ctx, &req)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,95 @@
+package operate_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	actors "github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/console"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/adminfake"
+	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/testserver"
+)
+
+func TestVersionsMoveAndRewind(t *testing.T) {
+	orders := &actors.Kind{Name: "shop.v1.Order", Delivery: guarantee.ExactlyOnce, Shards: 2}
+	fulfil := func(version uint32) *actors.OneWay[*auditv1.Request] {
+		return actors.NewOneWay[*auditv1.Request](orders, "Fulfil", actors.MethodOptions{Version: version})
+	}
+	code := func(p *work, _ *auditv1.Request) error {
+		p.Sleep("first hour", time.Hour)
+		name := "charge"
+		if p.Version() == 2 {
+			name = "bill"
+		}
+		_, err := actors.Step(p, name, func(context.Context, string) (int, error) { return 4200, nil })
+		err = errors.Join(err, p.Turn("note", func(context.Context, account) error { return nil }))
+		p.Sleep("rest", 100*time.Hour)
+		return err
+	}
+	host := func(version uint32) actors.Option {
+		spawn := func(*actors.Self, *auditv1.AccountState) (account, error) { return account{}, nil }
+		return actors.HostWithState(orders, spawn, actors.HandleProcess(fulfil(version), code))
+	}
+
+	address := testserver.FreeAddress(t)
+	c := queueCluster{t: t, Cluster: cajuntest.Start(t, 0)}
+	first := c.Add(host(1))
+	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
+		token := r.Header.Get("Authorization")
+		return console.Operator{Name: "olga", Data: strings.Contains(token, "data"), Changes: strings.Contains(token, "changes")}, nil
+	})))
+	t.Setenv("CAJUN_ADDR", address)
+	t.Setenv("CAJUN_TOKEN", "data,changes")
+	for _, key := range []string{"late", "early"} {
+		c.Advance(2 * time.Hour)
+		if err := fulfil(1).Send(t.Context(), actors.NewPid(c.Client(), orders, key), &auditv1.Request{Set: &auditv1.AccountState{Owner: "Ada"}}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.Advance(time.Minute)
+	deploy := func(old int, version uint32) int {
+		next := c.Add(host(version))
+		if err := c.Node(old).Drain(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		return next
+	}
+	second := deploy(first, 2)
+
+	c.want(0, "processes Order", `Order/late Fulfil v1 \d+`, `WORKFLOW VERSION OPEN STATUS\nFulfil 1 2 2 waiting`)
+	c.want(1, "processes move Order Fulfil", "add --yes")
+	c.want(4, "processes move Order Fulfil --yes --token data", "Changes")
+	c.want(1, "processes move Order Fulfil --yes", "1 workflow moved, and 0 had", `Order/late \d+ 1 .*"charge".*"bill"`, "1 workflow did not move")
+	c.want(0, "processes move Order/early Fulfil --yes", "0 workflows moved, and 1 had")
+	c.want(0, "processes versions --token none", `shop.v1.Order Fulfil 1 1 1 waiting\nshop.v1.Order Fulfil 2 1 1 `)
+
+	c.want(1, "processes rewind Order/late Fulfil charge", "charge its effect may repeat", "note its changes and calls repeat", "add --yes")
+	c.want(4, "processes rewind Order/late Fulfil charge --yes --token changes", "Data")
+	c.want(1, "processes rewind Order/late Fulfil bill --yes", `no step "bill"`)
+	c.want(0, "processes rewind Order/late Fulfil note --yes", "!charge", "continues before the step note")
+	c.want(0, "events", `olga .*asks to rewind process`, `olga .*asks to move processes`)
+
+	c.Advance(2 * time.Hour)
+	deploy(second, 1)
+	c.want(0, "processes Order --status stopped", `Order/early Fulfil v2 .*stopped: .*versions 0 to 1`, "!late")
+	c.want(0, "processes Order --status stopped --token none", `stopped: \(hidden\)`)
+	c.want(0, "processes cancel Order/early Fulfil --yes")
+	c.Advance(100 * time.Hour)
+	c.want(0, "processes show Order/late Fulfil", "Version: 1", "Status: ended", `Request: {"set":{"owner":"Ada"}}`, "charge step .*result: 4200")
+	c.want(4, "processes show Order/late Fulfil --token changes", "!Ada")
+}
+
+// The fake console lacks these methods, like one of v0.5.0.
+func TestMoveAndRewindOnAnOlderNode(t *testing.T) {
+	start(t, adminfake.New())
+	c := queueCluster{t: t}
+	c.want(1, "processes move Account Fulfil --yes", "nothing was changed", "update all nodes")
+	c.want(1, "processes rewind Account/acc-001 Fulfil charge --yes", "nothing was changed", "update all nodes")
+}

@@ -1,0 +1,196 @@
+package process
+
+import (
+	"errors"
+	"fmt"
+	"hash/fnv"
+	"maps"
+	"slices"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/script"
+)
+
+// This file drops the end of a log: from the begin of a step for an operator, or from a final error for Resend.
+
+// ErrLogChanged ends a run whose version or log an operator changes. No commit of that run may follow.
+var ErrLogChanged = errors.New("an operator has moved or rewound the workflow, which runs again")
+
+// Rewind is the plan to drop the end of a log.
+type Rewind struct {
+	// Repeated has the names of the steps that may run again, in the order of their begins.
+	Repeated []string
+	// ID differs if a step of the process has begun or ended since an earlier plan.
+	ID    uint64
+	edits []script.Edit
+}
+
+// PlanRewind returns the plan that drops a step of a process or its dead letter, and all later ones.
+func PlanRewind(row *statev1.StoredTask, steps map[string]*statev1.Step, name string) (*Rewind, *rpc.Failure) {
+	if row.GetMessage().GetVersion() == 0 {
+		return nil, rpc.FailedPrecondition("the workflow was not rewound, because it has no version, so the order of its steps is not stored")
+	}
+	entries, fail := entriesOf(steps)
+	if fail != nil {
+		return nil, fail
+	}
+
+	from := slices.IndexFunc(entries, func(e script.Entry) bool { return e.Sort == script.Begin && e.Name == name })
+	if from < 0 {
+		return nil, rpc.Refuse(connect.CodeNotFound, `the workflow has no step %q: "cajun processes show" lists its steps`, name)
+	}
+	return planCut(row, entries, from)
+}
+
+// PlanResend returns the plan that lets the step of a dead letter's final error run again. It is empty without such a step.
+func PlanResend(dead *statev1.StoredTask, steps map[string]*statev1.Step) (*Rewind, *rpc.Failure) {
+	name := dead.GetFailedStep()
+	if dead.GetMessage().GetVersion() == 0 || steps[name].GetEndedNanos() == 0 {
+		return new(Rewind), nil
+	}
+	entries, fail := entriesOf(steps)
+	if fail != nil {
+		return nil, fail
+	}
+
+	from := slices.IndexFunc(entries, func(e script.Entry) bool { return e.Sort == script.End && e.Name == name })
+	if from < 0 { // its result has no number if no entry follows
+		from = len(entries)
+		entries = append(entries, script.Entry{Number: uint32(from + 1), Sort: script.End, Name: name, Row: steps[name]})
+	}
+	plan, fail := planCut(dead, entries, from)
+	if fail != nil {
+		return nil, fail
+	}
+
+	// Nobody is asked before a Resend, so what happens exactly once must not run again.
+	for i, e := range plan.edits {
+		if e.Row == nil && script.IsKeepable(steps[e.Name]) {
+			plan.edits[i].Row = script.Kept(steps[e.Name])
+		}
+	}
+	return plan, nil
+}
+
+func entriesOf(steps map[string]*statev1.Step) ([]script.Entry, *rpc.Failure) {
+	entries, err := script.Entries(steps)
+	if err != nil {
+		return nil, rpc.Refuse(connect.CodeDataLoss, "the workflow was not changed: %v", err)
+	}
+	return entries, nil
+}
+
+// planCut returns the plan that drops the entries from an index on.
+func planCut(row *statev1.StoredTask, entries []script.Entry, from int) (*Rewind, *rpc.Failure) {
+	if err := errors.Join(checkCompensations(row, entries[from:]), checkChildren(entries, from)); err != nil {
+		return nil, rpc.FailedPrecondition("the workflow was not changed, because %v", err)
+	}
+
+	plan := &Rewind{edits: script.Cut(entries, entries[from].Number)}
+	id := fnv.New64a()
+	for i, e := range entries {
+		if e.Sort == script.End {
+			continue
+		}
+		fmt.Fprintln(id, e.Name, e.Row.GetBeganNanos(), e.Row.GetEndedNanos(), e.Row.GetChild().GetStartedNanos())
+		isReopened := e.Row.GetIsCancelled() && int(e.Row.GetEnds()) > from
+		if i >= from || isReopened {
+			plan.Repeated = append(plan.Repeated, e.Name)
+		}
+	}
+	plan.ID = id.Sum64()
+	return plan, nil
+}
+
+// checkCompensations returns an error if the process could lose a compensation with these entries, or forget that one has run. A step that
+// was undone would count as done, or run again with a key that the outside service has seen.
+func checkCompensations(row *statev1.StoredTask, dropped []script.Entry) error {
+	isCancelled := row.GetMessage().GetCancelledNanos() != 0
+	mayTakeOtherWay := false
+	for _, e := range dropped {
+		switch {
+		case e.Row.GetIsCompensation():
+			if mayTakeOtherWay && e.Sort == script.Begin {
+				return fmt.Errorf("its compensation %q has begun since, so steps that were undone would count as done: "+
+					"rewind it to a later step, or cancel it and start another one", e.Name)
+			}
+		case isCancelled && e.Sort != script.End:
+			return errors.New("it is cancelled, so the dropped steps would neither run again nor be compensated: " +
+				"rewind it to a step of its compensations, or cancel it without --compensate")
+		case !e.Row.GetIsCancelled():
+			mayTakeOtherWay = true
+		}
+	}
+	return nil
+}
+
+// checkChildren returns an error if a child runs that the process would forget, or whose cancellation it would forget.
+func checkChildren(entries []script.Entry, from int) error {
+	reopensGroup := slices.ContainsFunc(entries[from:], func(e script.Entry) bool {
+		return e.Sort == script.End && HasBranches(e.Row.GetKind()) && len(e.Row.GetValue()) > 0 && int(e.Row.GetBegins()) <= from
+	})
+	for i, e := range entries {
+		child := e.Row.GetChild()
+		runs := child != nil && !child.GetIsPostponed() && e.Row.GetEndedNanos() == 0
+		if runs && (i >= from || reopensGroup) {
+			return fmt.Errorf("its step %q waits for a child: cancel that child first, or wait for its end", e.Name)
+		}
+	}
+	return nil
+}
+
+// Writes returns the changes of the steps, divided so that each part fits into a write with two further changes. After each part, the
+// steps are a log.
+func (r *Rewind) Writes(number uint64) (writes [][]journal.Change) {
+	rows := make(map[string]*statev1.Step)
+	size := 0
+	flush := func() {
+		var changes []journal.Change
+		for _, name := range slices.Sorted(maps.Keys(rows)) {
+			change := journal.RemoveStep(number, name)
+			if s := rows[name]; s != nil {
+				change = journal.PutStep(number, name, &statev1.StoredTask{Step: s})
+			}
+			changes = append(changes, change)
+		}
+		writes = append(writes, changes)
+		clear(rows)
+		size = 0
+	}
+
+	for _, e := range r.edits {
+		if len(rows) == journal.MaxChanges-2 || size > journal.MaxItem {
+			flush()
+		}
+		rows[e.Name] = e.Row
+		size += proto.Size(e.Row)
+	}
+	if len(rows) > 0 {
+		flush()
+	}
+	return writes
+}
+
+// Rewound returns the changes that let a process or its dead letter run at once, after its log was cut.
+func Rewound(number uint64, row *statev1.StoredTask, j *journal.Actor) []journal.Change {
+	changes := []journal.Change{journal.PutProcess(number, rewoundRow(number, row, j))}
+	if j.Dead(number) != nil {
+		changes = append(changes, journal.RemoveDead(number))
+	}
+	return changes
+}
+
+func rewoundRow(number uint64, row *statev1.StoredTask, j *journal.Actor) *statev1.StoredTask {
+	next := restartedRow(row, 0, latestFailure(number, j))
+	next.Message = proto.CloneOf(row.GetMessage())
+	next.Message.HasFailed = false
+	for _, s := range j.Steps(number) {
+		next.Message.HasFailed = next.Message.HasFailed || (row.GetMessage().GetHasFailed() && s.GetIsCompensation())
+	}
+	return next
+}

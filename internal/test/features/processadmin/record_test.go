@@ -1,0 +1,184 @@
+package processadmin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/state"
+)
+
+func returns[T any](p *process, name string, value T) error {
+	_, err := cajun.Step(p, name, func(context.Context, string) (T, error) { return value, nil })
+	return err
+}
+
+// shown returns the request and the results of the latest process, by the names of their steps.
+func (w *world) shown(key string) map[string]*adminv1.ProcessValue {
+	w.t.Helper()
+	reply, err := w.api().GetProcess(w.t.Context(), &adminv1.GetProcessRequest{Kind: orders.Name, Key: key, Number: w.latest(key).GetNumber()})
+	w.must(err)
+	values := map[string]*adminv1.ProcessValue{"request": reply.GetRequest()}
+	for _, s := range reply.GetProcess().GetSteps() {
+		values[s.GetName()] = s.GetResult()
+	}
+	return values
+}
+
+// storedRows returns all rows of an actor as one text.
+func (w *world) storedRows(key string) string {
+	w.t.Helper()
+	var text strings.Builder
+	for number := range uint32(orders.Shards) {
+		page, err := w.store.Scan(w.t.Context(), state.Shard{Kind: orders.Name, Number: number}, "", 100)
+		w.must(err)
+		for _, actor := range page {
+			for _, row := range actor.Rows {
+				if actor.Key == key {
+					text.Write(row.Value)
+				}
+			}
+		}
+	}
+	return text.String()
+}
+
+func TestEndedProcessKeepsValuesWithoutSecrets(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		secret := &request{Owner: "Bob", Pin: "secret result"}
+		w.deploy(host(3, func(p *process) error {
+			return errors.Join(returns(p, "message", secret), child(p, "quote", "Cleo"), returns(p, "large", strings.Repeat("x ", 1<<17)),
+				returns(p, "list", []*request{secret}))
+		}))
+		w.start("17")
+		w.wantProcess("17", "v3 ENDED")
+
+		shown := w.shown("17")
+		for name, want := range map[string]string{"request": `{"owner":"Ada"}`, "message": "", "quote": `{"owner":"Cleo"}`, "large": "",
+			"list": `[{"owner":"Bob"}]`} {
+			if v := shown[name]; v.GetJson() != want || v.GetSize() == 0 || v.GetIsCut() != (name == "large") {
+				t.Errorf("%s is shown as %v, want %s", name, v, want)
+			}
+		}
+		if rows := w.storedRows("17"); strings.Contains(rows, "secret") || strings.Contains(rows, "pin") || !strings.Contains(rows, "Cleo") {
+			t.Errorf("the store has %q", rows)
+		}
+
+		_, err := remove.Call(t.Context(), w.pid("17"), new(request))
+		w.must(err)
+		if rows := w.storedRows("17"); strings.Contains(rows, "Cleo") {
+			t.Errorf("after the deletion, the store has %q", rows)
+		}
+	})
+}
+
+func TestProcessThatDeletesItsActorLeavesNoValues(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.deploy(host(1, func(p *process) error {
+			return errors.Join(returns(p, "name", "Cleo Miller"), p.Turn("erase", func(ctx context.Context, o *order) error { return o.self.Delete(ctx) }))
+		}))
+		w.start("17")
+		if rows := w.storedRows("17"); strings.Contains(rows, "Cleo") || strings.Contains(rows, "Ada") {
+			t.Errorf("the store has %q", rows)
+		}
+	})
+}
+
+func TestValuesOfARecordAreBounded(t *testing.T) {
+	for most, queue := range map[int]*cajun.QueueOptions{4 << 10: nil, 1 << 10: {}} {
+		t.Run(fmt.Sprint(most), func(t *testing.T) {
+			inWorld(t, func(t *testing.T, w *world) {
+				w.deploy(hostWith(cajun.MethodOptions{Version: 1, Queue: queue}, func(p *process) (err error) {
+					for i := range 5 {
+						err = errors.Join(err, returns(p, fmt.Sprint(i), map[string]string{"a": strings.Repeat("x ", 1500)}))
+					}
+					return err
+				}))
+				w.start("17")
+				w.wantProcess("17", "v1 ENDED")
+
+				shown := w.shown("17")
+				kept := strings.Count(w.storedRows("17"), "x ") * 2
+				if kept > most || kept < most-100 || !strings.HasPrefix(shown["4"].GetJson(), `{"a":"x x`) || shown["0"].GetJson() != "" || !shown["0"].GetIsCut() {
+					t.Errorf("the record keeps %d bytes: %v", kept, shown)
+				}
+			})
+		})
+	}
+}
+
+func TestEndedProcessWithoutVersionKeepsNoValues(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.deploy(host(0, func(p *process) error { return returns(p, "name", "Cleo Miller") }))
+		w.start("17")
+		w.wantProcess("17", "v0 ENDED")
+		if shown := w.shown("17"); shown["request"] != nil || shown["name"] != nil || strings.Contains(w.storedRows("17"), "Cleo") {
+			t.Errorf("the record has %v", shown)
+		}
+	})
+}
+
+func TestStoppedProcessesShowTheirReasons(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		program := func(version uint32, step string) cajun.Option {
+			return host(version, func(p *process) error {
+				err := w.steps(p, step)
+				p.Sleep("rest", time.Hour)
+				return err
+			})
+		}
+		w.deploy(program(2, "charge"))
+		w.start("17")
+		w.deploy(program(1, "charge"))
+		w.wantProcess("17", "v2 STOPPED", "versions 0 to 1")
+
+		w.deploy(program(2, "bill"))
+		w.Advance(time.Hour)
+		w.wantProcess("17", "v2 STOPPED", `"charge"`, `"bill"`)
+		wantError(t, w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS), "has a version", "rewind")
+		page, err := w.api().ListProcesses(t.Context(), &adminv1.ListProcessesRequest{Kind: orders.Name,
+			Statuses: []adminv1.Process_Status{adminv1.Process_STATUS_STOPPED}})
+		if err != nil || len(page.GetProcesses()) != 1 {
+			t.Errorf("the stopped processes are %v, %v", page, err)
+		}
+		cluster, err := w.Node(w.node).Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+		if err != nil || !cluster.GetKinds()[0].GetHasProcesses() {
+			t.Errorf("the kinds are %v, %v", cluster.GetKinds(), err)
+		}
+
+		w.must(w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_CANCEL))
+		w.wantProcess("17", "v2 CANCELLED")
+		w.wantCalls("charge")
+	})
+}
+
+func TestSkipRetryAndCompensateWithALog(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.deploy(host(1, func(p *process) error {
+			p.Compensate(func(p *process) error { return w.steps(p, "refund") })
+			cajun.Wait(p, "approval", day, func(*order) (bool, bool) { return false, false })
+			p.Sleep("rest", day)
+			return p.Step("charge", func(_ context.Context, key string) error {
+				w.call(p, "charge", key)
+				return cajun.RetryIn(errors.New("busy"), time.Hour)
+			})
+		}))
+		w.start("17")
+		for range 2 {
+			w.wantProcess("17", "v1 WAITING")
+			w.must(w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_SKIP_WAIT))
+		}
+		w.wantCalls("charge")
+		w.wantProcess("17", "v1 FAILING", "busy")
+		w.must(w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_RETRY))
+		w.wantCalls("charge")
+		w.must(w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_COMPENSATE))
+		w.wantCalls("refund")
+		w.wantProcess("17", "v1 CANCELLED")
+	})
+}
