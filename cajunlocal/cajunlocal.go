@@ -13,6 +13,7 @@ import (
 	"log/slog"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/base/readonly"
 	"github.com/cajun-go/cajun/internal/store/etcdfolder"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"
@@ -39,6 +40,9 @@ func With(dir string) cajun.Option {
 	})
 	return cajun.Options(owns, cajun.WithStores(func(ctx context.Context, cluster string, log *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
+		if readonly.Is(ctx) && !etcdfolder.HasData(dir) {
+			return nil, nil, nil, fmt.Errorf("cajunlocal: %s is no data directory: check its path", dir)
+		}
 		folder, err := etcdfolder.Open(ctx, dir, log)
 		if err != nil {
 			return nil, nil, nil, fmt.Errorf("cajunlocal: %w", err)

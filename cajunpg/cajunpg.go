@@ -77,6 +77,9 @@ func Metadata[D Database](db D, opts ...Option) cajun.Option { return withMetada
 func withMetadata(db any, opts []Option) cajun.Option {
 	return cajun.WithStores(func(ctx context.Context, cluster string, _ *slog.Logger) (metadata.Store, state.Store,
 		func() error, error) {
+		if pgclient.IsReader(ctx) { // readers need only the state
+			return nil, nil, nil, nil
+		}
 		cfg, schema, err := prepare(db, cluster, opts)
 		if err != nil {
 			return nil, nil, nil, err

@@ -31,6 +31,12 @@ func (c *Cluster) base(name string, g *gate, clock *machineClock) cajun.Option {
 func (c *Cluster) finish(g *gate) cajun.Option {
 	return cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
 		g.given = *cfg
+		if checker, isChecked := cfg.ProcessObserver.(processChecker); isChecked {
+			checker.noteNode(cfg)
+			c.mu.Lock()
+			c.checker = checker
+			c.mu.Unlock()
+		}
 		if cfg.Link.TLS != nil && cfg.Link.Transport == c.transport {
 			// Tests may pass all options of their program, so this is no failure.
 			c.t.Log("cajuntest: WithTLS has no effect, because the link of the cluster is in memory: to test it, add " +

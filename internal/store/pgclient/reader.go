@@ -6,18 +6,16 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
-)
 
-type readerKey struct{}
+	"github.com/cajun-go/cajun/internal/base/readonly"
+)
 
 // AsReader returns a context that opens a store only for reading. Such a store migrates nothing, needs no right to write, and
 // accepts a standby.
-func AsReader(ctx context.Context) context.Context {
-	return context.WithValue(ctx, readerKey{}, true)
-}
+func AsReader(ctx context.Context) context.Context { return readonly.With(ctx) }
 
 // IsReader reports whether a context is from AsReader.
-func IsReader(ctx context.Context) bool { return ctx.Value(readerKey{}) != nil }
+func IsReader(ctx context.Context) bool { return readonly.Is(ctx) }
 
 // chooseServer sets which hosts of a list the pool accepts, and then calls fitServer.
 //
