@@ -18,8 +18,8 @@ func testProcesses(t *testing.T, b *browser) {
 
 	p = b.open(t, view{1280, 560, "light", 1}, s.address+"/#/processes")
 	p.sees("Open workflows of Auction", `the code comes to "weigh"`)
-	p.Until(`[...document.querySelectorAll("table[aria-label=Counts] tbody tr")].map(r => r.innerText.replace(/\s+/g, "")).join() ===
-		"Ship2–1–––1––,Ship3–2––––––"`)
+	p.Until(`[...document.querySelectorAll("table[aria-label=Counts] tbody tr")]
+		.map(r => [...r.cells].map(c => c.innerText.replace("–", "").trim()).join("|")).join() === "Ship|2||1||||1||,Ship|3||2||||||"`)
 	p.audit("wcag2a", "wcag2aa", "best-practice")
 	p.photograph("versions")
 
