@@ -8,6 +8,8 @@ export const terms: Record<string, string[]> = {
   timers: ['durable timer', 'reminder', 'cron'],
   processes: ['workflow', 'durable workflow', 'activity', 'signal', 'condition', 'replay', 'deterministic', 'saga', 'non-retryable error'],
   'workflow-reference': ['continue-as-new'],
+  versioning: ['workflow versioning'],
+  'unversioned-workflows': ['IsNew'],
   fields: ['activation', 'passivation'],
   memory: ['eviction'],
   homes: ['partition key', 'co-location', 'tenant'],

@@ -260,7 +260,7 @@ func TestProcessesInProject(t *testing.T) {
 // TestProcessesInDocs checks the examples of the manual.
 func TestProcessesInDocs(t *testing.T) {
 	var examples [][][]byte
-	for _, page := range []string{"processes.md", "versioning.md", "workflow-reference.md"} {
+	for _, page := range []string{"processes.md", "versioning.md", "workflow-reference.md", "unversioned-workflows.md"} {
 		manual, err := os.ReadFile(filepath.Join(checkout, "docs", page))
 		if err != nil {
 			t.Fatal(err)

@@ -157,6 +157,7 @@ var imports = map[string]string{
 	"otlptracegrpc":    "go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc",
 	"pgmeta":           "github.com/cajun-go/cajun/metadata/pgmeta",
 	"pgstate":          "github.com/cajun-go/cajun/state/pgstate",
+	"processcheck":     "github.com/cajun-go/cajun/processcheck",
 	"shopv1":           "example.com/bank/gen/shop/v1",
 	"guarantee":        "github.com/cajun-go/cajun/guarantee",
 	"shopv1cajun":      "example.com/bank/gen/shop/v1/shopv1cajun",
