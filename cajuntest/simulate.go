@@ -83,6 +83,11 @@ func (s *Sim) Start(nodes int, program ...cajun.Option) *cajun.Node {
 
 // Next sets all options of the program's next version. A run may upgrade to it at any point, and may downgrade to the version of Start for
 // a while. Without Next, a deployment restarts the same version.
+//
+// A new version of a workflow needs no copy of the old code. Pass [cajun.WithProcessVersion] to Start, whose nodes then lack the later versions:
+//
+//	client := s.Start(3, host, cajun.WithProcessVersion(shopv1cajun.OrderPid.Fulfil, 1))
+//	s.Next(host)
 func (s *Sim) Next(program ...cajun.Option) { s.run.Next(program) }
 
 // Go starts a simulated user, with a name for the timeline. Users run concurrently. Pass ctx to everything that f calls.
@@ -112,7 +117,7 @@ func (s *Sim) Sleep(ctx context.Context, d time.Duration) { s.run.Sleep(ctx, d) 
 func (s *Sim) Now() time.Time { return s.run.Now() }
 
 // Settle waits for the users, and lets d of cluster time pass. Then it gives retries five more minutes without a fault. It ends the run as
-// failed if there is a dead letter, or work that still fails. Check the results after it: there are no faults until the next Go, Worker,
+// failed if there is a dead letter, a stopped workflow, or work that still fails. Check the results after it: there are no faults until the next Go, Worker,
 // Sleep or Settle, or a call of a method without NO_SIDE_EFFECTS. Only the goroutine of the scenario may call it.
 func (s *Sim) Settle(d time.Duration) { s.run.Settle(d) }
 

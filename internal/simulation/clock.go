@@ -214,7 +214,8 @@ func (r *Run) awaitDue(a state.Actor, since time.Time) bool {
 	}
 	r.mu.Unlock()
 	if waited > stuckTime {
-		r.hang("stuck", fmt.Sprintf("work of %s has been due for %v, and makes no progress: a workflow may wait for something outside of its steps",
+		r.hang("stuck", fmt.Sprintf("work of %s has been due for %v, and makes no progress: a workflow may wait for something outside of its steps, "+
+			"or for a version that the program lacks",
 			actorName(a.Shard.Kind, a.Key), stuckTime))
 		return false
 	}

@@ -154,6 +154,21 @@ func (n *node) Undo(kind, key string) {
 	}
 }
 
+// LacksVersion implements seam.Seam.
+func (n *node) LacksVersion(kind, key, method string, version uint32) {
+	r := n.run
+	text := fmt.Sprintf("%s.%s waits, because the node lacks its version %d", actorName(r.nameOfKind(kind), key), method, version)
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if n.isDead.Load() || n.lacking[text] {
+		return
+	}
+	n.lacking[text] = true
+	r.note(line{who: n.name, text: text, essence: "lacks a version"})
+	r.rollForward()
+}
+
 // Remember implements seam.Seam.
 func (n *node) Remember(key any, compute func() ([]byte, error)) ([]byte, error) {
 	if known, ok := n.run.memory.Load(key); ok {

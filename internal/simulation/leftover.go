@@ -20,7 +20,7 @@ type taskID struct {
 	timer  string
 }
 
-// A failingTask has failed at its latest attempt.
+// A failingTask has failed at its latest attempt, or is a process whose code differs from its log.
 type failingTask struct {
 	taskID
 	message               *statev1.Message
@@ -53,9 +53,10 @@ func (r *Run) failingWork() (found []failingTask) {
 			}
 			retry := task.GetRetry()
 			isDead := task.Sort == journal.DeadLetter
-			if task.Sort != journal.Step && task.Sort != journal.EndedProcess && (isDead || retry.GetAttempts() > 0) {
+			hasFailed := isDead || retry.GetAttempts() > 0 || retry.GetDiffers()
+			if task.Sort != journal.Step && task.Sort != journal.EndedProcess && hasFailed {
 				found = append(found, failingTask{taskID{a, task.Number, task.Name}, task.GetMessage(), retry,
-					isDead && retry.GetRetryNanos() == 0, process.HasStopped(task.StoredTask)})
+					isDead && retry.GetRetryNanos() == 0, process.HasStopped(task.StoredTask) || retry.GetDiffers()})
 			}
 		}
 	}
@@ -77,12 +78,16 @@ func (r *Run) checkLeftovers(before []failingTask) {
 		isAllowed := r.allowed[keeper] || r.allowed[kind] || r.allowed[r.kinds[keeper].name] || r.allowed[r.kinds[kind].name]
 		mayBeHit := len(r.result.done.faults) > 0 && t.retry.GetAttempts() <= min(attempts[t.taskID], maxFaults)
 		r.mu.Unlock()
-		if isAllowed || (mayBeHit && !t.isGivenUp) {
+		mayRecover := mayBeHit && !t.isGivenUp && !t.retry.GetDiffers() // a stopped process is compared again each minute
+		if isAllowed || mayRecover {
 			continue
 		}
 		what := "still fails after the end of the faults"
-		if t.isGivenUp {
+		switch {
+		case t.isGivenUp:
 			what = "is a dead letter"
+		case t.retry.GetDiffers():
+			what = "does not go on"
 		}
 		text := fmt.Sprintf("%s.%s %s: %s", actorName(kind, key), t.message.GetMethod(), what, t.retry.GetReason())
 		if !t.hasStopped { // its reason has the mend

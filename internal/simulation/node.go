@@ -54,6 +54,8 @@ type node struct {
 	resumes time.Time
 	// writeBehind has the actors that may have write-behind turns.
 	writeBehind map[actorID]seam.WriteBehind
+	// lacking has the lines of the timeline about the processes whose versions the node lacks.
+	lacking map[string]bool
 }
 
 // Start starts the nodes and the client.
@@ -189,6 +191,7 @@ func (r *Run) newNode(isClient bool) (*node, cajun.Option) {
 	n := &node{origin: origin{run: r, name: "client"}, version: r.version, selves: make(map[actorID]engine.Self)}
 	n.node = n
 	n.writeBehind = make(map[actorID]seam.WriteBehind)
+	n.lacking = make(map[string]bool)
 	if !isClient {
 		number := r.launched
 		if r.client != nil {
@@ -200,7 +203,16 @@ func (r *Run) newNode(isClient bool) (*node, cajun.Option) {
 	if r.next != nil && r.version%2 == 1 {
 		return n, r.next
 	}
-	return n, r.first
+	return n, cajun.Options(r.first, cajun.WithRuntimeConfig(dropNewerVersions))
+}
+
+// dropNewerVersions turns a program with WithProcessVersion into the earlier one, which lacks the versions that it does not start.
+func dropNewerVersions(c *engine.Config) error {
+	for method, older := range c.OlderVersions {
+		older.LacksNewer = true
+		c.OlderVersions[method] = older
+	}
+	return nil
 }
 
 // configure leads a node through the points.

@@ -23,6 +23,8 @@ type Seam interface {
 	Transacted(ctx context.Context)
 	// Undo is called when an undo takes back a change of an actor's state. It must not block.
 	Undo(kind, key string)
+	// LacksVersion is called when a process is due, and has to wait for a node with its version. It must not block.
+	LacksVersion(kind, key, method string, version uint32)
 	// Remember returns the result of compute, which is the same for each node with this key. Nobody changes it. A search starts
 	// thousands of nodes, and these would spend a quarter of its time on their schemas.
 	Remember(key any, compute func() ([]byte, error)) ([]byte, error)
