@@ -30,13 +30,13 @@ import (
 var (
 	groves      = &cajun.Kind{Name: "shop.v1.Grove", Delivery: guarantee.ExactlyOnce, Shards: 4}
 	groveRetry  = guarantee.RetryPolicy{MaxBackoff: time.Second}
-	groveSaga   = cajun.NewOneWay[*wrappedInt](groves, "Saga", cajun.MethodOptions{Retry: groveRetry})
-	groveTree   = cajun.NewMethod[*wrappedInt, *wrappedInt](groves, "Tree", cajun.MethodOptions{Process: true, Retry: groveRetry})
-	groveLeaf   = cajun.NewMethod[*wrappedInt, *wrappedInt](groves, "Leaf", cajun.MethodOptions{Process: true, Retry: groveRetry})
+	groveSaga   = cajun.NewOneWay[*wrappedInt](groves, "Saga", cajun.MethodOptions{Version: 1, Retry: groveRetry})
+	groveTree   = cajun.NewMethod[*wrappedInt, *wrappedInt](groves, "Tree", cajun.MethodOptions{Process: true, Version: 1, Retry: groveRetry})
+	groveLeaf   = cajun.NewMethod[*wrappedInt, *wrappedInt](groves, "Leaf", cajun.MethodOptions{Process: true, Version: 1, Retry: groveRetry})
 	groveSignal = cajun.NewMethod[*wrappedBool, *wrappedBool](groves, "Signal", cajun.MethodOptions{})
 	groveHalt   = cajun.NewMethod[*wrappedInt, *wrappedInt](groves, "Halt", cajun.MethodOptions{})
 	groveHas    = cajun.NewMethod[*wrappedInt, *wrappedBool](groves, "Has", cajun.MethodOptions{NoSideEffects: true})
-	groveTwig   = cajun.NewMethod[*wrappedInt, *wrappedInt](groves, "Twig", cajun.MethodOptions{Process: true, Retry: groveRetry,
+	groveTwig   = cajun.NewMethod[*wrappedInt, *wrappedInt](groves, "Twig", cajun.MethodOptions{Process: true, Version: 1, Retry: groveRetry,
 		Queue: &cajun.QueueOptions{AtOnce: 2, MaxLength: 3}})
 )
 
@@ -144,6 +144,12 @@ func (f *forest) Cancel(ctx context.Context, line randomprocess.Line) error {
 	return grove(f.cluster.Client(), line.Key).cancel(ctx, line.Method)
 }
 
+// startingWith returns the option that starts all workflows with a version, which may be 0.
+func startingWith(version int) cajun.Option {
+	return cajun.Options(cajun.WithProcessVersion(grovePid.Saga, version), cajun.WithProcessVersion(grovePid.Tree, version),
+		cajun.WithProcessVersion(grovePid.Twig, version), cajun.WithProcessVersion(grovePid.Leaf, version))
+}
+
 func (f *forest) host() cajun.Option {
 	run := replying(func(p *process, id int64) (int64, error) { return randomprocess.Run(f.ledger, f, p, id) }).run
 	return cajun.HostWithState(groves, newOrder, cajun.HandleProcessWithReply(groveTree, run), cajun.HandleProcessWithReply(groveTwig, run),
@@ -211,7 +217,9 @@ func (f *forest) disturb(r *rand.Rand, stores *faults.Stores) {
 var treeSeeds = flag.Int("trees.seeds", 0, "the number of seeds of TestTrees, instead of the default")
 
 // TestTrees runs random programs with branches, children and compensations, while nodes are killed and added, and while processes are
-// cancelled. Package randomprocess has the promises. A seed does not fix the order of goroutines, so repeat a failure with -count.
+// cancelled. Each seed runs without and with a version. Package randomprocess has the promises.
+//
+// A seed does not fix the order of goroutines, so repeat a failure with -count.
 func TestTrees(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	t.Parallel()
@@ -220,16 +228,20 @@ func TestTrees(t *testing.T) {
 		seeds = thorough.Rounds(10, 50)
 	}
 	for n := range seed.Range(t, cmp.Or(*treeSeeds, seeds)) {
-		t.Run(fmt.Sprint("seed ", n), func(t *testing.T) { bubble.Test(t, func(t *testing.T) { playForest(t, n) }) })
+		for version := range 2 {
+			t.Run(fmt.Sprint("seed ", n, " version ", version), func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) { playForest(t, n, version) })
+			})
+		}
 	}
 }
 
 // TestCrashInDeferredStepOfLoser has a seed that kills the node in the deferred step of a branch whose result came too late for First.
 func TestCrashInDeferredStepOfLoser(t *testing.T) {
-	fakeTime(t, func(t *testing.T) { playForest(t, 240901780) })
+	fakeTime(t, func(t *testing.T) { playForest(t, 240901780, 0) })
 }
 
-func playForest(t *testing.T, n uint64) {
+func playForest(t *testing.T, n uint64, version int) {
 	random := func(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(n, stream)) }
 	r := random(0)
 	stores := faults.NewStores(seed.New(n, 1))
@@ -238,7 +250,7 @@ func playForest(t *testing.T, n uint64) {
 		Unit: faults.Pick(r, time.Millisecond, 10*time.Millisecond, 100*time.Millisecond)})
 	t.Cleanup(func() { time.Sleep(time.Minute); stores.Wait() }) // stopped nodes do not wait for steps that ignore their context
 	f.cluster = cajuntest.Start(t, faults.Pick(r, 1, 1, 2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
-		cajun.WithState(stores.Connect().State(memstate.New())),
+		cajun.WithState(stores.Connect().State(memstate.New())), startingWith(version),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(f, &slog.HandlerOptions{Level: slog.LevelWarn}))))
 	f.cluster.Client()
 	stores.SetPace(faults.Pick(r, 0, time.Millisecond, 5*time.Millisecond), 0)

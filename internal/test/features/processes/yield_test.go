@@ -29,7 +29,7 @@ func TestReplayIsNoRest(t *testing.T) {
 			return n, err
 		})
 		c := cajuntest.Start(t, 1, mode, cajun.HostWithState(groves, newOrder, cajun.HandleProcessWithReply(groveTwig, code.run),
-			cajun.Handle(groveSignal, (*order).Signal)))
+			cajun.Handle(groveSignal, (*order).Signal)), startingWith(0))
 		pid := grove(c.Client(), "a")
 		result := later(t.Context(), pid.Twig, 1)
 		time.Sleep(time.Minute)

@@ -73,6 +73,7 @@ func (w *world) hosts(machine int) cajun.Option {
 	}
 	return cajun.Options(
 		hostRooms,
+		w.startVersions(machine),
 		promisesv1cajun.HostCell(func(self *cajun.Self, s *promisesv1.CellState) (*actor, error) {
 			return construct(&actor{self: self, state: s, rows: promisesv1cajun.NewCellCollections(self)})
 		}, processes{w}),

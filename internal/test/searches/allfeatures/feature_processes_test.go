@@ -70,6 +70,7 @@ func (s processes) Job(p *cajun.Process[*actor], m *promisesv1.Request) error { 
 
 func (s processes) Flow(p *cajun.Process[*actor], m *promisesv1.Request) error {
 	next, err := cajun.Turn(p, "first", func(ctx context.Context, a *actor) (*promisesv1.Request, error) {
+		s.w.locked(func() { s.w.numbers[fmt.Sprint("first turns of workflows with version ", p.Version())]++ })
 		r, err := a.handle(ctx, m)
 		if err != nil {
 			return nil, err

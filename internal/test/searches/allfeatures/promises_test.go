@@ -38,7 +38,10 @@ const (
 	mostShown = 5
 )
 
-func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }
+func TestMain(m *testing.M) {
+	declareVersions()
+	os.Exit(thorough.Run(m))
+}
 
 // TestPromises plays and checks one history for each seed, and goes on after failures. A seed fixes the features, the plans and the
 // faults, but not the order of goroutines. To repeat a failure, use CAJUN_SEED, -seeds 1 and -count.

@@ -53,6 +53,8 @@ type world struct {
 	turns  sync.Map
 	// rooms is nil without the feature WriteBehind. Their keys are among the desks, because they run the same plans.
 	rooms *rooms
+	// versions is nil without the feature Versions. It has the version of new workflows, by the machine and the index in workflows.
+	versions [][]int
 	// holds has the times in which operators may have held each cell.
 	holds map[string][]*hold
 	// newFolder returns a folder that is removed after the history.

@@ -55,7 +55,8 @@ func (l *Ledger) Check(j Judge) {
 			j.checkOrder(n)
 			// After a crash, the code may end before the block, unless that has a result. After a hold, an attempt of a step is enough.
 			b := n.in
-			if n == b.deferred && !b.hasReturned && !j.IsDeleted(g.Key) && (b.hasResult || (hasNoFault && (b.hasAttempt || (b.isEntered && !isHeld)))) {
+			isReached := b.hasResult || (hasNoFault && (b.hasAttempt || (b.isEntered && !isHeld)))
+			if n == b.deferred && !g.hasVersion && isReached && !b.hasReturned && !j.IsDeleted(g.Key) {
 				j.Expect(DeferredRun, n.hasEffect(), "%s has had no effect in %v", n.name, g)
 			}
 		}

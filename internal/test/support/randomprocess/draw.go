@@ -41,6 +41,8 @@ type Program struct {
 	// nodes has those of all its blocks.
 	nodes []*node
 	runs  int
+	// hasVersion is true if it runs as a workflow with a version.
+	hasVersion bool
 	// latest is the latest end that its code has returned, or nil.
 	latest *end
 }

@@ -104,10 +104,11 @@ func (l *Ledger) Fault(f func()) {
 const mostRuns = 500
 
 // beginRun returns nil if the program has too many runs.
-func (l *Ledger) beginRun(id int64, started time.Time) (g *Program) {
+func (l *Ledger) beginRun(id int64, started time.Time, version int) (g *Program) {
 	l.locked(func() {
 		g = l.programs[id]
 		g.runs++
+		g.hasVersion = version > 0
 		if g.starts == nil {
 			g.starts = map[time.Time]bool{}
 		}
@@ -117,7 +118,7 @@ func (l *Ledger) beginRun(id int64, started time.Time) (g *Program) {
 		}
 		g.isStarted, g.starts[started] = true, true
 	})
-	l.note("program %d runs", id)
+	l.note("program %d runs with version %d", id, version)
 	return g
 }
 

@@ -55,7 +55,7 @@ func (v *variables) String() string { return strings.Join(v.seen, " ") }
 
 // Run is the code of all processes. id is the request.
 func Run[A any](l *Ledger, h Host[A], p *cajun.Process[A], id int64) (int64, error) {
-	g := l.beginRun(id, p.Started())
+	g := l.beginRun(id, p.Started(), p.Version())
 	v := new(variables)
 	if g == nil {
 		return 0, cajun.Final(errors.New("the program has too many runs"))
@@ -76,7 +76,7 @@ func Run[A any](l *Ledger, h Host[A], p *cajun.Process[A], id int64) (int64, err
 
 func (r runner[A]) block(p *cajun.Process[A], b *block, v *variables) error {
 	r.locked(func() { b.isEntered = true })
-	if b.deferred != nil {
+	if b.deferred != nil && p.Version() == 0 { // a workflow with a version has no deferred steps
 		defer func() { _ = r.node(p, b.deferred, v) }()
 	}
 	var err error

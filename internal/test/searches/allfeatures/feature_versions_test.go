@@ -1,0 +1,73 @@
+package allfeatures
+
+import (
+	"context"
+	"math/rand/v2"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
+	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
+)
+
+// newestVersion is the option version of all workflows. Their code is the same in each version.
+const newestVersion = 2
+
+// workflows returns the methods that are workflows.
+func workflows() []any {
+	return []any{promisesv1cajun.CellPid.Flow, promisesv1cajun.CellPid.Job, promisesv1cajun.CellPid.Saga, promisesv1cajun.CellPid.Tree,
+		promisesv1cajun.CellPid.Twig, promisesv1cajun.CellPid.Leaf, promisesv1cajun.RoomPid.Audit}
+}
+
+// declareVersions gives all workflows the option version. Their proto file lacks it, because other packages test them without one.
+func declareVersions() {
+	for _, method := range workflows() {
+		m, _ := dispatch.MethodOfExpression(method)
+		m.Options.Version = newestVersion
+	}
+}
+
+// Versions starts workflows with a version, so that the promises of the other features cover both engines. In half of these histories, each
+// machine has its own version for each method, which may be 0. Operators then move workflows.
+func (catalog) Versions() feature {
+	return feature{65, nil, func(w *world, r *rand.Rand) {
+		isMixed := r.IntN(2) == 0
+		w.versions = make([][]int, w.nodes)
+		for machine := range w.versions {
+			for range workflows() {
+				version := newestVersion
+				if isMixed {
+					version = r.IntN(newestVersion + 1)
+				}
+				w.versions[machine] = append(w.versions[machine], version)
+			}
+		}
+		if isMixed {
+			w.addOperation(1, moveWorkflows)
+		}
+	}}
+}
+
+// startVersions returns the option with the versions of the workflows that begin on a machine.
+func (w *world) startVersions(machine int) cajun.Option {
+	var options []cajun.Option
+	for i, method := range workflows() {
+		version := 0
+		if w.versions != nil {
+			version = w.versions[machine][i]
+		}
+		options = append(options, cajun.WithProcessVersion(method, version))
+	}
+	return cajun.Options(options...)
+}
+
+// moveWorkflows moves the workflows of a method whose actors have come to a machine with another version.
+func moveWorkflows(ctx context.Context, c *client) {
+	method := faults.Pick(c.Rand, "Flow", "Job", "Saga", "Tree", "Twig", "Leaf")
+	reply, err := c.node().Runtime().Processes().MoveProcesses(ctx, &adminv1.MoveProcessesRequest{Kind: promisesv1cajun.CellKind, Method: method})
+	c.w.locked(func() {
+		c.w.note("move of "+method+":", []any{reply, err})
+		c.w.numbers["moved workflows"] += int(reply.GetMoved())
+	})
+}
