@@ -143,13 +143,15 @@ func (x *Script) ended(b *branch) {
 	x.undo(b)
 }
 
-// noteUndone notes the error because of which the compensations of an inner branch run.
+// noteUndone notes the error because of which the compensations of an inner branch run. A loser of First has none, because it is undone
+// whatever the winner returns.
 func (x *Script) noteUndone(b *branch) {
 	cause := b.group
 	if b.lostBy != nil {
 		cause = b.lostBy
 	}
-	if cause.decider != nil && cause.decider.result != nil {
+	isLoser := b.lostBy != nil && cause.isFirst
+	if !isLoser && cause.decider != nil && cause.decider.result != nil {
 		x.undone = append(x.undone, cause.decider.result)
 	}
 }
