@@ -21,17 +21,18 @@ import (
 const (
 	// present takes the place of a version for the code of this checkout.
 	present = "present"
-	// program, starter, renamer, alone, plain and notes are the main packages of this folder.
+	// program, starter, renamer, alone, plain, notes and courier are the main packages of this folder.
 	program, starter = "internal/test/released/update/program", "internal/test/released/update/starter"
 	renamer          = "internal/test/released/update/renamer"
 	alone            = "internal/test/released/update/alone"
 	plain            = "internal/test/released/update/plain"
 	notes            = "internal/test/released/update/notes"
+	courier          = "internal/test/released/update/courier"
 )
 
 // sources are the folders that a release gets from this checkout. Their generated code is from earlier releases, so it compiles with
 // the newest one.
-var sources = []string{program, starter, renamer, alone, plain, notes, "internal/test/released/update/testdata",
+var sources = []string{program, starter, renamer, alone, plain, notes, courier, "internal/test/released/update/testdata",
 	"internal/test/released/forum"}
 
 // builds has the binaries of one test run.

@@ -1,0 +1,144 @@
+// Package errand has a kind whose processes get a version. It also compiles with a release that knows no versions.
+package errand
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+)
+
+type (
+	// Text is the state, and each request and reply. The first word of a request is the plan of the process.
+	Text    = wrapperspb.StringValue
+	process = cajun.Process[*Text]
+)
+
+// Errand describes the kind. Its processes all have the same code. Brief has few attempts, Job a queue, and Ask a reply.
+type Errand struct {
+	Kind            *cajun.Kind
+	Run, Brief, Job *cajun.OneWay[*Text]
+	Ask, Signal     *cajun.Method[*Text, *Text]
+}
+
+// New returns the kind, with options for all its processes.
+func New(options cajun.MethodOptions) Errand {
+	brief, job, ask := options, options, options
+	brief.Retry.MaxAttempts = 2
+	job.Queue = &cajun.QueueOptions{AtOnce: 1}
+	ask.Process = true
+
+	kind := &cajun.Kind{Name: "errand.v1.Errand", Shards: 8, Delivery: guarantee.ExactlyOnce}
+	return Errand{
+		Kind:   kind,
+		Run:    cajun.NewOneWay[*Text](kind, "Run", options),
+		Brief:  cajun.NewOneWay[*Text](kind, "Brief", brief),
+		Job:    cajun.NewOneWay[*Text](kind, "Job", job),
+		Ask:    cajun.NewMethod[*Text, *Text](kind, "Ask", ask),
+		Signal: cajun.NewMethod[*Text, *Text](kind, "Signal", cajun.MethodOptions{}),
+	}
+}
+
+// Pid stands for a generated Pid, because Await and Cancel take only its methods.
+type Pid struct {
+	Actor  cajun.Pid
+	Errand Errand
+}
+
+// Run starts the process Run.
+func (p Pid) Run(ctx context.Context, req *Text) error { return p.Errand.Run.Send(ctx, p.Actor, req) }
+
+// Ask starts the process Ask, and waits for its reply.
+func (p Pid) Ask(ctx context.Context, req *Text) (*Text, error) {
+	return p.Errand.Ask.Call(ctx, p.Actor, req)
+}
+
+// Host hosts the kind on a node with a name. Each attempt of a step makes a request to the URL effects.
+func (e Errand) Host(effects, node string) cajun.Option {
+	c := code{e, effects, node}
+	return cajun.HostWithState(e.Kind, func(_ *cajun.Self, state *Text) (*Text, error) { return state, nil },
+		cajun.HandleProcess(e.Run, c.run), cajun.HandleProcess(e.Brief, c.run), cajun.HandleProcess(e.Job, c.run),
+		cajun.HandleProcessWithReply(e.Ask, func(p *process, req *Text) (*Text, error) { return req, c.run(p, req) }),
+		cajun.Handle(e.Signal, func(state *Text, _ context.Context, req *Text) (*Text, error) {
+			state.Value = req.GetValue()
+			return req, nil
+		}))
+}
+
+type code struct {
+	Errand
+	effects, node string
+}
+
+func (c code) run(p *process, req *Text) error {
+	plan, _, _ := strings.Cut(req.GetValue(), " ")
+	p.Compensate(func(p *process) error { return c.step(p, plan, "undo") })
+	if err := c.step(p, plan, "first"); err != nil {
+		return err
+	}
+	if err := c.follow(p, plan); err != nil {
+		return err
+	}
+	if versionOf(p) >= 1 {
+		if err := c.step(p, plan, "added"); err != nil {
+			return err
+		}
+	}
+	return c.step(p, plan, "last")
+}
+
+// follow runs the steps that differ between plans.
+func (c code) follow(p *process, plan string) error {
+	switch plan {
+	case "sleep":
+		p.Sleep("hour", time.Hour)
+	case "wait":
+		cajun.Wait(p, "signal", cajun.NoLimit, func(state *Text) (bool, bool) { return true, state.GetValue() != "" })
+	case "retry":
+		return c.step(p, plan, "flaky")
+	case "await":
+		child := Pid{cajun.NewPid(p, c.Kind, p.Key()+"-child"), c.Errand}
+		_, err := cajun.Await(p, "child", child.Ask, wrapperspb.String("sleep"))
+		return err
+	case "loop", "loop+":
+		p.Sleep("hour", time.Hour)
+		return p.Continue(wrapperspb.String(plan + "+"))
+	}
+	return nil
+}
+
+func (c code) step(p *process, plan, name string) error {
+	return p.Step(name, func(ctx context.Context, key string) error {
+		query := url.Values{"process": {p.Key() + " " + plan}, "step": {name}, "key": {key}, "node": {c.node}, "version": {fmt.Sprint(versionOf(p))}}
+		request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.effects+"?"+query.Encode(), nil)
+		if err != nil {
+			return err
+		}
+		response, err := http.DefaultClient.Do(request)
+		if err != nil {
+			return err
+		}
+		defer response.Body.Close()
+
+		if response.StatusCode != http.StatusOK {
+			return errors.New(response.Status)
+		}
+		return nil
+	})
+}
+
+// versionOf returns Process.Version, or 0 with a release that lacks that method.
+func versionOf(p any) int {
+	if p, ok := p.(interface{ Version() int }); ok {
+		return p.Version()
+	}
+	return 0
+}
