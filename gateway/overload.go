@@ -13,7 +13,6 @@ import (
 
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/schema"
-	"github.com/cajun-go/cajun/link"
 )
 
 // This file refuses calls before their requests are decoded. In a flood, most requests are refused, so their cost decides how much
@@ -48,7 +47,7 @@ func (h *handler) admit(t *transfer, r *http.Request, m *schema.Method, key stri
 // all of the default one.
 func (in *inbound) withClient(ctx context.Context) context.Context {
 	_, isBounded := ctx.Deadline()
-	return dispatch.WithClient(ctx, link.Client{Untimed: !isBounded, Crowded: in.response.place.isCrowded()})
+	return dispatch.WithClient(ctx, dispatch.Client{Untimed: !isBounded, Crowded: in.response.place.isCrowded()})
 }
 
 // callForm is how a client sends a call with one reply.

@@ -63,9 +63,12 @@ func Principal(ctx context.Context) string {
 	return rpc.InheritedPrincipal(ctx)
 }
 
+// Client is what a gateway tells the admission control about a request.
+type Client = link.Client
+
 // WithClient returns a context for the calls and queries that a gateway makes for one request.
-func WithClient(ctx context.Context, c link.Client) context.Context {
-	if c == (link.Client{}) {
+func WithClient(ctx context.Context, c Client) context.Context {
+	if c == (Client{}) {
 		return ctx
 	}
 	o := callOptionsFrom(ctx)

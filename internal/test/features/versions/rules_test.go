@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"math/rand/v2"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -15,6 +14,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 )
 
 func TestRefusals(t *testing.T) {
@@ -96,12 +96,13 @@ func TestBranchesThatWaitForEachOtherFail(t *testing.T) {
 // Branches append to one list without a lock. Each run finds the same list, although the steps have ended in a random order.
 func TestBranchesKeepTheirOrder(t *testing.T) {
 	inShop(t, func(s *shop) {
+		random := seed.For(s.t)
 		var first atomic.Value
 		c := func(p *process) error {
 			var arrived []string
 			_ = parallel(p, 40, func(p *process, name string) error {
 				err := p.Step(name, func(context.Context, string) error {
-					time.Sleep(rand.N(3 * time.Microsecond))
+					time.Sleep(random.Below(3 * time.Microsecond))
 					return nil
 				})
 				arrived = append(arrived, name)
