@@ -34,6 +34,11 @@ func (a assistant) Ask(p *cajun.Process[*conversation], q *assistantv1.Question)
 	if err != nil {
 		return nil, err
 	}
+	if p.Version() >= 2 { // Questions that have begun with version 1 keep their steps.
+		if err := p.Turn("show topics", showTopics(plan.GetText())); err != nil {
+			return nil, err
+		}
+	}
 	findings, err := research(p, strings.Fields(plan.GetText()))
 	if err != nil {
 		return nil, err
@@ -94,12 +99,19 @@ func unseen(string) error { return nil }
 // begin returns a turn that reserves the tokens of a question, and empties the draft.
 func begin(q *assistantv1.Question) func(context.Context, *conversation) error {
 	return func(ctx context.Context, c *conversation) error {
-		c.draft.Question, c.draft.Text, c.draft.Attempt = q.GetText(), "", cajun.AttemptID(ctx)
+		c.draft.Question, c.draft.Topics, c.draft.Text, c.draft.Attempt = q.GetText(), "", "", cajun.AttemptID(ctx)
 		_, err := assistantv1cajun.NewBudgetPid(c.self, q.GetUser()).Reserve(ctx, &assistantv1.Tokens{Conversation: c.self.Key(), Count: q.GetMaxTokens()})
 		if connect.CodeOf(err) == connect.CodeFailedPrecondition {
 			return cajun.Final(err) // after other errors, the turn runs again
 		}
 		return err
+	}
+}
+
+func showTopics(topics string) func(context.Context, *conversation) error {
+	return func(_ context.Context, c *conversation) error {
+		c.draft.Topics = topics
+		return nil
 	}
 }
 

@@ -20,17 +20,31 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
-// TestAudit runs the audit in fake time while nodes are killed. cajuntest also runs each process again after every step.
+// TestAudit runs the audit in fake time while nodes are killed, and version 2 is deployed. cajuntest also runs each process again after every step.
 func TestAudit(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 3, host(assistant{demo.Model}), cajuntest.WithUndo())
-		r, err := demo.Audit(t.Context(), c.Client(), nil, func() (killed int, _ error) {
-			for ; killed < 3; killed++ {
+		c := cajuntest.Start(t, 0, host(assistant{demo.Model}), cajuntest.WithUndo())
+		for range 3 {
+			c.Add(cajun.WithProcessVersion(assistantv1cajun.ConversationPid.Ask, 1))
+		}
+		r, err := demo.Audit(t.Context(), c.Client(), nil, func(f *demo.Faults) (err error) {
+			kill := func(node int) {
 				sleep.For(t.Context(), time.Second)
-				c.Kill(killed)
-				c.Restart(killed)
+				c.Kill(node)
+				c.Restart(node)
+				f.Killed++
 			}
-			return killed, nil
+			kill(0)
+			kill(1)
+			f.Deployment.From = time.Now()
+			for old := range 3 {
+				c.Add()
+				sleep.For(t.Context(), time.Second/4)
+				err = errors.Join(err, c.Node(old).Drain(t.Context()))
+			}
+			f.Deployment.To = time.Now()
+			kill(3)
+			return err
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -6,9 +6,10 @@
 //
 // The services for cards and mails are simulated in this program. Half of their requests fail, and half of these have
 // charged the card or sent the mail before. The example starts three nodes in child processes, and kills one with SIGKILL
-// every second. An audit at the end compares the orders with what the services have done: each card was charged once, no
-// order is lost, and the nightly reports contain every cent. The endpoint of the help desk is away for a while, and
-// the audit checks what it has seen: no webhook is lost or out of order, and no second is above the rate.
+// every second. Halfway, it deploys version 2 of the process, which has a further step. An audit at the end compares the
+// orders with what the services have done: each card was charged once, no order is lost, and the nightly reports contain
+// every cent. The endpoint of the help desk is away for a while, and the audit checks what it has seen: no webhook is lost
+// or out of order, and no second is above the rate.
 //
 //	go run ./examples/order
 //

@@ -21,6 +21,11 @@ func (s shop) Fulfil(p *cajun.Process[*order], r *shopv1.FulfilRequest) error {
 	if err := p.Turn("paid", book(shopv1.Status_STATUS_PAID, r.GetCents())); err != nil {
 		return err
 	}
+	if p.Version() >= 2 { // Orders that have begun with version 1 keep their steps.
+		if err := p.Step("mail warehouse", s.mail("warehouse@shop.example", "Ship order "+p.Key()+".")); err != nil {
+			return err
+		}
+	}
 	if err := p.Step("mail receipt", s.mail(r.GetEmail(), "Thank you for your order "+p.Key()+".")); err != nil {
 		return err
 	}

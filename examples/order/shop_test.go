@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
@@ -31,24 +32,39 @@ func (f direct) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // startMarket starts a cluster of the shop.
-func startMarket(t *testing.T) (*cajuntest.Cluster, *demo.Market) {
+func startMarket(t *testing.T, options ...cajun.Option) (*cajuntest.Cluster, *demo.Market) {
 	m := demo.NewMarket(1)
-	c := cajuntest.Start(t, 3, hostShop(shop{http: http.Client{Transport: direct{m.Services()}}}))
+	c := cajuntest.Start(t, 0, hostShop(shop{http: http.Client{Transport: direct{m.Services()}}}))
+	for range 3 {
+		c.Add(options...)
+	}
 	m.Node = c.Client()
 	return c, m
 }
 
-// TestShop sells things in fake time while nodes are killed. cajuntest also runs each process again after every step.
+// TestShop sells things in fake time while nodes are killed, and version 2 is deployed. cajuntest also runs each process again after every step.
 func TestShop(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c, m := startMarket(t)
-		r, err := m.Open(t.Context(), nil, func() (err error) {
-			for i := range 10 {
+		c, m := startMarket(t, cajun.WithProcessVersion(shopv1cajun.OrderPid.Fulfil, 1))
+		killNodes := func() (err error) {
+			for i := range 5 {
 				sleep.For(t.Context(), time.Second)
-				err = errors.Join(err, m.Kill(func() (bool, error) { c.Kill(i % 3); return true, nil }))
-				c.Restart(i % 3)
+				victim := c.Size() - 1 - i%3
+				err = errors.Join(err, m.Kill(func() (bool, error) { c.Kill(victim); return true, nil }))
+				c.Restart(victim)
 			}
 			return err
+		}
+		r, err := m.Open(t.Context(), nil, func() error {
+			err := killNodes()
+			m.Deployment.From = time.Now()
+			for old := range 3 {
+				c.Add()
+				sleep.For(t.Context(), time.Second/2)
+				err = errors.Join(err, c.Node(old).Drain(t.Context()))
+			}
+			m.Deployment.To = time.Now()
+			return errors.Join(err, killNodes())
 		})
 		if err != nil {
 			t.Fatal(err)

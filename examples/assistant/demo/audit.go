@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	assistantv1 "github.com/cajun-go/cajun/examples/gen/assistant/v1"
 	"github.com/cajun-go/cajun/examples/gen/assistant/v1/assistantv1cajun"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
 // evidence contains what the users have seen, and what the actors have stored.
@@ -19,17 +20,21 @@ type evidence struct {
 	drafts      map[int]string
 	budgets     map[string]*assistantv1.BudgetState
 	deadLetters []string
+	// hasTopics has the questions whose drafts show their topics. deployment is that of the version which shows them.
+	hasTopics  map[int]bool
+	deployment harness.Deployment
 }
 
 // collect reads the actors. It does not wait, because each compensation must have ended before its caller gets the error.
 func collect(ctx context.Context, node *cajun.Node, questions []*question) (*evidence, error) {
-	e := &evidence{questions: questions, drafts: map[int]string{}, budgets: map[string]*assistantv1.BudgetState{}}
+	e := &evidence{questions: questions, drafts: map[int]string{}, hasTopics: map[int]bool{}, budgets: map[string]*assistantv1.BudgetState{}}
 	for _, q := range questions {
 		draft, err := q.conversation(node).Show(ctx, &emptypb.Empty{})
 		if err != nil {
 			return nil, err
 		}
 		e.drafts[q.number] = draft.GetText()
+		e.hasTopics[q.number] = draft.GetTopics() != ""
 		e.budgets[q.user()], err = assistantv1cajun.NewBudgetPid(node, q.user()).Show(ctx, &emptypb.Empty{})
 		if err != nil {
 			return nil, err
@@ -53,8 +58,12 @@ func (e *evidence) audit() (found []string) {
 		if fault := q.fault(e.drafts[q.number]); fault != "" {
 			found = append(found, fmt.Sprintf("question %d %s", q.number, fault))
 		}
-		if q.err == nil {
-			owed[q.user()] += q.price()
+		if q.err != nil {
+			continue
+		}
+		owed[q.user()] += q.price()
+		if fault := e.deployment.Fault(q.asked, q.seen, e.hasTopics[q.number]); fault != "" {
+			found = append(found, fmt.Sprintf("question %d %s", q.number, fault))
 		}
 	}
 	for user, b := range e.budgets {

@@ -3,6 +3,7 @@ package demo
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -22,6 +23,8 @@ func TestAudit(t *testing.T) {
 		"but its answer is":    func(e *evidence, _ *question) { e.drafts[0] = "sun/1/2/b rain/1/3/b " },
 		"answers for 0 tokens": func(_ *evidence, q *question) { q.err = canceled },
 		"reserved":             func(e *evidence, q *question) { e.budgets[q.user()].Reserved = map[string]uint32{"0": 50} },
+		"lacks the step":       func(_ *evidence, q *question) { q.asked = time.Now() },
+		"has the step":         func(e *evidence, _ *question) { e.hasTopics, e.deployment.From = map[int]bool{0: true}, time.Now() },
 		"dead letter":          func(e *evidence, _ *question) { e.deadLetters = []string{"a dead letter"} },
 	} {
 		q := &question{script: script{"sun rain", 50, true, []string{answered, "canceled"}}, answer: &assistantv1.Text{Text: text, Tokens: 6}}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/examples/gen/assistant/v1/assistantv1cajun"
 	"github.com/cajun-go/cajun/examples/internal/harness"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -23,11 +24,16 @@ func Run(args []string, start harness.StartNode) int {
 		if s.Name == "" {
 			return demonstrate(ctx, s)
 		}
-		return s.Serve(ctx, start)
+		return s.Serve(ctx, func(ctx context.Context, cluster cajun.Option) (*cajun.Node, error) {
+			if s.Previous {
+				cluster = cajun.Options(cluster, cajun.WithProcessVersion(assistantv1cajun.ConversationPid.Ask, 1))
+			}
+			return start(ctx, cluster)
+		})
 	})
 }
 
-// demonstrate runs the example: the nodes, the users, the kills, and the audit.
+// demonstrate runs the example: the nodes, the users, the kills, the deployment, and the audit.
 func demonstrate(ctx context.Context, s harness.Settings) error {
 	began := time.Now()
 	harness.Say("Starting %d nodes of cluster %s …", s.Nodes, s.Cluster)
@@ -36,7 +42,7 @@ func demonstrate(ctx context.Context, s harness.Settings) error {
 		return err
 	}
 	defer stopStore()
-	nodes, err := s.StartNodes(ctx)
+	nodes, err := s.StartNodes(ctx, "-"+harness.PreviousFlag)
 	defer harness.Stop(nodes)
 	if err != nil {
 		return err
@@ -48,15 +54,17 @@ func demonstrate(ctx context.Context, s harness.Settings) error {
 	defer client.Close()
 
 	harness.Say("Asking questions for %v, while a node is killed every %v …", s.Duration, s.KillEvery)
-	r, err := Audit(ctx, client, nodes, func() (killed int, err error) {
-		err = s.KillInRounds(ctx, func(int) error {
-			done, err := nodes[rand.IntN(len(nodes))].Kill()
-			if done {
-				killed++
+	r, err := Audit(ctx, client, nodes, func(f *Faults) error {
+		return s.KillInRounds(ctx, func(round int) (err error) {
+			if s.IsMiddle(round) {
+				f.Deployment, err = nodes.Deploy(ctx)
 			}
-			return err
+			done, killErr := nodes[rand.IntN(len(nodes))].Kill()
+			if done {
+				f.Killed++
+			}
+			return errors.Join(err, killErr)
 		})
-		return killed, err
 	})
 	if err != nil {
 		return err
@@ -71,8 +79,14 @@ func demonstrate(ctx context.Context, s harness.Settings) error {
 	return err
 }
 
+// Faults records what has happened to the nodes.
+type Faults struct {
+	Killed     int
+	Deployment harness.Deployment
+}
+
 // Audit asks questions until faults returns. Then it waits for their ends, and checks them.
-func Audit(ctx context.Context, client *cajun.Node, nodes harness.Group, faults func() (killed int, err error)) (*Report, error) {
+func Audit(ctx context.Context, client *cajun.Node, nodes harness.Group, faults func(*Faults) error) (*Report, error) {
 	var questions []*question
 	var users sync.WaitGroup
 	asking, enough := context.WithCancel(ctx)
@@ -83,7 +97,8 @@ func Audit(ctx context.Context, client *cajun.Node, nodes harness.Group, faults 
 			users.Go(func() { q.ask(ctx, client) })
 		}
 	})
-	killed, err := faults()
+	var f Faults
+	err := faults(&f)
 	enough()
 	users.Wait()
 	if err := errors.Join(err, ctx.Err()); err != nil {
@@ -93,5 +108,6 @@ func Audit(ctx context.Context, client *cajun.Node, nodes harness.Group, faults 
 	if err != nil {
 		return nil, err
 	}
-	return newReport(e, killed, nodes), nil
+	e.deployment = f.Deployment
+	return newReport(e, f.Killed, nodes), nil
 }

@@ -60,6 +60,8 @@ type question struct {
 	err, stopErr error
 	// drafts has the texts that the user has seen.
 	drafts []string
+	// asked is the time of the question, and seen that of its first draft, or of its end.
+	asked, seen time.Time
 }
 
 func (q *question) user() string { return fmt.Sprint("user-", q.number/perUser) }
@@ -81,6 +83,7 @@ func (q *question) ask(ctx context.Context, node *cajun.Node) {
 	defer cancel()
 	reading, stopReading := context.WithCancel(ctx)
 	var user sync.WaitGroup
+	see := sync.OnceFunc(func() { q.seen = time.Now() })
 	press := sync.OnceFunc(func() {
 		user.Go(func() {
 			if q.stop && sleep.For(reading, rand.N(stopWithin)) {
@@ -92,12 +95,15 @@ func (q *question) ask(ctx context.Context, node *cajun.Node) {
 		for draft := range cajun.Watch(reading, q.conversation(node).Show, &emptypb.Empty{}) {
 			if draft.GetQuestion() != "" { // a Stop before the question would cancel nothing
 				q.drafts = append(q.drafts, draft.GetText())
+				see()
 				press()
 			}
 		}
 	})
 	once := cajun.WithIdempotencyKey(ctx, "question") // with this key, any program could wait for the same answer
+	q.asked = time.Now()
 	q.answer, q.err = q.conversation(node).Ask(once, &assistantv1.Question{User: q.user(), Text: q.text, MaxTokens: q.maxTokens})
+	see()
 	stopReading()
 	user.Wait()
 }

@@ -24,6 +24,7 @@ func parse(args []string, help io.Writer) (harness.Settings, error) {
 	f.BoolVar(&s.Verbose, "v", false, "write the logs of all nodes")
 	f.StringVar(&s.Name, "name", "", "name of a child process; the example sets it")
 	f.StringVar(&s.Cluster, "cluster", "", "with -name: name of the cluster")
+	f.BoolVar(&s.Previous, harness.PreviousFlag, false, "with -name: start workflows with version 1, as before the deployment")
 	if err := s.Parse(f, args, help); err != nil {
 		return s, err
 	}

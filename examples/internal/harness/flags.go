@@ -30,6 +30,8 @@ type Settings struct {
 	LeaseTTL               time.Duration
 	Duration, KillEvery    time.Duration
 	JSON, Verbose          bool
+	// Previous is true for a child process that starts workflows with version 1.
+	Previous bool
 	// Link is the option for the link between the nodes. With nil, they connect directly.
 	Link cajun.Option
 }

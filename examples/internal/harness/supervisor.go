@@ -37,8 +37,8 @@ type Supervisor struct {
 	args    []string
 	current *Process
 	// The flags describe the end of the current process: the example has killed it, it shall end
-	// normally, or it shall end at once.
-	killed, finishing, canceled bool
+	// normally, it shall end at once, or a deployment replaces it.
+	killed, finishing, canceled, replaced bool
 	// unexpected counts the processes that ended without a kill, and crashed how many of them ended
 	// with a panic or a signal.
 	unexpected, crashed int
@@ -70,6 +70,7 @@ func (s *Supervisor) start() (*Process, error) {
 	}
 	s.current = p
 	s.killed = false
+	s.replaced = false
 	return p, nil
 }
 
@@ -113,7 +114,8 @@ func (s *Supervisor) ended(ctx context.Context, p *Process) bool {
 	if s.canceled || ctx.Err() != nil || (s.finishing && !s.killed && p.Err() == nil) {
 		return true
 	}
-	if !s.killed {
+	isExpected := s.killed || (s.replaced && p.Err() == nil)
+	if !isExpected {
 		s.unexpected++
 		if hasCrashed(p.Err()) {
 			s.crashed++
@@ -192,4 +194,30 @@ func (s *Supervisor) AddArguments(args ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.args = append(s.args, args...)
+}
+
+// Replace asks the current process to end normally, and waits until its successor with further arguments is ready.
+func (s *Supervisor) Replace(ctx context.Context, args ...string) error {
+	if _, err := s.AwaitReady(ctx); err != nil { // a process that still starts would end with an error
+		return err
+	}
+
+	s.mu.Lock()
+	s.args = append(s.args, args...)
+	s.replaced = true
+	old := s.current
+	old.Finish()
+	s.mu.Unlock()
+
+	for s.process() == old {
+		select {
+		case <-s.done:
+			return errors.Join(fmt.Errorf("%s was not replaced", s.name), s.err)
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(restartPause):
+		}
+	}
+	_, err := s.AwaitReady(ctx)
+	return err
 }

@@ -2,9 +2,11 @@ package demo
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
+	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
 // evidence contains what the actors and the services of other companies have stored.
@@ -15,6 +17,8 @@ type evidence struct {
 	mails     []mail
 	kills     []kill
 	webhooks  []webhook
+	// deployment is that of the version which mails the warehouse.
+	deployment harness.Deployment
 }
 
 // kill is the time during which a node was killed.
@@ -42,6 +46,7 @@ func (t *total) add(p payment) {
 // audit returns a description of each error that it finds.
 func (e *evidence) audit() []string {
 	found := e.auditOrders()
+	found = append(found, e.auditVersions()...)
 	found = append(found, e.auditMails()...)
 	found = append(found, e.auditWebhooks()...)
 	return append(found, e.auditReports()...)
@@ -67,6 +72,26 @@ func (e *evidence) auditOrders() (found []string) {
 		}
 	}
 	return found
+}
+
+// auditVersions checks that each paid order has the steps of the version with which it began.
+func (e *evidence) auditVersions() (found []string) {
+	for _, c := range e.customers {
+		receipt := slices.IndexFunc(e.mails, func(m mail) bool { return m.to == c.email() })
+		if receipt < 0 {
+			continue
+		}
+		if fault := e.deployment.Fault(c.asked, e.mails[receipt].asked, e.isShipped(c)); fault != "" {
+			found = append(found, fmt.Sprintf("order %d %s", c.number, fault))
+		}
+	}
+	return found
+}
+
+// isShipped reports whether the warehouse has got a mail about an order.
+func (e *evidence) isShipped(c *customer) bool {
+	text := fmt.Sprintf(shipText, c.number)
+	return slices.ContainsFunc(e.mails, func(m mail) bool { return m.to == warehouse && m.text == text })
 }
 
 // wants returns the only correct outcome of the order.

@@ -142,3 +142,16 @@ func TestWebhooksProve(t *testing.T) {
 		}
 	}
 }
+
+// TestAuditOfVersions deploys version 2 between the receipts of two orders.
+func TestAuditOfVersions(t *testing.T) {
+	for shipped, want := range map[int]string{1: "order 1 has the step of version 2", 2: "", 3: "order 2 lacks the step of version 2"} {
+		e := newEvidence()
+		e.deployment.From, e.deployment.To = time.Unix(11, 0), time.Unix(12, 0)
+		e.customers[1].asked = time.Unix(13, 0)
+		e.mails = append(e.mails, mail{key: "e", to: warehouse, text: fmt.Sprintf(shipText, shipped)})
+		if found := strings.Join(e.audit(), "\n"); !strings.Contains(found, want) || (want == "" && found != "") {
+			t.Errorf("the audit finds %q, want %q", found, want)
+		}
+	}
+}

@@ -21,6 +21,8 @@ const returnPeriod = 3 * time.Second
 // customer makes one order.
 type customer struct {
 	number int
+	// asked is the time of the order.
+	asked time.Time
 	// refund is true if a person has approved the refund before the return period was over.
 	refund bool
 }
@@ -43,6 +45,7 @@ func (c *customer) card() string {
 func (c *customer) buy(ctx context.Context, node *cajun.Node, seed uint64) error {
 	random := rand.New(rand.NewPCG(seed, uint64(c.number)))
 	order := shopv1cajun.NewOrderPid(node, c.order())
+	c.asked = time.Now()
 	err := order.Fulfil(ctx, &shopv1.FulfilRequest{
 		Card: c.card(), Email: c.email(), Cents: c.cents(), ReturnPeriod: durationpb.New(returnPeriod),
 	})

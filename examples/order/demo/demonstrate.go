@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
 	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
@@ -22,12 +23,15 @@ func Run(args []string, start func(ctx context.Context, cluster cajun.Option, se
 			return demonstrate(ctx, s)
 		}
 		return s.Serve(ctx, func(ctx context.Context, cluster cajun.Option) (*cajun.Node, error) {
+			if s.Previous {
+				cluster = cajun.Options(cluster, cajun.WithProcessVersion(shopv1cajun.OrderPid.Fulfil, 1))
+			}
 			return start(ctx, cluster, s.services)
 		})
 	})
 }
 
-// demonstrate runs the example: the shop, its customers, the kills, and the audit.
+// demonstrate runs the example: the shop, its customers, the kills, the deployment, and the audit.
 func demonstrate(ctx context.Context, s settings) error {
 	began := time.Now()
 	harness.Say("Starting %d nodes of cluster %s; -seed %d …", s.Nodes, s.Cluster, s.seed)
@@ -42,7 +46,7 @@ func demonstrate(ctx context.Context, s settings) error {
 		return err
 	}
 	defer stopStore()
-	nodes, err := s.StartNodes(ctx, "-services", services)
+	nodes, err := s.StartNodes(ctx, "-services", services, "-"+harness.PreviousFlag)
 	defer harness.Stop(nodes)
 	if err != nil {
 		return err
@@ -57,7 +61,12 @@ func demonstrate(ctx context.Context, s settings) error {
 	r, err := m.Open(ctx, nodes, func() error {
 		defer harness.ShowProgress(m.progress)()
 		victims := rand.New(rand.NewPCG(s.seed, 0))
-		return s.KillInRounds(ctx, func(int) error { return m.Kill(nodes[victims.IntN(len(nodes))].Kill) })
+		return s.KillInRounds(ctx, func(round int) (err error) {
+			if s.IsMiddle(round) {
+				m.Deployment, err = nodes.Deploy(ctx)
+			}
+			return errors.Join(err, m.Kill(nodes[victims.IntN(len(nodes))].Kill))
+		})
 	})
 	if err != nil {
 		return err

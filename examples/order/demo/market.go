@@ -27,18 +27,22 @@ const (
 	// maxRushes is how often the market makes more orders to reach the rate of the webhooks.
 	maxRushes = 3
 
-	// The customers and the audit expect these of the shop: the key of its sales, the receiver of its reports, and their text.
+	// The customers and the audit expect these of the shop: the key of its sales, and the receivers and texts of its mails.
 	shopName   = "shop"
 	owner      = "owner@shop.example"
 	reportText = "%d payments and %d refunds, %d cents in total, until %s"
+	warehouse  = "warehouse@shop.example"
+	shipText   = "Ship order %d."
 )
 
 // Market has the customers of the shop, and the services of other companies.
 type Market struct {
 	// Node makes the calls of the customers.
-	Node    *cajun.Node
-	foreign *foreign
-	seed    uint64
+	Node *cajun.Node
+	// Deployment is set by the faults of Open.
+	Deployment harness.Deployment
+	foreign    *foreign
+	seed       uint64
 
 	mu        sync.Mutex
 	customers []*customer
@@ -160,7 +164,7 @@ func (m *Market) nights(ctx context.Context) {
 
 // collect returns what the actors and the services have stored.
 func (m *Market) collect(ctx context.Context) (*evidence, error) {
-	e := &evidence{customers: m.customers, kills: m.kills, orders: make(map[int]*shopv1.OrderState)}
+	e := &evidence{customers: m.customers, kills: m.kills, deployment: m.Deployment, orders: make(map[int]*shopv1.OrderState)}
 	for _, c := range m.customers {
 		state, err := shopv1cajun.NewOrderPid(m.Node, c.order()).Show(ctx, &shopv1.ShowRequest{})
 		if err != nil {

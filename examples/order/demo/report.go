@@ -18,6 +18,9 @@ type Report struct {
 		All      int `json:"all"`
 		Declined int `json:"declined"`
 		Refunded int `json:"refunded"`
+		// These count the orders that were not declined.
+		Version1 int `json:"version_1"`
+		Version2 int `json:"version_2"`
 	} `json:"orders"`
 	// Requests counts the requests to the services of other companies.
 	Requests struct {
@@ -49,6 +52,12 @@ func newReport(m *Market, e *evidence, found []string, nodes harness.Group) *Rep
 		case c.refund:
 			r.Orders.Refunded++
 		}
+		switch {
+		case e.isShipped(c):
+			r.Orders.Version2++
+		case !c.isPoor():
+			r.Orders.Version1++
+		}
 	}
 	m.foreign.mu.Lock()
 	r.Requests.All = m.foreign.requests
@@ -71,7 +80,8 @@ func newReport(m *Market, e *evidence, found []string, nodes harness.Group) *Rep
 
 // SetVerdict sets the verdict. It returns nil if there were no errors.
 func (r *Report) SetVerdict() error {
-	if r.Killed == 0 || r.Requests.Lied == 0 || r.Orders.Refunded == 0 || r.Reports == 0 || !r.Webhooks.provesAll() {
+	hasBothVersions := r.Orders.Version1 > 0 && r.Orders.Version2 > 0
+	if r.Killed == 0 || !hasBothVersions || r.Requests.Lied == 0 || r.Orders.Refunded == 0 || r.Reports == 0 || !r.Webhooks.provesAll() {
 		return r.Judge(errors.New("too little has happened to prove anything: use a longer -duration"))
 	}
 	return r.Judge(nil)
@@ -86,6 +96,7 @@ func (r *Report) print(w io.Writer, asJSON bool) error {
 		row("Killed with SIGKILL", "%d nodes", r.Killed),
 		row("Ended without a kill", "%d nodes, %d of them by a crash", r.Unexpected, r.Crashed),
 		row("Orders", "%d: %d declined, %d refunded", r.Orders.All, r.Orders.Declined, r.Orders.Refunded),
+		row("Paid orders", "%d with version 1, %d with version 2", r.Orders.Version1, r.Orders.Version2),
 		row("Requests to other companies", "%d: %d failed, %d more failed after their effect", r.Requests.All, r.Requests.Refused,
 			r.Requests.Lied),
 		row("Payments", "%d", r.Payments),

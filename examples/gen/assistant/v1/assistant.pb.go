@@ -188,7 +188,9 @@ type Draft struct {
 	Question string                 `protobuf:"bytes,1,opt,name=question,proto3" json:"question,omitempty"`
 	Text     string                 `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
 	// The cajun.AttemptID of the attempt that writes the text.
-	Attempt       uint64 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	Attempt uint64 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	// What the assistant researches.
+	Topics        string `protobuf:"bytes,4,opt,name=topics,proto3" json:"topics,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -242,6 +244,13 @@ func (x *Draft) GetAttempt() uint64 {
 		return x.Attempt
 	}
 	return 0
+}
+
+func (x *Draft) GetTopics() string {
+	if x != nil {
+		return x.Topics
+	}
+	return ""
 }
 
 type Piece struct {
@@ -415,11 +424,12 @@ const file_assistant_v1_assistant_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\"2\n" +
 	"\x04Text\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12\x16\n" +
-	"\x06tokens\x18\x02 \x01(\rR\x06tokens\"Q\n" +
+	"\x06tokens\x18\x02 \x01(\rR\x06tokens\"i\n" +
 	"\x05Draft\x12\x1a\n" +
 	"\bquestion\x18\x01 \x01(\tR\bquestion\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12\x18\n" +
-	"\aattempt\x18\x03 \x01(\x04R\aattempt\"5\n" +
+	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12\x16\n" +
+	"\x06topics\x18\x04 \x01(\tR\x06topics\"5\n" +
 	"\x05Piece\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x04R\aattempt\"B\n" +
@@ -434,7 +444,7 @@ const file_assistant_v1_assistant_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x012\x9b\x02\n" +
 	"\fConversation\x12A\n" +
 	"\x03Ask\x12\x16.assistant.v1.Question\x1a\x12.assistant.v1.Text\"\x0e\xb2\xfd\x1b\n" +
-	"\"\x02\x18\x068\x01X\x01`\x01\x126\n" +
+	"\"\x02\x18\x068\x01X\x02`\x01\x126\n" +
 	"\x04Stop\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\x12<\n" +
 	"\x05Write\x12\x13.assistant.v1.Piece\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x020\x01\x128\n" +
 	"\x04Show\x12\x16.google.protobuf.Empty\x1a\x13.assistant.v1.Draft\"\x03\x90\x02\x01\x1a\x18\xda\xfd\x1b\x14\n" +

@@ -562,7 +562,7 @@ const file_shop_v1_shop_proto_rawDesc = "" +
 	"\vSTATUS_PAID\x10\x02\x12\x13\n" +
 	"\x0fSTATUS_REFUNDED\x10\x032\xf4\x01\n" +
 	"\x05Order\x12J\n" +
-	"\x06Fulfil\x12\x16.shop.v1.FulfilRequest\x1a\x16.google.protobuf.Empty\"\x10\xb2\xfd\x1b\f\"\x04\x12\x02\b\x018\x01X\x01`\x01\x12K\n" +
+	"\x06Fulfil\x12\x16.shop.v1.FulfilRequest\x1a\x16.google.protobuf.Empty\"\x10\xb2\xfd\x1b\f\"\x04\x12\x02\b\x018\x01X\x02`\x01\x12K\n" +
 	"\fDecideRefund\x12\x1c.shop.v1.DecideRefundRequest\x1a\x1d.shop.v1.DecideRefundResponse\x126\n" +
 	"\x04Show\x12\x14.shop.v1.ShowRequest\x1a\x13.shop.v1.OrderState\"\x03\x90\x02\x01\x1a\x1a\xda\xfd\x1b\x16\n" +
 	"\x12shop.v1.OrderState(@2\xab\x01\n" +

@@ -190,7 +190,7 @@ var (
 		Delivery:      guarantee.ExactlyOnce,
 		Retry:         guarantee.RetryPolicy{MaxAttempts: 6},
 		Process:       true,
-		Version:       1,
+		Version:       2,
 		OldestVersion: 1,
 	})
 	conversation_Stop  = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](conversationKind, "Stop", cajun.MethodOptions{})

@@ -168,7 +168,7 @@ var (
 	order_Fulfil = cajun.NewOneWay[*shopv1.FulfilRequest](orderKind, "Fulfil", cajun.MethodOptions{
 		Delivery:      guarantee.ExactlyOnce,
 		Retry:         guarantee.RetryPolicy{MaxBackoff: time.Second},
-		Version:       1,
+		Version:       2,
 		OldestVersion: 1,
 	})
 	order_DecideRefund = cajun.NewMethod[*shopv1.DecideRefundRequest, *shopv1.DecideRefundResponse](orderKind, "DecideRefund", cajun.MethodOptions{})
