@@ -111,7 +111,10 @@ func rules() []rule {
 		{"Also on nodes that share a store", "lasting overload of three nodes", 2, "calls steady median", 150},
 		{"Nor there", "lasting overload of three nodes", 2, "calls goodput", 49.5},
 		{"A short queue keeps most throughput of a slower store", "store gets slower in an overload", 2, "calls goodput", 43},
-		{"Slow handlers get their limit back", "service gets slow", 2, "calls goodput", 39},
+		{"Slow handlers get their limit back", "service gets slow in an overload", 2, "calls goodput", 44},
+		{"Only a proof shortens the queue in the store", "batch after a refused burst", 64, "batch steady median", 1900},
+		{"So a short flood costs slow handlers nothing", "service gets slow", 64, "calls goodput", 55},
+		{"Nor calls beside queries", "queries beside commits", 64, "calls goodput", 92},
 		{"Calls that are overtaken may wait", "mixed timeouts", 64, "calls good", 6.1},
 		{"One burst proves nothing", "bursts after a refused one", 2, "calls last refusal", 0},
 		{"A proof ends with its refusals", "burst after an overload", 2, "burst last refusal", 0},
@@ -123,12 +126,34 @@ func rules() []rule {
 	}
 }
 
-// TestRules checks the mean of three seeds for each rule.
+// prices bounds what short queues cost, and what they gain for that. The comments have the results without them. docs/limits.md has these figures.
+func prices() []rule {
+	return []rule{
+		{"Smaller commits of a common actor", "common actor", 64, "calls goodput", 29},                                 // 31.9
+		{"Their gain", "common actor", 64, "calls steady median", 110},                                                 // 437
+		{"Several calls with one deadline", "several calls with one deadline", 64, "calls goodput", 22},                // 25.3
+		{"Their gain, too", "several calls with one deadline", 64, "calls steady median", 350},                         // 808
+		{"A store that gets slower", "store gets slower in an overload", 64, "calls goodput", 43.5},                    // 49.8
+		{"The gain there", "store gets slower in an overload", 64, "calls steady median", 250},                         // 420
+		{"A store that loses capacity", "store loses and gains capacity", 64, "calls goodput", 37.5},                   // 39.7
+		{"The share beside another node's batch", "overload beside a batch of another node", 2, "calls goodput", 12.5}, // 20.3
+		{"That batch gets the rest", "overload beside a batch of another node", 2, "total goodput", 9900},              // 10053
+		{"The share beside queries", "queries beside a flood of commits", 2, "calls goodput", 36},                      // 44.9
+		{"These queries get the rest", "queries beside a flood of commits", 2, "total goodput", 3150},                  // 3205
+		{"The share beside a small node", "small node beside a large one", 64, "large goodput", 30},                    // 41.9
+		{"That node gets the rest", "small node beside a large one", 64, "total goodput", 26700},                       // 27119
+		{"The share beside shorter timeouts", "mixed timeouts", 2, "calls goodput", 5.5},                               // 14.2
+		{"These get more than the rest", "mixed timeouts", 2, "total goodput", 2000},                                   // 1345
+		{"Refused workers still keep the store busy", "workers after a flood", 2, "total goodput", 15600},              // 15861
+	}
+}
+
+// TestRules checks the mean of three seeds for each rule and each price.
 func TestRules(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	prepareSimulation(t)
 	known := make(map[string]map[string]float64)
-	for _, r := range rules() {
+	for _, r := range slices.Concat(rules(), prices()) {
 		t.Run(r.name, func(t *testing.T) {
 			const seeds = 3
 			where := fmt.Sprintf("%s, %d cores", r.scenario, r.cores)
@@ -190,7 +215,7 @@ func prepareSimulation(t *testing.T) {
 	thorough.SpareCollector()
 }
 
-// simulate runs a scenario. Times are in milliseconds. Counts are percent of the calls with that name.
+// simulate runs a scenario. Times are in milliseconds. Counts are percent of the calls with that name, but the total is a number of calls.
 func simulate(t *testing.T, s scenario, cores int, seed uint64) map[string]float64 {
 	w := &world{cores: cores, scale: math.Sqrt(float64(cores) / 2), random: rand.New(rand.NewPCG(seed, 0))}
 	bubble.Test(t, func(t *testing.T) {
@@ -214,6 +239,7 @@ func simulate(t *testing.T, s scenario, cores int, seed uint64) map[string]float
 		took[f.name] = append(took[f.name], f.took...)
 	}
 	for _, f := range w.flows {
+		results["total goodput"] += float64(f.during)
 		percent := 100 / float64(offered[f.name])
 		results[f.name+" good"] += float64(f.good) * percent
 		results[f.name+" goodput"] += float64(f.during) * percent

@@ -188,12 +188,16 @@ func serviceScenarios(all map[string]scenario) {
 			w.add(flow{name: "calls", burst: 500 * w.scale, from: i * 2500 * ms, timeout: second, does: handler(callsNode(1, waits(600*ms)))})
 		}
 	}
-	all["service gets slow"] = func(w *world) {
-		w.store = narrow()
-		w.add(flow{name: "flood", lane: "calls", perSecond: w.ofStore(2), until: 2 * second, timeout: second, does: fast()})
-		w.add(flow{name: "calls", perSecond: w.ofStore(0.8), from: 2 * second, until: 7 * second, timeout: second,
-			does: steps(handler(waits(600*ms)), commits)})
+	getsSlow := func(at time.Duration) scenario {
+		return func(w *world) {
+			w.store = narrow()
+			w.add(flow{name: "flood", lane: "calls", perSecond: w.ofStore(2), until: at, timeout: second, does: fast()})
+			w.add(flow{name: "calls", perSecond: w.ofStore(0.8), from: at, until: at + 5*second, timeout: second,
+				does: steps(handler(waits(600*ms)), commits)})
+		}
 	}
+	all["service gets slow"] = getsSlow(2 * second)
+	all["service gets slow in an overload"] = getsSlow(5 * second)
 }
 
 func storeScenarios(all map[string]scenario) {
@@ -464,6 +468,12 @@ func proofScenarios(all map[string]scenario) {
 		w.store = disk
 		w.add(flow{name: "large", lane: "calls", burst: w.ofStore(2), timeout: second, does: fast()})
 		w.add(flow{name: "calls", perSecond: w.ofStore(4), from: 1200 * ms, until: 1250 * ms, timeout: second, does: fast()})
+	}
+	all["batch after a refused burst"] = func(w *world) {
+		lasting(1, 0.01, flow{until: 12 * second, timeout: second})(w)
+		w.add(flow{name: "burst", lane: "calls", burst: w.ofStore(2), from: second / 2, timeout: second, does: fast()})
+		w.add(flow{name: "batch", workers: int(150 * w.scale), from: 2 * second, until: 11 * second, timeout: time.Minute, does: fast()})
+		w.add(flow{name: "other", node: 1, workers: int(60 * w.scale), from: 2 * second, until: 11 * second, timeout: time.Minute, does: fast()})
 	}
 	all["burst after an overload"] = func(w *world) {
 		lasting(1, 2, flow{until: 5 * second, timeout: second})(w)

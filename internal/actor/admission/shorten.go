@@ -5,8 +5,7 @@ import (
 	"time"
 )
 
-// This file keeps the queue inside the state store short while the node refuses calls. It does not wait for a proof: a short queue
-// refuses nothing by itself, and the nodes of one store have to begin at about the same time.
+// This file keeps the queue inside the state store short while a lane of the node has a proven overload.
 
 const (
 	// shortRequest is the whole time of a request that a lane aims at, unless the store is slow. The nodes measure the store's own time
@@ -24,8 +23,6 @@ const (
 
 // shortening is what a lane remembers of the falls for the shortened target. It is zero before the first one.
 type shortening struct {
-	// usualLimit is the limit before them.
-	usualLimit int
 	// rate is the throughput per second that the lane keeps. It was set at the time updated.
 	rate    float64
 	updated time.Time
@@ -52,9 +49,9 @@ func (x *sample) hasSlowHandlers() bool {
 // shortWait returns the wait of the lane by the shortened target. It is zero if that target does not count.
 func (s state) shortWait(x *sample) (state, wait) {
 	if x.hasSlowHandlers() { // their limit would rise too slowly
-		s.limit = max(s.limit, s.shortening.usualLimit)
+		s.limit = max(s.limit, s.shortening.usualLimit(x))
 	}
-	if x.hasSlowHandlers() || !x.hasRefused {
+	if x.hasSlowHandlers() || !x.hasProof {
 		s.shortening = shortening{}
 		return s, wait{}
 	}
@@ -70,7 +67,7 @@ func (s state) shortWait(x *sample) (state, wait) {
 func (s state) shorten(x *sample, w wait) state {
 	h := &s.shortening
 	if h.updated.IsZero() {
-		*h = shortening{usualLimit: s.limit, rate: keptRate * x.ends, updated: x.now, wait: w.least, improved: x.now}
+		*h = shortening{rate: keptRate * x.ends, updated: x.now, wait: w.least, improved: x.now}
 	}
 	if w.least < max(h.wait*7/8, 2) {
 		h.wait = w.least
@@ -92,6 +89,12 @@ func (s state) shorten(x *sample, w wait) state {
 	h.rate *= 1 + growth*h.advance(x.now).Seconds()
 	s.limit = min(needed, s.limit+1+s.limit/8)
 	return s
+}
+
+// usualLimit returns the limit at which the lane would have all its throughput, and wait for the usual target. It is 0 before the first fall.
+func (h *shortening) usualLimit(x *sample) int {
+	request := x.storeTarget() + x.commits.fastest
+	return int(h.rate / keptRate * request.Seconds())
 }
 
 // follow moves the throughput that is kept towards its part of the real one.
