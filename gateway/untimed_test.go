@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -19,12 +20,12 @@ import (
 )
 
 // untimedWorld runs f with a gateway on the actors' node, and with one on another node. The store takes 100 calls per second.
-func untimedWorld(t *testing.T, lab *dryrun.Lab, f func(t *testing.T, node *cajun.Node)) {
+func untimedWorld(t *testing.T, lab *dryrun.Lab, f func(t *testing.T, node *cajun.Node), opts ...cajun.Option) {
 	for _, where := range []string{"local", "remote"} {
 		t.Run(where, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				c := cajuntest.Start(t, 1, lab.Host(), cajun.WithState(dryrun.SlowStore(memstate.New())), cajun.WithLogger(discard()),
-					cajun.WithDelivery(cajun.ExactlyOnce))
+					cajun.WithDelivery(cajun.ExactlyOnce), cajun.Options(opts...))
 				if where == "remote" {
 					f(t, c.Client())
 				} else {
@@ -98,6 +99,63 @@ func TestUntimedBurst(t *testing.T) {
 			all.Wait()
 		}
 	})
+}
+
+// slowLab has the script "slow", which takes a second.
+func slowLab() *dryrun.Lab {
+	return &dryrun.Lab{Scripts: map[string]dryrun.Script{
+		"slow": func(context.Context, *dryrun.Account, string) error {
+			<-time.After(time.Second)
+			return nil
+		},
+	}}
+}
+
+// TestUntimedBurstToOneActor checks that requests without a timeout wait for a slow actor as long as the default timeout allows.
+func TestUntimedBurstToOneActor(t *testing.T) {
+	untimedWorld(t, slowLab(), func(t *testing.T, node *cajun.Node) {
+		h := gateway.NewHandler(node)
+		for range 3 { // the node rejects nothing before it knows how long the calls take
+			var all sync.WaitGroup
+			for range 25 {
+				all.Go(func() {
+					if r := runUntimed(h, "a", `{"name": "slow"}`); r.StatusCode != http.StatusOK {
+						t.Error(shown(r))
+					}
+				})
+			}
+			all.Wait()
+		}
+	})
+}
+
+// TestUntimedFloodOfOneActor checks that they wait only for some seconds if further ones keep arriving. At EXACTLY_ONCE, most of them would
+// wait at their sender, where the node does not see them.
+func TestUntimedFloodOfOneActor(t *testing.T) {
+	untimedWorld(t, slowLab(), func(t *testing.T, node *cajun.Node) {
+		h := gateway.NewHandler(node)
+		for range 32 {
+			runUntimed(h, "a", `{"name": "slow"}`)
+		}
+
+		var good atomic.Int32
+		stop := every(130*time.Millisecond, func(int) {
+			began := time.Now()
+			r := runUntimed(h, "a", `{"name": "slow"}`)
+			if took := time.Since(began); took > 15*time.Second {
+				t.Errorf("after %v: %s", took, shown(r))
+			}
+			if r.StatusCode == http.StatusOK {
+				good.Add(1)
+			}
+		})
+		<-time.After(40 * time.Second)
+		stop()
+
+		if good.Load() < 38 {
+			t.Errorf("%d calls have succeeded, and the actor can take 40", good.Load())
+		}
+	}, cajun.WithDelivery(cajun.AtMostOnce))
 }
 
 // TestUntimedRunsLong checks that a handler keeps the default timeout.

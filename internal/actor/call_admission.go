@@ -162,6 +162,9 @@ func (a *activation) takeAdmitted() *call {
 		}
 		w := first.work()
 		w.Behind = int(a.queued) - 1
+		if w.IsUntimed && !a.isFlooded() { // otherwise refusals cause the lull
+			w.Lull = min(time.Since(a.tail.began), time.Since(first.began))
+		}
 		first.entry = first.method.lane.Enter(w, (*mailboxOwner)(a))
 	}
 
