@@ -139,7 +139,7 @@ func (t *trial) settle(b *testing.B) {
 
 // summarize returns the metrics of a load, by unit. A call counts for the goodput at the time at which it ends. So calls that
 // are served only after the load do not count. The rejections and the latencies are those of the calls that arrive after the onset.
-func summarize(calls []call, length time.Duration) map[string]float64 {
+func summarize(calls []call, onset, length time.Duration) map[string]float64 {
 	m := map[string]float64{"offered/s": 0, "good/s": 0, "refused-%": 0, "late-%": 0, "failed-%": 0}
 	lags := make([]time.Duration, len(calls))
 	for i, c := range calls {

@@ -31,6 +31,10 @@ func headlines() []headline {
 	transfers := func(title string, row ...string) headline {
 		return headline{title, "hot-accounts", "SQL", throughput, "hot accounts", row, "× SQL", nil}
 	}
+	overload := func(title, system string) headline {
+		const sql = "SQL with a limit"
+		return headline{title, "overload", sql, "median latency", "overload", []string{"disk", system, "2×"}, "p50 ms", []string{"disk", sql, "2×"}}
+	}
 	return []headline{
 		framework("Local requests", throughput, "local request, 64 callers"),
 		framework("Remote requests", throughput, "remote request, 64 callers"),
@@ -47,8 +51,8 @@ func headlines() []headline {
 		{"Write to an actor that is not in memory", "requests-to-rarely-used-actors", "SQL", "CPU time", "requests",
 			[]string{"write, one at a time", "CPU, µs"}, "× SQL", nil},
 		{"The same write at 80% load", "latency", "SQL", "median latency", "latency", []string{"80%", "Cajun"}, "× SQL", nil},
-		{"Overload at twice the capacity", "overload", "SQL with a limit", "median latency", "overload",
-			[]string{"disk", "Cajun", "2×"}, "p50 ms", []string{"disk", "SQL with a limit", "2×"}},
+		overload("Sustained overload, 1 node", "Cajun"),
+		overload("Sustained overload, 3 nodes", "Cajun, 3 nodes"),
 
 		{"Workflows of three steps", "workflows", "DBOS", throughput, "processes", []string{"DBOS", "20"}, "× other", nil},
 		{"Workflows over HTTP", "workflows", "Restate", throughput, "processes", []string{"Restate", "20"}, "× other", nil},

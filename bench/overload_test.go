@@ -23,6 +23,9 @@ const (
 	deadline = time.Second
 	// onset is the first part of each load, in which a system finds the overload. It is counted separately.
 	onset = 4 * time.Second
+	// untimedOnset replaces it for callers without a timeout. They wait for up to 5 s, so the first rejection comes only after about 9 s
+	// at twice the capacity, and the queue of that time has to drain.
+	untimedOnset = 15 * time.Second
 	// warmWallets is the number of wallets between which payments choose, unless they take new ones.
 	warmWallets = 4096
 )
@@ -85,9 +88,10 @@ func BenchmarkOverload(b *testing.B) {
 					continue
 				}
 				b.Run(c.name, func(b *testing.B) {
-					t := &trial{neck: neck, phase: phase, note: make([]byte, neck.note), loads: c.loads(), timeout: deadline}
+					t := &trial{neck: neck, phase: phase, note: make([]byte, neck.note), loads: c.loads(), timeout: deadline, onset: onset}
 					if c.untimed {
 						t.timeout = cajun.DefaultCallTimeout
+						t.onset = untimedOnset
 					}
 					t.system = c.start(b, startDatabase(b, neck))
 					t.run(b)
@@ -100,11 +104,11 @@ func BenchmarkOverload(b *testing.B) {
 // trial measures one system with one bottleneck.
 type trial struct {
 	system
-	neck           bottleneck
-	loads          []int
-	phase, timeout time.Duration
-	note           []byte
-	ids            atomic.Int64
+	neck                  bottleneck
+	loads                 []int
+	onset, phase, timeout time.Duration
+	note                  []byte
+	ids                   atomic.Int64
 
 	mu sync.Mutex
 	// calls has all calls that have ended, for the audit.
@@ -120,11 +124,11 @@ func (t *trial) run(b *testing.B) {
 	for _, times := range t.loads {
 		t.settle(b)
 		t.peak(b)
-		load := stage{before * float64(times), onset + t.phase}
+		load := stage{before * float64(times), t.onset + t.phase}
 		relief := stage{before / 2, t.phase}
 		calls := t.offer(load, relief)
 		t.settle(b)
-		metrics := summarize(calls[:load.calls()], load.length)
+		metrics := summarize(calls[:load.calls()], t.onset, load.length)
 		metrics["goroutines"] = float64(t.peak(b))
 		metrics["recovery-s"] = recovery(calls[load.calls():], relief.length, normal).Seconds()
 		for unit, value := range metrics {
@@ -136,6 +140,7 @@ func (t *trial) run(b *testing.B) {
 	}
 	b.ReportMetric(before, "capacity-before/s")
 	b.ReportMetric(t.capacity(b), "capacity-after/s")
+	b.ReportMetric(t.onset.Seconds(), "onset-s")
 	b.ReportMetric(t.phase.Seconds(), "phase-s")
 	b.ReportMetric(0, "ns/op")
 	wallets, err := t.stored(b.Context())

@@ -39,14 +39,14 @@ func (o overloadCase) cells(times int) []string {
 	return []string{
 		fmt.Sprint(times, "×"), thousands(capacity), thousands(of("offered/s")), thousands(of("good/s")), thousands(o.percent(times)),
 		thousands(of("refused-%")), thousands(of("late-%") + of("failed-%")), thousands(of("p50-ms")), thousands(of("p99-ms")),
-		thousands(of("onset-p99-ms")), back,
+		thousands(o.median("onset-s")), thousands(of("onset-p99-ms")), back,
 	}
 }
 
 // overloadTable returns a link to the plot and a table of the loads, or nothing if they were not measured.
 func overloadTable(f figures) string {
 	rows := [][]string{{"bottleneck", "system", "load", "capacity/s", "offered/s", "goodput/s ↑", "% of capacity",
-		"% rejected", "% timed out or failed", "p50 ms", "p99 ms", "p99 ms, first 4 s", "recovery, s"}, {"---", "---"}}
+		"% rejected", "% timed out or failed", "p50 ms", "p99 ms", "onset, s", "p99 ms in the onset", "recovery, s"}, {"---", "---"}}
 	for range rows[0][2:] {
 		rows[1] = append(rows[1], "---:")
 	}
