@@ -16,7 +16,8 @@
 //
 //  1. Processes.Start makes it (processes.go, run.go), and Driver.Execute runs the code.
 //  2. A step makes attempts (attempt.go), waits (condition.go), or awaits a child (await.go). Its result is stored (commit.go), and a large
-//     one apart from its row (large.go). A step that fails gets a plan for its next attempt (retry.go).
+//     one apart from its row (large.go). The runs of a queue share turns (shared.go). A step that fails gets a plan for its next attempt
+//     (retry.go).
 //  3. The driver ends the run. A move or an import ends it early (drain.go, interrupt.go).
 //  4. Run.conclude stores how it has ended (conclude.go), and who has to be told (end.go).
 //

@@ -35,6 +35,9 @@ type TurnWork struct {
 	// Timeout replaces that of the method, unless it is 0.
 	Timeout time.Duration
 	Run     func(context.Context, Actor) error
+
+	// sharedRows is the argument of Run.InsistShared.
+	sharedRows int
 }
 
 // CodeID identifies the function of a step in its actor.

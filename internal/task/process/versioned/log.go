@@ -204,7 +204,7 @@ func (d *driver) setOffered(w process.Writes) {
 // canTakeAlong reports whether one turn with changes of its own can store all that the store lacks.
 func (d *driver) canTakeAlong() bool { return d.log.isSmall() && d.header() == d.stored }
 
-// flush stores all pending entries. f runs in the last of these turns, also if there are none.
+// flush stores all pending entries. f runs in the last of these turns, also if there are none. It may only read.
 func (d *driver) flush(f process.Changer) error {
 	defer d.setOffered(process.Writes{})
 	for d.log.chunk() < len(d.log.pending) {
@@ -214,7 +214,7 @@ func (d *driver) flush(f process.Changer) error {
 		}
 	}
 	d.offer()
-	return d.Insist("a step", f)
+	return d.InsistShared("a step", max(len(d.log.pending), 1), f)
 }
 
 // storeLog stores all pending entries, if there are any.
