@@ -112,6 +112,7 @@ func (d *driver) setWorking(s *step, works bool) {
 func (d *driver) storeFailures() error {
 	failures := slices.DeleteFunc(d.failures, func(o outcome) bool { return o.step.stage != queued })
 	d.failures = nil
+	d.HasWaited.Store(true) // an operator can hurry the retries
 	for _, o := range failures {
 		o.step.isRetry = true
 	}

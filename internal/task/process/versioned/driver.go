@@ -81,8 +81,8 @@ func (d *driver) Execute() error {
 		return process.ErrWaits
 	}
 
-	d.HasWaited.Store(true)
 	d.Mu.Lock()
+	d.HasWaited.Store(len(d.Plans) > 0)
 	d.changed, d.retried = d.Changed, d.Retried()
 	d.isAdmitted = !d.HasPassedQueue && !d.AsksQueue
 	d.Mu.Unlock()

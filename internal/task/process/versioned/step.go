@@ -198,6 +198,9 @@ func (d *driver) add(s *step) {
 	defer d.Mu.Unlock()
 	d.open[s.Name] = s
 	s.IsWaiting = !process.IsAttempted(s.Kind)
+	if s.IsWaiting {
+		d.HasWaited.Store(true)
+	}
 }
 
 // remove forgets a step that ends in the script.
