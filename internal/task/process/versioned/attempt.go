@@ -67,12 +67,13 @@ func (d *driver) apply(o outcome) error {
 		return o.end
 	case o.row != nil:
 		s.setRow(o.row)
+	case s.IsLost(): // its outcome does not count, so it cannot fail the run
 	case o.err == nil && s.Kind == statev1.Step_KIND_STEP:
 		if err := d.Process.CheckResult(s.Name, o.value); err != nil {
 			return err
 		}
 		d.setResult(s, s.Ended(o.value, nil), false)
-	case o.err == nil, s.IsLost(), o.err == process.ErrCut:
+	case o.err == nil, o.err == process.ErrCut:
 	case errors.Is(o.err, process.ErrStopped) && d.Process.IsDraining(): // the other attempts can still end in time
 	default:
 		return d.judge(o)

@@ -204,6 +204,9 @@ func (d *driver) giveResults() error {
 
 	for range len(d.results) { // those that follow from them have to wait for the looks of new Waits
 		s := d.results[0]
+		if d.followsCancellation(s) {
+			return d.cancel()
+		}
 		d.results = d.results[1:]
 		if s.isLost.Load() {
 			s.cutUnlessCertain(d.pass.Now())
@@ -218,6 +221,14 @@ func (d *driver) giveResults() error {
 		d.takeChanged()
 	}
 	return nil
+}
+
+// followsCancellation reports whether a child has answered after a cancellation that the script does not have yet. No other result is
+// stored after a cancellation.
+func (d *driver) followsCancellation(s *step) bool {
+	cancelled := d.Row.GetMessage().GetCancelledNanos()
+	isLater := cancelled != 0 && s.resultTime() > cancelled
+	return isLater && s.Kind == statev1.Step_KIND_CALL && d.pass.MayCancel()
 }
 
 func (d *driver) cancel() error {

@@ -285,7 +285,14 @@ func (s *step) enqueue(list *[]*step) {
 }
 
 // setResult lets a step end with a row, which is nil for a lost step.
+//
+// A step gets no new result once the process is cancelled. Results come before the cancellation in the script, so the code could return
+// without its compensations. The step stays open, and ends when the script has cancelled it.
 func (d *driver) setResult(s *step, row *statev1.Step, isStored bool) {
+	awaitsCancellation := s.IsLost() && !s.isLost.Load()
+	if awaitsCancellation && !isStored {
+		return
+	}
 	s.stage = ended
 	s.result, s.isStored = row, isStored
 	d.results = append(d.results, s)
