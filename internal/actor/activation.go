@@ -365,6 +365,13 @@ func (d *durable) closeGroup() (store func()) {
 		return nil
 	}
 
+	expectsEntries := d.expectsEntries
+	d.expectsEntries = false
+	if expectsEntries && !d.isWriteBehind() { // the turn of that process begins the commit
+		d.participant.CloseLater()
+		return nil
+	}
+
 	a.shard.node.workers.Yield(a) // this worker may wait for the state store
 	return d.participant.Close()
 }

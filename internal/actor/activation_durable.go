@@ -41,6 +41,8 @@ type durable struct {
 	mayFail bool
 	// areWaitsSettled is false while the state may have ended waits whose results are not stored. See settleWaits.
 	areWaitsSettled bool
+	// expectsEntries is true if a process has begun early, until the actor has no more work. See closeGroup.
+	expectsEntries bool
 	// flags says which sorts of tasks the actor has. They share a field, so that idle actors stay small.
 	flags atomic.Uint32
 	// reservations counts the commits that have room in the node's memory. See reserveForCommit.

@@ -269,6 +269,14 @@ func (m *Participant) Close() (store func()) {
 	return nil
 }
 
+// CloseLater is Close for an actor that expects one more turn at once. It begins no commit, so the staged turns wait for that turn, for
+// maxGathering at most.
+func (m *Participant) CloseLater() {
+	m.Lock()
+	defer m.Unlock()
+	m.isOpen.Store(m.failed != nil)
+}
+
 // Settle stores all turns of the actor's group, and waits until the actor is in no flush. That includes turns that have
 // only read the actor, because a change of it that another node stores must not pass them. Settle returns the reason if the actor
 // must be loaded again. Then everything that has waited for the lost turns knows it, so the actor can be loaded now.

@@ -32,10 +32,10 @@ func TestCommits(t *testing.T) {
 		code code
 		most int64
 	}{
-		"one Step": {func(p *process) error { return nothing(p, "a") }, 3},
+		"one Step": {func(p *process) error { return nothing(p, "a") }, 2},
 		"Steps and Turns": {func(p *process) error {
 			return errors.Join(nothing(p, "a"), turn(p, "b", "n"), nothing(p, "c"), turn(p, "d", "n"))
-		}, 6},
+		}, 5},
 		"100 Steps at once": {func(p *process) error { return parallel(p, 100, nothing) }, 7},
 		"100 Turns at once": {func(p *process) error {
 			return parallel(p, 100, func(p *process, name string) error { return turn(p, name, "n") })
