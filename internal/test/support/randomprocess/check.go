@@ -84,7 +84,7 @@ func (l *Ledger) checkProcess(j Judge, g *Program) {
 	}
 	mayBeCancelled := g.isCancelled || l.cancelled[g.Line]
 	isDeleted := j.IsDeleted(g.Key)
-	j.Expect(RunsOnce, len(g.starts) <= 1, "%v has the starts %v", g, g.starts)
+	j.Expect(RunsOnce, len(g.storedStarts) <= 1, "%v has the starts %v", g, g.storedStarts)
 	final := g.latest
 	for _, a := range g.answers {
 		final = l.endOf(a)

@@ -44,8 +44,9 @@ type process struct {
 	// parent is the Await of a child, or nil. isDoomed is true if its caller must cancel it.
 	parent   *node
 	isDoomed bool
-	// starts has what its runs have got from Process.Started.
-	starts map[time.Time]bool
+	// starts has what its runs have got from Process.Started. storedStarts has those that are known to be stored: with a version, the code
+	// can run up to its first step for a start whose commit then fails.
+	starts, storedStarts map[time.Time]bool
 	// isStarted is true if its start is known to be stored. isCancelled is true if somebody has tried to cancel it with its key.
 	isStarted, isCancelled bool
 	// stopped is zero, or when the first Cancel has returned that it must obey.
@@ -111,15 +112,24 @@ func (l *Ledger) beginRun(id int64, started time.Time, version int) (g *Program)
 		g.hasVersion = version > 0
 		if g.starts == nil {
 			g.starts = map[time.Time]bool{}
+			g.storedStarts = map[time.Time]bool{}
 		}
 		if g.runs > mostRuns {
 			g = nil
 			return
 		}
-		g.isStarted, g.starts[started] = true, true
+		g.starts[started] = true
 	})
 	l.note("program %d runs with version %d", id, version)
 	return g
+}
+
+// noteStored notes that a start of the process of g is stored.
+func (l *Ledger) noteStored(g *Program, started time.Time) {
+	l.locked(func() {
+		g.isStarted = true
+		g.storedStarts[started] = true
+	})
 }
 
 // endRun returns the number of the end.

@@ -60,6 +60,9 @@ func Run[A any](l *Ledger, h Host[A], p *cajun.Process[A], id int64) (int64, err
 	if g == nil {
 		return 0, cajun.Final(errors.New("the program has too many runs"))
 	}
+	if p.Version() == 0 {
+		l.noteStored(g, p.Started())
+	}
 	if g.Method == Saga { // otherwise an error would make it a dead letter
 		p.Compensate(func(*cajun.Process[A]) error { return nil })
 	}
@@ -99,6 +102,7 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 		p = p.With(cajun.StepOptions{Timeout: time.Second + 20*r.Unit, Retry: guarantee.RetryPolicy{MaxAttempts: 2, InitialBackoff: r.Unit}})
 	}
 	var result int64
+	started := p.Started()
 	switch seen := v.String(); n.sort {
 	case sortFail:
 		return errors.New(n.name + " fails")
@@ -113,12 +117,18 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 	case sortFirst, sortAll:
 		return r.branches(p, n, v)
 	case sortStep:
-		result, err = cajun.Step(p, n.name, func(ctx context.Context, key string) (int64, error) { return r.step(ctx, n, seen, key) })
+		result, err = cajun.Step(p, n.name, func(ctx context.Context, key string) (int64, error) {
+			r.noteStored(n.of, started)
+			return r.step(ctx, n, seen, key)
+		})
 	case sortTurn:
 		result, err = cajun.Turn(p, n.name, func(ctx context.Context, a A) (int64, error) { return r.turn(ctx, n, seen, a) })
 	case sortAwait:
 		result, err = r.Await(p, n.name, n.child)
 		r.noteAnswer(n.child, result, err)
+	}
+	if err == nil {
+		r.noteStored(n.of, started)
 	}
 	v.see(n, result, err)
 	r.locked(func() {
