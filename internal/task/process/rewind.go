@@ -1,11 +1,13 @@
 package process
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"hash/fnv"
 	"maps"
 	"slices"
+	"strings"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -35,27 +37,44 @@ func PlanRewind(row *statev1.StoredTask, steps map[string]*statev1.Step, name st
 	if row.GetMessage().GetVersion() == 0 {
 		return nil, rpc.FailedPrecondition("the workflow was not rewound, because it has no version, so the order of its steps is not stored")
 	}
-	entries, fail := entriesOf(steps)
-	if fail != nil {
-		return nil, fail
+	entries, err := script.Entries(steps)
+	if err != nil {
+		return nil, rpc.Refuse(connect.CodeDataLoss, "the workflow was not changed: %v", err)
 	}
 
 	from := slices.IndexFunc(entries, func(e script.Entry) bool { return e.Sort == script.Begin && e.Name == name })
 	if from < 0 {
 		return nil, rpc.Refuse(connect.CodeNotFound, `the workflow has no step %q: "cajun processes show" lists its steps`, name)
 	}
-	return planCut(row, entries, from)
+	if o := cmp.Or(checkCompensations(row, entries[from:]), checkChildren(entries, from)); o != nil {
+		return nil, rpc.FailedPrecondition("the workflow was not changed, because %s", o.ofRewind)
+	}
+	return planCut(entries, from), nil
+}
+
+// notResent begins each refusal of PlanResend.
+const notResent = "the workflow was not resent, because "
+
+// IsResendRefusal reports whether PlanResend has caused an error, perhaps on another node. It concerns only one dead letter.
+func IsResendRefusal(err error) bool {
+	e, ok := errors.AsType[*connect.Error](err)
+	return ok && strings.Contains(e.Message(), notResent)
 }
 
 // PlanResend returns the plan that lets the step of a dead letter's final error run again. It is empty without such a step.
+// Its refusals name no step, because they reach the log, and operators who must not see data.
 func PlanResend(dead *statev1.StoredTask, steps map[string]*statev1.Step) (*Rewind, *rpc.Failure) {
 	name := dead.GetFailedStep()
 	if dead.GetMessage().GetVersion() == 0 || steps[name].GetEndedNanos() == 0 {
 		return new(Rewind), nil
 	}
-	entries, fail := entriesOf(steps)
-	if fail != nil {
-		return nil, fail
+	onlyCompensates := dead.GetMessage().GetCancelledNanos() != 0 && !steps[name].GetIsCompensation()
+	if onlyCompensates {
+		return new(Rewind), nil
+	}
+	entries, err := script.Entries(steps)
+	if err != nil {
+		return nil, rpc.Refuse(connect.CodeDataLoss, notResent+"its stored steps are damaged: discard it")
 	}
 
 	from := slices.IndexFunc(entries, func(e script.Entry) bool { return e.Sort == script.End && e.Name == name })
@@ -63,34 +82,22 @@ func PlanResend(dead *statev1.StoredTask, steps map[string]*statev1.Step) (*Rewi
 		from = len(entries)
 		entries = append(entries, script.Entry{Number: uint32(from + 1), Sort: script.End, Name: name, Row: steps[name]})
 	}
-	plan, fail := planCut(dead, entries, from)
-	if fail != nil {
-		return nil, fail
+	if o := cmp.Or(checkCompensations(dead, entries[from:]), checkChildren(entries, from)); o != nil {
+		return nil, rpc.FailedPrecondition(notResent+"%s", o.ofResend)
 	}
 
-	// Nobody is asked before a Resend, so what happens exactly once must not run again.
+	// Nobody is asked before a Resend, so it repeats as little as it can.
+	plan := planCut(entries, from)
 	for i, e := range plan.edits {
-		if e.Row == nil && script.IsKeepable(steps[e.Name]) {
-			plan.edits[i].Row = script.Kept(steps[e.Name])
+		if e.Row == nil {
+			plan.edits[i].Row = script.Kept(steps, e.Name, name)
 		}
 	}
 	return plan, nil
 }
 
-func entriesOf(steps map[string]*statev1.Step) ([]script.Entry, *rpc.Failure) {
-	entries, err := script.Entries(steps)
-	if err != nil {
-		return nil, rpc.Refuse(connect.CodeDataLoss, "the workflow was not changed: %v", err)
-	}
-	return entries, nil
-}
-
 // planCut returns the plan that drops the entries from an index on.
-func planCut(row *statev1.StoredTask, entries []script.Entry, from int) (*Rewind, *rpc.Failure) {
-	if err := errors.Join(checkCompensations(row, entries[from:]), checkChildren(entries, from)); err != nil {
-		return nil, rpc.FailedPrecondition("the workflow was not changed, because %v", err)
-	}
-
+func planCut(entries []script.Entry, from int) *Rewind {
 	plan := &Rewind{edits: script.Cut(entries, entries[from].Number)}
 	id := fnv.New64a()
 	for i, e := range entries {
@@ -104,24 +111,34 @@ func planCut(row *statev1.StoredTask, entries []script.Entry, from int) (*Rewind
 		}
 	}
 	plan.ID = id.Sum64()
-	return plan, nil
+	return plan
 }
 
-// checkCompensations returns an error if the process could lose a compensation with these entries, or forget that one has run. A step that
+// obstacle says why a log cannot be cut, and what the operator can do instead.
+type obstacle struct{ ofRewind, ofResend string }
+
+// checkCompensations returns an obstacle if the process could lose a compensation with these entries, or forget that one has run. A step that
 // was undone would count as done, or run again with a key that the outside service has seen.
-func checkCompensations(row *statev1.StoredTask, dropped []script.Entry) error {
+func checkCompensations(row *statev1.StoredTask, dropped []script.Entry) *obstacle {
 	isCancelled := row.GetMessage().GetCancelledNanos() != 0
 	mayTakeOtherWay := false
 	for _, e := range dropped {
 		switch {
 		case e.Row.GetIsCompensation():
 			if mayTakeOtherWay && e.Sort == script.Begin {
-				return fmt.Errorf("its compensation %q has begun since, so steps that were undone would count as done: "+
-					"rewind it to a later step, or cancel it and start another one", e.Name)
+				const startAnother = `end it with "cajun processes cancel --compensate", and start another workflow`
+				return &obstacle{
+					ofRewind: fmt.Sprintf("its compensation %q has begun since, so steps that were undone would count as done: "+
+						"rewind it to a later step, or %s", e.Name, startAnother),
+					ofResend: "a compensation has begun since its error, so steps that were undone would count as done: " + startAnother,
+				}
 			}
 		case isCancelled && e.Sort != script.End:
-			return errors.New("it is cancelled, so the dropped steps would neither run again nor be compensated: " +
-				"rewind it to a step of its compensations, or cancel it without --compensate")
+			const advice = "rewind it to a step of its compensations, or cancel it without --compensate"
+			return &obstacle{
+				ofRewind: "it is cancelled, so the dropped steps would neither run again nor be compensated: " + advice,
+				ofResend: "it is cancelled, so the steps after its error would neither run again nor be compensated: " + advice,
+			}
 		case !e.Row.GetIsCancelled():
 			mayTakeOtherWay = true
 		}
@@ -129,8 +146,8 @@ func checkCompensations(row *statev1.StoredTask, dropped []script.Entry) error {
 	return nil
 }
 
-// checkChildren returns an error if a child runs that the process would forget, or whose cancellation it would forget.
-func checkChildren(entries []script.Entry, from int) error {
+// checkChildren returns an obstacle if a child runs that the process would forget, or whose cancellation it would forget.
+func checkChildren(entries []script.Entry, from int) *obstacle {
 	reopensGroup := slices.ContainsFunc(entries[from:], func(e script.Entry) bool {
 		return e.Sort == script.End && HasBranches(e.Row.GetKind()) && len(e.Row.GetValue()) > 0 && int(e.Row.GetBegins()) <= from
 	})
@@ -138,7 +155,8 @@ func checkChildren(entries []script.Entry, from int) error {
 		child := e.Row.GetChild()
 		runs := child != nil && !child.GetIsPostponed() && e.Row.GetEndedNanos() == 0
 		if runs && (i >= from || reopensGroup) {
-			return fmt.Errorf("its step %q waits for a child: cancel that child first, or wait for its end", e.Name)
+			const waits = "waits for a child: cancel that child first, or wait for its end"
+			return &obstacle{ofRewind: fmt.Sprintf("its step %q %s", e.Name, waits), ofResend: "it " + waits}
 		}
 	}
 	return nil

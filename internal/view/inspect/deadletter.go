@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -230,10 +231,47 @@ type deadChange struct {
 	// changed counts the dead letters. next is the token of the next page, or empty.
 	changed uint32
 	next    string
+	// refused counts the dead letters that cannot be resent, also those of earlier pages. refusal is the first reason on this page, or nil.
+	refused uint64
+	refusal error
+}
+
+// withRefused adds the number of refused dead letters to a page token, so that the last page can report all of them.
+func withRefused(token string, refused uint64) string {
+	if refused == 0 {
+		return token
+	}
+	return fmt.Sprintf("%d/refused/%s", refused, token)
+}
+
+// cutRefused is the reverse of withRefused.
+func cutRefused(token string) (rest string, refused uint64) {
+	count, rest, _ := strings.Cut(token, "/refused/")
+	refused, err := strconv.ParseUint(count, 10, 32)
+	if err != nil || rest == "" {
+		return token, 0
+	}
+	return rest, refused
+}
+
+// refusedError returns the error about the refused dead letters after the last page, or nil.
+func (d *deadChange) refusedError() error {
+	if d.refused == 0 || d.next != "" {
+		return nil
+	}
+	if d.GetSelection().GetId() != 0 {
+		return d.refusal
+	}
+
+	reason := "resend one by its ID to learn why"
+	if e, ok := errors.AsType[*connect.Error](d.refusal); ok {
+		reason = "for one of them, " + e.Message()
+	}
+	return rpc.FailedPrecondition("the selected dead letters were resent, except for %d: %s", d.refused, reason).Err()
 }
 
 // changeDeadLetters resends or discards the selected dead letters, and returns their number. A dead letter that is gone meanwhile does not
-// count, because the cluster has handled it.
+// count, because the cluster has handled it. One that cannot be resent does not hold up the others.
 func (c *Cluster) changeDeadLetters(ctx context.Context, r deadRequest, kind link.TaskKind) (n uint32, next string, err error) {
 	sel := r.GetSelection()
 	d := &deadChange{Cluster: c, deadRequest: r, kind: kind, began: time.Now()}
@@ -242,13 +280,16 @@ func (c *Cluster) changeDeadLetters(ctx context.Context, r deadRequest, kind lin
 	}
 	if c.State == nil && sel.GetKey() != "" {
 		err = d.changeShown(ctx)
-		return d.changed, "", partialError(d.changed, err)
+		return d.changed, "", partialError(d.changed, cmp.Or(err, d.refusedError()))
 	}
-	fail := c.eachDeadActor(ctx, sel.GetKind(), sel.GetKey(), r.GetPageToken(), func(p deadPlace) (bool, *rpc.Failure) {
+
+	token, refused := cutRefused(r.GetPageToken())
+	d.refused = refused
+	fail := c.eachDeadActor(ctx, sel.GetKind(), sel.GetKey(), token, func(p deadPlace) (bool, *rpc.Failure) {
 		err = d.changeOf(ctx, p)
 		return err == nil && d.next == "", nil
 	})
-	return d.changed, d.next, partialError(d.changed, cmp.Or(err, fail.Err()))
+	return d.changed, d.next, partialError(d.changed, cmp.Or(err, fail.Err(), d.refusedError()))
 }
 
 func (d *deadChange) selects(id uint64, kind, method string) bool {
@@ -288,7 +329,7 @@ func (d *deadChange) changeOf(ctx context.Context, p deadPlace) (err error) {
 		}
 		numbers = nil
 		if isOver {
-			d.next = p.token()
+			d.next = withRefused(p.token(), d.refused)
 			return nil
 		}
 	}
@@ -322,7 +363,12 @@ func (d *deadChange) change(ctx context.Context, a state.Actor, numbers []uint64
 		ctx, cancel := context.WithTimeout(ctx, changeTimeout)
 		done, found, err := dispatch.ChangeDeadLetters(ctx, d.Cluster, a.Shard.Kind, a.Key, d.kind, numbers[:min(len(numbers), storedtask.MaxDeadChanges)])
 		cancel()
-		if err != nil {
+		switch {
+		case process.IsResendRefusal(err): // only the first one of a turn is refused
+			done = 1
+			d.refused++
+			d.refusal = cmp.Or(d.refusal, err)
+		case err != nil:
 			return err
 		}
 		numbers, d.changed = numbers[done:], d.changed+uint32(found)
