@@ -23,8 +23,9 @@ func newRewind(g *globals) *cobra.Command {
 continues from there with the deployed code, even if it has stopped or is a dead letter. The command
 first lists the effects that may repeat.
 
-No compensation runs for the dropped steps: undo their effects yourself. A step that runs again has
-the same idempotency key, so the external service may return its earlier answer.
+No compensation runs for the dropped steps. Reverse the effects of Turns and Awaits yourself, and
+those of Steps that the code will not reach again. Do not reverse a Step that runs again: it has the
+same idempotency key, so the external service may return its earlier answer without a new effect.
 
 The command is refused if a compensation may have undone a step that would count as done, if a
 dropped step still waits for a child, or if the workflow goes on before you confirm.`,

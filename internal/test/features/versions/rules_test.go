@@ -315,3 +315,26 @@ func TestResultIsStoredFirstAfterCrash(t *testing.T) {
 		s.wantEnded(time.Minute, "charge, charge")
 	})
 }
+
+// This is a known issue: an idle run ends and runs its deferred functions, while the condition of its Wait stays registered.
+func TestDeferredFunctionChangesCondition(t *testing.T) {
+	onBothEngines(t, func(s *shop, version uint32) {
+		s.deploy(version, version, func(p *process) error {
+			needed := map[string]bool{"ann": true, "bob": true}
+			defer clear(needed)
+			cajun.Wait(p, "approved", 24*time.Hour, func(o *order) (bool, bool) {
+				for name := range needed {
+					if o.count(name) == 0 {
+						return false, false
+					}
+				}
+				return true, true
+			})
+			return s.step(p, "pay", 0)
+		})
+		s.start("")
+		time.Sleep(time.Second)
+		s.signal("ann")
+		s.wantEnded(time.Minute, "pay")
+	})
+}
