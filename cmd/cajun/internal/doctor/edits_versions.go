@@ -50,6 +50,9 @@ func (d *differ) findMissingVersions() {
 			e.verdict = strandsNew
 			e.effect += ", and the earlier program starts more of them until it has stopped"
 		}
+		if versions.IsOpen() { // a problem would block a rollback
+			e.verdict = risky
+		}
 		d.add(e)
 	}
 }

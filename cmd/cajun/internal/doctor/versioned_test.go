@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -121,4 +122,11 @@ func TestStoredWorkflowsKeepTheirVersion(t *testing.T) {
 	before.Lineage[declared.Service] = before.Lineage[declared.Service][1:]
 	wantPlan(t, planOf(t, with(unversioned), before, onlyVersioned), "p", "does not support Collect with no version")
 	wantPlan(t, planOf(t, with(""), before, onlyVersioned), "", "")
+
+	// A lower version is a rollback, which must stay possible. So do the deployments after it.
+	withdrawn := declared.Versions{From: 2, To: math.MaxUint32}.Part("Collect")
+	before = earlierShop(t, "/*collect*/|version: 2")
+	wantPlan(t, planOf(t, with(withdrawn), before, migrating), "w", "from 2 to 1")
+	before.Lineage.Add(shopWith(t, migrating).Kind)
+	wantPlan(t, planOf(t, with(withdrawn), before, migrating), "w", "does not support Collect with a version above 1")
 }
