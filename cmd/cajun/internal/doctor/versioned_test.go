@@ -5,8 +5,8 @@ package doctor
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
