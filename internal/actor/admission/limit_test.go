@@ -19,3 +19,22 @@ func TestFallsGetTimeToShow(t *testing.T) {
 		}
 	}
 }
+
+// TestShorteningIgnoresChanceEnds checks that the first fall for the shortened target does not depend on how many commits have just ended.
+func TestShorteningIgnoresChanceEnds(t *testing.T) {
+	const limit, want = 40, 28
+	l := NewGate(Config{MaxRunning: limit}).NewLane("kind", "method")
+	var last *Entry
+	for range limit {
+		last = l.Enter(Work{}, nil)
+	}
+	var u usual
+	u.add(last, 400*time.Millisecond) // 100 calls per second
+
+	for _, ends := range []float64{40, 100, 140} {
+		x := sample{pressure: pressure{now: time.Now()}, running: limit, usual: u, ends: ends}
+		if got := (state{limit: limit}).shorten(&x, wait{least: 7}).limit; got != want {
+			t.Errorf("after %v ends per second, the limit is %d, want %d", ends, got, want)
+		}
+	}
+}

@@ -23,7 +23,8 @@ const (
 
 // shortening is what a lane remembers of the falls for the shortened target. It is zero before the first one.
 type shortening struct {
-	// rate is the throughput per second that the lane keeps. It was set at the time updated.
+	// rate is the throughput per second that the lane keeps. It was set at the time updated. It does not come from sample.ends,
+	// which is far off while commits are long. With too high a rate, the limit would hardly fall.
 	rate    float64
 	updated time.Time
 	// wait is the wait at the time improved, when it had fallen last or was not far too long.
@@ -67,7 +68,7 @@ func (s state) shortWait(x *sample) (state, wait) {
 func (s state) shorten(x *sample, w wait) state {
 	h := &s.shortening
 	if h.updated.IsZero() {
-		*h = shortening{rate: keptRate * x.ends, updated: x.now, wait: w.least, improved: x.now}
+		*h = shortening{rate: keptRate * x.usual.throughput(), updated: x.now, wait: w.least, improved: x.now}
 	}
 	if w.least < max(h.wait*7/8, 2) {
 		h.wait = w.least
@@ -100,7 +101,7 @@ func (h *shortening) usualLimit(x *sample) int {
 // follow moves the throughput that is kept towards its part of the real one.
 func (h *shortening) follow(x *sample) {
 	if !h.updated.IsZero() {
-		h.rate += (keptRate*x.ends - h.rate) * h.advance(x.now).Seconds() / followTime.Seconds()
+		h.rate += (keptRate*x.usual.throughput() - h.rate) * h.advance(x.now).Seconds() / followTime.Seconds()
 	}
 }
 

@@ -12,7 +12,13 @@ type usual struct {
 	timeout, total, handler time.Duration
 	// loads is the number of actors that were loaded for the work, one after the other.
 	loads float64
+	// running is the work that ran at its admission.
+	running float64
 }
+
+// throughput returns the work per second, by Little's law. Both averages describe the same work, so it does not matter how much of it
+// ends at once, or whether the limit has just changed.
+func (u *usual) throughput() float64 { return u.running / max(u.total, 1).Seconds() }
 
 // loadsOrOne returns how many loads new work will wait for. It may need one even if the work before has not.
 func (u *usual) loadsOrOne() float64 { return max(u.loads, 1) }
@@ -25,6 +31,7 @@ func (u *usual) add(e *Entry, total time.Duration) {
 	n := time.Duration(u.samples)
 	u.timeout = nextTimeout(u.timeout, min(e.timeout(), maxTimeout))
 	u.loads += (float64(e.loads.Load()) - u.loads) / float64(n)
+	u.running += (float64(e.running) - u.running) / float64(n)
 	if u.samples == enoughSamples { // after an outage, the work that has waited for its end says nothing about the next
 		total = min(total, 4*u.total+callPeriod)
 	}
