@@ -74,7 +74,8 @@ func (c *check) judge(ctx context.Context, l processlog.Log) error {
 
 	err := versioned.Compare(ctx, m, version, versioned.Stored{Key: l.Key, Row: l.Row, Steps: l.Steps, ReadValue: l.ReadValue})
 	if d, differs := errors.AsType[*script.Difference](err); differs {
-		return fmt.Errorf("it has stored %s, but the code %s: put the change behind a new version", d.Stored, d.Code)
+		return fmt.Errorf("it has stored %s, but the code %s: put the change behind a new version. "+
+			"If the code is unchanged, it is not deterministic, for example because it loops over a map", d.Stored, d.Code)
 	}
 	if err != nil {
 		return fmt.Errorf("it cannot be replayed: %w", err)

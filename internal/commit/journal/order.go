@@ -125,7 +125,8 @@ func (it *items) reorder(c Change) {
 	default:
 		return
 	}
-	if c.row.GetRetry().GetAttempts() == 0 || IsPaused(c.row) {
+	isRetried := c.row.GetRetry().GetAttempts() > 0 || c.row.GetRetry().GetDiffers()
+	if !isRetried || IsPaused(c.row) {
 		delete(it.failing, c.name)
 		return
 	}
@@ -136,6 +137,7 @@ func (it *items) reorder(c Change) {
 }
 
 // Failing calls yield for each accepted message, process, timer and element of a queue that has failed and is retried, in this order.
+// That includes processes that have stopped, because their code differs from their log.
 func (it *items) Failing(yield func(*statev1.StoredTask) bool) {
 	for _, name := range slices.Sorted(maps.Keys(it.failing)) {
 		if !yield(it.failing[name]) {

@@ -16,7 +16,9 @@ type Failing struct {
 	// Attempts is the highest number of attempts of the handler that have failed. It is 0 for messages that cannot be
 	// delivered.
 	Attempts int
-	Reason   string
+	// IsStopped is true for processes whose code differs from their log. That is no failure, so Attempts and Since are zero.
+	IsStopped bool
+	Reason    string
 	// Since is the time of the first failure. Next is the earliest time of the next attempt, or zero if it is unknown.
 	Since, Next time.Time
 }
@@ -25,6 +27,11 @@ type Failing struct {
 func FailingTask(clock attempt.Clock, m *statev1.Message, t *statev1.RetryState) Failing {
 	f := Failing{Kind: m.GetKind(), Key: m.GetKey(), Method: m.GetMethod(), Count: 1, Attempts: int(t.GetAttempts()),
 		Reason: t.GetReason(), Since: time.Now().Add(-clock.Since(t.GetFirstNanos()))}
+	if t.GetDiffers() {
+		f.IsStopped = true
+		f.Attempts = 0
+		f.Since = time.Time{}
+	}
 	if next := t.GetRetryNanos(); next != 0 {
 		f.Next = time.Unix(0, next)
 	}

@@ -16,7 +16,8 @@ type Difference struct {
 // Error implements error.
 func (d *Difference) Error() string {
 	return fmt.Sprintf("the workflow has stopped, because its code differs from its stored steps: it has stored %s, but the code %s. "+
-		"No step has run since. Deploy the earlier code, or put the change behind a new version", d.Stored, d.Code)
+		"No step has run since. Deploy the earlier code, or put the change behind a new version. "+
+		"If the code is unchanged, it is not deterministic, for example because it loops over a map", d.Stored, d.Code)
 }
 
 // Misuse is the failure of a script whose code breaks a rule. The code has to be corrected.

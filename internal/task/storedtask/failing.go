@@ -51,7 +51,8 @@ func (f *Failing) All() (list []outbox.Failing) {
 func failingTasks(j *journal.Actor, clock attempt.Clock) (tasks []outbox.Failing) {
 	for row := range j.Failing {
 		f := outbox.FailingTask(clock, row.GetMessage(), row.GetRetry())
-		if i := slices.IndexFunc(tasks, func(known outbox.Failing) bool { return known.Method == f.Method }); i >= 0 {
+		isAlike := func(known outbox.Failing) bool { return known.Method == f.Method && known.IsStopped == f.IsStopped }
+		if i := slices.IndexFunc(tasks, isAlike); i >= 0 {
 			tasks[i].Join(f)
 		} else {
 			tasks = append(tasks, f)

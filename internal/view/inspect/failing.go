@@ -24,7 +24,7 @@ func (l *Local) failing(ctx context.Context) *adminv1.ListFailingMessagesRespons
 	for f := range l.Actors.Failing {
 		reply.Messages = append(reply.Messages, &adminv1.FailingMessages{Kind: f.Kind, Key: f.Key, Method: f.Method,
 			Count: uint32(f.Count), Attempts: uint32(f.Attempts), Error: f.Reason, Since: timestampOf(f.Since),
-			NextAttempt: timestampOf(f.Next), Node: l.Node})
+			NextAttempt: timestampOf(f.Next), Node: l.Node, IsStopped: f.IsStopped})
 		if len(reply.Messages) >= 4*maxPage { // bounds the memory of a long list
 			shortenFailing(reply)
 		}

@@ -86,6 +86,49 @@ func TestVersionsMoveAndRewind(t *testing.T) {
 	c.want(4, "processes show Order/late Fulfil --token changes", "!Ada")
 }
 
+// A stop counts no failure, and yet needs an operator.
+func TestStoppedWorkflowIsReported(t *testing.T) {
+	orders := &actors.Kind{Name: "shop.v1.Order", Delivery: guarantee.ExactlyOnce, Shards: 2}
+	fulfil := actors.NewOneWay[*auditv1.Request](orders, "Fulfil", actors.MethodOptions{Version: 1})
+	host := func(step string) actors.Option {
+		spawn := func(*actors.Self, *auditv1.AccountState) (account, error) { return account{}, nil }
+		return actors.HostWithState(orders, spawn, actors.HandleProcess(fulfil, func(p *work, _ *auditv1.Request) error {
+			p.Sleep(step, time.Hour)
+			return nil
+		}))
+	}
+
+	address := testserver.FreeAddress(t)
+	c := queueCluster{t: t, Cluster: cajuntest.Start(t, 0)}
+	node := c.Add(host("rest"))
+	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
+		return console.Operator{Name: "olga", Data: !strings.Contains(r.Header.Get("Authorization"), "none"), Changes: true}, nil
+	})))
+	t.Setenv("CAJUN_ADDR", address)
+	deploy := func(step string) {
+		next := c.Add(host(step))
+		if err := c.Node(node).Drain(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		node = next
+	}
+	if err := fulfil.Send(t.Context(), actors.NewPid(c.Client(), orders, "17"), &auditv1.Request{}); err != nil {
+		t.Fatal(err)
+	}
+	c.Advance(time.Minute)
+
+	deploy("nap")
+	c.Advance(time.Hour)
+	c.want(0, "waiting", `Order/17 Fulfil .*has stopped.*"rest".*"nap"`, "!cannot be delivered")
+	c.want(0, "waiting --token none", "has stopped", "!rest")
+	c.want(0, "status", "Problems", `Order/17 Fulfil .*has stopped`)
+	c.want(0, "processes cancel Order/17 Fulfil --compensate --yes", "stays stopped")
+
+	deploy("rest")
+	c.Advance(2 * time.Minute)
+	c.want(0, "waiting", "!has stopped")
+}
+
 // The fake console lacks these methods, like one of v0.5.0.
 func TestMoveAndRewindOnAnOlderNode(t *testing.T) {
 	start(t, adminfake.New())

@@ -160,7 +160,7 @@ func queueState(q *adminv1.Queue) string {
 	case q.GetStatus() == queueBlocked:
 		state += fmt.Sprintf(" by element %d after %s", q.GetFailingElement(), failed)
 	case q.GetAttempts() == 0:
-		state += fmt.Sprintf(", element %d has asked for a pause", q.GetFailingElement())
+		state += fmt.Sprintf(", element %d cannot run now", q.GetFailingElement())
 	default:
 		state += fmt.Sprintf(", element %d has %s", q.GetFailingElement(), failed)
 	}

@@ -71,7 +71,7 @@ func printStatus(s *session) error {
 	failing, _, _ := listFailing(s, c) // the status is shown also without them, and cajun waiting has the error
 	held, _ := findHeld(s, c)
 	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), stalled(failing.GetStalled(), longWait), held,
-		queueLines(readQueues(s).findings(c, queueBlocked, 0)))
+		queueLines(readQueues(s).findings(c, queueBlocked, 0)), summarize(stoppedProcesses(failing.GetMessages())))
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes are responding and can reach each other. No shards are moving.")
 		return err

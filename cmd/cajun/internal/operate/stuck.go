@@ -179,6 +179,9 @@ func byReason(all []finding) (joined []finding) {
 func (c clock) failingMessages(messages []*adminv1.FailingMessages, atLeast time.Duration) []finding {
 	var failed, undelivered []finding
 	for _, m := range messages {
+		if m.GetIsStopped() {
+			continue
+		}
 		f := about("failing_messages", m.GetKind(), m.GetKey(), m.GetMethod())
 		f.Node, f.Since, f.Waiting = m.GetNode(), moment(m.GetSince()), int(m.GetCount()+m.GetLeftOut())
 		f.alike, f.errorSort = m.GetKind()+" "+m.GetMethod(), errorsort.Of(m.GetError(), m.GetKey())
@@ -195,6 +198,23 @@ func (c clock) failingMessages(messages []*adminv1.FailingMessages, atLeast time
 		}
 	}
 	return append(byReason(failed), byReason(undelivered)...)
+}
+
+// stoppedProcesses returns the processes whose code differs from their stored steps.
+func stoppedProcesses(messages []*adminv1.FailingMessages) (all []finding) {
+	for _, m := range messages {
+		if !m.GetIsStopped() {
+			continue
+		}
+		f := about("stopped_processes", m.GetKind(), m.GetKey(), m.GetMethod())
+		f.Node = m.GetNode()
+		f.Waiting = int(m.GetCount() + m.GetLeftOut())
+		f.Why = cmp.Or(m.GetError(), "the workflow has stopped, because its code differs from its stored steps")
+		f.alike = m.GetKind() + " " + m.GetMethod()
+		f.errorSort = errorsort.Of(m.GetError(), m.GetKey())
+		all = append(all, f)
+	}
+	return byReason(all)
 }
 
 // deadLetters returns the methods and reasons of dead letters.

@@ -37,7 +37,8 @@ func newWaiting(g *globals) *cobra.Command {
      transactions across nodes block for at least half of the time
   3. workflow (process) steps that have been running for more than a minute
   4. queues that are blocked, paused, failing or backlogged (see "cajun queues")
-  5. async messages and workflows that have failed and are being retried
+  5. workflows that have stopped because their code differs from their recorded steps; then async
+     messages and workflows that have failed and are being retried
   6. dead letters, which have failed repeatedly (see "cajun dead")
   7. paused timers (see "cajun timers")
 
@@ -103,8 +104,9 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	c := s.clock()
 	first := slices.Concat(causes, held, slow, hotActors(busy.GetActors(), atLeast), c.slowSteps(failing.GetSlowSteps()))
 	queued := queues.findings(cluster, queueRunning, atLeast)
-	last := slices.Concat(c.failingMessages(queues.otherFailing(failing.GetMessages()), atLeast), c.deadLetters(queues.otherDead(dead.GetDeadLetters())),
-		pausedTimers(paused.GetTimers()))
+	stopped := stoppedProcesses(failing.GetMessages())
+	retried := c.failingMessages(queues.otherFailing(failing.GetMessages()), atLeast)
+	last := slices.Concat(stopped, retried, c.deadLetters(queues.otherDead(dead.GetDeadLetters())), pausedTimers(paused.GetTimers()))
 	return &report{Summary: append(summarize(first), slices.Concat(queueLines(queued), summarize(last))...),
 		Findings: append([]finding{}, slices.Concat(first, queued, last)...),
 		More:     len(slow) == maxPage || hasMoreHeld || failing.GetMore() || dead.GetNextPageToken() != "" || paused.GetNextPageToken() != "", Unknown: unknown}, nil

@@ -4375,7 +4375,9 @@ type FailingMessages struct {
 	// The name of the node that tries them again.
 	Node string `protobuf:"bytes,9,opt,name=node,proto3" json:"node,omitempty"`
 	// The number of messages for this method with such an error that did not fit into the reply.
-	LeftOut       uint32 `protobuf:"varint,10,opt,name=left_out,json=leftOut,proto3" json:"left_out,omitempty"`
+	LeftOut uint32 `protobuf:"varint,10,opt,name=left_out,json=leftOut,proto3" json:"left_out,omitempty"`
+	// True for processes that have stopped, because their code differs from their stored steps. They have no attempts and no since.
+	IsStopped     bool `protobuf:"varint,11,opt,name=is_stopped,json=isStopped,proto3" json:"is_stopped,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4478,6 +4480,13 @@ func (x *FailingMessages) GetLeftOut() uint32 {
 		return x.LeftOut
 	}
 	return 0
+}
+
+func (x *FailingMessages) GetIsStopped() bool {
+	if x != nil {
+		return x.IsStopped
+	}
+	return false
 }
 
 // DeadLetterSelection selects one dead letter, or all that match.
@@ -8019,7 +8028,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06method\x18\x03 \x01(\tR\x06method\x12\x12\n" +
 	"\x04step\x18\x04 \x01(\tR\x04step\x120\n" +
 	"\x05since\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x12\n" +
-	"\x04node\x18\x06 \x01(\tR\x04node\"\xc1\x02\n" +
+	"\x04node\x18\x06 \x01(\tR\x04node\"\xe0\x02\n" +
 	"\x0fFailingMessages\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -8031,7 +8040,9 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\fnext_attempt\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12\x12\n" +
 	"\x04node\x18\t \x01(\tR\x04node\x12\x19\n" +
 	"\bleft_out\x18\n" +
-	" \x01(\rR\aleftOut\"h\n" +
+	" \x01(\rR\aleftOut\x12\x1d\n" +
+	"\n" +
+	"is_stopped\x18\v \x01(\bR\tisStopped\"h\n" +
 	"\x13DeadLetterSelection\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x0e\n" +

@@ -83,7 +83,20 @@ export function Failing({ queues }) {
   const reply = useCall("ListFailingMessages", {}, 15_000).data
   return html`<${Unserved} rows=${reply?.unserved ?? []} />
     <${Stalled} rows=${reply?.stalled ?? []} />
+    <${Stopped} messages=${reply?.messages ?? []} />
     <${Failed} messages=${reply?.messages ?? []} queues=${queues} />`
+}
+
+const byMethodAndReason = messages => groupBy(messages, m => `${m.kind} ${m.method}`).flatMap(method => byReason(method))
+
+// Stopped shows the processes whose code differs from their stored steps.
+function Stopped({ messages }) {
+  const stopped = messages.filter(m => m.isStopped)
+  if (!stopped.length) return null
+  const note = "Their code differs from their recorded steps. They resume when it matches again."
+  return html`<${Section} id="stopped" title="Stopped workflows" note=${note}>
+    <${Table} label="Stopped workflows" columns=${columns.filter(c => c.title !== "First failure")} rows=${byMethodAndReason(stopped)} />
+  <//>`
 }
 
 // Failed shows the messages and processes whose handlers have failed, with one row for each reason. It leaves out
@@ -91,7 +104,7 @@ export function Failing({ queues }) {
 function Failed({ messages, queues }) {
   const failed = messages.filter(m => m.attempts > 0 && !hasFailing(queues, m))
   if (!failed.length) return null
-  const rows = groupBy(failed, m => `${m.kind} ${m.method}`).flatMap(method => byReason(method))
+  const rows = byMethodAndReason(failed)
   return html`<${Section} id="failing" title="Failing messages and workflows" note="These are being retried.">
     <${Table} label="Failing messages and workflows" columns=${columns} rows=${rows} />
   <//>`
