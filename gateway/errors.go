@@ -33,7 +33,7 @@ func publicError(err error) *connect.Error {
 		}
 	case cajun.OutcomeOf(e) == guarantee.Answered:
 	default:
-		message = publicText(e.Code(), message, rpc.ExceededIn(details).GetLimit())
+		message = publicText(e.Code(), message, rpc.ExceededIn(details))
 	}
 	if message != e.Message() && (strings.HasPrefix(message, actorFailed) || message == notConfigured) {
 		err = hide(err)
@@ -94,7 +94,8 @@ const heldCalls = "too many calls wait for owners of their actors"
 const tooManyStreams = "the actor's node already serves the maximum number of streams"
 
 // publicText returns the text for clients in place of the runtime's own text.
-func publicText(code connect.Code, message string, limit cajunv1.Limit) string {
+func publicText(code connect.Code, message string, exceeded *cajunv1.ExceededLimit) string {
+	limit := exceeded.GetLimit()
 	switch code {
 	case connect.CodeInvalidArgument:
 		// The client knows its own key, but not the key that callKey returns.
@@ -110,6 +111,8 @@ func publicText(code connect.Code, message string, limit cajunv1.Limit) string {
 		return "the call was cancelled before the actor had answered"
 	case connect.CodeResourceExhausted:
 		switch {
+		case limit == cajunv1.Limit_LIMIT_OVERLOAD && exceeded.GetOneActor():
+			return "too many calls wait for this actor"
 		case limit == cajunv1.Limit_LIMIT_OVERLOAD:
 			return "the actor's node is overloaded"
 		case limit == cajunv1.Limit_LIMIT_MEMORY:

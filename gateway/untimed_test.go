@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -129,8 +130,7 @@ func TestUntimedBurstToOneActor(t *testing.T) {
 	})
 }
 
-// TestUntimedFloodOfOneActor checks that they wait only for some seconds if further ones keep arriving. At EXACTLY_ONCE, most of them would
-// wait at their sender, where the node does not see them.
+// TestUntimedFloodOfOneActor checks that they wait only for some seconds if further ones keep arriving.
 func TestUntimedFloodOfOneActor(t *testing.T) {
 	untimedWorld(t, slowLab(), func(t *testing.T, node *cajun.Node) {
 		h := gateway.NewHandler(node)
@@ -172,6 +172,42 @@ func TestUntimedRunsLong(t *testing.T) {
 	untimedWorld(t, lab, func(t *testing.T, node *cajun.Node) {
 		if r := runUntimed(gateway.NewHandler(node), "a", `{"name": "slow"}`); r.StatusCode != http.StatusOK {
 			t.Error(shown(r))
+		}
+	})
+}
+
+// At EXACTLY_ONCE, most calls of such a flood wait at their sender, where the actor's node does not see them.
+func TestUntimedFloodWaitsAtItsSender(t *testing.T) {
+	lab := &dryrun.Lab{Scripts: map[string]dryrun.Script{
+		"slow": func(context.Context, *dryrun.Account, string) error {
+			<-time.After(100 * time.Millisecond)
+			return nil
+		},
+	}}
+	untimedWorld(t, lab, func(t *testing.T, node *cajun.Node) {
+		h := gateway.NewHandler(node)
+		var good, refused atomic.Int32
+		stop := every(50*time.Millisecond, func(int) {
+			began := time.Now()
+			r := runUntimed(h, "a", `{"name": "slow"}`)
+			took := time.Since(began)
+			text := shown(r)
+			switch {
+			case took > 15*time.Second:
+				t.Errorf("after %v: %s", took, text)
+			case r.StatusCode == http.StatusOK:
+				good.Add(1)
+			case strings.Contains(text, "too many calls wait for this actor"):
+				refused.Add(1)
+			default:
+				t.Error(text)
+			}
+		})
+		<-time.After(30 * time.Second)
+		stop()
+
+		if good.Load() < 280 || refused.Load() == 0 {
+			t.Errorf("%d calls have succeeded and %d were refused, and the actor can take 300 of 600", good.Load(), refused.Load())
 		}
 	})
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
@@ -243,6 +244,10 @@ func (d *Dispatcher) number(ctx context.Context, o *outgoing) *rpc.Failure {
 			return nil
 		}
 
+		// The actor's node does not see this wait, so it cannot refuse the call early.
+		if o.Client.Untimed && time.Since(o.Began) > o.timeout() {
+			return rpc.Overloaded(d.Node, admission.Mailbox.Explain(), o.timeout(), true)
+		}
 		if fail := d.awaitNumber(o.withDeadline(ctx), o, room); fail != nil {
 			return fail
 		}
