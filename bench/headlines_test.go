@@ -47,10 +47,10 @@ func headlines() []headline {
 		transfers("Transfers to a hot account, 3 nodes", shop, "3 nodes"),
 		transfers("Random transfers, 1 node", even, "1 node"),
 		transfers("Random transfers, 3 nodes", even, "3 nodes"),
-		{"TPC-C-like mix at full load", "tpc-c", "SQL", "CPU time", "tpcc", []string{"full", "Cajun", "1"}, "× pipelined", nil},
+		{"TPC-C-like mix at full load, 1 node", "tpc-c", "SQL", "CPU time", "tpcc", []string{"full", "Cajun", "1"}, "× pipelined", nil},
 		{"Write to an actor that is not in memory", "requests-to-rarely-used-actors", "SQL", "CPU time", "requests",
 			[]string{"write, one at a time", "CPU, µs"}, "× SQL", nil},
-		{"The same write at 80% load", "latency", "SQL", "median latency", "latency", []string{"80%", "Cajun"}, "× SQL", nil},
+		{"The same write at 80% of Cajun's capacity", "latency", "SQL", "median latency", "latency", []string{"80%", "Cajun"}, "× SQL", nil},
 		overload("Sustained overload, 1 node", "Cajun"),
 		overload("Sustained overload, 3 nodes", "Cajun, 3 nodes"),
 
