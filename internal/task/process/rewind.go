@@ -134,7 +134,7 @@ func checkCompensations(row *statev1.StoredTask, dropped []script.Entry) *obstac
 				}
 			}
 		case isCancelled && e.Sort != script.End:
-			const advice = "rewind it to a step of its compensations, or cancel it without --compensate"
+			const advice = "rewind it to a step of its compensations, deploy code that matches its steps, or cancel it without --compensate"
 			return &obstacle{
 				ofRewind: "it is cancelled, so the dropped steps would neither run again nor be compensated: " + advice,
 				ofResend: "it is cancelled, so the steps after its error would neither run again nor be compensated: " + advice,
