@@ -21,7 +21,7 @@ func TestDelivery(t *testing.T) {
 		"no level":                {[]edit{noLevel}, "Greet, Wave"},
 		"a level of the method":   {[]edit{noLevel, greet("(cajun.v1.method).delivery = DELIVERY_AT_MOST_ONCE")}, "Wave"},
 		"idempotent, but writes":  {[]edit{noLevel, greet("idempotency_level = IDEMPOTENT")}, "Greet, Wave"},
-		"a process":               {[]edit{noLevel, replace(greeterProto, "one_way: true", "process: true")}, "Greet"},
+		"a process":               {[]edit{noLevel, replace(greeterProto, "one_way: true", "process: true version: 1")}, "Greet"},
 		"a queue":                 {[]edit{noLevel, replace(greeterProto, "one_way: true", "queue: {}")}, "Greet"},
 		"a stream":                {[]edit{noLevel, replace(greeterProto, "(GreetResponse);", "(stream GreetResponse);")}, "Wave"},
 		"no state":                {[]edit{actorOption("option (cajun.v1.actor) = {};")}, ""},

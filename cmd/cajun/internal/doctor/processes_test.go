@@ -266,10 +266,13 @@ func TestProcessesInDocs(t *testing.T) {
 			t.Fatal(err)
 		}
 		ofPage := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(manual, -1)
-		if len(ofPage) < 3 {
-			t.Fatalf("%s has %d examples", page, len(ofPage))
+		if len(ofPage) == 0 {
+			t.Fatalf("%s has no examples", page)
 		}
 		examples = append(examples, ofPage...)
+	}
+	if len(examples) < 15 {
+		t.Fatalf("the pages have only %d examples", len(examples))
 	}
 	for _, example := range examples {
 		found, hints := checkCode(string(example[1]))
