@@ -51,8 +51,8 @@ func headlines() []headline {
 		{"Write to an actor that is not in memory", "requests-to-rarely-used-actors", "SQL", "CPU time", "requests",
 			[]string{"write, one at a time", "CPU, µs"}, "× SQL", nil},
 		{"The same write at 80% of Cajun's capacity", "latency", "SQL", "median latency", "latency", []string{"80%", "Cajun"}, "× SQL", nil},
-		overload("Sustained overload, 1 node", "Cajun"),
-		overload("Sustained overload, 3 nodes", "Cajun, 3 nodes"),
+		overload("Sustained overload of the disk, 1 node", "Cajun"),
+		overload("Sustained overload of the disk, 3 nodes", "Cajun, 3 nodes"),
 
 		{"Workflows of three steps", "workflows", "DBOS", throughput, "processes", []string{"DBOS", "20"}, "× other", nil},
 		{"Workflows over HTTP", "workflows", "Restate", throughput, "processes", []string{"Restate", "20"}, "× other", nil},
