@@ -29,6 +29,8 @@ type order struct {
 
 	// Only the goroutine of the scenario uses these.
 	isCancelled, hasStopped bool
+	// kills counts the kills of nodes since its start or its Resend.
+	kills int
 	// startedOn is the release of all nodes at its start. isPinned is true if it has called a step before the next deployment.
 	startedOn             edition
 	isPinned, hasOutlived bool

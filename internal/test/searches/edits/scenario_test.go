@@ -152,6 +152,11 @@ func (s *scenario) signal(o *order) map[string]int {
 func (s *scenario) cause(f faults.Fault) {
 	s.note("FAULT %v", f)
 	s.counts["faults"]++
+	if f.Kind == faults.Kill {
+		for _, o := range s.orders[:s.started] {
+			o.kills++
+		}
+	}
 	_ = s.injector.Cause(f) // a drain may be too short
 }
 
@@ -212,11 +217,31 @@ func (s *scenario) listOpen() map[string]*adminv1.Process {
 	return open
 }
 
+// poisonKills is the number of crashes in one step after which a node takes it for their cause.
+const poisonKills = 6
+
+// resendBlamed resends the workflows that have become dead letters because of so many kills, as an operator would.
+func (s *scenario) resendBlamed() {
+	for letter, err := range s.Client().DeadLetters(s.t.Context(), kind.Name) {
+		s.must(err)
+		o := s.orders[slices.IndexFunc(s.orders, func(o *order) bool { return o.key == letter.Key })]
+		if o.kills < poisonKills || !strings.Contains(letter.Reason, "its node crashed while it ran") {
+			continue
+		}
+
+		s.note("RESEND of order %s after %d kills", o.key, o.kills)
+		s.counts["resends after repeated crashes"]++
+		o.kills = 0
+		s.must(s.Client().Resend(s.t.Context(), letter))
+	}
+}
+
 // settle waits until each workflow has ended, or has stopped on the present release. It returns the open ones.
 func (s *scenario) settle() map[string]*adminv1.Process {
 	// A stop of the release before is compared again within a minute.
 	const compared, limit = 65 * time.Second, 10 * time.Minute
 	for began := time.Now(); ; time.Sleep(10 * time.Second) {
+		s.resendBlamed()
 		open := s.listOpen()
 		haveStopped := time.Since(began) > compared || s.way != forgotten
 		for _, p := range open {
