@@ -2,8 +2,8 @@
 export const terms: Record<string, string[]> = {
   concepts: ['virtual actor', 'actor type', 'typed client', 'stub', 'durable', 'persisted'],
   delivery: ['retry', 'backoff', 'deduplicated', 'exactly once', 'side effect', 'idempotency key'],
-  transactions: ['rollback', 'conflict'],
-  designing: ['contention', 'hot actor'],
+  transactions: ['rollback', 'conflict', 'hot actor'],
+  designing: ['contention'],
   messages: ['outbox', 'transactional outbox', 'fan-out', 'dead letter', 'retries exhausted'],
   timers: ['durable timer', 'reminder', 'cron'],
   processes: ['workflow', 'durable workflow', 'activity', 'signal', 'condition', 'replay', 'deterministic', 'saga', 'non-retryable error'],
