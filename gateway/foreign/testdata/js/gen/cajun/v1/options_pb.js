@@ -2,8 +2,8 @@
 // @generated from file cajun/v1/options.proto (package cajun.v1, syntax proto3)
 /* eslint-disable */
 
-// These options turn a protobuf service into an actor. To use them, import this file, add the
-// option (cajun.v1.durable_actor) or (cajun.v1.actor) to a service, and run `buf generate`.
+// These options turn a protobuf service into a virtual actor type. To use them, import this file, add the option (cajun.v1.durable_actor)
+// or (cajun.v1.actor) to a service, and run `buf generate`.
 
 import { enumDesc, extDesc, fileDesc, messageDesc, tsEnum } from "@bufbuild/protobuf/codegenv2";
 import { file_google_protobuf_descriptor, file_google_protobuf_duration } from "@bufbuild/protobuf/wkt";
@@ -12,7 +12,7 @@ import { file_google_protobuf_descriptor, file_google_protobuf_duration } from "
  * Describes the file cajun/v1/options.proto.
  */
 export const file_cajun_v1_options = /*@__PURE__*/
-  fileDesc("ChZjYWp1bi92MS9vcHRpb25zLnByb3RvEghjYWp1bi52MSKeAwoFQWN0b3ISDQoFc3RhdGUYASABKAkSJAoIZGVsaXZlcnkYAiABKA4yEi5jYWp1bi52MS5EZWxpdmVyeRIvCgxpZGxlX3RpbWVvdXQYAyABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24SGAoQbWFpbGJveF9jYXBhY2l0eRgEIAEoDRIOCgZzaGFyZHMYBSABKA0SDwoHYWxpYXNlcxgGIAMoCRIQCghpbnRlcm5hbBgHIAEoCBIPCgdpbmRleGVzGAggAygJEiYKA3R0bBgJIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIQCghzcWxfY29weRgKIAEoCBIMCgRyb3dzGAsgASgJEg8KB2hpc3RvcnkYDCABKAgSLgoLaGlzdG9yeV90dGwYDSABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24SEQoEaG9tZRgOIAEoCUgAiAEBEg4KBnVuaXF1ZRgPIAMoCRIcCgR1bmRvGBAgASgOMg4uY2FqdW4udjEuVW5kb0IHCgVfaG9tZSJbCgRSb3dzEgsKA2tleRgBIAEoCRImCgN0dGwYAiABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24SDAoEdGltZRgDIAEoCRIQCghzcWxfY29weRgEIAEoCCLyAQoGTWV0aG9kEiQKCGRlbGl2ZXJ5GAEgASgOMhIuY2FqdW4udjEuRGVsaXZlcnkSKgoHdGltZW91dBgCIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIPCgdvbmVfd2F5GAMgASgIEh4KBXJldHJ5GAQgASgLMg8uY2FqdW4udjEuUmV0cnkSEQoJaW1tdXRhYmxlGAUgASgIEhAKCGludGVybmFsGAYgASgIEg8KB3Byb2Nlc3MYByABKAgSHgoFcXVldWUYCCABKAsyDy5jYWp1bi52MS5RdWV1ZRIPCgdhbGlhc2VzGAkgAygJImAKBVF1ZXVlEhQKDHN0cmljdF9vcmRlchgBIAEoCBIPCgdhdF9vbmNlGAIgASgNEhwKBHJhdGUYAyABKAsyDi5jYWp1bi52MS5SYXRlEhIKCm1heF9sZW5ndGgYBCABKA0iPQoEUmF0ZRINCgVjb3VudBgBIAEoDRImCgNwZXIYAiABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24igQEKBVJldHJ5EjIKD2luaXRpYWxfYmFja29mZhgBIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIuCgttYXhfYmFja29mZhgCIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIUCgxtYXhfYXR0ZW1wdHMYAyABKA0iRwoKQ2FsbFN0YXR1cxIiCgdvdXRjb21lGAEgASgOMhEuY2FqdW4udjEuT3V0Y29tZRIVCg1pbnRlcm5hbF90ZXh0GAIgASgIInAKDUV4Y2VlZGVkTGltaXQSHgoFbGltaXQYASABKA4yDy5jYWp1bi52MS5MaW1pdBIaChJyZXRyeV9hZnRlcl9taWxsaXMYAiABKA0SEAoIYXR0ZW1wdHMYAyABKA0SEQoJb25lX2FjdG9yGAQgASgIIjEKCk5hbWVkUGF1c2USDgoGbWlsbGlzGAEgASgNEhMKC3dob2xlX3F1ZXVlGAIgASgIKnYKCERlbGl2ZXJ5EhgKFERFTElWRVJZX1VOU1BFQ0lGSUVEEAASGQoVREVMSVZFUllfQVRfTU9TVF9PTkNFEAESGgoWREVMSVZFUllfQVRfTEVBU1RfT05DRRACEhkKFURFTElWRVJZX0VYQUNUTFlfT05DRRADKjsKBFVuZG8SFAoQVU5ET19VTlNQRUNJRklFRBAAEg4KClVORE9fUkVORVcQARINCglVTkRPX0tFRVAQAiqJAQoHT3V0Y29tZRIXChNPVVRDT01FX1VOU1BFQ0lGSUVEEAASGgoWT1VUQ09NRV9NQVlCRV9FWEVDVVRFRBABEhgKFE9VVENPTUVfTk9UX0VYRUNVVEVEEAISGQoVT1VUQ09NRV9OT1RfQ09NTUlUVEVEEAMSFAoQT1VUQ09NRV9BTlNXRVJFRBAEKpwBCgVMaW1pdBIVChFMSU1JVF9VTlNQRUNJRklFRBAAEhEKDUxJTUlUX01BSUxCT1gQARISCg5MSU1JVF9NRVNTQUdFUxACEhAKDExJTUlUX1RJTUVSUxADEg4KCkxJTUlUX1NJWkUQBBINCglMSU1JVF9LRVkQBRISCg5MSU1JVF9PVkVSTE9BRBAGEhAKDExJTUlUX01FTU9SWRAHOkgKBWFjdG9yEh8uZ29vZ2xlLnByb3RvYnVmLlNlcnZpY2VPcHRpb25zGNW/AyABKAsyDy5jYWp1bi52MS5BY3RvclIFYWN0b3I6VwoNZHVyYWJsZV9hY3RvchIfLmdvb2dsZS5wcm90b2J1Zi5TZXJ2aWNlT3B0aW9ucxjbvwMgASgLMg8uY2FqdW4udjEuQWN0b3JSDGR1cmFibGVBY3RvcjpKCgZtZXRob2QSHi5nb29nbGUucHJvdG9idWYuTWV0aG9kT3B0aW9ucxjWvwMgASgLMhAuY2FqdW4udjEuTWV0aG9kUgZtZXRob2Q6MQoDa2V5Eh0uZ29vZ2xlLnByb3RvYnVmLkZpZWxkT3B0aW9ucxjXvwMgASgIUgNrZXk6NQoFaW5kZXgSHS5nb29nbGUucHJvdG9idWYuRmllbGRPcHRpb25zGNi/AyABKAhSBWluZGV4OjcKBnVuaXF1ZRIdLmdvb2dsZS5wcm90b2J1Zi5GaWVsZE9wdGlvbnMY2b8DIAEoCFIGdW5pcXVlOkMKBHJvd3MSHS5nb29nbGUucHJvdG9idWYuRmllbGRPcHRpb25zGNq/AyABKAsyDi5jYWp1bi52MS5Sb3dzUgRyb3dzQjBaLmdpdGh1Yi5jb20vY2FqdW4tZ28vY2FqdW4vZ2VuL2NhanVuL3YxO2NhanVudjFiBnByb3RvMw", [file_google_protobuf_descriptor, file_google_protobuf_duration]);
+  fileDesc("ChZjYWp1bi92MS9vcHRpb25zLnByb3RvEghjYWp1bi52MSKeAwoFQWN0b3ISDQoFc3RhdGUYASABKAkSJAoIZGVsaXZlcnkYAiABKA4yEi5jYWp1bi52MS5EZWxpdmVyeRIvCgxpZGxlX3RpbWVvdXQYAyABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24SGAoQbWFpbGJveF9jYXBhY2l0eRgEIAEoDRIOCgZzaGFyZHMYBSABKA0SDwoHYWxpYXNlcxgGIAMoCRIQCghpbnRlcm5hbBgHIAEoCBIPCgdpbmRleGVzGAggAygJEiYKA3R0bBgJIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIQCghzcWxfY29weRgKIAEoCBIMCgRyb3dzGAsgASgJEg8KB2hpc3RvcnkYDCABKAgSLgoLaGlzdG9yeV90dGwYDSABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24SEQoEaG9tZRgOIAEoCUgAiAEBEg4KBnVuaXF1ZRgPIAMoCRIcCgR1bmRvGBAgASgOMg4uY2FqdW4udjEuVW5kb0IHCgVfaG9tZSJbCgRSb3dzEgsKA2tleRgBIAEoCRImCgN0dGwYAiABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24SDAoEdGltZRgDIAEoCRIQCghzcWxfY29weRgEIAEoCCLMAgoGTWV0aG9kEiQKCGRlbGl2ZXJ5GAEgASgOMhIuY2FqdW4udjEuRGVsaXZlcnkSKgoHdGltZW91dBgCIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIPCgdvbmVfd2F5GAMgASgIEh4KBXJldHJ5GAQgASgLMg8uY2FqdW4udjEuUmV0cnkSEQoJaW1tdXRhYmxlGAUgASgIEhAKCGludGVybmFsGAYgASgIEg8KB3Byb2Nlc3MYByABKAgSHgoFcXVldWUYCCABKAsyDy5jYWp1bi52MS5RdWV1ZRIPCgdhbGlhc2VzGAkgAygJEi8KDHN0b3JlX3dpdGhpbhgKIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIPCgd2ZXJzaW9uGAsgASgNEhYKDm9sZGVzdF92ZXJzaW9uGAwgASgNImAKBVF1ZXVlEhQKDHN0cmljdF9vcmRlchgBIAEoCBIPCgdhdF9vbmNlGAIgASgNEhwKBHJhdGUYAyABKAsyDi5jYWp1bi52MS5SYXRlEhIKCm1heF9sZW5ndGgYBCABKA0iPQoEUmF0ZRINCgVjb3VudBgBIAEoDRImCgNwZXIYAiABKAsyGS5nb29nbGUucHJvdG9idWYuRHVyYXRpb24igQEKBVJldHJ5EjIKD2luaXRpYWxfYmFja29mZhgBIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIuCgttYXhfYmFja29mZhgCIAEoCzIZLmdvb2dsZS5wcm90b2J1Zi5EdXJhdGlvbhIUCgxtYXhfYXR0ZW1wdHMYAyABKA0iRwoKQ2FsbFN0YXR1cxIiCgdvdXRjb21lGAEgASgOMhEuY2FqdW4udjEuT3V0Y29tZRIVCg1pbnRlcm5hbF90ZXh0GAIgASgIInAKDUV4Y2VlZGVkTGltaXQSHgoFbGltaXQYASABKA4yDy5jYWp1bi52MS5MaW1pdBIaChJyZXRyeV9hZnRlcl9taWxsaXMYAiABKA0SEAoIYXR0ZW1wdHMYAyABKA0SEQoJb25lX2FjdG9yGAQgASgIIjEKCk5hbWVkUGF1c2USDgoGbWlsbGlzGAEgASgNEhMKC3dob2xlX3F1ZXVlGAIgASgIKnYKCERlbGl2ZXJ5EhgKFERFTElWRVJZX1VOU1BFQ0lGSUVEEAASGQoVREVMSVZFUllfQVRfTU9TVF9PTkNFEAESGgoWREVMSVZFUllfQVRfTEVBU1RfT05DRRACEhkKFURFTElWRVJZX0VYQUNUTFlfT05DRRADKjsKBFVuZG8SFAoQVU5ET19VTlNQRUNJRklFRBAAEg4KClVORE9fUkVORVcQARINCglVTkRPX0tFRVAQAiqJAQoHT3V0Y29tZRIXChNPVVRDT01FX1VOU1BFQ0lGSUVEEAASGgoWT1VUQ09NRV9NQVlCRV9FWEVDVVRFRBABEhgKFE9VVENPTUVfTk9UX0VYRUNVVEVEEAISGQoVT1VUQ09NRV9OT1RfQ09NTUlUVEVEEAMSFAoQT1VUQ09NRV9BTlNXRVJFRBAEKpwBCgVMaW1pdBIVChFMSU1JVF9VTlNQRUNJRklFRBAAEhEKDUxJTUlUX01BSUxCT1gQARISCg5MSU1JVF9NRVNTQUdFUxACEhAKDExJTUlUX1RJTUVSUxADEg4KCkxJTUlUX1NJWkUQBBINCglMSU1JVF9LRVkQBRISCg5MSU1JVF9PVkVSTE9BRBAGEhAKDExJTUlUX01FTU9SWRAHOkgKBWFjdG9yEh8uZ29vZ2xlLnByb3RvYnVmLlNlcnZpY2VPcHRpb25zGNW/AyABKAsyDy5jYWp1bi52MS5BY3RvclIFYWN0b3I6VwoNZHVyYWJsZV9hY3RvchIfLmdvb2dsZS5wcm90b2J1Zi5TZXJ2aWNlT3B0aW9ucxjbvwMgASgLMg8uY2FqdW4udjEuQWN0b3JSDGR1cmFibGVBY3RvcjpKCgZtZXRob2QSHi5nb29nbGUucHJvdG9idWYuTWV0aG9kT3B0aW9ucxjWvwMgASgLMhAuY2FqdW4udjEuTWV0aG9kUgZtZXRob2Q6MQoDa2V5Eh0uZ29vZ2xlLnByb3RvYnVmLkZpZWxkT3B0aW9ucxjXvwMgASgIUgNrZXk6NQoFaW5kZXgSHS5nb29nbGUucHJvdG9idWYuRmllbGRPcHRpb25zGNi/AyABKAhSBWluZGV4OjcKBnVuaXF1ZRIdLmdvb2dsZS5wcm90b2J1Zi5GaWVsZE9wdGlvbnMY2b8DIAEoCFIGdW5pcXVlOkMKBHJvd3MSHS5nb29nbGUucHJvdG9idWYuRmllbGRPcHRpb25zGNq/AyABKAsyDi5jYWp1bi52MS5Sb3dzUgRyb3dzQjBaLmdpdGh1Yi5jb20vY2FqdW4tZ28vY2FqdW4vZ2VuL2NhanVuL3YxO2NhanVudjFiBnByb3RvMw", [file_google_protobuf_descriptor, file_google_protobuf_duration]);
 
 /**
  * Describes the message cajun.v1.Actor.
@@ -98,9 +98,8 @@ export const UndoSchema = /*@__PURE__*/
   enumDesc(file_cajun_v1_options, 1);
 
 /**
- * Undo says what happens to the Go instance of an actor when a turn is rolled back, for example after
- * an error. An undo decodes the earlier state into new memory, so a Go field that points into the old
- * state no longer belongs to it.
+ * Undo says what happens to the Go instance of an actor when a turn is rolled back, for example after an error. A rollback decodes the
+ * earlier state into new memory, so a Go field that points into the old state no longer belongs to it.
  *
  * @generated from enum cajun.v1.Undo
  */
@@ -136,8 +135,8 @@ export const Limit = /*@__PURE__*/
   tsEnum(LimitSchema);
 
 /**
- * Turns the service into an actor kind. Its methods are AT_MOST_ONCE unless they or the service
- * declare another level. For an actor with a state, prefer durable_actor.
+ * Turns the service into an actor type. Its methods are AT_MOST_ONCE unless they or the service declare another level. For an actor with
+ * a state, prefer durable_actor.
  *
  * @generated from extension: cajun.v1.Actor actor = 57301;
  */
@@ -145,9 +144,8 @@ export const actor = /*@__PURE__*/
   extDesc(file_cajun_v1_options, 0);
 
 /**
- * Turns the service into an actor kind with safe defaults: delivery is DELIVERY_EXACTLY_ONCE, and
- * undo is UNDO_RENEW. The service and its methods can declare other values. A service has either
- * this option or actor.
+ * Turns the service into an actor type with safe defaults: delivery is DELIVERY_EXACTLY_ONCE, and undo is UNDO_RENEW. The service and its
+ * methods can declare other values. A service has either this option or actor.
  *
  * @generated from extension: cajun.v1.Actor durable_actor = 57307;
  */
@@ -172,8 +170,8 @@ export const key = /*@__PURE__*/
   extDesc(file_cajun_v1_options, 3);
 
 /**
- * Makes an index over this field of an actor's state, so that actors can be found by its value. The
- * field can be in a nested message. Repeated fields and maps cannot be indexed.
+ * Creates a secondary index on this field of an actor's state, so that actors can be found by its value. The field can be in a nested
+ * message. Repeated fields and maps cannot be indexed.
  *
  * @generated from extension: bool index = 57304;
  */
@@ -181,9 +179,8 @@ export const index = /*@__PURE__*/
   extDesc(file_cajun_v1_options, 4);
 
 /**
- * No two actors of the kind can have the same value in this field of their state. A commit with the
- * value of another actor fails with ALREADY_EXISTS. An empty field is no value. The field can be in a
- * nested message, and also has an index for queries.
+ * A unique constraint: no two actors of the type can have the same value in this field of their state. A commit with another actor's
+ * value fails with ALREADY_EXISTS. Empty fields are exempt. The field can be in a nested message, and is also indexed for queries.
  *
  * @generated from extension: bool unique = 57305;
  */
