@@ -106,6 +106,7 @@ func (s *server) handler() http.Handler {
 	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: s.node.Runtime().Homes(), Node: s.node})
 	adminv1connect.RegisterQueueServiceHandler(api, s.node.Runtime().Queues())
 	adminv1connect.RegisterProcessServiceHandler(api, s.node.Runtime().Processes())
+	adminv1connect.RegisterVersionServiceHandler(api, s.node.Runtime().Versions())
 	adminv1connect.RegisterLiveServiceHandler(api, s.node.Runtime().Live())
 	adminv1connect.RegisterDropServiceHandler(api, s.node.Runtime().Drops())
 	bulk := bulkapi.New(engine.InspectorOf(s.node.Runtime()))

@@ -42,7 +42,7 @@ func rightsOf(procedure string) (needed rights, isDeclared bool) {
 		api.HomeServiceGetHomeProcedure,
 		api.LiveServiceAwaitCommitProcedure,
 		api.ProcessServiceGetProcessProcedure,
-		api.ProcessServicePlanRewindProcedure:
+		api.VersionServicePlanRewindProcedure:
 		return rights{data: true}, true
 
 	// These stop a node, or start work that the program has asked for. They destroy nothing.
@@ -63,8 +63,8 @@ func rightsOf(procedure string) (needed rights, isDeclared bool) {
 		api.AdminServiceResetStateSchemasProcedure,
 		api.HomeServiceDeleteHomeProcedure,
 		api.LiveServiceWatchCallProcedure,
-		api.ProcessServiceMoveProcessesProcedure,
-		api.ProcessServiceRewindProcessProcedure,
+		api.VersionServiceMoveProcessesProcedure,
+		api.VersionServiceRewindProcessProcedure,
 		api.QueueServiceChangeQueueProcedure:
 		return rights{data: true, changes: true}, true
 

@@ -46,6 +46,7 @@ type Front interface {
 	Homes() adminv1connect.HomeServiceHandler
 	Queues() adminv1connect.QueueServiceHandler
 	Processes() adminv1connect.ProcessServiceHandler
+	Versions() adminv1connect.VersionServiceHandler
 	Live() adminv1connect.LiveServiceHandler
 	Drops() adminv1connect.DropServiceHandler
 	Renamed(request, reply proto.Message) proto.Message

@@ -146,6 +146,11 @@ func (n *Parts) Processes() adminv1connect.ProcessServiceHandler {
 	return inspect.Processes{Local: n.inspector}
 }
 
+// Versions returns the part of the API for operators that moves and rewinds processes. It does not check the caller.
+func (n *Parts) Versions() adminv1connect.VersionServiceHandler {
+	return inspect.Processes{Local: n.inspector}
+}
+
 // Live returns the part of the API for operators that follows the changes of an actor. It does not check the caller.
 func (n *Parts) Live() adminv1connect.LiveServiceHandler { return inspect.Live{Local: n.inspector} }
 

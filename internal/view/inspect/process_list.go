@@ -35,7 +35,7 @@ const (
 	maxSkipText = 500
 )
 
-// Processes implements cajun.admin.v1.ProcessService.
+// Processes implements cajun.admin.v1.ProcessService and VersionService.
 type Processes struct{ *Local }
 
 // statuses selects processes. Without any, it selects all that have not ended.

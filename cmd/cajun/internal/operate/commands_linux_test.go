@@ -24,6 +24,7 @@ import (
 type counting struct {
 	adminfake.Queues
 	adminv1connect.UnimplementedBulkServiceHandler
+	adminv1connect.UnimplementedVersionServiceHandler
 	changes atomic.Int32
 }
 

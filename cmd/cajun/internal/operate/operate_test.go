@@ -38,6 +38,9 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	if processes, ok := api.(adminv1connect.ProcessServiceHandler); ok {
 		adminv1connect.RegisterProcessServiceHandler(server, processes)
 	}
+	if versions, ok := api.(adminv1connect.VersionServiceHandler); ok {
+		adminv1connect.RegisterVersionServiceHandler(server, versions)
+	}
 	if drops, ok := api.(adminv1connect.DropServiceHandler); ok {
 		adminv1connect.RegisterDropServiceHandler(server, drops)
 	}

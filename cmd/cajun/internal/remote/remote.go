@@ -56,6 +56,7 @@ type Client struct {
 	adminv1connect.LiveServiceClient
 	adminv1connect.DropServiceClient
 	adminv1connect.ProcessServiceClient
+	adminv1connect.VersionServiceClient
 	adminv1connect.BulkServiceClient
 	url     *url.URL
 	timeout time.Duration
@@ -91,7 +92,8 @@ func New(c Config) (*Client, error) {
 	calls := connect.NewClient(connecthttp.NewTransport(client, to.String(), connecthttp.WithReadMaxBytes(maxReply)))
 	return &Client{adminv1connect.NewAdminServiceClient(calls), adminv1connect.NewCollectionServiceClient(calls), adminv1connect.NewHomeServiceClient(calls),
 		adminv1connect.NewQueueServiceClient(calls), adminv1connect.NewLiveServiceClient(calls), adminv1connect.NewDropServiceClient(calls),
-		adminv1connect.NewProcessServiceClient(calls), adminv1connect.NewBulkServiceClient(calls), to, c.Timeout, transport, check}, nil
+		adminv1connect.NewProcessServiceClient(calls), adminv1connect.NewVersionServiceClient(calls), adminv1connect.NewBulkServiceClient(calls),
+		to, c.Timeout, transport, check}, nil
 }
 
 // dialTimeout is shorter than the timeout of a call, so that the error tells an unreachable host from a slow answer.

@@ -1005,11 +1005,12 @@ const file_cajun_admin_v1_process_proto_rawDesc = "" +
 	"\x04step\x18\x04 \x01(\tB\x03\x80\x01\x01R\x04step\x12\x12\n" +
 	"\x04plan\x18\x05 \x01(\x06R\x04plan\"-\n" +
 	"\x15RewindProcessResponse\x12\x14\n" +
-	"\x05found\x18\x01 \x01(\bR\x05found2\xe3\x03\n" +
+	"\x05found\x18\x01 \x01(\bR\x05found2\xcd\x01\n" +
 	"\x0eProcessService\x12a\n" +
 	"\rListProcesses\x12$.cajun.admin.v1.ListProcessesRequest\x1a%.cajun.admin.v1.ListProcessesResponse\"\x03\x90\x02\x01\x12X\n" +
 	"\n" +
-	"GetProcess\x12!.cajun.admin.v1.GetProcessRequest\x1a\".cajun.admin.v1.GetProcessResponse\"\x03\x90\x02\x01\x12\\\n" +
+	"GetProcess\x12!.cajun.admin.v1.GetProcessRequest\x1a\".cajun.admin.v1.GetProcessResponse\"\x03\x90\x02\x012\xa6\x02\n" +
+	"\x0eVersionService\x12\\\n" +
 	"\rMoveProcesses\x12$.cajun.admin.v1.MoveProcessesRequest\x1a%.cajun.admin.v1.MoveProcessesResponse\x12X\n" +
 	"\n" +
 	"PlanRewind\x12!.cajun.admin.v1.PlanRewindRequest\x1a\".cajun.admin.v1.PlanRewindResponse\"\x03\x90\x02\x01\x12\\\n" +
@@ -1061,14 +1062,14 @@ var file_cajun_admin_v1_process_proto_depIdxs = []int32{
 	17, // 9: cajun.admin.v1.PlanRewindResponse.steps:type_name -> cajun.admin.v1.ProcessStep
 	0,  // 10: cajun.admin.v1.ProcessService.ListProcesses:input_type -> cajun.admin.v1.ListProcessesRequest
 	3,  // 11: cajun.admin.v1.ProcessService.GetProcess:input_type -> cajun.admin.v1.GetProcessRequest
-	7,  // 12: cajun.admin.v1.ProcessService.MoveProcesses:input_type -> cajun.admin.v1.MoveProcessesRequest
-	10, // 13: cajun.admin.v1.ProcessService.PlanRewind:input_type -> cajun.admin.v1.PlanRewindRequest
-	12, // 14: cajun.admin.v1.ProcessService.RewindProcess:input_type -> cajun.admin.v1.RewindProcessRequest
+	7,  // 12: cajun.admin.v1.VersionService.MoveProcesses:input_type -> cajun.admin.v1.MoveProcessesRequest
+	10, // 13: cajun.admin.v1.VersionService.PlanRewind:input_type -> cajun.admin.v1.PlanRewindRequest
+	12, // 14: cajun.admin.v1.VersionService.RewindProcess:input_type -> cajun.admin.v1.RewindProcessRequest
 	1,  // 15: cajun.admin.v1.ProcessService.ListProcesses:output_type -> cajun.admin.v1.ListProcessesResponse
 	4,  // 16: cajun.admin.v1.ProcessService.GetProcess:output_type -> cajun.admin.v1.GetProcessResponse
-	8,  // 17: cajun.admin.v1.ProcessService.MoveProcesses:output_type -> cajun.admin.v1.MoveProcessesResponse
-	11, // 18: cajun.admin.v1.ProcessService.PlanRewind:output_type -> cajun.admin.v1.PlanRewindResponse
-	13, // 19: cajun.admin.v1.ProcessService.RewindProcess:output_type -> cajun.admin.v1.RewindProcessResponse
+	8,  // 17: cajun.admin.v1.VersionService.MoveProcesses:output_type -> cajun.admin.v1.MoveProcessesResponse
+	11, // 18: cajun.admin.v1.VersionService.PlanRewind:output_type -> cajun.admin.v1.PlanRewindResponse
+	13, // 19: cajun.admin.v1.VersionService.RewindProcess:output_type -> cajun.admin.v1.RewindProcessResponse
 	15, // [15:20] is the sub-list for method output_type
 	10, // [10:15] is the sub-list for method input_type
 	10, // [10:10] is the sub-list for extension type_name
@@ -1090,7 +1091,7 @@ func file_cajun_admin_v1_process_proto_init() {
 			NumEnums:      0,
 			NumMessages:   14,
 			NumExtensions: 0,
-			NumServices:   1,
+			NumServices:   2,
 		},
 		GoTypes:           file_cajun_admin_v1_process_proto_goTypes,
 		DependencyIndexes: file_cajun_admin_v1_process_proto_depIdxs,

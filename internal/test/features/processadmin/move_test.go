@@ -20,7 +20,7 @@ func (w *world) wantMove(key string, moved, unchanged, unmoved int) map[string]s
 	reasons := make(map[string]string)
 	var got [3]int
 	for hasMore := true; hasMore; hasMore = request.GetPageToken() != "" {
-		page, err := w.api().MoveProcesses(w.t.Context(), request)
+		page, err := w.versions().MoveProcesses(w.t.Context(), request)
 		w.must(err)
 		got[0] += int(page.GetMoved())
 		got[1] += int(page.GetUnchanged())
@@ -76,7 +76,7 @@ func TestMoveTakesTheProcessesThatFit(t *testing.T) {
 			}
 		}
 
-		_, err := w.api().MoveProcesses(t.Context(), &adminv1.MoveProcessesRequest{Kind: orders.Name, Method: "Fulfill"})
+		_, err := w.versions().MoveProcesses(t.Context(), &adminv1.MoveProcessesRequest{Kind: orders.Name, Method: "Fulfill"})
 		wantError(t, err, `no workflow "Fulfill"`)
 	})
 }

@@ -16,7 +16,7 @@ import (
 // plan returns the request that rewinds the process of order 17, and the names of the steps that may repeat.
 func (w *world) plan(step string) (_ *adminv1.RewindProcessRequest, repeated string, _ error) {
 	number := w.latest("17").GetNumber()
-	plan, err := w.api().PlanRewind(w.t.Context(), &adminv1.PlanRewindRequest{Kind: orders.Name, Key: "17", Number: number, Step: step})
+	plan, err := w.versions().PlanRewind(w.t.Context(), &adminv1.PlanRewindRequest{Kind: orders.Name, Key: "17", Number: number, Step: step})
 	var names []string
 	for _, s := range plan.GetSteps() {
 		names = append(names, s.GetName())
@@ -28,7 +28,7 @@ func (w *world) rewind(step string) (repeated string) {
 	w.t.Helper()
 	request, repeated, err := w.plan(step)
 	w.must(err)
-	reply, err := w.api().RewindProcess(w.t.Context(), request)
+	reply, err := w.versions().RewindProcess(w.t.Context(), request)
 	if err != nil || !reply.GetFound() {
 		w.t.Fatalf("the rewind returns %v, %v", reply, err)
 	}
@@ -39,7 +39,7 @@ func (w *world) wantRefusal(step string, parts ...string) {
 	w.t.Helper()
 	request, _, err := w.plan(step)
 	wantError(w.t, err, parts...)
-	_, err = w.api().RewindProcess(w.t.Context(), request)
+	_, err = w.versions().RewindProcess(w.t.Context(), request)
 	wantError(w.t, err, parts...)
 }
 
@@ -89,7 +89,7 @@ func TestRewindLetsAStoppedProcessGoOn(t *testing.T) {
 		w.wantTurns("17", "note;note;")
 		w.wantProcess("17", "v1 WAITING")
 
-		_, err = w.api().RewindProcess(t.Context(), request)
+		_, err = w.versions().RewindProcess(t.Context(), request)
 		wantError(t, err, "has gone on")
 		w.Advance(time.Hour)
 		w.wantProcess("17", "v1 ENDED")

@@ -113,6 +113,10 @@ func (w *world) deploy(program ...cajun.Option) {
 
 func (w *world) pid(key string) cajun.Pid { return cajun.NewPid(w.Node(w.node), orders, key) }
 
+func (w *world) versions() adminv1connect.VersionServiceHandler {
+	return w.Node(w.node).Runtime().Versions()
+}
+
 func (w *world) api() adminv1connect.ProcessServiceHandler {
 	return w.Node(w.node).Runtime().Processes()
 }

@@ -65,7 +65,7 @@ func (w *world) startVersions(machine int) cajun.Option {
 // moveWorkflows moves the workflows of a method whose actors have come to a machine with another version.
 func moveWorkflows(ctx context.Context, c *client) {
 	method := faults.Pick(c.Rand, "Flow", "Job", "Saga", "Tree", "Twig", "Leaf")
-	reply, err := c.node().Runtime().Processes().MoveProcesses(ctx, &adminv1.MoveProcessesRequest{Kind: promisesv1cajun.CellKind, Method: method})
+	reply, err := c.node().Runtime().Versions().MoveProcesses(ctx, &adminv1.MoveProcessesRequest{Kind: promisesv1cajun.CellKind, Method: method})
 	c.w.locked(func() {
 		c.w.note("move of "+method+":", []any{reply, err})
 		c.w.numbers["moved workflows"] += int(reply.GetMoved())

@@ -183,7 +183,7 @@ func (s *scenario) deploy(kinds ...faults.Kind) {
 
 // move makes the request of "cajun processes move".
 func (s *scenario) move() {
-	reply, err := s.Client().Runtime().Processes().MoveProcesses(s.t.Context(), &adminv1.MoveProcessesRequest{Kind: kind.Name, Method: "Fulfil"})
+	reply, err := s.Client().Runtime().Versions().MoveProcesses(s.t.Context(), &adminv1.MoveProcessesRequest{Kind: kind.Name, Method: "Fulfil"})
 	s.must(err)
 	s.note("MOVE of %d orders, but not of %v", reply.GetMoved(), reply.GetUnmoved())
 	s.counts[moves] += int(reply.GetMoved())

@@ -15,6 +15,8 @@ import (
 const (
 	// ProcessServiceName is the fully-qualified name of the ProcessService service.
 	ProcessServiceName = "cajun.admin.v1.ProcessService"
+	// VersionServiceName is the fully-qualified name of the VersionService service.
+	VersionServiceName = "cajun.admin.v1.VersionService"
 )
 
 // These constants are the procedure names of the RPCs defined in this package. They're exposed at
@@ -30,14 +32,14 @@ const (
 	ProcessServiceListProcessesProcedure = "/cajun.admin.v1.ProcessService/ListProcesses"
 	// ProcessServiceGetProcessProcedure is the procedure name of the ProcessService's GetProcess RPC.
 	ProcessServiceGetProcessProcedure = "/cajun.admin.v1.ProcessService/GetProcess"
-	// ProcessServiceMoveProcessesProcedure is the procedure name of the ProcessService's MoveProcesses
+	// VersionServiceMoveProcessesProcedure is the procedure name of the VersionService's MoveProcesses
 	// RPC.
-	ProcessServiceMoveProcessesProcedure = "/cajun.admin.v1.ProcessService/MoveProcesses"
-	// ProcessServicePlanRewindProcedure is the procedure name of the ProcessService's PlanRewind RPC.
-	ProcessServicePlanRewindProcedure = "/cajun.admin.v1.ProcessService/PlanRewind"
-	// ProcessServiceRewindProcessProcedure is the procedure name of the ProcessService's RewindProcess
+	VersionServiceMoveProcessesProcedure = "/cajun.admin.v1.VersionService/MoveProcesses"
+	// VersionServicePlanRewindProcedure is the procedure name of the VersionService's PlanRewind RPC.
+	VersionServicePlanRewindProcedure = "/cajun.admin.v1.VersionService/PlanRewind"
+	// VersionServiceRewindProcessProcedure is the procedure name of the VersionService's RewindProcess
 	// RPC.
-	ProcessServiceRewindProcessProcedure = "/cajun.admin.v1.ProcessService/RewindProcess"
+	VersionServiceRewindProcessProcedure = "/cajun.admin.v1.VersionService/RewindProcess"
 )
 
 var (
@@ -57,28 +59,6 @@ var (
 			IdempotencyLevel: connect.IdempotencyNoSideEffects,
 		}
 	})
-	processServiceMoveProcessesSpec = sync.OnceValue(func() connect.Spec {
-		return connect.Spec{
-			StreamType: connect.StreamTypeUnary,
-			Schema:     v1.File_cajun_admin_v1_process_proto.Services().ByName("ProcessService").Methods().ByName("MoveProcesses"),
-			Procedure:  ProcessServiceMoveProcessesProcedure,
-		}
-	})
-	processServicePlanRewindSpec = sync.OnceValue(func() connect.Spec {
-		return connect.Spec{
-			StreamType:       connect.StreamTypeUnary,
-			Schema:           v1.File_cajun_admin_v1_process_proto.Services().ByName("ProcessService").Methods().ByName("PlanRewind"),
-			Procedure:        ProcessServicePlanRewindProcedure,
-			IdempotencyLevel: connect.IdempotencyNoSideEffects,
-		}
-	})
-	processServiceRewindProcessSpec = sync.OnceValue(func() connect.Spec {
-		return connect.Spec{
-			StreamType: connect.StreamTypeUnary,
-			Schema:     v1.File_cajun_admin_v1_process_proto.Services().ByName("ProcessService").Methods().ByName("RewindProcess"),
-			Procedure:  ProcessServiceRewindProcessProcedure,
-		}
-	})
 )
 
 // ProcessServiceClient is a client for the cajun.admin.v1.ProcessService service.
@@ -88,15 +68,6 @@ type ProcessServiceClient interface {
 	ListProcesses(context.Context, *v1.ListProcessesRequest) (*v1.ListProcessesResponse, error)
 	// GetProcess returns one process with its request and the results of its steps.
 	GetProcess(context.Context, *v1.GetProcessRequest) (*v1.GetProcessResponse, error)
-	// MoveProcesses gives the open processes and dead letters of a method the version with which their owners start new ones, if their
-	// stored steps fit that version. A running attempt of such a process is cancelled, and repeated with its key. It is safe to repeat
-	// the request. Since v0.6.0, like the following methods.
-	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
-	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
-	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
-	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
-	// it was a dead letter. No compensation runs for the dropped steps.
-	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
 }
 
 // NewProcessServiceClient constructs a client for the cajun.admin.v1.ProcessService service.
@@ -112,15 +83,6 @@ type ProcessServiceHandler interface {
 	ListProcesses(context.Context, *v1.ListProcessesRequest) (*v1.ListProcessesResponse, error)
 	// GetProcess returns one process with its request and the results of its steps.
 	GetProcess(context.Context, *v1.GetProcessRequest) (*v1.GetProcessResponse, error)
-	// MoveProcesses gives the open processes and dead letters of a method the version with which their owners start new ones, if their
-	// stored steps fit that version. A running attempt of such a process is cancelled, and repeated with its key. It is safe to repeat
-	// the request. Since v0.6.0, like the following methods.
-	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
-	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
-	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
-	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
-	// it was a dead letter. No compensation runs for the dropped steps.
-	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
 }
 
 // RegisterProcessServiceHandler registers svc as the cajun.admin.v1.ProcessService implementation
@@ -130,9 +92,6 @@ func RegisterProcessServiceHandler(server *connect.Server, svc ProcessServiceHan
 	server.Register(
 		connect.Method{Spec: processServiceListProcessesSpec(), Handler: adapter.listProcesses},
 		connect.Method{Spec: processServiceGetProcessSpec(), Handler: adapter.getProcess},
-		connect.Method{Spec: processServiceMoveProcessesSpec(), Handler: adapter.moveProcesses},
-		connect.Method{Spec: processServicePlanRewindSpec(), Handler: adapter.planRewind},
-		connect.Method{Spec: processServiceRewindProcessSpec(), Handler: adapter.rewindProcess},
 	)
 }
 
@@ -145,18 +104,6 @@ func (UnimplementedProcessServiceHandler) ListProcesses(context.Context, *v1.Lis
 
 func (UnimplementedProcessServiceHandler) GetProcess(context.Context, *v1.GetProcessRequest) (*v1.GetProcessResponse, error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.GetProcess is not implemented")
-}
-
-func (UnimplementedProcessServiceHandler) MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error) {
-	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.MoveProcesses is not implemented")
-}
-
-func (UnimplementedProcessServiceHandler) PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error) {
-	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.PlanRewind is not implemented")
-}
-
-func (UnimplementedProcessServiceHandler) RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error) {
-	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.ProcessService.RewindProcess is not implemented")
 }
 
 type processServiceClient struct {
@@ -174,30 +121,6 @@ func (c *processServiceClient) ListProcesses(ctx context.Context, req *v1.ListPr
 func (c *processServiceClient) GetProcess(ctx context.Context, req *v1.GetProcessRequest) (*v1.GetProcessResponse, error) {
 	var res v1.GetProcessResponse
 	if err := c.client.CallUnary(ctx, processServiceGetProcessSpec(), req, &res); err != nil {
-		return nil, err
-	}
-	return &res, nil
-}
-
-func (c *processServiceClient) MoveProcesses(ctx context.Context, req *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error) {
-	var res v1.MoveProcessesResponse
-	if err := c.client.CallUnary(ctx, processServiceMoveProcessesSpec(), req, &res); err != nil {
-		return nil, err
-	}
-	return &res, nil
-}
-
-func (c *processServiceClient) PlanRewind(ctx context.Context, req *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error) {
-	var res v1.PlanRewindResponse
-	if err := c.client.CallUnary(ctx, processServicePlanRewindSpec(), req, &res); err != nil {
-		return nil, err
-	}
-	return &res, nil
-}
-
-func (c *processServiceClient) RewindProcess(ctx context.Context, req *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error) {
-	var res v1.RewindProcessResponse
-	if err := c.client.CallUnary(ctx, processServiceRewindProcessSpec(), req, &res); err != nil {
 		return nil, err
 	}
 	return &res, nil
@@ -229,7 +152,120 @@ func (h processServiceHandler) getProcess(ctx context.Context, _ connect.Spec, s
 	return stream.Send(res)
 }
 
-func (h processServiceHandler) moveProcesses(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+var (
+	versionServiceMoveProcessesSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType: connect.StreamTypeUnary,
+			Schema:     v1.File_cajun_admin_v1_process_proto.Services().ByName("VersionService").Methods().ByName("MoveProcesses"),
+			Procedure:  VersionServiceMoveProcessesProcedure,
+		}
+	})
+	versionServicePlanRewindSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType:       connect.StreamTypeUnary,
+			Schema:           v1.File_cajun_admin_v1_process_proto.Services().ByName("VersionService").Methods().ByName("PlanRewind"),
+			Procedure:        VersionServicePlanRewindProcedure,
+			IdempotencyLevel: connect.IdempotencyNoSideEffects,
+		}
+	})
+	versionServiceRewindProcessSpec = sync.OnceValue(func() connect.Spec {
+		return connect.Spec{
+			StreamType: connect.StreamTypeUnary,
+			Schema:     v1.File_cajun_admin_v1_process_proto.Services().ByName("VersionService").Methods().ByName("RewindProcess"),
+			Procedure:  VersionServiceRewindProcessProcedure,
+		}
+	})
+)
+
+// VersionServiceClient is a client for the cajun.admin.v1.VersionService service.
+type VersionServiceClient interface {
+	// MoveProcesses gives the open processes and dead letters of a method the version with which their owners start new ones, if their
+	// stored steps fit that version. A running attempt of such a process is cancelled, and repeated with its key. It is safe to repeat
+	// the request.
+	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
+	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
+	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
+	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
+	// it was a dead letter. No compensation runs for the dropped steps.
+	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
+}
+
+// NewVersionServiceClient constructs a client for the cajun.admin.v1.VersionService service.
+// Multiple service clients may share a single connect.Client.
+func NewVersionServiceClient(client *connect.Client) VersionServiceClient {
+	return &versionServiceClient{client: client}
+}
+
+// VersionServiceHandler is an implementation of the cajun.admin.v1.VersionService service.
+type VersionServiceHandler interface {
+	// MoveProcesses gives the open processes and dead letters of a method the version with which their owners start new ones, if their
+	// stored steps fit that version. A running attempt of such a process is cancelled, and repeated with its key. It is safe to repeat
+	// the request.
+	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
+	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
+	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
+	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
+	// it was a dead letter. No compensation runs for the dropped steps.
+	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
+}
+
+// RegisterVersionServiceHandler registers svc as the cajun.admin.v1.VersionService implementation
+// on server.
+func RegisterVersionServiceHandler(server *connect.Server, svc VersionServiceHandler) {
+	adapter := versionServiceHandler{svc: svc}
+	server.Register(
+		connect.Method{Spec: versionServiceMoveProcessesSpec(), Handler: adapter.moveProcesses},
+		connect.Method{Spec: versionServicePlanRewindSpec(), Handler: adapter.planRewind},
+		connect.Method{Spec: versionServiceRewindProcessSpec(), Handler: adapter.rewindProcess},
+	)
+}
+
+// UnimplementedVersionServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedVersionServiceHandler struct{}
+
+func (UnimplementedVersionServiceHandler) MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.VersionService.MoveProcesses is not implemented")
+}
+
+func (UnimplementedVersionServiceHandler) PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.VersionService.PlanRewind is not implemented")
+}
+
+func (UnimplementedVersionServiceHandler) RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, "cajun.admin.v1.VersionService.RewindProcess is not implemented")
+}
+
+type versionServiceClient struct {
+	client *connect.Client
+}
+
+func (c *versionServiceClient) MoveProcesses(ctx context.Context, req *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error) {
+	var res v1.MoveProcessesResponse
+	if err := c.client.CallUnary(ctx, versionServiceMoveProcessesSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *versionServiceClient) PlanRewind(ctx context.Context, req *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error) {
+	var res v1.PlanRewindResponse
+	if err := c.client.CallUnary(ctx, versionServicePlanRewindSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+func (c *versionServiceClient) RewindProcess(ctx context.Context, req *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error) {
+	var res v1.RewindProcessResponse
+	if err := c.client.CallUnary(ctx, versionServiceRewindProcessSpec(), req, &res); err != nil {
+		return nil, err
+	}
+	return &res, nil
+}
+
+type versionServiceHandler struct{ svc VersionServiceHandler }
+
+func (h versionServiceHandler) moveProcesses(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
 	var req v1.MoveProcessesRequest
 	if err := stream.Receive(&req); err != nil {
 		return err
@@ -241,7 +277,7 @@ func (h processServiceHandler) moveProcesses(ctx context.Context, _ connect.Spec
 	return stream.Send(res)
 }
 
-func (h processServiceHandler) planRewind(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+func (h versionServiceHandler) planRewind(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
 	var req v1.PlanRewindRequest
 	if err := stream.Receive(&req); err != nil {
 		return err
@@ -253,7 +289,7 @@ func (h processServiceHandler) planRewind(ctx context.Context, _ connect.Spec, s
 	return stream.Send(res)
 }
 
-func (h processServiceHandler) rewindProcess(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
+func (h versionServiceHandler) rewindProcess(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
 	var req v1.RewindProcessRequest
 	if err := stream.Receive(&req); err != nil {
 		return err
