@@ -3,6 +3,7 @@ package engine_test
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -174,16 +175,20 @@ func TestUncertainCommits(t *testing.T) {
 	}
 }
 
-// fencedStore refuses commits as if another node had sealed the shard.
+// fencedStore lets another node seal the shard just before a commit. The store then refuses that commit, and all later commits and
+// loads of the old owner.
 type fencedStore struct {
 	state.Store
-	refuse func(state.Commit) bool
+	fencesNextCommit atomic.Bool
 }
 
 func (s *fencedStore) Commit(ctx context.Context, cs []state.Commit) error {
-	for _, c := range cs {
-		if s.refuse != nil && s.refuse(c) {
-			return &state.FencedError{Shard: c.Actor.Shard, Current: state.Fence{Epoch: c.Fence.Epoch + 1, Session: "another"}}
+	isFenced := s.fencesNextCommit.Swap(false)
+	if isFenced {
+		next := state.Fence{Epoch: cs[0].Fence.Epoch + 1, Session: "another"}
+		errs := s.Seal(ctx, []state.Seal{{Shard: cs[0].Actor.Shard, Fence: next}})
+		if errs[0] != nil {
+			return errs[0]
 		}
 	}
 	return s.Store.Commit(ctx, cs)
@@ -197,13 +202,13 @@ func TestFencedCommit(t *testing.T) {
 		store := &fencedStore{Store: memstate.New()}
 		w := newWorld(t, 2, cajun.WithState(store))
 		pid := w.counterOn(0, 1, "a")
-		store.refuse = func(state.Commit) bool { store.refuse = nil; return true }
+		store.fencesNextCommit.Store(true)
 		_, err := pid.Add(testContext(t), &probev1.AddRequest{Amount: 1})
 		if o := cajun.OutcomeOf(err); err == nil || o == guarantee.NotExecuted || o == guarantee.Answered {
 			t.Errorf("the error has the wrong outcome %v: %v", o, err)
 		}
 		wantSum(t, pid, 0, 0)
-		store.refuse = func(state.Commit) bool { store.refuse = nil; return true }
+		store.fencesNextCommit.Store(true)
 		if _, err := pid.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil {
 			t.Errorf("the EXACTLY_ONCE call was not retried: %v", err)
 		}
