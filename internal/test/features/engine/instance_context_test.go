@@ -6,6 +6,7 @@ import (
 	"iter"
 	"log/slog"
 	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -22,14 +23,17 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // lives is a cluster that records the instances of one counter.
 type lives struct {
 	*world
-	pid probev1cajun.CounterPid
+	pid   probev1cajun.CounterPid
+	store *fencedStore
 	// construct runs in each constructor, and its error is that of the constructor.
 	construct func(*cajun.Self) error
 	// failsUndo makes the next OnUndo fail, so that the actor gets a new instance. isFull fills the memory.
@@ -53,7 +57,7 @@ func (c livingCounter) OnUndo(context.Context) error {
 }
 
 func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives {
-	l := &lives{construct: construct}
+	l := &lives{construct: construct, store: &fencedStore{Store: memstate.New()}}
 	s := newStage()
 	s.on("panic", func(context.Context, *cajun.Self) error { panic("a fault") })
 	s.on("exit", func(context.Context, *cajun.Self) error { runtime.Goexit(); return nil })
@@ -69,7 +73,7 @@ func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives
 		return &livingCounter{&counter{stage: s, self: self, state: state}, failsUndo}, l.construct(self)
 	})
 	gauge := cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = l; return nil })
-	cluster := cajuntest.Start(t, nodes, host, gauge, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	cluster := cajuntest.Start(t, nodes, host, gauge, cajun.WithState(l.store), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	l.world = &world{Cluster: cluster, stage: s, t: t}
 	l.pid = probev1cajun.NewCounterPid(cluster.Client(), "a")
 	return l
@@ -98,6 +102,17 @@ func (l *lives) mustRun(script string) {
 	l.t.Helper()
 	if err := l.run(script); err != nil {
 		l.t.Fatal(err)
+	}
+}
+
+// neighbour returns another counter of the same shard.
+func (l *lives) neighbour() probev1cajun.CounterPid {
+	const shards = 64
+	for i := 0; ; i++ {
+		key := strconv.Itoa(i)
+		if placement.ShardOf(key, shards) == placement.ShardOf("a", shards) {
+			return probev1cajun.NewCounterPid(l.Client(), key)
+		}
 	}
 }
 
@@ -144,6 +159,11 @@ func TestEndsOfInstances(t *testing.T) {
 			time.Sleep(untilAbandoned)
 		}},
 		{"lost shard", "lost its shard", func(l *lives) {
+			l.store.fencesNextCommit.Store(true)
+			_, _ = l.neighbour().Add(l.t.Context(), &probev1.AddRequest{Amount: 1})
+		}},
+		// The node drops its shards and closes at the same time, so either can be the cause.
+		{"lost session", "node", func(l *lives) {
 			owner := l.Owner(l.pid)
 			l.hold("stuck") // an idle actor would be passivated first
 			go l.run("stuck")
