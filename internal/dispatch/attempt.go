@@ -235,10 +235,10 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		o.recordFailure(fail, isFirstRound)
 		fail.Outcome = o.outcome
 
+		if earlier != "" && earlier != fail.Message && o.isCutShort(fail) {
+			fail.Message = rpc.CleanText(fail.Message + "; an earlier attempt has failed: " + earlier)
+		}
 		if !o.mayRetry(fail) {
-			if earlier != "" && fail.IsTimeoutOrCancel() && !fail.IsAnswer() { // the retries may have taken all the time
-				fail.Message = rpc.CleanText(fail.Message + "; an earlier attempt has failed: " + earlier)
-			}
 			return r
 		}
 		if o.lastOutcome != guarantee.MaybeExecuted && !o.knowsNextOwner() { // otherwise it has only timed out, or was redirected
@@ -269,6 +269,18 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		o.span.Event("cajun.retry", fail.Message)
 		changed = s.Table.Changed()
 	}
+}
+
+// isCutShort reports whether the deadline or a cancellation has ended the call during its latest attempt. That failure may say no more
+// than this, whatever its code.
+func (o *outgoing) isCutShort(latest *rpc.Failure) bool {
+	switch {
+	case latest.IsAnswer():
+		return false
+	case o.mayRetry(latest):
+		return o.Remaining() <= 0
+	}
+	return latest.IsTimeoutOrCancel()
 }
 
 // recordFailure adds a failed attempt to the outcome of the call. isFirstRound is false if an interceptor repeats a call that may have run.

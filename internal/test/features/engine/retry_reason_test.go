@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -44,4 +45,40 @@ func TestDeadlineInRetryKeepsReason(t *testing.T) {
 			t.Errorf("the error is %v", err)
 		}
 	})
+}
+
+// TestLateRetryKeepsReason lets the deadline pass during a retry that fails with an error which allows a further one. That is what an
+// operator's request gets from a store that has run out of time.
+func TestLateRetryKeepsReason(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		store := &failsThenWaits{Store: memstate.New()}
+		c := cajuntest.Start(t, 1, cajun.WithState(store), cells[*wrapperspb.StringValue]())
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+
+		request := &adminv1.ListProcessesRequest{Kind: cellKind.Name, Key: "a"}
+		_, err := c.Node(0).Runtime().Processes().ListProcesses(ctx, request)
+		if !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(fmt.Sprint(err), "bad block") {
+			t.Errorf("the error is %v", err)
+		}
+	})
+}
+
+// failsThenWaits refuses the first load of the actor "a". The later ones wait until their context ends.
+type failsThenWaits struct {
+	state.Store
+	hasFailed atomic.Bool
+}
+
+func (s *failsThenWaits) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+	if a.Key != "a" {
+		return s.Store.Load(ctx, a, f)
+	}
+
+	hadFailed := s.hasFailed.Swap(true)
+	if !hadFailed {
+		return state.Snapshot{}, errors.New("bad block")
+	}
+	<-ctx.Done()
+	return state.Snapshot{}, ctx.Err()
 }
