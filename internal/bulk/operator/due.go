@@ -88,7 +88,7 @@ func (d *Due) Warning() []string {
 		case adminv1.DueWork_SORT_PROCESS:
 			what = "processes"
 			advice = "These keep their own keys, unless --as has moved them, or a deployment has replaced a step. " +
-				"Stop one that must not go on with: cajun processes cancel KIND/KEY METHOD"
+				"Stop one that must not go on with \"cajun processes cancel KIND/KEY METHOD\", which runs compensations only with --compensate"
 		}
 		lines = append(lines, fmt.Sprintf("  %s for %s: %d, such as in %s", what, m.name, d.lines[m].count, d.lines[m].first))
 		if i+1 == len(all) || all[i+1].sort != m.sort {
