@@ -7,7 +7,6 @@ import (
 	"hash/fnv"
 	"maps"
 	"slices"
-	"strings"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -52,13 +51,20 @@ func PlanRewind(row *statev1.StoredTask, steps map[string]*statev1.Step, name st
 	return planCut(entries, from), nil
 }
 
-// notResent begins each refusal of PlanResend.
-const notResent = "the workflow was not resent, because "
+// resendRefusalType is the full name of the detail that each refusal of PlanResend has.
+const resendRefusalType = "cajun.state.v1.ResendRefusal"
+
+// refuseResend returns a refusal of PlanResend. why is a clause.
+func refuseResend(code connect.Code, why string) *rpc.Failure {
+	f := rpc.Refuse(code, "the workflow was not resent, because %s", why)
+	f.Details = []*connect.ErrorDetail{{Type: resendRefusalType}}
+	return f
+}
 
 // IsResendRefusal reports whether PlanResend has caused an error, perhaps on another node. It concerns only one dead letter.
 func IsResendRefusal(err error) bool {
 	e, ok := errors.AsType[*connect.Error](err)
-	return ok && strings.Contains(e.Message(), notResent)
+	return ok && slices.ContainsFunc(e.Details(), func(d *connect.ErrorDetail) bool { return d.Type == resendRefusalType })
 }
 
 // PlanResend returns the plan that lets the step of a dead letter's final error run again. It is empty without such a step.
@@ -74,7 +80,7 @@ func PlanResend(dead *statev1.StoredTask, steps map[string]*statev1.Step) (*Rewi
 	}
 	entries, err := script.Entries(steps)
 	if err != nil {
-		return nil, rpc.Refuse(connect.CodeDataLoss, notResent+"its stored steps are damaged: discard it")
+		return nil, refuseResend(connect.CodeDataLoss, "its stored steps are damaged: discard it")
 	}
 
 	from := slices.IndexFunc(entries, func(e script.Entry) bool { return e.Sort == script.End && e.Name == name })
@@ -83,7 +89,7 @@ func PlanResend(dead *statev1.StoredTask, steps map[string]*statev1.Step) (*Rewi
 		entries = append(entries, script.Entry{Number: uint32(from + 1), Sort: script.End, Name: name, Row: steps[name]})
 	}
 	if o := cmp.Or(checkCompensations(dead, entries[from:]), checkChildren(entries, from)); o != nil {
-		return nil, rpc.FailedPrecondition(notResent+"%s", o.ofResend)
+		return nil, refuseResend(connect.CodeFailedPrecondition, o.ofResend)
 	}
 
 	// Nobody is asked before a Resend, so it repeats as little as it can.

@@ -25,11 +25,11 @@ func (s *shop) resend() error {
 	return errors.New("there is no dead letter")
 }
 
-// resendAll resends all dead letters as the command does.
+// resendAll resends all dead letters as the command does. The client has no actors, so their refusals come from another node.
 func (s *shop) resendAll(inPages bool) (pages int, _ error) {
 	request := &adminv1.ResendDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Kind: orders.Name}, InPages: inPages}
 	for {
-		reply, err := s.Node(s.node).Runtime().Admin().ResendDeadLetters(s.t.Context(), request)
+		reply, err := s.Client().Runtime().Admin().ResendDeadLetters(s.t.Context(), request)
 		pages++
 		request.PageToken = reply.GetNextPageToken()
 		if err != nil || request.PageToken == "" {
