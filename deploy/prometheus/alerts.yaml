@@ -110,6 +110,13 @@ groups:
         annotations:
           summary: "{{ $value }} queues of {{ $labels.rpc_method }} are blocked, and wait for an operator."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunqueueblocked
+      - alert: CajunWorkflowsStopped
+        expr: sum by (job, cajun_kind) (max_over_time(cajun_processes_stopped[2m])) > 0 # a new owner has to replay them first
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Workflows of {{ $labels.cajun_kind }} have stopped, because their code differs from their stored steps."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunworkflowsstopped
       - alert: CajunUnserved
         expr: max by (job, cajun_kind) (max_over_time(cajun_unserved[5m])) > 0 # a new leader has to count first
         for: 15m

@@ -18,6 +18,8 @@ tests:
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '1x27 0x13'}
       - {series: 'cajun_queue_blocked{job="c",instance="b",rpc_method="k/M"}', values: '0x27 1x13'} # the actor moves
+      - {series: 'cajun_processes_stopped{job="c",instance="a",cajun_kind="k"}', values: '2x26 0x14'}
+      - {series: 'cajun_processes_stopped{job="c",instance="b",cajun_kind="k"}', values: '0x27 2x13'} # the next owner, a minute later
       - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '3x24 0x15'}
       - {series: 'cajun_unserved{job="c",instance="b",cajun_kind="k"}', values: '0x26 3x13'} # the next leader
       - {series: 'cajun_background_behind_seconds{job="c",instance="a",cajun_work="sql_copy"}', values: '0+60x40'}
@@ -57,6 +59,7 @@ tests:
           - {labels: '{alertname="CajunHandlersAbandoned"}', value: 1}
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
           - {labels: '{alertname="CajunQueueBlocked"}', value: 1}
+          - {labels: '{alertname="CajunWorkflowsStopped"}', value: 1}
           - {labels: '{alertname="CajunUnserved"}', value: 1}
           - {labels: '{alertname="CajunBackgroundWorkStalled"}', value: 1}
           - {labels: '{alertname="CajunTimersLate"}', value: 1}
@@ -79,6 +82,7 @@ tests:
       - {series: 'cajun_handlers_abandoned_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '0x40'}
+      - {series: 'cajun_processes_stopped{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_queue_paused{job="c",instance="a",rpc_method="k/M"}', values: '1x40'}
       - {series: 'cajun_agenda_delay_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
