@@ -130,32 +130,66 @@ func TestUntimedBurstToOneActor(t *testing.T) {
 	})
 }
 
+// slowCallers returns, for each protocol, a function that calls the script "slow" without a timeout, and reports whether that has succeeded.
+func slowCallers() map[string]func(*testing.T, *cajun.Node) func() bool {
+	const request = `{"name": "slow"}`
+	return map[string]func(*testing.T, *cajun.Node) func() bool{
+		"Connect": func(_ *testing.T, node *cajun.Node) func() bool {
+			h := gateway.NewHandler(node)
+			return func() bool { return runUntimed(h, "a", request).StatusCode == http.StatusOK }
+		},
+		"gRPC": func(_ *testing.T, node *cajun.Node) func() bool {
+			h := gateway.NewHandler(node)
+			envelope := string([]byte{0, 0, 0, 0, byte(len(request))}) + request
+			return func() bool {
+				r := run(h, "a", "application/grpc+json", envelope, "Grpc-Timeout", "", "Connect-Timeout-Ms", "")
+				return r.Trailer.Get("Grpc-Status") == "0"
+			}
+		},
+		"WebSocket": func(t *testing.T, node *cajun.Node) func() bool {
+			server := servePipes(t, socketHandler(node))
+			return func() bool {
+				s := server.open(t).greet() // on a shared socket, a frame would first wait for the earlier ones
+				s.send(`{"type":"call","id":1,"method":"lab.v1.Account/Run","key":"a","request":` + request + `}`)
+				return s.next().Error.Code == ""
+			}
+		},
+	}
+}
+
 // TestUntimedFloodOfOneActor checks that they wait only for some seconds if further ones keep arriving.
 func TestUntimedFloodOfOneActor(t *testing.T) {
-	untimedWorld(t, slowLab(), func(t *testing.T, node *cajun.Node) {
-		h := gateway.NewHandler(node)
-		for range 32 {
-			runUntimed(h, "a", `{"name": "slow"}`)
-		}
-
-		var good atomic.Int32
-		stop := every(130*time.Millisecond, func(int) {
-			began := time.Now()
-			r := runUntimed(h, "a", `{"name": "slow"}`)
-			if took := time.Since(began); took > 15*time.Second {
-				t.Errorf("after %v: %s", took, shown(r))
-			}
-			if r.StatusCode == http.StatusOK {
-				good.Add(1)
-			}
+	for protocol, newCaller := range slowCallers() {
+		t.Run(protocol, func(t *testing.T) {
+			untimedWorld(t, slowLab(), func(t *testing.T, node *cajun.Node) {
+				floodOneActor(t, newCaller(t, node))
+			}, cajun.WithDelivery(cajun.AtMostOnce))
 		})
-		<-time.After(40 * time.Second)
-		stop()
+	}
+}
 
-		if good.Load() < 38 {
-			t.Errorf("%d calls have succeeded, and the actor can take 40", good.Load())
+func floodOneActor(t *testing.T, call func() (hasSucceeded bool)) {
+	for range 32 {
+		call()
+	}
+
+	var good atomic.Int32
+	stop := every(130*time.Millisecond, func(int) {
+		began := time.Now()
+		hasSucceeded := call()
+		if took := time.Since(began); took > 15*time.Second {
+			t.Errorf("a call has taken %v, with the success %v", took, hasSucceeded)
 		}
-	}, cajun.WithDelivery(cajun.AtMostOnce))
+		if hasSucceeded {
+			good.Add(1)
+		}
+	})
+	<-time.After(40 * time.Second)
+	stop()
+
+	if good.Load() < 38 {
+		t.Errorf("%d calls have succeeded, and the actor can take 40", good.Load())
+	}
 }
 
 // TestUntimedRunsLong checks that a handler keeps the default timeout.
