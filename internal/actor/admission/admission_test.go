@@ -212,12 +212,14 @@ func TestSlowerStore(t *testing.T) {
 // TestSlowerStoreOfBusyNode is TestSlowerStore for a node that never has few commits, and whose callers have little time.
 func TestSlowerStoreOfBusyNode(t *testing.T) {
 	withMachine(t, func(t *testing.T, m *machine) {
+		// Without the nanoseconds, commits would end at the very instant of an arrival or a sample, in an order that the scheduler picks.
+		const quickCommit, slowCommit = 20*time.Millisecond + 13, 320*time.Millisecond + 101
 		slow := time.Now().Add(time.Second)
 		r := m.run(calls{500, 11 * time.Second, time.Second, nil, func() {
 			if time.Now().Before(slow) {
-				m.commit(20 * time.Millisecond)
+				m.commit(quickCommit)
 			} else {
-				m.commit(320 * time.Millisecond)
+				m.commit(slowCommit)
 			}
 		}})[0]
 		t.Log(r)
