@@ -127,15 +127,17 @@ func TestDeleteContinues(t *testing.T) {
 		}
 		var stuck sync.WaitGroup
 		defer stuck.Wait()
-		stuck.Go(func() { _, _ = w.invoice("acme/0").Run(t.Context(), w.program.Request(slowly(9*time.Second))) }) // its node is killed
-		time.Sleep(time.Millisecond)
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
+		// This caller gives up, too. Its retry after the kill could create the deleted actor again, which would then count twice.
+		stuck.Go(func() { _, _ = w.invoice("acme/0").Run(ctx, w.program.Request(slowly(9*time.Second))) })
+		time.Sleep(time.Millisecond)
 		err := w.home("acme").WithProgress(func(cajun.HomeProgress) { cancel() }).Delete(ctx)
 		left := sum(t, w.home("acme")).GetActors()
 		if err == nil || left < 2 || left == actors {
 			t.Fatalf("%d actors are left, error %v", left, err)
 		}
+		stuck.Wait()
 		w.Kill(w.Owner(w.invoice("acme")))
 		var done cajun.HomeProgress
 		err = w.home("acme").WithProgress(func(p cajun.HomeProgress) { done = p }).Delete(t.Context())
