@@ -89,15 +89,24 @@ func (c *crowd) callBehind(send function, limit time.Duration, caller func(i int
 	var all sync.WaitGroup
 	c.run("room", steps())
 	began := time.Now()
-	for i := range 40 {
-		all.Go(func() {
-			pass(5 * time.Millisecond)
-			if err := caller(i); err != nil {
-				c.t.Error(err)
-			}
-		})
+
+	// The room's handler starts the callers. Its own call can be retried, and callers that came before it would find no message.
+	startCallers := sync.OnceFunc(func() {
+		for i := range 40 {
+			all.Go(func() {
+				pass(5 * time.Millisecond)
+				if err := caller(i); err != nil {
+					c.t.Error(err)
+				}
+			})
+		}
+	})
+	begin := func(context.Context, *stage) error {
+		startCallers()
+		return nil
 	}
-	c.run("room", steps(rest(10), send, tell("bob", note(1))))
+
+	c.run("room", steps(begin, rest(10), send, tell("bob", note(1))))
 	all.Wait()
 	if time.Since(began) > limit {
 		c.t.Errorf("the calls have taken %v", time.Since(began))
