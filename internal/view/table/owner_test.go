@@ -82,6 +82,7 @@ func TestActorWithOnlyRows(t *testing.T) {
 		if rows := s.read(&request{Collection: "messages"}).GetRows(); !deleted.GetFound() || len(rows) > 0 {
 			s.Errorf("the deletion returns %v and %v, and leaves %d visible rows", deleted, err, len(rows))
 		}
+		time.Sleep(time.Minute) // the rows are removed in the background, which could load the passivated actor again
 		s.passivate()
 		if got := fmt.Sprint(s.readers()); got != "map[actors:0 count:0 table:[]]" || before != 601 || stored() != 0 {
 			s.Errorf("after the deletion, the readers find %s, and the store has %d of %d rows", got, stored(), before)
