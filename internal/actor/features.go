@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"maps"
+	"time"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -68,6 +69,10 @@ type locked durable
 func (l *locked) Journal() *journal.Actor { return l.journal }
 func (l *locked) Tasks() storedtask.Rules { return (*durable)(l).tasks() }
 func (l *locked) Now() int64              { return l.activation.shard.node.Clock.Now() }
+
+func (l *locked) NowAndCorrected() (int64, time.Duration) {
+	return l.activation.shard.node.Clock.NowAndCorrected()
+}
 
 func (l *locked) IsStored() bool {
 	l.participant.AssertLocked()

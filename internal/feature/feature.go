@@ -31,6 +31,8 @@ type Actor interface {
 	Rows() *collection.Turn
 	// Now returns the time of the cluster in Unix nanoseconds.
 	Now() int64
+	// NowAndCorrected is clustertime.Clock.NowAndCorrected.
+	NowAndCorrected() (now int64, corrected time.Duration)
 
 	// Unlocked calls f, which does not use the journal, and takes long.
 	Unlocked(f func())

@@ -20,12 +20,13 @@ func (c *Clock) AdvanceTo(ctx context.Context, at int64) error {
 		c.mu.Lock()
 		next := proto.CloneOf(c.record)
 		revision := c.revision
-		behind := c.now() < at
+		now := c.now()
 		c.mu.Unlock()
-		if !behind {
+		if now >= at {
 			break
 		}
 		next.NowNanos, next.WallNanos = at, int64(c.cfg.Machine.At(time.Now()).Wall)
+		next.SkippedNanos += at - now
 		done, err = c.write(ctx, next, revision)
 		if err != nil {
 			return fmt.Errorf("clustertime: cannot write the cluster's time: %w", err)

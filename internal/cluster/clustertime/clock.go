@@ -74,6 +74,8 @@ type Clock struct {
 	machine stopwatch
 	// offset is the cluster's time at which machine read 0.
 	offset time.Duration
+	// corrected is the sum of the steps by which records have corrected the time, since the first record.
+	corrected time.Duration
 	// record is the latest known record. Its revision is 0 if the record does not exist in the store. The field seen is
 	// the reading of machine when the record became known.
 	record   *statev1.ClusterTime
@@ -120,6 +122,15 @@ func (c *Clock) Now() int64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.now()
+}
+
+// NowAndCorrected returns Now, and the sum of all corrections on this node. A node is behind by the delay with which it gets the record,
+// and steps forward when a record comes sooner. No time passes in such a step, so subtract the corrections from a duration that must not
+// be too long. The time that AdvanceTo skips is no correction.
+func (c *Clock) NowAndCorrected() (now int64, corrected time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.now(), c.corrected
 }
 
 // Until returns the duration until the cluster's time reaches at, in Unix nanoseconds. Go timers with this duration
@@ -266,13 +277,18 @@ func (c *Clock) accept(record *statev1.ClusterTime, revision int64) (jumped bool
 		return false
 	}
 	age, _ := c.age(record)
+	seen := c.machine.read()
+	step := max(0, time.Duration(record.GetNowNanos())+age-seen-c.offset)
 	if c.record == nil {
 		c.missed = age
+	} else {
+		skipped := max(0, time.Duration(record.GetSkippedNanos()-c.record.GetSkippedNanos()))
+		c.corrected += max(0, step-skipped)
 	}
-	c.record, c.revision, c.seen = record, revision, c.machine.read()
-	before := c.offset
-	c.offset = max(c.offset, time.Duration(record.GetNowNanos())+age-c.seen)
-	return c.offset-before > minJump
+
+	c.record, c.revision, c.seen = record, revision, seen
+	c.offset += step
+	return step > minJump
 }
 
 // age returns how long ago a record was written. That is known only if it was written on this machine and since its

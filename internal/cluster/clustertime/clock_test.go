@@ -315,3 +315,32 @@ func TestANewRevisionConfirmsNothing(t *testing.T) {
 		}
 	})
 }
+
+// A node that joins is behind until the next record. That step is a correction, and the time that a test skips is none.
+func TestCorrections(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *cluster) {
+		const lag = 200 * time.Millisecond
+		first := c.join(0)
+		wait(lag)
+		second := c.join(0)
+		expectCorrected := func(when string, ofSecond time.Duration) {
+			t.Helper()
+			for n, want := range map[*node]time.Duration{first: 0, second: ofSecond} {
+				if _, got := n.NowAndCorrected(); got != want {
+					t.Errorf("%s: the corrections are %v, want %v", when, got, want)
+				}
+			}
+		}
+		expectCorrected("after the join", 0)
+
+		wait(2 * time.Second)
+		expectCorrected("after the next record", lag)
+
+		if err := first.AdvanceTo(t.Context(), first.Now()+int64(day)); err != nil {
+			t.Fatal(err)
+		}
+		wait(time.Second)
+		expect(t, "after a skipped day", time.Now().Add(day), first, second)
+		expectCorrected("after a skipped day", lag)
+	})
+}

@@ -6,6 +6,9 @@
 //
 // An attempt reaches an outside service a little after its begin, and this delay varies. The service would then see more attempts in a period
 // than have begun in one. So an attempt counts as begun when it ends, if that is within a margin.
+//
+// The cluster's time on a node can be a little behind, and steps forward when it is corrected. No time passes in such a step, so the owner
+// moves its attempts along. The next owner cannot know how far the last one was behind, so the stored times are later by maxLag.
 package rate
 
 import (
@@ -15,6 +18,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/nanos"
 )
 
@@ -24,23 +28,30 @@ const (
 	// maxMargin bounds the margin. maxShare is the number of attempts at once from which it does not shrink any more.
 	maxMargin, maxShare = time.Second, 8
 	// minLease is the time for which a grant is valid, unless commits take longer.
-	minLease = time.Second
+	minLease = 500 * time.Millisecond
+	// maxLag is how far the time of an owner may be behind that of the next one. A node is behind by the latency of the metadata store,
+	// and by up to 250 ms more just after it has joined.
+	maxLag = 500 * time.Millisecond
 )
 
 // Meter counts the attempts of one queue. All times are nanoseconds of the cluster's time. Its methods must not be called concurrently.
 type Meter struct {
 	count       int
 	per, margin int64
+	// inherited has the stored attempts of earlier owners, in the order of their times.
+	inherited []runs
 	// ended has the attempts that have ended, in the order of their times. running has the latest times of the others, by their numbers.
 	ended   []runs
 	running map[uint64]int64
+	// corrected is the sum of the clock's corrections that the times in ended and running include.
+	corrected time.Duration
 	// The grant allows left more attempts until a time. used is how many have begun with it.
 	left, used int
 	until      int64
 	lease      time.Duration
 }
 
-// attempts are some attempts that count as begun at a time.
+// runs are some attempts that count as begun at a time.
 type runs struct {
 	at    int64
 	count int
@@ -51,7 +62,7 @@ func New(rules *statev1.QueueRules, stored []*statev1.Runs) *Meter {
 	m := &Meter{running: make(map[uint64]int64), lease: minLease}
 	m.Follow(rules)
 	for _, r := range stored {
-		m.ended = m.with(m.ended, runs{r.GetAtNanos(), int(r.GetCount())})
+		m.inherited = append(m.inherited, runs{r.GetAtNanos(), int(r.GetCount())})
 	}
 	return m
 }
@@ -69,9 +80,26 @@ func (m *Meter) Follow(rules *statev1.QueueRules) {
 	}
 }
 
-// with adds attempts to a list. Their time may become later.
-func (m *Meter) with(list []runs, r runs) []runs {
-	slot := max(m.per/slots, 1)
+// Correct tells the meter the sum of all corrections of the node's clock. Call it with each time that is passed to the meter.
+func (m *Meter) Correct(corrected time.Duration) {
+	step := int64(corrected - m.corrected)
+	invariant.Check(step >= 0, "the corrections of a clock only grow")
+	if step == 0 {
+		return
+	}
+
+	m.corrected = corrected
+	for i := range m.ended {
+		m.ended[i].at += step
+	}
+	for number := range m.running {
+		m.running[number] += step
+	}
+}
+
+// with adds attempts to a list that covers a period. Their time may become later.
+func with(list []runs, r runs, period int64) []runs {
+	slot := max(period/slots, 1)
 	if n := len(list); n > 0 && r.at/slot <= list[n-1].at/slot {
 		list[n-1] = runs{max(list[n-1].at, r.at), list[n-1].count + r.count}
 		return list
@@ -79,18 +107,44 @@ func (m *Meter) with(list []runs, r runs) []runs {
 	return append(list, r)
 }
 
-// counted returns the attempts that count now, in the order of their times.
-func (m *Meter) counted(now int64) []runs {
+// counted forgets the attempts that no longer count. It returns those of this owner that do.
+func (m *Meter) counted(now int64) (own []runs) {
 	isOld := func(r runs) bool { return r.at < now-m.per }
+	m.inherited = slices.DeleteFunc(m.inherited, isOld)
 	m.ended = slices.DeleteFunc(m.ended, isOld)
-	all := slices.Clone(m.ended)
+
+	own = slices.Clone(m.ended)
 	for _, at := range m.running {
 		if r := (runs{at, 1}); !isOld(r) {
-			all = append(all, r)
+			own = append(own, r)
 		}
 	}
+	return own
+}
+
+// withInherited returns the attempts of this owner and the inherited ones, in the order of their times.
+func (m *Meter) withInherited(own []runs) []runs {
+	all := slices.Concat(m.inherited, own)
 	slices.SortFunc(all, func(a, b runs) int { return cmp.Compare(a.at, b.at) })
 	return all
+}
+
+// toStore returns what the next owner has to count, given the attempts of this owner.
+func (m *Meter) toStore(own []runs) []*statev1.Runs {
+	later := make([]runs, len(own))
+	for i, r := range own {
+		later[i] = runs{r.at + int64(maxLag), r.count}
+	}
+	var merged []runs
+	for _, r := range m.withInherited(later) {
+		merged = with(merged, r, max(m.per, int64(maxLag)))
+	}
+
+	stored := make([]*statev1.Runs, len(merged))
+	for i, r := range merged {
+		stored[i] = &statev1.Runs{AtNanos: r.at, Count: uint32(r.count)}
+	}
+	return stored
 }
 
 // Granted returns how many attempts can begin now without another grant.
@@ -104,7 +158,8 @@ func (m *Meter) Granted(now int64) int {
 // Grant replaces the grant by one for some attempts that are due now, and for some of those that wait. It sets the fields of a row, which
 // must be stored before Begin. If the rate allows no attempt now, the row says when it does, and Grant returns false.
 func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bool {
-	all := m.counted(now)
+	own := m.counted(now)
+	all := m.withInherited(own)
 	free := m.count
 	for _, r := range all {
 		free -= r.count
@@ -122,16 +177,9 @@ func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bo
 	m.used = 0
 	m.until = now + int64(m.lease)
 	if m.left > 0 {
-		all = append(all, runs{m.until + m.margin, m.left})
+		own = append(own, runs{m.until + m.margin, m.left})
 	}
-	var stored []runs
-	for _, r := range all {
-		stored = m.with(stored, r)
-	}
-	row.Runs = make([]*statev1.Runs, len(stored))
-	for i, r := range stored {
-		row.Runs[i] = &statev1.Runs{AtNanos: r.at, Count: uint32(r.count)}
-	}
+	row.Runs = m.toStore(own)
 	return m.left > 0
 }
 
@@ -157,7 +205,7 @@ func (m *Meter) Begin(number uint64, now int64) bool {
 func (m *Meter) End(number uint64, now int64) {
 	if at, hasBegun := m.running[number]; hasBegun {
 		delete(m.running, number)
-		m.ended = m.with(m.ended, runs{min(at, now), 1})
+		m.ended = with(m.ended, runs{min(at, now), 1}, m.per)
 	}
 }
 

@@ -22,7 +22,9 @@ type owner struct {
 	meter *Meter
 	// stored is the row in the store.
 	stored *statev1.Queue
-	now    int64
+	// now is the right time. The owner's clock is behind by lag, which is at most maxLag when it takes over.
+	now                    int64
+	lag, maxLag, corrected time.Duration
 	// commit and run are the longest times that these take. A crash comes before one in so many steps, or never for 0.
 	commit, run int64
 	crashes     int
@@ -42,6 +44,17 @@ func newOwner(seed uint64, count uint32) *owner {
 	return o
 }
 
+// clock returns the owner's time. A correction may come first.
+func (o *owner) clock() int64 {
+	if o.lag > 0 && o.r.IntN(50) == 0 {
+		step := pick(o.r, o.lag, o.lag/2)
+		o.lag -= step
+		o.corrected += step
+	}
+	o.meter.Correct(o.corrected)
+	return o.now - int64(o.lag)
+}
+
 // hasCrashed may replace the owner by one that knows only the stored row.
 func (o *owner) hasCrashed() bool {
 	if o.crashes == 0 || o.r.IntN(o.crashes) > 0 {
@@ -49,6 +62,7 @@ func (o *owner) hasCrashed() bool {
 	}
 	o.now += o.r.Int64N(pick(o.r, 1, o.rules.GetRatePerNanos()/4, int64(time.Second)))
 	o.meter = New(o.rules, o.stored.GetRuns())
+	o.lag = pick(o.r, 0, o.maxLag/100, o.maxLag)
 	clear(o.ends)
 	return true
 }
@@ -56,12 +70,12 @@ func (o *owner) hasCrashed() bool {
 // step begins a run, or waits for what prevents that.
 func (o *owner) step() {
 	o.hasCrashed()
-	o.now = max(o.now, o.stored.GetRatedNanos())
+	o.now = max(o.now, o.stored.GetRatedNanos()+int64(o.lag))
 	first := int64(math.MaxInt64)
 	for number, end := range o.ends {
 		first = min(first, end)
 		if end <= o.now {
-			o.meter.End(number, end)
+			o.meter.End(number, o.clock()-(o.now-end))
 			delete(o.ends, number)
 		}
 	}
@@ -70,10 +84,10 @@ func (o *owner) step() {
 		o.now = first
 		return
 	}
-	if o.meter.Granted(o.now) == 0 {
+	if o.meter.Granted(o.clock()) == 0 {
 		row := proto.CloneOf(o.stored)
 		took := o.r.Int64N(o.commit + 1)
-		isOpen := o.meter.Grant(row, o.now, due, math.MaxInt32)
+		isOpen := o.meter.Grant(row, o.clock(), due, math.MaxInt32)
 		o.now += took
 		if o.hasCrashed() {
 			return
@@ -84,7 +98,7 @@ func (o *owner) step() {
 		}
 		o.meter.Stored(time.Duration(took))
 	}
-	if number := uint64(len(o.began)); o.meter.Begin(number, o.now) {
+	if number := uint64(len(o.began)); o.meter.Begin(number, o.clock()) {
 		takes := o.r.Int64N(o.run + 1)
 		o.began, o.arrived = append(o.began, o.now), append(o.arrived, o.now+min(o.r.Int64N(takes+1), o.meter.margin))
 		o.ends[number] = o.now + takes
@@ -120,6 +134,11 @@ func TestNeverAboveTheRate(t *testing.T) {
 		per := o.rules.GetRatePerNanos()
 		o.commit, o.run = int64(pick(o.r, 0, 5*time.Millisecond, 3*time.Second)), pick(o.r, 0, per/1000, per/10, int64(2*time.Second))
 		o.crashes = pick(o.r, 0, 10, 300)
+		o.maxLag = pick(o.r, 0, maxLag)
+		o.lag = o.maxLag
+		if o.crashes == 0 { // one owner keeps the rate with any lag
+			o.lag *= 20
+		}
 		o.work(t, 3*int(o.rules.GetRateCount())+20)
 	}
 }
