@@ -72,6 +72,9 @@ func (d *durable) changeForOperator(c *call, request feature.Request, w journal.
 	w.Cause = journal.ByOperator
 	d.participant.Lock()
 	defer d.participant.Unlock()
+	if d.queueing != nil { // new queues wait for all writes anyway
+		d.queueing.NoteRequest()
+	}
 	fail := request.Change((*locked)(d), c.asRequest(), &w)
 	if w.Reply.Payload == nil {
 		w.Reply.Payload = foundReply(len(w.Changes) > 0)

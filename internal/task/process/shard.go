@@ -63,6 +63,8 @@ type Actor interface {
 	Step(process uint64, name string) *statev1.Step
 	// Steps returns all stored steps of a process.
 	Steps(process uint64) map[string]*statev1.Step
+	// IsPaused reports whether an operator has paused the queue of a method.
+	IsPaused(method string) bool
 	// Yield says that the turn is about to wait.
 	Yield()
 	// ForgetPast returns changes that remove old records of ended processes.

@@ -261,11 +261,26 @@ func (s *step) start() bool {
 	// A run that is cancelled after a crash must come as far as this one, or it would miss the compensation of this step.
 	// A deferred step must not begin before dropResult is stored, or its next attempt could see that result.
 	saves := s.Kind == statev1.Step_KIND_STEP && len(r.unsaved) > 0 && (r.root.mayCompensate || s.isCompensation || r.hasUnsavedResult())
+	isFirst := announces && len(r.steps) == 0 && s.Kind == statev1.Step_KIND_STEP
 	wakes := r.IsAsleep
 	r.IsAsleep = false
 	s.setWorking(true)
 	r.Mu.Unlock()
-	return s.succeeded(s.storeGuards()) && ((!announces && !saves && !wakes) || s.succeeded(r.Commit(r.AwakeChanges)))
+	isStored := s.succeeded(s.storeGuards()) && ((!announces && !saves && !wakes) || s.succeeded(r.Commit(r.AwakeChanges)))
+	if isStored && isFirst {
+		return s.succeeded(r.yieldToPause())
+	}
+	return isStored
+}
+
+// yieldToPause returns ErrYields if the queue was paused while the first step stored its begin, unless another step works, too.
+func (r *run) yieldToPause() error {
+	r.Mu.Lock()
+	defer r.Mu.Unlock()
+	if r.FoundPause.Load() && r.working+r.atGates == 1 {
+		return process.ErrYields
+	}
+	return nil
 }
 
 // needsStoredBegin reports whether the next run must know that the step has begun, also after a crash. r.Mu is held.

@@ -200,6 +200,7 @@ func (d *driver) prepare(s *step) {
 
 // beginAttempts begins the queued Steps, and runs the queued Turns.
 func (d *driver) beginAttempts() error {
+	d.hasAttempted = true
 	var turns []*step
 	for _, s := range take(&d.attempts) {
 		d.prepare(s)
@@ -280,6 +281,9 @@ func (d *driver) takeReturned() (end error) {
 
 // passesQueue reports whether the queue of the process lets its first attempts begin. Otherwise the run asks, unless it must not.
 func (d *driver) passesQueue() bool {
+	if !d.hasAttempted && d.FoundPause.Load() {
+		d.isAdmitted = false
+	}
 	if !d.isAdmitted && !d.HasPassedQueue {
 		d.isAdmitted = d.askQueue()
 	}

@@ -151,7 +151,11 @@ func randomRules(r *rand.Rand, isStrict, isProcess bool) rules {
 	if isProcess && !isStrict {
 		o.AtOnce = faults.Pick(r, 1, 3, 20)
 	}
-	return rules{queue: o, isProcess: isProcess, maxAttempts: faults.Pick(r, 0, 0, 3)}
+	chosen := rules{queue: o, isProcess: isProcess, maxAttempts: faults.Pick(r, 0, 0, 3)}
+	if isProcess {
+		chosen.version = faults.Pick[uint32](r, 0, 1)
+	}
+	return chosen
 }
 
 // note adds an event to the record, and returns its moment. m.mu is held.

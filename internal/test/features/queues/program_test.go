@@ -3,6 +3,7 @@ package queues_test
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -18,7 +19,10 @@ import (
 type rules struct {
 	queue       *cajun.QueueOptions
 	isProcess   bool
+	version     uint32
 	maxAttempts int
+	// prepares is the time that the code of a process takes before its step.
+	prepares time.Duration
 	// name replaces the letter of the method.
 	name    string
 	aliases []string
@@ -57,7 +61,7 @@ func newProgram(run func(context.Context, *queuesv1.Job) error, handle func(cont
 			p.kind.MethodAliases = map[string][]string{r.name: r.aliases}
 		}
 		m := cajun.NewOneWay[*queuesv1.Job](p.kind, cmp.Or(r.name, string(rune('A'+i))), cajun.MethodOptions{Queue: r.queue,
-			Retry: guarantee.RetryPolicy{MaxAttempts: r.maxAttempts}})
+			Retry: guarantee.RetryPolicy{MaxAttempts: r.maxAttempts}, Version: r.version, OldestVersion: r.version})
 		p.work = append(p.work, func(pid cajun.Pid) method { return queues.Sender{Method: m, Pid: pid}.Send })
 		if !r.isProcess {
 			handlers = append(handlers, cajun.HandleOneWay(m, func(c *clerk, ctx context.Context, job *queuesv1.Job) error {
@@ -67,6 +71,7 @@ func newProgram(run func(context.Context, *queuesv1.Job) error, handle func(cont
 			continue
 		}
 		handlers = append(handlers, cajun.HandleProcess(m, func(process *cajun.Process[*clerk], job *queuesv1.Job) error {
+			time.Sleep(r.prepares)
 			if err := process.Step("job", func(ctx context.Context, _ string) error { return run(ctx, job) }); err != nil {
 				return err
 			}
