@@ -463,7 +463,11 @@ func (m *model) workOff() (done []int64) {
 	for i, q := range queues {
 		s, err := q.Status(m.t.Context())
 		m.must(err)
-		left[i] = s.Length + len(m.deadLetters(i))
+		// An operator can skip a process that a crash has stopped between its last Turn and its end. Its job is done already.
+		toDo := slices.DeleteFunc(m.deadLetters(i), func(letter cajun.DeadLetter) bool {
+			return m.rules[i].isProcess && slices.Contains(before, numberOf(letter))
+		})
+		left[i] = s.Length + len(toDo)
 		m.must(m.ask("resume", i, q.Resume))
 	}
 	for round, isBusy := 0, true; isBusy; round++ {
