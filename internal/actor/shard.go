@@ -63,6 +63,7 @@ type Shard struct {
 	agenda    *agenda.Agenda
 	failing   storedtask.Failing
 	queues    queue.Statuses
+	rates     queue.Ownership
 	processes *process.Processes
 	awaited   awaitedReplies
 	aside     asideRuns

@@ -25,7 +25,7 @@ func (k *Hosted) HasQueues() bool { return k.queues.IsDeclared() }
 func (d *durable) queues() *queue.Queues {
 	if d.queueing == nil {
 		s := d.activation.shard
-		d.queueing = queue.New((*locked)(d), &s.kind.queues, &s.queues)
+		d.queueing = queue.New((*locked)(d), &s.kind.queues, &s.queues, &s.rates)
 	}
 	return d.queueing
 }

@@ -279,11 +279,11 @@ func (c *Clock) accept(record *statev1.ClusterTime, revision int64) (jumped bool
 	age, _ := c.age(record)
 	seen := c.machine.read()
 	step := max(0, time.Duration(record.GetNowNanos())+age-seen-c.offset)
-	if c.record == nil {
+	switch {
+	case c.record == nil:
 		c.missed = age
-	} else {
-		skipped := max(0, time.Duration(record.GetSkippedNanos()-c.record.GetSkippedNanos()))
-		c.corrected += max(0, step-skipped)
+	case record.GetSkippedNanos() == c.record.GetSkippedNanos():
+		c.corrected += step
 	}
 
 	c.record, c.revision, c.seen = record, revision, seen

@@ -8,7 +8,7 @@
 // than have begun in one. So an attempt counts as begun when it ends, if that is within a margin.
 //
 // The cluster's time on a node can be a little behind, and steps forward when it is corrected. No time passes in such a step, so the owner
-// moves its attempts along. The next owner cannot know how far the last one was behind, so the stored times are later by maxLag.
+// moves its attempts along. A new owner cannot know how far the last one was behind, so it assumes maxLag.
 package rate
 
 import (
@@ -31,24 +31,31 @@ const (
 	minLease = 500 * time.Millisecond
 	// maxLag is how far the time of an owner may be behind that of the next one. A node is behind by the latency of the metadata store,
 	// and by up to 250 ms more just after it has joined.
-	maxLag = 500 * time.Millisecond
+	maxLag = int64(500 * time.Millisecond)
 )
 
 // Meter counts the attempts of one queue. All times are nanoseconds of the cluster's time. Its methods must not be called concurrently.
 type Meter struct {
 	count       int
 	per, margin int64
-	// inherited has the stored attempts of earlier owners, in the order of their times.
+	// owner describes this node. inherited has the stored attempts before owner.Since, with the times of the clocks of earlier owners.
+	owner     Owner
 	inherited []runs
-	// ended has the attempts that have ended, in the order of their times. running has the latest times of the others, by their numbers.
+	// ended has the other attempts that have ended, in the order of their times. running has the latest times of the others, by their numbers.
 	ended   []runs
 	running map[uint64]int64
-	// corrected is the sum of the clock's corrections that the times in ended and running include.
-	corrected time.Duration
 	// The grant allows left more attempts until a time. used is how many have begun with it.
 	left, used int
 	until      int64
 	lease      time.Duration
+}
+
+// Owner describes the clock of the node that owns a queue.
+type Owner struct {
+	// Since is a time after the last commit of the earlier owners, and before the first attempt of this one.
+	Since int64
+	// Corrected is the sum of the corrections of its clock that Since includes.
+	Corrected time.Duration
 }
 
 // runs are some attempts that count as begun at a time.
@@ -58,11 +65,16 @@ type runs struct {
 }
 
 // New returns the meter of a queue with a rate, and with these stored attempts.
-func New(rules *statev1.QueueRules, stored []*statev1.Runs) *Meter {
-	m := &Meter{running: make(map[uint64]int64), lease: minLease}
+func New(rules *statev1.QueueRules, stored []*statev1.Runs, owner Owner) *Meter {
+	m := &Meter{owner: owner, running: make(map[uint64]int64), lease: minLease}
 	m.Follow(rules)
-	for _, r := range stored {
-		m.inherited = append(m.inherited, runs{r.GetAtNanos(), int(r.GetCount())})
+	for _, s := range stored {
+		r := runs{s.GetAtNanos(), int(s.GetCount())}
+		if r.at < owner.Since {
+			m.inherited = append(m.inherited, r)
+		} else {
+			m.ended = m.with(m.ended, r)
+		}
 	}
 	return m
 }
@@ -82,13 +94,13 @@ func (m *Meter) Follow(rules *statev1.QueueRules) {
 
 // Correct tells the meter the sum of all corrections of the node's clock. Call it with each time that is passed to the meter.
 func (m *Meter) Correct(corrected time.Duration) {
-	step := int64(corrected - m.corrected)
+	step := int64(corrected - m.owner.Corrected)
 	invariant.Check(step >= 0, "the corrections of a clock only grow")
 	if step == 0 {
 		return
 	}
 
-	m.corrected = corrected
+	m.owner = Owner{Since: m.owner.Since + step, Corrected: corrected}
 	for i := range m.ended {
 		m.ended[i].at += step
 	}
@@ -97,9 +109,9 @@ func (m *Meter) Correct(corrected time.Duration) {
 	}
 }
 
-// with adds attempts to a list that covers a period. Their time may become later.
-func with(list []runs, r runs, period int64) []runs {
-	slot := max(period/slots, 1)
+// with adds attempts to a list. Their time may become later.
+func (m *Meter) with(list []runs, r runs) []runs {
+	slot := max(m.per/slots, 1)
 	if n := len(list); n > 0 && r.at/slot <= list[n-1].at/slot {
 		list[n-1] = runs{max(list[n-1].at, r.at), list[n-1].count + r.count}
 		return list
@@ -107,45 +119,53 @@ func with(list []runs, r runs, period int64) []runs {
 	return append(list, r)
 }
 
-// counted forgets the attempts that no longer count. It returns those of this owner that do.
-func (m *Meter) counted(now int64) (own []runs) {
-	isOld := func(r runs) bool { return r.at < now-m.per }
-	m.inherited = slices.DeleteFunc(m.inherited, isOld)
-	m.ended = slices.DeleteFunc(m.ended, isOld)
+// counted returns the attempts that count now, in the order of their times.
+func (m *Meter) counted(now int64) []runs {
+	inOwnTime := func(r runs) runs { return runs{min(r.at+maxLag, m.owner.Since), r.count} }
+	m.inherited = slices.DeleteFunc(m.inherited, func(r runs) bool { return m.isOld(inOwnTime(r).at, now) })
+	m.ended = slices.DeleteFunc(m.ended, func(r runs) bool { return m.isOld(r.at, now) })
 
-	own = slices.Clone(m.ended)
+	all := slices.Clone(m.ended)
+	for _, r := range m.inherited {
+		all = append(all, inOwnTime(r))
+	}
 	for _, at := range m.running {
-		if r := (runs{at, 1}); !isOld(r) {
-			own = append(own, r)
+		if !m.isOld(at, now) {
+			all = append(all, runs{at, 1})
 		}
 	}
-	return own
-}
-
-// withInherited returns the attempts of this owner and the inherited ones, in the order of their times.
-func (m *Meter) withInherited(own []runs) []runs {
-	all := slices.Concat(m.inherited, own)
-	slices.SortFunc(all, func(a, b runs) int { return cmp.Compare(a.at, b.at) })
+	slices.SortFunc(all, byTime)
 	return all
 }
 
-// toStore returns what the next owner has to count, given the attempts of this owner.
-func (m *Meter) toStore(own []runs) []*statev1.Runs {
-	later := make([]runs, len(own))
-	for i, r := range own {
-		later[i] = runs{r.at + int64(maxLag), r.count}
+// toStore returns the attempts that count now and those of the grant, for the row. Call counted first. The next owner adds maxLag only
+// to times that are over, so the others include it.
+func (m *Meter) toStore(now int64) []*statev1.Runs {
+	all := slices.Concat(m.inherited, m.ended)
+	for _, at := range m.running {
+		if !m.isOld(at, now) {
+			all = append(all, runs{at + maxLag, 1})
+		}
 	}
-	var merged []runs
-	for _, r := range m.withInherited(later) {
-		merged = with(merged, r, max(m.per, int64(maxLag)))
+	if m.left > 0 {
+		all = append(all, runs{m.until + m.margin + maxLag, m.left})
 	}
+	slices.SortFunc(all, byTime)
 
+	var merged []runs
+	for _, r := range all {
+		merged = m.with(merged, r)
+	}
 	stored := make([]*statev1.Runs, len(merged))
 	for i, r := range merged {
 		stored[i] = &statev1.Runs{AtNanos: r.at, Count: uint32(r.count)}
 	}
 	return stored
 }
+
+func (m *Meter) isOld(at, now int64) bool { return at < now-m.per }
+
+func byTime(a, b runs) int { return cmp.Compare(a.at, b.at) }
 
 // Granted returns how many attempts can begin now without another grant.
 func (m *Meter) Granted(now int64) int {
@@ -158,8 +178,7 @@ func (m *Meter) Granted(now int64) int {
 // Grant replaces the grant by one for some attempts that are due now, and for some of those that wait. It sets the fields of a row, which
 // must be stored before Begin. If the rate allows no attempt now, the row says when it does, and Grant returns false.
 func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bool {
-	own := m.counted(now)
-	all := m.withInherited(own)
+	all := m.counted(now)
 	free := m.count
 	for _, r := range all {
 		free -= r.count
@@ -176,10 +195,7 @@ func (m *Meter) Grant(row *statev1.Queue, now int64, due int, waiting uint64) bo
 	m.left = max(0, min(free, max(due, int(min(uint64(2*m.used), waiting)))))
 	m.used = 0
 	m.until = now + int64(m.lease)
-	if m.left > 0 {
-		own = append(own, runs{m.until + m.margin, m.left})
-	}
-	row.Runs = m.toStore(own)
+	row.Runs = m.toStore(now)
 	return m.left > 0
 }
 
@@ -205,7 +221,7 @@ func (m *Meter) Begin(number uint64, now int64) bool {
 func (m *Meter) End(number uint64, now int64) {
 	if at, hasBegun := m.running[number]; hasBegun {
 		delete(m.running, number)
-		m.ended = with(m.ended, runs{min(at, now), 1}, m.per)
+		m.ended = m.with(m.ended, runs{min(at, now), 1})
 	}
 }
 

@@ -40,7 +40,7 @@ func newOwner(seed uint64, count uint32) *owner {
 	per := pick(r, time.Millisecond, 30*time.Millisecond, time.Second, time.Minute, 24*time.Hour, 366*24*time.Hour)
 	o := &owner{r: r, rules: &statev1.QueueRules{RateCount: count, RatePerNanos: int64(per), AtOnce: pick[uint32](r, 1, 1, 4, 20)},
 		stored: new(statev1.Queue), now: time.Date(2030, 1, 1, 0, 0, 0, r.IntN(1e9), time.UTC).UnixNano(), ends: make(map[uint64]int64)}
-	o.meter = New(o.rules, nil)
+	o.meter = New(o.rules, nil, Owner{})
 	return o
 }
 
@@ -61,8 +61,8 @@ func (o *owner) hasCrashed() bool {
 		return false
 	}
 	o.now += o.r.Int64N(pick(o.r, 1, o.rules.GetRatePerNanos()/4, int64(time.Second)))
-	o.meter = New(o.rules, o.stored.GetRuns())
 	o.lag = pick(o.r, 0, o.maxLag/100, o.maxLag)
+	o.meter = New(o.rules, o.stored.GetRuns(), Owner{Since: o.now - int64(o.lag), Corrected: o.corrected})
 	clear(o.ends)
 	return true
 }
@@ -134,7 +134,7 @@ func TestNeverAboveTheRate(t *testing.T) {
 		per := o.rules.GetRatePerNanos()
 		o.commit, o.run = int64(pick(o.r, 0, 5*time.Millisecond, 3*time.Second)), pick(o.r, 0, per/1000, per/10, int64(2*time.Second))
 		o.crashes = pick(o.r, 0, 10, 300)
-		o.maxLag = pick(o.r, 0, maxLag)
+		o.maxLag = pick(o.r, 0, time.Duration(maxLag))
 		o.lag = o.maxLag
 		if o.crashes == 0 { // one owner keeps the rate with any lag
 			o.lag *= 20
@@ -169,14 +169,31 @@ func TestNewOwnerWaitsAtMostTwoSecondsTooLong(t *testing.T) {
 	rules := &statev1.QueueRules{RateCount: 1, RatePerNanos: int64(time.Hour), AtOnce: 1}
 	row := new(statev1.Queue)
 	now := int64(1e18)
-	New(rules, nil).Grant(row, now, 1, 1)
-	if New(rules, row.GetRuns()).Grant(row, now, 1, 1) || row.GetRatedNanos() > now+int64(time.Hour+2*time.Second)+1 {
+	New(rules, nil, Owner{}).Grant(row, now, 1, 1)
+	if New(rules, row.GetRuns(), Owner{Since: now}).Grant(row, now, 1, 1) || row.GetRatedNanos() > now+int64(time.Hour+2*time.Second)+1 {
 		t.Fatalf("the next run begins after %v", time.Duration(row.GetRatedNanos()-now))
 	}
 }
 
+// An actor that is loaded again on the same node has had the same clock. A new owner allows for the lag of the last one.
+func TestOnlyNewOwnerAllowsForLag(t *testing.T) {
+	rules := &statev1.QueueRules{RateCount: 1, RatePerNanos: int64(time.Hour), AtOnce: 1}
+	const began, minute = int64(1e18), int64(time.Minute)
+	stored := []*statev1.Runs{{AtNanos: began, Count: 1}}
+	for since, want := range map[int64]int64{began: 0, began + maxLag/2: maxLag / 2, began + minute: maxLag} {
+		row := &statev1.Queue{Runs: stored}
+		for load := range 3 { // the allowance must not add up
+			New(rules, row.GetRuns(), Owner{Since: since}).Grant(row, began+2*minute, 1, 1)
+			if late := row.GetRatedNanos() - (began + int64(time.Hour) + 1); late != want {
+				t.Errorf("load %d by an owner since +%v: the next attempt is late by %v, want %v", load, time.Duration(since-began),
+					time.Duration(late), time.Duration(want))
+			}
+		}
+	}
+}
+
 func TestPeriodWithoutEnd(t *testing.T) {
-	m := New(&statev1.QueueRules{RateCount: 1, RatePerNanos: math.MaxInt64}, nil)
+	m := New(&statev1.QueueRules{RateCount: 1, RatePerNanos: math.MaxInt64}, nil, Owner{})
 	row := new(statev1.Queue)
 	for run := range uint64(2) {
 		now := int64(1e18 + run*uint64(time.Hour))
