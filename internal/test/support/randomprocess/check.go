@@ -52,6 +52,7 @@ func (l *Ledger) Check(j Judge) {
 		isHeld := j.IsHeld(g.Key)
 		for _, n := range g.nodes {
 			j.checkAttempts(n)
+			j.checkVariables(n)
 			j.checkOrder(n)
 			// After a crash, the code may end before the block, unless that has a result. After a hold, an attempt of a step is enough.
 			b := n.in
@@ -139,10 +140,28 @@ func (j Judge) checkAttempts(n *node) {
 			stored++
 		}
 		j.Expect(RunsOnce, a.key == first.key && stored <= 1, "%s has the keys %q and %q, and %d stored turns", n.name, first.key, a.key, stored)
-		j.Expect(RunsAgree, a.seen == first.seen, "%s has begun after\n%s, and after\n%s\nin %v", n.name, first.seen, a.seen, n.of)
 		if !n.isShielded && !stopped.IsZero() {
 			j.Expect(CancelStops, !a.at.After(stopped), "attempt %d of %s is %v late in %v", a.began, n.name, a.at.Sub(stopped), n.of)
 		}
+	}
+}
+
+// checkVariables checks that the attempts of a node, and the runs that have passed a Turn, all came after the same results.
+//
+// With a version, the commit of a Turn also stores the results before it. An attempt that is rolled back has had no effect, and a crash may
+// have lost these results with it. So only the stored attempt counts.
+func (j Judge) checkVariables(n *node) {
+	var all []string
+	for _, a := range n.attempts {
+		isRolledBack := n.sort == sortTurn && (a.isStored == nil || !a.isStored())
+		if !isRolledBack || !n.of.hasVersion {
+			all = append(all, a.seen)
+		}
+	}
+	all = append(all, n.passedAfter...)
+
+	for _, seen := range all {
+		j.Expect(RunsAgree, seen == all[0], "%s has come after\n%s, and after\n%s\nin %v", n.name, all[0], seen, n.of)
 	}
 }
 

@@ -93,6 +93,8 @@ type node struct {
 	earlier *node
 
 	attempts []*attempt
+	// passedAfter has the variables of each run in which a Turn has returned its result.
+	passedAfter []string
 }
 
 // forever is the time of waits that only a cancellation ends.

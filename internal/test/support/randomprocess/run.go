@@ -123,6 +123,9 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 		})
 	case sortTurn:
 		result, err = cajun.Turn(p, n.name, func(ctx context.Context, a A) (int64, error) { return r.turn(ctx, n, seen, a) })
+		if err == nil {
+			r.locked(func() { n.passedAfter = append(n.passedAfter, seen) })
+		}
 	case sortAwait:
 		result, err = r.Await(p, n.name, n.child)
 		r.noteAnswer(n.child, result, err)
