@@ -145,12 +145,17 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 func (r runner[A]) branches(p *cajun.Process[A], n *node, v *variables) (err error) {
 	var inner []*variables
 	var branches []func(*cajun.Process[A]) error
+	// With a version, branches take turns. So one that returns after the error of another is cancelled, even if it returns nil.
+	hasFailed := false
 	for _, b := range n.branches {
 		own := v.inner()
 		inner, branches = append(inner, own), append(branches, func(p *cajun.Process[A]) error {
 			own.see(n, "entered")
 			err := r.block(p, b, own)
-			own.hasSucceeded = err == nil
+			own.hasSucceeded = err == nil && !hasFailed
+			if err != nil && p.Version() != 0 {
+				hasFailed = true
+			}
 			return err
 		})
 	}
