@@ -34,9 +34,11 @@ const (
 	// V6 is the protocol of release v0.6.0. Its nodes rely on each member to know all of V5. It adds the loopback interface to the
 	// member record, and the wait for forwarded one-way calls.
 	V6
+	// V7 is the protocol of release v0.7.0. Its nodes rely on each member to know all of V6.
+	V7
 
 	// Own is the protocol of this version.
-	Own = V6
+	Own = V7
 )
 
 // Check returns an error if two nodes cannot be in one cluster. The first one is named by a, and the second one by b.

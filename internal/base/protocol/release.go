@@ -8,7 +8,7 @@ import (
 )
 
 // Release is the version of this Cajun. .ci/release reads this line.
-const Release = "0.6.0"
+const Release = "0.7.0"
 
 // Unnamed is the version that nodes of all releases until v0.3.0 publish.
 const Unnamed = "0.1.0"
@@ -21,7 +21,7 @@ func (v Version) String() string {
 	case v > Own:
 		return fmt.Sprintf("a version after v%s (protocol %d)", Release, uint32(v))
 	}
-	return [...]string{V1: "v0.1.0", V2: "v0.2.0", V3: "v0.3.0", V4: "v0.4.0", V5: "v0.5.0", V6: "v0.6.0"}[v]
+	return [...]string{V1: "v0.1.0", V2: "v0.2.0", V3: "v0.3.0", V4: "v0.4.0", V5: "v0.5.0", V6: "v0.6.0", V7: "v0.7.0"}[v]
 }
 
 // ReleaseOf returns the true version of a node that runs protocol v and publishes a version. It keeps the commit, if there is one.
