@@ -1,4 +1,4 @@
-// Package released lists the releases. The packages in its folder test the programs, the data and the nodes of each one.
+// Package released lists the releases. The packages in its folder test their stored data and their nodes.
 package released
 
 import (
@@ -47,8 +47,8 @@ func Each(t *testing.T, since string, test func(*testing.T, Release)) {
 	}
 }
 
-// Checkout returns a folder with the files of the release, which must not be changed. It is the one of .ci/compatible. Its path is always
-// the same, so the go command compiles its packages only once.
+// Checkout returns a folder with the files of the release, which must not be changed. Its path is always the same, so
+// the go command compiles its packages only once.
 func (r Release) Checkout(t testing.TB) string {
 	t.Helper()
 	home, err := os.UserHomeDir()

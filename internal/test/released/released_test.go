@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/base/protocol"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
@@ -70,37 +69,17 @@ git ls-files link metadata state | sed -n 's|/go.mod$||p'`))
 	}
 }
 
-// TestAdaptersBuild builds the adapters' modules of the newest release with this Cajun. They import some of its internal packages.
-func TestAdaptersBuild(t *testing.T) { Each(t, Newest(t).Version, buildAdapters) }
-
-func buildAdapters(t *testing.T, r Release) {
-	thorough.Only(t, "it compiles the clients of five systems")
-	f := usermodule.New(t)
-	f.Set("CHECKOUT", usermodule.Checkout(t))
-	f.Set("COMMIT", r.Commit)
-	modules := strings.Fields(f.Run(`git -C "$CHECKOUT" archive "$COMMIT" link metadata state | tar -x
-find . -name go.mod | sed 's|/go.mod$||'`))
-	if len(modules) < 5 {
-		t.Fatalf("the release has only the adapters %v", modules)
-	}
-	for _, module := range modules {
-		f.Run("go -C " + module + " mod edit " + usermodule.Use(t) + "\ngo -C " + module + " build -mod=mod ./...")
-	}
-}
-
-// TestRelease runs .ci/release in a small repository. Scripts take the place of the programs that write the files of a release.
+// TestRelease runs .ci/release in a small repository. A script takes the place of the program that writes the stored data.
 func TestRelease(t *testing.T) {
 	f := usermodule.New(t)
 	f.Set("CHECKOUT", usermodule.Checkout(t))
 	f.Set("GIT_CONFIG_GLOBAL", "/dev/null")
 	f.WithPath(filepath.Join(f.Dir, "bin"))
-	for _, script := range []string{"bin/go", "internal/test/released/programs/add"} {
-		f.Write(script, "#!/bin/sh\necho \"$*\" >>written\n")
-	}
+	f.Write("bin/go", "#!/bin/sh\necho \"$*\" >>written\n")
 	f.Write("tools/go.mod", "")
 	f.Write(".ci/released", "# a comment\n")
 	f.Write("CHANGELOG.md", "## v"+protocol.Release+" (unreleased)\n")
-	f.Run(`chmod +x bin/go internal/test/released/programs/add
+	f.Run(`chmod +x bin/go
 mkdir -p internal/base/protocol metadata/zk
 cp "$CHECKOUT/.ci/release" .ci
 cp "$CHECKOUT"/internal/base/protocol/*.go internal/base/protocol
@@ -132,7 +111,7 @@ commit`)
 	check("git tag -d v0.0.2 && .ci/release -tags", "", earlier)
 	check(".ci/release -tags", "", earlier)
 	check(".ci/release", "", all)
-	f.Run(fmt.Sprintf(`grep -x "%s $(git rev-parse --short=7 HEAD) %d" .ci/released && test "$(grep -c '%[1]s$' written)" = 2`, own, protocol.Own))
+	f.Run(fmt.Sprintf(`grep -x "%s $(git rev-parse --short=7 HEAD) %d" .ci/released && grep '%[1]s$' written`, own, protocol.Own))
 	check(".ci/release", "commit or remove your changes", all)
 	check("git add -A && git -c user.name=test -c user.email=test@example.com commit -q -m release && .ci/release", "is a release already", all)
 }

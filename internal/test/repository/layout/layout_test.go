@@ -206,9 +206,6 @@ func TestTestsUsePackageBubble(t *testing.T) {
 		if err != nil || filepath.Ext(path) != ".go" {
 			return err
 		}
-		if strings.Contains(filepath.ToSlash(path), "/released/programs/testdata/") {
-			return nil // these modules of users cannot import the package, and run without the race detector
-		}
 		source, err := os.ReadFile(path)
 		if err != nil {
 			return err
