@@ -233,7 +233,7 @@ const (
 	// A process that has stopped before an unknown step runs it now, and all other new steps at places that it has passed.
 	// A process that has stopped before its compensations goes on without those that its code lacks.
 	ProcessChange_PROCESS_CHANGE_ALLOW_STEPS ProcessChange = 4
-	// The process is cancelled, and ends when its compensations have run. Nodes before v0.5.0 refuse it.
+	// The process is cancelled, and ends when its compensations have run.
 	ProcessChange_PROCESS_CHANGE_COMPENSATE ProcessChange = 5
 )
 
@@ -843,12 +843,11 @@ type NodeLoad struct {
 	Unreachable []*UnreachablePeer `protobuf:"bytes,8,rep,name=unreachable,proto3" json:"unreachable,omitempty"`
 	HeapBytes   uint64             `protobuf:"varint,9,opt,name=heap_bytes,json=heapBytes,proto3" json:"heap_bytes,omitempty"`
 	Goroutines  uint32             `protobuf:"varint,10,opt,name=goroutines,proto3" json:"goroutines,omitempty"`
-	// The methods whose new work waits for room on the node, or is refused. The worst one is the first. Nodes before v0.4.0 send none.
+	// The methods whose new work waits for room on the node, or is refused. The worst one is the first.
 	Lanes []*Lane `protobuf:"bytes,11,rep,name=lanes,proto3" json:"lanes,omitempty"`
-	// The homes with the most calls on the node, at most 10. The busiest one is the first. Nodes before v0.4.0 send none.
+	// The homes with the most calls on the node, at most 10. The busiest one is the first.
 	BusiestHomes []*BusyHome `protobuf:"bytes,12,rep,name=busiest_homes,json=busiestHomes,proto3" json:"busiest_homes,omitempty"`
-	// The error with which a full state store has refused a commit of the node, until one of its databases has stored one again. Nodes up to v0.4.0 send
-	// none.
+	// The error with which a full state store has refused a commit of the node, until one of its databases has stored one again.
 	FullStore     string `protobuf:"bytes,13,opt,name=full_store,json=fullStore,proto3" json:"full_store,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1243,9 +1242,9 @@ type Kind struct {
 	Methods []string `protobuf:"bytes,5,rep,name=methods,proto3" json:"methods,omitempty"`
 	// All names that the kind has had.
 	Names []string `protobuf:"bytes,6,rep,name=names,proto3" json:"names,omitempty"`
-	// The option home. Since protocol 5.
+	// The option home.
 	Home string `protobuf:"bytes,7,opt,name=home,proto3" json:"home,omitempty"`
-	// The youngest host declares a process. Since protocol 6.
+	// The youngest host declares a process.
 	HasProcesses  bool `protobuf:"varint,8,opt,name=has_processes,json=hasProcesses,proto3" json:"has_processes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2012,7 +2011,7 @@ type GetActorResponse struct {
 	RecentCalls []*RecentCall `protobuf:"bytes,9,rep,name=recent_calls,json=recentCalls,proto3" json:"recent_calls,omitempty"`
 	// The processes of the actor in the order of their starts. Those that have ended are first.
 	Processes []*Process `protobuf:"bytes,20,rep,name=processes,proto3" json:"processes,omitempty"`
-	// The number of all dead letters. dead_letters has the first 1,024, and ListDeadLetters has all. Nodes before v0.4.0 do not set it.
+	// The number of all dead letters. dead_letters has the first 1,024, and ListDeadLetters has all.
 	DeadLetterCount uint64 `protobuf:"varint,30,opt,name=dead_letter_count,json=deadLetterCount,proto3" json:"dead_letter_count,omitempty"`
 	// A response has up to 100 processes that have ended. If there may be earlier ones, this is the token for the next request.
 	EarlierProcesses string `protobuf:"bytes,31,opt,name=earlier_processes,json=earlierProcesses,proto3" json:"earlier_processes,omitempty"`
@@ -2662,7 +2661,7 @@ type Process struct {
 	// True if the process has stopped before an unknown step, so that PROCESS_CHANGE_ALLOW_STEPS is possible.
 	CanAllowSteps bool `protobuf:"varint,20,opt,name=can_allow_steps,json=canAllowSteps,proto3" json:"can_allow_steps,omitempty"`
 	// With STATUS_HELD, what the queue waits for.
-	HeldBy QueueStatus `protobuf:"varint,30,opt,name=held_by,json=heldBy,proto3,enum=cajun.admin.v1.QueueStatus" json:"held_by,omitempty"` // Nodes before v0.5.0 set none of the fields from here on.
+	HeldBy QueueStatus `protobuf:"varint,30,opt,name=held_by,json=heldBy,proto3,enum=cajun.admin.v1.QueueStatus" json:"held_by,omitempty"`
 	// The ID, which this field also has after the end.
 	Number uint64 `protobuf:"varint,31,opt,name=number,proto3" json:"number,omitempty"`
 	// The actor. Only ProcessService sets it.
@@ -2674,7 +2673,7 @@ type Process struct {
 	Continuations uint64 `protobuf:"varint,35,opt,name=continuations,proto3" json:"continuations,omitempty"`
 	// Who waits for the reply: another process, or a caller.
 	Parent    *RelatedProcess `protobuf:"bytes,36,opt,name=parent,proto3" json:"parent,omitempty"`
-	HasCaller bool            `protobuf:"varint,37,opt,name=has_caller,json=hasCaller,proto3" json:"has_caller,omitempty"` // Nodes before v0.6.0 set none of the fields from here on.
+	HasCaller bool            `protobuf:"varint,37,opt,name=has_caller,json=hasCaller,proto3" json:"has_caller,omitempty"`
 	// The version of the process, or 0 if it has none.
 	Version uint32 `protobuf:"varint,38,opt,name=version,proto3" json:"version,omitempty"`
 	// The version with which the actor's node starts new processes of the method. Missing after the end, and if that node lacks the method.
@@ -3022,7 +3021,7 @@ type ProcessStep struct {
 	// True if a wait has ended without a result. status tells why.
 	Elapsed bool `protobuf:"varint,5,opt,name=elapsed,proto3" json:"elapsed,omitempty"`
 	// The final error of the step.
-	Error  string             `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"` // Nodes before v0.5.0 set none of the fields from here on.
+	Error  string             `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`
 	Status ProcessStep_Status `protobuf:"varint,7,opt,name=status,proto3,enum=cajun.admin.v1.ProcessStep_Status" json:"status,omitempty"`
 	// It is unknown until the step is stored.
 	Type ProcessStep_Type `protobuf:"varint,8,opt,name=type,proto3,enum=cajun.admin.v1.ProcessStep_Type" json:"type,omitempty"`
@@ -3793,7 +3792,7 @@ type ListDeadLettersRequest struct {
 	Method    string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
 	PageSize  uint32 `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
 	PageToken string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	// Only the dead letters that this actor of the kind stores. Nodes before v0.4.0 ignore it.
+	// Only the dead letters that this actor of the kind stores.
 	Key string `protobuf:"bytes,5,opt,name=key,proto3" json:"key,omitempty"`
 	// Asks for the total. That reads one entry for each actor with stored work.
 	Count         bool `protobuf:"varint,6,opt,name=count,proto3" json:"count,omitempty"`
@@ -3877,7 +3876,7 @@ type ListDeadLettersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	DeadLetters   []*DeadLetter          `protobuf:"bytes,1,rep,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
-	// The number of the dead letters on all pages and for all methods, if the request has count. Nodes before v0.4.0 do not set it.
+	// The number of the dead letters on all pages and for all methods, if the request has count.
 	Total         *uint64 `protobuf:"varint,3,opt,name=total,proto3,oneof" json:"total,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3976,14 +3975,13 @@ type ListFailingMessagesResponse struct {
 	Messages []*FailingMessages `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
 	// True if there are more messages or slow steps, or if a new owner has not looked at all its stored processes yet.
 	More bool `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`
-	// The nodes whose messages are not in the list. They do not answer, or run an older version.
+	// The nodes whose messages are not in the list. They do not answer.
 	Missing []string `protobuf:"bytes,3,rep,name=missing,proto3" json:"missing,omitempty"`
 	// The steps of processes that have run for more than a minute. At most 1,000. The longest is the first.
 	SlowSteps []*SlowStep `protobuf:"bytes,4,rep,name=slow_steps,json=slowSteps,proto3" json:"slow_steps,omitempty"`
-	// What no running node can serve, ordered by kind and method. A leader before v0.5.0 does not look for it.
+	// What no running node can serve, ordered by kind and method.
 	Unserved []*StoredWork `protobuf:"bytes,5,rep,name=unserved,proto3" json:"unserved,omitempty"`
 	// The background work that fails, ordered by sort and subject. Of several nodes, it has the one that has failed for the longest time.
-	// Nodes before v0.6.0 do not report it.
 	Stalled       []*StalledWork `protobuf:"bytes,6,rep,name=stalled,proto3" json:"stalled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4951,7 +4949,7 @@ type GetStateSchemasResponse struct {
 	Schemas [][]byte `protobuf:"bytes,1,rep,name=schemas,proto3" json:"schemas,omitempty"`
 	// The same for the message that declares the collections of the kind.
 	RowSchemas [][]byte `protobuf:"bytes,2,rep,name=row_schemas,json=rowSchemas,proto3" json:"row_schemas,omitempty"`
-	// The same for all parts of the kind, such as "service" and "NAME/request". Nodes before v0.5.0 set none of the fields from here on.
+	// The same for all parts of the kind, such as "service" and "NAME/request".
 	Parts map[string]*Schemas `protobuf:"bytes,3,rep,name=parts,proto3" json:"parts,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The parts in count for which something is stored.
 	StoredWork []*StoredWork `protobuf:"bytes,4,rep,name=stored_work,json=storedWork,proto3" json:"stored_work,omitempty"`
@@ -4959,7 +4957,7 @@ type GetStateSchemasResponse struct {
 	Home       string        `protobuf:"bytes,6,opt,name=home,proto3" json:"home,omitempty"`
 	// The sessions that host the kind.
 	Hosts []string `protobuf:"bytes,7,rep,name=hosts,proto3" json:"hosts,omitempty"`
-	// The node can count the parts "NAME/versions/FROM-TO". Nodes before v0.6.0 report them as empty.
+	// Always true: the node can count the parts "NAME/versions/FROM-TO". The command cajun of v0.6.0 expects it.
 	CountsVersions bool `protobuf:"varint,8,opt,name=counts_versions,json=countsVersions,proto3" json:"counts_versions,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -5239,8 +5237,7 @@ func (x *DeleteActorRequest) GetKey() string {
 
 type DeleteActorResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// False if the actor had no state, no timers and no dead letters. Missing if the node of the actor runs an older version,
-	// which does not tell this.
+	// False if the actor had no state, no timers and no dead letters.
 	Found         *bool `protobuf:"varint,1,opt,name=found,proto3,oneof" json:"found,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5330,7 +5327,7 @@ func (x *DrainNodeRequest) GetNode() string {
 
 type DrainNodeResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// True if the node was draining already. Older versions do not set this field and the next one.
+	// True if the node was draining already.
 	WasDraining *bool `protobuf:"varint,1,opt,name=was_draining,json=wasDraining,proto3,oneof" json:"was_draining,omitempty"`
 	// The number of other nodes that can take the actors. If it is 0, calls of the actors fail until another node joins.
 	OtherHosts    *uint32 `protobuf:"varint,2,opt,name=other_hosts,json=otherHosts,proto3,oneof" json:"other_hosts,omitempty"`
@@ -6728,7 +6725,7 @@ type ReadTableResponse struct {
 	Csv string `protobuf:"bytes,3,opt,name=csv,proto3" json:"csv,omitempty"`
 	// The number of all actors that fit.
 	Total uint64 `protobuf:"varint,4,opt,name=total,proto3" json:"total,omitempty"`
-	// True if the csv is exact. Nodes of release v0.3.0 ignore that wish.
+	// True if the csv is exact.
 	IsExact       bool `protobuf:"varint,5,opt,name=is_exact,json=isExact,proto3" json:"is_exact,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

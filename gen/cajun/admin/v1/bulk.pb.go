@@ -392,7 +392,7 @@ type ImportKind struct {
 	Service string `protobuf:"bytes,4,opt,name=service,proto3" json:"service,omitempty"`
 	// For each name of a renamed method, the name under which the cluster stores its work. It stays when an alias is removed.
 	MethodIdentities map[string]string `protobuf:"bytes,5,rep,name=method_identities,json=methodIdentities,proto3" json:"method_identities,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The schemas of all programs whose data the cluster can have, the latest one of each part last. Nodes of v0.5.0 send none.
+	// The schemas of all programs whose data the cluster can have, the latest one of each part last.
 	Schemas       []*PartSchema `protobuf:"bytes,6,rep,name=schemas,proto3" json:"schemas,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1311,7 +1311,7 @@ func (x *HomeToken) GetBlankRounds() uint32 {
 	return 0
 }
 
-// ReadProcesses asks the owner of an actor for its next processes, as in ListProcesses. Since protocol 5.
+// ReadProcesses asks the owner of an actor for its next processes, as in ListProcesses.
 type ReadProcesses struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`

@@ -294,7 +294,7 @@ type GetProcessResponse struct {
 	Process *Process `protobuf:"bytes,1,opt,name=process,proto3" json:"process,omitempty"`
 	// Missing after the end of a process without a version.
 	Request *ProcessValue `protobuf:"bytes,2,opt,name=request,proto3" json:"request,omitempty"`
-	// Always false. Nodes of v0.5.0 set it for an actor on a node of v0.4.0.
+	// Always false.
 	IsPartial     bool `protobuf:"varint,3,opt,name=is_partial,json=isPartial,proto3" json:"is_partial,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: cajun/link/v1/process_wait.proto
 
-// This file defines the messages of the search for deadlocks of processes. They exist since protocol 6, and are never stored.
+// This file defines the messages of the search for deadlocks of processes. They are never stored.
 
 package linkv1
 

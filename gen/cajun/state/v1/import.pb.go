@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: cajun/state/v1/import.proto
 
-// This file defines what an import asks of the owner of an actor. Since protocol 5.
+// This file defines what an import asks of the owner of an actor.
 
 package statev1
 
