@@ -11,18 +11,19 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/view/query"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // This file is for generated code. Programs rarely use it directly.
 
-// GeneratedV1 exists so that code which was generated for another version does not compile. Upgrade the module and its plugin together.
-const GeneratedV1 = true
+// GeneratedV3 exists so that code which was generated for another version does not compile. Upgrade the module and its plugin together.
+const GeneratedV3 = true
 
-// GeneratedV2 is [GeneratedV1] for code with the option (cajun.v1.durable_actor). An older runtime would not find the
-// option in the descriptor, and ignore fields such as undo and internal.
-const GeneratedV2 = true
+// GeneratedV1 and GeneratedV2 make outdated generated code fail with an instruction. That code uses them as constants, so the compiler
+// reports an error, and prints this type.
+var GeneratedV1, GeneratedV2 struct {
+	_ int `fix:"this file was generated for an older Cajun: run buf generate"`
+}
 
 // Kind describes an actor type. Generated code creates one for each service, and it must not be modified afterwards. A zero field selects
 // the default of its option in cajun/v1/options.proto. The fields are:
@@ -243,18 +244,6 @@ func NewStateQuery[V any, S proto.Message, P any](from Caller, kind *Kind, index
 // NewKeyQuery returns a query of all actors of a type that have a persisted state. The values of the query are their keys.
 func NewKeyQuery[S proto.Message, P any](from Caller, kind *Kind, pid func(Caller, string) P) StateQuery[P, string, S] {
 	return StateQuery[P, string, S]{Query[P, string]{selectByKey(from, kind), func(key string) P { return pid(from, key) }}}
-}
-
-// List returns the Pids of the persisted actors of a type, ordered by key.
-//
-// Deprecated: use a generated function such as AccountsByKey, and [Query.All].
-func List[P any](ctx context.Context, from Caller, kind *Kind, pid func(Caller, string) P,
-	options ...ListOption) iter.Seq2[P, error] {
-	var keys query.Keys
-	for _, o := range options {
-		o(&keys)
-	}
-	return pids(query.List(ctx, engineOf(from), kind, keys), func(key string) P { return pid(from, key) })
 }
 
 // Unimplemented returns the error of a method that the hosted type does not have. Generated

@@ -107,25 +107,6 @@ func (q Query[P, V]) Count(ctx context.Context) (int, error) { return q.query.co
 //	Total int    // the number of all shards
 type IndexBuildingError = query.IndexBuildingError
 
-// ListOption selects actors by their keys, for generated functions such as ListAccounts.
-//
-// Deprecated: use a generated function such as AccountsByKey, and select with the methods of its [Query].
-type ListOption func(*ListKeys)
-
-// ListKeys is what a [ListOption] changes. It selects the keys that begin with its field Prefix and come after its field After.
-type ListKeys = query.Keys
-
-// KeyPrefix selects the actors whose keys begin with prefix.
-//
-// Deprecated: use [Query.Prefix], as in AccountsByKey(node).Prefix(prefix).All(ctx).
-func KeyPrefix(prefix string) ListOption { return func(k *ListKeys) { k.Prefix = prefix } }
-
-// KeyAfter selects the actors whose keys come after key. No actor needs to have this key.
-//
-// Deprecated: use [Query.After], as in AccountsByKey(node).After(key).All(ctx). To continue within a prefix, write
-// Prefix(prefix).After(key), and leave After out if key is less than prefix.
-func KeyAfter(key string) ListOption { return func(k *ListKeys) { k.After = key } }
-
 // pids returns the Pids for a list of keys.
 func pids[P any](keys iter.Seq2[string, error], pid func(string) P) iter.Seq2[P, error] {
 	return func(yield func(P, error) bool) {

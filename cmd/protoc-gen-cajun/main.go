@@ -7,12 +7,9 @@
 // The code goes into a package below the package of the messages. For example, the actors of
 // bank/v1/bank.proto, whose messages are in package bankv1, are in bankv1cajun/bank.cajun.go. So
 // programs that use only the messages do not link the framework. The plugin accepts the options of
-// all Go plugins (paths, module, M) and two of its own:
-//
-//   - package_suffix is appended to the name of the messages' package. The default is
-//     "cajun". If it is empty, the code goes into the package of the messages.
-//   - signatures=v0.2 gives the declarations of release v0.2, for programs that name the type
-//     cajun.Query. Functions of indexes then return this type, and not a cajun.StateQuery.
+// all Go plugins (paths, module, M) and its own option package_suffix, which is appended to the name
+// of the messages' package. The default is "cajun". If it is empty, the code goes into the package
+// of the messages.
 //
 // The command `protoc-gen-cajun -options directory` writes cajun/v1/options.proto into a directory, in
 // the version that fits the plugin. The proto files of actors import this file.
@@ -20,7 +17,7 @@
 // A Pid type embeds [cajun.Pid] as the field Pid. If the actor has a proto method named Pid, the
 // embedded type has an unexported name instead, and p.Pid is the method.
 //
-// [cajun.Pid]: https://pkg.go.dev/github.com/cajun-go/cajun/runtime#Pid
+// [cajun.Pid]: https://pkg.go.dev/github.com/cajun-go/cajun#Pid
 package main
 
 import (

@@ -20,7 +20,6 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/alias"
-	"github.com/cajun-go/cajun/internal/base/actoroption"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -79,14 +78,6 @@ func (h *Host) Check(hasState bool) error {
 		return err
 	}
 
-	if service, ok := h.Kind.Service(); ok && h.Kind.Home == "" && rpc.OptionsOf(service).GetHome() != "" {
-		return fmt.Errorf("cajun: %s has the option home, and its generated code lacks it: run protoc-gen-cajun again", h.Kind.Name)
-	}
-	if h.hasOutdatedDelivery() {
-		return fmt.Errorf("cajun: %s has the option (cajun.v1.durable_actor), and its generated code has another delivery guarantee: "+
-			"update protoc-gen-cajun to the version in go.mod, and run it again", h.Kind.Name)
-	}
-
 	if _, err := fieldEntries(h.Kind.Indexes); err != nil {
 		return fmt.Errorf("cajun: an index of %s is invalid: %w", h.Kind.Name, err)
 	}
@@ -140,18 +131,6 @@ func (h *Host) Check(hasState bool) error {
 		}
 	}
 	return nil
-}
-
-// hasOutdatedDelivery reports whether the generated code is older than the option (cajun.v1.durable_actor). A plugin that does not
-// know the option generates nothing, and so leaves the earlier file in place.
-func (h *Host) hasOutdatedDelivery() bool {
-	service, ok := h.Kind.Service()
-	if !ok || !actoroption.IsDurable(service.Options()) {
-		return false
-	}
-
-	described, _ := rpc.DescribeKind(service, h.Kind.Name)
-	return described.Delivery != h.Kind.Delivery
 }
 
 // checkHook refuses an actor whose method has the name of a hook but another signature, because the

@@ -9,8 +9,8 @@ import (
 // This file has all that a capture reads from the tables of Go's runtime.
 
 // isCalledDirectly reports whether no function of the program stands between capture and the method of a Pid. It decides for method
-// values that no generated code lists: those of code before v0.5.0, and those of a Pid behind an interface or a type parameter. These
-// have the same address for a Pid and for a type around it, so only the stack can tell.
+// values that no generated code lists: those of a Pid behind an interface or a type parameter. These have the same address for a Pid
+// and for a type around it, so only the stack can tell.
 //
 // Stacks leave out the functions that the compiler writes, and show inlined ones.
 func isCalledDirectly() bool {

@@ -11,40 +11,38 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
-	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 )
 
-// A capture makes no call, so these tests need no node. The generator of this version has written WorkerPid, and that of v0.4.0 MailerPid.
+// A capture makes no call, so these tests need no node.
 type (
-	newPid = queuesv1cajun.WorkerPid
-	oldPid = forumv1cajun.MailerPid
-	empty  = emptypb.Empty
+	workerPid = queuesv1cajun.WorkerPid
+	empty     = emptypb.Empty
 
 	getter[Res any] interface {
 		Get(context.Context, *empty) (Res, error)
 	}
 	get[Res any] = func(context.Context, *empty) (Res, error)
 
-	embedsNew               struct{ newPid }
-	embedsOld               struct{ oldPid }
+	embedsPid               struct{ workerPid }
 	embedsGetter[Res any]   struct{ getter[Res] }
 	aroundGetter[Res any]   struct{ getter[Res] }
 	parallelGetter[Res any] struct{ getter[Res] }
-	aroundNew               struct{ newPid }
+	aroundPid               struct{ workerPid }
 )
 
 func (a aroundGetter[Res]) Get(ctx context.Context, r *empty) (Res, error) {
 	return a.getter.Get(ctx, r)
 }
 
-func (a aroundNew) Get(ctx context.Context, r *empty) (*queuesv1.Done, error) {
-	return a.newPid.Get(ctx, r)
+func (a aroundPid) Get(ctx context.Context, r *empty) (*queuesv1.Done, error) {
+	return a.workerPid.Get(ctx, r)
 }
 
-func (a aroundNew) Loose(ctx context.Context, r *queuesv1.Job) error { return a.newPid.Loose(ctx, r) }
+func (a aroundPid) Loose(ctx context.Context, r *queuesv1.Job) error {
+	return a.workerPid.Loose(ctx, r)
+}
 
 func (p parallelGetter[Res]) Get(ctx context.Context, r *empty) (res Res, err error) {
 	done := make(chan struct{})
@@ -91,17 +89,14 @@ func checkReads[Res proto.Message, P getter[Res]](t *testing.T, pid P, embedded 
 
 func TestCaptureRead(t *testing.T) {
 	n := queuesv1cajun.NewWorkerPid(nil, "a")
-	o := forumv1cajun.NewMailerPid(nil, "a")
-	checkReads(t, n, embedsNew{n}, n.Get, embedsNew{n}.Get)
-	checkReads(t, o, embedsOld{o}, o.Get, embedsOld{o}.Get)
-	if _, err := dispatch.CaptureRead(t.Context(), aroundNew{n}.Get, new(empty)); err == nil {
+	checkReads(t, n, embedsPid{n}, n.Get, embedsPid{n}.Get)
+	if _, err := dispatch.CaptureRead(t.Context(), aroundPid{n}.Get, new(empty)); err == nil {
 		t.Error("a method that hides the one of an embedded Pid is accepted")
 	}
 }
 
 func TestCaptureQueue(t *testing.T) {
 	n := queuesv1cajun.NewWorkerPid(nil, "a")
-	o := forumv1cajun.NewMailerPid(nil, "b")
 	for i, c := range []struct {
 		got  dispatch.Queue
 		want string
@@ -109,10 +104,8 @@ func TestCaptureQueue(t *testing.T) {
 		{dispatch.QueueOf(n.Strict), n.String() + " Strict"},
 		{dispatch.QueueOf(n.Plain), n.String() + " Plain"}, // it has no queue, so it is not listed
 		{dispatch.QueueOf(queuesv1cajun.Worker(n).Loose), n.String() + " Loose"},
-		{dispatch.QueueOf(o.Mail), o.String() + " Mail"},
-		{dispatch.QueueOf(forumv1cajun.Mailer(o).Print), o.String() + " Print"},
-		{dispatch.QueueOf(aroundNew{n}.Loose), ""},
-		{dispatch.QueueOf(queuesv1cajun.Worker(aroundNew{n}).Loose), ""},
+		{dispatch.QueueOf(aroundPid{n}.Loose), ""},
+		{dispatch.QueueOf(queuesv1cajun.Worker(aroundPid{n}).Loose), ""},
 	} {
 		if got := c.got.Captured(); got != c.want {
 			t.Errorf("%d: got %q, want %q", i, got, c.want)
@@ -130,17 +123,16 @@ func TestCaptureRunsNoClosure(t *testing.T) {
 }
 
 // ownPid is a Pid type that a program has written.
-type ownPid oldPid
+type ownPid workerPid
 
-func (p ownPid) mail(ctx context.Context, r *forumv1.Post) error { return oldPid(p).Mail(ctx, r) }
+func (p ownPid) plain(ctx context.Context, r *queuesv1.Job) error { return workerPid(p).Plain(ctx, r) }
 
 func TestCaptureExpression(t *testing.T) {
-	if !dispatch.HasMethod(reflect.TypeFor[newPid](), dispatch.CodeOf(newPid.Plain)) ||
-		!dispatch.HasMethod(reflect.TypeFor[oldPid](), dispatch.CodeOf(oldPid.Mail)) {
+	if !dispatch.HasMethod(reflect.TypeFor[workerPid](), dispatch.CodeOf(workerPid.Plain)) {
 		t.Error("only its name tells the method of a generated Pid")
 	}
 	// Outside of a handler, SendAll fails after the capture.
-	err := cajun.SendAll(t.Context(), ownPid.mail, new(forumv1.Post), cajun.Keys{"a"})
+	err := cajun.SendAll(t.Context(), ownPid.plain, new(queuesv1.Job), cajun.Keys{"a"})
 	if connect.CodeOf(err) != connect.CodeFailedPrecondition {
 		t.Errorf("an unexported method: %v", err)
 	}
@@ -155,7 +147,7 @@ func TestCaptureNeedsNoStack(t *testing.T) {
 	}
 	n := queuesv1cajun.NewWorkerPid(nil, "a")
 	for name, isCaptured := range map[string]bool{
-		"itself": read(n.Get), "pointer": read((&n).Get), "embedded": read(embedsNew{n}.Get), "queue": send(n.Loose), "process": send(n.Wide),
+		"itself": read(n.Get), "pointer": read((&n).Get), "embedded": read(embedsPid{n}.Get), "queue": send(n.Loose), "process": send(n.Wide),
 	} {
 		if !isCaptured {
 			t.Errorf("%s: the capture needs the stack", name)

@@ -106,7 +106,7 @@ func (m *Method) OneWay() bool { return m.spec.OneWay }
 // NoSideEffects reports whether the method has the option NO_SIDE_EFFECTS.
 func (m *Method) NoSideEffects() bool { return m.spec.Options.NoSideEffects }
 
-// Level returns the delivery level of calls through d. A caller can raise it with Deliver.
+// Level returns the delivery level of calls through d. A caller can raise it with cajun.WithLevel.
 func (m *Method) Level(from dispatch.Caller) guarantee.Level {
 	return m.spec.Declared(dispatch.Of(from).Delivery)
 }
@@ -140,7 +140,7 @@ type Reply struct {
 	// methods. It is nil after an error.
 	Message proto.Message
 	// Replayed is true if the reply or error was stored for an earlier call with the same key. See
-	// Idempotent.
+	// cajun.WithIdempotencyKey.
 	Replayed bool
 }
 

@@ -34,8 +34,7 @@ It also gives warnings, hints or advice for:
   - errors that lose their code in a handler, if the program uses connect-go v1 or gRPC
   - the other rules in docs/rules.md
 
-doctor compiles the program if it uses connect-go v1 or gRPC. It also compiles a program that
-refers to the type cajun.Query, to check whether it needs the generator option signatures=v0.2.
+doctor compiles the program if it uses connect-go v1 or gRPC.
 
 With --cluster or --against, doctor prints a deployment plan: what is added, renamed or removed,
 what the nodes will build, and what a rollback would not revert. Unless it is harmless, a change

@@ -46,8 +46,6 @@ writes nothing and names the unsupported feature.`,
 	cmd.Flags().StringSliceVar(&flags.ExcludePaths, "exclude-path", nil,
 		"exclude this proto file or directory (repeatable)")
 	cmd.Flags().StringVarP(&flags.Output, "output", "o", ".", "base directory for the out paths in buf.gen.yaml")
-	cmd.Flags().StringVar(&flags.Signatures, "signatures", "",
-		"generate the method signatures of an earlier `release`: v0.2, for code that refers to cajun.Query")
 	cmd.SetFlagErrorFunc(func(_ *cobra.Command, err error) error {
 		unknown := new(pflag.NotExistError)
 		switch {

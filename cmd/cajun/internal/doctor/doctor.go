@@ -34,7 +34,6 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	set := p.tree.Read(ctx, gocmd.Offline)
 	kinds, _ := kindsIn(set) // the generator explains the error
 	ofProcesses, hints := checkProcesses(p, kinds...)
-	ofSignatures, later := checkSignatures(ctx, p)
 	ofCode := slices.Concat(checkVersions(p), checkDuplicates(p), checkStale(p, set), checkOrphans(p))
 	ofRules := slices.Concat(checkUndo(p, kinds), checkUnversioned(p, kinds), checkSecrets(kinds), checkHandlers(p), checkCodes(ctx, p, kinds),
 		checkHomes(p, homeKinds(kinds)))
@@ -46,8 +45,8 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	}
 
 	report := Report{
-		Findings:  slices.Concat(ofSettings, ofProtos, ofCode, ofSignatures, ofProcesses),
-		Hints:     slices.Concat(checkDelivery(p, set), later, hints, ofRules),
+		Findings:  slices.Concat(ofSettings, ofProtos, ofCode, ofProcesses),
+		Hints:     slices.Concat(checkDelivery(p, set), hints, ofRules),
 		Advice:    adviseToolchain(ctx, dir),
 		Protos:    len(p.Protos),
 		Generated: len(p.generated),

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -188,7 +189,8 @@ var finds = map[string]struct {
 
 	"no tool":               {[]edit{replace("go.mod", "\tgithub.com/cajun-go/cajun/cmd/protoc-gen-cajun\n", "")}, "go.mod", "has no tool", "go get -tool github.com/cajun-go/cajun/cmd/protoc-gen-cajun"},
 	"newer messages":        {[]edit{replace(greeterGo, "protoc-gen-go v1.", "protoc-gen-go v2.")}, greeterGo, "the older google.golang.org/protobuf v1.", "go get google.golang.org/protobuf@v2."},
-	"code for another time": {[]edit{replace(greeterCajun, "GeneratedV2", "GeneratedV99")}, greeterCajun, "needs GeneratedV99, but the runtime has GeneratedV1", "run buf generate again"},
+	"code for another time": {[]edit{replace(greeterCajun, "GeneratedV3", "GeneratedV99")}, greeterCajun, "needs GeneratedV99, but the runtime has GeneratedV3", "run buf generate again"},
+	"outdated code":         {[]edit{replace(greeterCajun, "GeneratedV3", "GeneratedV2")}, greeterCajun, "needs GeneratedV2, but the runtime has GeneratedV3", "run buf generate again"},
 
 	"old options": {[]edit{add(optionsCopy, "// old\n")}, optionsCopy, "differs from the version of Cajun in go.mod", "protoc-gen-cajun -options third_party,"},
 	"no options":  {[]edit{remove(optionsCopy)}, greeterProto + ":5:8", "which does not exist in this project", "-options proto,"},
@@ -319,6 +321,9 @@ func TestNoFindings(t *testing.T) {
 // TestOwnRepository checks the repository of Cajun, which is a large project.
 func TestOwnRepository(t *testing.T) {
 	report, err := Check(t.Context(), checkout)
+	// Tests and benchmarks need actors with the default level.
+	ofTests := regexp.MustCompile(`^(internal/test|gateway/internal|bench)/\S+ warning: \w+ has no delivery level`)
+	report.Hints = slices.DeleteFunc(report.Hints, func(hint Finding) bool { return ofTests.MatchString(hint.String()) })
 	if err != nil || len(report.Findings)+len(report.Hints) > 0 || report.Protos < 5 || report.Generated < 5 {
 		t.Errorf("%+v, %v", report, err)
 	}

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -26,15 +25,14 @@ const (
 type project struct {
 	// Project has the settings of buf. Its paths begin at their folder, and all others at root.
 	*generate.Project
-	root       string // the folder with go.mod
-	tree       *schemas.Tree
-	module     gocmd.Module
-	source     string // folder of the Cajun version from go.mod; "" if it is not in the module cache
-	generated  []generatedFile
-	protos     []string // all proto files of the Go module, including files outside of buf's modules
-	code       []goFile // other Go files that import Cajun, without tests
-	otherCode  []goFile // Go files that do not import Cajun, without tests
-	queryUsers []string // patterns for the packages that may depend on the type cajun.Query
+	root      string // the folder with go.mod
+	tree      *schemas.Tree
+	module    gocmd.Module
+	source    string // folder of the Cajun version from go.mod; "" if it is not in the module cache
+	generated []generatedFile
+	protos    []string // all proto files of the Go module, including files outside of buf's modules
+	code      []goFile // other Go files that import Cajun, without tests
+	otherCode []goFile // Go files that do not import Cajun, without tests
 }
 
 type goFile struct{ path, text string }
@@ -120,21 +118,14 @@ func (p *project) walk() error {
 	})
 }
 
-// addCode adds a Go file that is not generated.
+// addCode adds a Go file that is not generated. It ignores tests.
 func (p *project) addCode(f goFile) {
-	if !strings.Contains(f.text, strconv.Quote(gocmd.Cajun)) {
-		if !strings.HasSuffix(f.path, "_test.go") {
-			p.otherCode = append(p.otherCode, f)
-		}
-		return
-	}
-	users := "./" + path.Dir(f.path) // no package can import a test
-	if !strings.HasSuffix(f.path, "_test.go") {
+	switch {
+	case strings.HasSuffix(f.path, "_test.go"):
+	case strings.Contains(f.text, strconv.Quote(gocmd.Cajun)):
 		p.code = append(p.code, f)
-		users = allPackages
-	}
-	if queryType.MatchString(f.text) && !slices.Contains(p.queryUsers, users) {
-		p.queryUsers = append(p.queryUsers, users)
+	default:
+		p.otherCode = append(p.otherCode, f)
 	}
 }
 

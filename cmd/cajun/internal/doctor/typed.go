@@ -33,7 +33,7 @@ type typedCode struct {
 
 // loadTypes checks the types of all packages in the module. Errors in the code are left to the compiler.
 func loadTypes(ctx context.Context, p *project) (*typedCode, error) {
-	packages, err := gocmd.List(ctx, p.root, gocmd.Offline, "-export", "-deps", allPackages)
+	packages, err := gocmd.List(ctx, p.root, gocmd.Offline, "-export", "-deps", "./...")
 	if err != nil {
 		return nil, err
 	}

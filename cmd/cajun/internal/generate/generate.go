@@ -33,8 +33,6 @@ type Flags struct {
 	Paths, ExcludePaths []string
 	// Output is the folder for the output folders of the plugins.
 	Output string
-	// Signatures replaces the option signatures of protoc-gen-cajun in buf.gen.yaml, unless it is empty.
-	Signatures string
 }
 
 // Run generates code for the project in a folder. It writes nothing if there is an error. Warnings of plugins go to
@@ -45,9 +43,6 @@ func Run(ctx context.Context, dir string, flags Flags, stderr io.Writer) error {
 		return err
 	}
 	if err := p.selectOnly(flags); err != nil {
-		return err
-	}
-	if err := p.setSignatures(flags.Signatures); err != nil {
 		return err
 	}
 	files, err := p.generate(ctx, stderr)
@@ -66,27 +61,6 @@ func Run(ctx context.Context, dir string, flags Flags, stderr io.Writer) error {
 		if err := os.WriteFile(name, []byte(content), 0o644); err != nil {
 			return fmt.Errorf("cannot write generated code: %w", err)
 		}
-	}
-	return nil
-}
-
-// setSignatures adds the option signatures to each invocation of protoc-gen-cajun. The plugin checks the value, and uses the last one.
-func (p *Project) setSignatures(value string) error {
-	if value == "" || p.Gen == nil {
-		return nil
-	}
-	if strings.Contains(value, ",") { // the plugin would read the rest as another option
-		return fmt.Errorf("--signatures takes one release, such as v0.2, and not %q", value)
-	}
-	found := false
-	for i, plugin := range p.Gen.Plugins {
-		if strings.Contains(strings.Join(plugin.Local, " "), "protoc-gen-cajun") {
-			p.Gen.Plugins[i].Opt, found = append(plugin.Opt, "signatures="+value), true
-		}
-	}
-	if !found {
-		return fmt.Errorf("--signatures has no effect, because no plugin in %s has the name protoc-gen-cajun: "+
-			"add signatures=%s to the options of the plugin that runs it", GenFile, value)
 	}
 	return nil
 }

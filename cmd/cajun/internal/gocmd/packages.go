@@ -49,7 +49,7 @@ func List(ctx context.Context, dir string, network Network, args ...string) ([]P
 	if network == Offline {
 		env = append(env, "GOPROXY=off")
 	}
-	list := []string{"list", ReadOnly(dir), "-buildvcs=false", "-e", "-json=ImportPath,Dir,Export,GoFiles,Module,Error"}
+	list := []string{"list", readOnly(dir), "-buildvcs=false", "-e", "-json=ImportPath,Dir,Export,GoFiles,Module,Error"}
 	out, err := run(ctx, dir, env, append(list, args...))
 	if err != nil {
 		return nil, err
@@ -67,8 +67,8 @@ func List(ctx context.Context, dir string, network Network, args ...string) ([]P
 	return packages, nil
 }
 
-// ReadOnly returns the flag -mod with which the go command does not change the go.mod of a folder, whatever GOFLAGS says.
-func ReadOnly(dir string) string {
+// readOnly returns the flag -mod with which the go command does not change the go.mod of a folder, whatever GOFLAGS says.
+func readOnly(dir string) string {
 	_, err := os.Stat(filepath.Join(dir, "vendor", "modules.txt"))
 	if err == nil {
 		return "-mod=vendor"

@@ -27,9 +27,6 @@ func (a Actor) Pid() string { return string(a) + "Pid" }
 // NewPid returns the name of the function that returns a Pid.
 func (a Actor) NewPid() string { return "New" + string(a) + "Pid" }
 
-// List returns the name of the function that lists the stored actors.
-func (a Actor) List() string { return "List" + a.plural() }
-
 // Query returns the name of the function for an index. The name of the index consists of the Go names of its fields.
 func (a Actor) Query(index string) string { return a.plural() + "By" + index }
 
@@ -95,7 +92,7 @@ func (a Actor) unexported() string {
 	return strings.ToLower(string(a[:1])) + strings.ReplaceAll(string(a[1:]), "_", "__")
 }
 
-// All returns every identifier that the actor's code declares in its package. Actors with a state have a List. An index
+// All returns every identifier that the actor's code declares in its package. Actors with a state have a KeyQuery. An index
 // has the Go names of its fields.
 func (a Actor) All(methods []string, hasState, hasProcesses, hasRows bool, indexes []string) []string {
 	all := []string{
@@ -103,7 +100,7 @@ func (a Actor) All(methods []string, hasState, hasProcesses, hasRows bool, index
 		a.KindVar(), a.PidAlias(), a.PidMethods(),
 	}
 	if hasState {
-		all = append(all, a.List(), a.KeyQuery(indexes))
+		all = append(all, a.KeyQuery(indexes))
 	}
 	if hasProcesses {
 		all = append(all, a.Handlers(), a.Processes())

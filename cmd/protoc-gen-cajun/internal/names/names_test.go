@@ -63,8 +63,8 @@ func TestPlural(t *testing.T) {
 		"Account": "Accounts", "Mailbox": "Mailboxes", "Address": "Addresses", "Status": "Statuses", "Batch": "Batches",
 		"Category": "Categories", "Survey": "Surveys", "Settings": "Settings", "Analysis": "Analysises", "Y": "Ys",
 	} {
-		if got := actor.List(); got != "List"+want {
-			t.Errorf("%s: got %s, want List%s", actor, got, want)
+		if got := actor.KeyQuery(nil); got != want+"ByKey" {
+			t.Errorf("%s: got %s, want %sByKey", actor, got, want)
 		}
 	}
 }

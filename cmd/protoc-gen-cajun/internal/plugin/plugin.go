@@ -2,6 +2,7 @@
 package plugin
 
 import (
+	"errors"
 	"fmt"
 	"io"
 
@@ -52,18 +53,17 @@ func Run(in io.Reader, out, warnings io.Writer) error {
 // Parameters are the plugin's own options.
 type Parameters schema.Settings
 
-// Set sets one of the plugin's own options. It returns an error for an unknown name or value.
-func (p *Parameters) Set(name, value string) (err error) {
+// Set sets one of the plugin's own options. It returns an error for an unknown name.
+func (p *Parameters) Set(name, value string) error {
 	switch name {
 	case "package_suffix":
 		p.PackageSuffix = value
+		return nil
 	case "signatures":
-		p.Signatures, err = schema.ParseSignatures(value)
-	default:
-		err = fmt.Errorf("unknown option %q: use package_suffix, signatures, or an option of all Go plugins: paths, module, M, "+
-			"default_api_level", name)
+		return errors.New("the option signatures no longer exists: remove it from buf.gen.yaml. Functions such as AccountsByOwner " +
+			"return a cajun.StateQuery, so use its field Query where your code needs a cajun.Query")
 	}
-	return err
+	return fmt.Errorf("unknown option %q: use package_suffix, or an option of all Go plugins: paths, module, M, default_api_level", name)
 }
 
 // Generate adds one Go file to gen for each proto file that declares actors. An empty PackageSuffix

@@ -229,9 +229,13 @@ func TestParameters(t *testing.T) {
 	if err := parameters.Set("package_suffix", ""); err != nil || parameters.PackageSuffix != "" {
 		t.Errorf("got %+v, %v; want an empty suffix", parameters, err)
 	}
-	const want = `unknown option "pakcage_suffix": use package_suffix, signatures, or an option of all Go plugins: paths, module, M, default_api_level`
+	const want = `unknown option "pakcage_suffix": use package_suffix, or an option of all Go plugins: paths, module, M, default_api_level`
 	if err := parameters.Set("pakcage_suffix", "x"); err == nil || err.Error() != want {
 		t.Errorf("got %v, want %q", err, want)
+	}
+	const removed = "the option signatures no longer exists: remove it"
+	if err := parameters.Set("signatures", "v0.2"); err == nil || !strings.HasPrefix(err.Error(), removed) {
+		t.Errorf("got %v, want %q", err, removed)
 	}
 }
 

@@ -21,13 +21,12 @@ const (
 
 // The identifiers that generated functions declare.
 const (
-	localCtx     = "ctx"
-	localFrom    = "from"
-	localKey     = "key"
-	localOptions = "options"
-	localPid     = "p"
-	localReq     = "req"
-	localSpawn   = "spawn"
+	localCtx   = "ctx"
+	localFrom  = "from"
+	localKey   = "key"
+	localPid   = "p"
+	localReq   = "req"
+	localSpawn = "spawn"
 	// localProcesses exists only in the code of actors with processes.
 	localProcesses = "processes"
 	// localSelf exists only in the code of actors with collections.
@@ -93,7 +92,7 @@ func fixedNames() map[string]bool {
 	return map[string]bool{
 		"init": true, "_": true,
 		"context": true, "iter": true, "time": true, "guarantee": true, "cajun": true,
-		localCtx: true, localFrom: true, localKey: true, localOptions: true, localPid: true, localReq: true, localSpawn: true,
+		localCtx: true, localFrom: true, localKey: true, localPid: true, localReq: true, localSpawn: true,
 	}
 }
 

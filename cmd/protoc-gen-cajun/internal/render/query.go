@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// queries writes the functions that list and find stored actors.
+// queries writes the functions that find stored actors.
 func (w writer) queries() {
 	if w.actor.State == nil {
 		return
@@ -20,34 +20,12 @@ func (w writer) queries() {
 	for _, x := range w.actor.Indexes {
 		indexes = append(indexes, x.GoName())
 	}
-	keyQuery := w.names.KeyQuery(indexes)
-	w.list(keyQuery)
 	for i, x := range w.actor.Indexes {
 		if !x.IsSecond(w.actor.Indexes[:i]) {
 			w.query(i, x)
 		}
 	}
-	if w.file.Signatures != schema.V02 {
-		w.keyQuery(keyQuery)
-	}
-}
-
-// list writes the function that lists all stored actors. It is deprecated if the file has its replacement, keyQuery.
-func (w writer) list(keyQuery string) {
-	list := w.names.List()
-	text := list + " returns the " + w.actor.GoName + " actors with a persisted state, in the order of their keys."
-	if w.file.Signatures == schema.V02 {
-		comment(w.Group, wrap(text+" Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter]."),
-			example("for "+w.one()+", err := range "+w.file.Package.Name+"."+list+"(ctx, node) {"), w.alsoDeprecated())
-	} else {
-		comment(w.Group, wrap(text), wrap("Deprecated: use ["+keyQuery+"] and its method All."))
-	}
-	w.Func().Id(list).
-		Params(jen.Id(localCtx).Qual("context", "Context"), jen.Id(localFrom).Qual(cajunPath, "Caller"),
-			jen.Id(localOptions).Op("...").Qual(cajunPath, "ListOption")).
-		Qual("iter", "Seq2").Types(jen.Id(w.names.Pid()), jen.Error()).
-		Block(jen.Return(jen.Qual(cajunPath, "List").Call(jen.Id(localCtx), jen.Id(localFrom), jen.Id(w.names.KindVar()),
-			jen.Id(w.names.NewPid()), jen.Id(localOptions).Op("..."))))
+	w.keyQuery(w.names.KeyQuery(indexes))
 }
 
 // keyQuery writes the function that returns a query of all stored actors.
@@ -91,15 +69,9 @@ func (w writer) query(number int, x *schema.Index) {
 		params = append(params, jen.Id(param).Add(valueType(x.Columns[i].Type)))
 		passed = append(passed, jen.Id(param))
 	}
-	result := "StateQuery"
-	types := []jen.Code{valueType(last.Type), w.stateType()}
-	if w.file.Signatures == schema.V02 {
-		result = "Query"
-		types = types[:1]
-	}
 	w.Func().Id(name).Params(params...).
-		Qual(cajunPath, result).Types(append([]jen.Code{jen.Id(w.names.Pid())}, types...)...).
-		Block(jen.Return(jen.Qual(cajunPath, "New"+result).Types(types...).Call(passed...)))
+		Qual(cajunPath, "StateQuery").Types(jen.Id(w.names.Pid()), valueType(last.Type), w.stateType()).
+		Block(jen.Return(jen.Qual(cajunPath, "NewStateQuery").Types(valueType(last.Type), w.stateType()).Call(passed...)))
 }
 
 // parameters returns the names of the parameters for all fields of an index except for the last one.

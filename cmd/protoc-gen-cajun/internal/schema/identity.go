@@ -120,9 +120,6 @@ func declareActor(
 	actor := names.Actor(service.GoName)
 	hasState := actorOptions(service).GetState() != ""
 	for _, id := range actor.All(goNames, hasState, hasProcesses, protos.rowsOf(service) != nil, indexes) {
-		if protos.signatures == V02 && id == actor.KeyQuery(indexes) {
-			continue
-		}
 		other, ok := taken[id]
 		if !ok {
 			taken[id] = self

@@ -12,20 +12,18 @@ import (
 // protoFiles contains the files that the compiler sends to the plugin, with indexes. It does not
 // change.
 type protoFiles struct {
-	gen        *protogen.Plugin
-	suffix     string // of the packages with actors
-	signatures Signatures
-	messages   map[protoreflect.FullName]*protogen.Message
-	packages   map[protogen.GoImportPath]Package
+	gen      *protogen.Plugin
+	suffix   string // of the packages with actors
+	messages map[protoreflect.FullName]*protogen.Message
+	packages map[protogen.GoImportPath]Package
 }
 
 func newProtoFiles(gen *protogen.Plugin, settings Settings) *protoFiles {
 	p := &protoFiles{
-		gen:        gen,
-		suffix:     settings.PackageSuffix,
-		signatures: settings.Signatures,
-		messages:   make(map[protoreflect.FullName]*protogen.Message),
-		packages:   make(map[protogen.GoImportPath]Package),
+		gen:      gen,
+		suffix:   settings.PackageSuffix,
+		messages: make(map[protoreflect.FullName]*protogen.Message),
+		packages: make(map[protogen.GoImportPath]Package),
 	}
 	for _, file := range gen.Files {
 		p.packages[file.GoImportPath] = Package{Path: string(file.GoImportPath), Name: string(file.GoPackageName)}

@@ -51,7 +51,6 @@ func readFile(protos *protoFiles, file *protogen.File, found *Problems) *File {
 		Messages:   protos.packages[file.GoImportPath],
 		Descriptor: file.GoDescriptorIdent.GoName,
 		Own:        protos.suffix != "",
-		Signatures: protos.signatures,
 		Header:     header(file),
 	}
 	for _, service := range file.Services {

@@ -114,7 +114,6 @@ func hostKind(kind cajun.Kind) cajun.Option { return cajun.HostWithState(&kind, 
 
 // TestRefusedHosts starts programs that contradict the kinds of an earlier one. The state store alone must refuse them, too.
 func TestRefusedHosts(t *testing.T) {
-	stale := cajun.Kind{Name: officev1cajun.OfficeKind, Schema: &officev1.File_office_v1_office_proto}
 	for name, test := range map[string]struct {
 		kind cajun.Kind
 		want string
@@ -125,7 +124,6 @@ func TestRefusedHosts(t *testing.T) {
 		"a new name has no option":   {cajun.Kind{Name: "t.Bill", Aliases: []string{"t.Invoice"}, Shards: 8}, "no option home"},
 		"a new kind has more shards": {cajun.Kind{Name: "t.Customer", Home: "tenant"}, `set shards of "t.Customer" to 8`},
 		"the option is no word":      {cajun.Kind{Name: "t.Customer", Home: "a/b"}, "use one word"},
-		"the generated code is old":  {stale, "run protoc-gen-cajun again"},
 		"other homes":                {cajun.Kind{Name: "t.Player", Home: "match"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -3,7 +3,6 @@ package options
 import (
 	"context"
 	"errors"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -18,8 +17,6 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	defaultsv1 "github.com/cajun-go/cajun/internal/test/support/gen/defaults/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/defaults/v1/defaultsv1cajun"
-	"github.com/cajun-go/cajun/link/memlink"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // wallets hosts wallets whose method Run calls run.
@@ -136,19 +133,6 @@ func TestDurableActorIsPublishedAsActor(t *testing.T) {
 			if got := method.Level(client); got != want {
 				t.Errorf("a gateway calls %s at %v, want %v", name, got, want)
 			}
-		}
-	})
-}
-
-// TestDurableActorWithOlderCodeIsRefused has new messages beside the code that a plugin generated before the option was changed.
-func TestDurableActorWithOlderCodeIsRefused(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		older := &cajun.Kind{Name: defaultsv1cajun.WalletKind, Schema: &defaultsv1.File_defaults_v1_defaults_proto}
-		host := cajun.HostWithState(older, func(*cajun.Self, *defaultsv1.Coins) (*wallet, error) { return new(wallet), nil })
-
-		_, err := start(t, host, cajun.WithState(memstate.New()), cajun.WithTransport(memlink.NewNetwork().Transport()))
-		if err == nil || !strings.Contains(err.Error(), "update protoc-gen-cajun") {
-			t.Errorf("got %v", err)
 		}
 	})
 }

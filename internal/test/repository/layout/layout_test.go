@@ -65,7 +65,6 @@ var groups = []group{
 
 	// What programs import.
 	{"cajun", []string{front}, []string{"engine", "view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
-	{"old names", []string{"runtime"}, []string{"cajun", "link", "metadata", "state"}},
 	{"stores", []string{"cajunetcd", "cajunlocal", "cajunpg"}, []string{"cajun", "engine", "actor", "clients", "metadata", "state"}},
 	{"faults", []string{"internal/simulation/faults"}, []string{"cajun", "link", "metadata", "state", "test basics"}},
 	{"simulation", []string{"internal/simulation"}, []string{"faults", "cajun", "engine", "actor", "task", "call", "commit", "link", "metadata", "state", "test basics"}},
@@ -82,7 +81,7 @@ var groups = []group{
 	{"generator", []string{"cmd/protoc-gen-cajun"}, []string{"cajun", "commit", "state"}},
 	{"command", []string{"cmd/cajun"}, []string{"bulk files", "cluster", "commit", "clients", "metadata", "state"}},
 	{"examples", []string{"examples"}, []string{"console", "mcp", "gateway", "stores", "cajun", "link", "metadata", "state"}},
-	{"tests", []string{"internal/test", "runtime/internal"}, []string{"examples", "bulk", "gateway", "cajuntest", "faults", "stores", "cajun", "commit", "link", "metadata", "state", "test basics"}},
+	{"tests", []string{"internal/test"}, []string{"examples", "bulk", "gateway", "cajuntest", "faults", "stores", "cajun", "commit", "link", "metadata", "state", "test basics"}},
 }
 
 // pkg is the output of `go list -json` for a package.

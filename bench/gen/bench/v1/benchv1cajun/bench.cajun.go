@@ -7,7 +7,6 @@ package benchv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // EchoKind is the full name of the service Echo.
 const EchoKind = "bench.v1.Echo"
@@ -169,14 +168,6 @@ func (p CounterPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.
 	return counter_Add.Call(ctx, p.Pid, req)
 }
 
-// ListCounters returns the Counter actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [CountersByKey] and its method All.
-func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
-	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
-}
-
 // CountersByKey finds the Counter actors with a persisted state by their keys,
 // and returns them in this order.
 //
@@ -273,14 +264,6 @@ func (p AccountPid) Transfer(ctx context.Context, req *benchv1.TransferRequest) 
 // Add calls [Account.Add] with exactly-once delivery.
 func (p AccountPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.AccountState, error) {
 	return account_Add.Call(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByKey finds the Account actors with a persisted state by their keys,
@@ -415,14 +398,6 @@ func (p TripPid) Show(ctx context.Context, req *benchv1.ShowRequest) (*benchv1.T
 	return trip_Show.Call(ctx, p.Pid, req)
 }
 
-// ListTrips returns the Trip actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [TripsByKey] and its method All.
-func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
-	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
-}
-
 // TripsByKey finds the Trip actors with a persisted state by their keys, and
 // returns them in this order.
 //
@@ -544,14 +519,6 @@ func NewVisitPid(from cajun.Caller, key string) VisitPid {
 // Merge calls [Visit.Merge].
 func (p VisitPid) Merge(ctx context.Context, req *benchv1.VisitState) (*benchv1.VisitState, error) {
 	return visit_Merge.Call(ctx, p.Pid, req)
-}
-
-// ListVisits returns the Visit actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [VisitsByKey] and its method All.
-func ListVisits(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VisitPid, error] {
-	return cajun.List(ctx, from, visitKind, NewVisitPid, options...)
 }
 
 // VisitsByKey finds the Visit actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package benchv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // CustomerKind is the full name of the service Customer.
 const CustomerKind = "bench.v1.Customer"
@@ -101,14 +100,6 @@ func (p CustomerPid) Charge(ctx context.Context, req *benchv1.Amount) (*benchv1.
 // Show calls [Customer.Show] with at-least-once delivery.
 func (p CustomerPid) Show(ctx context.Context, req *emptypb.Empty) (*benchv1.CustomerState, error) {
 	return customer_Show.Call(ctx, p.Pid, req)
-}
-
-// ListCustomers returns the Customer actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [CustomersByKey] and its method All.
-func ListCustomers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CustomerPid, error] {
-	return cajun.List(ctx, from, customerKind, NewCustomerPid, options...)
 }
 
 // CustomersByKey finds the Customer actors with a persisted state by their

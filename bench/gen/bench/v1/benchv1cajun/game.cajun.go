@@ -19,7 +19,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // MatchKind is the full name of the service Match.
 const MatchKind = "bench.v1.Match"
@@ -160,14 +160,6 @@ func (p MatchPid) InputBehind(ctx context.Context, req *benchv1.Move) (*emptypb.
 // waiting for the handler.
 func (p MatchPid) TickBehind(ctx context.Context, req *emptypb.Empty) error {
 	return match_TickBehind.Send(ctx, p.Pid, req)
-}
-
-// ListMatches returns the Match actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [MatchesByKey] and its method All.
-func ListMatches(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MatchPid, error] {
-	return cajun.List(ctx, from, matchKind, NewMatchPid, options...)
 }
 
 // MatchesByKey finds the Match actors with a persisted state by their keys,
@@ -323,14 +315,6 @@ func (p TwinPid) ReportBehind(ctx context.Context, req *benchv1.Reading) (*bench
 // the handler.
 func (p TwinPid) Offline(ctx context.Context, req *emptypb.Empty) error {
 	return twin_Offline.Send(ctx, p.Pid, req)
-}
-
-// ListTwins returns the Twin actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [TwinsByKey] and its method All.
-func ListTwins(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TwinPid, error] {
-	return cajun.List(ctx, from, twinKind, NewTwinPid, options...)
 }
 
 // TwinsByKey finds the Twin actors with a persisted state by their keys, and

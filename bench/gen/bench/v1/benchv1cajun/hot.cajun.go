@@ -7,7 +7,6 @@ package benchv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // HomeAccountKind is the full name of the service HomeAccount.
 const HomeAccountKind = "bench.v1.HomeAccount"
@@ -87,14 +86,6 @@ func (p HomeAccountPid) Transfer(ctx context.Context, req *benchv1.TransferReque
 // Add calls [HomeAccount.Add] with exactly-once delivery.
 func (p HomeAccountPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.AccountState, error) {
 	return homeAccount_Add.Call(ctx, p.Pid, req)
-}
-
-// ListHomeAccounts returns the HomeAccount actors with a persisted state, in
-// the order of their keys.
-//
-// Deprecated: use [HomeAccountsByKey] and its method All.
-func ListHomeAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[HomeAccountPid, error] {
-	return cajun.List(ctx, from, homeAccountKind, NewHomeAccountPid, options...)
 }
 
 // HomeAccountsByKey finds the HomeAccount actors with a persisted state by
@@ -220,14 +211,6 @@ func (p OneWayAccountPid) Credit(ctx context.Context, req *benchv1.AddRequest) e
 // Add calls [OneWayAccount.Add] with exactly-once delivery.
 func (p OneWayAccountPid) Add(ctx context.Context, req *benchv1.AddRequest) (*benchv1.AccountState, error) {
 	return oneWayAccount_Add.Call(ctx, p.Pid, req)
-}
-
-// ListOneWayAccounts returns the OneWayAccount actors with a persisted state,
-// in the order of their keys.
-//
-// Deprecated: use [OneWayAccountsByKey] and its method All.
-func ListOneWayAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OneWayAccountPid, error] {
-	return cajun.List(ctx, from, oneWayAccountKind, NewOneWayAccountPid, options...)
 }
 
 // OneWayAccountsByKey finds the OneWayAccount actors with a persisted state by

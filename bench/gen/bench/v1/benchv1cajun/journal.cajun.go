@@ -6,7 +6,6 @@ package benchv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // JournalKind is the full name of the service Journal.
 const JournalKind = "bench.v1.Journal"
@@ -124,14 +123,6 @@ func (p JournalPid) Page(ctx context.Context, req *benchv1.PageRequest) (*benchv
 // Loop calls [Journal.Loop] with at-least-once delivery.
 func (p JournalPid) Loop(ctx context.Context, req *emptypb.Empty) (*benchv1.Line, error) {
 	return journal_Loop.Call(ctx, p.Pid, req)
-}
-
-// ListJournals returns the Journal actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [JournalsByKey] and its method All.
-func ListJournals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[JournalPid, error] {
-	return cajun.List(ctx, from, journalKind, NewJournalPid, options...)
 }
 
 // JournalsByKey finds the Journal actors with a persisted state by their keys,

@@ -7,7 +7,6 @@ package benchv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ChannelKind is the full name of the service Channel.
 const ChannelKind = "bench.v1.Channel"
@@ -104,14 +103,6 @@ func (p ChannelPid) Post(ctx context.Context, req *emptypb.Empty) (*emptypb.Empt
 // the handler.
 func (p ChannelPid) Relay(ctx context.Context, req *benchv1.Numbers) error {
 	return channel_Relay.Send(ctx, p.Pid, req)
-}
-
-// ListChannels returns the Channel actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ChannelsByKey] and its method All.
-func ListChannels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ChannelPid, error] {
-	return cajun.List(ctx, from, channelKind, NewChannelPid, options...)
 }
 
 // ChannelsByKey finds the Channel actors with a persisted state by their keys,
@@ -255,14 +246,6 @@ func (p FollowerPid) Plan(ctx context.Context, req *benchv1.Numbers) (*emptypb.E
 // Touch calls [Follower.Touch] with exactly-once delivery.
 func (p FollowerPid) Touch(ctx context.Context, req *emptypb.Empty) (*benchv1.Count, error) {
 	return follower_Touch.Call(ctx, p.Pid, req)
-}
-
-// ListFollowers returns the Follower actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [FollowersByKey] and its method All.
-func ListFollowers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[FollowerPid, error] {
-	return cajun.List(ctx, from, followerKind, NewFollowerPid, options...)
 }
 
 // FollowersByKey finds the Follower actors with a persisted state by their

@@ -6,7 +6,6 @@ package benchv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // PayerKind is the full name of the service Payer.
 const PayerKind = "bench.v1.Payer"
@@ -74,14 +73,6 @@ func NewPayerPid(from cajun.Caller, key string) PayerPid {
 // Show calls [Payer.Show] with at-least-once delivery.
 func (p PayerPid) Show(ctx context.Context, req *emptypb.Empty) (*benchv1.PayerState, error) {
 	return payer_Show.Call(ctx, p.Pid, req)
-}
-
-// ListPayers returns the Payer actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [PayersByKey] and its method All.
-func ListPayers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[PayerPid, error] {
-	return cajun.List(ctx, from, payerKind, NewPayerPid, options...)
 }
 
 // PayersByEmail finds Payer actors by the field email of their state, and

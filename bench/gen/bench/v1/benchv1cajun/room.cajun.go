@@ -17,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // RoomKind is the full name of the service Room.
 const RoomKind = "bench.v1.Room"
@@ -128,14 +128,6 @@ func (p RoomPid) Sum(ctx context.Context, req *benchv1.SumRequest) (*benchv1.Pos
 // Events calls [Room.Events] and returns its stream of events.
 func (p RoomPid) Events(ctx context.Context, req *benchv1.Look) (iter.Seq2[*benchv1.Post, error], error) {
 	return room_Events.Open(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByKey finds the Room actors with a persisted state by their keys, and

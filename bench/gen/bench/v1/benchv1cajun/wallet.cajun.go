@@ -6,7 +6,6 @@ package benchv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // WalletKind is the full name of the service Wallet.
 const WalletKind = "bench.v1.Wallet"
@@ -100,14 +99,6 @@ func (p WalletPid) Receive(ctx context.Context, req *benchv1.Payment) (*benchv1.
 // Peak calls [Wallet.Peak].
 func (p WalletPid) Peak(ctx context.Context, req *benchv1.PeakRequest) (*benchv1.PeakReply, error) {
 	return wallet_Peak.Call(ctx, p.Pid, req)
-}
-
-// ListWallets returns the Wallet actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [WalletsByKey] and its method All.
-func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
-	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
 // WalletsByKey finds the Wallet actors with a persisted state by their keys,

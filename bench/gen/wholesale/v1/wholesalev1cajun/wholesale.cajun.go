@@ -7,7 +7,6 @@ package wholesalev1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	wholesalev1 "github.com/cajun-go/cajun/bench/gen/wholesale/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // WarehouseKind is the full name of the service Warehouse.
 const WarehouseKind = "wholesale.v1.Warehouse"
@@ -114,14 +113,6 @@ func (p WarehousePid) Import(ctx context.Context, req *wholesalev1.WarehouseStat
 // Export calls [Warehouse.Export] with at-least-once delivery.
 func (p WarehousePid) Export(ctx context.Context, req *emptypb.Empty) (*wholesalev1.WarehouseState, error) {
 	return warehouse_Export.Call(ctx, p.Pid, req)
-}
-
-// ListWarehouses returns the Warehouse actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [WarehousesByKey] and its method All.
-func ListWarehouses(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WarehousePid, error] {
-	return cajun.List(ctx, from, warehouseKind, NewWarehousePid, options...)
 }
 
 // WarehousesByKey finds the Warehouse actors with a persisted state by their
@@ -330,14 +321,6 @@ func (p DistrictPid) Import(ctx context.Context, req *wholesalev1.DistrictData) 
 // Export calls [District.Export] with at-least-once delivery.
 func (p DistrictPid) Export(ctx context.Context, req *wholesalev1.PageRequest) (*wholesalev1.DistrictData, error) {
 	return district_Export.Call(ctx, p.Pid, req)
-}
-
-// ListDistricts returns the District actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [DistrictsByKey] and its method All.
-func ListDistricts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DistrictPid, error] {
-	return cajun.List(ctx, from, districtKind, NewDistrictPid, options...)
 }
 
 // DistrictsByKey finds the District actors with a persisted state by their
@@ -556,14 +539,6 @@ func (p StockPid) Export(ctx context.Context, req *wholesalev1.PageRequest) (*wh
 	return stock_Export.Call(ctx, p.Pid, req)
 }
 
-// ListStocks returns the Stock actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [StocksByKey] and its method All.
-func ListStocks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[StockPid, error] {
-	return cajun.List(ctx, from, stockKind, NewStockPid, options...)
-}
-
 // StocksByKey finds the Stock actors with a persisted state by their keys, and
 // returns them in this order.
 //
@@ -710,14 +685,6 @@ func (p CatalogPid) Publish(ctx context.Context, req *wholesalev1.CatalogPage) (
 // Get calls [Catalog.Get] with at-least-once delivery.
 func (p CatalogPid) Get(ctx context.Context, req *emptypb.Empty) (*wholesalev1.CatalogPage, error) {
 	return catalog_Get.Call(ctx, p.Pid, req)
-}
-
-// ListCatalogs returns the Catalog actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [CatalogsByKey] and its method All.
-func ListCatalogs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CatalogPid, error] {
-	return cajun.List(ctx, from, catalogKind, NewCatalogPid, options...)
 }
 
 // CatalogsByKey finds the Catalog actors with a persisted state by their keys,

@@ -19,7 +19,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // RoomKind is the full name of the service Room.
 const RoomKind = "arena.v1.Room"
@@ -132,14 +132,6 @@ func (p RoomPid) Leave(ctx context.Context, req *arenav1.Visit) error {
 // Open calls [Room.Open] with exactly-once delivery.
 func (p RoomPid) Open(ctx context.Context, req *arenav1.OpenRequest) (*emptypb.Empty, error) {
 	return room_Open.Call(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByKey finds the Room actors with a persisted state by their keys, and
@@ -304,14 +296,6 @@ func (p LobbyPid) Leaders(ctx context.Context, req *emptypb.Empty) (*arenav1.Lea
 	return lobby_Leaders.Call(ctx, p.Pid, req)
 }
 
-// ListLobbies returns the Lobby actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [LobbiesByKey] and its method All.
-func ListLobbies(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LobbyPid, error] {
-	return cajun.List(ctx, from, lobbyKind, NewLobbyPid, options...)
-}
-
 // LobbiesByKey finds the Lobby actors with a persisted state by their keys,
 // and returns them in this order.
 //
@@ -471,14 +455,6 @@ func (p PlayerPid) Profile(ctx context.Context, req *emptypb.Empty) (*arenav1.Pl
 // Payments calls [Player.Payments] with at-least-once delivery.
 func (p PlayerPid) Payments(ctx context.Context, req *arenav1.PaymentsRequest) (*arenav1.PlayerRows, error) {
 	return player_Payments.Call(ctx, p.Pid, req)
-}
-
-// ListPlayers returns the Player actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [PlayersByKey] and its method All.
-func ListPlayers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[PlayerPid, error] {
-	return cajun.List(ctx, from, playerKind, NewPlayerPid, options...)
 }
 
 // PlayersByBest finds Player actors by the field best of their state, and

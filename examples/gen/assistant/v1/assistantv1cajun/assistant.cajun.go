@@ -7,7 +7,6 @@ package assistantv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	assistantv1 "github.com/cajun-go/cajun/examples/gen/assistant/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // ConversationKind is the full name of the service Conversation.
 const ConversationKind = "assistant.v1.Conversation"
@@ -130,14 +129,6 @@ func (p ConversationPid) Write(ctx context.Context, req *assistantv1.Piece) (*em
 // Show calls [Conversation.Show] with at-least-once delivery.
 func (p ConversationPid) Show(ctx context.Context, req *emptypb.Empty) (*assistantv1.Draft, error) {
 	return conversation_Show.Call(ctx, p.Pid, req)
-}
-
-// ListConversations returns the Conversation actors with a persisted state, in
-// the order of their keys.
-//
-// Deprecated: use [ConversationsByKey] and its method All.
-func ListConversations(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ConversationPid, error] {
-	return cajun.List(ctx, from, conversationKind, NewConversationPid, options...)
 }
 
 // ConversationsByKey finds the Conversation actors with a persisted state by
@@ -394,14 +385,6 @@ func (p BudgetPid) Settle(ctx context.Context, req *assistantv1.Tokens) (*emptyp
 // Show calls [Budget.Show] with at-least-once delivery.
 func (p BudgetPid) Show(ctx context.Context, req *emptypb.Empty) (*assistantv1.BudgetState, error) {
 	return budget_Show.Call(ctx, p.Pid, req)
-}
-
-// ListBudgets returns the Budget actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [BudgetsByKey] and its method All.
-func ListBudgets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BudgetPid, error] {
-	return cajun.List(ctx, from, budgetKind, NewBudgetPid, options...)
 }
 
 // BudgetsByKey finds the Budget actors with a persisted state by their keys,

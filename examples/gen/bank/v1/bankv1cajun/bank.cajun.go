@@ -7,7 +7,6 @@ package bankv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	bankv1 "github.com/cajun-go/cajun/examples/gen/bank/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "bank.v1.Account"
@@ -188,14 +187,6 @@ func (p AccountPid) StopInterest(ctx context.Context, req *bankv1.StopInterestRe
 // Statement calls [Account.Statement] with at-least-once delivery.
 func (p AccountPid) Statement(ctx context.Context, req *bankv1.StatementRequest) (*bankv1.StatementResponse, error) {
 	return account_Statement.Call(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByCents finds Account actors by the field cents of their state, and
@@ -388,14 +379,6 @@ func (p MailboxPid) Notify(ctx context.Context, req *bankv1.NotifyRequest) error
 // Inbox calls [Mailbox.Inbox] with at-least-once delivery.
 func (p MailboxPid) Inbox(ctx context.Context, req *bankv1.InboxRequest) (*bankv1.InboxResponse, error) {
 	return mailbox_Inbox.Call(ctx, p.Pid, req)
-}
-
-// ListMailboxes returns the Mailbox actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [MailboxesByKey] and its method All.
-func ListMailboxes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MailboxPid, error] {
-	return cajun.List(ctx, from, mailboxKind, NewMailboxPid, options...)
 }
 
 // MailboxesByKey finds the Mailbox actors with a persisted state by their

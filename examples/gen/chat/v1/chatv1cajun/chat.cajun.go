@@ -7,7 +7,6 @@ package chatv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	chatv1 "github.com/cajun-go/cajun/examples/gen/chat/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // ChannelKind is the full name of the service Channel.
 const ChannelKind = "chat.v1.Channel"
@@ -153,14 +152,6 @@ func (p ChannelPid) Summarize(ctx context.Context, req *emptypb.Empty) (*chatv1.
 // CheckMember calls [Channel.CheckMember] with at-least-once delivery.
 func (p ChannelPid) CheckMember(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) {
 	return channel_CheckMember.Call(ctx, p.Pid, req)
-}
-
-// ListChannels returns the Channel actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ChannelsByKey] and its method All.
-func ListChannels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ChannelPid, error] {
-	return cajun.List(ctx, from, channelKind, NewChannelPid, options...)
 }
 
 // ChannelsByKey finds the Channel actors with a persisted state by their keys,
@@ -359,14 +350,6 @@ func (p UserPid) Unread(ctx context.Context, req *emptypb.Empty) (*chatv1.Unread
 	return user_Unread.Call(ctx, p.Pid, req)
 }
 
-// ListUsers returns the User actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [UsersByKey] and its method All.
-func ListUsers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[UserPid, error] {
-	return cajun.List(ctx, from, userKind, NewUserPid, options...)
-}
-
 // UsersByKey finds the User actors with a persisted state by their keys, and
 // returns them in this order.
 //
@@ -498,14 +481,6 @@ func (p DirectoryPid) Add(ctx context.Context, req *chatv1.JoinRequest) (*emptyp
 // List calls [Directory.List] with at-least-once delivery.
 func (p DirectoryPid) List(ctx context.Context, req *emptypb.Empty) (*chatv1.ListResponse, error) {
 	return directory_List.Call(ctx, p.Pid, req)
-}
-
-// ListDirectories returns the Directory actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [DirectoriesByKey] and its method All.
-func ListDirectories(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DirectoryPid, error] {
-	return cajun.List(ctx, from, directoryKind, NewDirectoryPid, options...)
 }
 
 // DirectoriesByKey finds the Directory actors with a persisted state by their

@@ -17,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // GreeterKind is the full name of the service Greeter.
 const GreeterKind = "greeter.v1.Greeter"
@@ -115,14 +115,6 @@ func (p GreeterPid) Watch(ctx context.Context, req *greeterv1.WatchRequest) (ite
 // the handler.
 func (p GreeterPid) Wave(ctx context.Context, req *greeterv1.WaveRequest) error {
 	return greeter_Wave.Send(ctx, p.Pid, req)
-}
-
-// ListGreeters returns the Greeter actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [GreetersByKey] and its method All.
-func ListGreeters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GreeterPid, error] {
-	return cajun.List(ctx, from, greeterKind, NewGreeterPid, options...)
 }
 
 // GreetersByKey finds the Greeter actors with a persisted state by their keys,

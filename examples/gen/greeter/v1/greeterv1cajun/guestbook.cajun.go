@@ -7,7 +7,6 @@ package greeterv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // GuestbookKind is the full name of the service Guestbook.
 const GuestbookKind = "greeter.v1.Guestbook"
@@ -112,14 +111,6 @@ func (p GuestbookPid) Sign(ctx context.Context, req *greeterv1.Visit) (*greeterv
 // Read calls [Guestbook.Read] with at-least-once delivery.
 func (p GuestbookPid) Read(ctx context.Context, req *greeterv1.Visit) (*greeterv1.GuestbookState, error) {
 	return guestbook_Read.Call(ctx, p.Pid, req)
-}
-
-// ListGuestbooks returns the Guestbook actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [GuestbooksByKey] and its method All.
-func ListGuestbooks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GuestbookPid, error] {
-	return cajun.List(ctx, from, guestbookKind, NewGuestbookPid, options...)
 }
 
 // GuestbooksByKey finds the Guestbook actors with a persisted state by their

@@ -6,7 +6,6 @@ package hellov1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	hellov1 "github.com/cajun-go/cajun/examples/gen/hello/v1"
@@ -16,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // VisitorKind is the full name of the service Visitor.
 const VisitorKind = "hello.v1.Visitor"
@@ -73,14 +72,6 @@ func NewVisitorPid(from cajun.Caller, key string) VisitorPid {
 // Greet calls [Visitor.Greet] with exactly-once delivery.
 func (p VisitorPid) Greet(ctx context.Context, req *hellov1.GreetRequest) (*hellov1.GreetResponse, error) {
 	return visitor_Greet.Call(ctx, p.Pid, req)
-}
-
-// ListVisitors returns the Visitor actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [VisitorsByKey] and its method All.
-func ListVisitors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VisitorPid, error] {
-	return cajun.List(ctx, from, visitorKind, NewVisitorPid, options...)
 }
 
 // VisitorsByKey finds the Visitor actors with a persisted state by their keys,

@@ -18,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // BookKind is the full name of the service Book.
 const BookKind = "library.v1.Book"
@@ -115,14 +115,6 @@ func (p BookPid) Like(ctx context.Context, req *libraryv1.LikeRequest) (*library
 // Watch calls [Book.Watch] and returns its stream of events.
 func (p BookPid) Watch(ctx context.Context, req *libraryv1.WatchRequest) (iter.Seq2[*libraryv1.BookState, error], error) {
 	return book_Watch.Open(ctx, p.Pid, req)
-}
-
-// ListBooks returns the Book actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [BooksByKey] and its method All.
-func ListBooks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BookPid, error] {
-	return cajun.List(ctx, from, bookKind, NewBookPid, options...)
 }
 
 // BooksByKey finds the Book actors with a persisted state by their keys, and
@@ -261,14 +253,6 @@ func (p ReaderPid) Notify(ctx context.Context, req *libraryv1.NotifyRequest) err
 	return reader_Notify.Send(ctx, p.Pid, req)
 }
 
-// ListReaders returns the Reader actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ReadersByKey] and its method All.
-func ListReaders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ReaderPid, error] {
-	return cajun.List(ctx, from, readerKind, NewReaderPid, options...)
-}
-
 // ReadersByEmail finds Reader actors by the field email of their state, and
 // returns them in its order.
 //
@@ -404,14 +388,6 @@ func (p PurchasePid) Buy(ctx context.Context, req *libraryv1.BuyRequest) error {
 // Approve calls [Purchase.Approve] with exactly-once delivery.
 func (p PurchasePid) Approve(ctx context.Context, req *libraryv1.ApproveRequest) (*libraryv1.ApproveResponse, error) {
 	return purchase_Approve.Call(ctx, p.Pid, req)
-}
-
-// ListPurchases returns the Purchase actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [PurchasesByKey] and its method All.
-func ListPurchases(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[PurchasePid, error] {
-	return cajun.List(ctx, from, purchaseKind, NewPurchasePid, options...)
 }
 
 // PurchasesByKey finds the Purchase actors with a persisted state by their

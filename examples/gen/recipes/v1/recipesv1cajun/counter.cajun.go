@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	recipesv1 "github.com/cajun-go/cajun/examples/gen/recipes/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // CounterPartKind is the full name of the service CounterPart.
 const CounterPartKind = "recipes.v1.CounterPart"
@@ -88,14 +87,6 @@ func (p CounterPartPid) Add(ctx context.Context, req *recipesv1.Count) (*emptypb
 // Get calls [CounterPart.Get] with at-least-once delivery.
 func (p CounterPartPid) Get(ctx context.Context, req *emptypb.Empty) (*recipesv1.Count, error) {
 	return counterPart_Get.Call(ctx, p.Pid, req)
-}
-
-// ListCounterParts returns the CounterPart actors with a persisted state, in
-// the order of their keys.
-//
-// Deprecated: use [CounterPartsByKey] and its method All.
-func ListCounterParts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPartPid, error] {
-	return cajun.List(ctx, from, counterPartKind, NewCounterPartPid, options...)
 }
 
 // CounterPartsByKey finds the CounterPart actors with a persisted state by

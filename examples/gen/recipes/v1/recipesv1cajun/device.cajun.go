@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // ThermostatKind is the full name of the service Thermostat.
 const ThermostatKind = "recipes.v1.Thermostat"
@@ -118,14 +117,6 @@ func (p ThermostatPid) SetTarget(ctx context.Context, req *recipesv1.Temperature
 // Target calls [Thermostat.Target] with at-least-once delivery.
 func (p ThermostatPid) Target(ctx context.Context, req *emptypb.Empty) (*recipesv1.Temperature, error) {
 	return thermostat_Target.Call(ctx, p.Pid, req)
-}
-
-// ListThermostats returns the Thermostat actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [ThermostatsByKey] and its method All.
-func ListThermostats(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ThermostatPid, error] {
-	return cajun.List(ctx, from, thermostatKind, NewThermostatPid, options...)
 }
 
 // ThermostatsByOnline finds Thermostat actors by the field online of their

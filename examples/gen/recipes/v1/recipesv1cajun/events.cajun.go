@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	recipesv1 "github.com/cajun-go/cajun/examples/gen/recipes/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // MeterKind is the full name of the service Meter.
 const MeterKind = "recipes.v1.Meter"
@@ -88,14 +87,6 @@ func (p MeterPid) Record(ctx context.Context, req *recipesv1.Event) (*recipesv1.
 // Usage calls [Meter.Usage] with at-least-once delivery.
 func (p MeterPid) Usage(ctx context.Context, req *emptypb.Empty) (*recipesv1.MeterState, error) {
 	return meter_Usage.Call(ctx, p.Pid, req)
-}
-
-// ListMeters returns the Meter actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [MetersByKey] and its method All.
-func ListMeters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MeterPid, error] {
-	return cajun.List(ctx, from, meterKind, NewMeterPid, options...)
 }
 
 // MetersByKey finds the Meter actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -20,7 +19,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // LedgerKind is the full name of the service Ledger.
 const LedgerKind = "recipes.v1.Ledger"
@@ -129,14 +128,6 @@ func (p LedgerPid) Statement(ctx context.Context, req *recipesv1.StatementReques
 // BalanceAt calls [Ledger.BalanceAt] with at-least-once delivery.
 func (p LedgerPid) BalanceAt(ctx context.Context, req *timestamppb.Timestamp) (*recipesv1.Balance, error) {
 	return ledger_BalanceAt.Call(ctx, p.Pid, req)
-}
-
-// ListLedgers returns the Ledger actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [LedgersByKey] and its method All.
-func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
-	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
 
 // LedgersByKey finds the Ledger actors with a persisted state by their keys,

@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	recipesv1 "github.com/cajun-go/cajun/examples/gen/recipes/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // StockKind is the full name of the service Stock.
 const StockKind = "recipes.v1.Stock"
@@ -129,14 +128,6 @@ func (p StockPid) Cancel(ctx context.Context, req *recipesv1.ReservationID) (*re
 // the handler.
 func (p StockPid) Expire(ctx context.Context, req *recipesv1.ReservationID) error {
 	return stock_Expire.Send(ctx, p.Pid, req)
-}
-
-// ListStocks returns the Stock actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [StocksByKey] and its method All.
-func ListStocks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[StockPid, error] {
-	return cajun.List(ctx, from, stockKind, NewStockPid, options...)
 }
 
 // StocksByKey finds the Stock actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // TenantKind is the full name of the service Tenant.
 const TenantKind = "recipes.v1.Tenant"
@@ -89,14 +88,6 @@ func (p TenantPid) Set(ctx context.Context, req *recipesv1.TenantState) (*emptyp
 // Get calls [Tenant.Get] with at-least-once delivery.
 func (p TenantPid) Get(ctx context.Context, req *emptypb.Empty) (*recipesv1.TenantState, error) {
 	return tenant_Get.Call(ctx, p.Pid, req)
-}
-
-// ListTenants returns the Tenant actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [TenantsByKey] and its method All.
-func ListTenants(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TenantPid, error] {
-	return cajun.List(ctx, from, tenantKind, NewTenantPid, options...)
 }
 
 // TenantsByKey finds the Tenant actors with a persisted state by their keys,
@@ -224,14 +215,6 @@ func (p DeparturePid) Run(ctx context.Context, req *emptypb.Empty) error {
 // Progress calls [Departure.Progress] with at-least-once delivery.
 func (p DeparturePid) Progress(ctx context.Context, req *emptypb.Empty) (*recipesv1.DepartureState, error) {
 	return departure_Progress.Call(ctx, p.Pid, req)
-}
-
-// ListDepartures returns the Departure actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [DeparturesByKey] and its method All.
-func ListDepartures(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DeparturePid, error] {
-	return cajun.List(ctx, from, departureKind, NewDeparturePid, options...)
 }
 
 // DeparturesByKey finds the Departure actors with a persisted state by their
@@ -382,14 +365,6 @@ func (p ProjectPid) Remind(ctx context.Context, req *recipesv1.Task) error {
 // the handler.
 func (p ProjectPid) Mail(ctx context.Context, req *recipesv1.Task) error {
 	return project_Mail.Send(ctx, p.Pid, req)
-}
-
-// ListProjects returns the Project actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ProjectsByKey] and its method All.
-func ListProjects(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ProjectPid, error] {
-	return cajun.List(ctx, from, projectKind, NewProjectPid, options...)
 }
 
 // ProjectsByKey finds the Project actors with a persisted state by their keys,

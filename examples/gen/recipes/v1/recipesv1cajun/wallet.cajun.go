@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	recipesv1 "github.com/cajun-go/cajun/examples/gen/recipes/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // WalletKind is the full name of the service Wallet.
 const WalletKind = "recipes.v1.Wallet"
@@ -88,14 +87,6 @@ func (p WalletPid) Spend(ctx context.Context, req *recipesv1.Purchase) (*emptypb
 // Release calls [Wallet.Release] with exactly-once delivery.
 func (p WalletPid) Release(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) {
 	return wallet_Release.Call(ctx, p.Pid, req)
-}
-
-// ListWallets returns the Wallet actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [WalletsByKey] and its method All.
-func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
-	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
 // WalletsByKey finds the Wallet actors with a persisted state by their keys,

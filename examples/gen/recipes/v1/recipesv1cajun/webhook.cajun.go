@@ -7,7 +7,6 @@ package recipesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // SubscriberKind is the full name of the service Subscriber.
 const SubscriberKind = "recipes.v1.Subscriber"
@@ -115,14 +114,6 @@ func (p SubscriberPid) GetTarget(ctx context.Context, req *emptypb.Empty) (*reci
 // waiting for the handler.
 func (p SubscriberPid) Deliver(ctx context.Context, req *recipesv1.Webhook) error {
 	return subscriber_Deliver.Send(ctx, p.Pid, req)
-}
-
-// ListSubscribers returns the Subscriber actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [SubscribersByKey] and its method All.
-func ListSubscribers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SubscriberPid, error] {
-	return cajun.List(ctx, from, subscriberKind, NewSubscriberPid, options...)
 }
 
 // SubscribersByKey finds the Subscriber actors with a persisted state by their

@@ -7,7 +7,6 @@ package shopv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // OrderKind is the full name of the service Order.
 const OrderKind = "shop.v1.Order"
@@ -113,14 +112,6 @@ func (p OrderPid) DecideRefund(ctx context.Context, req *shopv1.DecideRefundRequ
 // Show calls [Order.Show] with at-least-once delivery.
 func (p OrderPid) Show(ctx context.Context, req *shopv1.ShowRequest) (*shopv1.OrderState, error) {
 	return order_Show.Call(ctx, p.Pid, req)
-}
-
-// ListOrders returns the Order actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [OrdersByKey] and its method All.
-func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OrderPid, error] {
-	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
 // OrdersByKey finds the Order actors with a persisted state by their keys, and
@@ -268,14 +259,6 @@ func (p SalesPid) Add(ctx context.Context, req *shopv1.AddRequest) error {
 // the handler.
 func (p SalesPid) Report(ctx context.Context, req *shopv1.ReportRequest) error {
 	return sales_Report.Send(ctx, p.Pid, req)
-}
-
-// ListSales returns the Sales actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [SalesByKey] and its method All.
-func ListSales(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SalesPid, error] {
-	return cajun.List(ctx, from, salesKind, NewSalesPid, options...)
 }
 
 // SalesByKey finds the Sales actors with a persisted state by their keys, and

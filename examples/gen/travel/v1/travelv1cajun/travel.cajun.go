@@ -7,7 +7,6 @@ package travelv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	travelv1 "github.com/cajun-go/cajun/examples/gen/travel/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "travel.v1.Account"
@@ -100,14 +99,6 @@ func (p AccountPid) GetBalance(ctx context.Context, req *travelv1.GetBalanceRequ
 // Deposit calls [Account.Deposit] with exactly-once delivery.
 func (p AccountPid) Deposit(ctx context.Context, req *travelv1.DepositRequest) (*travelv1.Balance, error) {
 	return account_Deposit.Call(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByKey finds the Account actors with a persisted state by their keys,
@@ -221,14 +212,6 @@ func NewHotelPid(from cajun.Caller, key string) HotelPid {
 // Book calls [Hotel.Book] with exactly-once delivery.
 func (p HotelPid) Book(ctx context.Context, req *travelv1.BookRequest) (*travelv1.Booking, error) {
 	return hotel_Book.Call(ctx, p.Pid, req)
-}
-
-// ListHotels returns the Hotel actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [HotelsByKey] and its method All.
-func ListHotels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[HotelPid, error] {
-	return cajun.List(ctx, from, hotelKind, NewHotelPid, options...)
 }
 
 // HotelsByKey finds the Hotel actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package approvalv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ApprovalKind is the full name of the service Approval.
 const ApprovalKind = "cajun.approval.v1.Approval"
@@ -131,14 +130,6 @@ func (p ApprovalPid) Erase(ctx context.Context, req *emptypb.Empty) (*emptypb.Em
 // for the handler.
 func (p ApprovalPid) Review(ctx context.Context, req *emptypb.Empty) error {
 	return approval_Review.Send(ctx, p.Pid, req)
-}
-
-// ListApprovals returns the Approval actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [ApprovalsByKey] and its method All.
-func ListApprovals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ApprovalPid, error] {
-	return cajun.List(ctx, from, approvalKind, NewApprovalPid, options...)
 }
 
 // ApprovalsByAsked finds Approval actors by the field asked of their state,

@@ -6,7 +6,6 @@ package boardv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
@@ -16,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // BoardKind is the full name of the service Board.
 const BoardKind = "board.v1.Board"
@@ -109,14 +108,6 @@ func (p BoardPid) Notes(ctx context.Context, req *boardv1.NotesRequest) (*boardv
 // Secret calls [Board.Secret].
 func (p BoardPid) Secret(ctx context.Context, req *boardv1.CountRequest) (*boardv1.CountResponse, error) {
 	return board_Secret.Call(ctx, p.Pid, req)
-}
-
-// ListBoards returns the Board actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [BoardsByKey] and its method All.
-func ListBoards(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BoardPid, error] {
-	return cajun.List(ctx, from, boardKind, NewBoardPid, options...)
 }
 
 // BoardsByKey finds the Board actors with a persisted state by their keys, and

@@ -16,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // DeskKind is the full name of the service Desk.
 const DeskKind = "desk.v1.Desk"
@@ -142,14 +142,6 @@ func (p DeskPid) Tell(ctx context.Context, req *deskv1.AddRequest) error {
 // for the handler.
 func (p DeskPid) TellOnce(ctx context.Context, req *deskv1.AddRequest) error {
 	return desk_TellOnce.Send(ctx, p.Pid, req)
-}
-
-// ListDesks returns the Desk actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [DesksByKey] and its method All.
-func ListDesks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DeskPid, error] {
-	return cajun.List(ctx, from, deskKind, NewDeskPid, options...)
 }
 
 // DesksByKey finds the Desk actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package vaultv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	vaultv1 "github.com/cajun-go/cajun/gateway/internal/gen/vault/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // VaultKind is the full name of the service Vault.
 const VaultKind = "vault.v1.Vault"
@@ -99,14 +98,6 @@ func (p VaultPid) Get(ctx context.Context, req *vaultv1.GetRequest) (*vaultv1.Va
 // Empty calls [Vault.Empty].
 func (p VaultPid) Empty(ctx context.Context, req *vaultv1.GetRequest) (*vaultv1.Values, error) {
 	return vault_Empty.Call(ctx, p.Pid, req)
-}
-
-// ListVaults returns the Vault actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [VaultsByKey] and its method All.
-func ListVaults(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[VaultPid, error] {
-	return cajun.List(ctx, from, vaultKind, NewVaultPid, options...)
 }
 
 // VaultsByOwner finds Vault actors by the field owner of their state, and

@@ -88,6 +88,6 @@ func Client(ctx context.Context, t testing.TB) []any {
 		n.Ready(), n.Cluster(), n.WriteMetrics(io.Discard), n.DeadLetters(ctx, "a"), n.Resend(ctx, cajun.DeadLetter{}),
 		n.Home("tenant", "a").Delete(ctx), cajun.NewSelf(n, "a", "b"), cajun.NewTransport(n, "a"), cajun.Atomically(ctx, n, nil),
 		cajun.AtomicallyIf(ctx, n, "a", nil, nil), cajun.Watch(ctx, p.Get, nil), cajun.QueueOf(p.Note).Pause(ctx),
-		cajun.NewKeyQuery[message](n, kind, newPid).Prefix("a").States(ctx), cajun.List(ctx, n, kind, newPid),
+		cajun.NewKeyQuery[message](n, kind, newPid).Prefix("a").States(ctx),
 	}
 }

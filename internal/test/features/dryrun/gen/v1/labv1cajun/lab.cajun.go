@@ -18,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "lab.v1.Account"
@@ -184,14 +184,6 @@ func (p AccountPid) Ship(ctx context.Context, req *labv1.Script) error {
 // Watch calls [Account.Watch] and returns its stream of events.
 func (p AccountPid) Watch(ctx context.Context, req *emptypb.Empty) (iter.Seq2[*labv1.State, error], error) {
 	return account_Watch.Open(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByKey finds the Account actors with a persisted state by their keys,
@@ -406,14 +398,6 @@ func NewLedgerPid(from cajun.Caller, key string) LedgerPid {
 // Deposit calls [Ledger.Deposit].
 func (p LedgerPid) Deposit(ctx context.Context, req *labv1.PayRequest) (*emptypb.Empty, error) {
 	return ledger_Deposit.Call(ctx, p.Pid, req)
-}
-
-// ListLedgers returns the Ledger actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [LedgersByKey] and its method All.
-func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
-	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
 
 // LedgersByKey finds the Ledger actors with a persisted state by their keys,

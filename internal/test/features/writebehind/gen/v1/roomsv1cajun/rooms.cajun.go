@@ -17,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // RoomKind is the full name of the service Room.
 const RoomKind = "rooms.v1.Room"
@@ -254,14 +254,6 @@ func (p RoomPid) Log(ctx context.Context, req *roomsv1.Move) (*roomsv1.Page, err
 // Events calls [Room.Events] and returns its stream of events.
 func (p RoomPid) Events(ctx context.Context, req *roomsv1.Move) (iter.Seq2[*roomsv1.Score, error], error) {
 	return room_Events.Open(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByName finds Room actors by the field name of their state, and returns

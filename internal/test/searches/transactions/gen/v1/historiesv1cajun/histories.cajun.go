@@ -7,7 +7,6 @@ package historiesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ChainKind is the full name of the service Chain.
 const ChainKind = "histories.v1.Chain"
@@ -117,14 +116,6 @@ func (p ChainPid) Look(ctx context.Context, req *historiesv1.Request) (*historie
 // handler.
 func (p ChainPid) Tell(ctx context.Context, req *historiesv1.Request) error {
 	return chain_Tell.Send(ctx, p.Pid, req)
-}
-
-// ListChains returns the Chain actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [ChainsByKey] and its method All.
-func ListChains(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ChainPid, error] {
-	return cajun.List(ctx, from, chainKind, NewChainPid, options...)
 }
 
 // ChainsByKey finds the Chain actors with a persisted state by their keys, and
@@ -277,14 +268,6 @@ func NewMirrorPid(from cajun.Caller, key string) MirrorPid {
 // handler.
 func (p MirrorPid) Note(ctx context.Context, req *historiesv1.State) error {
 	return mirror_Note.Send(ctx, p.Pid, req)
-}
-
-// ListMirrors returns the Mirror actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [MirrorsByKey] and its method All.
-func ListMirrors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MirrorPid, error] {
-	return cajun.List(ctx, from, mirrorKind, NewMirrorPid, options...)
 }
 
 // MirrorsByKey finds the Mirror actors with a persisted state by their keys,

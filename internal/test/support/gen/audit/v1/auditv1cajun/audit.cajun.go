@@ -7,7 +7,6 @@ package auditv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "audit.v1.Account"
@@ -159,14 +158,6 @@ func (p AccountPid) Tell(ctx context.Context, req *auditv1.Request) error {
 // the handler.
 func (p AccountPid) Work(ctx context.Context, req *auditv1.Request) error {
 	return account_Work.Send(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByKey finds the Account actors with a persisted state by their keys,
@@ -321,14 +312,6 @@ func (p CardPid) Change(ctx context.Context, req *auditv1.Request) (*auditv1.Acc
 	return card_Change.Call(ctx, p.Pid, req)
 }
 
-// ListCards returns the Card actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [CardsByKey] and its method All.
-func ListCards(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CardPid, error] {
-	return cajun.List(ctx, from, cardKind, NewCardPid, options...)
-}
-
 // CardsByKey finds the Card actors with a persisted state by their keys, and
 // returns them in this order.
 //
@@ -418,14 +401,6 @@ func NewPlainPid(from cajun.Caller, key string) PlainPid {
 // Change calls [Plain.Change].
 func (p PlainPid) Change(ctx context.Context, req *auditv1.Request) (*auditv1.AccountState, error) {
 	return plain_Change.Call(ctx, p.Pid, req)
-}
-
-// ListPlains returns the Plain actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [PlainsByKey] and its method All.
-func ListPlains(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[PlainPid, error] {
-	return cajun.List(ctx, from, plainKind, NewPlainPid, options...)
 }
 
 // PlainsByKey finds the Plain actors with a persisted state by their keys, and

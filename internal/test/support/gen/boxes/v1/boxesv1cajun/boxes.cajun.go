@@ -6,7 +6,6 @@ package boxesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // BoxKind is the full name of the service Box.
 const BoxKind = "boxes.v1.Box"
@@ -144,14 +143,6 @@ func (p BoxPid) Flow(ctx context.Context, req *boxesv1.Order) error {
 // Child calls [Box.Child] with exactly-once delivery.
 func (p BoxPid) Child(ctx context.Context, req *boxesv1.Order) (*boxesv1.Item, error) {
 	return box_Child.Call(ctx, p.Pid, req)
-}
-
-// ListBoxes returns the Box actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [BoxesByKey] and its method All.
-func ListBoxes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BoxPid, error] {
-	return cajun.List(ctx, from, boxKind, NewBoxPid, options...)
 }
 
 // BoxesByCount finds Box actors by the field count of their state, and returns

@@ -6,7 +6,6 @@ package clubv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // RoomKind is the full name of the service Room.
 const RoomKind = "club.v1.Room"
@@ -86,14 +85,6 @@ func (p RoomPid) Post(ctx context.Context, req *clubv1.Message) (*clubv1.Message
 // Run calls [Room.Run] with exactly-once delivery.
 func (p RoomPid) Run(ctx context.Context, req *clubv1.RunRequest) (*clubv1.RunRequest, error) {
 	return room_Run.Call(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByTopic finds Room actors by the field topic of their state, and

@@ -7,7 +7,6 @@ package crowdv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // StageKind is the full name of the service Stage.
 const StageKind = "crowd.v1.Stage"
@@ -119,14 +118,6 @@ func (p StagePid) Tell(ctx context.Context, req *crowdv1.RunRequest) error {
 // handler.
 func (p StagePid) Work(ctx context.Context, req *crowdv1.RunRequest) error {
 	return stage_Work.Send(ctx, p.Pid, req)
-}
-
-// ListStages returns the Stage actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [StagesByKey] and its method All.
-func ListStages(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[StagePid, error] {
-	return cajun.List(ctx, from, stageKind, NewStagePid, options...)
 }
 
 // StagesByKey finds the Stage actors with a persisted state by their keys, and
@@ -310,14 +301,6 @@ func (p FanPid) Learn(ctx context.Context, req *crowdv1.Song) error {
 // Get calls [Fan.Get] with at-least-once delivery.
 func (p FanPid) Get(ctx context.Context, req *emptypb.Empty) (*crowdv1.FanState, error) {
 	return fan_Get.Call(ctx, p.Pid, req)
-}
-
-// ListFans returns the Fan actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [FansByKey] and its method All.
-func ListFans(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[FanPid, error] {
-	return cajun.List(ctx, from, fanKind, NewFanPid, options...)
 }
 
 // FansByKey finds the Fan actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package defaultsv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // WalletKind is the full name of the service Wallet.
 const WalletKind = "defaults.v1.Wallet"
@@ -117,14 +116,6 @@ func (p WalletPid) Guess(ctx context.Context, req *defaultsv1.Coins) (*defaultsv
 // handler.
 func (p WalletPid) Tip(ctx context.Context, req *defaultsv1.Coins) error {
 	return wallet_Tip.Send(ctx, p.Pid, req)
-}
-
-// ListWallets returns the Wallet actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [WalletsByKey] and its method All.
-func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
-	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
 // WalletsByKey finds the Wallet actors with a persisted state by their keys,

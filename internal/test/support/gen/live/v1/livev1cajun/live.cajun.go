@@ -7,7 +7,6 @@ package livev1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "live.v1.Account"
@@ -101,14 +100,6 @@ func (p AccountPid) Pay(ctx context.Context, req *livev1.Amount) (*livev1.Amount
 // Read calls [Account.Read].
 func (p AccountPid) Read(ctx context.Context, req *livev1.Keys) (*livev1.States, error) {
 	return account_Read.Call(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByKey finds the Account actors with a persisted state by their keys,
@@ -315,14 +306,6 @@ func (p RoomPid) Messages(ctx context.Context, req *livev1.After) (*livev1.Page,
 // Indexed calls [Room.Indexed].
 func (p RoomPid) Indexed(ctx context.Context, req *livev1.After) (*livev1.Page, error) {
 	return room_Indexed.Call(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByNumber finds Room actors by the field number of their state, and

@@ -7,7 +7,6 @@ package mistakesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // OrderKind is the full name of the service Order.
 const OrderKind = "mistakes.v1.Order"
@@ -114,14 +113,6 @@ func (p OrderPid) Quote(ctx context.Context, req *mistakesv1.Value) (*mistakesv1
 // Get calls [Order.Get] with at-least-once delivery.
 func (p OrderPid) Get(ctx context.Context, req *mistakesv1.Value) (*mistakesv1.Value, error) {
 	return order_Get.Call(ctx, p.Pid, req)
-}
-
-// ListOrders returns the Order actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [OrdersByKey] and its method All.
-func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OrderPid, error] {
-	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
 // OrdersByKey finds the Order actors with a persisted state by their keys, and
@@ -303,14 +294,6 @@ func (p ThingPid) Get(ctx context.Context, req *mistakesv1.Value) (*mistakesv1.V
 	return thing_Get.Call(ctx, p.Pid, req)
 }
 
-// ListThings returns the Thing actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [ThingsByKey] and its method All.
-func ListThings(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ThingPid, error] {
-	return cajun.List(ctx, from, thingKind, NewThingPid, options...)
-}
-
 // ThingsByKey finds the Thing actors with a persisted state by their keys, and
 // returns them in this order.
 //
@@ -458,14 +441,6 @@ func (p MatchPid) Score(ctx context.Context, req *mistakesv1.Value) (*mistakesv1
 // Get calls [Match.Get] with at-least-once delivery.
 func (p MatchPid) Get(ctx context.Context, req *mistakesv1.Value) (*mistakesv1.Value, error) {
 	return match_Get.Call(ctx, p.Pid, req)
-}
-
-// ListMatches returns the Match actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [MatchesByKey] and its method All.
-func ListMatches(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MatchPid, error] {
-	return cajun.List(ctx, from, matchKind, NewMatchPid, options...)
 }
 
 // MatchesByKey finds the Match actors with a persisted state by their keys,

@@ -7,7 +7,6 @@ package officev1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // OfficeKind is the full name of the service Office.
 const OfficeKind = "office.v1.Office"
@@ -104,14 +103,6 @@ func (p OfficePid) Get(ctx context.Context, req *emptypb.Empty) (*officev1.Count
 // handler.
 func (p OfficePid) Tell(ctx context.Context, req *officev1.AddRequest) error {
 	return office_Tell.Send(ctx, p.Pid, req)
-}
-
-// ListOffices returns the Office actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [OfficesByKey] and its method All.
-func ListOffices(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OfficePid, error] {
-	return cajun.List(ctx, from, officeKind, NewOfficePid, options...)
 }
 
 // OfficesByN finds Office actors by the field n of their state, and returns
@@ -305,14 +296,6 @@ func (p DeskPid) Work(ctx context.Context, req *officev1.AddRequest) error {
 	return desk_Work.Send(ctx, p.Pid, req)
 }
 
-// ListDesks returns the Desk actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [DesksByKey] and its method All.
-func ListDesks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DeskPid, error] {
-	return cajun.List(ctx, from, deskKind, NewDeskPid, options...)
-}
-
 // DesksByN finds Desk actors by the field n of their state, and returns them
 // in its order.
 //
@@ -461,14 +444,6 @@ func NewBoardPid(from cajun.Caller, key string) BoardPid {
 // Add calls [Board.Add] with exactly-once delivery.
 func (p BoardPid) Add(ctx context.Context, req *officev1.AddRequest) (*officev1.Count, error) {
 	return board_Add.Call(ctx, p.Pid, req)
-}
-
-// ListBoards returns the Board actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [BoardsByKey] and its method All.
-func ListBoards(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BoardPid, error] {
-	return cajun.List(ctx, from, boardKind, NewBoardPid, options...)
 }
 
 // BoardsByN finds Board actors by the field n of their state, and returns them

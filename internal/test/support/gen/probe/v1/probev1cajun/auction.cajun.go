@@ -6,7 +6,6 @@ package probev1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AuctionKind is the full name of the service Auction.
 const AuctionKind = "probe.v1.Auction"
@@ -74,14 +73,6 @@ func NewAuctionPid(from cajun.Caller, key string) AuctionPid {
 // Put calls [Auction.Put] with exactly-once delivery.
 func (p AuctionPid) Put(ctx context.Context, req *probev1.PutRequest) (*probev1.PutResponse, error) {
 	return auction_Put.Call(ctx, p.Pid, req)
-}
-
-// ListAuctions returns the Auction actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AuctionsByKey] and its method All.
-func ListAuctions(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AuctionPid, error] {
-	return cajun.List(ctx, from, auctionKind, NewAuctionPid, options...)
 }
 
 // AuctionsBySeller finds Auction actors by the field seller of their state,

@@ -7,7 +7,6 @@ package probev1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // NoteKind is the full name of the service Note.
 const NoteKind = "probe.v1.Note"
@@ -98,14 +97,6 @@ func (p NotePid) Edit(ctx context.Context, req *probev1.NoteRequest) (*probev1.N
 // EditOnce calls [Note.EditOnce] with exactly-once delivery.
 func (p NotePid) EditOnce(ctx context.Context, req *probev1.NoteRequest) (*probev1.NoteReply, error) {
 	return note_EditOnce.Call(ctx, p.Pid, req)
-}
-
-// ListNotes returns the Note actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [NotesByKey] and its method All.
-func ListNotes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[NotePid, error] {
-	return cajun.List(ctx, from, noteKind, NewNotePid, options...)
 }
 
 // NotesByKey finds the Note actors with a persisted state by their keys, and
@@ -213,14 +204,6 @@ func NewListedNotePid(from cajun.Caller, key string) ListedNotePid {
 // Edit calls [ListedNote.Edit] with at-least-once delivery.
 func (p ListedNotePid) Edit(ctx context.Context, req *probev1.NoteRequest) (*probev1.NoteReply, error) {
 	return listedNote_Edit.Call(ctx, p.Pid, req)
-}
-
-// ListListedNotes returns the ListedNote actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [ListedNotesByKey] and its method All.
-func ListListedNotes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ListedNotePid, error] {
-	return cajun.List(ctx, from, listedNoteKind, NewListedNotePid, options...)
 }
 
 // ListedNotesByEdits finds ListedNote actors by the field edits of their

@@ -18,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // CounterKind is the full name of the service Counter.
 const CounterKind = "probe.v1.Counter"
@@ -186,14 +186,6 @@ func (p CounterPid) NoteOnce(ctx context.Context, req *probev1.AddRequest) error
 // NoteSlow calls [Counter.NoteSlow], without waiting for the handler.
 func (p CounterPid) NoteSlow(ctx context.Context, req *probev1.AddRequest) error {
 	return counter_NoteSlow.Send(ctx, p.Pid, req)
-}
-
-// ListCounters returns the Counter actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [CountersByKey] and its method All.
-func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
-	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
 
 // CountersByKey finds the Counter actors with a persisted state by their keys,

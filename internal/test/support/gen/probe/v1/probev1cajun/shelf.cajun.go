@@ -7,7 +7,6 @@ package probev1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ShelfKind is the full name of the service Shelf.
 const ShelfKind = "probe.v1.Shelf"
@@ -130,14 +129,6 @@ func (p ShelfPid) Tell(ctx context.Context, req *probev1.ShelfRequest) error {
 // handler.
 func (p ShelfPid) Work(ctx context.Context, req *probev1.ShelfRequest) error {
 	return shelf_Work.Send(ctx, p.Pid, req)
-}
-
-// ListShelfs returns the Shelf actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [ShelfsByKey] and its method All.
-func ListShelfs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ShelfPid, error] {
-	return cajun.List(ctx, from, shelfKind, NewShelfPid, options...)
 }
 
 // ShelfsByKey finds the Shelf actors with a persisted state by their keys, and
@@ -278,14 +269,6 @@ func NewTrayPid(from cajun.Caller, key string) TrayPid {
 // Write calls [Tray.Write].
 func (p TrayPid) Write(ctx context.Context, req *probev1.ShelfRequest) (*probev1.ShelfReply, error) {
 	return tray_Write.Call(ctx, p.Pid, req)
-}
-
-// ListTrays returns the Tray actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [TraysByKey] and its method All.
-func ListTrays(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TrayPid, error] {
-	return cajun.List(ctx, from, trayKind, NewTrayPid, options...)
 }
 
 // TraysByKey finds the Tray actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package promisesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // CellKind is the full name of the service Cell.
 const CellKind = "promises.v1.Cell"
@@ -276,14 +275,6 @@ func (p CellPid) Twig(ctx context.Context, req *promisesv1.Request) (*promisesv1
 // Leaf calls [Cell.Leaf] with exactly-once delivery.
 func (p CellPid) Leaf(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
 	return cell_Leaf.Call(ctx, p.Pid, req)
-}
-
-// ListCells returns the Cell actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [CellsByKey] and its method All.
-func ListCells(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CellPid, error] {
-	return cajun.List(ctx, from, cellKind, NewCellPid, options...)
 }
 
 // CellsByLast finds Cell actors by the field last of their state, and returns
@@ -752,14 +743,6 @@ func (p RoomPid) Tick(ctx context.Context, req *promisesv1.Request) error {
 // handler.
 func (p RoomPid) Audit(ctx context.Context, req *promisesv1.Request) error {
 	return room_Audit.Send(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByLast finds Room actors by the field last of their state, and returns

@@ -7,7 +7,6 @@ package queuesv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // WorkerKind is the full name of the service Worker.
 const WorkerKind = "queues.v1.Worker"
@@ -233,14 +232,6 @@ func (p WorkerPid) Run(ctx context.Context, req *queuesv1.Job) (*queuesv1.Done, 
 // Get calls [Worker.Get] with at-least-once delivery.
 func (p WorkerPid) Get(ctx context.Context, req *emptypb.Empty) (*queuesv1.Done, error) {
 	return worker_Get.Call(ctx, p.Pid, req)
-}
-
-// ListWorkers returns the Worker actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [WorkersByKey] and its method All.
-func ListWorkers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WorkerPid, error] {
-	return cajun.List(ctx, from, workerKind, NewWorkerPid, options...)
 }
 
 // WorkersByKey finds the Worker actors with a persisted state by their keys,

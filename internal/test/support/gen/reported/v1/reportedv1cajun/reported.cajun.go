@@ -8,7 +8,6 @@ package reportedv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // GameKind is the full name of the service Game.
 const GameKind = "reported.v1.Game"
@@ -104,14 +103,6 @@ func (p GamePid) EndMove(ctx context.Context, req *emptypb.Empty) error {
 // Get calls [Game.Get] with at-least-once delivery.
 func (p GamePid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.GameState, error) {
 	return game_Get.Call(ctx, p.Pid, req)
-}
-
-// ListGames returns the Game actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [GamesByKey] and its method All.
-func ListGames(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GamePid, error] {
-	return cajun.List(ctx, from, gameKind, NewGamePid, options...)
 }
 
 // GamesByKey finds the Game actors with a persisted state by their keys, and
@@ -248,14 +239,6 @@ func (p RentalPid) Tick(ctx context.Context, req *emptypb.Empty) error {
 // Get calls [Rental.Get] with at-least-once delivery.
 func (p RentalPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.RentalState, error) {
 	return rental_Get.Call(ctx, p.Pid, req)
-}
-
-// ListRentals returns the Rental actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [RentalsByKey] and its method All.
-func ListRentals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RentalPid, error] {
-	return cajun.List(ctx, from, rentalKind, NewRentalPid, options...)
 }
 
 // RentalsByKey finds the Rental actors with a persisted state by their keys,
@@ -402,14 +385,6 @@ func (p ProductPid) Index(ctx context.Context, req *reportedv1.Name) error {
 // without waiting for the handler.
 func (p ProductPid) IndexInOrder(ctx context.Context, req *reportedv1.Name) error {
 	return product_IndexInOrder.Send(ctx, p.Pid, req)
-}
-
-// ListProducts returns the Product actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ProductsByKey] and its method All.
-func ListProducts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ProductPid, error] {
-	return cajun.List(ctx, from, productKind, NewProductPid, options...)
 }
 
 // ProductsByKey finds the Product actors with a persisted state by their keys,
@@ -564,14 +539,6 @@ func (p CoursePid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Cou
 	return course_Get.Call(ctx, p.Pid, req)
 }
 
-// ListCourses returns the Course actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [CoursesByKey] and its method All.
-func ListCourses(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CoursePid, error] {
-	return cajun.List(ctx, from, courseKind, NewCoursePid, options...)
-}
-
 // CoursesByKey finds the Course actors with a persisted state by their keys,
 // and returns them in this order.
 //
@@ -682,14 +649,6 @@ func (p HubPid) Connect(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty
 	return hub_Connect.Call(ctx, p.Pid, req)
 }
 
-// ListHubs returns the Hub actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [HubsByKey] and its method All.
-func ListHubs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[HubPid, error] {
-	return cajun.List(ctx, from, hubKind, NewHubPid, options...)
-}
-
 // HubsByKey finds the Hub actors with a persisted state by their keys, and
 // returns them in this order.
 //
@@ -777,14 +736,6 @@ func NewSensorPid(from cajun.Caller, key string) SensorPid {
 // the handler.
 func (p SensorPid) Attach(ctx context.Context, req *reportedv1.Name) error {
 	return sensor_Attach.Send(ctx, p.Pid, req)
-}
-
-// ListSensors returns the Sensor actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [SensorsByKey] and its method All.
-func ListSensors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SensorPid, error] {
-	return cajun.List(ctx, from, sensorKind, NewSensorPid, options...)
 }
 
 // SensorsByKey finds the Sensor actors with a persisted state by their keys,
@@ -916,14 +867,6 @@ func (p JournalPid) Record(ctx context.Context, req *emptypb.Empty) error {
 // Get calls [Journal.Get] with at-least-once delivery.
 func (p JournalPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.JournalState, error) {
 	return journal_Get.Call(ctx, p.Pid, req)
-}
-
-// ListJournals returns the Journal actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [JournalsByKey] and its method All.
-func ListJournals(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[JournalPid, error] {
-	return cajun.List(ctx, from, journalKind, NewJournalPid, options...)
 }
 
 // JournalsByKey finds the Journal actors with a persisted state by their keys,
@@ -1079,14 +1022,6 @@ func (p LetterPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.Let
 	return letter_Get.Call(ctx, p.Pid, req)
 }
 
-// ListLetters returns the Letter actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [LettersByKey] and its method All.
-func ListLetters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LetterPid, error] {
-	return cajun.List(ctx, from, letterKind, NewLetterPid, options...)
-}
-
 // LettersByKey finds the Letter actors with a persisted state by their keys,
 // and returns them in this order.
 //
@@ -1206,14 +1141,6 @@ func (p ParcelPid) Advance(ctx context.Context, req *emptypb.Empty) (*emptypb.Em
 // Get calls [Parcel.Get] with at-least-once delivery.
 func (p ParcelPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.ParcelState, error) {
 	return parcel_Get.Call(ctx, p.Pid, req)
-}
-
-// ListParcels returns the Parcel actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ParcelsByKey] and its method All.
-func ListParcels(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ParcelPid, error] {
-	return cajun.List(ctx, from, parcelKind, NewParcelPid, options...)
 }
 
 // ParcelsByKey finds the Parcel actors with a persisted state by their keys,
@@ -1341,14 +1268,6 @@ func (p TripPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.TripS
 	return trip_Get.Call(ctx, p.Pid, req)
 }
 
-// ListTrips returns the Trip actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [TripsByKey] and its method All.
-func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
-	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
-}
-
 // TripsByKey finds the Trip actors with a persisted state by their keys, and
 // returns them in this order.
 //
@@ -1474,14 +1393,6 @@ func (p ExportPid) Run(ctx context.Context, req *emptypb.Empty) error {
 // Get calls [Export.Get] with at-least-once delivery.
 func (p ExportPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.ExportState, error) {
 	return export_Get.Call(ctx, p.Pid, req)
-}
-
-// ListExports returns the Export actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ExportsByKey] and its method All.
-func ListExports(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ExportPid, error] {
-	return cajun.List(ctx, from, exportKind, NewExportPid, options...)
 }
 
 // ExportsByKey finds the Export actors with a persisted state by their keys,
@@ -1616,14 +1527,6 @@ func (p SubscriptionPid) Get(ctx context.Context, req *emptypb.Empty) (*reported
 	return subscription_Get.Call(ctx, p.Pid, req)
 }
 
-// ListSubscriptions returns the Subscription actors with a persisted state, in
-// the order of their keys.
-//
-// Deprecated: use [SubscriptionsByKey] and its method All.
-func ListSubscriptions(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SubscriptionPid, error] {
-	return cajun.List(ctx, from, subscriptionKind, NewSubscriptionPid, options...)
-}
-
 // SubscriptionsByKey finds the Subscription actors with a persisted state by
 // their keys, and returns them in this order.
 //
@@ -1742,14 +1645,6 @@ func (p WalletPid) TopUp(ctx context.Context, req *reportedv1.TopUpRequest) (*em
 // Get calls [Wallet.Get] with at-least-once delivery.
 func (p WalletPid) Get(ctx context.Context, req *emptypb.Empty) (*reportedv1.WalletState, error) {
 	return wallet_Get.Call(ctx, p.Pid, req)
-}
-
-// ListWallets returns the Wallet actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [WalletsByKey] and its method All.
-func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
-	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
 // WalletsByKey finds the Wallet actors with a persisted state by their keys,

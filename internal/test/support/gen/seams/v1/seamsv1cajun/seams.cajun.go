@@ -7,7 +7,6 @@ package seamsv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // CellKind is the full name of the service Cell.
 const CellKind = "seams.v1.Cell"
@@ -213,14 +212,6 @@ func (p CellPid) Flow(ctx context.Context, req *seamsv1.Script) error {
 // handler.
 func (p CellPid) Run(ctx context.Context, req *seamsv1.Script) error {
 	return cell_Run.Send(ctx, p.Pid, req)
-}
-
-// ListCells returns the Cell actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [CellsByKey] and its method All.
-func ListCells(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CellPid, error] {
-	return cajun.List(ctx, from, cellKind, NewCellPid, options...)
 }
 
 // CellsByValue finds Cell actors by the field value of their state, and

@@ -7,7 +7,6 @@ package staffv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // EmployeeKind is the full name of the service Employee.
 const EmployeeKind = "staff.v1.Employee"
@@ -75,14 +74,6 @@ func NewEmployeePid(from cajun.Caller, key string) EmployeePid {
 // Set calls [Employee.Set] with exactly-once delivery.
 func (p EmployeePid) Set(ctx context.Context, req *staffv1.Person) (*emptypb.Empty, error) {
 	return employee_Set.Call(ctx, p.Pid, req)
-}
-
-// ListEmployees returns the Employee actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [EmployeesByKey] and its method All.
-func ListEmployees(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[EmployeePid, error] {
-	return cajun.List(ctx, from, employeeKind, NewEmployeePid, options...)
 }
 
 // EmployeesByCity finds Employee actors by the field city of their state, and
@@ -209,14 +200,6 @@ func NewGuestPid(from cajun.Caller, key string) GuestPid {
 // Set calls [Guest.Set] with exactly-once delivery.
 func (p GuestPid) Set(ctx context.Context, req *staffv1.Person) (*emptypb.Empty, error) {
 	return guest_Set.Call(ctx, p.Pid, req)
-}
-
-// ListGuests returns the Guest actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [GuestsByKey] and its method All.
-func ListGuests(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GuestPid, error] {
-	return cajun.List(ctx, from, guestKind, NewGuestPid, options...)
 }
 
 // GuestsByCity finds Guest actors by the field city of their state, and

@@ -7,7 +7,6 @@ package tenantsv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // InvoiceKind is the full name of the service Invoice.
 const InvoiceKind = "tenants.v1.Invoice"
@@ -116,14 +115,6 @@ func (p InvoicePid) Tell(ctx context.Context, req *tenantsv1.Request) error {
 // for the handler.
 func (p InvoicePid) Collect(ctx context.Context, req *tenantsv1.Request) error {
 	return invoice_Collect.Send(ctx, p.Pid, req)
-}
-
-// ListInvoices returns the Invoice actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [InvoicesByKey] and its method All.
-func ListInvoices(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[InvoicePid, error] {
-	return cajun.List(ctx, from, invoiceKind, NewInvoicePid, options...)
 }
 
 // InvoicesByCents finds Invoice actors by the field cents of their state, and

@@ -6,7 +6,6 @@ package walletv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -16,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // WalletKind is the full name of the service Wallet.
 const WalletKind = "wallet.v1.Wallet"
@@ -86,14 +85,6 @@ func (p WalletPid) Deposit(ctx context.Context, req *walletv1.Amount) (*walletv1
 // Tip calls [Wallet.Tip] with exactly-once delivery.
 func (p WalletPid) Tip(ctx context.Context, req *walletv1.Amount) (*walletv1.Receipt, error) {
 	return wallet_Tip.Call(ctx, p.Pid, req)
-}
-
-// ListWallets returns the Wallet actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [WalletsByKey] and its method All.
-func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
-	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
 // WalletsByKey finds the Wallet actors with a persisted state by their keys,

@@ -5,7 +5,6 @@ package samev1
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 )
@@ -13,7 +12,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // RoomKind is the full name of the service Room.
 const RoomKind = "golden.samepackage.v1.Room"
@@ -69,14 +68,6 @@ func NewRoomPid(from cajun.Caller, key string) RoomPid {
 // Enter calls [Room.Enter].
 func (p RoomPid) Enter(ctx context.Context, req *EnterRequest) (*EnterResponse, error) {
 	return room_Enter.Call(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByKey finds the Room actors with a persisted state by their keys, and

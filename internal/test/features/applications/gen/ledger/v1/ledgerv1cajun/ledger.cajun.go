@@ -7,7 +7,6 @@ package ledgerv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "ledger.v1.Account"
@@ -101,14 +100,6 @@ func (p AccountPid) Transfer(ctx context.Context, req *ledgerv1.TransferRequest)
 // Statement calls [Account.Statement] with at-least-once delivery.
 func (p AccountPid) Statement(ctx context.Context, req *ledgerv1.StatementRequest) (*ledgerv1.StatementResponse, error) {
 	return account_Statement.Call(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByKey finds the Account actors with a persisted state by their keys,

@@ -17,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // RoomKind is the full name of the service Room.
 const RoomKind = "room.v1.Room"
@@ -153,14 +153,6 @@ func (p RoomPid) History(ctx context.Context, req *roomv1.HistoryRequest) (*room
 // Watch calls [Room.Watch] and returns its stream of events.
 func (p RoomPid) Watch(ctx context.Context, req *roomv1.WatchRequest) (iter.Seq2[*roomv1.Message, error], error) {
 	return room_Watch.Open(ctx, p.Pid, req)
-}
-
-// ListRooms returns the Room actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [RoomsByKey] and its method All.
-func ListRooms(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[RoomPid, error] {
-	return cajun.List(ctx, from, roomKind, NewRoomPid, options...)
 }
 
 // RoomsByKey finds the Room actors with a persisted state by their keys, and

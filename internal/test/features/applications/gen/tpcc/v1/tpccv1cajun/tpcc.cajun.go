@@ -7,7 +7,6 @@ package tpccv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // DistrictKind is the full name of the service District.
 const DistrictKind = "tpcc.v1.District"
@@ -114,14 +113,6 @@ func (p DistrictPid) OrderStatus(ctx context.Context, req *tpccv1.OrderStatusReq
 // StockLevel calls [District.StockLevel] with at-least-once delivery.
 func (p DistrictPid) StockLevel(ctx context.Context, req *tpccv1.StockLevelRequest) (*tpccv1.StockLevelResponse, error) {
 	return district_StockLevel.Call(ctx, p.Pid, req)
-}
-
-// ListDistricts returns the District actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [DistrictsByKey] and its method All.
-func ListDistricts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[DistrictPid, error] {
-	return cajun.List(ctx, from, districtKind, NewDistrictPid, options...)
 }
 
 // DistrictsByKey finds the District actors with a persisted state by their
@@ -288,14 +279,6 @@ func (p WarehousePid) Take(ctx context.Context, req *tpccv1.Lines) (*tpccv1.Line
 // CountLow calls [Warehouse.CountLow] with at-least-once delivery.
 func (p WarehousePid) CountLow(ctx context.Context, req *tpccv1.CountLowRequest) (*tpccv1.StockLevelResponse, error) {
 	return warehouse_CountLow.Call(ctx, p.Pid, req)
-}
-
-// ListWarehouses returns the Warehouse actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [WarehousesByKey] and its method All.
-func ListWarehouses(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WarehousePid, error] {
-	return cajun.List(ctx, from, warehouseKind, NewWarehousePid, options...)
 }
 
 // WarehousesByKey finds the Warehouse actors with a persisted state by their

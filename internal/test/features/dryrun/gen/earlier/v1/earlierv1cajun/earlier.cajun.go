@@ -7,7 +7,6 @@ package earlierv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	earlierv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/earlier/v1"
@@ -16,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ShelfKind is the full name of the service Shelf.
 const ShelfKind = "lab.earlier.v1.Shelf"
@@ -73,14 +72,6 @@ func NewShelfPid(from cajun.Caller, key string) ShelfPid {
 // Put calls [Shelf.Put].
 func (p ShelfPid) Put(ctx context.Context, req *earlierv1.ShelfRow) (*earlierv1.ShelfRow, error) {
 	return shelf_Put.Call(ctx, p.Pid, req)
-}
-
-// ListShelfs returns the Shelf actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [ShelfsByKey] and its method All.
-func ListShelfs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ShelfPid, error] {
-	return cajun.List(ctx, from, shelfKind, NewShelfPid, options...)
 }
 
 // ShelfsByKey finds the Shelf actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package shapesv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	shapesv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/shapes/v1"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // MirrorKind is the full name of the service Mirror.
 const MirrorKind = "lab.shapes.v1.Mirror"
@@ -101,14 +100,6 @@ func (p MirrorPid) Number(ctx context.Context, req *shapesv1.Numbered) (*shapesv
 // Count calls [Mirror.Count].
 func (p MirrorPid) Count(ctx context.Context, req *wrapperspb.Int64Value) (*wrapperspb.Int64Value, error) {
 	return mirror_Count.Call(ctx, p.Pid, req)
-}
-
-// ListMirrors returns the Mirror actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [MirrorsByKey] and its method All.
-func ListMirrors(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MirrorPid, error] {
-	return cajun.List(ctx, from, mirrorKind, NewMirrorPid, options...)
 }
 
 // MirrorsByKey finds the Mirror actors with a persisted state by their keys,

@@ -7,7 +7,6 @@ package failpointv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ScribeKind is the full name of the service Scribe.
 const ScribeKind = "failpoint.v1.Scribe"
@@ -145,14 +144,6 @@ func (p ScribePid) Ring(ctx context.Context, req *failpointv1.RingRequest) error
 // Read calls [Scribe.Read].
 func (p ScribePid) Read(ctx context.Context, req *failpointv1.ReadRequest) (*failpointv1.ScribeState, error) {
 	return scribe_Read.Call(ctx, p.Pid, req)
-}
-
-// ListScribes returns the Scribe actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ScribesByKey] and its method All.
-func ListScribes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ScribePid, error] {
-	return cajun.List(ctx, from, scribeKind, NewScribePid, options...)
 }
 
 // ScribesByKey finds the Scribe actors with a persisted state by their keys,

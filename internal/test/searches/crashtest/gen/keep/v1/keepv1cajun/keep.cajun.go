@@ -7,7 +7,6 @@ package keepv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // KeeperKind is the full name of the service Keeper.
 const KeeperKind = "keep.v1.Keeper"
@@ -161,14 +160,6 @@ func (p KeeperPid) Broken(ctx context.Context, req *keepv1.AddRequest) error {
 // for the handler.
 func (p KeeperPid) Hopeless(ctx context.Context, req *keepv1.AddRequest) error {
 	return keeper_Hopeless.Send(ctx, p.Pid, req)
-}
-
-// ListKeepers returns the Keeper actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [KeepersByKey] and its method All.
-func ListKeepers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[KeeperPid, error] {
-	return cajun.List(ctx, from, keeperKind, NewKeeperPid, options...)
 }
 
 // KeepersBySum finds Keeper actors by the field sum of their state, and
@@ -318,14 +309,6 @@ func NewGuestPid(from cajun.Caller, key string) GuestPid {
 // Greet calls [Guest.Greet] with exactly-once delivery.
 func (p GuestPid) Greet(ctx context.Context, req *keepv1.GreetRequest) (*keepv1.GuestState, error) {
 	return guest_Greet.Call(ctx, p.Pid, req)
-}
-
-// ListGuests returns the Guest actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [GuestsByKey] and its method All.
-func ListGuests(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GuestPid, error] {
-	return cajun.List(ctx, from, guestKind, NewGuestPid, options...)
 }
 
 // GuestsByKey finds the Guest actors with a persisted state by their keys, and
@@ -482,14 +465,6 @@ func (p ClerkPid) Ring(ctx context.Context, req *keepv1.AddRequest) error {
 // Get calls [Clerk.Get] with at-least-once delivery.
 func (p ClerkPid) Get(ctx context.Context, req *keepv1.GetRequest) (*keepv1.ClerkState, error) {
 	return clerk_Get.Call(ctx, p.Pid, req)
-}
-
-// ListClerks returns the Clerk actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [ClerksByKey] and its method All.
-func ListClerks(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ClerkPid, error] {
-	return cajun.List(ctx, from, clerkKind, NewClerkPid, options...)
 }
 
 // ClerksByName finds Clerk actors by the field name of their state, and

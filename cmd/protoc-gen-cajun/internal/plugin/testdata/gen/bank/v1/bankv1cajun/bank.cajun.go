@@ -23,7 +23,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "golden.bank.v1.Account"
@@ -193,14 +193,6 @@ func (p AccountPid) Withdraw(ctx context.Context, req *bankv1.DepositRequest) (*
 // a negative amount.
 func (p AccountPid) Debit(ctx context.Context, req *bankv1.DepositRequest) (*bankv1.DepositResponse, error) {
 	return account_Debit.Call(ctx, p.Pid, req)
-}
-
-// ListAccounts returns the Account actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [AccountsByKey] and its method All.
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
 }
 
 // AccountsByKey finds the Account actors with a persisted state by their keys,

@@ -17,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // WalletKind is the full name of the service Wallet.
 const WalletKind = "golden.durable.v1.Wallet"
@@ -116,14 +116,6 @@ func (p WalletPid) Tip(ctx context.Context, req *durablev1.Coins) error {
 // Shake calls [Wallet.Shake] with at-most-once delivery.
 func (p WalletPid) Shake(ctx context.Context, req *durablev1.Coins) (*durablev1.Coins, error) {
 	return wallet_Shake.Call(ctx, p.Pid, req)
-}
-
-// ListWallets returns the Wallet actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [WalletsByKey] and its method All.
-func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
-	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
 }
 
 // WalletsByKey finds the Wallet actors with a persisted state by their keys,
@@ -234,14 +226,6 @@ func NewJarPid(from cajun.Caller, key string) JarPid {
 // Set calls [Jar.Set] with at-least-once delivery.
 func (p JarPid) Set(ctx context.Context, req *durablev1.Coins) (*durablev1.Coins, error) {
 	return jar_Set.Call(ctx, p.Pid, req)
-}
-
-// ListJars returns the Jar actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [JarsByKey] and its method All.
-func ListJars(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[JarPid, error] {
-	return cajun.List(ctx, from, jarKind, NewJarPid, options...)
 }
 
 // JarsByKey finds the Jar actors with a persisted state by their keys, and
@@ -423,14 +407,6 @@ func (p PocketPid) Sort(ctx context.Context, req *durablev1.Coins) error {
 // the handler.
 func (p PocketPid) Spend(ctx context.Context, req *durablev1.Coins) error {
 	return pocket_Spend.Send(ctx, p.Pid, req)
-}
-
-// ListPockets returns the Pocket actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [PocketsByKey] and its method All.
-func ListPockets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[PocketPid, error] {
-	return cajun.List(ctx, from, pocketKind, NewPocketPid, options...)
 }
 
 // PocketsByKey finds the Pocket actors with a persisted state by their keys,

@@ -7,7 +7,6 @@ package hybridv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	hybridv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/edition2023/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // CounterKind is the full name of the service Counter.
 const CounterKind = "golden.edition2023.v1.Counter"
@@ -74,14 +73,6 @@ func NewCounterPid(from cajun.Caller, key string) CounterPid {
 // Add calls [Counter.Add] with exactly-once delivery.
 func (p CounterPid) Add(ctx context.Context, req *hybridv1.AddRequest) (*hybridv1.AddResponse, error) {
 	return counter_Add.Call(ctx, p.Pid, req)
-}
-
-// ListCounters returns the Counter actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [CountersByKey] and its method All.
-func ListCounters(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[CounterPid, error] {
-	return cajun.List(ctx, from, counterKind, NewCounterPid, options...)
 }
 
 // CountersByKey finds the Counter actors with a persisted state by their keys,

@@ -7,7 +7,6 @@ package foreignv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	context2 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/foreign/context/v1"
@@ -23,7 +22,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ForeignKind is the full name of the service Foreign.
 const ForeignKind = "golden.foreign.v1.Foreign"
@@ -105,14 +104,6 @@ func (p ForeignPid) Contexts(ctx context.Context, req *context2.Deadline) (*cont
 // Request calls [Foreign.Request] with at-least-once delivery.
 func (p ForeignPid) Request(ctx context.Context, req *req2.Req) (*structpb.Value, error) {
 	return foreign_Request.Call(ctx, p.Pid, req)
-}
-
-// ListForeigns returns the Foreign actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ForeignsByKey] and its method All.
-func ListForeigns(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ForeignPid, error] {
-	return cajun.List(ctx, from, foreignKind, NewForeignPid, options...)
 }
 
 // ForeignsByKey finds the Foreign actors with a persisted state by their keys,

@@ -7,7 +7,6 @@ package namesv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	namesv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/names/v1"
@@ -16,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AKind is the full name of the service A.
 const AKind = "golden.names.v1.A"
@@ -85,14 +84,6 @@ func (p APid) B_C(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 // Kind calls [A.Kind].
 func (p APid) Kind(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 	return a_Kind.Call(ctx, p.Pid, req)
-}
-
-// ListAs returns the A actors with a persisted state, in the order of their
-// keys.
-//
-// Deprecated: use [AsByKey] and its method All.
-func ListAs(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[APid, error] {
-	return cajun.List(ctx, from, aKind, NewAPid, options...)
 }
 
 // AsByKey finds the A actors with a persisted state by their keys, and returns

@@ -7,7 +7,6 @@ package namesv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	namesv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/names/v1"
@@ -16,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // SecondKind is the full name of the service Second.
 const SecondKind = "golden.names.v1.Second"
@@ -73,14 +72,6 @@ func NewSecondPid(from cajun.Caller, key string) SecondPid {
 // Run calls [Second.Run].
 func (p SecondPid) Run(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 	return second_Run.Call(ctx, p.Pid, req)
-}
-
-// ListSeconds returns the Second actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [SecondsByKey] and its method All.
-func ListSeconds(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SecondPid, error] {
-	return cajun.List(ctx, from, secondKind, NewSecondPid, options...)
 }
 
 // SecondsByKey finds the Second actors with a persisted state by their keys,

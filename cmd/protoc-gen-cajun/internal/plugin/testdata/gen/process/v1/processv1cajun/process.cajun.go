@@ -7,7 +7,6 @@ package processv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,7 +17,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV2
+const _ = cajun.GeneratedV3
 
 // OrderKind is the full name of the service Order.
 const OrderKind = "process.v1.Order"
@@ -127,14 +126,6 @@ func (p OrderPid) Remind(ctx context.Context, req *processv1.FulfilRequest) erro
 // Quote calls [Order.Quote] with exactly-once delivery.
 func (p OrderPid) Quote(ctx context.Context, req *processv1.FulfilRequest) (*processv1.OrderState, error) {
 	return order_Quote.Call(ctx, p.Pid, req)
-}
-
-// ListOrders returns the Order actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [OrdersByKey] and its method All.
-func ListOrders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OrderPid, error] {
-	return cajun.List(ctx, from, orderKind, NewOrderPid, options...)
 }
 
 // OrdersByKey finds the Order actors with a persisted state by their keys, and
@@ -394,14 +385,6 @@ func (p TripPid) Refund(ctx context.Context, req *processv1.BuildRequest) error 
 // Price calls [Trip.Price] with exactly-once delivery.
 func (p TripPid) Price(ctx context.Context, req *processv1.BuildRequest) (*processv1.OrderState, error) {
 	return trip_Price.Call(ctx, p.Pid, req)
-}
-
-// ListTrips returns the Trip actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [TripsByKey] and its method All.
-func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
-	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
 }
 
 // TripsByKey finds the Trip actors with a persisted state by their keys, and

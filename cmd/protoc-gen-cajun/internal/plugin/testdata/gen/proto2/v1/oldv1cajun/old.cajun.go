@@ -6,7 +6,6 @@ package oldv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	oldv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/proto2/v1"
@@ -16,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // OldKind is the full name of the service Old.
 const OldKind = "golden.proto2.v1.Old"
@@ -81,14 +80,6 @@ func NewOldPid(from cajun.Caller, key string) OldPid {
 // Get calls [Old.Get] with at-most-once delivery.
 func (p OldPid) Get(ctx context.Context, req *oldv1.GetRequest) (*oldv1.Outer_State, error) {
 	return old_Get.Call(ctx, p.Pid, req)
-}
-
-// ListOlds returns the Old actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [OldsByKey] and its method All.
-func ListOlds(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[OldPid, error] {
-	return cajun.List(ctx, from, oldKind, NewOldPid, options...)
 }
 
 // OldsByKey finds the Old actors with a persisted state by their keys, and

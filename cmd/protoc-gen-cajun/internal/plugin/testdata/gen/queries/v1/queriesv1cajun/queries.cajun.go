@@ -6,8 +6,6 @@
 package queriesv1cajun
 
 import (
-	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -17,7 +15,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // LibraryKind is the full name of the service Library.
 const LibraryKind = "golden.queries.v1.Library"
@@ -56,14 +54,6 @@ var _ Library = LibraryPid{}
 // calls.
 func NewLibraryPid(from cajun.Caller, key string) LibraryPid {
 	return LibraryPid{cajun.NewPid(from, libraryKind, key)}
-}
-
-// ListLibraries returns the Library actors with a persisted state, in the
-// order of their keys.
-//
-// Deprecated: use [LibrariesByKey] and its method All.
-func ListLibraries(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LibraryPid, error] {
-	return cajun.List(ctx, from, libraryKind, NewLibraryPid, options...)
 }
 
 // LibrariesByBooks finds Library actors by the field books of their state, and
@@ -205,14 +195,6 @@ func NewBranchPid(from cajun.Caller, key string) BranchPid {
 	return BranchPid{cajun.NewPid(from, branchKind, key)}
 }
 
-// ListBranches returns the Branch actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [BranchesByKey] and its method All.
-func ListBranches(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BranchPid, error] {
-	return cajun.List(ctx, from, branchKind, NewBranchPid, options...)
-}
-
 // BranchesByOwnerTime finds Branch actors by the field owner.time of their
 // state, and returns them in its order.
 //
@@ -322,14 +304,6 @@ var _ Reader = ReaderPid{}
 // calls.
 func NewReaderPid(from cajun.Caller, key string) ReaderPid {
 	return ReaderPid{cajun.NewPid(from, readerKind, key)}
-}
-
-// ListReaders returns the Reader actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ReadersByKey] and its method All.
-func ListReaders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ReaderPid, error] {
-	return cajun.List(ctx, from, readerKind, NewReaderPid, options...)
 }
 
 // ReadersByNameAndHome finds the Reader actors with these values of name by

@@ -7,7 +7,6 @@ package rowsv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -19,7 +18,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // ArchiveKind is the full name of the service Archive.
 const ArchiveKind = "golden.rows.v1.Archive"
@@ -76,14 +75,6 @@ func NewArchivePid(from cajun.Caller, key string) ArchivePid {
 // Run calls [Archive.Run].
 func (p ArchivePid) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) {
 	return archive_Run.Call(ctx, p.Pid, req)
-}
-
-// ListArchives returns the Archive actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [ArchivesByKey] and its method All.
-func ListArchives(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ArchivePid, error] {
-	return cajun.List(ctx, from, archiveKind, NewArchivePid, options...)
 }
 
 // ArchivesByKey finds the Archive actors with a persisted state by their keys,
@@ -218,14 +209,6 @@ func NewGuestPid(from cajun.Caller, key string) GuestPid {
 // Run calls [Guest.Run].
 func (p GuestPid) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) {
 	return guest_Run.Call(ctx, p.Pid, req)
-}
-
-// ListGuests returns the Guest actors with a persisted state, in the order of
-// their keys.
-//
-// Deprecated: use [GuestsByKey] and its method All.
-func ListGuests(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[GuestPid, error] {
-	return cajun.List(ctx, from, guestKind, NewGuestPid, options...)
 }
 
 // GuestsByKey finds the Guest actors with a persisted state by their keys, and

@@ -7,7 +7,6 @@ package upgradev1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	upgradev1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/upgrade/v1"
@@ -17,7 +16,7 @@ import (
 // This constant does not compile if the generated code does not match the
 // runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // LedgerKind is the full name of the service Ledger.
 const LedgerKind = "golden.upgrade.v1.Ledger"
@@ -88,14 +87,6 @@ func (p LedgerPid) Add(ctx context.Context, req *upgradev1.AddRequest) (*upgrade
 // Audit calls [Ledger.Audit] with exactly-once delivery.
 func (p LedgerPid) Audit(ctx context.Context, req *upgradev1.AuditRequest) (*upgradev1.AuditReply, error) {
 	return ledger_Audit.Call(ctx, p.Pid, req)
-}
-
-// ListLedgers returns the Ledger actors with a persisted state, in the order
-// of their keys.
-//
-// Deprecated: use [LedgersByKey] and its method All.
-func ListLedgers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[LedgerPid, error] {
-	return cajun.List(ctx, from, ledgerKind, NewLedgerPid, options...)
 }
 
 // LedgersByKey finds the Ledger actors with a persisted state by their keys,

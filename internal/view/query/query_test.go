@@ -19,29 +19,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	probev1 "github.com/cajun-go/cajun/runtime/internal/gen/probe/v1"
-	"github.com/cajun-go/cajun/runtime/internal/gen/probe/v1/probev1cajun"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 )
-
-// auction stores the states that it gets.
-type auction struct{ state *probev1.AuctionState }
-
-func (a *auction) Put(_ context.Context, r *probev1.PutRequest) (*probev1.PutResponse, error) {
-	proto.Reset(a.state)
-	proto.Merge(a.state, r.GetState())
-	return new(probev1.PutResponse), nil
-}
-
-func host() cajun.Option {
-	return probev1cajun.HostAuction(func(_ *cajun.Self, s *probev1.AuctionState) (*auction, error) { return &auction{s}, nil })
-}
-
-func put(t testing.TB, from cajun.Caller, key string, s *probev1.AuctionState) {
-	t.Helper()
-	if _, err := probev1cajun.NewAuctionPid(from, key).Put(t.Context(), &probev1.PutRequest{State: s}); err != nil {
-		t.Error(err)
-	}
-}
 
 // keys returns the keys of a result.
 func keys(t testing.TB, result iter.Seq2[probev1cajun.AuctionPid, error]) (all []string) {
@@ -55,8 +35,8 @@ func keys(t testing.TB, result iter.Seq2[probev1cajun.AuctionPid, error]) (all [
 	return all
 }
 
-// TestList checks the order and the selection of the list, on all sorts of nodes.
-func TestList(t *testing.T) {
+// TestByKey checks the order and the selection of a query by keys, on all sorts of nodes.
+func TestByKey(t *testing.T) {
 	c := cajuntest.Start(t, 1)
 	c.Add(host())
 	var want []string
@@ -74,33 +54,34 @@ func TestList(t *testing.T) {
 		"node without a store":      c.Node(c.Add(cajun.WithState(nil))),
 		"later node without a kind": c.Node(c.Add()),
 	} {
-		if got := keys(t, probev1cajun.ListAuctions(t.Context(), node)); !slices.Equal(got, want) {
+		byKey := probev1cajun.AuctionsByKey(node).Query
+		if got := keys(t, byKey.All(t.Context())); !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", name, got, want)
 		}
 		for _, test := range []struct {
-			options []cajun.ListOption
-			want    []string
+			query cajun.Query[probev1cajun.AuctionPid, string]
+			want  []string
 		}{
-			{[]cajun.ListOption{cajun.KeyPrefix("a-29")}, want[290:300]},
-			{[]cajun.ListOption{cajun.KeyPrefix("a-29"), cajun.KeyAfter("a-297")}, want[298:300]},
-			{[]cajun.ListOption{cajun.KeyPrefix("a-29"), cajun.KeyAfter("a-1")}, want[290:300]},
-			{[]cajun.ListOption{cajun.KeyPrefix("é")}, want[301:]},
-			{[]cajun.ListOption{cajun.KeyPrefix("\U0010ffff")}, nil},
-			{[]cajun.ListOption{cajun.KeyAfter("a-299")}, want[300:]},
-			{[]cajun.ListOption{cajun.KeyAfter("é")}, nil},
+			{byKey.Prefix("a-29"), want[290:300]},
+			{byKey.Prefix("a-29").After("a-297"), want[298:300]},
+			{byKey.Prefix("a-29").After("a-1"), want[100:300]}, // After replaces the lower bound
+			{byKey.Prefix("é"), want[301:]},
+			{byKey.Prefix("\U0010ffff"), nil},
+			{byKey.After("a-299"), want[300:]},
+			{byKey.After("é"), nil},
 		} {
-			if got := keys(t, probev1cajun.ListAuctions(t.Context(), node, test.options...)); !slices.Equal(got, test.want) {
+			if got := keys(t, test.query.All(t.Context())); !slices.Equal(got, test.want) {
 				t.Errorf("%s: got %q, want %q", name, got, test.want)
 			}
 		}
 	}
 }
 
-// TestListErrors checks the errors of a cluster that cannot list actors.
-func TestListErrors(t *testing.T) {
+// TestByKeyErrors checks the errors of a cluster that cannot list actors.
+func TestByKeyErrors(t *testing.T) {
 	c := cajuntest.Start(t, 1)
-	list := func(from cajun.Caller, options ...cajun.ListOption) error {
-		for _, err := range probev1cajun.ListAuctions(t.Context(), from, options...) {
+	list := func(from cajun.Caller, prefix string) error {
+		for _, err := range probev1cajun.AuctionsByKey(from).Prefix(prefix).All(t.Context()) {
 			return err
 		}
 		return nil
@@ -110,9 +91,9 @@ func TestListErrors(t *testing.T) {
 		code connect.Code
 		text string
 	}{
-		{list(c.Node(0)), connect.CodeNotFound, "ever hosted"},
-		{list(nil), connect.CodeInvalidArgument, "no node"},
-		{list(c.Node(0), cajun.KeyPrefix("\xff")), connect.CodeInvalidArgument, "UTF-8"},
+		{list(c.Node(0), ""), connect.CodeNotFound, "ever hosted"},
+		{list(nil, ""), connect.CodeInvalidArgument, "no node"},
+		{list(c.Node(0), "\xff"), connect.CodeInvalidArgument, "UTF-8"},
 	} {
 		if connect.CodeOf(test.err) != test.code || !strings.Contains(fmt.Sprint(test.err), test.text) {
 			t.Errorf("got %v, want %v with %q", test.err, test.code, test.text)
@@ -120,17 +101,17 @@ func TestListErrors(t *testing.T) {
 	}
 	i := c.Add(host())
 	client := c.Node(c.Add(cajun.WithState(nil), cajun.WithClientOnly()))
-	if err := list(client); err != nil {
+	if err := list(client, ""); err != nil {
 		t.Error(err)
 	}
 	c.Kill(i)
 	c.Kill(0)
-	if err := list(client); connect.CodeOf(err) == 0 || err == nil {
+	if err := list(client, ""); connect.CodeOf(err) == 0 || err == nil {
 		t.Errorf("without any other node, the error is %v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	for _, err := range probev1cajun.ListAuctions(ctx, client) {
+	for _, err := range probev1cajun.AuctionsByKey(client).All(ctx) {
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("after a cancellation, the error is %v", err)
 		}
@@ -228,8 +209,8 @@ func TestQueries(t *testing.T) {
 		t.Errorf("with a limit: got %v, want %v", got, backwards[:70])
 	}
 	for size := 1; size < 120; size += 17 {
-		checkPages(t, q.Limit(size), backwards)
-		checkPages(t, prices.Limit(size), want(func(*probev1.AuctionState) bool { return true }, byPrice))
+		checkPages(t, q.Limit(size).Query, backwards)
+		checkPages(t, prices.Limit(size).Query, want(func(*probev1.AuctionState) bool { return true }, byPrice))
 	}
 }
 
