@@ -10,10 +10,6 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
-	"google.golang.org/protobuf/proto"
 )
 
 // This file tests what follows a cancellation or a compensation.
@@ -51,49 +47,6 @@ func TestCancellationAwaitsDeafStep(t *testing.T) {
 			})
 		})
 	}
-}
-
-// TestCompensationsNeedNewNodes looks at the stored process during a compensation, which v0.4.0 would leave out.
-func TestCompensationsNeedNewNodes(t *testing.T) {
-	saga := func(p *process) error {
-		p.Compensate(func(p *process) error { p.Sleep("undo", time.Hour); return nil })
-		p.Sleep("work", time.Minute)
-		return cajun.Final(errBusy)
-	}
-	for name, code := range map[string]func(*process) error{"error": saga, "loser": func(p *process) error {
-		_, err := cajun.First(p, "first", saga, func(p *process) error { p.Sleep("limit", time.Second); return nil })
-		return err
-	}} {
-		t.Run(name, func(t *testing.T) {
-			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				store := memstate.New()
-				startOne(t, code, mode, cajun.WithState(store))
-				time.Sleep(2 * time.Minute)
-				if n := guardedProcesses(t, store); n != 1 {
-					t.Errorf("%d processes are guarded", n)
-				}
-			})
-		})
-	}
-}
-
-// guardedProcesses counts the processes of orders whose requests v0.4.0 cannot read.
-func guardedProcesses(t *testing.T, store state.Store) (n int) {
-	for shard := range uint32(1024) {
-		actors, err := store.Scan(t.Context(), state.Shard{Kind: orders.Name, Number: shard}, "", 1)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, actor := range actors {
-			for _, row := range actor.Rows {
-				task := new(statev1.StoredTask)
-				if proto.Unmarshal(row.Value, task) == nil && proto.Unmarshal(task.GetMessage().GetPayload(), new(wrappedInt)) != nil {
-					n++
-				}
-			}
-		}
-	}
-	return n
 }
 
 // logDiary takes the lines of a log.

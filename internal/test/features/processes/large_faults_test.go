@@ -77,11 +77,11 @@ func TestFailedValueOfShortChange(t *testing.T) {
 		}, cajun.WithProcessReplay(false))
 		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
 		sleeps(t, l.Cluster, l.pid)
-		l.store.failingGuards.Store(6)
+		l.store.failingWrites.Store(6)
 		l.call(release, true)
 		l.call(release, false)
 		l.wantEnds(1)
-		if l.store.failingGuards.Load() > 0 {
+		if l.store.failingWrites.Load() > 0 {
 			t.Error("the store has not failed")
 		}
 	})

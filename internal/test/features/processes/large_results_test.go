@@ -114,45 +114,38 @@ func TestLargeResultBesideCall(t *testing.T) {
 	})
 }
 
-// TestManyResults has more results than an actor can have in memory. All that fit stay in their rows, where v0.4.0 reads them. The
-// small ones at the end fill the actor to its last bytes, so their references need the reserve.
+// TestManyResults has more results than an actor can have in memory. The small ones stay in their rows until the actor is crowded.
 func TestManyResults(t *testing.T) {
-	for name, c := range map[string]struct{ first, lastInRow, most int }{
-		"as in v0.4.0": {100_000, 380, 33 * mib},
-		"guarded":      {mib, 160, 17 * mib},
-	} {
-		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				var early atomic.Int64
-				var l *library
-				l = startLibrary(t, func(p *process, _ *blob) error {
-					err := fetch(p, "first", content(0, c.first))
-					before := l.store.pieces.Load()
-					for i := 1; i < 500 && err == nil; i++ {
-						size := 100_000
-						if i >= 334 {
-							size = 2000
-						}
-						err = fetch(p, fmt.Sprint(i), content(i, size))
-						if i == c.lastInRow {
-							early.CompareAndSwap(0, 1+l.store.pieces.Load()-before)
-						}
-					}
-					got, _ := cajun.Wait(p, "yes", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return content(0, 3000), yes })
-					return errors.Join(err, same(got, content(0, 3000)))
-				}, cajun.WithProcessReplay(false))
-				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-				sleeps(t, l.Cluster, l.pid)
-				l.wantApart(c.most)
-				if early.Load() != 1 {
-					t.Error("small results were stored apart")
+	fakeTime(t, func(t *testing.T) {
+		const lastInRow = 160
+		var early atomic.Int64
+		var l *library
+		l = startLibrary(t, func(p *process, _ *blob) error {
+			err := fetch(p, "first", content(0, mib))
+			before := l.store.pieces.Load()
+			for i := 1; i < 500 && err == nil; i++ {
+				size := 100_000
+				if i >= 334 {
+					size = 2000
 				}
-				l.call(release, true)
-				l.call(release, false)
-				l.wantEnds(1)
-			})
-		})
-	}
+				err = fetch(p, fmt.Sprint(i), content(i, size))
+				if i == lastInRow {
+					early.CompareAndSwap(0, 1+l.store.pieces.Load()-before)
+				}
+			}
+			got, _ := cajun.Wait(p, "yes", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return content(0, 3000), yes })
+			return errors.Join(err, same(got, content(0, 3000)))
+		}, cajun.WithProcessReplay(false))
+		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		sleeps(t, l.Cluster, l.pid)
+		l.wantApart(17 * mib)
+		if early.Load() != 1 {
+			t.Error("small results were stored apart")
+		}
+		l.call(release, true)
+		l.call(release, false)
+		l.wantEnds(1)
+	})
 }
 
 // TestSlowReadKeepsOrder lets the read of the first result fail for longer than a run waits for its goroutines.

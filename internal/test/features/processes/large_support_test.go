@@ -13,7 +13,6 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
@@ -65,8 +64,8 @@ type valueStore struct {
 	cut   atomic.Int64
 	// readTime is how long each of these reads takes.
 	readTime atomic.Int64
-	// The next failingGuards preparations for collections fail.
-	failingGuards atomic.Int64
+	// The next failingWrites commits with a piece fail.
+	failingWrites atomic.Int64
 	// onRows sees each read first, and may change it.
 	onRows atomic.Pointer[func(*state.RowQuery) error]
 	// hasCollections is false for a store without them.
@@ -80,16 +79,19 @@ func (s *valueStore) Commit(ctx context.Context, commits []state.Commit) error {
 		s.cut.Add(1)
 		return errors.New("the store is away")
 	}
+
+	pieces := 0
 	for _, c := range commits {
-		if c.Fence.Session == "guard" && s.failingGuards.Add(-1) >= 0 {
-			return errors.New("the store is away")
-		}
 		for _, change := range c.Collections {
 			if change.Collection>>32 == collection.ValuesNumber {
-				s.pieces.Add(int64(len(change.Put)))
+				pieces += len(change.Put)
 			}
 		}
 	}
+	if pieces > 0 && s.failingWrites.Add(-1) >= 0 {
+		return errors.New("the store is away")
+	}
+	s.pieces.Add(int64(pieces))
 	return s.Store.Commit(ctx, commits)
 }
 
@@ -195,19 +197,12 @@ func (l *library) wantEnds(n int) {
 	})
 }
 
-// wantApart checks that a load of the actor gets no large value, and that v0.4.0 runs no process.
+// wantApart checks that a load of the actor gets no large value.
 func (l *library) wantApart(most int) {
 	l.Helper()
 	size := 0
 	for _, row := range l.stored() {
-		task := new(statev1.StoredTask)
 		size += len(row.Value)
-		if proto.Unmarshal(row.Value, task) != nil || task.GetStartedNanos() == 0 || task.GetPast() != nil {
-			continue
-		}
-		if proto.Unmarshal(task.GetMessage().GetPayload(), new(blob)) == nil {
-			l.Error("the process is not guarded")
-		}
 	}
 	if cached := gauge(l.T, l.Node(0), "cajun_rows_cache"); size > most || cached > 64<<10 || l.store.CollectionRows() == 0 {
 		l.Errorf("the actor has %d bytes, the cache %v, and the store has %d pieces", size, cached, l.store.CollectionRows())

@@ -13,7 +13,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/task/process"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -37,7 +36,7 @@ func (s *jobStore) Commit(ctx context.Context, commits []state.Commit) error {
 	note := func(row state.Row) {
 		task := new(statev1.StoredTask)
 		j := new(queuesv1.Job)
-		if proto.Unmarshal(row.Value, task) == nil && proto.Unmarshal(process.RequestOf(task.GetMessage()), j) == nil {
+		if proto.Unmarshal(row.Value, task) == nil && proto.Unmarshal(task.GetMessage().GetPayload(), j) == nil {
 			s.stored.Store(j.GetNumber(), true)
 		}
 	}

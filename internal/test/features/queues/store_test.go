@@ -53,9 +53,8 @@ func (s *watchedStore) Commit(ctx context.Context, commits []state.Commit) error
 	s.mu.Lock()
 	for _, c := range commits {
 		for _, change := range c.Collections {
-			if c.Actor.Shard.Kind != collection.GuardKind {
-				s.actors[c.Actor], s.backlogs[change.Collection] = true, true
-			}
+			s.actors[c.Actor] = true
+			s.backlogs[change.Collection] = true
 		}
 	}
 	s.mu.Unlock()

@@ -13,10 +13,7 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/base/protocol"
-	"github.com/cajun-go/cajun/internal/cluster/member"
 	roomsv1 "github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1"
-	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -181,26 +178,6 @@ func TestCallOfStepIsStored(t *testing.T) {
 			})
 		})
 		w.wantStored("a", 11)
-	})
-}
-
-// TestCallOfOlderNodeIsStored has a caller of v0.5.0, which does not raise the calls of its steps.
-func TestCallOfOlderNodeIsStored(t *testing.T) {
-	inWorld(t, 1, func(w *world) {
-		w.leaveUnstored("a", 1)
-		session := engine.PartsOf(w.cluster.Client().Runtime()).Actors().Session.Get()
-		w.must(session.Update(w.Context(), func(m *member.Member) { m.Protocol = protocol.V5 }))
-		pass(time.Second)
-
-		w.wantScore("a", 1)
-		w.wantStored("a", 1)
-		w.call(w.room("a").Report, &move{Points: 10})
-		w.wantStored("a", 11)
-
-		w.must(w.room("a").Tick(w.Context(), &move{Points: 100})) // it has no reply that a step could keep
-		pass(tick)
-		w.wantStored("a", 11)
-		w.wantScore("a", 111)
 	})
 }
 
