@@ -397,7 +397,11 @@ func (c *call) handlerFailure(err error) *rpc.Failure {
 	if c.activation.shard.node.inbound != nil && !c.reached {
 		// The error of an interceptor is not a reply of the actor. It must not be stored, because the
 		// interceptor may accept a repeat of the call.
-		return rpc.HandlerError(err).WithOutcome(guarantee.NotExecuted)
+		outcome := guarantee.NotExecuted
+		if c.attempt > 0 {
+			outcome = guarantee.NotCommitted // the handler may have run in an attempt that was undone
+		}
+		return rpc.HandlerError(err).WithOutcome(outcome)
 	}
 	if cause := c.turn.interruption(); cause != nil && isContextError(err) {
 		// A timeout is not a reply. It must not be stored, because a repeat of the call can come from a

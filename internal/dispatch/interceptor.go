@@ -3,23 +3,45 @@ package dispatch
 import (
 	"context"
 	"errors"
+	"time"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// intercept makes a call through the node's outbound interceptors. It adds an outcome to errors of
-// the interceptors.
-func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (proto.Message, error) {
-	ctx = o.withDeadline(ctx)
+// interception is what the outbound interceptors have done with a call.
+type interception struct {
+	// limit and isUntimed are the deadline of the call and Client.Untimed before any interceptor has changed them.
+	limit     time.Time
+	isUntimed bool
+	// passedOn is true if the interceptors have passed the call on.
+	passedOn bool
+	// returned is the failure of their latest call of next, or nil. They have got it as returnedErr.
+	returned    *rpc.Failure
+	returnedErr error
+}
+
+// intercept makes a call through the node's outbound interceptors. It adds an outcome to errors of the interceptors. If they
+// return the error of the call itself, own is the failure behind it.
+func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Message, own *rpc.Failure, err error) {
+	if o.OwnDeadline {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, o.Deadline) // the context of withDeadline ends only for code that calls Done
+		defer cancel()
+	}
 	o.OwnDeadline = false
+	o.limit = o.Deadline
+	o.isUntimed = o.Client.Untimed
+
 	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
 		Peer: d.Session.ID(), Values: o.Headers, Origin: o}
-	reply, err := d.outbound(ctx, info, o.Request)
+	reply, err = d.outbound(ctx, info, o.Request)
 
+	needsReply := o.Method.Replies() && !o.isStored()
 	switch {
 	case err != nil && (o.returnedErr == nil || !errors.Is(err, o.returnedErr)):
 		// The error comes from an interceptor, perhaps from another call of it. Such an error does not
@@ -29,57 +51,70 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (proto.Message,
 		if !o.passedOn {
 			f.Outcome = guarantee.NotExecuted
 		}
-		return nil, f.Err()
+		return nil, nil, f.Err()
 	case err != nil:
-		return nil, err
-	case o.Method.Replies() && (reply == nil || reply.ProtoReflect().Type() != o.Method.Reply()):
-		return nil, rpc.Refuse(connect.CodeInternal,
+		return nil, o.returned, err
+	case needsReply && !hasType(reply, o.Method.Reply()):
+		return nil, nil, rpc.Refuse(connect.CodeInternal,
 			"an outbound interceptor returned no reply of %s: return what next returned, or an error", o.Method.Path()).WithOutcome(guarantee.MaybeExecuted).Err()
 	case o.Method.Streams && (o.events == nil || !o.events.IsOpen()):
-		return nil, rpc.Refuse(connect.CodeInternal,
+		return nil, nil, rpc.Refuse(connect.CodeInternal,
 			"an outbound interceptor returned no error, although there is no stream of %s: "+
 				"return what next returned, or an error", o.Method.Path()).WithOutcome(guarantee.MaybeExecuted).Err()
+	}
+	return reply, nil, nil
+}
+
+// hasType reports whether m is a message of a type, and not nil.
+func hasType(m proto.Message, t protoreflect.MessageType) bool {
+	return m != nil && m.ProtoReflect().IsValid() && m.ProtoReflect().Type() == t
+}
+
+// invokeRemote is the innermost outbound invoker. It makes the call. Interceptors may call it several times, and what they have changed
+// for one of these calls does not apply to the next.
+func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Message) (proto.Message, error) {
+	o := c.Origin.(*outgoing)
+	end, isBounded := ctx.Deadline()
+	if !isBounded || end.After(o.limit) {
+		end = o.limit
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, end)
+		defer cancel()
+	}
+	o.Deadline = end
+	o.Client.Untimed = o.isUntimed && end.Equal(o.limit)
+	o.HasWaited = true
+
+	var reply proto.Message
+	fail := o.takeChanges(ctx, c.Values, req)
+	switch {
+	case fail == nil:
+		reply, fail = d.send(ctx, o)
+	case o.passedOn:
+		fail.Outcome = guarantee.MaybeExecuted
+	}
+
+	o.returned = fail
+	o.returnedErr = fail.Err()
+	if fail != nil {
+		return nil, o.returnedErr
 	}
 	return reply, nil
 }
 
-// revalidate checks the request, the deadline and the headers again, because outbound interceptors
-// may have changed them.
-func (o *outgoing) revalidate(ctx context.Context, req proto.Message) *rpc.Failure {
-	if req == nil || !req.ProtoReflect().IsValid() || req.ProtoReflect().Type() != o.Method.Request() {
+// takeChanges checks the request and the headers that the interceptors pass on, and gives them to the call. prepared are the headers that
+// the interceptors have got.
+func (o *outgoing) takeChanges(ctx context.Context, prepared map[string]string, req proto.Message) *rpc.Failure {
+	if !hasType(req, o.Method.Request()) {
 		return rpc.Refuse(connect.CodeInternal,
 			"an outbound interceptor passed on no request of %s: pass on a message of the same type", o.Method.Path())
 	}
-	if fail := rpc.CheckKeyField(o.Method, o.Key, req); fail != nil && o.audience == nil {
+	o.Request = req
+	if fail := o.checkKey(); fail != nil {
 		return fail
 	}
 
-	o.Request = req
-	o.HasWaited = true
-	if d, bounded := ctx.Deadline(); !bounded {
-		o.OwnDeadline = true
-	} else if d.Before(o.Deadline) {
-		o.Deadline = d
-		o.Client.Untimed = false
-	}
-
-	headers := rpc.AddPrincipal(callOptionsFrom(ctx).headers, o.options.headers[rpc.PrincipalHeader])
-	o.Headers = rpc.ForwardTrace(o.Headers, headers)
+	headers := rpc.AddPrincipal(callOptionsFrom(ctx).headers, prepared[rpc.PrincipalHeader])
+	o.Headers = rpc.ForwardTrace(prepared, headers)
 	return checkHeaders(headers)
-}
-
-// invokeRemote is the innermost outbound invoker. It makes the call.
-func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Message) (proto.Message, error) {
-	o := c.Origin.(*outgoing)
-	fail := o.revalidate(ctx, req)
-	if fail == nil {
-		var reply proto.Message
-		reply, fail = d.send(ctx, o)
-		if fail == nil {
-			return reply, nil
-		}
-	}
-
-	o.returnedErr = fail.Err()
-	return nil, o.returnedErr
 }

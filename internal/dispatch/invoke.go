@@ -86,11 +86,11 @@ func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message
 	switch {
 	case fail != nil:
 	case d.outbound != nil:
-		reply, err = d.intercept(ctx, o)
+		reply, fail, err = d.intercept(ctx, o)
 	default:
 		reply, fail = d.send(ctx, o)
 	}
-	if fail != nil {
+	if err == nil {
 		err = fail.Err()
 	}
 
@@ -281,6 +281,8 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 	switch {
 	case o.audience != nil:
 		r.Fail = o.turn.Broadcast(&o.Call, o.audience)
+	case o.child != nil:
+		r.Fail = o.storeChildStart()
 	case o.isStored():
 		r.Fail = o.turn.Store(&o.Call)
 	case o.Method.Streams:

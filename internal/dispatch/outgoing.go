@@ -33,6 +33,8 @@ type outgoing struct {
 	target *target // nil for a message that was stored
 	// audience is nil unless the call is a broadcast, which has no key.
 	audience *actor.Audience
+	// child is nil unless the call starts the child of a process.
+	child *childStart
 	// sequencer numbers the calls of the caller, which is the node, or a shard for a stored message.
 	sequencer *outbox.Sequencer
 	options   callOptions
@@ -89,14 +91,6 @@ type ownerSearch struct {
 	// claimed is true if the owner has just begun to serve the shard. The next attempt then follows at
 	// once.
 	claimed bool
-}
-
-// interception is what the outbound interceptors have done with a call.
-type interception struct {
-	// passedOn is true if the interceptors have passed the call on. returnedErr is the error that they
-	// got back.
-	passedOn    bool
-	returnedErr error
 }
 
 // prepareAttempt sets the fields that change from one attempt to the next. It tells the actor which calls of the caller

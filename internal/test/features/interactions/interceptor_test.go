@@ -1,0 +1,137 @@
+package interactions
+
+import (
+	"context"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
+)
+
+// around returns an interceptor that runs f for the calls of the cell "b".
+func around(f func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error)) cajun.Interceptor {
+	return func(next cajun.Invoker) cajun.Invoker {
+		return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
+			if call.Key != "b" || call.Method == "Get" {
+				return next(ctx, call, req)
+			}
+			return f(ctx, func(ctx context.Context) (proto.Message, error) { return next(ctx, call, req) })
+		}
+	}
+}
+
+func passOn(next cajun.Invoker) cajun.Invoker { return next }
+
+// TestHandlerUnschedulesThroughInterceptor removes a timer in a handler, where the request is stored and so has no reply.
+func TestHandlerUnschedulesThroughInterceptor(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.do("a", later(add(1)))
+		w.do("a", func(ctx context.Context, c *cell) error { return cajun.Unschedule(ctx, c.cell("a"), "later") })
+		time.Sleep(time.Minute)
+		w.want("a", 0, "")
+	}, cajun.WithOutbound(passOn))
+}
+
+// TestEachRetryOfInterceptorHasItsTimeout lets the first of two attempts run out of time.
+func TestEachRetryOfInterceptorHasItsTimeout(t *testing.T) {
+	twice := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (reply proto.Message, err error) {
+		for range 2 {
+			short, cancel := context.WithTimeout(ctx, time.Second)
+			reply, err = next(short)
+			cancel()
+			if err == nil {
+				break
+			}
+		}
+		return reply, err
+	})
+	for name, makeCall := range map[string]func(*world, handler){
+		"exactly once": func(w *world, f handler) { w.do("b", f) },
+		"at most once": func(w *world, f handler) { w.check(errOf(w.cell("b").Try(w.ctx, w.script(f)))) },
+		"transaction":  func(w *world, f handler) { w.do("a", call("b", f)) },
+	} {
+		run(t, name, 1, func(w *world) {
+			var attempts atomic.Int64
+			makeCall(w, all(add(1), func(ctx context.Context, _ *cell) error {
+				if attempts.Add(1) == 1 {
+					<-ctx.Done()
+				}
+				return ctx.Err()
+			}))
+			w.want("b", 1, "")
+		}, cajun.WithOutbound(twice))
+	}
+}
+
+// TestInterceptorCannotExtendDeadline passes on a context that outlives the one of the caller.
+func TestInterceptorCannotExtendDeadline(t *testing.T) {
+	patient := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error) {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Hour)
+		defer cancel()
+		return next(ctx)
+	})
+	run(t, "", 1, func(w *world) {
+		began := time.Now()
+		err := w.try(w.ctx, "b", pause(time.Minute))
+		if took := time.Since(began); connect.CodeOf(err) != connect.CodeDeadlineExceeded || took > cajun.DefaultCallTimeout+time.Second {
+			w.t.Errorf("after %v: %v", took, err)
+		}
+	}, cajun.WithOutbound(patient))
+}
+
+// TestContextOfInterceptorEnds has an interceptor that only asks Err, as a loop of retries does.
+func TestContextOfInterceptorEnds(t *testing.T) {
+	slow := around(func(ctx context.Context, _ func(context.Context) (proto.Message, error)) (proto.Message, error) {
+		time.Sleep(cajun.DefaultCallTimeout + time.Second)
+		return new(seamsv1.State), ctx.Err()
+	})
+	run(t, "", 1, func(w *world) { w.wantError(w.try(w.ctx, "b"), "deadline") }, cajun.WithOutbound(slow))
+}
+
+// TestRefusedRepeatKeepsOutcome has an interceptor whose second attempt is invalid, after the first one has committed.
+func TestRefusedRepeatKeepsOutcome(t *testing.T) {
+	twice := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error) {
+		_, _ = next(ctx)
+		return next(cajun.WithHeader(ctx, "\xff", "no text"))
+	})
+	run(t, "", 1, func(w *world) {
+		if err := w.try(w.ctx, "b", add(1)); cajun.OutcomeOf(err) != guarantee.MaybeExecuted {
+			w.t.Errorf("the outcome is %v: %v", cajun.OutcomeOf(err), err)
+		}
+		w.want("b", 1, "")
+	}, cajun.WithOutbound(twice))
+}
+
+// TestRefusalOfRerunIsNotStored has an inbound interceptor that refuses a call when its turn runs again after a conflict. As for the first
+// run, that is no reply which the key of the call keeps.
+func TestRefusalOfRerunIsNotStored(t *testing.T) {
+	var arrivals atomic.Int64
+	limit := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error) {
+		if arrivals.Add(1) == 2 {
+			return nil, connect.NewError(connect.CodePermissionDenied, "not now")
+		}
+		return next(ctx)
+	})
+	run(t, "", 1, func(w *world) {
+		keyed := cajun.WithIdempotencyKey(w.ctx, "k")
+		request := w.script(all(add(1), read("c"), pause(time.Second)))
+		together(func() {
+			_, err := w.cell("b").Do(keyed, request)
+			w.wantError(err, "not now")
+			if outcome := cajun.OutcomeOf(err); outcome != guarantee.NotCommitted {
+				w.t.Errorf("the outcome is %v", outcome)
+			}
+		}, func() {
+			time.Sleep(time.Second / 2)
+			w.do("c", add(1))
+		})
+		w.check(errOf(w.cell("b").Do(keyed, request)))
+		w.want("b", 1, "")
+	}, cajun.WithInbound(limit))
+}
