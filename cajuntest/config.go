@@ -101,11 +101,7 @@ func (c *Cluster) behind(g *gate, m metadata.Store, s state.Store) (metadata.Sto
 		return m, nil
 	}
 	g.state = s
-	gated := gatedState{s, g, &c.agendas}
-	if _, ok := s.(state.Upgrader); ok {
-		return m, gatedDatabase{gated}
-	}
-	return m, gated
+	return m, g.gateState(s, &c.agendas)
 }
 
 // checkState returns an error if one node uses the state store of the cluster, and another one a store of the test. Actors

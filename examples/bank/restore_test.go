@@ -61,7 +61,7 @@ func TestAuditAfterARestore(t *testing.T) {
 
 		awaitOrders()
 		sleep.For(ctx, demo.InterestEvery-time.Since(opened)%demo.InterestEvery+30*time.Millisecond) // interest is on its way
-		backup, err := store.OpenMoment(ctx, store)
+		backup, err := store.OpenMoment(ctx)
 		check(t, err)
 		defer backup.Close()
 		saved := time.Now()

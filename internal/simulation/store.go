@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const (
@@ -70,19 +71,12 @@ func (r *Run) nameOfKind(stored string) string {
 }
 
 // store has the points of a node's state store.
-type store struct {
-	state.Store
-	state.Reader
-	state.Pruner
-	node *node
-}
+type store struct{ node *node }
 
-func newStore(n *node, inner state.Store) *store {
-	return &store{inner, state.ReaderOf(inner), state.PrunerOf(inner), n}
+func newStore(n *node, inner state.Store) state.Store {
+	s := &store{n}
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load, Rows: s.rows, Commit: s.commit})
 }
-
-// AllowsPruning implements state.Pruner.
-func (s *store) AllowsPruning(state.Store) bool { return true }
 
 // read is the point of a request that reads data of an actor.
 func (s *store) read(what string, a state.Actor) error {
@@ -99,27 +93,24 @@ func (s *store) read(what string, a state.Actor) error {
 	return nil
 }
 
-// Load implements state.Store.
-func (s *store) Load(ctx context.Context, a state.Actor, fence state.Fence) (state.Snapshot, error) {
+func (s *store) load(ctx context.Context, a state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if fence.Session != s.node.Session() { // the node only asks for the fence
-		return s.Store.Load(ctx, a, fence)
+		return next(ctx, a, fence)
 	}
 	if err := s.read("load ", a); err != nil {
 		return state.Snapshot{}, err
 	}
-	return s.Store.Load(ctx, a, fence)
+	return next(ctx, a, fence)
 }
 
-// Rows implements state.RowStore.
-func (s *store) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *store) rows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if err := s.read("read rows of ", q.Actor); err != nil {
 		return state.RowPage{}, err
 	}
-	return state.RowsOf(ctx, s.Store, q)
+	return next(ctx, q)
 }
 
-// Commit implements state.Store.
-func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *store) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	commits = slices.Clone(commits) // a late one outlives this call
 	var actors []state.Actor
 	for _, c := range commits {
@@ -128,7 +119,7 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 		}
 	}
 	if len(actors) == 0 {
-		return s.Store.Commit(ctx, commits)
+		return next(ctx, commits)
 	}
 	slices.SortFunc(actors, compareActors)
 	r := s.node.run
@@ -140,7 +131,7 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	time.Sleep(r.lag("commit "+actorName(actors[0].Shard.Kind, actors[0].Key), commitLag))
 	var err error
 	write := func(ctx context.Context) {
-		err = s.Store.Commit(ctx, commits)
+		err = next(ctx, commits)
 		if err == nil {
 			s.node.noteCommits(commits)
 		}

@@ -357,9 +357,7 @@ const (
 	readActors = 64
 )
 
-var _ state.Reader = (*Store)(nil)
-
-// Read implements state.Reader. All requests read the revision of the first one, so Read fails if etcd compacts that meanwhile.
+// Read implements state.Store. All requests read the revision of the first one, so Read fails if etcd compacts that meanwhile.
 func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
 	if err := s.refuse(r.Check()); err != nil {
 		return err
@@ -409,7 +407,7 @@ func (v *view) actors(ctx context.Context, entries []state.Found, row string, yi
 	return true, nil
 }
 
-// Count implements state.Reader. etcd counts the keys in its memory.
+// Count implements state.Store. etcd counts the keys in its memory.
 func (s *Store) Count(ctx context.Context, r state.Range) (int, error) {
 	from, end := s.keys.indexRange(r)
 	if err := s.refuse(r.Check()); err != nil || from >= end {

@@ -13,13 +13,8 @@ import (
 	"github.com/cajun-go/cajun/state/internal/loads"
 )
 
-var _ state.MomentStore = (*Store)(nil)
-
-// OpenMoment implements state.MomentStore with the present revision. The moment is lost when etcd compacts that.
-func (s *Store) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
-	if outer != s {
-		return nil, state.ErrNoMoments
-	}
+// OpenMoment implements state.Store with the present revision. The moment is lost when etcd compacts that.
+func (s *Store) OpenMoment(ctx context.Context) (state.Moment, error) {
 	if err := s.refuse(nil); err != nil {
 		return nil, err
 	}

@@ -141,9 +141,7 @@ func (s *Store) findLocked(r state.Range) []state.Found {
 	return list
 }
 
-var _ state.Reader = (*Store)(nil)
-
-// Read implements state.Reader.
+// Read implements state.Store.
 func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
 	if err := r.Check(); err != nil {
 		return err
@@ -168,7 +166,7 @@ func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(
 	return nil
 }
 
-// Count implements state.Reader.
+// Count implements state.Store.
 func (s *Store) Count(ctx context.Context, r state.Range) (int, error) {
 	if r.Limit > 0 {
 		r.Limit = math.MaxInt

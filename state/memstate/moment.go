@@ -7,13 +7,8 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-var _ state.MomentStore = (*Store)(nil)
-
-// OpenMoment implements state.MomentStore with a copy of the store, which shares the values.
-func (s *Store) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
-	if outer != s {
-		return nil, state.ErrNoMoments
-	}
+// OpenMoment implements state.Store with a copy of the store, which shares the values.
+func (s *Store) OpenMoment(ctx context.Context) (state.Moment, error) {
 	unlock, err := s.enter(ctx, nil)
 	if err != nil {
 		return nil, err

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -101,7 +100,7 @@ func TestWithoutCollections(t *testing.T) {
 	a.grantUse(schema, role)
 	wantRefusal := func(s *Store, reason string) {
 		t.Helper()
-		if err := collection.CheckStore(deadline(t), statetest.NewUnreliable(s, nil)); err == nil || !strings.Contains(err.Error(), reason) {
+		if err := state.Check(deadline(t), statetest.Wrap(s, statetest.Hooks{})); err == nil || !strings.Contains(err.Error(), reason) {
 			t.Errorf("got %v, want the reason %q", err, reason)
 		}
 		if err := s.Commit(deadline(t), []state.Commit{putting(1, "a")}); !errors.Is(err, state.ErrInvalid) {

@@ -19,13 +19,11 @@ const beginMoment = `begin isolation level repeatable read read only; set local 
 // momentTimeout limits each statement of a moment, because nothing else notices that its connection is dead.
 const momentTimeout = time.Minute
 
-var _ state.MomentStore = (*Store)(nil)
-
-// OpenMoment implements state.MomentStore with a transaction that only reads. Moments use at most an eighth of the connections, and
+// OpenMoment implements state.Store with a transaction that only reads. Moments use at most an eighth of the connections, and
 // further ones wait. A moment is lost after five minutes without a read. A store with one connection has none.
-func (s *Store) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
+func (s *Store) OpenMoment(ctx context.Context) (state.Moment, error) {
 	connections := s.connections.Pool.Config().MaxConns
-	if outer != s || connections < 2 { // a moment in the only connection would block all commits
+	if connections < 2 { // a moment in the only connection would block all commits
 		return nil, state.ErrNoMoments
 	}
 	ctx, leave, err := s.connections.EnterSlot(ctx, s.moments, "other exports still read")

@@ -44,8 +44,6 @@ order by i.value {order}, i.key {order})`
 // readAhead is the size of a result up to which Read frees its connection before it calls yield.
 const readAhead = 8 << 20
 
-var _ state.Reader = (*Store)(nil)
-
 // readRange implements Store.Read with one statement. A large result arrives while yield runs, so neither side holds all of it.
 // At most a quarter of the connections read at a time, because commits must not wait for slow readers.
 func readRange(ctx context.Context, s *Store, r state.Range, row string, yield func(state.FoundActor) bool) error {

@@ -238,10 +238,10 @@ func (s *Store) View(ctx context.Context, tables []state.Table, log *slog.Logger
 	newViews(s, log).keep(ctx, tables)
 }
 
-// Read implements state.Reader.
+// Read implements state.Store.
 func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
 	return readRange(ctx, s, r, row, yield)
 }
 
-// Count implements state.Reader.
+// Count implements state.Store.
 func (s *Store) Count(ctx context.Context, r state.Range) (int, error) { return countRange(ctx, s, r) }

@@ -7,16 +7,11 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-var _ state.MomentStore = (*Store)(nil)
-
-// OpenMoment implements state.MomentStore. It needs all the stores, and each has a moment of its own.
-func (s *Store) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
-	if outer != s {
-		return nil, state.ErrNoMoments
-	}
+// OpenMoment implements state.Store. It needs all the stores, and each has a moment of its own.
+func (s *Store) OpenMoment(ctx context.Context) (state.Moment, error) {
 	all := &moments{limits: s.limits}
 	for _, one := range s.stores { // in order, so that no two callers wait for each other
-		m, err := state.OpenMoment(ctx, one)
+		m, err := one.OpenMoment(ctx)
 		if err != nil {
 			return nil, errors.Join(err, all.Close())
 		}

@@ -9,21 +9,18 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-var (
-	_ state.Reader = (*Store)(nil)
-	_ state.Viewer = (*Store)(nil)
-)
+var _ state.Viewer = (*Store)(nil)
 
-// Read implements state.Reader. Each database is as of a moment of its own.
+// Read implements state.Store. Each database is as of a moment of its own.
 func (s *Store) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
 	only, r := s.route(r)
 	if only != nil {
-		return state.ReaderOf(only).Read(ctx, r, row, yield)
+		return only.Read(ctx, r, row, yield)
 	}
 	heads := make([]*head, len(s.stores))
 	for i, one := range s.stores {
 		h := new(head)
-		next, stop := iter.Pull(func(yield func(state.FoundActor) bool) { h.err = state.ReaderOf(one).Read(ctx, r, row, yield) })
+		next, stop := iter.Pull(func(yield func(state.FoundActor) bool) { h.err = one.Read(ctx, r, row, yield) })
 		defer stop()
 		h.next, heads[i] = next, h
 		h.advance()
@@ -73,13 +70,13 @@ type head struct {
 
 func (h *head) advance() { h.FoundActor, h.has = h.next() }
 
-// Count implements state.Reader.
+// Count implements state.Store.
 func (s *Store) Count(ctx context.Context, r state.Range) (sum int, err error) {
 	only, r := s.route(r)
 	if only != nil {
-		return state.ReaderOf(only).Count(ctx, r)
+		return only.Count(ctx, r)
 	}
-	counts, err := each(s, func(one state.Store) (int, error) { return state.ReaderOf(one).Count(ctx, r) })
+	counts, err := each(s, func(one state.Store) (int, error) { return one.Count(ctx, r) })
 	for _, n := range counts {
 		sum += n
 	}

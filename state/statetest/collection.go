@@ -20,16 +20,6 @@ const (
 	lastCollection   = math.MaxUint64
 )
 
-// withRows skips a test for stores without collections.
-func withRows(test func(*env)) func(*env) {
-	return func(e *env) {
-		if !state.HasCollections(e.store) {
-			e.Skip("the store has no collections")
-		}
-		test(e)
-	}
-}
-
 // owner commits the versions of one actor.
 type owner struct {
 	*env

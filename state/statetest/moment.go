@@ -1,8 +1,6 @@
 package statetest
 
 import (
-	"errors"
-
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -14,10 +12,8 @@ func testMoment(e *env) {
 	c.Put = rows("beside", "old")
 	w.write(c)
 	want := state.Snapshot{Version: 1, Record: []byte("record"), Rows: c.Put}
-	m, err := state.OpenMoment(e.ctx, e.store)
-	if errors.Is(err, state.ErrNoMoments) {
-		e.Skip("the store has no moments")
-	} else if err != nil {
+	m, err := e.store.OpenMoment(e.ctx)
+	if err != nil {
 		e.Fatal(err)
 	}
 	defer m.Close()

@@ -13,7 +13,7 @@ import (
 // read returns the actors in a range.
 func read(e *env, r state.Range, row string) (all []state.FoundActor) {
 	e.Helper()
-	if err := state.ReaderOf(e.store).Read(e.ctx, r, row, func(a state.FoundActor) bool {
+	if err := e.store.Read(e.ctx, r, row, func(a state.FoundActor) bool {
 		all = append(all, a)
 		return true
 	}); err != nil {
@@ -26,7 +26,7 @@ func read(e *env, r state.Range, row string) (all []state.FoundActor) {
 func wantRead(e *env, r state.Range, want []state.Found) {
 	e.Helper()
 	r.Limit, want = 1, slices.Clone(want)
-	if n, err := state.ReaderOf(e.store).Count(e.ctx, r); n != len(want) || err != nil {
+	if n, err := e.store.Count(e.ctx, r); n != len(want) || err != nil {
 		e.Fatalf("Count(%.300q) = %d, %v, want %d", fmt.Sprint(r), n, err, len(want))
 	}
 	for _, r.Descending = range []bool{false, true} {
@@ -52,20 +52,17 @@ func testRead(e *env) {
 		e.Errorf("Read = %v, want %v", got, want)
 	}
 	calls := 0
-	if err := state.ReaderOf(e.store).Read(e.ctx, r, "row", func(state.FoundActor) bool { calls++; return false }); err != nil || calls != 1 {
+	if err := e.store.Read(e.ctx, r, "row", func(state.FoundActor) bool { calls++; return false }); err != nil || calls != 1 {
 		e.Errorf("Read called yield %d times after it had returned false, and returned %v", calls-1, err)
 	}
 	r.Limit = 0
-	if err := state.ReaderOf(e.store).Read(e.ctx, r, "row", nil); !errors.Is(err, state.ErrInvalid) {
+	if err := e.store.Read(e.ctx, r, "row", nil); !errors.Is(err, state.ErrInvalid) {
 		e.Errorf("Read without a limit = %v, want ErrInvalid", err)
 	}
 }
 
 // testReadMoment changes the last actors during the loop. There are more actors and bytes than stores read at once.
 func testReadMoment(e *env) {
-	if _, ok := e.store.(state.Reader); !ok {
-		e.Skip("the store is no state.Reader")
-	}
 	const n = 1200
 	f := e.mustSeal(shard(1), fence(1, "s"))
 	record := bytes.Repeat([]byte("r"), 8000)
@@ -77,7 +74,7 @@ func testReadMoment(e *env) {
 		e.mustCommit(some...)
 	}
 	seen := 0
-	err := state.ReaderOf(e.store).Read(e.ctx, state.Range{Kind: kind, Index: "i", Limit: 2 * n}, "row", func(a state.FoundActor) bool {
+	err := e.store.Read(e.ctx, state.Range{Kind: kind, Index: "i", Limit: 2 * n}, "row", func(a state.FoundActor) bool {
 		seen++
 		if seen == 1 {
 			e.mustCommit(state.Commit{Actor: all[n-1].Actor, Fence: f, Version: 1, Record: []byte("later")},
@@ -121,7 +118,7 @@ func counters(e *env) map[string]func(state.Range) (int, error) {
 			found, err := e.store.Find(e.ctx, r)
 			return len(found), err
 		},
-		"Count": func(r state.Range) (int, error) { return state.ReaderOf(e.store).Count(e.ctx, r) },
+		"Count": func(r state.Range) (int, error) { return e.store.Count(e.ctx, r) },
 		"Read":  func(r state.Range) (int, error) { return len(read(e, r, "row")), nil },
 	}
 }

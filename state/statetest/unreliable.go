@@ -74,7 +74,7 @@ func Random(seed uint64, rate float64) Plan {
 	}
 }
 
-// Unreliable wraps a store, and injects the faults of a network or a failing server: errors that leave open whether a
+// Unreliable injects the faults of a network or a failing server into a store: errors that leave open whether a
 // write was applied. A Plan decides which writes fail, and how.
 //
 // Late writes wait inside. They run in order on Flush, or directly after the next write with the fate Deliver or Hide.
@@ -83,19 +83,13 @@ func Random(seed uint64, rate float64) Plan {
 //
 // Its methods are safe for concurrent use.
 type Unreliable struct {
-	// Store is the wrapped store. Calls that do not write go to it without faults, except for Rows, see SetReadPlan.
-	state.Store
+	inner, store state.Store
 
 	mu       sync.Mutex
 	plan     Plan
 	late     []lateWrite
 	readPlan ReadPlan
 }
-
-var (
-	_ state.Store    = (*Unreliable)(nil)
-	_ state.RowStore = (*Unreliable)(nil)
-)
 
 type lateWrite struct {
 	ctx context.Context
@@ -104,10 +98,14 @@ type lateWrite struct {
 
 // NewUnreliable wraps store. With a nil plan, all writes get Deliver.
 func NewUnreliable(store state.Store, plan Plan) *Unreliable {
-	u := &Unreliable{Store: store}
+	u := &Unreliable{inner: store}
+	u.store = Wrap(store, Hooks{Commit: u.commit, Seal: u.seal, Rows: u.rows})
 	u.SetPlan(plan)
 	return u
 }
+
+// Store returns the store with the faults. Calls that do not write have none, except for Rows, see SetReadPlan.
+func (u *Unreliable) Store() state.Store { return u.store }
 
 // SetPlan replaces the plan for later writes. With a nil plan, they all get Deliver. Late writes stay late.
 func (u *Unreliable) SetPlan(plan Plan) {
@@ -133,38 +131,18 @@ func (u *Unreliable) SetReadPlan(plan ReadPlan) {
 	u.readPlan = plan
 }
 
-// Limits implements state.Store. Unreliable has collections only if the wrapped store has them.
-func (u *Unreliable) Limits() state.Limits {
-	l := u.Store.Limits()
-	if !state.HasCollections(u.Store) {
-		l.CollectionRows = 0
-	}
-	return l
-}
-
-// AllowsRows implements state.Embeddable.
-func (u *Unreliable) AllowsRows(outer state.Store) bool { return outer == u }
-
-// OpenMoment implements state.MomentStore. No plan applies to its reads.
-func (u *Unreliable) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
-	if outer != u {
-		return nil, state.ErrNoMoments
-	}
-	return state.OpenMoment(ctx, u.Store)
-}
-
-// Rows implements state.RowStore according to the read plan.
-func (u *Unreliable) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+// rows reads according to the read plan.
+func (u *Unreliable) rows(ctx context.Context, q state.RowQuery, next RowsFunc) (state.RowPage, error) {
 	u.mu.Lock()
 	plan := u.readPlan
 	u.mu.Unlock()
 	if plan == nil {
-		return state.RowsOf(ctx, u.Store, q)
+		return next(ctx, q)
 	}
 	if err := plan(ctx, q, false); err != nil {
 		return state.RowPage{}, err
 	}
-	page, err := state.RowsOf(ctx, u.Store, q)
+	page, err := next(ctx, q)
 	if lost := plan(ctx, q, true); lost != nil {
 		return state.RowPage{}, lost
 	}
@@ -188,21 +166,21 @@ func (u *Unreliable) Flush() []error {
 	errs := make([]error, len(late))
 	for i, l := range late {
 		if l.w.Commits != nil {
-			errs[i] = u.Store.Commit(l.ctx, l.w.Commits)
+			errs[i] = u.inner.Commit(l.ctx, l.w.Commits)
 		} else {
-			errs[i] = errors.Join(u.Store.Seal(l.ctx, l.w.Seals)...)
+			errs[i] = errors.Join(u.inner.Seal(l.ctx, l.w.Seals)...)
 		}
 	}
 	return errs
 }
 
-// Commit implements state.Store according to the plan.
-func (u *Unreliable) Commit(ctx context.Context, commits []state.Commit) error {
+// commit writes according to the plan.
+func (u *Unreliable) commit(ctx context.Context, commits []state.Commit, next CommitFunc) error {
 	fate := u.decide(ctx, Write{Commits: commits})
 	if fate == Lose || fate == Late {
 		return ErrUnknown
 	}
-	err := u.Store.Commit(ctx, commits)
+	err := next(ctx, commits)
 	u.Flush()
 	if fate == Hide {
 		return ErrUnknown
@@ -210,12 +188,12 @@ func (u *Unreliable) Commit(ctx context.Context, commits []state.Commit) error {
 	return err
 }
 
-// Seal implements state.Store according to the plan. All seals of one call have the same fate.
-func (u *Unreliable) Seal(ctx context.Context, seals []state.Seal) []error {
+// seal writes according to the plan. All seals of one call have the same fate.
+func (u *Unreliable) seal(ctx context.Context, seals []state.Seal, next SealFunc) []error {
 	fate := u.decide(ctx, Write{Seals: seals})
 	var errs []error
 	if fate == Deliver || fate == Hide {
-		errs = u.Store.Seal(ctx, seals)
+		errs = next(ctx, seals)
 		u.Flush()
 	}
 	if fate != Deliver {

@@ -30,16 +30,16 @@ func newStore(t *testing.T, plan statetest.Plan) *statetest.Unreliable {
 }
 
 func seal(t *testing.T, u *statetest.Unreliable, f state.Fence) error {
-	return u.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: f}})[0]
+	return u.Store().Seal(t.Context(), []state.Seal{{Shard: shard, Fence: f}})[0]
 }
 
 func commit(t *testing.T, u *statetest.Unreliable, version uint64, record string) error {
-	return u.Commit(t.Context(), []state.Commit{{Actor: actor, Fence: first, Version: version, Record: []byte(record)}})
+	return u.Store().Commit(t.Context(), []state.Commit{{Actor: actor, Fence: first, Version: version, Record: []byte(record)}})
 }
 
 func wantRecord(t *testing.T, u *statetest.Unreliable, f state.Fence, version uint64, record string) {
 	t.Helper()
-	snap, err := u.Load(t.Context(), actor, f)
+	snap, err := u.Store().Load(t.Context(), actor, f)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,7 +50,7 @@ func wantRecord(t *testing.T, u *statetest.Unreliable, f state.Fence, version ui
 
 func wantAgendas(t *testing.T, u *statetest.Unreliable, want ...state.Entry) {
 	t.Helper()
-	if got, err := u.Agenda(t.Context(), shard, "", 10); err != nil || !slices.Equal(got, want) {
+	if got, err := u.Store().Agenda(t.Context(), shard, "", 10); err != nil || !slices.Equal(got, want) {
 		t.Fatalf("got agendas %v, %v, want %v", got, err, want)
 	}
 }
@@ -64,7 +64,7 @@ func wantUnknown(t *testing.T, err error) {
 
 // TestUnreliableConforms checks that Unreliable without a plan passes the suite.
 func TestUnreliableConforms(t *testing.T) {
-	statetest.Run(t, func(testing.TB) state.Store { return statetest.NewUnreliable(memstate.New(), nil) })
+	statetest.Run(t, func(testing.TB) state.Store { return statetest.NewUnreliable(memstate.New(), nil).Store() })
 }
 
 func TestUnreliableFates(t *testing.T) {
@@ -88,7 +88,7 @@ func TestUnreliableLateCommit(t *testing.T) {
 		record := []byte("late")
 		agenda := &state.Agenda{Due: 1, Dead: 2}
 		ctx, cancel := context.WithCancel(t.Context())
-		wantUnknown(t, u.Commit(ctx, []state.Commit{{Actor: actor, Fence: first, Record: record, Agenda: agenda}}))
+		wantUnknown(t, u.Store().Commit(ctx, []state.Commit{{Actor: actor, Fence: first, Record: record, Agenda: agenda}}))
 		cancel()
 		record[0], agenda.Due = '!', 3
 		wantRecord(t, u, first, 0, "")
@@ -180,14 +180,14 @@ func TestRandomPlan(t *testing.T) {
 func TestUnreliableRows(t *testing.T) {
 	u := newStore(t, statetest.Script(statetest.Late))
 	put := []state.Row{{Name: "a", Value: []byte("sent")}}
-	_ = u.Commit(t.Context(), []state.Commit{{Actor: actor, Fence: first, Collections: []state.CollectionChange{{Collection: 1 << 32, Put: put}}}})
+	_ = u.Store().Commit(t.Context(), []state.Commit{{Actor: actor, Fence: first, Collections: []state.CollectionChange{{Collection: 1 << 32, Put: put}}}})
 	clear(put[0].Value)
 	q := state.RowQuery{Actor: actor, Collection: 1 << 32, Spans: []state.Span{state.AllKeys()}, Limit: 9}
 	for _, losesAnswer := range []bool{false, true} {
 		u.SetReadPlan(func(_ context.Context, _ state.RowQuery, isAnswer bool) error {
 			return map[bool]error{losesAnswer: statetest.ErrReadLost}[isAnswer]
 		})
-		if _, err := u.Rows(t.Context(), q); !errors.Is(err, statetest.ErrReadLost) {
+		if _, err := u.Store().Rows(t.Context(), q); !errors.Is(err, statetest.ErrReadLost) {
 			t.Errorf("got %v, want ErrReadLost", err)
 		}
 	}
@@ -197,12 +197,9 @@ func TestUnreliableRows(t *testing.T) {
 		}
 		return errors.Join(u.Flush()...)
 	})
-	before, err := u.Rows(t.Context(), q)
-	after, _ := u.Rows(t.Context(), q)
+	before, err := u.Store().Rows(t.Context(), q)
+	after, _ := u.Store().Rows(t.Context(), q)
 	if err != nil || len(before.Rows) != 0 || len(after.Rows) != 1 || string(after.Rows[0].Value) != "sent" {
 		t.Errorf("the reads return %q and %q: %v", before.Rows, after.Rows, err)
-	}
-	if state.HasCollections(statetest.NewUnreliable(struct{ state.Store }{u}, nil)) {
-		t.Error("it has collections, although its store has no method Rows")
 	}
 }

@@ -63,7 +63,7 @@ func Write(ctx context.Context, store state.Store, of *adminv1.Selection, o Opti
 	e := &exporter{store: store, from: newReading(store, nil), isSingle: of.GetKey() != ""}
 	header := exportfile.Header{Time: time.Now(), Cluster: cluster, HasHidden: o.WithHidden}
 	if o.AtOneMoment {
-		switch m, err := state.OpenMoment(ctx, store); {
+		switch m, err := store.OpenMoment(ctx); {
 		case err == nil:
 			defer m.Close()
 			e.from, header.IsOneMoment = newReading(store, m), store.Limits().Partitions <= 1
@@ -208,7 +208,7 @@ func (e *exporter) writeSmall(ctx context.Context, a Actor) error {
 }
 
 func (e *exporter) writeInMoment(ctx context.Context, id state.Actor) error {
-	m, err := state.OpenMoment(ctx, e.store)
+	m, err := e.store.OpenMoment(ctx)
 	if err != nil {
 		return err
 	}

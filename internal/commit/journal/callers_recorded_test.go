@@ -26,7 +26,7 @@ func (s roomy) Limits() state.Limits {
 func newRoomyFixture(t *testing.T) *fixture {
 	b := newFixture(t)
 	b.Close()
-	b.Journal = journal.New(roomy{b.store}, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
+	b.Journal = journal.New(roomy{b.store.Store()}, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
 	return b
 }
 

@@ -48,10 +48,10 @@ func newFixture(t *testing.T) *fixture {
 	real := memstate.New()
 	store := statetest.NewUnreliable(real, nil)
 	sessions := new(fakeSessions)
-	b := &fixture{journal.New(store, sessions, wallClock{}, slog.New(slog.DiscardHandler)), store, real, sessions, t}
+	b := &fixture{journal.New(store.Store(), sessions, wallClock{}, slog.New(slog.DiscardHandler)), store, real, sessions, t}
 	t.Cleanup(func() {
 		b.Close()
-		store.Close()
+		real.Close()
 		if !b.SharesNothing() {
 			t.Error("an actor has changed the extras that all actors share")
 		}
@@ -62,7 +62,7 @@ func newFixture(t *testing.T) *fixture {
 
 func (b *fixture) seal(f state.Fence) {
 	b.t.Helper()
-	if err := errors.Join(b.store.Seal(context.Background(), []state.Seal{{Shard: shard, Fence: f}})...); err != nil {
+	if err := errors.Join(b.store.Store().Seal(context.Background(), []state.Seal{{Shard: shard, Fence: f}})...); err != nil {
 		b.t.Fatal(err)
 	}
 }

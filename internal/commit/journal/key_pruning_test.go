@@ -73,7 +73,7 @@ func TestKeysChangeTheirStore(t *testing.T) {
 		time.Sleep(7 * time.Hour)
 		b.sweep()
 		b.wantAgendas(0)
-		b.use(b.store)
+		b.use(b.store.Store())
 		b.wantKey(b.sweep(), "later0", guarantee.Known)
 		b.wantAgendas(1)
 		time.Sleep(20 * time.Hour)

@@ -170,7 +170,7 @@ func TestRefusedTogether(t *testing.T) {
 			}
 		}, false, true},
 		"another actor has moved": {func(b *fixture) {
-			if err := errors.Join(b.store.Seal(b.t.Context(), []state.Seal{{Shard: away, Fence: yours}})...); err != nil {
+			if err := errors.Join(b.store.Store().Seal(b.t.Context(), []state.Seal{{Shard: away, Fence: yours}})...); err != nil {
 				b.t.Error(err)
 			}
 		}, false, true},
@@ -184,7 +184,7 @@ func TestRefusedTogether(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := newFixture(t)
-			if err := errors.Join(b.store.Seal(t.Context(), []state.Seal{{Shard: away, Fence: mine}})...); err != nil {
+			if err := errors.Join(b.store.Store().Seal(t.Context(), []state.Seal{{Shard: away, Fence: mine}})...); err != nil {
 				t.Fatal(err)
 			}
 			root := b.load("a", mine)
@@ -327,7 +327,7 @@ func TestLimitsTogether(t *testing.T) {
 	b := newFixture(t)
 	root := b.load("a", mine)
 	var checks []state.Commit
-	for i := range b.store.Limits().Commits - 1 {
+	for i := range b.store.Store().Limits().Commits - 1 {
 		checks = append(checks, b.load(fmt.Sprint("b", i), mine).Check())
 	}
 	large := prepare(t, b.load("c", mine), strings.Repeat("x", 700<<10)).Commit

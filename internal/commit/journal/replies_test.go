@@ -115,7 +115,7 @@ func TestKeys(t *testing.T) {
 			}
 		}
 		rows := func() int {
-			s, err := b.store.Load(t.Context(), state.Actor{Shard: shard, Key: "a"}, mine)
+			s, err := b.store.Store().Load(t.Context(), state.Actor{Shard: shard, Key: "a"}, mine)
 			if err != nil {
 				t.Fatal(err)
 			}

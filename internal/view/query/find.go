@@ -79,7 +79,7 @@ func (q Query) count(ctx context.Context, r state.Range) (n int, err error) {
 
 func (s *search) count(ctx context.Context) (n int, fail *rpc.Failure) {
 	fail = s.whileComplete(ctx, func(part state.Range, _ func() bool) (err error) {
-		n, err = state.ReaderOf(s.State).Count(ctx, part)
+		n, err = s.State.Count(ctx, part)
 		return err
 	})
 	return n, fail

@@ -66,11 +66,11 @@ func (s *countedQueries) Find(ctx context.Context, r state.Range) ([]state.Found
 }
 
 func (s *countedQueries) Count(ctx context.Context, r state.Range) (int, error) {
-	return state.ReaderOf(s.Store).Count(ctx, s.pass(r))
+	return s.Store.Count(ctx, s.pass(r))
 }
 
 func (s *countedQueries) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
-	return state.ReaderOf(s.Store).Read(ctx, s.pass(r), row, yield)
+	return s.Store.Read(ctx, s.pass(r), row, yield)
 }
 
 func TestRequestsOfQueries(t *testing.T) {

@@ -45,7 +45,7 @@ func withKeyedCounter(t *testing.T, f func(t *testing.T, w *keyedWorld)) {
 	bubble.Test(t, func(t *testing.T) {
 		store := memstate.New()
 		faults := statetest.NewUnreliable(store, nil)
-		w := &keyedWorld{deletions: deletions{newWorld(t, 3, cajun.WithState(faults)), store}, faults: faults}
+		w := &keyedWorld{deletions: deletions{newWorld(t, 3, cajun.WithState(faults.Store())), store}, faults: faults}
 		w.a = w.counterOn(0, 1, "a")
 		faults.SetReadPlan(func(_ context.Context, q state.RowQuery, isAnswer bool) error {
 			if isAnswer && q.Spans[0].IsKey() {

@@ -138,7 +138,7 @@ func losing(t *testing.T, f func(t *testing.T, w *world, lose func(prefix string
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		store := statetest.NewUnreliable(memstate.New(), nil)
-		w := newWorld(t, 2, cajun.WithState(store))
+		w := newWorld(t, 2, cajun.WithState(store.Store()))
 		f(t, w, func(prefix string) { store.SetPlan(loses(prefix, 5)) })
 	})
 }

@@ -158,7 +158,7 @@ func TestUncertainCommits(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
 				store := statetest.NewUnreliable(memstate.New(), nil)
-				w := newWorld(t, 2, cajun.WithState(store))
+				w := newWorld(t, 2, cajun.WithState(store.Store()))
 				pid := w.counterOn(0, 1, "a")
 				for i := range int64(4) {
 					store.SetPlan(statetest.CommitScript(fate))

@@ -25,7 +25,7 @@ func TestEventsWaitForTheirCommit(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		store := statetest.NewUnreliable(memstate.New(), nil)
-		w := newWorld(t, 2, cajun.WithState(store))
+		w := newWorld(t, 2, cajun.WithState(store.Store()))
 		ctx := testContext(t)
 		p := w.counterOn(0, 1, "uncommitted")
 		s := watch(ctx, t, p, "")

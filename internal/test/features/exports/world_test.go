@@ -301,11 +301,11 @@ func (s *watched) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, er
 	return s.Store.Rows(ctx, q)
 }
 
-func (s *watched) OpenMoment(ctx context.Context, outer state.Store) (state.Moment, error) {
-	if s.hasMoments {
-		outer = s.Store
+func (s *watched) OpenMoment(ctx context.Context) (state.Moment, error) {
+	if !s.hasMoments {
+		return nil, state.ErrNoMoments
 	}
-	return s.Store.OpenMoment(ctx, outer)
+	return s.Store.OpenMoment(ctx)
 }
 
 func wantNotes(t *testing.T, notes []exportfile.Note, texts ...string) {

@@ -62,7 +62,7 @@ type afterScan struct {
 	f func()
 }
 
-func (*afterScan) AllowsRows() bool { return true }
+func (*afterScan) AllowsRows(state.Store) bool { return true }
 
 func (s *afterScan) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
 	page, err := s.Store.Scan(ctx, shard, after, limit)

@@ -22,7 +22,7 @@ import (
 // earlierEntries has the history that a program without debug_redact would have stored.
 type earlierEntries struct{ *memstate.Store }
 
-func (earlierEntries) AllowsRows() bool { return true }
+func (earlierEntries) AllowsRows(state.Store) bool { return true }
 
 func (s earlierEntries) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 	page, err := s.Store.Rows(ctx, q)
@@ -56,7 +56,7 @@ type fullStore struct {
 	isFull atomic.Bool
 }
 
-func (*fullStore) AllowsRows() bool { return true }
+func (*fullStore) AllowsRows(state.Store) bool { return true }
 
 func (s *fullStore) Seal(ctx context.Context, seals []state.Seal) []error {
 	if s.isFull.Load() {

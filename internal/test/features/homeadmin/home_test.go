@@ -238,7 +238,7 @@ type counting struct {
 	scanned atomic.Int64
 }
 
-func (*counting) AllowsRows() bool { return true }
+func (*counting) AllowsRows(state.Store) bool { return true }
 
 func (c *counting) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
 	page, err := c.Store.Scan(ctx, shard, after, limit)

@@ -21,7 +21,6 @@ import (
 // readOnly is a store that fails a test when it is changed.
 type readOnly struct {
 	state.Store
-	state.RowStore
 	t *testing.T
 }
 
@@ -40,7 +39,7 @@ func (s readOnly) Commit(context.Context, []state.Commit) error {
 }
 
 func (w *world) check(program cajun.Option) (processcheck.Report, error) {
-	return processcheck.Run(w.t.Context(), processcheck.Stored(), cajun.WithState(readOnly{w.store, w.store.(state.RowStore), w.t}), program)
+	return processcheck.Run(w.t.Context(), processcheck.Stored(), cajun.WithState(readOnly{w.store, w.t}), program)
 }
 
 func TestCheckOfAStore(t *testing.T) {

@@ -84,7 +84,7 @@ type sources struct {
 	latest atomic.Uint32
 }
 
-func (*sources) AllowsRows() bool { return true }
+func (*sources) AllowsRows(state.Store) bool { return true }
 
 func (s *sources) Commit(ctx context.Context, commits []state.Commit) error {
 	for _, c := range commits {

@@ -232,7 +232,7 @@ func testModel(t *testing.T, number uint64) {
 	})
 	f := &fleet{program: program{seed: number, chance: seed.New(number, 1<<32), model: newModel(), version: new(atomic.Int64)},
 		machines: [3]int{1, 2, 3}, faults: make(map[string]int),
-		Cluster: cajuntest.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store))}
+		Cluster: cajuntest.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store.Store()))}
 	for range 1 + len(f.machines) {
 		f.Add(host(f.program.run))
 	}

@@ -49,9 +49,7 @@ type store struct {
 
 func (s *store) AllowsRows(state.Store) bool { return true }
 
-func (s *store) OpenMoment(ctx context.Context, _ state.Store) (state.Moment, error) {
-	return s.Store.OpenMoment(ctx, s.Store)
-}
+func (s *store) AllowsBulkReads(state.Store) bool { return true }
 
 // Limits allows SQL statements, which the store accepts without an effect.
 func (s *store) Limits() state.Limits {

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/state"
 )
 
 var (
@@ -47,7 +48,7 @@ func runSeeds(t *testing.T, count int, run func(seed uint64, sum *summary)) {
 	}
 }
 
-func runSeed(t *testing.T, s settings, on *server, sum *summary) {
+func runSeed(t *testing.T, s settings, on state.Store, sum *summary) {
 	h, hang, findings := recordWatched(t, s, on, sum)
 	findings = append(findings, check(h)...)
 	sum.add(h, findings)
@@ -70,7 +71,7 @@ func runSeed(t *testing.T, s settings, on *server, sum *summary) {
 
 // recordWatched records a history, and reports if the fake time stands still. If it stays so, the process ends with a panic, because
 // nothing can stop the goroutines of a bubble.
-func recordWatched(t *testing.T, s settings, on *server, sum *summary) (h *history, hang string, findings []finding) {
+func recordWatched(t *testing.T, s settings, on state.Store, sum *summary) (h *history, hang string, findings []finding) {
 	ticker := time.NewTicker(time.Second)
 	dog := new(faults.Watchdog)
 	defer ticker.Stop()

@@ -20,10 +20,11 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // onServer runs histories with collections and all sorts of faults. open returns an empty store for each of them.
-func onServer(t *testing.T, ways []way, open func(name string) (backend, error)) {
+func onServer(t *testing.T, ways []way, open func(name string) (state.Store, error)) {
 	runSeeds(t, thorough.Rounds(1, 3), func(seed uint64, sum *summary) {
 		s := drawRowSettings(seed)
 		s.Nodes, s.Faults = 3, allFaults()
@@ -45,7 +46,7 @@ func TestRandomRowsOnPostgres(t *testing.T) {
 	thorough.Only(t, "it starts a PostgreSQL")
 	server := pgtest.New(t, "fsync = off\n")
 	tables := copiedTables(t)
-	onServer(t, nil, func(name string) (backend, error) {
+	onServer(t, nil, func(name string) (state.Store, error) {
 		store, err := pgstate.Open(t.Context(), server.Conn, pgstate.WithSchema(name))
 		if err != nil {
 			return nil, err
@@ -89,12 +90,12 @@ func TestRandomRowsOnEtcd(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer client.Close()
-	onServer(t, nil, func(name string) (backend, error) { return etcdstate.New(client, "/"+name+"/") })
+	onServer(t, nil, func(name string) (state.Store, error) { return etcdstate.New(client, "/"+name+"/") })
 }
 
 // TestRandomRowsSpread has one actor in each transaction, because a transaction cannot use two databases.
 func TestRandomRowsSpread(t *testing.T) {
-	onServer(t, []way{waySingle, wayBox}, func(string) (backend, error) {
+	onServer(t, []way{waySingle, wayBox}, func(string) (state.Store, error) {
 		return spread.New(memstate.New(), memstate.New(), memstate.New()), nil
 	})
 }
@@ -102,7 +103,6 @@ func TestRandomRowsSpread(t *testing.T) {
 // A server is a store outside of the bubble. Goroutines outside make its requests, and the fake time stands still while a caller waits
 // for one of them. So a real database gets the same faults as the store in memory, and no call times out because the machine is busy.
 type server struct {
-	backend
 	idle chan *courier
 }
 
@@ -113,9 +113,9 @@ type courier struct {
 }
 
 // outside returns a server for a store. Call it outside of the bubble.
-func outside(store backend) (s *server, stop func()) {
+func outside(store state.Store) (_ state.Store, stop func()) {
 	const couriers = 8
-	s = &server{store, make(chan *courier, couriers)}
+	s := &server{make(chan *courier, couriers)}
 	var running sync.WaitGroup
 	for range couriers {
 		c := &courier{make(chan func()), make(chan struct{})}
@@ -127,7 +127,16 @@ func outside(store backend) (s *server, stop func()) {
 			}
 		})
 	}
-	return s, func() {
+	hooks := statetest.Hooks{
+		Read:  readAll,
+		View:  func(context.Context, []state.Table, *slog.Logger, statetest.ViewFunc) {}, // the test makes the views outside
+		Close: func(func() error) error { return nil },                                   // the test has opened the store
+		Limits: func(l state.Limits) state.Limits {
+			l.Losses = nil // a watcher of failovers would use the connections from inside of the bubble
+			return l
+		},
+	}
+	return statetest.Wrap(statetest.Wrap(store, statetest.Hooks{Around: s.run}), hooks), func() {
 		for range couriers {
 			close((<-s.idle).work)
 		}
@@ -135,90 +144,19 @@ func outside(store backend) (s *server, stop func()) {
 	}
 }
 
-// run lets a courier call f. The context of f has only the values of ctx, because its channel belongs to the bubble.
-func (s *server) run(ctx context.Context, f func(context.Context)) {
+// run lets a courier make a request. Its context has only the values of ctx, because the channel of that belongs to the bubble.
+func (s *server) run(ctx context.Context, _ statetest.Call, next func(context.Context) error) (err error) {
 	c := <-s.idle
-	c.work <- func() { f(context.WithoutCancel(ctx)) }
+	c.work <- func() { err = next(context.WithoutCancel(ctx)) }
 	<-c.done
 	s.idle <- c
-}
-
-func (s *server) Bind(ctx context.Context, id string) (err error) {
-	s.run(ctx, func(ctx context.Context) { err = s.backend.Bind(ctx, id) })
 	return err
 }
 
-func (s *server) Cluster(ctx context.Context) (id string, err error) {
-	s.run(ctx, func(ctx context.Context) { id, err = s.backend.Cluster(ctx) })
-	return id, err
-}
-
-func (s *server) Seal(ctx context.Context, seals []state.Seal) (errs []error) {
-	s.run(ctx, func(ctx context.Context) { errs = s.backend.Seal(ctx, seals) })
-	return errs
-}
-
-func (s *server) Fences(ctx context.Context, after state.Shard, limit int) (seals []state.Seal, err error) {
-	s.run(ctx, func(ctx context.Context) { seals, err = s.backend.Fences(ctx, after, limit) })
-	return seals, err
-}
-
-func (s *server) Load(ctx context.Context, a state.Actor, fence state.Fence) (stored state.Snapshot, err error) {
-	s.run(ctx, func(ctx context.Context) { stored, err = s.backend.Load(ctx, a, fence) })
-	return stored, err
-}
-
-func (s *server) Commit(ctx context.Context, commits []state.Commit) (err error) {
-	s.run(ctx, func(ctx context.Context) { err = s.backend.Commit(ctx, commits) })
-	return err
-}
-
-func (s *server) Agenda(ctx context.Context, shard state.Shard, after string, limit int) (entries []state.Entry, err error) {
-	s.run(ctx, func(ctx context.Context) { entries, err = s.backend.Agenda(ctx, shard, after, limit) })
-	return entries, err
-}
-
-func (s *server) AgendaShards(ctx context.Context, kind string, from uint32, limit int) (shards []uint32, err error) {
-	s.run(ctx, func(ctx context.Context) { shards, err = s.backend.AgendaShards(ctx, kind, from, limit) })
-	return shards, err
-}
-
-func (s *server) Find(ctx context.Context, r state.Range) (found []state.Found, err error) {
-	s.run(ctx, func(ctx context.Context) { found, err = s.backend.Find(ctx, r) })
-	return found, err
-}
-
-func (s *server) Scan(ctx context.Context, shard state.Shard, after string, limit int) (stored []state.Stored, err error) {
-	s.run(ctx, func(ctx context.Context) { stored, err = s.backend.Scan(ctx, shard, after, limit) })
-	return stored, err
-}
-
-func (s *server) Rows(ctx context.Context, q state.RowQuery) (page state.RowPage, err error) {
-	s.run(ctx, func(ctx context.Context) { page, err = s.backend.Rows(ctx, q) })
-	return page, err
-}
-
-func (s *server) Count(ctx context.Context, r state.Range) (n int, err error) {
-	s.run(ctx, func(ctx context.Context) { n, err = s.backend.Count(ctx, r) })
-	return n, err
-}
-
-// Read calls yield inside of the bubble.
-func (s *server) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) (err error) {
+// readAll calls yield inside of the bubble.
+func readAll(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool, next statetest.ReadFunc) error {
 	var all []state.FoundActor
-	s.run(ctx, func(ctx context.Context) {
-		err = s.backend.Read(ctx, r, row, func(a state.FoundActor) bool { all = append(all, a); return true })
-	})
+	err := next(ctx, r, row, func(a state.FoundActor) bool { all = append(all, a); return true })
 	slices.Values(all)(yield)
 	return err
-}
-
-// Close leaves the store to the test that has opened it.
-func (s *server) Close() error { return nil }
-
-// Limits has no watcher of failovers, because that would use the connections from inside of the bubble.
-func (s *server) Limits() state.Limits {
-	l := s.backend.Limits()
-	l.Losses = nil
-	return l
 }

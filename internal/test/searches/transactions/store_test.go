@@ -7,19 +7,13 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
-
-// A backend is a store with collections and queries.
-type backend interface {
-	state.Store
-	state.RowStore
-	state.Reader
-}
 
 // A database is the store behind the faults. It counts what the checks of collections need.
 type database struct {
-	backend
-	rows *rowSettings
+	inner state.Store
+	rows  *rowSettings
 	// stalled is set by the watchdog. Loads then take time, which ends most loops that have stopped the fake time.
 	stalled *atomic.Bool
 	// rowReads counts the reads of rows, and gaps the commits that leave a gap.
@@ -30,9 +24,13 @@ type database struct {
 	written map[collection]bool
 }
 
-// Limits allows few rows, so that small ranges become gaps.
-func (d *database) Limits() state.Limits {
-	limits := d.backend.Limits()
+// store returns the store that reports to d.
+func (d *database) store() state.Store {
+	return statetest.Wrap(d.inner, statetest.Hooks{Limits: d.limits, Before: d.before})
+}
+
+// limits allows few rows, so that small ranges become gaps.
+func (d *database) limits(limits state.Limits) state.Limits {
 	if d.rows != nil {
 		limits.CollectionRows = d.rows.Limit
 	}
@@ -51,19 +49,16 @@ func (d *database) note(commits []state.Commit) {
 	}
 }
 
-func (d *database) Load(ctx context.Context, a state.Actor, fence state.Fence) (state.Snapshot, error) {
-	if d.stalled.Load() {
-		time.Sleep(time.Millisecond)
+func (d *database) before(_ context.Context, call statetest.Call) error {
+	switch call.Method {
+	case statetest.Load:
+		if d.stalled.Load() {
+			time.Sleep(time.Millisecond)
+		}
+	case statetest.Rows:
+		d.rowReads.Add(1)
+	case statetest.Commit:
+		d.note(call.Commits)
 	}
-	return d.backend.Load(ctx, a, fence)
-}
-
-func (d *database) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	d.rowReads.Add(1)
-	return d.backend.Rows(ctx, q)
-}
-
-func (d *database) Commit(ctx context.Context, commits []state.Commit) error {
-	d.note(commits)
-	return d.backend.Commit(ctx, commits)
+	return nil
 }

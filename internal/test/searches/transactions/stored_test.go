@@ -48,7 +48,7 @@ func (d *database) storedRows(ctx context.Context) (map[string]*historiesv1.Chai
 
 func (d *database) readAll(ctx context.Context, c collection) (rows []state.Row, err error) {
 	for span := state.AllKeys(); ; span.From = rows[len(rows)-1].Name + "\x00" {
-		page, err := d.backend.Rows(ctx, state.RowQuery{Actor: c.actor, Collection: c.id, Spans: []state.Span{span}, Limit: 1000})
+		page, err := d.inner.Rows(ctx, state.RowQuery{Actor: c.actor, Collection: c.id, Spans: []state.Span{span}, Limit: 1000})
 		rows = append(rows, page.Rows...)
 		if err != nil || !page.More {
 			return rows, err

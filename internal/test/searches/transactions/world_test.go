@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -41,7 +42,7 @@ type world struct {
 
 // record runs the load and then the probes in fake time, on a server or in memory if that is nil. It returns the history. If a call
 // hangs, it also returns the open operations and the stacks of that moment.
-func record(t *testing.T, s settings, on *server, load, probes []operation, dog *faults.Watchdog) (h *history, hang string) {
+func record(t *testing.T, s settings, on state.Store, load, probes []operation, dog *faults.Watchdog) (h *history, hang string) {
 	h = &history{Settings: s}
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, h, on, newWorkload(slices.Concat(load, probes), s), &dog.Stalled)
@@ -68,23 +69,23 @@ func record(t *testing.T, s settings, on *server, load, probes []operation, dog 
 	return h, hang
 }
 
-func newWorld(t *testing.T, h *history, on *server, load *workload, stalled *atomic.Bool) *world {
+func newWorld(t *testing.T, h *history, on state.Store, load *workload, stalled *atomic.Bool) *world {
 	s := h.Settings
 	w := &world{settings: s, workload: load, stores: faults.NewStores(seed.New(s.Seed, 300)),
-		database: &database{backend: on, rows: s.Rows, stalled: stalled, written: map[collection]bool{}}}
+		database: &database{inner: on, rows: s.Rows, stalled: stalled, written: map[collection]bool{}}}
 	w.stores.SetPace(s.Commit, s.Load)
 	if on == nil {
-		w.database.backend = memstate.New()
+		w.database.inner = memstate.New()
 	}
 	t.Cleanup(func() { // This runs after the nodes have stopped.
 		time.Sleep(time.Second) // A closed node does not wait for handlers that ignore their context.
 		load.abandoned.Wait()
 		w.stores.Wait()
-		w.database.Close()
+		w.database.inner.Close()
 	})
 	w.cluster = cajuntest.Start(t, 0, cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	for i := range s.Nodes {
-		options := append(load.hosts(i), cajun.WithState(w.stores.Connect().State(w.database)))
+		options := append(load.hosts(i), cajun.WithState(w.stores.Connect().State(w.database.store())))
 		if s.Rows != nil {
 			options = append(options, cajun.WithRowCache(s.Rows.Cache))
 		}
