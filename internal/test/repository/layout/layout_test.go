@@ -81,7 +81,7 @@ var groups = []group{
 	{"generator", []string{"cmd/protoc-gen-cajun"}, []string{"cajun", "commit", "state"}},
 	{"command", []string{"cmd/cajun"}, []string{"bulk files", "cluster", "commit", "clients", "metadata", "state"}},
 	{"examples", []string{"examples"}, []string{"console", "mcp", "gateway", "stores", "cajun", "link", "metadata", "state"}},
-	{"tests", []string{"internal/test"}, []string{"examples", "bulk", "gateway", "cajuntest", "faults", "stores", "cajun", "commit", "link", "metadata", "state", "test basics"}},
+	{"tests", []string{"internal/test"}, []string{"examples", "bulk", "gateway", "cajuntest", "faults", "stores", "cajun", "engine", "commit", "link", "metadata", "state", "test basics"}},
 }
 
 // pkg is the output of `go list -json` for a package.

@@ -88,7 +88,7 @@ func (l *locked) Uint64() uint64 {
 // command returns the command that runs a test with the settings that decide its choices.
 func command(test string, first uint64) string {
 	var words []string
-	for _, name := range []string{"CAJUN_TESTS", "CAJUN_ROUNDS"} { // of package thorough
+	for _, name := range []string{"CAJUN_TESTS", "CAJUN_ROUNDS", "CAJUN_NEUTRAL"} { // of the packages thorough and neutral
 		if value := os.Getenv(name); value != "" {
 			words = append(words, name+"="+value)
 		}

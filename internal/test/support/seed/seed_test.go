@@ -93,6 +93,7 @@ func TestFailureLogsCommand(t *testing.T) {
 	t.Setenv(variable, "17")
 	t.Setenv("CAJUN_TESTS", "all")
 	t.Setenv("CAJUN_ROUNDS", "")
+	t.Setenv("CAJUN_NEUTRAL", "")
 	for _, failed := range []bool{false, true} {
 		f := &fake{name: "TestA/it's_(1)", failed: failed}
 		First(f)
