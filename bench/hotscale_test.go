@@ -14,17 +14,21 @@ import (
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // delayedStore waits before each commit. Commits do not wait for each other.
 type delayedStore struct {
-	*memstate.Store
 	delay *atomic.Int64
 }
 
-func (s delayedStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s delayedStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s delayedStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	time.Sleep(time.Duration(s.delay.Load()))
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestHotAccountsOnManyNodes repeats BenchmarkHotAccounts in fake time, where only the network and the store take time. It prints
@@ -64,8 +68,8 @@ func TestHotAccountsOnManyNodes(t *testing.T) {
 func transfersInFakeTime(t *testing.T, d design, s skew, size int) (rate float64) {
 	const warmUp, transfers = 500, 5000
 	bubble.Test(t, func(t *testing.T) {
-		store := delayedStore{memstate.New(), new(atomic.Int64)}
-		c := cajuntest.Start(t, size, cajun.WithState(store), cajun.WithLogger(quiet()), d.host)
+		store := delayedStore{new(atomic.Int64)}
+		c := cajuntest.Start(t, size, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(quiet()), d.host)
 		var nodes []*cajun.Node
 		for i := range size {
 			nodes = append(nodes, c.Node(i))

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const (
@@ -33,15 +34,16 @@ type cajunJobs struct {
 
 // loadCounter counts the loads of actors.
 type loadCounter struct {
-	*pgstate.Store
 	loads atomic.Int64
 }
 
-func (*loadCounter) AllowsRows(state.Store) bool { return true }
+func (s *loadCounter) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load})
+}
 
-func (s *loadCounter) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
+func (s *loadCounter) load(ctx context.Context, actor state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	s.loads.Add(1)
-	return s.Store.Load(ctx, actor, fence)
+	return next(ctx, actor, fence)
 }
 
 func openCajunJobs(ctx context.Context, c *queueCase, isProcess bool) (jobSystem, error) {
@@ -50,8 +52,8 @@ func openCajunJobs(ctx context.Context, c *queueCase, isProcess bool) (jobSystem
 		return nil, err
 	}
 	c.b.Cleanup(func() { store.Close() })
-	s := &cajunJobs{queueCase: c, isProcess: isProcess, store: &loadCounter{Store: store}}
-	s.node, err = cajun.Start(ctx, cajunpg.Metadata(c.postgres), cajun.WithState(s.store), cajun.WithLogger(quiet()),
+	s := &cajunJobs{queueCase: c, isProcess: isProcess, store: new(loadCounter)}
+	s.node, err = cajun.Start(ctx, cajunpg.Metadata(c.postgres), cajun.WithState(s.store.wrap(store)), cajun.WithLogger(quiet()),
 		benchv1cajun.HostJobs(func(self *cajun.Self) (*jobsActor, error) { return &jobsActor{self, s}, nil }, s))
 	if err != nil {
 		return nil, err

@@ -26,6 +26,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 type visit struct{ state *benchv1.VisitState }
@@ -48,31 +49,26 @@ type clinic struct {
 }
 
 // viewing changes the tables that a node shows.
-type viewing struct {
-	*pgstate.Store
-	hasCopy bool
-}
-
-func (viewing) AllowsRows(state.Store) bool { return true }
-
-func (v viewing) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
-	tables[0].HasCopy, tables[0].Indexes = v.hasCopy, &state.TableIndexes{Fields: [][]string{{"doctor", "starts"}}}
-	v.Store.View(ctx, tables, log)
+func viewing(store state.Store, hasCopy bool) state.Store {
+	return statetest.Wrap(store, statetest.Hooks{View: func(ctx context.Context, tables []state.Table, log *slog.Logger, next statetest.ViewFunc) {
+		tables[0].HasCopy, tables[0].Indexes = hasCopy, &state.TableIndexes{Fields: [][]string{{"doctor", "starts"}}}
+		next(ctx, tables, log)
+	}})
 }
 
 func startClinic(b *testing.B, postgres, name string, hasCopy bool) clinic {
-	var err error
-	v := viewing{hasCopy: hasCopy}
-	if v.Store, err = pgstate.Open(b.Context(), postgres, pgstate.WithSchema(name)); err != nil {
+	store, err := pgstate.Open(b.Context(), postgres, pgstate.WithSchema(name))
+	if err != nil {
 		b.Fatal(err)
 	}
-	n, err := cajun.Start(b.Context(), cajunpg.Metadata(postgres, cajunpg.WithSchema(name)), cajun.WithState(v), cajun.WithLogger(quiet()),
+	n, err := cajun.Start(b.Context(), cajunpg.Metadata(postgres, cajunpg.WithSchema(name)), cajun.WithState(viewing(store, hasCopy)),
+		cajun.WithLogger(quiet()),
 		benchv1cajun.HostVisit(func(_ *cajun.Self, s *benchv1.VisitState) (visit, error) { return visit{s}, nil }))
 	if err != nil {
 		b.Fatal(err)
 	}
-	b.Cleanup(func() { n.Close(); v.Close() })
-	return clinic{n, name, v.Store}
+	b.Cleanup(func() { n.Close(); store.Close() })
+	return clinic{n, name, store}
 }
 
 // merge calls the first n visits, and returns how long that takes.

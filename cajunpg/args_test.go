@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // scripts is a kind whose actors run functions of the test. The actor "a" lets another actor run them, in its transaction.
@@ -115,7 +116,7 @@ func TestExecValues(t *testing.T) {
 // TestExecWithoutTypes checks a table that only a function in an earlier statement makes visible, and a store without an encoder.
 func TestExecWithoutTypes(t *testing.T) {
 	t.Parallel()
-	for _, wrap := range []func(state.Store) state.Store{unwrapped, func(s state.Store) state.Store { return noEncoder{s} }} {
+	for _, wrap := range []func(state.Store) state.Store{unwrapped, noEncoder} {
 		s := newScripts(t, wrap)
 		s.db.Do("create table hidden (day date, note text)")
 		s.db.Do("create function enter() returns text language sql as $$ select set_config('search_path', '" + s.schema + "', true) $$")
@@ -171,12 +172,11 @@ func TestExecOnUnreadyObject(t *testing.T) {
 	}
 }
 
-type noEncoder struct{ state.Store }
-
-func (s noEncoder) Limits() state.Limits {
-	l := s.Store.Limits()
-	l.Encoder = nil
-	return l
+func noEncoder(store state.Store) state.Store {
+	return statetest.Wrap(store, statetest.Hooks{Limits: func(l state.Limits) state.Limits {
+		l.Encoder = nil
+		return l
+	}})
 }
 
 // TestExecWhileTableIsLocked checks that a handler runs again if the types cannot be read, and that it cannot ignore a refusal of

@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file measures how much Advance costs.
@@ -41,24 +42,33 @@ var (
 
 // countedStore counts the use of a state store.
 type countedStore struct {
-	state.Store
 	// commits counts calls of Commit. lists counts reads of agendas. rows counts the rows and agendas that were read.
 	commits, lists, rows atomic.Int64
 }
 
-func (s *countedStore) Commit(ctx context.Context, commits []state.Commit) error {
-	s.commits.Add(1)
-	return s.Store.Commit(ctx, commits)
+func (s *countedStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit, Load: s.load, Agenda: s.agenda, Rows: s.readRows})
 }
 
-func (s *countedStore) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
-	snapshot, err := s.Store.Load(ctx, a, f)
+func (s *countedStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+	s.commits.Add(1)
+	return next(ctx, commits)
+}
+
+func (s *countedStore) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+	snapshot, err := next(ctx, a, f)
 	s.rows.Add(int64(len(snapshot.Rows)))
 	return snapshot, err
 }
 
-func (s *countedStore) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
-	page, err := s.Store.Agenda(ctx, shard, after, limit)
+func (s *countedStore) readRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
+	page, err := next(ctx, q)
+	s.rows.Add(int64(len(page.Rows)))
+	return page, err
+}
+
+func (s *countedStore) agenda(ctx context.Context, shard state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
+	page, err := next(ctx, shard, after, limit)
 	s.lists.Add(1)
 	s.rows.Add(int64(len(page)))
 	return page, err
@@ -107,7 +117,7 @@ func (m *mill) Watch(ctx context.Context, _ *number) (iter.Seq2[*number, error],
 }
 
 func newPlant(t testing.TB, store state.Store, opts ...cajun.Option) *plant {
-	p := &plant{t: t, store: &countedStore{Store: store}}
+	p := &plant{t: t, store: new(countedStore)}
 	build := func(self *cajun.Self, s *number) (*mill, error) { return &mill{&p.done, self, s}, nil }
 	wait := func(r *cajun.Process[*mill], d *number) error {
 		cajun.Wait(r, "wait", time.Duration(d.GetValue()), func(m *mill) (bool, bool) { return true, m.state.GetValue() > 0 })
@@ -119,7 +129,7 @@ func newPlant(t testing.TB, store state.Store, opts ...cajun.Option) *plant {
 		p.done.Add(1)
 		return nil
 	}
-	p.Cluster = cajuntest.Start(t, 3, cajun.WithState(p.store), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+	p.Cluster = cajuntest.Start(t, 3, cajun.WithState(p.store.wrap(store)), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 		cajun.WithProcessReplay(false), cajun.HostWithState(tents, build, cajun.Handle(pitch, (*mill).Pitch),
 			cajun.HandleStream(watch, (*mill).Watch)),
 		cajun.HostWithState(mills, build, cajun.HandleOneWay(grind, (*mill).Grind), cajun.HandleOneWay(jam, (*mill).Jam),

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const testKind = "bank.v1.Account"
@@ -105,7 +106,7 @@ func (c *cluster) addWith(change func(*member.Config)) *node {
 		c:       c,
 		name:    fmt.Sprintf("n%d", len(c.nodes)),
 		store:   &faultyMeta{Store: c.meta},
-		fences:  &faultyState{Store: c.state, blind: c.blind},
+		fences:  &faultyState{blind: c.blind},
 		epochs:  make(map[state.Shard]uint64),
 		drained: make(map[state.Shard]bool),
 	}
@@ -131,7 +132,7 @@ func (c *cluster) addWith(change func(*member.Config)) *node {
 	if cfg.Member.Kinds != nil {
 		kinds = []HostedKind{{Identity: testKind, Shards: c.shards}}
 	}
-	n.manager, err = Start(ctx, Config{Store: n.store, Space: c.space, State: n.fences, Session: n.session,
+	n.manager, err = Start(ctx, Config{Store: n.store, Space: c.space, State: n.fences.wrap(c.state), Session: n.session,
 		View: n.view, Table: n.table, Kinds: kinds, Host: n, Logger: slog.New(slog.NewTextHandler(&n.lines, nil))})
 	must(err)
 	c.nodes = append(c.nodes, n)
@@ -432,7 +433,6 @@ func (f *faultyMeta) hook(h func(context.Context, metadata.Txn, func(context.Con
 
 // faultyState is the state store as one node sees it.
 type faultyState struct {
-	state.Store
 	mu    sync.Mutex
 	calls int
 	// down makes Seal fail, and delay makes it slow.
@@ -443,7 +443,11 @@ type faultyState struct {
 	listed int
 }
 
-func (f *faultyState) Seal(ctx context.Context, seals []state.Seal) []error {
+func (f *faultyState) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Seal: f.seal, AgendaShards: f.agendaShards})
+}
+
+func (f *faultyState) seal(ctx context.Context, seals []state.Seal, next statetest.SealFunc) []error {
 	f.mu.Lock()
 	f.calls++
 	down := f.down
@@ -452,7 +456,7 @@ func (f *faultyState) Seal(ctx context.Context, seals []state.Seal) []error {
 	if down {
 		return slices.Repeat([]error{errNoAnswer}, len(seals))
 	}
-	return f.Store.Seal(ctx, seals)
+	return next(ctx, seals)
 }
 
 func (f *faultyState) setDown(down bool) {

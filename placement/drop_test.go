@@ -8,27 +8,31 @@ import (
 
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // heldRecords calls hold before one sort of access to the copy of the kinds.
 type heldRecords struct {
-	state.Store
 	atCommit bool
 	hold     func()
 }
 
-func (s heldRecords) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s heldRecords) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load, Commit: s.commit})
+}
+
+func (s heldRecords) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if a == kindsActor && !s.atCommit {
 		s.hold()
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
 
-func (s heldRecords) Commit(ctx context.Context, commits []state.Commit) error {
+func (s heldRecords) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if commits[0].Actor == kindsActor && s.atCommit {
 		s.hold()
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestDropDuringRegister drops the kind b after a starting node has listed it.
@@ -50,7 +54,7 @@ func TestDropDuringRegister(t *testing.T) {
 			if c.isCopied {
 				registerAs(t, store, space, records)
 			}
-			held := heldRecords{records, !c.isCopied, sync.OnceFunc(func() {
+			held := heldRecords{!c.isCopied, sync.OnceFunc(func() {
 				mark, err := MarkKind(t.Context(), store, space, "b")
 				if err == nil {
 					err = mark.Finish(t.Context(), records)
@@ -60,7 +64,7 @@ func TestDropDuringRegister(t *testing.T) {
 				}
 				registerAs(t, store, space, records, own)
 			})}
-			if got, err := Register(t.Context(), store, space, held, []KindSpec{own}); err != nil || !slices.Equal(got, []string{"a"}) {
+			if got, err := Register(t.Context(), store, space, held.wrap(records), []KindSpec{own}); err != nil || !slices.Equal(got, []string{"a"}) {
 				t.Errorf("Register = %q, %v", got, err)
 			}
 			if known, _, _, err := listKinds(t.Context(), store, space); len(known) != 1 {

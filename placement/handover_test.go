@@ -95,7 +95,7 @@ func TestReleasedBeforeTheStart(t *testing.T) {
 	run(t, 1, 8, func(t *testing.T, c *cluster) {
 		a := c.nodes[0]
 		a.mustClaim(shard(1))
-		b := &node{c: c, name: "late", store: &faultyMeta{Store: c.meta}, fences: &faultyState{Store: c.state},
+		b := &node{c: c, name: "late", store: &faultyMeta{Store: c.meta}, fences: new(faultyState),
 			epochs: map[state.Shard]uint64{}, drained: map[state.Shard]bool{}}
 		var errs [4]error
 		// This is the order in which a node starts.
@@ -106,7 +106,7 @@ func TestReleasedBeforeTheStart(t *testing.T) {
 		synctest.Wait()
 		c.move(shard(1), b)
 		synctest.Wait() // a has released it
-		b.manager, errs[3] = Start(t.Context(), Config{Store: b.store, Space: c.space, State: b.fences, Session: b.session,
+		b.manager, errs[3] = Start(t.Context(), Config{Store: b.store, Space: c.space, State: b.fences.wrap(c.state), Session: b.session,
 			View: b.view, Table: b.table, Kinds: []HostedKind{{Identity: testKind, Shards: c.shards}}, Host: b})
 		if err := errors.Join(errs[:]...); err != nil {
 			t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // lostFence is the fence of an owner that the metadata store does not know any more.
@@ -123,8 +124,7 @@ func TestSearchForAgendasIsRepeated(t *testing.T) {
 	})
 }
 
-// AgendaShards implements state.Store.
-func (f *faultyState) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
+func (f *faultyState) agendaShards(ctx context.Context, kind string, from uint32, limit int, next statetest.AgendaShardsFunc) ([]uint32, error) {
 	f.mu.Lock()
 	f.listed++
 	blind := f.blind
@@ -132,7 +132,7 @@ func (f *faultyState) AgendaShards(ctx context.Context, kind string, from uint32
 	if blind {
 		return nil, errNoAnswer
 	}
-	return f.Store.AgendaShards(ctx, kind, from, limit)
+	return next(ctx, kind, from, limit)
 }
 
 // lists returns the number of calls of AgendaShards.

@@ -7,15 +7,20 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // keysByShard is a store with the sorted keys of actors that have agendas.
 type keysByShard struct {
-	state.Store
 	keys [][]string
 }
 
-func (s keysByShard) AgendaShards(_ context.Context, _ string, from uint32, limit int) (found []uint32, err error) {
+func (s keysByShard) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{AgendaShards: s.agendaShards, Agenda: s.agenda})
+}
+
+func (s keysByShard) agendaShards(_ context.Context, _ string, from uint32, limit int, _ statetest.AgendaShardsFunc) (found []uint32, err error) {
 	for n := int(from); n < len(s.keys) && len(found) < limit; n++ {
 		if len(s.keys[n]) > 0 {
 			found = append(found, uint32(n))
@@ -24,7 +29,7 @@ func (s keysByShard) AgendaShards(_ context.Context, _ string, from uint32, limi
 	return found, nil
 }
 
-func (s keysByShard) Agenda(_ context.Context, id state.Shard, after string, limit int) (page []state.Entry, err error) {
+func (s keysByShard) agenda(_ context.Context, id state.Shard, after string, limit int, _ statetest.AgendaFunc) (page []state.Entry, err error) {
 	for _, key := range s.keys[id.Number] {
 		if key > after && len(page) < limit {
 			page = append(page, state.Entry{Key: key})
@@ -50,7 +55,7 @@ func TestAgendas(t *testing.T) {
 			after = all[i]
 		}
 		var found []state.Actor
-		err := state.Agendas(t.Context(), s, "k", after, func(a state.Actor, _ state.Agenda) bool {
+		err := state.Agendas(t.Context(), s.wrap(memstate.New()), "k", after, func(a state.Actor, _ state.Agenda) bool {
 			found = append(found, a)
 			return true
 		})

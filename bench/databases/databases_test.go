@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // databaseShards is the number of shards in the benchmarks of this file.
@@ -48,7 +49,7 @@ func BenchmarkDatabases(b *testing.B) {
 				b.Run(fmt.Sprint("servers=", n), func(b *testing.B) {
 					store := openDatabases(b, servers[:n])
 					if delay > 0 {
-						store = smallGroups{store}
+						store = smallGroups(store)
 					}
 					rate := commitAll(b, store, 8192)
 					if n == 1 {
@@ -105,13 +106,12 @@ func BenchmarkStoredActors(b *testing.B) {
 	b.ReportMetric(float64(actors)/time.Since(began).Seconds(), "dumped/s")
 }
 
-// smallGroups is a store whose transactions contain at most 64 actors.
-type smallGroups struct{ state.Store }
-
-func (s smallGroups) Limits() state.Limits {
-	l := s.Store.Limits()
-	l.Commits = 64
-	return l
+// smallGroups returns a store whose transactions contain at most 64 actors.
+func smallGroups(store state.Store) state.Store {
+	return statetest.Wrap(store, statetest.Hooks{Limits: func(l state.Limits) state.Limits {
+		l.Commits = 64
+		return l
+	}})
 }
 
 // slowFlush makes a server wait before each flush of its log.

@@ -146,17 +146,12 @@ func TestBindTogether(t *testing.T) {
 	}
 }
 
-// down is a store whose server does not answer.
-type down struct{ state.Store }
-
-func (d down) Commit(ctx context.Context, _ []state.Commit) error {
-	<-ctx.Done()
-	return ctx.Err()
-}
-
-func (d down) Seal(ctx context.Context, seals []state.Seal) []error {
-	<-ctx.Done()
-	return slices.Repeat([]error{ctx.Err()}, len(seals))
+// down returns a store whose server does not answer.
+func down() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Before: func(ctx context.Context, _ statetest.Call) error {
+		<-ctx.Done()
+		return ctx.Err()
+	}})
 }
 
 // TestOneStoreDown checks that a store without an answer affects only its own shards.
@@ -165,7 +160,7 @@ func TestOneStoreDown(t *testing.T) {
 }
 
 func testOneStoreDown(t *testing.T) {
-	s := spread.New(memstate.New(), down{memstate.New()})
+	s := spread.New(memstate.New(), down())
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
 	up := actor(0, "up")

@@ -14,8 +14,8 @@ import (
 
 // memory is a state store with the schemas of the kind k.
 type memory struct {
-	*memstate.Store
-	t *testing.T
+	store *memstate.Store
+	t     *testing.T
 }
 
 func newMemory(t *testing.T) memory {
@@ -25,13 +25,13 @@ func newMemory(t *testing.T) memory {
 }
 
 func (m memory) remember(fields string) error {
-	return Remember(m.t.Context(), m, map[string]protoreflect.MessageDescriptor{"k": compile(m.t, "message State { "+fields+" }")}, "")
+	return Remember(m.t.Context(), m.store, map[string]protoreflect.MessageDescriptor{"k": compile(m.t, "message State { "+fields+" }")}, "")
 }
 
 // stored returns the number of schemas, and the version of their actor.
 func (m memory) stored() (schemas int, version uint64) {
 	m.t.Helper()
-	known, err := Load(m.t.Context(), m, []string{"k"})
+	known, err := Load(m.t.Context(), m.store, []string{"k"})
 	if err != nil {
 		m.t.Fatal(err)
 	}
@@ -79,7 +79,7 @@ func TestHistoryStaysSmall(t *testing.T) {
 func TestRefusedProgramStoresNothing(t *testing.T) {
 	m := newMemory(t)
 	remember := func(a, b string) error {
-		return Remember(t.Context(), m, map[string]protoreflect.MessageDescriptor{"a": compile(t, "message State {"+a+"}"),
+		return Remember(t.Context(), m.store, map[string]protoreflect.MessageDescriptor{"a": compile(t, "message State {"+a+"}"),
 			"b": compile(t, "message State {"+b+"}")}, "")
 	}
 	if err := remember("", "int32 f = 1;"); err != nil {
@@ -99,13 +99,13 @@ func TestForget(t *testing.T) {
 	if err := m.remember("int32 f = 1;"); err != nil {
 		t.Fatal(err)
 	}
-	if had, err := Forget(t.Context(), m, "other"); had || err != nil {
+	if had, err := Forget(t.Context(), m.store, "other"); had || err != nil {
 		t.Errorf("Forget(other) = %v, %v", had, err)
 	}
 	if err := m.remember("string f = 1;"); !errors.Is(err, ErrRefused) {
 		t.Errorf("another kind was forgotten: %v", err)
 	}
-	if had, err := Forget(t.Context(), m, "k"); !had || err != nil {
+	if had, err := Forget(t.Context(), m.store, "k"); !had || err != nil {
 		t.Errorf("Forget(k) = %v, %v", had, err)
 	}
 	if err := m.remember("string f = 1;"); err != nil {
@@ -123,13 +123,13 @@ func TestManyKinds(t *testing.T) {
 	var all sync.WaitGroup
 	for range 4 {
 		all.Go(func() {
-			if err := Remember(t.Context(), m, kinds, ""); err != nil {
+			if err := Remember(t.Context(), m.store, kinds, ""); err != nil {
 				t.Error(err)
 			}
 		})
 	}
 	all.Wait()
-	known, err := Load(t.Context(), m, []string{"k0", "k19"})
+	known, err := Load(t.Context(), m.store, []string{"k0", "k19"})
 	if err != nil || len(known["k0"].Schemas) != 1 || len(known["k19"].Schemas) != 1 {
 		t.Errorf("the stored schemas are %v, %v", known, err)
 	}
@@ -139,7 +139,7 @@ func TestManyKinds(t *testing.T) {
 type small struct{ memory }
 
 func (s small) Limits() state.Limits {
-	l := s.memory.Limits()
+	l := s.memory.store.Limits()
 	l.Commits = 3
 	return l
 }

@@ -17,7 +17,7 @@ func collection(name, key, fields string) string {
 
 func (m memory) rememberRows(file, code string) *RefusedError {
 	m.t.Helper()
-	err := Remember(m.t.Context(), m, map[string]protoreflect.MessageDescriptor{RowsOf("k"): compile(m.t, file)}, code)
+	err := Remember(m.t.Context(), m.store, map[string]protoreflect.MessageDescriptor{RowsOf("k"): compile(m.t, file)}, code)
 	refused, ok := errors.AsType[*RefusedError](err)
 	if err != nil && !ok {
 		m.t.Fatal(err)
@@ -71,7 +71,7 @@ func TestChangesOfCollections(t *testing.T) {
 				break
 			}
 			if !withCode {
-				if _, err := Forget(t.Context(), m, "k"); err != nil {
+				if _, err := Forget(t.Context(), m.store, "k"); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -104,7 +104,7 @@ func TestResetKeepsRemovedCollections(t *testing.T) {
 func TestKindWithoutCollectionsStoresNothing(t *testing.T) {
 	m := newMemory(t)
 	m.rememberRows("message State {}", "")
-	if known, err := Load(t.Context(), m, []string{RowsOf("k")}); err != nil || known[RowsOf("k")].version != 0 {
+	if known, err := Load(t.Context(), m.store, []string{RowsOf("k")}); err != nil || known[RowsOf("k")].version != 0 {
 		t.Errorf("the store has %v, %v", known, err)
 	}
 }

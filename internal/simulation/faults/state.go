@@ -13,12 +13,29 @@ import (
 func (c *Connection) State(inner state.Store) state.Store {
 	s := stateStore{c}
 	return statetest.Wrap(inner, statetest.Hooks{
-		Commit: s.commit, Seal: s.seal, Load: s.load, Agenda: s.agenda, Rows: s.rows, Prune: s.prune,
+		Around: s.around, Commit: s.commit, Seal: s.seal, Rows: s.rows,
 		Close: func(func() error) error { return nil }, // the other nodes still use the store
 	})
 }
 
 type stateStore struct{ *Connection }
+
+// around gives faults to all requests that have no hook of their own.
+func (s stateStore) around(ctx context.Context, call statetest.Call, next func(context.Context) error) error {
+	switch call.Method {
+	case statetest.Commit, statetest.Seal, statetest.Rows:
+		return next(ctx)
+	case statetest.Load:
+		time.Sleep(time.Duration(s.stores.load.Load()))
+	}
+
+	share := s.stores.Trouble().Others
+	if call.Method == statetest.Prune {
+		share = s.stores.Trouble().Rows
+	}
+	_, err := read(ctx, s.Connection, share, func() (any, error) { return nil, next(ctx) })
+	return err
+}
 
 // commit takes time before and after the change. A few commits take much longer than the others.
 func (s stateStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
@@ -47,17 +64,6 @@ func (s stateStore) seal(ctx context.Context, seals []state.Seal, next statetest
 	return errs
 }
 
-func (s stateStore) load(ctx context.Context, a state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
-	time.Sleep(time.Duration(s.stores.load.Load()))
-	return read(ctx, s.Connection, s.stores.Trouble().Others, func() (state.Snapshot, error) { return next(ctx, a, fence) })
-}
-
-func (s stateStore) agenda(ctx context.Context, shard state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
-	return read(ctx, s.Connection, s.stores.Trouble().Others, func() ([]state.Entry, error) {
-		return next(ctx, shard, after, limit)
-	})
-}
-
 // rows takes time before and after the read, so that commits end meanwhile. Some pages end early, as those of large rows do.
 func (s stateStore) rows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	time.Sleep(s.stores.commits(0.5))
@@ -68,9 +74,4 @@ func (s stateStore) rows(ctx context.Context, q state.RowQuery, next statetest.R
 		page.More = true
 	}
 	return page, err
-}
-
-// prune fails as often as Rows.
-func (s stateStore) prune(ctx context.Context, p state.Pruning, next statetest.PruneFunc) (state.RowPosition, error) {
-	return read(ctx, s.Connection, s.stores.Trouble().Rows, func() (state.RowPosition, error) { return next(ctx, p) })
 }

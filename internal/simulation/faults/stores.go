@@ -25,7 +25,7 @@ type Trouble struct {
 	Commits float64
 	// Full is for the commits that the store refuses because it has no space.
 	Full float64
-	// Rows is for reads of rows, and Others for loads, seals and reads of agendas.
+	// Rows is for reading and pruning rows, and Others for all other requests to the state store, such as loads, seals and queries.
 	Rows, Others float64
 	// Metadata is for the requests and the watches of the metadata store. Leases have no faults.
 	Metadata float64

@@ -27,6 +27,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // site is a cluster of three nodes that host the actors of a lab, and a fourth one that knows them only by their schemas.
@@ -39,21 +40,21 @@ type site struct {
 
 // countingStore counts the commits that write accounts.
 type countingStore struct {
-	*memstate.Store
 	commits atomic.Int64
 }
 
-func (*countingStore) AllowsRows(state.Store) bool { return true }
+func (s *countingStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit, Limits: s.limits})
+}
 
-func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *countingStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if slices.ContainsFunc(commits, func(c state.Commit) bool { return c.Actor.Shard.Kind == labv1cajun.AccountKind && !c.Check }) {
 		s.commits.Add(1)
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
-func (s *countingStore) Limits() state.Limits {
-	limits := s.Store.Limits()
+func (s *countingStore) limits(limits state.Limits) state.Limits {
 	limits.Statements = 10 // which only previews have
 	return limits
 }
@@ -61,8 +62,8 @@ func (s *countingStore) Limits() state.Limits {
 // inLab runs a test in fake time. Alice has 500 cents.
 func inLab(t *testing.T, scripts map[string]dryrun.Script, test func(*site)) {
 	bubble.Test(t, func(t *testing.T) {
-		s := &site{T: t, lab: &dryrun.Lab{Scripts: scripts}, store: &countingStore{Store: memstate.New()}}
-		s.Cluster = cajuntest.Start(t, 0, cajun.WithState(s.store))
+		s := &site{T: t, lab: &dryrun.Lab{Scripts: scripts}, store: new(countingStore)}
+		s.Cluster = cajuntest.Start(t, 0, cajun.WithState(s.store.wrap(memstate.New())))
 		for range 3 {
 			s.Add(s.lab.Host())
 		}

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // rooms has a node that hosts rooms, and one that knows them only by their schema.
@@ -34,24 +35,21 @@ type rooms struct {
 	timeout time.Duration
 }
 
-// roomyStore has the limits of PostgreSQL for rows, and statements, which only previews have.
-type roomyStore struct{ *memstate.Store }
-
-func (roomyStore) AllowsRows(state.Store) bool { return true }
-
-func (s roomyStore) Limits() state.Limits {
-	limits := s.Store.Limits()
-	limits.Statements = 10
-	limits.CollectionRows = 20_000
-	limits.Bytes = 8 << 20
-	return limits
+// roomyStore gives a store the limits of PostgreSQL for rows, and statements, which only previews have.
+func roomyStore(store state.Store) state.Store {
+	return statetest.Wrap(store, statetest.Hooks{Limits: func(l state.Limits) state.Limits {
+		l.Statements = 10
+		l.CollectionRows = 20_000
+		l.Bytes = 8 << 20
+		return l
+	}})
 }
 
 // inRooms runs a test in fake time. The room "go" has 20 messages.
 func inRooms(t *testing.T, test func(*rooms)) {
 	bubble.Test(t, func(t *testing.T) {
 		s := &rooms{T: t}
-		c := cajuntest.Start(t, 0, cajun.WithState(roomyStore{memstate.New()}))
+		c := cajuntest.Start(t, 0, cajun.WithState(roomyStore(memstate.New())))
 		s.host, s.other = c.Node(c.Add(s.Host())), c.Node(c.Add())
 		time.Sleep(1234567 * time.Microsecond)
 		s.Fill(t, s.host, "go", 20)

@@ -15,8 +15,6 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
 type states = cajun.StateQuery[probev1cajun.AuctionPid, string, *probev1.AuctionState]
@@ -141,9 +139,9 @@ func TestStatesEnd(t *testing.T) {
 	})
 }
 
-// TestStatesInTransaction reads more actors than a transaction may call, from a store without the methods of state.Reader.
+// TestStatesInTransaction reads more actors than a transaction may call.
 func TestStatesInTransaction(t *testing.T) {
-	c := cajuntest.Start(t, 1, host(), cajun.WithState(struct{ state.Store }{memstate.New()}))
+	c := cajuntest.Start(t, 1, host())
 	for i := range 300 {
 		put(t, c.Node(0), fmt.Sprint(i), &probev1.AuctionState{Price: 1})
 	}

@@ -32,6 +32,7 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 type person struct{ state *staffv1.Person }
@@ -131,15 +132,15 @@ func TestUniqueWithSeveralFields(t *testing.T) {
 	}
 }
 
-// finder counts the searches of a database.
-type finder struct {
-	state.Store
-	finds *atomic.Int64
-}
-
-func (f finder) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	f.finds.Add(1)
-	return f.Store.Find(ctx, r)
+// finder returns a database that counts its searches.
+func finder(finds *atomic.Int64) state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {
+		switch call.Method {
+		case statetest.Find, statetest.Read, statetest.Count:
+			finds.Add(1)
+		}
+		return nil
+	}})
 }
 
 // TestQueryOfHomeAsksOneDatabase asks on a host, on a node without a state store, and through a gateway.
@@ -147,7 +148,7 @@ func TestQueryOfHomeAsksOneDatabase(t *testing.T) {
 	t.Parallel()
 	finds := new(atomic.Int64)
 	ctx := t.Context()
-	store := spread.New(finder{memstate.New(), finds}, finder{memstate.New(), finds}, finder{memstate.New(), finds})
+	store := spread.New(finder(finds), finder(finds), finder(finds))
 	c := cajuntest.Start(t, 0)
 	c.Add(cajun.WithState(store), staffv1cajun.HostEmployee(newPerson))
 	edge := c.Node(c.Add(cajun.WithState(nil), gateway.With("127.0.0.1:0", gateway.WithQueries(staffv1cajun.EmployeeKind))))

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 type auction struct{ state *probev1.AuctionState }
@@ -34,9 +35,12 @@ func (a *auction) Put(_ context.Context, r *probev1.PutRequest) (*probev1.PutRes
 
 // countedQueries counts the requests of queries. Scan fails, so the node builds no index again.
 type countedQueries struct {
-	state.Store
 	ignoresWitness bool
 	requests       atomic.Int64
+}
+
+func (s *countedQueries) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load, Scan: s.scan, Find: s.find, Count: s.count, Read: s.read})
 }
 
 func (s *countedQueries) pass(r state.Range) state.Range {
@@ -50,35 +54,35 @@ func (s *countedQueries) pass(r state.Range) state.Range {
 // inQuery is a key in the context of a query.
 type inQuery struct{}
 
-func (s *countedQueries) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *countedQueries) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if ctx.Value(inQuery{}) != nil {
 		s.requests.Add(1)
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
 
-func (s *countedQueries) Scan(context.Context, state.Shard, string, int) ([]state.Stored, error) {
+func (s *countedQueries) scan(context.Context, state.Shard, string, int, statetest.ScanFunc) ([]state.Stored, error) {
 	return nil, errors.New("the test allows no pass over the actors")
 }
 
-func (s *countedQueries) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	return s.Store.Find(ctx, s.pass(r))
+func (s *countedQueries) find(ctx context.Context, r state.Range, next statetest.FindFunc) ([]state.Found, error) {
+	return next(ctx, s.pass(r))
 }
 
-func (s *countedQueries) Count(ctx context.Context, r state.Range) (int, error) {
-	return s.Store.Count(ctx, s.pass(r))
+func (s *countedQueries) count(ctx context.Context, r state.Range, next statetest.CountFunc) (int, error) {
+	return next(ctx, s.pass(r))
 }
 
-func (s *countedQueries) Read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool) error {
-	return s.Store.Read(ctx, s.pass(r), row, yield)
+func (s *countedQueries) read(ctx context.Context, r state.Range, row string, yield func(state.FoundActor) bool, next statetest.ReadFunc) error {
+	return next(ctx, s.pass(r), row, yield)
 }
 
 func TestRequestsOfQueries(t *testing.T) {
 	t.Parallel()
-	t.Run("memory", func(t *testing.T) { testQueries(t, &countedQueries{Store: memstate.New()}, 1) })
-	t.Run("older store", func(t *testing.T) { testQueries(t, &countedQueries{Store: memstate.New(), ignoresWitness: true}, 2) })
+	t.Run("memory", func(t *testing.T) { testQueries(t, memstate.New(), new(countedQueries), 1) })
+	t.Run("no witness", func(t *testing.T) { testQueries(t, memstate.New(), &countedQueries{ignoresWitness: true}, 2) })
 	t.Run("spread", func(t *testing.T) {
-		testQueries(t, &countedQueries{Store: spread.New(memstate.New(), &countedQueries{Store: memstate.New(), ignoresWitness: true})}, 2)
+		testQueries(t, spread.New(memstate.New(), (&countedQueries{ignoresWitness: true}).wrap(memstate.New())), new(countedQueries), 2)
 	})
 	t.Run("postgres", func(t *testing.T) {
 		store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t)))
@@ -86,7 +90,7 @@ func TestRequestsOfQueries(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { store.Close() })
-		testQueries(t, &countedQueries{Store: store}, 1)
+		testQueries(t, store, new(countedQueries), 1)
 	})
 	t.Run("etcd", func(t *testing.T) {
 		thorough.Only(t, "a second store takes long")
@@ -104,7 +108,7 @@ func TestRequestsOfQueries(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		testQueries(t, &countedQueries{Store: store}, 1)
+		testQueries(t, store, new(countedQueries), 1)
 	})
 }
 
@@ -128,7 +132,8 @@ func queries(node *cajun.Node) map[string]func(context.Context, string) (int, er
 
 // testQueries counts the requests of queries. Then it makes the index incomplete behind the back of the nodes, as a node without the
 // index does when it joins. Each kind of query has its own node, so each one begins with an outdated status.
-func testQueries(t *testing.T, store *countedQueries, requests int64) {
+func testQueries(t *testing.T, inner state.Store, counter *countedQueries, requests int64) {
+	store := counter.wrap(inner)
 	ctx := context.WithValue(t.Context(), inQuery{}, true)
 	c := cajuntest.Start(t, 3, cajun.WithState(store),
 		probev1cajun.HostAuction(func(_ *cajun.Self, s *probev1.AuctionState) (*auction, error) { return &auction{s}, nil }))
@@ -139,7 +144,7 @@ func testQueries(t *testing.T, store *countedQueries, requests int64) {
 	ways := []string{"count", "keys", "states"}
 	for i, way := range ways {
 		for n, seller := range []string{"Mei", "Mei", "nobody"} {
-			store.requests.Store(0)
+			counter.requests.Store(0)
 			found, err := queries(c.Node(i))[way](ctx, seller)
 			if err != nil || (found == 1) != (seller == "Mei") {
 				t.Errorf("%s of %s: %d, %v", way, seller, found, err)
@@ -148,7 +153,7 @@ func testQueries(t *testing.T, store *countedQueries, requests int64) {
 			if requests > 1 && way == "states" {
 				most++ // before the first state, and after the last one
 			}
-			if got := store.requests.Load(); (n > 0 && got > most) || got < requests {
+			if got := counter.requests.Load(); (n > 0 && got > most) || got < requests {
 				t.Errorf("%s of %s: %d requests, want %d", way, seller, got, requests)
 			}
 		}

@@ -18,8 +18,6 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/metadata/memmeta"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -226,16 +224,6 @@ func TestOutageOfReadsEndsWithTheDeadline(t *testing.T) {
 			t.Errorf("the call has returned %v during the outage, and %v after it", err, again)
 		}
 	}, cajun.WithRowCache(1))
-}
-
-func TestStoreWithoutCollectionsIsRefused(t *testing.T) {
-	node, err := cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(struct{ state.Store }{memstate.New()}), new(shelves).host())
-	if err == nil {
-		node.Close()
-	}
-	if err == nil || !strings.Contains(err.Error(), "state.RowStore") {
-		t.Errorf("the start has returned %v", err)
-	}
 }
 
 // TestGroupIsBuiltAgain fills a group right after its deletion, with the same keys and with keys between them. The cluster is

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // earlierShelf is an actor of the program before that of shelf.
@@ -34,8 +35,8 @@ func (s *earlierShelf) Put(ctx context.Context, r *earlierv1.ShelfRow) (*earlier
 // afterEarlierProgram returns a cluster whose actor "a" has got one old row in each collection from the earlier program. Its only node
 // runs the present program with some options.
 func afterEarlierProgram(t *testing.T, opts ...cajun.Option) *shelves {
-	w := &shelves{store: &watched{Store: memstate.New(), collections: make(map[state.Actor]map[uint64]bool)}}
-	w.Cluster = cajuntest.Start(t, 0, cajun.WithState(w.store), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	w := &shelves{store: &watched{inner: memstate.New(), collections: make(map[state.Actor]map[uint64]bool)}}
+	w.Cluster = cajuntest.Start(t, 0, cajun.WithState(w.store.wrapped()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	earlier := w.Node(w.Add(earlierv1cajun.HostShelf(func(self *cajun.Self, _ *earlierv1.ShelfState) (*earlierShelf, error) {
 		return &earlierShelf{earlierv1cajun.NewShelfCollections(self)}, nil
 	})))
@@ -79,12 +80,14 @@ func TestWidenedKeyGoesOn(t *testing.T) {
 	})
 }
 
-// damaging is a store that stores the second line of each actor with a value that does not fit its field.
-type damaging struct{ *memstate.Store }
+// damaging stores the second line of each actor with a value that does not fit its field.
+type damaging struct{}
 
-func (damaging) AllowsRows(state.Store) bool { return true }
+func (d damaging) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: d.commit})
+}
 
-func (d damaging) Commit(ctx context.Context, commits []state.Commit) error {
+func (d damaging) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		for _, change := range c.Collections {
 			if len(change.Put) > 1 {
@@ -92,12 +95,12 @@ func (d damaging) Commit(ctx context.Context, commits []state.Commit) error {
 			}
 		}
 	}
-	return d.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 func TestUnreadableRowFailsOnlyItsRead(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w := startShelves(t, damaging{memstate.New()}, 1)
+		w := startShelves(t, damaging{}.wrap(memstate.New()), 1)
 		w.do(t, "a", appending("a", "b", "c"))
 		w.unload()
 		w.do(t, "a", func(ctx context.Context, s *shelf) error {
@@ -118,7 +121,7 @@ func TestFormerOwnerReadsNoRows(t *testing.T) {
 		defer cancel()
 		_ = w.write(ctx, w.Client(), "a", func(ctx context.Context, s *shelf) error {
 			for actor := range w.store.collections {
-				w.store.Seal(ctx, []state.Seal{{Shard: actor.Shard, Fence: state.Fence{Epoch: s.self.Epoch() + 1, Session: "next"}}})
+				w.store.inner.Seal(ctx, []state.Seal{{Shard: actor.Shard, Fence: state.Fence{Epoch: s.self.Epoch() + 1, Session: "next"}}})
 			}
 			_, err := s.Lines.First(ctx)
 			errs = append(errs, err)

@@ -65,7 +65,7 @@ func (w *shelves) partner(t *testing.T, of string, sameNode bool) string {
 		w.do(t, key, appending()) // a shard gets its owner with the first call
 		node = w.Owner(pid)
 		shard, _ := w.Node(node).Cluster().Owner(pid)
-		return w.store.Limits().Partition(state.Shard{Number: shard.Number}), node
+		return w.store.inner.Limits().Partition(state.Shard{Number: shard.Number}), node
 	}
 	partition, node := place(of)
 	fallback := ""
@@ -418,7 +418,7 @@ func anotherKeyIsRefused(t *testing.T, w *shelves) {
 		later := protosource.Compile(t, `syntax = "proto3"; import "cajun/v1/options.proto";
 			message Rows { repeated Row renamed = 1 [(cajun.v1.rows).key = "`+key+`"]; } message Row { int64 number = 1; string name = 2; }`)
 		rows := map[string]protoreflect.MessageDescriptor{stateschema.RowsOf(probev1cajun.ShelfKind): later.Messages().Get(0)}
-		return stateschema.Remember(t.Context(), w.store, rows, "")
+		return stateschema.Remember(t.Context(), w.store.inner, rows, "")
 	}
 	if err := start("name"); !strings.Contains(fmt.Sprint(err), "[key: string name = 2]") {
 		t.Errorf("with another key, the error is %v", err)

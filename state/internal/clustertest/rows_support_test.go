@@ -18,13 +18,14 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 type row = probev1.ShelfRow
 
-// watched is a store that counts what the nodes do with collections, and disturbs it.
+// watched counts what the nodes do with collections, and disturbs it.
 type watched struct {
-	state.Store
+	inner                    state.Store
 	reads, readRows, written atomic.Int64
 	// failing is the number of reads of collections that still fail.
 	failing atomic.Int64
@@ -36,9 +37,13 @@ type watched struct {
 	collections map[state.Actor]map[uint64]bool
 }
 
-func (w *watched) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (w *watched) wrapped() state.Store {
+	return statetest.Wrap(w.inner, statetest.Hooks{Rows: w.rows, Commit: w.commit})
+}
+
+func (w *watched) rows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if q.Collection == state.RecordRows {
-		return state.RowsOf(ctx, w.Store, q)
+		return next(ctx, q)
 	}
 	if f := w.beforeRead.Load(); f != nil {
 		(*f)()
@@ -46,13 +51,13 @@ func (w *watched) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, er
 	if w.failing.Load() > 0 && w.failing.Add(-1) >= 0 {
 		return state.RowPage{}, errors.New("the test has cut the connection")
 	}
-	page, err := state.RowsOf(ctx, w.Store, q)
+	page, err := next(ctx, q)
 	w.reads.Add(1)
 	w.readRows.Add(int64(len(page.Rows)))
 	return page, err
 }
 
-func (w *watched) Commit(ctx context.Context, commits []state.Commit) error {
+func (w *watched) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		if f := w.hold.Load(); f != nil && len(c.Collections) > 0 {
 			(*f)()
@@ -67,7 +72,7 @@ func (w *watched) Commit(ctx context.Context, commits []state.Commit) error {
 		}
 		w.mu.Unlock()
 	}
-	return w.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // stored returns the number of rows that the store has for the actors with a key, also the deleted ones.
@@ -78,7 +83,7 @@ func (w *watched) stored(t *testing.T, key string) (n int) {
 	for actor, ids := range w.collections {
 		for id := range ids {
 			for span, more := state.AllKeys(), actor.Key == key; more; {
-				page, err := state.RowsOf(t.Context(), w.Store, state.RowQuery{Actor: actor, Collection: id, Spans: []state.Span{span}, Limit: 1000})
+				page, err := w.inner.Rows(t.Context(), state.RowQuery{Actor: actor, Collection: id, Spans: []state.Span{span}, Limit: 1000})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -105,8 +110,8 @@ type shelves struct {
 }
 
 func startShelves(t *testing.T, store state.Store, nodes int, opts ...cajun.Option) *shelves {
-	w := &shelves{store: &watched{Store: store, collections: make(map[state.Actor]map[uint64]bool)}}
-	w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), w.host(), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...))
+	w := &shelves{store: &watched{inner: store, collections: make(map[state.Actor]map[uint64]bool)}}
+	w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store.wrapped()), w.host(), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...))
 	return w
 }
 

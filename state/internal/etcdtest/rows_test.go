@@ -19,9 +19,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// meter is a store that counts its transactions, the bytes of their responses, and the keys that etcd sorts.
+// meter counts the transactions of a store, the bytes of their responses, and the keys that etcd sorts.
 type meter struct {
-	state.Store
+	store                   state.Store
 	t                       *testing.T
 	requests, bytes, sorted atomic.Int64
 	// held stops the requests while a test has it.
@@ -39,9 +39,9 @@ func newMeter(t *testing.T) *meter {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.Store = stores(client)(t)
-	t.Cleanup(func() { m.Close(); client.Close() })
-	if err := errors.Join(m.Seal(t.Context(), []state.Seal{{Shard: meterShard, Fence: meterFence}})...); err != nil {
+	m.store = stores(client)(t)
+	t.Cleanup(func() { m.store.Close(); client.Close() })
+	if err := errors.Join(m.store.Seal(t.Context(), []state.Seal{{Shard: meterShard, Fence: meterFence}})...); err != nil {
 		t.Fatal(err)
 	}
 	return m
@@ -71,7 +71,7 @@ func (m *meter) fill(key string, n, size int) state.Actor {
 		rows[i] = state.Row{Name: fmt.Sprintf("k/%05d", i), Value: make([]byte, size)}
 	}
 	for version, part := range slices.Collect(slices.Chunk(rows, min(120, 400<<10/size))) {
-		err := m.Commit(m.t.Context(), []state.Commit{{Actor: a, Fence: meterFence, Version: uint64(version), Put: part,
+		err := m.store.Commit(m.t.Context(), []state.Commit{{Actor: a, Fence: meterFence, Version: uint64(version), Put: part,
 			Collections: []state.CollectionChange{{Collection: 1 << 32, Put: part}}}})
 		if err != nil {
 			m.t.Fatal(err)
@@ -106,7 +106,7 @@ func TestCostOfRows(t *testing.T) {
 	for _, descending := range []bool{false, true} {
 		page := func(a state.Actor) func() error {
 			return func() error {
-				_, err := state.RowsOf(t.Context(), m.Store, state.RowQuery{Actor: a, Collection: 1 << 32, Spans: []state.Span{state.AllKeys()},
+				_, err := state.RowsOf(t.Context(), m.store, state.RowQuery{Actor: a, Collection: 1 << 32, Spans: []state.Span{state.AllKeys()},
 					Limit: 60, Descending: descending})
 				return err
 			}
@@ -115,15 +115,15 @@ func TestCostOfRows(t *testing.T) {
 		m.want("a page of large rows", 3, 2*state.PageBytes, page(large))
 	}
 	cut := state.WithFirstRows(t.Context(), &state.FirstRows{Prefixes: []string{"k/"}, Limit: 20})
-	m.want("a load", 2, 30<<10, func() error { _, err := m.Load(cut, many, meterFence); return err })
-	m.want("a scan", 2, 8<<20, func() error { _, err := m.Scan(cut, meterShard, "", 1); return err })
+	m.want("a load", 2, 30<<10, func() error { _, err := m.store.Load(cut, many, meterFence); return err })
+	m.want("a scan", 2, 8<<20, func() error { _, err := m.store.Scan(cut, meterShard, "", 1); return err })
 	m.want("100 loads", 2*(4+4), 100*30<<10, func() error {
 		var waiting, all sync.WaitGroup
 		errs := make([]error, 100)
 		m.held.Lock()
 		for i := range errs {
 			waiting.Add(1)
-			all.Go(func() { _, errs[i] = m.Load(waitingContext{cut, sync.OnceFunc(waiting.Done)}, many, meterFence) })
+			all.Go(func() { _, errs[i] = m.store.Load(waitingContext{cut, sync.OnceFunc(waiting.Done)}, many, meterFence) })
 		}
 		waiting.Wait()
 		m.held.Unlock()

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/features/applications/gen/room/v1/roomv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // TestChat checks that the history has exactly the last messages, and that a watcher gets each message once.
@@ -20,8 +21,8 @@ func TestChat(t *testing.T) {
 	const users, posts, keep = 6, 150, 700
 	bubble.Test(t, func(t *testing.T) {
 		ctx := t.Context()
-		store := newSlow(t)
-		c := start(t, store, hostChat())
+		store := memstate.New()
+		c := start(t, slowed(t, store), hostChat())
 		room := roomv1cajun.NewRoomPid(c.Client(), "go")
 		for user := range users {
 			must(room.Join(ctx, &roomv1.JoinRequest{User: fmt.Sprint(user), Keep: keep}))

@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const nodes = 3
@@ -25,18 +25,19 @@ func start(t *testing.T, store state.Store, hosts cajun.Option) *cajuntest.Clust
 
 // slow is a store in memory whose commits take time, so that handlers read rows whose commit is on its way.
 type slow struct {
-	*memstate.Store
 	random seed.Random
 }
 
-func newSlow(t *testing.T) slow { return slow{memstate.New(), seed.For(t)} }
+func (s slow) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
 
-func (slow) AllowsRows(state.Store) bool { return true }
+func slowed(t *testing.T, store state.Store) state.Store { return slow{seed.For(t)}.wrap(store) }
 
-func (s slow) Commit(ctx context.Context, commits []state.Commit) error {
+func (s slow) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	time.Sleep(s.random.Below(2 * time.Millisecond))
 	defer time.Sleep(s.random.Below(2 * time.Millisecond))
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // whileNodesDie lets each client do its work so many times, on a link that repeats and reorders messages. Meanwhile it kills the owner of

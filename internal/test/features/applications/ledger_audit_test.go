@@ -14,6 +14,7 @@ import (
 	ledgerv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1"
 	"github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1/ledgerv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/state/memstate"
 )
 
 func second(n int) *timestamppb.Timestamp { return &timestamppb.Timestamp{Seconds: int64(n)} }
@@ -23,8 +24,8 @@ func TestLedger(t *testing.T) {
 	const pairs, rounds = 3, 50
 	bubble.Test(t, func(t *testing.T) {
 		ctx := t.Context()
-		store := newSlow(t)
-		c := start(t, store, hostLedger())
+		store := memstate.New()
+		c := start(t, slowed(t, store), hostLedger())
 		alice := ledgerv1cajun.NewAccountPid(c.Client(), "alice")
 		bob := ledgerv1cajun.NewAccountPid(c.Client(), "bob")
 		whileNodesDie(t, c, func() int { return c.Owner(alice) }, 2*pairs, rounds, func(client, i int) {

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 
@@ -121,7 +122,7 @@ func (s *sales) deliver(t *testing.T, d tpccv1cajun.DistrictPid, district int) b
 // TestTPCC checks that the numbers of the orders have no gap, that each order is delivered once, and that the stock lacks what was sold.
 func TestTPCC(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := start(t, newSlow(t), hostTPCC())
+		c := start(t, slowed(t, memstate.New()), hostTPCC())
 		client := c.Client()
 		s := sell(t, c, client, 40)
 		numbered := 0

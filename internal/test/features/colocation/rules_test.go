@@ -29,6 +29,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 func one() *officev1.AddRequest { return &officev1.AddRequest{N: 1} }
@@ -299,15 +300,18 @@ func TestTransactionOfTwoHomes(t *testing.T) {
 
 // heldStore lets commits wait for the end of a context, if it has one.
 type heldStore struct {
-	*memstate.Store
 	until atomic.Pointer[context.Context]
 }
 
-func (s *heldStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *heldStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *heldStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if until := s.until.Load(); until != nil {
 		<-(*until).Done()
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestTimersOfOneHome lets 100 timers of one shard become due while no commit ends for 1.5 s. It counts the handlers that have run
@@ -317,9 +321,9 @@ func TestTimersOfOneHome(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			var runs atomic.Int64
 			kind := &cajun.Kind{Name: "t.Invoice", Shards: 1, Home: home}
-			store := &heldStore{Store: memstate.New()}
+			store := new(heldStore)
 			remind := cajun.NewOneWay[*officev1.AddRequest](kind, "Remind", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-			c := cajuntest.Start(t, 1, cajun.WithState(store), cajun.HostWithState(kind, newSum,
+			c := cajuntest.Start(t, 1, cajun.WithState(store.wrap(memstate.New())), cajun.HostWithState(kind, newSum,
 				cajun.HandleOneWay(remind, func(s *sum, ctx context.Context, r *officev1.AddRequest) error {
 					runs.Add(1)
 					return s.Tell(ctx, r)

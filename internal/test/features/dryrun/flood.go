@@ -10,22 +10,25 @@ import (
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // SlowStore returns a store that writes 100 commits per second, one after the other. It is for fake time.
-func SlowStore(s state.Store) state.Store { return slowStore{s, make(chan struct{}, 1)} }
+func SlowStore(s state.Store) state.Store { return slowStore{make(chan struct{}, 1)}.wrap(s) }
 
 type slowStore struct {
-	state.Store
 	disk chan struct{}
 }
 
-// Commit implements state.Store.
-func (s slowStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s slowStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s slowStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.disk <- struct{}{}
 	defer func() { <-s.disk }()
 	time.Sleep(time.Duration(len(commits)) * 10 * time.Millisecond)
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // Flood calls Run of 400 new accounts per second, until stop is called.

@@ -16,18 +16,22 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // ledgerStore counts the commits of one actor, and can refuse one.
 type ledgerStore struct {
-	state.Store
 	mu     sync.Mutex
 	key    string
 	count  int
 	refuse bool // refuse the next commit
 }
 
-func (s *ledgerStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *ledgerStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *ledgerStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.mu.Lock()
 	i := slices.IndexFunc(commits, func(c state.Commit) bool { return c.Actor.Key == s.key })
 	refuse := i >= 0 && s.refuse
@@ -39,7 +43,7 @@ func (s *ledgerStore) Commit(ctx context.Context, commits []state.Commit) error 
 	if refuse {
 		return &state.ConflictError{Actor: commits[i].Actor}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // watch counts the commits of an actor from now on. With refuse, the first one fails.
@@ -64,8 +68,8 @@ func inBatches(t *testing.T, f func(t *testing.T, w *world, store *ledgerStore, 
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				store := &ledgerStore{Store: memstate.New()}
-				w := newWorld(t, 2, cajun.WithState(store))
+				store := new(ledgerStore)
+				w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 				f(t, w, store, w.counterOn(0, owner, "a"))
 			})
 		})
@@ -132,8 +136,8 @@ func TestCallersShareCommitsAgain(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		const callers, rounds = 4, 40
-		store := &ledgerStore{Store: &slowStore{memstate.New(), time.Millisecond}}
-		pid := newWorld(t, 1, cajun.WithState(store)).counterOn(0, 0, "a")
+		store := new(ledgerStore)
+		pid := newWorld(t, 1, cajun.WithState(store.wrap(slowStore(memstate.New(), time.Millisecond)))).counterOn(0, 0, "a")
 		store.watch(key(pid), false)
 		var all sync.WaitGroup
 		for range callers {

@@ -31,7 +31,7 @@ type payers struct {
 
 // newPayers starts a cluster whose state store needs 10 ms for a commit.
 func newPayers(t *testing.T, opts ...cajun.Option) *payers {
-	w := newWorld(t, 3, append(opts, cajun.WithState(&slowStore{memstate.New(), 10 * time.Millisecond}))...)
+	w := newWorld(t, 3, append(opts, cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond)))...)
 	w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 	p := &payers{world: w, shop: w.counterOn(0, 0, "shop")}
 	for _, name := range []string{"a", "b", "c", "d", "e", "f"} { // the mailboxes of counters are small
@@ -157,7 +157,7 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 1, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+				w := newWorld(t, 1, cajun.WithState(slowStore(memstate.New(), time.Second)))
 				ctx := testContext(t)
 				shop := w.counterOn(0, 0, "shop")
 				told := make(chan struct{}, 10)

@@ -20,8 +20,8 @@ func TestReadOfRefusedChange(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		const commit = 100 * time.Millisecond
-		store := &fullStore{Store: memstate.New()}
-		w := newWorld(t, 1, cajun.WithState(&slowStore{store, commit}))
+		store := new(fullStore)
+		w := newWorld(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		reader := w.counterOn(0, 0, "reader")
@@ -52,8 +52,8 @@ func TestReadOfRefusedChange(t *testing.T) {
 func TestMessageOfRefusedTransaction(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &fullStore{Store: memstate.New()}
-		w := newWorld(t, 1, cajun.WithState(&slowStore{store, 100 * time.Millisecond}))
+		store := new(fullStore)
+		w := newWorld(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), 100*time.Millisecond)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		payer := w.counterOn(0, 0, "payer")
@@ -120,8 +120,8 @@ func TestMessageOfForgottenActor(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		const commit = 100 * time.Millisecond
-		store := &fullStore{Store: memstate.New()}
-		w := newWorld(t, 1, cajun.WithState(&slowStore{store, commit}))
+		store := new(fullStore)
+		w := newWorld(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		payer := w.counterOn(0, 0, "payer")

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestUnstoredStateStaysOnNode is TestUnstoredStateStaysInside for a busy actor that another node calls. While a change of it is
@@ -44,7 +45,7 @@ func TestUnstoredStateStaysOnNode(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+				w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
 				ctx := testContext(t)
 				root := w.counterOn(0, 0, "root")
 				shop := w.counterOn(0, 1, "shop")
@@ -96,8 +97,8 @@ func TestRefusedChangeOfBothWays(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
 				const commit = 100 * time.Millisecond
-				store := &fullStore{Store: memstate.New()}
-				w := newWorld(t, 2, cajun.WithState(&slowStore{store, commit}))
+				store := new(fullStore)
+				w := newWorld(t, 2, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
 				ctx := testContext(t)
 				shop := w.counterOn(0, 0, "shop")
 				root := w.counterOn(0, 0, "root")
@@ -164,15 +165,18 @@ func TestRefusedChangeOfBothWays(t *testing.T) {
 	}
 }
 
-// lateStore is a state store that delays each commit by the present pause.
+// lateStore delays each commit by the present pause.
 type lateStore struct {
-	state.Store
 	pause atomic.Int64
 }
 
-func (s *lateStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *lateStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *lateStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	during(time.Duration(s.pause.Load()))
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestLateStorer checks a transaction that another node stores after the root's node has stopped waiting. It must have its effect
@@ -180,8 +184,8 @@ func (s *lateStore) Commit(ctx context.Context, commits []state.Commit) error {
 func TestLateStorer(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &lateStore{Store: memstate.New()}
-		w := newWorld(t, 2, cajun.WithState(store))
+		store := new(lateStore)
+		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		ctx := testContext(t)
 		root := w.counterOn(0, 0, "root")
 		shop := w.counterOn(0, 1, "shop")
@@ -199,20 +203,25 @@ func TestLateStorer(t *testing.T) {
 	})
 }
 
-// deafStore is a state store that another node seals when it has stored a commit of the actor with this key. The old owner gets
+// deafStore another node seals when it has stored a commit of the actor with this key. The old owner gets
 // no answer.
 type deafStore struct {
-	state.Store
-	key atomic.Pointer[string]
+	inner state.Store
+	key   atomic.Pointer[string]
 }
 
-func (s *deafStore) Commit(ctx context.Context, commits []state.Commit) error {
-	err := s.Store.Commit(ctx, commits)
+func (s *deafStore) wrap(inner state.Store) state.Store {
+	s.inner = inner
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *deafStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+	err := next(ctx, commits)
 	key := s.key.Load()
 	for _, c := range commits {
 		if key != nil && c.Actor.Key == *key && err == nil && s.key.CompareAndSwap(key, nil) {
 			seal := state.Seal{Shard: c.Actor.Shard, Fence: state.Fence{Epoch: c.Fence.Epoch + 1, Session: "other"}}
-			return errors.Join(append(s.Seal(ctx, []state.Seal{seal}), errRehearsed)...)
+			return errors.Join(append(s.inner.Seal(ctx, []state.Seal{seal}), errRehearsed)...)
 		}
 	}
 	return err
@@ -223,8 +232,8 @@ func (s *deafStore) Commit(ctx context.Context, commits []state.Commit) error {
 func TestUnknownCommitOfRoot(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &deafStore{Store: memstate.New()}
-		w := newWorld(t, 2, cajun.WithState(store))
+		store := new(deafStore)
+		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		ctx := testContext(t)
 		root := w.counterOn(0, 0, "root")
 		shop := w.counterOn(0, 1, "shop")
@@ -239,23 +248,26 @@ func TestUnknownCommitOfRoot(t *testing.T) {
 	})
 }
 
-// fickleStore is a state store that needs a second for the first commit after a call of begin, and refuses the next one
+// fickleStore needs a second for the first commit after a call of begin, and refuses the next one
 // because of another actor.
 type fickleStore struct {
-	state.Store
 	left atomic.Int32
+}
+
+func (s *fickleStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
 }
 
 func (s *fickleStore) begin() { s.left.Store(2) }
 
-func (s *fickleStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *fickleStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	switch s.left.Add(-1) {
 	case 1:
 		during(time.Second)
 	case 0:
 		return &state.ConflictError{Actor: state.Actor{Key: "another"}}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestRepeatOfAtomicallyBehindRefusal repeats the request to store a transaction of Atomically. The repeat waits for a later
@@ -263,8 +275,8 @@ func (s *fickleStore) Commit(ctx context.Context, commits []state.Commit) error 
 func TestRepeatOfAtomicallyBehindRefusal(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &fickleStore{Store: memstate.New()}
-		w := newWorld(t, 2, cajun.WithState(store))
+		store := new(fickleStore)
+		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 1, "shop")
 		runs := 0

@@ -15,20 +15,24 @@ import (
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// slowAlone is a store that is slower for commits with one actor only, if that is the one with this key.
+// slowAlone is slower for commits with one actor only, if that is the one with this key.
 type slowAlone struct {
-	state.Store
 	key atomic.Pointer[string]
 }
 
-func (s *slowAlone) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *slowAlone) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *slowAlone) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if key := s.key.Load(); key != nil && len(commits) == 1 && commits[0].Actor.Key == *key {
 		during(30 * time.Millisecond)
 	}
 	during(20 * time.Millisecond)
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestBusyActorBesideUnstoredOne makes a transaction change a busy actor of another node, and an actor of its own node with
@@ -39,8 +43,8 @@ func TestBusyActorBesideUnstoredOne(t *testing.T) {
 		t.Run(order, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				store := &slowAlone{Store: memstate.New()}
-				w := newWorld(t, 2, cajun.WithState(store))
+				store := new(slowAlone)
+				w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 				w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 				ctx := testContext(t)
 				root := w.counterOn(0, 0, "root")

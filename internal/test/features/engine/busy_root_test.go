@@ -21,7 +21,7 @@ func TestBusyRootOfRemoteActor(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		const commit, callers, n = 10 * time.Millisecond, 4, 10
-		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), commit}))
+		w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), commit)))
 		w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 		shop := w.counterOn(0, 0, "shop")
 		ledger := w.counterOn(0, 1, "ledger")
@@ -50,7 +50,7 @@ func TestBusyRootOfRemoteActor(t *testing.T) {
 func TestBusyRootOfBusyActor(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+		w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
 		ctx := testContext(t)
 		root := w.counterOn(0, 0, "root")
 		ledger := w.counterOn(0, 1, "ledger")
@@ -93,7 +93,7 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 func TestTwoRootsInOneCommit(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+		w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
 		first := w.counterOn(0, 0, "first")
 		second := w.counterOn(0, 0, "second")
 		ledger := w.counterOn(0, 1, "ledger")

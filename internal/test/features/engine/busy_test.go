@@ -39,7 +39,7 @@ func TestBusyParticipant(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 1, cajun.WithState(&slowStore{memstate.New(), commit}))
+				w := newWorld(t, 1, cajun.WithState(slowStore(memstate.New(), commit)))
 				shop := w.counterOn(0, 0, "shop")
 				w.on("sell", does)
 				w.chain("pay", step{shop, &probev1.AddRequest{Amount: 1, Script: "sell"}})
@@ -76,7 +76,7 @@ func TestBusyParticipant(t *testing.T) {
 func TestUnstoredStateStaysInside(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+		w := newWorld(t, 1, cajun.WithState(slowStore(memstate.New(), time.Second)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		a := w.counterOn(0, 0, "a")
@@ -126,7 +126,7 @@ func TestActorOfBothWays(t *testing.T) {
 		t.Run(script, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), 50 * time.Millisecond}))
+				w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), 50*time.Millisecond)))
 				ctx := testContext(t)
 				shop := w.counterOn(0, 0, "shop")
 				root := w.counterOn(0, 0, "root")

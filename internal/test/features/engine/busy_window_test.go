@@ -51,7 +51,7 @@ func TestManyCallsWaitForTransaction(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				const payers, others, limit = 30, 2 * guarantee.MaxOutstanding, 10 * time.Second
 				var prices sync.Map
-				w := newWorld(t, 2, cajun.WithState(&slowStore{memstate.New(), 10 * time.Millisecond}),
+				w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond)),
 					probev1cajun.HostAuction(func(self *cajun.Self, st *probev1.AuctionState) (*bidder, error) {
 						prices.Store(self.Key(), st)
 						return &bidder{self, st}, nil

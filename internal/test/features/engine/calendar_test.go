@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // nightly is due at 2:30 in Berlin. Tests with fake time begin on 1 January 2000.
@@ -136,16 +137,18 @@ func TestCalendarSetByItsCall(t *testing.T) {
 	})
 }
 
-// withoutZones is a state store that returns an unknown zone in the place of Berlin while unknown is true. So the node is in
+// withoutZones returns an unknown zone in the place of Berlin while unknown is true. So the node is in
 // the same situation as one without a list of time zones.
 type withoutZones struct {
-	state.Store
 	unknown atomic.Bool
 }
 
-// Load implements state.Store.
-func (s *withoutZones) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
-	found, err := s.Store.Load(ctx, actor, fence)
+func (s *withoutZones) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load, Commit: s.commit})
+}
+
+func (s *withoutZones) load(ctx context.Context, actor state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+	found, err := next(ctx, actor, fence)
 	for i, row := range found.Rows {
 		if s.unknown.Load() {
 			found.Rows[i].Value = bytes.ReplaceAll(row.Value, []byte("Europe/Berlin"), []byte("Europe/Nilreb"))
@@ -154,14 +157,14 @@ func (s *withoutZones) Load(ctx context.Context, actor state.Actor, fence state.
 	return found, err
 }
 
-// Commit implements state.Store. It stores the right zone again.
-func (s *withoutZones) Commit(ctx context.Context, commits []state.Commit) error {
+// commit stores the right zone again.
+func (s *withoutZones) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		for i, row := range c.Put {
 			c.Put[i].Value = bytes.ReplaceAll(row.Value, []byte("Europe/Nilreb"), []byte("Europe/Berlin"))
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestTimerWithoutItsZone moves a timer to a node that does not know its time zone. The node must neither call at wrong times
@@ -169,8 +172,8 @@ func (s *withoutZones) Commit(ctx context.Context, commits []state.Commit) error
 func TestTimerWithoutItsZone(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &withoutZones{Store: memstate.New()}
-		w := newWorld(t, 2, cajun.WithState(store))
+		store := new(withoutZones)
+		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		a := w.counterOn(0, 1, "a")
 		if err := cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {
 			t.Fatal(err)
@@ -368,7 +371,7 @@ func TestChangedTimers(t *testing.T) {
 func TestRunTimerBeforeACall(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithState(&slowAlone{Store: memstate.New()}))
+		w := newWorld(t, 1, cajun.WithState(new(slowAlone).wrap(memstate.New())))
 		ctx := testContext(t)
 		a := w.counterOn(0, 0, "a")
 		if err := cajun.Schedule(ctx, a.NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {

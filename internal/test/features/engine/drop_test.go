@@ -28,6 +28,7 @@ import (
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const everything = `rows: "a.$Rows" history: true unique: "n"`
@@ -164,23 +165,14 @@ func TestMessagesForDroppedKindBecomeDeadLetters(t *testing.T) {
 	}
 }
 
-// failingRemovals calls hook before each commit that removes an actor of a.Shop, and fails with its error.
-type failingRemovals struct {
-	heldStore
-	hook func() error
-}
-
-func (s failingRemovals) Commit(ctx context.Context, commits []state.Commit) error {
-	if commits[0].Remove && commits[0].Actor.Shard.Kind == "a.Shop" {
-		if err := s.hook(); err != nil {
-			return err
-		}
-	}
-	return s.Store.Commit(ctx, commits)
-}
-
+// storeWith calls hook before each commit that removes an actor of a.Shop, which then fails with its error.
 func storeWith(store *memstate.Store, hook func() error) cajun.Option {
-	return cajun.WithState(failingRemovals{heldStore{store, func() {}}, hook})
+	return cajun.WithState(statetest.Wrap(store, statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {
+		if call.Method == statetest.Commit && call.Commits[0].Remove && call.Commits[0].Actor.Shard.Kind == "a.Shop" {
+			return hook()
+		}
+		return nil
+	}}))
 }
 
 func TestInterruptedDropKeepsHostsAway(t *testing.T) {

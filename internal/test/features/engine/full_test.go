@@ -16,19 +16,23 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // fullStore refuses commits while full is true.
 type fullStore struct {
-	state.Store
 	full atomic.Bool
 }
 
-func (s *fullStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *fullStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *fullStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if s.full.Load() {
 		return state.ErrFull
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestFullStore checks a state store without free space. Reads succeed, writes fail at once, and a due timer is
@@ -40,8 +44,8 @@ func TestFullStore(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				store := &fullStore{Store: memstate.New()}
-				w := newWorld(t, 2, cajun.WithState(store))
+				store := new(fullStore)
+				w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 				pid := w.counterOn(0, owner, "a")
 				ctx := testContext(t)
 				if _, err := pid.AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {

@@ -57,7 +57,7 @@ func (c livingCounter) OnUndo(context.Context) error {
 }
 
 func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives {
-	l := &lives{construct: construct, store: &fencedStore{Store: memstate.New()}}
+	l := &lives{construct: construct, store: new(fencedStore)}
 	s := newStage()
 	s.on("panic", func(context.Context, *cajun.Self) error { panic("a fault") })
 	s.on("exit", func(context.Context, *cajun.Self) error { runtime.Goexit(); return nil })
@@ -73,7 +73,7 @@ func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives
 		return &livingCounter{&counter{stage: s, self: self, state: state}, failsUndo}, l.construct(self)
 	})
 	gauge := cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = l; return nil })
-	cluster := cajuntest.Start(t, nodes, host, gauge, cajun.WithState(l.store), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	cluster := cajuntest.Start(t, nodes, host, gauge, cajun.WithState(l.store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	l.world = &world{Cluster: cluster, stage: s, t: t}
 	l.pid = probev1cajun.NewCounterPid(cluster.Client(), "a")
 	return l

@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -78,7 +77,7 @@ func (w *keyedWorld) keysLeft() (n int) {
 	q := state.RowQuery{Actor: findStored(w.t, w.store, probev1cajun.CounterKind, key(w.a)), Spans: []state.Span{state.PrefixSpan("k/")},
 		Limit: 1000, KeysOnly: true}
 	for {
-		page, err := state.RowsOf(w.t.Context(), w.store, q)
+		page, err := w.store.Rows(w.t.Context(), q)
 		if err != nil {
 			w.t.Fatal(err)
 		}
@@ -349,47 +348,6 @@ func TestDeletedActorWithManyKeys(t *testing.T) {
 		if found := w.traces(t, key(w.a)); len(found) > 0 {
 			t.Errorf("the store still has %q", found)
 		}
-	})
-}
-
-// encrypting is a store as a program for v0.3.0 can have it. It inherits the method Rows, which returns encrypted values.
-type encrypting struct{ *memstate.Store }
-
-func inverted(rows []state.Row) (result []state.Row) {
-	for _, r := range rows {
-		r.Value = slices.Clone(r.Value)
-		for i := range r.Value {
-			r.Value[i] ^= 0xff
-		}
-		result = append(result, r)
-	}
-	return result
-}
-
-func (e encrypting) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
-	s, err := e.Store.Load(ctx, a, f)
-	s.Rows = inverted(s.Rows)
-	return s, err
-}
-
-func (e encrypting) Commit(ctx context.Context, commits []state.Commit) error {
-	commits = slices.Clone(commits)
-	for i := range commits {
-		commits[i].Put = inverted(commits[i].Put)
-	}
-	return e.Store.Commit(ctx, commits)
-}
-
-func TestKeysOfStoreThatEmbedsOurs(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		store := encrypting{memstate.New()}
-		w := &keyedWorld{deletions: deletions{newWorld(t, 3, cajun.WithState(store)), store.Store}}
-		w.a = w.counterOn(0, 1, "a")
-		w.add("first", 1)
-		w.seed(2 * journal.FirstRows)
-		w.add("old-99", 1)
-		w.add("new", 2)
 	})
 }
 

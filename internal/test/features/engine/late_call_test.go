@@ -15,6 +15,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // scene is a world with fake time whose commits take 10 ms, so that actors can be busy.
@@ -30,7 +31,7 @@ type body func(ctx context.Context, from cajun.Caller) error
 func inScene(t *testing.T, nodes int, f func(t *testing.T, s *scene), opts ...cajun.Option) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := cajun.WithState(&slowStore{memstate.New(), 10 * time.Millisecond})
+		store := cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond))
 		f(t, &scene{world: newWorld(t, nodes, append([]cajun.Option{store}, opts...)...)})
 	})
 }
@@ -259,7 +260,7 @@ func TestLateHandlerIsInterrupted(t *testing.T) {
 // TestLateChangeEndsAfterReload gives up a change of an actor that was loaded again under the transaction's lock. The change
 // must not stay in memory, where the next turn would store it.
 func TestLateChangeEndsAfterReload(t *testing.T) {
-	store := &conflictStore{Store: memstate.New()}
+	store := new(conflictStore)
 	inScene(t, 1, func(t *testing.T, s *scene) {
 		store.isRefusing.Store(true)
 		s.allSucceed(time.Second, func() error {
@@ -277,7 +278,7 @@ func TestLateChangeEndsAfterReload(t *testing.T) {
 			})
 		})
 		s.wantSum("x", 1)
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.wrap(memstate.New())))
 }
 
 // TestReadIsKnownThroughAnotherNode reads a local actor whose changes are not stored, and reaches it again through another node.
@@ -316,31 +317,29 @@ func TestAbandonedCallFails(t *testing.T) {
 	})
 }
 
-// tableStore is a store that takes statements, and counts the stored ones. A commit has room for this number of actors.
+// tableStore takes statements, and counts the stored ones. A commit has room for this number of actors.
 type tableStore struct {
-	slowStore
 	actors     int
 	statements atomic.Int64
 }
 
-func newTableStore(actors int) *tableStore {
-	return &tableStore{slowStore: slowStore{memstate.New(), 10 * time.Millisecond}, actors: actors}
+func (s *tableStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(slowStore(inner, 10*time.Millisecond), statetest.Hooks{Limits: s.limits, Commit: s.commit})
 }
 
-func (s *tableStore) Limits() state.Limits {
-	limits := s.slowStore.Limits()
+func (s *tableStore) limits(limits state.Limits) state.Limits {
 	limits.Statements = 1000
 	limits.Commits = s.actors
 	return limits
 }
 
-func (s *tableStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *tableStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	plain := append([]state.Commit(nil), commits...)
 	n := 0
 	for i := range plain {
 		n, plain[i].Statements = n+len(plain[i].Statements), nil
 	}
-	err := s.slowStore.Commit(ctx, plain)
+	err := next(ctx, plain)
 	if err == nil {
 		s.statements.Add(int64(n))
 	}

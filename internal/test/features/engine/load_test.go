@@ -18,13 +18,17 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// slowReads is a store that counts the loads of counters and the reads of agendas. Each takes a second while isSlow is set.
+// slowReads counts the loads of counters and the reads of agendas. Each takes a second while isSlow is set.
 type slowReads struct {
-	state.Store
 	isSlow                    atomic.Bool
 	loads, cancelled, agendas atomic.Int64
+}
+
+func (s *slowReads) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load, Agenda: s.agenda, AgendaShards: s.agendaShards})
 }
 
 func (s *slowReads) wait(ctx context.Context, count *atomic.Int64) {
@@ -37,21 +41,21 @@ func (s *slowReads) wait(ctx context.Context, count *atomic.Int64) {
 	}
 }
 
-func (s *slowReads) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *slowReads) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if a.Shard.Kind == probev1cajun.CounterKind {
 		s.wait(ctx, &s.loads)
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
 
-func (s *slowReads) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
+func (s *slowReads) agenda(ctx context.Context, shard state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
 	s.wait(ctx, &s.agendas)
-	return s.Store.Agenda(ctx, shard, after, limit)
+	return next(ctx, shard, after, limit)
 }
 
-func (s *slowReads) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
+func (s *slowReads) agendaShards(ctx context.Context, kind string, from uint32, limit int, next statetest.AgendaShardsFunc) ([]uint32, error) {
 	s.wait(ctx, &s.agendas)
-	return s.Store.AgendaShards(ctx, kind, from, limit)
+	return next(ctx, kind, from, limit)
 }
 
 // TestLoadsEndWithCallers calls an actor that is not in memory. Its load takes a second.
@@ -59,7 +63,7 @@ func TestLoadsEndWithCallers(t *testing.T) {
 	const short, long = 300 * time.Millisecond, time.Minute
 	for owner, name := range []string{"local", "remote"} {
 		t.Run(name, func(t *testing.T) {
-			store := &slowReads{Store: memstate.New()}
+			store := new(slowReads)
 			log := new(logBuffer)
 			fakeTimeOnce(t, func(t *testing.T, w *world) {
 				a := w.counterOn(0, owner, "a")
@@ -106,7 +110,7 @@ func TestLoadsEndWithCallers(t *testing.T) {
 				if lines := log.lines("cannot be read"); len(lines) > 0 {
 					t.Errorf("the log has %q", lines)
 				}
-			}, cajun.WithState(store), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+			}, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 		})
 	}
 }
@@ -114,9 +118,9 @@ func TestLoadsEndWithCallers(t *testing.T) {
 // TestTakeOverReadsFewAgendas lets a node with a slow store take over many shards, of which three have a timer.
 func TestTakeOverReadsFewAgendas(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store := &slowReads{Store: memstate.New()}
+		store := new(slowReads)
 		log := new(logBuffer)
-		w := newWorld(t, 1, cajun.WithState(store), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 		for i := range 300 {
 			if _, err := counterFrom(w.Node(0), fmt.Sprint(i)).Get(testContext(t), &probev1.GetRequest{}); err != nil {
 				t.Fatal(err)

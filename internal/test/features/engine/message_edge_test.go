@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestMessageToBusyActor checks that a message waits for a busy actor, and does not become a dead letter.
@@ -91,7 +92,7 @@ func TestAttemptsOfMessagesToStatelessActors(t *testing.T) {
 func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &failingLoads{Store: memstate.New()}
+		store := new(failingLoads)
 		s := newStage()
 		var refuse atomic.Bool
 		refuse.Store(true)
@@ -104,7 +105,7 @@ func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 		s.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return quickNote.Send(ctx, cajun.NewPid(self, quickKind, "z"), &probev1.AddRequest{Amount: 1})
 		})
-		c := cajuntest.Start(t, 2, cajun.WithState(store), cajun.HostWithState(quickKind, func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
+		c := cajuntest.Start(t, 2, cajun.WithState(store.wrap(memstate.New())), cajun.HostWithState(quickKind, func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 			return &counter{stage: s, self: self, state: st}, nil
 		}, cajun.Handle(quickAdd, (*counter).Add), cajun.HandleOneWay(quickNote, (*counter).Note)))
 		pid := func(key string) cajun.Pid { return cajun.NewPid(c.Node(0), quickKind, key) }
@@ -135,17 +136,20 @@ func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 	})
 }
 
-// failingLoads is a state store that cannot load the actor "x" while ill is true.
+// failingLoads cannot load the actor "x" while ill is true.
 type failingLoads struct {
-	state.Store
 	ill atomic.Bool
 }
 
-func (s *failingLoads) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *failingLoads) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load})
+}
+
+func (s *failingLoads) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if s.ill.Load() && a.Key == "x" {
 		return state.Snapshot{}, errRehearsed
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
 
 var (

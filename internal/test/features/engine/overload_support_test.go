@@ -18,15 +18,19 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // narrowStore serves one request at a time. Each query, and each written or loaded actor takes a fixed time.
 type narrowStore struct {
-	state.Store
 	busy         chan struct{}
 	commit, load atomic.Int64 // nanoseconds
 	isAway       atomic.Bool  // commits wait
 	loads        atomic.Int64
+}
+
+func (s *narrowStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.onCommit, Load: s.onLoad, Before: s.query})
 }
 
 func (s *narrowStore) take(ctx context.Context, d time.Duration) {
@@ -41,25 +45,28 @@ func (s *narrowStore) take(ctx context.Context, d time.Duration) {
 	}
 }
 
-func (s *narrowStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *narrowStore) onCommit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for s.isAway.Load() {
 		if !sleep.For(ctx, 100*time.Millisecond) {
 			return ctx.Err()
 		}
 	}
 	s.take(ctx, time.Duration(s.commit.Load()*int64(len(commits))))
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
-func (s *narrowStore) Load(ctx context.Context, id state.Actor, fence state.Fence) (state.Snapshot, error) {
+func (s *narrowStore) onLoad(ctx context.Context, id state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	s.loads.Add(1)
 	s.take(ctx, time.Duration(s.load.Load()))
-	return s.Store.Load(ctx, id, fence)
+	return next(ctx, id, fence)
 }
 
-func (s *narrowStore) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
-	s.take(ctx, time.Duration(s.load.Load()))
-	return s.Store.Find(ctx, r)
+func (s *narrowStore) query(ctx context.Context, call statetest.Call) error {
+	switch call.Method {
+	case statetest.Find, statetest.Read, statetest.Count:
+		s.take(ctx, time.Duration(s.load.Load()))
+	}
+	return nil
 }
 
 // perActor is the time of the narrow store for one actor, and capacity the actors per second that follow from it.
@@ -72,8 +79,8 @@ const (
 func narrowWorld(t *testing.T, nodes int, f func(t *testing.T, w *world, s *narrowStore)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		s := &narrowStore{Store: memstate.New(), busy: make(chan struct{}, 1)}
-		w := newWorld(t, nodes, cajun.WithState(s), hostClerk())
+		s := &narrowStore{busy: make(chan struct{}, 1)}
+		w := newWorld(t, nodes, cajun.WithState(s.wrap(memstate.New())), hostClerk())
 		for i := range 512 { // claims the shards
 			if _, err := counterFrom(w.Node(0), fmt.Sprint("claim", i)).Get(t.Context(), nothing()); err != nil {
 				t.Fatal(err)

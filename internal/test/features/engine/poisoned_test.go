@@ -13,8 +13,6 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
-	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // TestFailingMessagesBecomeDeadLetters checks messages whose handler always fails, panics or times out. Each becomes
@@ -120,19 +118,12 @@ func TestLargestMessage(t *testing.T) {
 	}
 }
 
-// TestDeadLettersOfATimer checks a timer whose calls always fail. Only on a store without collections does the number of its dead
-// letters have a limit, and an actor at the limit refuses new messages.
+// TestDeadLettersOfATimer checks a timer whose calls always fail. Its dead letters take no places in the inbox.
 func TestDeadLettersOfATimer(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	t.Run("with collections", func(t *testing.T) { testDeadLettersOfATimer(t, memstate.New()) })
-	t.Run("without collections", func(t *testing.T) { testDeadLettersOfATimer(t, struct{ state.Store }{memstate.New()}) })
-}
-
-func testDeadLettersOfATimer(t *testing.T, store state.Store) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithState(store))
-		isBounded := !state.HasCollections(store)
+		w := newWorld(t, 1)
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, 0, "b")
 		w.on("poison", func(ctx context.Context, self *cajun.Self) error {
@@ -145,13 +136,13 @@ func testDeadLettersOfATimer(t *testing.T, store state.Store) {
 			t.Fatal(err)
 		}
 		during((cajun.MaxInbox + 100) * 2 * time.Second)
-		if n := len(w.deadLetters(t)); n < cajun.MaxInbox || (n == cajun.MaxInbox) != isBounded {
+		if n := len(w.deadLetters(t)); n <= cajun.MaxInbox {
 			t.Errorf("there are %d dead letters, and the inbox has %d places", n, cajun.MaxInbox)
 		}
 		if n := w.runsOf(key(b)); n < cajun.MaxInbox+99 {
 			t.Errorf("the timer has called %d times, want more", n)
 		}
-		if err := a.NoteSure(testContext(t), &probev1.AddRequest{}); (err != nil) != isBounded {
+		if err := a.NoteSure(testContext(t), &probev1.AddRequest{}); err != nil {
 			t.Errorf("a further message gets the error %v", err)
 		}
 	})

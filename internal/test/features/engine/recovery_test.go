@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // backup copies a metadata store. Like in a restored etcd, the leases start again, but no node renews them.
@@ -275,15 +276,12 @@ func TestConcurrentFirstStarts(t *testing.T) {
 	start(interrupted{m, func() { start(m) }})
 }
 
-// lateBinder is a state store that calls meanwhile before it is bound.
-type lateBinder struct {
-	state.Store
-	meanwhile func()
-}
-
-func (s lateBinder) Bind(ctx context.Context, cluster string) error {
-	s.meanwhile()
-	return s.Store.Bind(ctx, cluster)
+// lateBinder returns a state store that calls meanwhile before it is bound.
+func lateBinder(inner state.Store, meanwhile func()) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Bind: func(ctx context.Context, cluster string, next statetest.BindFunc) error {
+		meanwhile()
+		return next(ctx, cluster)
+	}})
 }
 
 // TestConcurrentFirstStartsLogNoWarning starts a node while the first one has written the cluster's ID, and not yet bound the state store.
@@ -304,7 +302,7 @@ func TestConcurrentFirstStartsLogNoWarning(t *testing.T) {
 		}
 		n.Close()
 	}
-	start(lateBinder{s, func() { start(s) }})
+	start(lateBinder(s, func() { start(s) }))
 
 	if lines := log.lines("the state store is empty"); len(lines) > 0 {
 		t.Error(lines)

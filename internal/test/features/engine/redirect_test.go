@@ -17,19 +17,23 @@ import (
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// unloadable is a state store that fails a number of loads of counters.
+// unloadable fails a number of loads of counters.
 type unloadable struct {
-	state.Store
 	failures atomic.Int32
 }
 
-func (s *unloadable) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *unloadable) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load})
+}
+
+func (s *unloadable) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if a.Shard.Kind == probev1cajun.CounterKind && s.failures.Add(-1) >= 0 {
 		return state.Snapshot{}, errors.New("the store is unavailable")
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
 
 // TestRedirectToOwnNodeKeepsBackoff redirects a call to the caller's own node, where the actor cannot be loaded. Only the first
@@ -37,8 +41,8 @@ func (s *unloadable) Load(ctx context.Context, a state.Actor, f state.Fence) (st
 func TestRedirectToOwnNodeKeepsBackoff(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		tap := newTap()
-		store := &unloadable{Store: memstate.New()}
-		w := newWorld(t, 2, cajun.WithTransport(tap), cajun.WithState(store))
+		store := new(unloadable)
+		w := newWorld(t, 2, cajun.WithTransport(tap), cajun.WithState(store.wrap(memstate.New())))
 		pid := w.counterOn(0, 1, "moved")
 		other := w.echoOn(1, 1, "busy")
 		caller := w.Node(0).ID()

@@ -17,17 +17,21 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // failsThenStalls refuses the first load of the actor "a". The later ones take two seconds.
 type failsThenStalls struct {
-	state.Store
 	loads atomic.Int32
 }
 
-func (s *failsThenStalls) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *failsThenStalls) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load})
+}
+
+func (s *failsThenStalls) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if a.Key != "a" {
-		return s.Store.Load(ctx, a, f)
+		return next(ctx, a, f)
 	} else if s.loads.Add(1) > 1 {
 		time.Sleep(2 * time.Second)
 	}
@@ -37,7 +41,7 @@ func (s *failsThenStalls) Load(ctx context.Context, a state.Actor, f state.Fence
 // TestDeadlineInRetryKeepsReason lets the deadline pass during a retry, and not between two attempts.
 func TestDeadlineInRetryKeepsReason(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 1, cajun.WithState(&failsThenStalls{Store: memstate.New()}), cells[*wrapperspb.StringValue]())
+		c := cajuntest.Start(t, 1, cajun.WithState(new(failsThenStalls).wrap(memstate.New())), cells[*wrapperspb.StringValue]())
 		ctx, cancel := context.WithTimeout(cajun.WithLevel(t.Context(), cajun.ExactlyOnce), time.Second)
 		defer cancel()
 		_, err := cellSwap.Call(ctx, cajun.NewPid(c.Client(), cellKind, "a"), new(wrapperspb.BytesValue))
@@ -51,8 +55,8 @@ func TestDeadlineInRetryKeepsReason(t *testing.T) {
 // operator's request gets from a store that has run out of time.
 func TestLateRetryKeepsReason(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store := &failsThenWaits{Store: memstate.New()}
-		c := cajuntest.Start(t, 1, cajun.WithState(store), cells[*wrapperspb.StringValue]())
+		store := new(failsThenWaits)
+		c := cajuntest.Start(t, 1, cajun.WithState(store.wrap(memstate.New())), cells[*wrapperspb.StringValue]())
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 
@@ -66,13 +70,16 @@ func TestLateRetryKeepsReason(t *testing.T) {
 
 // failsThenWaits refuses the first load of the actor "a". The later ones wait until their context ends.
 type failsThenWaits struct {
-	state.Store
 	hasFailed atomic.Bool
 }
 
-func (s *failsThenWaits) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *failsThenWaits) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load})
+}
+
+func (s *failsThenWaits) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if a.Key != "a" {
-		return s.Store.Load(ctx, a, f)
+		return next(ctx, a, f)
 	}
 
 	hadFailed := s.hasFailed.Swap(true)

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // keysOf returns n keys of counters whose state is in this database of two.
@@ -90,41 +91,15 @@ func TestTransactionOverTwoDatabases(t *testing.T) {
 }
 
 // silentStore is a store whose server stops answering when silent is set.
-type silentStore struct {
-	state.Store
-	silent atomic.Bool
-}
+type silentStore struct{ silent atomic.Bool }
 
-func (s *silentStore) wait(ctx context.Context) error {
-	if s.silent.Load() {
-		<-ctx.Done()
-	}
-	return ctx.Err()
-}
-
-func (s *silentStore) Commit(ctx context.Context, commits []state.Commit) error {
-	if err := s.wait(ctx); err != nil {
-		return err
-	}
-	return s.Store.Commit(ctx, commits)
-}
-
-func (s *silentStore) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
-	if err := s.wait(ctx); err != nil {
-		return state.Snapshot{}, err
-	}
-	return s.Store.Load(ctx, a, f)
-}
-
-func (s *silentStore) Seal(ctx context.Context, seals []state.Seal) []error {
-	if err := s.wait(ctx); err != nil {
-		errs := make([]error, len(seals))
-		for i := range errs {
-			errs[i] = err
+func (s *silentStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Before: func(ctx context.Context, _ statetest.Call) error {
+		if s.silent.Load() {
+			<-ctx.Done()
 		}
-		return errs
-	}
-	return s.Store.Seal(ctx, seals)
+		return ctx.Err()
+	}})
 }
 
 // TestOneDatabaseDown checks that actors answer in time while the database of other actors does not answer. Their
@@ -133,7 +108,7 @@ func TestOneDatabaseDown(t *testing.T) {
 	const actors = 100
 	up := keysOf(0, actors)
 	down := keysOf(1, actors)
-	broken := &silentStore{Store: memstate.New()}
+	broken := new(silentStore)
 	fakeTimeOnce(t, func(t *testing.T, w *world) {
 		add := func(key string) <-chan answer[*probev1.AddReply] {
 			return async(func() (*probev1.AddReply, error) {
@@ -172,5 +147,5 @@ func TestOneDatabaseDown(t *testing.T) {
 				t.Errorf("%s, after the database works again: %v", down[i], r.err)
 			}
 		}
-	}, cajun.WithState(spread.New(memstate.New(), broken)))
+	}, cajun.WithState(spread.New(memstate.New(), broken.wrap(memstate.New()))))
 }

@@ -14,45 +14,32 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // unlistingStore fails the requests of background work while isBroken is true. Loads and commits succeed.
 type unlistingStore struct {
-	state.Store
 	isBroken atomic.Bool
 }
 
+func (s *unlistingStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {
+		isBackground := call.Method == statetest.AgendaShards || call.Method == statetest.Agenda || call.Method == statetest.Prune
+		if isBackground && s.isBroken.Load() {
+			return errUnlisted
+		}
+		return nil
+	}})
+}
+
 var errUnlisted = errors.New("the list is broken")
-
-func (s *unlistingStore) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
-	if s.isBroken.Load() {
-		return nil, errUnlisted
-	}
-	return s.Store.AgendaShards(ctx, kind, from, limit)
-}
-
-func (s *unlistingStore) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
-	if s.isBroken.Load() {
-		return nil, errUnlisted
-	}
-	return s.Store.Agenda(ctx, shard, after, limit)
-}
-
-func (s *unlistingStore) AllowsPruning(state.Store) bool { return true }
-
-func (s *unlistingStore) Prune(context.Context, state.Pruning) (state.RowPosition, error) {
-	if s.isBroken.Load() {
-		return state.RowPosition{}, errUnlisted
-	}
-	return state.RowPosition{}, nil
-}
 
 // TestStalledBackgroundWork checks that the gauge and the API show background work while it fails, and not for long afterwards.
 func TestStalledBackgroundWork(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &unlistingStore{Store: memstate.New()}
-		w := newWorld(t, 1, cajun.WithState(store))
+		store := new(unlistingStore)
+		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
 		node := w.Node(0)
 		want := func(isStalled bool) {
 			t.Helper()

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // oneLoss leaves one write to either store without an outcome.
@@ -70,26 +71,27 @@ func (s oneLossMetadata) Grant(ctx context.Context, ttl time.Duration) (metadata
 }
 
 type oneLossState struct {
-	*memstate.Store
 	loss *oneLoss
 }
 
-func (oneLossState) AllowsRows(state.Store) bool { return true }
+func (s oneLossState) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Bind: s.bind, Commit: s.commit, Seal: s.seal})
+}
 
-func (s oneLossState) Bind(ctx context.Context, id string) error {
-	_, err := loseOne(s.loss, func() (any, error) { return nil, s.Store.Bind(ctx, id) })
+func (s oneLossState) bind(ctx context.Context, id string, next statetest.BindFunc) error {
+	_, err := loseOne(s.loss, func() (any, error) { return nil, next(ctx, id) })
 	return err
 }
 
-func (s oneLossState) Commit(ctx context.Context, commits []state.Commit) error {
-	_, err := loseOne(s.loss, func() (any, error) { return nil, s.Store.Commit(ctx, commits) })
+func (s oneLossState) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+	_, err := loseOne(s.loss, func() (any, error) { return nil, next(ctx, commits) })
 	return err
 }
 
-func (s oneLossState) Seal(ctx context.Context, seals []state.Seal) []error {
+func (s oneLossState) seal(ctx context.Context, seals []state.Seal, next statetest.SealFunc) []error {
 	all := make([]error, len(seals))
 	for i := range seals {
-		_, all[i] = loseOne(s.loss, func() (any, error) { return nil, s.Store.Seal(ctx, seals[i:i+1])[0] })
+		_, all[i] = loseOne(s.loss, func() (any, error) { return nil, next(ctx, seals[i:i+1])[0] })
 	}
 	return all
 }
@@ -111,7 +113,7 @@ func TestStartSurvivesEachLostWrite(t *testing.T) {
 					var nodes []*cajun.Node
 					for _, option := range []cajun.Option{cajun.WithPause(), cajun.Options()} { // a pause needs further writes of both
 						node, err := cajun.Start(t.Context(), option, rooms.Host(), cajun.WithTransport(network.Transport()),
-							cajun.WithMetadata(oneLossMetadata{meta, loss}), cajun.WithState(oneLossState{records, loss}),
+							cajun.WithMetadata(oneLossMetadata{meta, loss}), cajun.WithState(oneLossState{loss}.wrap(records)),
 							cajun.WithLogger(slog.New(slog.DiscardHandler)))
 						if err != nil {
 							isReached = loss.end()

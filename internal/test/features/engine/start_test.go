@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // silentMetadata, silentLeases and silentState never answer, like stores behind a firewall.
@@ -34,11 +35,12 @@ func (silentLeases) Grant(ctx context.Context, _ time.Duration) (metadata.Lease,
 	return metadata.Lease{}, ctx.Err()
 }
 
-type silentState struct{ state.Store }
-
-func (silentState) Bind(ctx context.Context, _ string) error {
-	<-ctx.Done()
-	return ctx.Err()
+// silentState returns a state store that answers no request.
+func silentState() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Before: func(ctx context.Context, _ statetest.Call) error {
+		<-ctx.Done()
+		return ctx.Err()
+	}})
 }
 
 // TestStartEndsWithoutStores checks that Start returns an error after 10 seconds if a store does not answer, even if
@@ -47,7 +49,7 @@ func TestStartEndsWithoutStores(t *testing.T) {
 	for name, stores := range map[string]func() (metadata.Store, state.Store){
 		"metadata": func() (metadata.Store, state.Store) { return silentMetadata{memmeta.New()}, memstate.New() },
 		"leases":   func() (metadata.Store, state.Store) { return silentLeases{memmeta.New()}, memstate.New() },
-		"state":    func() (metadata.Store, state.Store) { return memmeta.New(), silentState{memstate.New()} },
+		"state":    func() (metadata.Store, state.Store) { return memmeta.New(), silentState() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {

@@ -178,20 +178,25 @@ func TestUncertainCommits(t *testing.T) {
 // fencedStore lets another node seal the shard just before a commit. The store then refuses that commit, and all later commits and
 // loads of the old owner.
 type fencedStore struct {
-	state.Store
+	inner            state.Store
 	fencesNextCommit atomic.Bool
 }
 
-func (s *fencedStore) Commit(ctx context.Context, cs []state.Commit) error {
+func (s *fencedStore) wrap(inner state.Store) state.Store {
+	s.inner = inner
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *fencedStore) commit(ctx context.Context, cs []state.Commit, next statetest.CommitFunc) error {
 	isFenced := s.fencesNextCommit.Swap(false)
 	if isFenced {
 		next := state.Fence{Epoch: cs[0].Fence.Epoch + 1, Session: "another"}
-		errs := s.Seal(ctx, []state.Seal{{Shard: cs[0].Actor.Shard, Fence: next}})
+		errs := s.inner.Seal(ctx, []state.Seal{{Shard: cs[0].Actor.Shard, Fence: next}})
 		if errs[0] != nil {
 			return errs[0]
 		}
 	}
-	return s.Store.Commit(ctx, cs)
+	return next(ctx, cs)
 }
 
 // TestFencedCommit checks a turn whose node has lost the shard before the commit. The outcome must allow that the
@@ -199,8 +204,8 @@ func (s *fencedStore) Commit(ctx context.Context, cs []state.Commit) error {
 func TestFencedCommit(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &fencedStore{Store: memstate.New()}
-		w := newWorld(t, 2, cajun.WithState(store))
+		store := new(fencedStore)
+		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		pid := w.counterOn(0, 1, "a")
 		store.fencesNextCommit.Store(true)
 		_, err := pid.Add(testContext(t), &probev1.AddRequest{Amount: 1})

@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const year = 365 * 24 * time.Hour
@@ -172,18 +172,15 @@ func TestChangedRequestWithoutWork(t *testing.T) {
 	})
 }
 
-// heldStore calls hold after each search for work.
-type heldStore struct {
-	*memstate.Store
-	hold func()
+// heldStore returns a store that calls hold after each search for work.
+func heldStore(inner state.Store, hold func()) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{
+		AgendaShards: func(ctx context.Context, kind string, from uint32, limit int, next statetest.AgendaShardsFunc) ([]uint32, error) {
+			defer hold()
+			return next(ctx, kind, from, limit)
+		},
+	})
 }
-
-func (s heldStore) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
-	defer s.hold()
-	return s.Store.AgendaShards(ctx, kind, from, limit)
-}
-
-func (heldStore) AllowsRows(state.Store) bool { return true }
 
 // TestOtherNodeStartsDuringCount lets a node come, store work and go, after a start has found none.
 func TestOtherNodeStartsDuringCount(t *testing.T) {
@@ -192,7 +189,7 @@ func TestOtherNodeStartsDuringCount(t *testing.T) {
 	start := func(t *testing.T, meanwhile func(v *versions)) error {
 		v := newVersions(t)
 		v.mustStart(old.host()).Close()
-		node, err := v.start(next.host(), cajun.WithState(heldStore{v.state, sync.OnceFunc(func() { meanwhile(v) })}))
+		node, err := v.start(next.host(), cajun.WithState(heldStore(v.state, sync.OnceFunc(func() { meanwhile(v) }))))
 		if err == nil {
 			node.Close()
 		}
@@ -216,19 +213,22 @@ func TestOtherNodeStartsDuringCount(t *testing.T) {
 	})
 }
 
-// silentAgendas never answers a search for work.
-type silentAgendas struct{ heldStore }
-
-func (silentAgendas) AgendaShards(ctx context.Context, _ string, _ uint32, _ int) ([]uint32, error) {
-	<-ctx.Done()
-	return nil, ctx.Err()
+// silentAgendas returns a store that never answers a search for work.
+func silentAgendas(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Before: func(ctx context.Context, call statetest.Call) error {
+		if call.Method != statetest.AgendaShards {
+			return nil
+		}
+		<-ctx.Done()
+		return ctx.Err()
+	}})
 }
 
 func TestFailedCountNamesChangedRequests(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		v := newVersions(t)
 		v.mustStart(newBills[number]("test.Bill").host()).Close()
-		_, err := v.start(newBills[unsigned]("test.Bill").host(), cajun.WithState(silentAgendas{heldStore{Store: v.state}}))
+		_, err := v.start(newBills[unsigned]("test.Bill").host(), cajun.WithState(silentAgendas(v.state)))
 		if !errors.Is(err, cajun.ErrSchemaRefused) || !strings.Contains(err.Error(), "the state store does not answer") {
 			t.Errorf("the error is %v", err)
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestTimerThatSetsItselfAgain checks a timer whose handler always sets the same timer again. The limit for chains of
@@ -40,15 +41,17 @@ func TestTimerThatSetsItselfAgain(t *testing.T) {
 	})
 }
 
-// lateAgendas is a state store that returns agendas late while late is true.
+// lateAgendas returns agendas late while late is true.
 type lateAgendas struct {
-	state.Store
 	late atomic.Bool
 }
 
-// Agenda implements state.Store.
-func (s *lateAgendas) Agenda(ctx context.Context, id state.Shard, after string, limit int) ([]state.Entry, error) {
-	page, err := s.Store.Agenda(ctx, id, after, limit)
+func (s *lateAgendas) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Agenda: s.agenda})
+}
+
+func (s *lateAgendas) agenda(ctx context.Context, id state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
+	page, err := next(ctx, id, after, limit)
 	if len(page) > 0 && s.late.Load() {
 		during(3 * time.Second)
 	}
@@ -60,8 +63,8 @@ func (s *lateAgendas) Agenda(ctx context.Context, id state.Shard, after string, 
 func TestTimerSetDuringTakeover(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &lateAgendas{Store: memstate.New()}
-		w := newWorld(t, 2, cajun.WithState(store))
+		store := new(lateAgendas)
+		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		a := w.counterOn(0, 1, "a")
 		set := func(after time.Duration) {
 			t.Helper()

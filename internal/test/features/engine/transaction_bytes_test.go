@@ -14,19 +14,21 @@ import (
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // roomyStore has the limits of PostgreSQL. It writes a large commit in pieces, so it is only for tests whose commits succeed.
-type roomyStore struct{ slowStore }
-
-func (s *roomyStore) Limits() state.Limits {
-	return state.Limits{Commits: 256, Rows: 1024, Bytes: 4 << 20}
+func roomyStore(pause time.Duration) state.Store {
+	limits := func(l state.Limits) state.Limits {
+		l.Commits, l.Rows, l.Bytes = 256, 1024, 4<<20
+		return l
+	}
+	return slowStore(statetest.Wrap(memstate.New(), statetest.Hooks{Limits: limits, Commit: commitInPieces}), pause)
 }
 
-func (s *roomyStore) Commit(ctx context.Context, commits []state.Commit) error {
-	during(s.pause)
+func commitInPieces(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for piece := range slices.Chunk(commits, 20) {
-		if err := s.Store.Commit(ctx, piece); err != nil {
+		if err := next(ctx, piece); err != nil {
 			return err
 		}
 	}
@@ -161,7 +163,7 @@ func TestBytesOfTransaction(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		tap := newTap()
-		store := &roomyStore{slowStore{memstate.New(), 10 * time.Millisecond}}
+		store := roomyStore(10 * time.Millisecond)
 		s := &scene{world: newWorld(t, 3, cajun.WithState(store), cajun.WithTransport(tap))}
 		for i := range 250 { // all shards get their owners
 			s.wantSum(fmt.Sprint("actor ", i), 0)
@@ -225,7 +227,7 @@ func TestCallAfterLostCall(t *testing.T) {
 func BenchmarkLargeTransaction(b *testing.B) {
 	for _, n := range []int{10, 50, 250} {
 		b.Run(fmt.Sprint("actors=", n), func(b *testing.B) {
-			s := &scene{world: newWorld(b, 1, cajun.WithState(&roomyStore{slowStore{Store: memstate.New()}}))}
+			s := &scene{world: newWorld(b, 1, cajun.WithState(roomyStore(0)))}
 			var keys []string
 			for i := range n - 1 {
 				keys = append(keys, fmt.Sprint("actor ", i))

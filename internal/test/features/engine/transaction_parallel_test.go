@@ -25,6 +25,7 @@ import (
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // work is the time that the handlers of these tests take.
@@ -446,17 +447,19 @@ func TestTenCalls(t *testing.T) {
 
 // statementStore notes the statements of its commits, and does not run them.
 type statementStore struct {
-	*memstate.Store
 	stored chan string
 }
 
-func (s statementStore) Limits() state.Limits {
-	limits := s.Store.Limits()
+func (s statementStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Limits: s.limits, Commit: s.commit})
+}
+
+func (s statementStore) limits(limits state.Limits) state.Limits {
 	limits.Statements = cap(s.stored)
 	return limits
 }
 
-func (s statementStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s statementStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	commits = slices.Clone(commits)
 	for i, c := range commits {
 		for _, statement := range c.Statements {
@@ -464,13 +467,13 @@ func (s statementStore) Commit(ctx context.Context, commits []state.Commit) erro
 		}
 		commits[i].Statements = nil
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestEffectsOfParallelCalls checks that statements, messages and timers let calls overlap, and that they count once if their call
 // is made again. The statements are in the order in which the calls have returned.
 func TestEffectsOfParallelCalls(t *testing.T) {
-	store := statementStore{memstate.New(), make(chan string, 16)}
+	store := statementStore{make(chan string, 16)}
 	inScene(t, 3, func(t *testing.T, s *scene) {
 		keys := s.anywhere(6)
 		nests := each(takes(time.Millisecond), s.adding(keys[4], 1)) // after the other calls have begun
@@ -494,7 +497,7 @@ func TestEffectsOfParallelCalls(t *testing.T) {
 		if len(got) != 4 || got[0] != "quick" || got[1] != "slow" || got[2] == got[3] {
 			t.Errorf("the statements are %q", got)
 		}
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.wrap(memstate.New())))
 }
 
 // guest stores the person of each request.

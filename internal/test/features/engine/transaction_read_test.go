@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestReaderOfBusyActors reads three actors that others change all the time. The second run locks them, and succeeds.
@@ -277,7 +278,7 @@ func TestNextCallWaitsForStatements(t *testing.T) {
 		},
 	} {
 		t.Run(way, func(t *testing.T) {
-			store := newTableStore(100)
+			store := &tableStore{actors: 100}
 			inScene(t, 1, func(t *testing.T, s *scene) {
 				transact := func(root string, b body) func() error {
 					return func() error { return s.add(testContext(t), s.Node(0), root, 0, call(s, b)) }
@@ -289,14 +290,14 @@ func TestNextCallWaitsForStatements(t *testing.T) {
 					}
 					return nil
 				}))
-			}, cajun.WithState(store))
+			}, cajun.WithState(store.wrap(memstate.New())))
 		})
 	}
 }
 
 // TestUndoneCallLeavesNoStatement makes a call for whose changes the commit has no room. Its statement must not be stored.
 func TestUndoneCallLeavesNoStatement(t *testing.T) {
-	store := newTableStore(2)
+	store := &tableStore{actors: 2}
 	inScene(t, 1, func(t *testing.T, s *scene) {
 		s.allSucceed(time.Second, func() error {
 			return s.add(testContext(t), s.Node(0), "root", 1, func(ctx context.Context, from cajun.Caller) error {
@@ -308,28 +309,31 @@ func TestUndoneCallLeavesNoStatement(t *testing.T) {
 		if n := store.statements.Load(); n != 0 {
 			t.Errorf("%d statements of an undone call are stored", n)
 		}
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.wrap(memstate.New())))
 }
 
 // conflictStore refuses each commit that contains the actor "x" while isRefusing is set, as if x had changed.
 type conflictStore struct {
-	state.Store
 	isRefusing atomic.Bool
 }
 
-func (s *conflictStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *conflictStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *conflictStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		if c.Actor.Key == "x" && s.isRefusing.Load() {
 			during(time.Millisecond)
 			return &state.ConflictError{Actor: c.Actor}
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestRefusedTaskPauses refuses the commits of a message's handler for a second. Its runs must have pauses between them.
 func TestRefusedTaskPauses(t *testing.T) {
-	store := &conflictStore{Store: memstate.New()}
+	store := new(conflictStore)
 	inScene(t, 1, func(t *testing.T, s *scene) {
 		store.isRefusing.Store(true)
 		s.allSucceed(time.Second, func() error {
@@ -342,7 +346,7 @@ func TestRefusedTaskPauses(t *testing.T) {
 		}
 		during(10 * time.Second)
 		s.wantSum("x", 1)
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.wrap(memstate.New())))
 }
 
 // TestOneWayCallRunsAgain outdates what the handlers of one-way calls at AT_MOST_ONCE have read. Nobody repeats such a call, so

@@ -26,12 +26,13 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // refusingStore shares statements, and refuses those that begin with "bad". Now and then, it also refuses a later one because of the
 // others. With faults, it loses writes and answers.
 type refusingStore struct {
-	*memstate.Store
+	store     state.Store
 	hasFaults bool
 
 	mu     sync.Mutex
@@ -40,10 +41,12 @@ type refusingStore struct {
 	stored map[string]int
 }
 
-func (*refusingStore) AllowsRows(state.Store) bool { return true }
+func (s *refusingStore) wrap(inner state.Store) state.Store {
+	s.store = statetest.Wrap(inner, statetest.Hooks{Limits: s.limits, Commit: s.commit})
+	return s.store
+}
 
-func (s *refusingStore) Limits() state.Limits {
-	limits := s.Store.Limits()
+func (s *refusingStore) limits(limits state.Limits) state.Limits {
 	limits.Statements = 12
 	limits.SharesStatements = true
 	return limits
@@ -55,9 +58,9 @@ func (s *refusingStore) chance(n int) bool {
 	return s.random.IntN(n) == 0
 }
 
-func (s *refusingStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *refusingStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	during(3 * time.Millisecond)
-	if err := s.Limits().Check(commits); err != nil {
+	if err := s.store.Limits().Check(commits); err != nil {
 		panic(err)
 	}
 	var all []state.Statement
@@ -71,7 +74,7 @@ func (s *refusingStore) Commit(ctx context.Context, commits []state.Commit) erro
 	for _, st := range all {
 		isShared := st.Transaction != all[0].Transaction && s.chance(30)
 		if isShared || strings.HasPrefix(st.SQL, "bad") {
-			return cmp.Or(s.Store.Commit(ctx, checks),
+			return cmp.Or(next(ctx, checks),
 				error(&state.StatementError{Transaction: st.Transaction, Shared: isShared, Code: "23514", Constraint: st.SQL, Err: errors.New("refused")}))
 		}
 	}
@@ -79,7 +82,7 @@ func (s *refusingStore) Commit(ctx context.Context, commits []state.Commit) erro
 	if hasFaults && s.chance(15) {
 		return errors.New("the write is lost")
 	}
-	if err := s.Store.Commit(ctx, plain); err != nil {
+	if err := next(ctx, plain); err != nil {
 		return err
 	}
 	s.mu.Lock()
@@ -125,8 +128,8 @@ func TestRefusalsAtRandom(t *testing.T) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				store := &refusingStore{Store: memstate.New(), hasFaults: seed%2 == 1, random: rand.New(rand.NewPCG(seed, 99)), stored: map[string]int{}}
-				c := cajuntest.Start(t, 1+int(seed/2%2)*2, cajun.WithState(store), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+				store := &refusingStore{hasFaults: seed%2 == 1, random: rand.New(rand.NewPCG(seed, 99)), stored: map[string]int{}}
+				c := cajuntest.Start(t, 1+int(seed/2%2)*2, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 					probev1cajun.HostShelf(func(self *cajun.Self, s *probev1.ShelfState) (booking, error) {
 						return booking{&archive{self, s, probev1cajun.NewShelfCollections(self)}}, nil
 					}, noBookingWork{}))
@@ -202,7 +205,7 @@ func bookAtRandom(t *testing.T, c *cajuntest.Cluster, seed uint64, hasFaults boo
 // TestRefusalOfTurnThatFollows lets two turns of a root change one actor of another node, while an earlier commit is on its way. They
 // would share one transaction, but the store refuses the statement of the second one.
 func TestRefusalOfTurnThatFollows(t *testing.T) {
-	store := &refusingStore{Store: memstate.New(), random: rand.New(rand.NewPCG(1, 2)), stored: map[string]int{}}
+	store := &refusingStore{random: rand.New(rand.NewPCG(1, 2)), stored: map[string]int{}}
 	inScene(t, 2, func(t *testing.T, s *scene) {
 		root := s.at(0, "root")
 		far := s.at(1, "far")
@@ -219,5 +222,5 @@ func TestRefusalOfTurnThatFollows(t *testing.T) {
 		}
 		s.wantSum(root, 3)
 		s.wantSum(far, 11)
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.wrap(memstate.New())))
 }

@@ -20,20 +20,22 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// refusing is a state store that refuses some commits and loads with an error.
+// refusing refuses some commits and loads with an error.
 type refusing struct {
-	state.Store
 	// commit and load return the error for a request, or nil to execute it.
 	commit, load atomic.Pointer[func(a state.Actor, record string) error]
 	// requests counts the commits and loads.
 	requests atomic.Int64
 }
 
-func newRefusing() *refusing { return &refusing{Store: memstate.New()} }
+func (s *refusing) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.onCommit, Load: s.onLoad})
+}
 
-func (s *refusing) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *refusing) onCommit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.requests.Add(1)
 	if refuse := s.commit.Load(); refuse != nil {
 		for _, c := range commits {
@@ -42,17 +44,17 @@ func (s *refusing) Commit(ctx context.Context, commits []state.Commit) error {
 			}
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
-func (s *refusing) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *refusing) onLoad(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	s.requests.Add(1)
 	if refuse := s.load.Load(); refuse != nil {
 		if err := (*refuse)(a, ""); err != nil {
 			return state.Snapshot{}, err
 		}
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
 
 // TestStoreRefusesCommit checks a commit that the store refuses permanently. The call fails with one error, and other
@@ -60,7 +62,7 @@ func (s *refusing) Load(ctx context.Context, a state.Actor, f state.Fence) (stat
 func TestStoreRefusesCommit(t *testing.T) {
 	for name, refusal := range map[string]error{"too large": state.ErrTooLarge, "invalid": state.ErrInvalid} {
 		t.Run(name, func(t *testing.T) {
-			store := newRefusing()
+			store := new(refusing)
 			refuse := func(_ state.Actor, record string) error {
 				if strings.Contains(record, "poison") {
 					return fmt.Errorf("%w: the test asked for this error", refusal)
@@ -104,7 +106,7 @@ func TestStoreRefusesCommit(t *testing.T) {
 					t.Errorf("the repeated call ran the handler again")
 				}
 				w.sumOf(t, a, 2)
-			}, cajun.WithState(store))
+			}, cajun.WithState(store.wrap(memstate.New())))
 		})
 	}
 }
@@ -112,7 +114,7 @@ func TestStoreRefusesCommit(t *testing.T) {
 // TestStoreRefusesCommitUnderLoad checks that the runtime finds the call whose result the store refuses, although
 // other calls always wait to share its commit.
 func TestStoreRefusesCommitUnderLoad(t *testing.T) {
-	store := newRefusing()
+	store := new(refusing)
 	refuse := func(_ state.Actor, record string) error {
 		if strings.Contains(record, "poison") {
 			return state.ErrTooLarge
@@ -139,7 +141,7 @@ func TestStoreRefusesCommitUnderLoad(t *testing.T) {
 			}
 		}
 		w.sumOf(t, a, int64(len(innocent)))
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.wrap(memstate.New())))
 }
 
 // fakeTimeOnce runs a test once with two nodes and fake time.
@@ -184,7 +186,7 @@ func TestRetriesHavePauses(t *testing.T) {
 				}
 				t.Run(handler+"/"+request+" "+trouble, func(t *testing.T) {
 					t.Parallel()
-					store := newRefusing()
+					store := new(refusing)
 					fakeTimeOnce(t, func(t *testing.T, w *world) {
 						names := []string{"call", "nested", "message", "sent", "timer"}
 						keys := make(map[string]string)
@@ -246,7 +248,7 @@ func TestRetriesHavePauses(t *testing.T) {
 							}
 						}
 						cancel()
-					}, cajun.WithState(store))
+					}, cajun.WithState(store.wrap(memstate.New())))
 				})
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // burst runs a test with fake time, 8 processors and n actors with fast turns. It cannot run in parallel with other
@@ -72,15 +73,12 @@ func TestManyNewBlockedTurns(t *testing.T) {
 	})
 }
 
-// slowStore is a state store that delays each commit.
-type slowStore struct {
-	state.Store
-	pause time.Duration
-}
-
-func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
-	during(s.pause)
-	return s.Store.Commit(ctx, commits)
+// slowStore returns a state store that delays each commit.
+func slowStore(inner state.Store, pause time.Duration) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: func(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+		during(pause)
+		return next(ctx, commits)
+	}})
 }
 
 // TestCommitDelaysNoOtherActors checks that other actors run while the commit of a turn is slow.
@@ -101,5 +99,5 @@ func TestCommitDelaysNoOtherActors(t *testing.T) {
 		<-read
 		c.others(t, "", 0)
 		<-write
-	}, cajun.WithState(&slowStore{memstate.New(), time.Second}))
+	}, cajun.WithState(slowStore(memstate.New(), time.Second)))
 }

@@ -172,11 +172,12 @@ func TestHandledMessagesAreLeftOut(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				s := &watched{Store: memstate.New()}
+				store := memstate.New()
+				s := new(watched)
 				files := make(chan string, 2)
 				take := func(name string) {
 					if strings.HasPrefix(name, string(journal.Sent)) {
-						files <- must(tryExport(context.Background(), s.Store, home("acme"), export.Options{WithHidden: true}))
+						files <- must(tryExport(context.Background(), store, home("acme"), export.Options{WithHidden: true}))
 					}
 				}
 				s.before = func(c state.Commit) { take(append(c.Delete, "")[0]) }
@@ -185,7 +186,7 @@ func TestHandledMessagesAreLeftOut(t *testing.T) {
 						take(row.Name)
 					}
 				}
-				w := newWorld(t, new(program), s)
+				w := newWorld(t, new(program), s.wrap(store))
 				order := w.order(add(1))
 				w.run("acme/1", func(ctx context.Context, b *box) error { return send(ctx, b, order) })
 				for _, when := range []string{"before", "after"} {
@@ -252,14 +253,14 @@ func TestActorIsOfOneMoment(t *testing.T) {
 			for range 40 {
 				grow(c.rowBytes)
 			}
-			s := &watched{Store: w.store.(*memstate.Store), hasMoments: c.hasMoments, reads: func() {
+			s := &watched{hasMoments: c.hasMoments, reads: func() {
 				c.changes--
 				if c.changes >= 0 {
 					time.Sleep(time.Second)
 					grow(1)
 				}
 			}}
-			file, err := tryExport(t.Context(), s, home("acme"), export.Options{WithHidden: true})
+			file, err := tryExport(t.Context(), s.wrap(w.store), home("acme"), export.Options{WithHidden: true})
 			if c.fails {
 				wantError(t, err, "stop the calls of the actor")
 				return
@@ -307,17 +308,18 @@ func TestDamageAndUnpackingEndTheExport(t *testing.T) {
 // TestAs copies a home while the answer of a child is on its way to the parent.
 func TestAs(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s := &watched{Store: memstate.New()}
+		store := memstate.New()
+		s := new(watched)
 		file := ""
 		once := new(sync.Once)
 		s.after = func(c state.Commit) {
 			if slices.ContainsFunc(c.Put, func(r state.Row) bool { return strings.Contains(string(r.Value), exportfile.TaskMethod) }) && c.Actor.Key == "acme/child" {
 				once.Do(func() {
-					file = must(tryExport(context.Background(), s.Store, home("acme"), export.Options{WithHidden: true}))
+					file = must(tryExport(context.Background(), store, home("acme"), export.Options{WithHidden: true}))
 				})
 			}
 		}
-		w := newWorld(t, new(program), s)
+		w := newWorld(t, new(program), s.wrap(store))
 		answered := w.order(add(1))
 		waiting := w.order(add(10))
 		timer := w.order(add(100))

@@ -29,6 +29,7 @@ import (
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
@@ -275,37 +276,38 @@ func edit(t *testing.T, s state.Store, a state.Actor, change func(*state.Commit)
 
 // watched is a store whose functions run around its commits and before its reads of rows.
 type watched struct {
-	*memstate.Store
 	before, after func(state.Commit)
 	reads         func()
 	hasMoments    bool
 }
 
-func (s *watched) AllowsRows(state.Store) bool { return true }
+func (s *watched) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit, Rows: s.rows, OpenMoment: s.openMoment})
+}
 
-func (s *watched) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *watched) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for i := 0; i < len(commits) && s.before != nil; i++ {
 		s.before(commits[i])
 	}
-	err := s.Store.Commit(ctx, commits)
+	err := next(ctx, commits)
 	for i := 0; i < len(commits) && s.after != nil && err == nil; i++ {
 		s.after(commits[i])
 	}
 	return err
 }
 
-func (s *watched) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *watched) rows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if s.reads != nil {
 		s.reads()
 	}
-	return s.Store.Rows(ctx, q)
+	return next(ctx, q)
 }
 
-func (s *watched) OpenMoment(ctx context.Context) (state.Moment, error) {
+func (s *watched) openMoment(ctx context.Context, next statetest.OpenMomentFunc) (state.Moment, error) {
 	if !s.hasMoments {
 		return nil, state.ErrNoMoments
 	}
-	return s.Store.OpenMoment(ctx)
+	return next(ctx)
 }
 
 func wantNotes(t *testing.T, notes []exportfile.Note, texts ...string) {

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // Use is what has happened to an actor before it is idle.
@@ -70,12 +71,13 @@ func Start(t testing.TB, stateBytes int) *cajun.Node {
 	}
 	listed := state.IndexEntry{Index: journal.Directory}
 	meta := memmeta.New()
-	store := &forgetful{memstate.New(), make(map[string][]byte)}
+	same := &forgetful{make(map[string][]byte)}
+	store := same.wrap(memstate.New())
 	for kind, entries := range map[string][]state.IndexEntry{
 		"probe.v1.Note": {listed}, "probe.v1.ListedNote": append(entries("", encoded), listed),
 	} {
 		record := &statev1.ActorRecord{CommitId: make([]byte, 16), State: encoded, Index: state.EncodeIndex(entries)}
-		store.records[kind], err = proto.Marshal(record)
+		same.records[kind], err = proto.Marshal(record)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -134,22 +136,25 @@ func (n *note) EditOnce(ctx context.Context, r *probev1.NoteRequest) (*probev1.N
 	return n.Edit(ctx, r)
 }
 
-// forgetful is a store that has the same record for all actors of a kind in records, and drops their commits.
+// forgetful has the same record for all actors of a kind in records, and drops their commits.
 type forgetful struct {
-	state.Store
 	records map[string][]byte
 }
 
-func (s *forgetful) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *forgetful) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load, Commit: s.commit})
+}
+
+func (s *forgetful) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if record, ok := s.records[a.Shard.Kind]; ok {
 		return state.Snapshot{Version: 1, Record: append([]byte(nil), record...)}, nil
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
 
-func (s *forgetful) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *forgetful) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if s.records[commits[0].Actor.Shard.Kind] != nil {
 		return nil
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // send lets an invoice send a message.
@@ -58,14 +59,15 @@ func TestDeleteWaitsForMessages(t *testing.T) {
 
 // afterScan calls a function after each scan of invoices.
 type afterScan struct {
-	*memstate.Store
 	f func()
 }
 
-func (*afterScan) AllowsRows(state.Store) bool { return true }
+func (s *afterScan) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Scan: s.scan})
+}
 
-func (s *afterScan) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	page, err := s.Store.Scan(ctx, shard, after, limit)
+func (s *afterScan) scan(ctx context.Context, shard state.Shard, after string, limit int, next statetest.ScanFunc) ([]state.Stored, error) {
+	page, err := next(ctx, shard, after, limit)
 	if shard.Kind == tenantsv1cajun.InvoiceKind && s.f != nil {
 		s.f()
 	}
@@ -75,8 +77,8 @@ func (s *afterScan) Scan(ctx context.Context, shard state.Shard, after string, l
 // TestDeleteSearchesAgain creates an actor behind the back of the first search, or of each one.
 func TestDeleteSearchesAgain(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store := &afterScan{Store: memstate.New()}
-		w := newWorld(t, 1, cajun.WithState(store))
+		store := new(afterScan)
+		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
 		w.run(neighbour("a"), homeadmin.Add(1))
 		create := func() {
 			if _, err := w.invoice("acme").Run(t.Context(), w.program.Request(homeadmin.Add(1))); err != nil {
@@ -97,8 +99,8 @@ func TestDeleteSearchesAgain(t *testing.T) {
 // TestDeleteWhileCallsAreRefused calls an actor after each search. Calls that store nothing must not keep the deletion from its end.
 func TestDeleteWhileCallsAreRefused(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store := &afterScan{Store: memstate.New()}
-		w := newWorld(t, 1, cajun.WithState(store))
+		store := new(afterScan)
+		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
 		w.run("acme/1", homeadmin.Add(1))
 		call := func(f homeadmin.Function) func() {
 			return func() { _, _ = w.invoice("acme").Run(t.Context(), w.program.Request(f)) } // the deletion shows the effect

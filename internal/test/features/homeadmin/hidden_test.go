@@ -17,15 +17,18 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // earlierEntries has the history that a program without debug_redact would have stored.
-type earlierEntries struct{ *memstate.Store }
+type earlierEntries struct{}
 
-func (earlierEntries) AllowsRows(state.Store) bool { return true }
+func (s earlierEntries) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Rows: s.rows})
+}
 
-func (s earlierEntries) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	page, err := s.Store.Rows(ctx, q)
+func (s earlierEntries) rows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
+	page, err := next(ctx, q)
 	for i, row := range page.Rows {
 		page.Rows[i].Value = bytes.ReplaceAll(row.Value, []byte("(hidden)"), []byte(`"before"`)) // the size stays
 	}
@@ -35,7 +38,7 @@ func (s earlierEntries) Rows(ctx context.Context, q state.RowQuery) (state.RowPa
 func TestOperatorsSeeNoHiddenField(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const kind, key = tenantsv1cajun.InvoiceKind, "acme/1"
-		w := newWorld(t, 1, cajun.WithState(earlierEntries{memstate.New()}))
+		w := newWorld(t, 1, cajun.WithState(earlierEntries{}.wrap(memstate.New())))
 		w.program.Fill(t, w.invoice(key))
 		node := w.Node(0).Runtime()
 		for view, got := range map[string]string{
@@ -52,24 +55,25 @@ func TestOperatorsSeeNoHiddenField(t *testing.T) {
 
 // fullStore refuses seals while it is full.
 type fullStore struct {
-	*memstate.Store
 	isFull atomic.Bool
 }
 
-func (*fullStore) AllowsRows(state.Store) bool { return true }
+func (s *fullStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Seal: s.seal})
+}
 
-func (s *fullStore) Seal(ctx context.Context, seals []state.Seal) []error {
+func (s *fullStore) seal(ctx context.Context, seals []state.Seal, next statetest.SealFunc) []error {
 	if s.isFull.Load() {
 		return slices.Repeat([]error{errors.New("the store is full")}, len(seals))
 	}
-	return s.Store.Seal(ctx, seals)
+	return next(ctx, seals)
 }
 
 func TestHistoryIsReadWithoutSeal(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const kind, key = tenantsv1cajun.InvoiceKind, "acme/1"
-		store := &fullStore{Store: memstate.New()}
-		w := newWorld(t, 1, cajun.WithState(store))
+		store := new(fullStore)
+		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
 		w.program.Fill(t, w.invoice(key))
 		store.isFull.Store(true)
 		defer store.isFull.Store(false)

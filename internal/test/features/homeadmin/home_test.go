@@ -35,6 +35,7 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
@@ -234,14 +235,15 @@ func (w world) checkExport() {
 
 // counting counts the actors that scans return.
 type counting struct {
-	*memstate.Store
 	scanned atomic.Int64
 }
 
-func (*counting) AllowsRows(state.Store) bool { return true }
+func (c *counting) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Scan: c.scan})
+}
 
-func (c *counting) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	page, err := c.Store.Scan(ctx, shard, after, limit)
+func (c *counting) scan(ctx context.Context, shard state.Shard, after string, limit int, next statetest.ScanFunc) ([]state.Stored, error) {
+	page, err := next(ctx, shard, after, limit)
 	if shard.Kind == tenantsv1cajun.InvoiceKind {
 		c.scanned.Add(int64(len(page)))
 	}
@@ -250,8 +252,8 @@ func (c *counting) Scan(ctx context.Context, shard state.Shard, after string, li
 
 // TestCostOfSmallHome checks that the large homes in the same shard are not read.
 func TestCostOfSmallHome(t *testing.T) {
-	store := &counting{Store: memstate.New()}
-	w := newWorld(t, 1, cajun.WithState(store))
+	store := new(counting)
+	w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
 	for i := range 100 {
 		for _, home := range []string{neighbour("a"), neighbour("acme-"), neighbour("b")} {
 			w.run(fmt.Sprint(home, "/", i), homeadmin.Add(1))

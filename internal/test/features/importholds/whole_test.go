@@ -142,7 +142,7 @@ func TestUnpackingSurvivesACrash(t *testing.T) {
 			w.check(cajun.Schedule(t.Context(), w.invoice("acme/1").Tell, add, cajun.Timer{Name: fmt.Sprint(i), After: time.Hour}))
 		}
 		backup := w.dump("acme/1", create)
-		w.store.setGuard(func(c state.Commit) error {
+		w.faults.setGuard(func(c state.Commit) error {
 			if slices.ContainsFunc(c.Put, func(r state.Row) bool { return r.Name == "t/99" }) {
 				return state.ErrFull
 			}
@@ -155,7 +155,7 @@ func TestUnpackingSurvivesACrash(t *testing.T) {
 			t.Fatalf("a call of half an actor: %v", err)
 		}
 		w.Kill(w.Owner(w.invoice("acme/2")))
-		w.store.setGuard(nil)
+		w.faults.setGuard(nil)
 		w.pass(time.Minute)
 		if h := journal.HoldIn(w.stored("acme/2")); h == nil || h.GetUnpacking() != nil {
 			t.Fatalf("without a call, the hold is %v", h)

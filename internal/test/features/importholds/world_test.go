@@ -28,6 +28,7 @@ import (
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const (
@@ -48,22 +49,23 @@ const (
 	lines, stepRows = 1, 100
 )
 
-// store lets a test fail commits.
-type store struct {
-	*memstate.Store
+// faults lets a test fail commits.
+type faults struct {
 	mu    sync.Mutex
 	guard func(state.Commit) error
 }
 
-func (s *store) AllowsRows(state.Store) bool { return true }
+func (s *faults) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
 
-func (s *store) setGuard(f func(state.Commit) error) {
+func (s *faults) setGuard(f func(state.Commit) error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.guard = f
 }
 
-func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *faults) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i := 0; i < len(commits) && s.guard != nil; i++ {
@@ -71,14 +73,15 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 			return err
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 type world struct {
 	*testing.T
 	*cajuntest.Cluster
 	program *homeadmin.Program
-	store   *store
+	store   state.Store
+	faults  *faults
 	// kind gets the steps, and has so many shards.
 	kind   string
 	shards int
@@ -87,8 +90,9 @@ type world struct {
 func newWorld(t *testing.T) world { return worldWith(t, new(homeadmin.Program)) }
 
 func worldWith(t *testing.T, p *homeadmin.Program, opts ...cajun.Option) world {
-	s := &store{Store: memstate.New()}
-	return world{t, cajuntest.Start(t, 2, p.Host(), cajun.WithState(s), cajun.Options(opts...)), p, s, tenantsv1cajun.InvoiceKind, 4}
+	f := new(faults)
+	store := f.wrap(memstate.New())
+	return world{t, cajuntest.Start(t, 2, p.Host(), cajun.WithState(store), cajun.Options(opts...)), p, store, f, tenantsv1cajun.InvoiceKind, 4}
 }
 
 func must[T any](v T, err error) T {

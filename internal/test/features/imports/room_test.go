@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 func (w *world) importOneCall() {
@@ -55,24 +56,25 @@ func TestImportWaitsForFullMailbox(t *testing.T) {
 }
 
 type fullStore struct {
-	*memstate.Store
 	isFull atomic.Bool
 }
 
-func (*fullStore) AllowsRows(state.Store) bool { return true }
+func (s *fullStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
 
-func (s *fullStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *fullStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if s.isFull.Load() {
 		return state.ErrFull
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 func TestImportWaitsForFullStore(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
-		store := &fullStore{Store: memstate.New()}
-		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store)).Node(0)
+		store := new(fullStore)
+		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store.wrap(memstate.New()))).Node(0)
 		w.wantCents("acme/1", 0)
 		store.isFull.Store(true)
 		time.AfterFunc(time.Second, func() { store.isFull.Store(false) })

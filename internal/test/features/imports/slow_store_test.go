@@ -16,37 +16,38 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // slowStore takes few rows in a commit, and can be slow to read them. So an actor with slowRows needs as long as one with a million.
 type slowStore struct {
-	*memstate.Store
 	isSlow atomic.Bool
+}
+
+func (s *slowStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Limits: s.limits, Rows: s.rows})
 }
 
 const slowRows = 4000
 
-func (s *slowStore) AllowsRows(state.Store) bool { return true }
-
-func (s *slowStore) Limits() state.Limits {
-	limits := s.Store.Limits()
+func (s *slowStore) limits(limits state.Limits) state.Limits {
 	limits.CollectionRows = 100
 	return limits
 }
 
-func (s *slowStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *slowStore) rows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if s.isSlow.Load() {
 		sleep.For(ctx, 2*time.Second)
 	}
-	return s.Store.Rows(ctx, q)
+	return next(ctx, q)
 }
 
 // testSlowly gives f the checked update of all rows of an actor, whose store is slow from then on.
 func testSlowly(t *testing.T, f func(w *world, update *bulk.Import)) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
-		store := &slowStore{Store: memstate.New()}
-		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store)).Node(0)
+		store := new(slowStore)
+		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store.wrap(memstate.New()))).Node(0)
 		w.apply(lines("key,number,text", "acme/1,%d,old", slowRows), bulk.Options{Kind: kind, Rows: "lines"})
 		m := w.check(lines("key,number,text", "acme/1,%d,new", slowRows), bulk.Options{Kind: kind, Rows: "lines", Update: true})
 		store.isSlow.Store(true)

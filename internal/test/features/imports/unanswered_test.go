@@ -18,14 +18,11 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
-	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
-	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // This file has the lines that fail without an answer of their actors. No idempotency key keeps such a failure.
@@ -216,15 +213,6 @@ func TestLineWaitsForRoomForItsProcess(t *testing.T) {
 			cancel()
 		}
 		w.apply("key,number\na,1\n", bulk.Options{Kind: promisesv1cajun.CellKind, Call: "Twig"})
-	})
-}
-
-// The keys of the first lines would stay for longer than the import can wait.
-func TestMoreLinesThanKeysAreRefused(t *testing.T) {
-	test(t, func(w *world) {
-		w.node = cajuntest.Start(w.T, 1, homeadmin.Visitors(), cajun.WithState(struct{ state.Store }{memstate.New()}),
-			probev1cajun.HostEcho(func(*cajun.Self) (echo probev1cajun.UnimplementedEcho, _ error) { return echo, nil })).Node(0)
-		w.refused(lines("key,text", "a,%d", 16_385), bulk.Options{Kind: probev1cajun.EchoKind, Call: "EchoOnce"}, "line 16386", "divide the file")
 	})
 }
 

@@ -25,6 +25,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // workload describes what a child process does.
@@ -80,13 +81,16 @@ func (b *blob) watch(ctx context.Context, r *number) (iter.Seq2[*number, error],
 // packingStore keeps the states outside of the heap: it stores a short mark for each KB of a blob. Actors whose keys begin with
 // "copy" have the state of the actor "0".
 type packingStore struct {
-	state.Store
 	model *atomic.Pointer[state.Snapshot]
+}
+
+func (s packingStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit, Load: s.load})
 }
 
 const mark = "\x00KB\x00"
 
-func (s packingStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s packingStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	commits = slices.Clone(commits)
 	for i, c := range commits {
 		if c.Record != nil {
@@ -96,11 +100,11 @@ func (s packingStore) Commit(ctx context.Context, commits []state.Commit) error 
 			s.model.Store(&state.Snapshot{Version: 1, Record: commits[i].Record})
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
-func (s packingStore) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
-	found, err := s.Store.Load(ctx, a, f)
+func (s packingStore) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+	found, err := next(ctx, a, f)
 	if strings.HasPrefix(a.Key, "copy") {
 		found = *s.model.Load()
 	}
@@ -154,7 +158,7 @@ func (c *child) start() (err error) {
 	if c.Postgres != "" {
 		opts = append(opts, cajunpg.State(c.Postgres, cajunpg.WithSchema(c.Schema)))
 	} else {
-		opts = append(opts, cajun.WithState(packingStore{memstate.New(), new(atomic.Pointer[state.Snapshot])}))
+		opts = append(opts, cajun.WithState(packingStore{new(atomic.Pointer[state.Snapshot])}.wrap(memstate.New())))
 	}
 	if c.Option > 0 {
 		opts = append(opts, cajun.WithMemoryLimit(c.Option))

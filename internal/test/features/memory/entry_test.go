@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // schedule sets a timer of a cell. That loads the cell, but creates no instance.
@@ -145,22 +146,25 @@ func TestTransactionsGiveWay(t *testing.T) {
 
 // slowStore counts the commits that are on their way.
 type slowStore struct {
-	state.Store
 	running, most atomic.Int64
 }
 
-func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *slowStore) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *slowStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	n := s.running.Add(int64(len(commits)))
 	defer s.running.Add(-int64(len(commits)))
 	for most := s.most.Load(); n > most && !s.most.CompareAndSwap(most, n); most = s.most.Load() {
 	}
 	during(200 * time.Millisecond)
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestLargeCommitsKeepTheirRoom checks that only as many large actors enter as the memory has room for copies of their commits.
 func TestLargeCommitsKeepTheirRoom(t *testing.T) {
-	store := &slowStore{Store: memstate.New()}
+	store := new(slowStore)
 	inWorld(t, func(t *testing.T, w *world) {
 		store.most.Store(0) // the start has stored the declarations of all methods together
 		var callers sync.WaitGroup
@@ -174,5 +178,5 @@ func TestLargeCommitsKeepTheirRoom(t *testing.T) {
 		if most := store.most.Load(); most == 0 || most > 25 {
 			t.Errorf("%d commits were on their way, want at most 25", most)
 		}
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.wrap(memstate.New())))
 }

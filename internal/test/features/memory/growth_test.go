@@ -133,7 +133,7 @@ func TestStatesThatGrow(t *testing.T) {
 func TestGrowthWaitsForCommits(t *testing.T) {
 	for name, grow := range map[string]func(*swellingWorld, int) error{"calls": growByCall, "nested calls": growByRouter} {
 		t.Run(name, func(t *testing.T) {
-			store := &slowStore{Store: memstate.New()}
+			store := new(slowStore)
 			withSwellings(t, func(w *swellingWorld) {
 				store.most.Store(0) // the start has stored the declarations of all methods together
 				var callers sync.WaitGroup
@@ -145,7 +145,7 @@ func TestGrowthWaitsForCommits(t *testing.T) {
 				if most := store.most.Load(); most > 20 {
 					w.t.Errorf("%d commits were on their way, want at most 20", most)
 				}
-			}, cajun.WithState(store))
+			}, cajun.WithState(store.wrap(memstate.New())))
 		})
 	}
 }

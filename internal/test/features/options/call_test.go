@@ -18,19 +18,23 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// failing is a store that refuses commits while isDown is set, so that their callers retry.
+// failing refuses commits while isDown is set, so that their callers retry.
 type failing struct {
-	*memstate.Store
 	isDown atomic.Bool
 }
 
-func (f *failing) Commit(ctx context.Context, commits []state.Commit) error {
+func (f *failing) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: f.commit})
+}
+
+func (f *failing) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if f.isDown.Load() {
 		return &state.ConflictError{Actor: commits[0].Actor}
 	}
-	return f.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestBackoffOfCalls checks the option retry of a method with a reply. Each pause is random, up to a day.
@@ -38,8 +42,8 @@ func TestBackoffOfCalls(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const day = 24 * time.Hour
 		k := newCounters(new(cajun.Kind), cajun.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: day, MaxBackoff: day}})
-		store := &failing{Store: memstate.New()}
-		c := cajuntest.Start(t, 1, k.host(), cajun.WithState(store), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		store := new(failing)
+		c := cajuntest.Start(t, 1, k.host(), cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 		k.add(t, c.Node(0), "a")
 		c.Advance(time.Minute) // a change of an owner would end a pause
 		store.isDown.Store(true)

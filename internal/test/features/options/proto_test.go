@@ -27,7 +27,9 @@ import (
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/spread"
 	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // declared returns counters whose service has these options in its proto file.
@@ -37,28 +39,27 @@ func declared(t *testing.T, actor *cajunv1.Actor) *counters {
 	return newCounters(&cajun.Kind{Schema: &file}, cajun.MethodOptions{})
 }
 
-// viewer is a store that records the tables that a node asks for.
-type viewer struct {
-	*memstate.Store
-	tables []state.Table
+// viewer records the tables that a node asks for.
+type viewer struct{ tables []state.Table }
+
+// wrap spreads the store, because a spread store has views.
+func (v *viewer) wrap(inner state.Store) state.Store {
+	record := func(_ context.Context, tables []state.Table, _ *slog.Logger, _ statetest.ViewFunc) { v.tables = tables }
+	return statetest.Wrap(spread.New(inner), statetest.Hooks{View: record})
 }
-
-func (*viewer) AllowsRows(state.Store) bool { return true }
-
-func (v *viewer) View(_ context.Context, tables []state.Table, _ *slog.Logger) { v.tables = tables }
 
 // TestSQLCopy checks that the option sql_copy reaches the store. The tests of package cajunpg check the copy itself.
 func TestSQLCopy(t *testing.T) {
 	for _, want := range []bool{false, true} {
 		bubble.Test(t, func(t *testing.T) {
 			k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", SqlCopy: want})
-			store := &viewer{Store: memstate.New()}
-			if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+			views := new(viewer)
+			if _, err := start(t, k.host(), cajun.WithState(views.wrap(memstate.New())), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
-			if len(store.tables) != 1 || store.tables[0].HasCopy != want || store.tables[0].PastHistory == nil {
-				t.Errorf("with sql_copy: %v, the store gets %+v", want, store.tables)
+			if len(views.tables) != 1 || views.tables[0].HasCopy != want || views.tables[0].PastHistory == nil {
+				t.Errorf("with sql_copy: %v, the store gets %+v", want, views.tables)
 			}
 		})
 	}
@@ -78,13 +79,13 @@ message Rows { repeated Row a = 1 [(cajun.v1.rows) = {key: "n" sql_copy: true}];
 	}
 	bubble.Test(t, func(t *testing.T) {
 		k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: "copied.Rows"})
-		store := &viewer{Store: memstate.New()}
+		views := new(viewer)
 		k.kind.Indexes = []cajun.Index{{Name: "1:int", Fields: "value"}}
-		if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+		if _, err := start(t, k.host(), cajun.WithState(views.wrap(memstate.New())), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
-		if got := store.tables; len(got) != 3 || got[0].HasCopy || !got[1].HasCopy || got[2].HasCopy || got[0].Indexes.Fields[0][0] != "value" {
+		if got := views.tables; len(got) != 3 || got[0].HasCopy || !got[1].HasCopy || got[2].HasCopy || got[0].Indexes.Fields[0][0] != "value" {
 			t.Errorf("the store gets %+v", got)
 		}
 	})
@@ -117,13 +118,13 @@ func TestTablesOfCollections(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		rows := new(auditv1.AccountRows).ProtoReflect().Descriptor().FullName()
 		k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: string(rows), History: true})
-		store := &viewer{Store: memstate.New()}
-		if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+		views := new(viewer)
+		if _, err := start(t, k.host(), cajun.WithState(views.wrap(memstate.New())), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
 		var got []string
-		for _, table := range store.tables[1:] {
+		for _, table := range views.tables[1:] {
 			c := table.Collection
 			got = append(got, fmt.Sprintf("%s: %s by %s, %v", c.Name, table.State.Name(), c.Key[0].Name(), c.IsHidden))
 		}
@@ -140,19 +141,20 @@ func TestTableOfHistory(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		rows := new(auditv1.AccountRows).ProtoReflect().Descriptor()
 		k := declared(t, &cajunv1.Actor{State: "google.protobuf.Int64Value", Rows: string(rows.FullName()), History: true})
-		store := &viewer{Store: memstate.New()}
+		views := new(viewer)
 		earlier := stateschema.Describe(rows)
 		earlier.GetMessages()[1].GetFields()[3].Name = "code"
 		schemas := map[string]*statev1.StateSchema{stateschema.RowsOf(k.kind.Name): earlier}
+		store := memstate.New()
 		if err := stateschema.RememberSchemas(t.Context(), store, schemas, ""); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := start(t, k.host(), cajun.WithState(store), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
+		if _, err := start(t, k.host(), cajun.WithState(views.wrap(store)), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
-		history := store.tables[len(store.tables)-1].Collection
-		if len(history.Recorded) != 2 || history.Recorded[0] != store.tables[0].State || history.Recorded[1] != rows ||
+		history := views.tables[len(views.tables)-1].Collection
+		if len(history.Recorded) != 2 || history.Recorded[0] != views.tables[0].State || history.Recorded[1] != rows ||
 			fmt.Sprint(history.EarlierNames) != "map[audit.v1.Booking.token:[code]]" {
 			t.Errorf("the history records %d messages, with the earlier names %v", len(history.Recorded), history.EarlierNames)
 		}

@@ -21,21 +21,25 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // slowDisk is a database that stores one commit at a time. It needs 200 µs for that, and 50 µs for each actor.
 type slowDisk struct {
-	*memstate.Store
 	busy    chan struct{}
 	commits *atomic.Int64
 }
 
-func (d slowDisk) Commit(ctx context.Context, commits []state.Commit) error {
+func (d slowDisk) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: d.commit})
+}
+
+func (d slowDisk) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	d.busy <- struct{}{}
 	sleep.For(ctx, time.Duration(200+50*len(commits))*time.Microsecond)
 	<-d.busy
 	d.commits.Add(1)
-	return d.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // shop implements Office. A request that names a home is an order: a transaction of the customer, five of ten stocks, and the home's
@@ -76,7 +80,7 @@ func ordersPerSecond(t *testing.T, nodes int) (rate float64) {
 		var commits, orders atomic.Int64
 		var stores []state.Store
 		for range nodes {
-			stores = append(stores, slowDisk{memstate.New(), make(chan struct{}, 1), &commits})
+			stores = append(stores, slowDisk{make(chan struct{}, 1), &commits}.wrap(memstate.New()))
 		}
 		c := cajuntest.Start(t, nodes, cajun.WithState(spread.New(stores...)),
 			officev1cajun.HostOffice(func(self *cajun.Self, s *officev1.Count) (*shop, error) { return &shop{self, s, random}, nil }))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // These times and handlerTime have no small common multiple, because chance decides the order of events at the same time.
@@ -20,7 +21,6 @@ const (
 
 // store notes the commits of the actors of the tests. It takes statements, and refuses those with the word "refused".
 type store struct {
-	state.Store
 	memory *memstate.Store
 	w      *world
 	// failedReads is the number of the next reads of rows that fail, and failedCommits that of the commits without room.
@@ -28,6 +28,10 @@ type store struct {
 
 	mu     sync.Mutex
 	events []event
+}
+
+func (s *store) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Limits: s.limits, Rows: s.rows, Commit: s.commit})
 }
 
 // An event is the commit of one actor, or a read that has failed.
@@ -42,25 +46,24 @@ type event struct {
 	err            error
 }
 
-func (s *store) Limits() state.Limits {
-	l := s.Store.Limits()
+func (s *store) limits(l state.Limits) state.Limits {
 	l.Statements = 256
 	l.SharesStatements = true
 	return l
 }
 
-func (s *store) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *store) rows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	time.Sleep(readTime)
 	if s.failedReads.Add(-1) >= 0 {
 		s.note(event{Commit: state.Commit{Actor: q.Actor}, at: s.w.Now(), isRead: true, err: errPlanned})
 		return state.RowPage{}, errPlanned
 	}
-	return state.RowsOf(ctx, s.Store, q)
+	return next(ctx, q)
 }
 
-func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *store) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if stateOf(commits[0].Actor) == nil { // the records of the cluster itself
-		return s.Store.Commit(ctx, commits)
+		return next(ctx, commits)
 	}
 	at := s.w.Now()
 	time.Sleep(commitTime)
@@ -91,7 +94,7 @@ func (s *store) apply(ctx context.Context, commits []state.Commit) error {
 		}
 		plain[i].Statements = nil
 	}
-	return s.Store.Commit(ctx, plain)
+	return s.memory.Commit(ctx, plain)
 }
 
 // note keeps a copy of an event, because the caller may use its memory again.

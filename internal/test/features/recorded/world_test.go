@@ -54,8 +54,8 @@ func record(t *testing.T, precision time.Duration, p program, scenario func(*wor
 		t.Cleanup(func() { time.Sleep(time.Hour) }) // the store and handlers may still sleep
 		w := &world{t: t, ctx: t.Context(), program: p, text: text{precision: precision, seen: map[string][]string{}}}
 		memory := memstate.New()
-		w.store = &store{Store: memory, memory: memory, w: w}
-		w.Cluster = cajuntest.Start(t, 0, cajun.WithState(w.store), cajun.WithRowCache(1), cajun.WithProcessReplay(false),
+		w.store = &store{memory: memory, w: w}
+		w.Cluster = cajuntest.Start(t, 0, cajun.WithState(w.store.wrap(memory)), cajun.WithRowCache(1), cajun.WithProcessReplay(false),
 			cajun.WithLogger(slog.New(slog.DiscardHandler)),
 			cajun.WithRuntimeConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
 		w.start()

@@ -148,7 +148,7 @@ func (s settings) stores(t *trap) cajun.Option {
 		if err != nil {
 			return nil, nil, nil, err
 		}
-		return &watchedMetadata{meta, t, w}, &watchedState{without(s.Without, records), t, w, seal}, end, nil
+		return &watchedMetadata{meta, t, w}, (&watchedState{t, w, seal}).wrap(without(s.Without, records)), end, nil
 	})
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // These protections can be removed from a node, to check that the audit notices violations.
@@ -41,31 +42,33 @@ func without(protection string, store state.Store) state.Store {
 	prefix := map[string]string{noReplies: "c/", noKeys: "k/", noOutbox: "o/", noInbox: "i/"}[protection]
 	switch {
 	case prefix != "":
-		return &rowless{store, prefix}
+		return (&rowless{prefix}).wrap(store)
 	case protection == noAtomicity:
-		return oneByOne{store}
+		return oneByOne{}.wrap(store)
 	case protection == noChecks:
-		return checkless{store}
+		return checkless{}.wrap(store)
 	case protection == noAdvance:
-		return &stuckTimers{Store: store, set: make(map[timerName]bool)}
+		return (&stuckTimers{set: make(map[timerName]bool)}).wrap(store)
 	case protection == noAgenda:
-		return forgetful{store}
+		return forgetful{}.wrap(store)
 	case protection == noFence:
-		return fenceless{store}
+		return fenceless{store}.wrap(store)
 	case protection == noWaiting:
-		return &hasty{Store: store}
+		return new(hasty).wrap(store)
 	}
 	return store
 }
 
 // rowless does not store rows whose names have the prefix, nor the replies that a record has in their place.
 type rowless struct {
-	state.Store
 	prefix string
 }
 
-// Commit implements state.Store.
-func (s *rowless) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *rowless) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s *rowless) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	kept := slices.Clone(commits)
 	for i := range kept {
 		kept[i].Put = slices.DeleteFunc(slices.Clone(kept[i].Put), func(r state.Row) bool { return strings.HasPrefix(r.Name, s.prefix) })
@@ -74,16 +77,19 @@ func (s *rowless) Commit(ctx context.Context, commits []state.Commit) error {
 			kept[i].Record, _ = proto.Marshal(record) // it was just decoded
 		}
 	}
-	return s.Store.Commit(ctx, kept)
+	return next(ctx, kept)
 }
 
 // oneByOne stores each actor in its own commit.
-type oneByOne struct{ state.Store }
+type oneByOne struct{}
 
-// Commit implements state.Store.
-func (s oneByOne) Commit(ctx context.Context, commits []state.Commit) error {
+func (s oneByOne) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s oneByOne) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for i := range commits {
-		if err := s.Store.Commit(ctx, commits[i:i+1]); err != nil {
+		if err := next(ctx, commits[i:i+1]); err != nil {
 			return err
 		}
 	}
@@ -91,18 +97,24 @@ func (s oneByOne) Commit(ctx context.Context, commits []state.Commit) error {
 }
 
 // checkless removes the commits that only check a version.
-type checkless struct{ state.Store }
+type checkless struct{}
 
-// Commit implements state.Store.
-func (s checkless) Commit(ctx context.Context, commits []state.Commit) error {
-	return s.Store.Commit(ctx, slices.DeleteFunc(slices.Clone(commits), func(c state.Commit) bool { return c.Check }))
+func (s checkless) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s checkless) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+	return next(ctx, slices.DeleteFunc(slices.Clone(commits), func(c state.Commit) bool { return c.Check }))
 }
 
 // stuckTimers stores new timers, but neither advances nor removes them.
 type stuckTimers struct {
-	state.Store
 	mu  sync.Mutex
 	set map[timerName]bool
+}
+
+func (s *stuckTimers) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Load: s.load, Commit: s.commit})
 }
 
 type timerName struct {
@@ -110,17 +122,15 @@ type timerName struct {
 	row   string
 }
 
-// Load implements state.Store.
-func (s *stuckTimers) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
-	snapshot, err := s.Store.Load(ctx, actor, fence)
+func (s *stuckTimers) load(ctx context.Context, actor state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+	snapshot, err := next(ctx, actor, fence)
 	for _, r := range snapshot.Rows {
 		s.isFirst(timerName{actor, r.Name})
 	}
 	return snapshot, err
 }
 
-// Commit implements state.Store.
-func (s *stuckTimers) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *stuckTimers) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	kept := slices.Clone(commits)
 	for i := range kept {
 		c := &kept[i]
@@ -129,7 +139,7 @@ func (s *stuckTimers) Commit(ctx context.Context, commits []state.Commit) error 
 		})
 		c.Delete = slices.DeleteFunc(slices.Clone(c.Delete), func(name string) bool { return strings.HasPrefix(name, "t/") })
 	}
-	return s.Store.Commit(ctx, kept)
+	return next(ctx, kept)
 }
 
 func (s *stuckTimers) isFirst(n timerName) bool {
@@ -141,22 +151,28 @@ func (s *stuckTimers) isFirst(n timerName) bool {
 }
 
 // forgetful returns an empty agenda.
-type forgetful struct{ state.Store }
+type forgetful struct{}
 
-// Agenda implements state.Store.
-func (forgetful) Agenda(context.Context, state.Shard, string, int) ([]state.Entry, error) {
+func (s forgetful) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Agenda: s.agenda})
+}
+
+func (forgetful) agenda(context.Context, state.Shard, string, int, statetest.AgendaFunc) ([]state.Entry, error) {
 	return nil, nil
 }
 
 // fenceless retries a refused commit with the present fence and version until it is stored. It ignores the end of
 // ctx, as if the commit had been sent before the node noticed the loss of its lease.
-type fenceless struct{ state.Store }
+type fenceless struct{ inner state.Store }
 
-// Commit implements state.Store.
-func (s fenceless) Commit(ctx context.Context, commits []state.Commit) error {
+func (s fenceless) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit})
+}
+
+func (s fenceless) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	ctx, commits = context.WithoutCancel(ctx), slices.Clone(commits)
 	for {
-		err := s.Store.Commit(ctx, commits)
+		err := next(ctx, commits)
 		var fenced *state.FencedError
 		var conflict *state.ConflictError
 		switch {
@@ -169,7 +185,7 @@ func (s fenceless) Commit(ctx context.Context, commits []state.Commit) error {
 		case errors.As(err, &conflict):
 			for i := range commits {
 				if c := &commits[i]; c.Actor == conflict.Actor {
-					now, err := s.Store.Load(ctx, c.Actor, c.Fence)
+					now, err := s.inner.Load(ctx, c.Actor, c.Fence)
 					if err != nil {
 						return err
 					}
@@ -184,14 +200,16 @@ func (s fenceless) Commit(ctx context.Context, commits []state.Commit) error {
 
 // hasty acknowledges commits before they are stored.
 type hasty struct {
-	state.Store
 	mu      sync.Mutex
 	pending sync.WaitGroup
 	last    chan struct{}
 }
 
-// Commit implements state.Store.
-func (s *hasty) Commit(_ context.Context, commits []state.Commit) error {
+func (s *hasty) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit, Before: s.awaitCommits, Close: s.close})
+}
+
+func (s *hasty) commit(_ context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	kept := slices.Clone(commits)
 	s.mu.Lock()
 	before := s.last
@@ -203,26 +221,26 @@ func (s *hasty) Commit(_ context.Context, commits []state.Commit) error {
 		if before != nil {
 			<-before
 		}
-		_ = s.Store.Commit(context.Background(), kept)
+		_ = next(context.Background(), kept)
 	})
 	return nil
 }
 
-// Load implements state.Store. It waits for the commits of this node, because the node must read its own writes.
-func (s *hasty) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
+// awaitCommits lets each read wait for the commits of this node, because the node must read its own writes.
+func (s *hasty) awaitCommits(_ context.Context, call statetest.Call) error {
 	s.mu.Lock()
 	last := s.last
 	s.mu.Unlock()
-	if last != nil {
+	isWrite := call.Method == statetest.Commit || call.Method == statetest.Seal
+	if last != nil && !isWrite {
 		<-last
 	}
-	return s.Store.Load(ctx, actor, fence)
+	return nil
 }
 
-// Close implements state.Store.
-func (s *hasty) Close() error {
+func (s *hasty) close(next func() error) error {
 	s.pending.Wait()
-	return s.Store.Close()
+	return next()
 }
 
 // withoutOnLink wraps a transport so that it lacks a protection.

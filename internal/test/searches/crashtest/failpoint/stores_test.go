@@ -11,51 +11,50 @@ import (
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // watchedState is a state store with points around its methods.
 type watchedState struct {
-	state.Store
 	trap *trap
 	wire *wire
 	// seal is a text that every request for a seal contains.
 	seal string
 }
 
-// View implements state.Viewer, with the option sql_copy for all kinds.
-func (s *watchedState) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
+func (s *watchedState) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{View: s.view, Seal: s.onSeal, Agenda: s.agenda, Load: s.load, Commit: s.commit})
+}
+
+// view sets the option sql_copy for all kinds.
+func (s *watchedState) view(ctx context.Context, tables []state.Table, log *slog.Logger, next statetest.ViewFunc) {
 	for i := range tables {
 		tables[i].HasCopy = true
 	}
-	if viewer, ok := s.Store.(state.Viewer); ok {
-		viewer.View(ctx, tables, log)
-	}
+	next(ctx, tables, log)
 }
 
-// Seal implements state.Store.
-func (s *watchedState) Seal(ctx context.Context, seals []state.Seal) []error {
+func (s *watchedState) onSeal(ctx context.Context, seals []state.Seal, next statetest.SealFunc) []error {
 	s.trap.at("seal.before")
 	if len(seals) > 0 && s.trap.springs("seal.sent") {
 		s.wire.expect(s.seal)
 	}
-	errs := s.Store.Seal(ctx, seals)
+	errs := next(ctx, seals)
 	s.trap.at("seal.after")
 	return errs
 }
 
-// Agenda implements state.Store.
-func (s *watchedState) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
+func (s *watchedState) agenda(ctx context.Context, shard state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
 	s.trap.at("agenda.before")
-	list, err := s.Store.Agenda(ctx, shard, after, limit)
+	list, err := next(ctx, shard, after, limit)
 	if len(list) > 0 {
 		s.trap.at("agenda.after")
 	}
 	return list, err
 }
 
-// Load implements state.Store.
-func (s *watchedState) Load(ctx context.Context, actor state.Actor, fence state.Fence) (state.Snapshot, error) {
-	snapshot, err := s.Store.Load(ctx, actor, fence)
+func (s *watchedState) load(ctx context.Context, actor state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+	snapshot, err := next(ctx, actor, fence)
 	for _, r := range snapshot.Rows {
 		if strings.HasPrefix(r.Name, "o/") || strings.HasPrefix(r.Name, "i/") {
 			s.trap.at("outbox.after")
@@ -65,8 +64,7 @@ func (s *watchedState) Load(ctx context.Context, actor state.Actor, fence state.
 	return snapshot, err
 }
 
-// Commit implements state.Store.
-func (s *watchedState) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *watchedState) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	purposes := purposesOf(commits)
 	s.trap.at("commit.before")
 	for _, p := range purposes {
@@ -80,7 +78,7 @@ func (s *watchedState) Commit(ctx context.Context, commits []state.Commit) error
 		first := slices.IndexFunc(commits, func(c state.Commit) bool { return !c.Check })
 		s.wire.expect(string(commits[first].Record)) // the record contains a unique commit ID
 	}
-	err := s.Store.Commit(ctx, commits)
+	err := next(ctx, commits)
 	if err != nil {
 		return err
 	}
