@@ -16,6 +16,7 @@ var checksums = map[string]string{
 	"v0.3.0": "a2aa24562d96c5850d8cee3a98fedbfc0204c7c8f1db87ba26de32561ba35ffc",
 	"v0.4.0": "267acc470f28bf737a04d1fa61c306670d524805e9fa61b1541a13f174120071",
 	"v0.5.0": "ed53035f33867fcbc0ff4f1ba5fd5e8afb0e98e79e17c58d5707cdc3c72b3db4",
+	"v0.6.0": "cb4d550e764d24e037f22507b0052e9267c36b84441166ee8f4e17f4fb5890a7",
 }
 
 // TestDataIsUnchanged refuses each edit, removal and addition of files that a release has written.

@@ -20,6 +20,10 @@
 // Since v0.5.0, the files with the prefix "travel-" have cancelled and continued processes, replies, large values, queue limits, an
 // erased history, a held actor and the tables of sql_copy. travel-export.jsonl is an export of one home.
 //
+// Since v0.6.0, the files with the prefix "workshop-" have workflows with and without a version at many points, and write-behind state.
+// workshop_scenes.go lists them. The files that end with ".attempts" have the steps that the release has run, with their idempotency
+// keys. workshop-export.jsonl is an export of the actors in workshop-etcd.txt.
+//
 // The folder of v0.1.0 also has unfinished.txt, the keys after a node was killed inside a handler.
 package data
 
@@ -48,6 +52,8 @@ import (
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
 	travelv1 "github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
+	workshopv1 "github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1"
+	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
 	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/state"
@@ -187,6 +193,9 @@ func describeActor(b *strings.Builder, kind string, a wholeActor, stored state.S
 	case travelv1cajun.TripKind:
 		s = new(travelv1.TripState)
 		defer describeTrip(b, a)
+	case workshopv1cajun.BenchKind:
+		s = new(workshopv1.BenchState)
+		defer describeBench(b, a)
 	}
 	fmt.Fprintf(b, "  state: %s\n", text(a.State(), s))
 	record := new(statev1.ActorRecord)
@@ -252,11 +261,15 @@ func task(t *statev1.StoredTask) string {
 	m, r := t.GetMessage(), t.GetRetry()
 	return fmt.Sprintf("to %s/%s.%s(%s), level %d, hops %d, task %d, headers %v, timer %q %d %d, limits %d %d %d %d, "+
 		"attempts %d, next %s, maybe executed %t, first %t, held %t, reason %q",
-		m.GetKind(), m.GetKey(), m.GetMethod(), text(m.GetPayload(), new(keepv1.AddRequest)), m.GetLevel(), m.GetHops(),
+		m.GetKind(), m.GetKey(), m.GetMethod(), text(withoutGuard(m.GetPayload()), new(keepv1.AddRequest)), m.GetLevel(), m.GetHops(),
 		m.GetTask(), m.GetHeaders(), m.GetTimer(), m.GetDueNanos(), m.GetEveryNanos(), m.GetMaxAttempts(),
 		m.GetTimeoutNanos(), m.GetInitialBackoffNanos(), m.GetMaxBackoffNanos(), r.GetAttempts(), moment(r.GetRetryNanos()),
 		r.GetMaybe(), r.GetFirstNanos() != 0, r.GetHeldNanos() != 0, r.GetReason())
 }
+
+// withoutGuard removes the zero bytes that v0.5.0 and v0.6.0 have put before some requests. A description must not depend on them,
+// because later versions drop them when they read a row.
+func withoutGuard(request []byte) []byte { return bytes.TrimLeft(request, "\x00") }
 
 // moment returns a time in UTC, or "never" for 0.
 func moment(nanos int64) string {

@@ -2,12 +2,14 @@ package data
 
 import (
 	"cmp"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -18,10 +20,12 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
+	"github.com/cajun-go/cajun/cajunpg"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
+	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
 	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
@@ -48,6 +52,7 @@ func soonAfter(t *testing.T, r released.Release) time.Time {
 		"v0.3.0": time.Date(2026, 12, 26, 7, 20, 0, 0, time.UTC),
 		"v0.4.0": time.Date(2026, 12, 29, 3, 5, 0, 0, time.UTC),
 		"v0.5.0": time.Date(2027, 1, 4, 15, 15, 0, 0, time.UTC),
+		"v0.6.0": time.Date(2027, 1, 5, 20, 45, 0, 0, time.UTC),
 	}[r.Version]
 	if !found {
 		t.Fatalf("add the time of %s to this function: it is after the timer soon in its etcd.want", r.Version)
@@ -103,7 +108,8 @@ func compare(t *testing.T, store state.Store, want string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wanted := strings.Split(string(read(t, want)), "\n")
+	got = withoutGuards(t, got)
+	wanted := strings.Split(withoutGuards(t, string(read(t, want))), "\n")
 	for i, line := range strings.Split(got, "\n") {
 		if i >= len(wanted) || line != wanted[i] {
 			t.Fatalf("line %d of %s:\ngot  %s\nwant %s", i+1, want, line, append(wanted, "nothing")[min(i, len(wanted))])
@@ -112,6 +118,22 @@ func compare(t *testing.T, store state.Store, want string) {
 	if n := len(strings.Split(got, "\n")); n < len(wanted) {
 		t.Fatalf("%s: the store misses %s", want, wanted[n])
 	}
+}
+
+// withoutGuards applies withoutGuard to the requests that a description has in JSON.
+func withoutGuards(t *testing.T, description string) string {
+	payload := regexp.MustCompile(`,"payload":"([^"]*)"`)
+	return payload.ReplaceAllStringFunc(description, func(field string) string {
+		request, err := base64.StdEncoding.DecodeString(payload.FindStringSubmatch(field)[1])
+		if err != nil {
+			t.Fatal(err)
+		}
+		request = withoutGuard(request)
+		if len(request) == 0 {
+			return ""
+		}
+		return fmt.Sprintf(`,"payload":"%x"`, request)
+	})
 }
 
 // upgrade converts a store, and checks that the actors with work are found afterwards.
@@ -131,7 +153,8 @@ func upgrade(t *testing.T, store interface {
 	err := errors.Join(state.Agendas(t.Context(), store, keepv1cajun.KeeperKind, state.Actor{}, count),
 		state.Agendas(t.Context(), store, keepv1cajun.ClerkKind, state.Actor{}, count),
 		state.Agendas(t.Context(), store, forumv1cajun.MailerKind, state.Actor{}, count),
-		state.Agendas(t.Context(), store, travelv1cajun.TripKind, state.Actor{}, count))
+		state.Agendas(t.Context(), store, travelv1cajun.TripKind, state.Actor{}, count),
+		state.Agendas(t.Context(), store, workshopv1cajun.BenchKind, state.Actor{}, count))
 	if err != nil || found == 0 {
 		t.Errorf("%d agendas, %v", found, err)
 	}
@@ -216,6 +239,20 @@ func startAt(t *testing.T, cfg clientv3.Config, client *clientv3.Client, at time
 	t.Helper()
 	setTime(t, client, prefix, at)
 	node, err := cajun.Start(t.Context(), cajunetcd.With(cfg), hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { node.Close() })
+	return node
+}
+
+// startOnPostgres is startAt for a state in PostgreSQL, with a dump of its metadata.
+func startOnPostgres(t *testing.T, server, metadata string, at time.Time, hosts cajun.Option) *cajun.Node {
+	t.Helper()
+	cfg, client := etcd(t, metadata)
+	setTime(t, client, "/cajun/postgres/", at)
+	node, err := cajun.Start(t.Context(), cajun.WithCluster("postgres"), cajunetcd.Metadata(cfg), hosts,
+		cajunpg.State(server, cajunpg.WithSchema(pgstate.DefaultSchema)), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	if err != nil {
 		t.Fatal(err)
 	}

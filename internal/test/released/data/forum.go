@@ -132,9 +132,12 @@ func upTo(n int64) (all []int64) {
 	return all
 }
 
+// patience is the time for work that is due. Only a fault uses it up.
+const patience = 2 * time.Minute
+
 // await polls until holds returns nil, for at most two minutes.
 func await(ctx context.Context, holds func() error) error {
-	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	for {
 		err := holds()

@@ -207,6 +207,11 @@ func describeTrip(b *strings.Builder, a wholeActor) {
 	if q := a.Queue("Ticket"); q != nil {
 		fmt.Fprintf(b, "  queue Ticket: %d in the front, limits %s\n", len(q.First()), compact(q.GetOwnLimits()))
 	}
+	describeProcesses(b, a)
+}
+
+// describeProcesses describes the open and the ended processes of an actor, with all their fields.
+func describeProcesses(b *strings.Builder, a wholeActor) {
 	for n, t := range a.Processes {
 		fmt.Fprintf(b, "  process %x: %s\n", n, compact(t))
 		steps := maps.Collect(a.Steps(n))

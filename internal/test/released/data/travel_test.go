@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"testing"
@@ -14,8 +13,6 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/cajunetcd"
-	"github.com/cajun-go/cajun/cajunpg"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/travel"
@@ -62,14 +59,7 @@ func TestTravelInPostgres(t *testing.T) {
 		const stops = "select count(*) from cajun.trip_stops_copy"
 		before := db.Number(stops)
 
-		cfg, client := etcd(t, r.Version+"/travel-postgres.metadata")
-		setTime(t, client, "/cajun/postgres/", soonAfter(t, r))
-		node, err := cajun.Start(t.Context(), cajun.WithCluster("postgres"), cajunetcd.Metadata(cfg), travel.Agency{Name: "this version"}.Host(),
-			cajunpg.State(server, cajunpg.WithSchema(pgstate.DefaultSchema)), cajun.WithLogger(slog.New(slog.DiscardHandler)))
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer node.Close()
+		node := startOnPostgres(t, server, r.Version+"/travel-postgres.metadata", soonAfter(t, r), travel.Agency{Name: "this version"}.Host())
 		checkTrips(t, r, node)
 
 		db.CompareCopies(pgstate.DefaultSchema, 2)

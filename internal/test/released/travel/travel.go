@@ -1,5 +1,5 @@
 // Package travel is an application with compensations, replies, Continue, large values, queue limits and sql_copy. It writes the
-// stored data of releases, and runs in clusters with nodes of two versions. So it uses only what v0.5.0 has.
+// stored data of releases, and later versions finish its processes. So do not change their steps.
 package travel
 
 import (

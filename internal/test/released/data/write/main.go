@@ -4,6 +4,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"log/slog"
 	"os"
@@ -11,15 +12,18 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/internal/test/released/data"
+	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/state"
@@ -44,10 +48,21 @@ func main() {
 type database struct {
 	// prefix begins the paths of the files.
 	prefix string
-	hosts  cajun.Option
-	fill   func(context.Context, *cajun.Node) error
+	// programs returns the programs that write to a store, in their order. The paths of the files of that store begin with path.
+	programs func(path string) []program
 	// copies is the number of the tables of sql_copy.
 	copies int
+}
+
+// program is a node that runs until fill returns.
+type program struct {
+	hosts cajun.Option
+	fill  func(context.Context, *cajun.Node) error
+}
+
+// only is for a database with one program.
+func only(hosts cajun.Option, fill func(context.Context, *cajun.Node) error) func(string) []program {
+	return func(string) []program { return []program{{hosts, fill}} }
 }
 
 // write writes the files of a release.
@@ -65,16 +80,51 @@ func write(ctx context.Context, folder string) error {
 	}
 
 	for _, d := range []database{
-		{prefix: prefix + "travel-", hosts: data.HostTravel(), fill: fillTravel, copies: 2},
-		{prefix: prefix, hosts: data.Hosts(), fill: data.Fill},
-		{prefix: prefix + "clerks-", hosts: data.HostClerks("the release"), fill: data.FillClerks},
-		{prefix: prefix + "forum-", hosts: data.HostForum(), fill: data.FillForum},
+		{prefix: prefix + "workshop-", programs: workshopPrograms},
+		{prefix: prefix + "travel-", programs: only(data.HostTravel(), fillTravel), copies: 2},
+		{prefix: prefix, programs: only(data.Hosts(), data.Fill)},
+		{prefix: prefix + "clerks-", programs: only(data.HostClerks("the release"), data.FillClerks)},
+		{prefix: prefix + "forum-", programs: only(data.HostForum(), data.FillForum)},
 	} {
 		if err := d.write(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// workshopPrograms returns the workshop before and after a deployment. The second one writes the attempts of both, and on etcd the export.
+func workshopPrograms(path string) []program {
+	deployed := data.BrokenWorkshop()
+	old := deployed
+	old.IsOld = true
+
+	prepare := func(ctx context.Context, node *cajun.Node) error { return data.PrepareWorkshop(ctx, node, old) }
+	fill := func(ctx context.Context, node *cajun.Node) error {
+		if err := data.FillWorkshop(ctx, node, deployed); err != nil {
+			return err
+		}
+		if prefix, isEtcd := strings.CutSuffix(path, "etcd"); isEtcd {
+			if err := writeExport(ctx, node, workshopv1cajun.BenchKind, prefix+"export.jsonl"); err != nil {
+				return err
+			}
+		}
+
+		attempts, err := json.MarshalIndent(deployed.Ledger.Attempts(), "", "")
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(path+".attempts", attempts, 0o644)
+	}
+	return []program{{old.Host(), prepare}, {deployed.Host(), fill}}
+}
+
+func writeExport(ctx context.Context, node *cajun.Node, kind, path string) error {
+	var export bytes.Buffer
+	if err := bulk.Export(ctx, node, bulk.Kind(kind), &export, bulk.ExportOptions{Hidden: true}); err != nil {
+		return err
+	}
+	return os.WriteFile(path, export.Bytes(), 0o644)
 }
 
 // write writes the files of the database, with new servers.
@@ -108,19 +158,21 @@ func startEtcd(ctx context.Context) (cfg clientv3.Config, stop func(), err error
 	return server.Config(), func() { _ = server.Close(); _ = os.RemoveAll(dir) }, nil
 }
 
-// store starts a node with these stores, and lets it store everything.
-func (d database) store(ctx context.Context, stores ...cajun.Option) error {
-	node, err := cajun.Start(ctx, append(stores, d.hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+// run starts a node with these stores, and lets it store everything.
+func (p program) run(ctx context.Context, stores ...cajun.Option) error {
+	node, err := cajun.Start(ctx, append(stores, p.hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
 	if err != nil {
 		return err
 	}
 	defer node.Close()
-	return d.fill(ctx, node)
+	return p.fill(ctx, node)
 }
 
 func (d database) writeEtcd(ctx context.Context, etcd clientv3.Config) error {
-	if err := d.store(ctx, cajunetcd.With(etcd)); err != nil {
-		return err
+	for _, p := range d.programs(d.prefix + "etcd") {
+		if err := p.run(ctx, cajunetcd.With(etcd)); err != nil {
+			return err
+		}
 	}
 	client, err := clientv3.New(etcd)
 	if err != nil {
@@ -141,16 +193,17 @@ func (d database) writeEtcd(ctx context.Context, etcd clientv3.Config) error {
 // writePostgres writes the state in PostgreSQL. It removes the commands \restrict and \unrestrict, which an older psql does
 // not know.
 func (d database) writePostgres(ctx context.Context, etcd clientv3.Config, conn string) error {
-	fill := d.fill
-	d.fill = func(ctx context.Context, node *cajun.Node) error {
-		if err := fill(ctx, node); err != nil {
+	stores := cajun.Options(cajun.WithCluster("postgres"), cajunetcd.Metadata(etcd), cajunpg.State(conn, cajunpg.WithSchema(pgstate.DefaultSchema)))
+	for _, p := range d.programs(d.prefix + "postgres") {
+		fillWithCopies := func(ctx context.Context, node *cajun.Node) error {
+			if err := p.fill(ctx, node); err != nil {
+				return err
+			}
+			return awaitCopies(ctx, conn, d.copies)
+		}
+		if err := (program{p.hosts, fillWithCopies}).run(ctx, stores); err != nil {
 			return err
 		}
-		return awaitCopies(ctx, conn, d.copies)
-	}
-	if err := d.store(ctx, cajun.WithCluster("postgres"), cajunetcd.Metadata(etcd),
-		cajunpg.State(conn, cajunpg.WithSchema(pgstate.DefaultSchema))); err != nil {
-		return err
 	}
 	if err := writeMetadata(ctx, etcd, d.prefix+"postgres.metadata"); err != nil {
 		return err

@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: travel/v1/travel.proto
 
-// The generator of release v0.5.0 has written the code in ../gen. Do not generate it again, because it must compile with that release.
+// These actors have written stored data of releases. Only add to this file, because it must read that data.
 
 package travelv1
 

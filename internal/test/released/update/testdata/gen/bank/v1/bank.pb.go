@@ -1019,7 +1019,7 @@ const file_bank_v1_bank_proto_rawDesc = "" +
 	"\aMailbox\x12@\n" +
 	"\x06Notify\x12\x16.bank.v1.NotifyRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12;\n" +
 	"\x05Inbox\x12\x15.bank.v1.InboxRequest\x1a\x16.bank.v1.InboxResponse\"\x03\x90\x02\x01\x1a\x1e\xaa\xfd\x1b\x1a\n" +
-	"\x14bank.v1.MailboxState\x10\x03(@B7Z5github.com/cajun-go/cajun/examples/gen/bank/v1;bankv1b\x06proto3"
+	"\x14bank.v1.MailboxState\x10\x03(@BUZSgithub.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1;bankv1b\x06proto3"
 
 var (
 	file_bank_v1_bank_proto_rawDescOnce sync.Once

@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: wallet/v1/wallet.proto
 
-// The generator of release v0.5.0 has written the code in gen/wallet. Do not generate it again, because it must compile with that release.
+// A kind before its switch to durable_actor.
 
 package walletv1
 

@@ -7,7 +7,6 @@ package forumv1cajun
 
 import (
 	"context"
-	"iter"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -17,9 +16,9 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // SiteKind is the full name of the service Site.
 const SiteKind = "forum.v1.Site"
@@ -28,14 +27,14 @@ const SiteKind = "forum.v1.Site"
 //
 // Implement this interface and register the type with [HostSite]. Call actors
 // with [SitePid]. The runtime runs one call of an actor at a time. If a method
-// returns an error, the runtime undoes the changes of the actor's state and
-// returns the error to the caller.
+// returns an error, the runtime rolls back the actor's state and returns the
+// error to the caller.
 type Site interface {
 	// Count handles calls of the method forum.v1.Site.Count.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Count(context.Context, *emptypb.Empty) (*forumv1.SiteState, error)
 
 	// Get handles calls of the method forum.v1.Site.Get.
@@ -47,10 +46,10 @@ type Site interface {
 }
 
 // HostSite returns the option for a node that hosts Site actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, forumv1cajun.HostSite(newSite), ...)
 func HostSite[A Site](spawn func(*cajun.Self, *forumv1.SiteState) (A, error)) cajun.Option {
@@ -60,9 +59,9 @@ func HostSite[A Site](spawn func(*cajun.Self, *forumv1.SiteState) (A, error)) ca
 	)
 }
 
-// SitePid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// SitePid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -90,15 +89,7 @@ func (p SitePid) Get(ctx context.Context, req *emptypb.Empty) (*forumv1.SiteStat
 	return site_Get.Call(ctx, p.Pid, req)
 }
 
-// ListSites returns the Site actors with a stored state, in the order of their
-// keys.
-//
-// Deprecated: use [SitesByKey] and its method All.
-func ListSites(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[SitePid, error] {
-	return cajun.List(ctx, from, siteKind, NewSitePid, options...)
-}
-
-// SitesByKey finds the Site actors with a stored state by their keys, and
+// SitesByKey finds the Site actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for site, err := range forumv1cajun.SitesByKey(node).States(ctx) {
@@ -123,16 +114,27 @@ func (UnimplementedSite) Get(context.Context, *emptypb.Empty) (*forumv1.SiteStat
 // declared in forum/v1/forum.proto.
 var (
 	siteKind = &cajun.Kind{
-		Name:     SiteKind,
-		Schema:   &forumv1.File_forum_v1_forum_proto,
-		Home:     "site",
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
-		Comments: map[string]string{"forum.v1.Site": "Site counts the posts of the boards in its home."},
+		Name:       SiteKind,
+		Schema:     &forumv1.File_forum_v1_forum_proto,
+		PidMethods: sitePidMethods{},
+		Home:       "site",
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
+		Comments:   map[string]string{"forum.v1.Site": "Site counts the posts of the boards in its home."},
 	}
 	site_Count = cajun.NewMethod[*emptypb.Empty, *forumv1.SiteState](siteKind, "Count", cajun.MethodOptions{})
 	site_Get   = cajun.NewMethod[*emptypb.Empty, *forumv1.SiteState](siteKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// sitePidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// SitePid.
+type sitePidMethods struct{}
+
+func (sitePidMethods) List() []any {
+	return []any{
+		SitePid{}.Get,
+	}
+}
 
 // BoardKind is the full name of the service Board.
 const BoardKind = "forum.v1.Board"
@@ -141,42 +143,42 @@ const BoardKind = "forum.v1.Board"
 //
 // Implement this interface and register the type with [HostBoard]. Call actors
 // with [BoardPid]. The runtime runs one call of an actor at a time. If a
-// method returns an error, the runtime undoes the changes of the actor's state
-// and returns the error to the caller.
+// method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Board interface {
 	// Open handles calls of the method forum.v1.Board.Open.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Open(context.Context, *forumv1.OpenRequest) (*emptypb.Empty, error)
 
 	// Write handles calls of the method forum.v1.Board.Write.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Write(context.Context, *forumv1.Post) (*forumv1.Post, error)
 
 	// Alarm sends the method Alert to all readers.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Alarm(context.Context, *forumv1.Post) (*emptypb.Empty, error)
 
 	// Trim deletes the posts up to a number.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Trim(context.Context, *forumv1.Post) (*emptypb.Empty, error)
 
 	// Close handles calls of the method forum.v1.Board.Close.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Close(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Read returns the posts after a number, as a log for watches.
@@ -195,10 +197,10 @@ type Board interface {
 }
 
 // HostBoard returns the option for a node that hosts Board actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, forumv1cajun.HostBoard(newBoard), ...)
 func HostBoard[A Board](spawn func(*cajun.Self, *forumv1.BoardState) (A, error)) cajun.Option {
@@ -213,9 +215,9 @@ func HostBoard[A Board](spawn func(*cajun.Self, *forumv1.BoardState) (A, error))
 	)
 }
 
-// BoardPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// BoardPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -269,14 +271,6 @@ func (p BoardPid) Summarize(ctx context.Context, req *emptypb.Empty) (*forumv1.S
 	return board_Summarize.Call(ctx, p.Pid, req)
 }
 
-// ListBoards returns the Board actors with a stored state, in the order of
-// their keys.
-//
-// Deprecated: use [BoardsByKey] and its method All.
-func ListBoards(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[BoardPid, error] {
-	return cajun.List(ctx, from, boardKind, NewBoardPid, options...)
-}
-
 // BoardsByHomeAndPosts finds the Board actors with these values of home by the
 // field posts, and returns them in its order.
 //
@@ -293,7 +287,7 @@ func BoardsByHomeAndTitle(from cajun.Caller, home string) cajun.StateQuery[Board
 	return cajun.NewStateQuery[string, *forumv1.BoardState](from, boardKind, 1, NewBoardPid, home)
 }
 
-// BoardsByKey finds the Board actors with a stored state by their keys, and
+// BoardsByKey finds the Board actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for board, err := range forumv1cajun.BoardsByKey(node).States(ctx) {
@@ -368,9 +362,10 @@ var (
 			{Name: "0:bytes,2:int", Fields: "home, posts"},
 			{Name: "!0:bytes,1:bytes", Fields: "home, title"},
 		},
-		Home:     "site",
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		PidMethods: boardPidMethods{},
+		Home:       "site",
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"forum.v1.Board":        "Board keeps posts in rows, and passes each one on to its readers and to its mailer.",
 			"forum.v1.Board.Alarm":  "Alarm sends the method Alert to all readers.",
@@ -388,6 +383,17 @@ var (
 	board_Summarize = cajun.NewMethod[*emptypb.Empty, *forumv1.Summary](boardKind, "Summarize", cajun.MethodOptions{NoSideEffects: true})
 )
 
+// boardPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// BoardPid.
+type boardPidMethods struct{}
+
+func (boardPidMethods) List() []any {
+	return []any{
+		BoardPid{}.Read,
+		BoardPid{}.Summarize,
+	}
+}
+
 // ReaderKind is the full name of the service Reader.
 const ReaderKind = "forum.v1.Reader"
 
@@ -395,22 +401,22 @@ const ReaderKind = "forum.v1.Reader"
 //
 // Implement this interface and register the type with [HostReader]. Call
 // actors with [ReaderPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Reader interface {
 	// Hear handles calls of the method forum.v1.Reader.Hear.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Hear(context.Context, *forumv1.Post) error
 
 	// Alert has a short queue. So a reader that pauses it keeps a SendAll under way.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times.
 	Alert(context.Context, *forumv1.Post) error
 
 	// Get handles calls of the method forum.v1.Reader.Get.
@@ -422,10 +428,10 @@ type Reader interface {
 }
 
 // HostReader returns the option for a node that hosts Reader actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, forumv1cajun.HostReader(newReader), ...)
 func HostReader[A Reader](spawn func(*cajun.Self, *forumv1.Received) (A, error)) cajun.Option {
@@ -436,9 +442,9 @@ func HostReader[A Reader](spawn func(*cajun.Self, *forumv1.Received) (A, error))
 	)
 }
 
-// ReaderPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// ReaderPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -474,16 +480,8 @@ func (p ReaderPid) Get(ctx context.Context, req *emptypb.Empty) (*forumv1.Receiv
 	return reader_Get.Call(ctx, p.Pid, req)
 }
 
-// ListReaders returns the Reader actors with a stored state, in the order of
-// their keys.
-//
-// Deprecated: use [ReadersByKey] and its method All.
-func ListReaders(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[ReaderPid, error] {
-	return cajun.List(ctx, from, readerKind, NewReaderPid, options...)
-}
-
-// ReadersByKey finds the Reader actors with a stored state by their keys, and
-// returns them in this order.
+// ReadersByKey finds the Reader actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for reader, err := range forumv1cajun.ReadersByKey(node).States(ctx) {
 func ReadersByKey(from cajun.Caller) cajun.StateQuery[ReaderPid, string, *forumv1.Received] {
@@ -511,10 +509,11 @@ func (UnimplementedReader) Get(context.Context, *emptypb.Empty) (*forumv1.Receiv
 // declared in forum/v1/forum.proto.
 var (
 	readerKind = &cajun.Kind{
-		Name:     ReaderKind,
-		Schema:   &forumv1.File_forum_v1_forum_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		Name:       ReaderKind,
+		Schema:     &forumv1.File_forum_v1_forum_proto,
+		PidMethods: readerPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"forum.v1.Post.program": "The program that has stored the post.",
 			"forum.v1.Reader":       "Reader gets the messages of SendAll.",
@@ -526,6 +525,17 @@ var (
 	reader_Get   = cajun.NewMethod[*emptypb.Empty, *forumv1.Received](readerKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
 
+// readerPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// ReaderPid.
+type readerPidMethods struct{}
+
+func (readerPidMethods) List() []any {
+	return []any{
+		ReaderPid{}.Alert,
+		ReaderPid{}.Get,
+	}
+}
+
 // MailerKind is the full name of the service Mailer.
 const MailerKind = "forum.v1.Mailer"
 
@@ -533,21 +543,21 @@ const MailerKind = "forum.v1.Mailer"
 //
 // Implement [MailerHandlers] and [MailerProcesses], and register both types
 // with [HostMailer]. Call actors with [MailerPid]. The runtime runs one call
-// of an actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// of an actor at a time. If a method returns an error, the runtime rolls back
+// the actor's state and returns the error to the caller.
 type Mailer interface {
 	// Mail handles calls of the method forum.v1.Mailer.Mail.
 	//
-	// The call returns when its message is stored. The message waits in a queue of
-	// the actor; see [cajun.QueueOf]. The handler may run several times. No
-	// element passes one that fails.
+	// The call returns once its message is persisted. The message waits in a queue
+	// of the actor; see [cajun.QueueOf]. The handler may run several times. A
+	// failing element blocks those behind it.
 	Mail(context.Context, *forumv1.Post) error
 
 	// Print handles calls of the method forum.v1.Mailer.Print.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf]. No element passes one that fails.
-	// The rate limits the runs that begin to 1000 in 1s.
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf]. A failing element blocks those
+	// behind it. The rate limit is 1000 per 1s.
 	Print(context.Context, *forumv1.Post) error
 
 	// Get handles calls of the method forum.v1.Mailer.Get.
@@ -564,17 +574,17 @@ type MailerHandlers interface {
 	Get(context.Context, *emptypb.Empty) (*forumv1.Received, error)
 }
 
-// MailerProcesses has the processes of Mailer actors of the Go type A. They
-// run beside the actor: see [cajun.Process].
+// MailerProcesses has the workflows of Mailer actors of the Go type A. They
+// run alongside the actor: see [cajun.Process].
 type MailerProcesses[A any] interface {
 	Print(*cajun.Process[A], *forumv1.Post) error
 }
 
 // HostMailer returns the option for a node that hosts Mailer actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, forumv1cajun.HostMailer(newMailer, processes), ...)
 func HostMailer[A MailerHandlers](spawn func(*cajun.Self, *forumv1.Received) (A, error), processes MailerProcesses[A]) cajun.Option {
@@ -585,9 +595,9 @@ func HostMailer[A MailerHandlers](spawn func(*cajun.Self, *forumv1.Received) (A,
 	)
 }
 
-// MailerPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// MailerPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -623,16 +633,8 @@ func (p MailerPid) Get(ctx context.Context, req *emptypb.Empty) (*forumv1.Receiv
 	return mailer_Get.Call(ctx, p.Pid, req)
 }
 
-// ListMailers returns the Mailer actors with a stored state, in the order of
-// their keys.
-//
-// Deprecated: use [MailersByKey] and its method All.
-func ListMailers(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MailerPid, error] {
-	return cajun.List(ctx, from, mailerKind, NewMailerPid, options...)
-}
-
-// MailersByKey finds the Mailer actors with a stored state by their keys, and
-// returns them in this order.
+// MailersByKey finds the Mailer actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for mailer, err := range forumv1cajun.MailersByKey(node).States(ctx) {
 func MailersByKey(from cajun.Caller) cajun.StateQuery[MailerPid, string, *forumv1.Received] {
@@ -660,10 +662,11 @@ func (UnimplementedMailer) Get(context.Context, *emptypb.Empty) (*forumv1.Receiv
 // declared in forum/v1/forum.proto.
 var (
 	mailerKind = &cajun.Kind{
-		Name:     MailerKind,
-		Schema:   &forumv1.File_forum_v1_forum_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   8,
+		Name:       MailerKind,
+		Schema:     &forumv1.File_forum_v1_forum_proto,
+		PidMethods: mailerPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     8,
 		Comments: map[string]string{
 			"forum.v1.Mailer":       "Mailer has a queue of messages, and one of processes.",
 			"forum.v1.Post.program": "The program that has stored the post.",
@@ -683,3 +686,15 @@ var (
 	})
 	mailer_Get = cajun.NewMethod[*emptypb.Empty, *forumv1.Received](mailerKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// mailerPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
+// MailerPid.
+type mailerPidMethods struct{}
+
+func (mailerPidMethods) List() []any {
+	return []any{
+		MailerPid{}.Mail,
+		MailerPid{}.Print,
+		MailerPid{}.Get,
+	}
+}

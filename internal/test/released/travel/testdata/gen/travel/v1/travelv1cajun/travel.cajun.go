@@ -6,7 +6,6 @@ package travelv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -15,9 +14,9 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // TripKind is the full name of the service Trip.
 const TripKind = "travel.v1.Trip"
@@ -26,44 +25,44 @@ const TripKind = "travel.v1.Trip"
 //
 // Implement [TripHandlers] and [TripProcesses], and register both types with
 // [HostTrip]. Call actors with [TripPid]. The runtime runs one call of an
-// actor at a time. If a method returns an error, the runtime undoes the
-// changes of the actor's state and returns the error to the caller.
+// actor at a time. If a method returns an error, the runtime rolls back the
+// actor's state and returns the error to the caller.
 type Trip interface {
 	// Enrol sets the traveller and the passport, and appends a stop.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Enrol(context.Context, *travelv1.Enrolment) (*travelv1.TripState, error)
 
 	// Approve handles calls of the method travel.v1.Trip.Approve.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Approve(context.Context, *emptypb.Empty) (*travelv1.TripState, error)
 
 	// Upgrade lets the queue of Ticket run this number of processes at once.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Upgrade(context.Context, *travelv1.Order) (*travelv1.TripState, error)
 
 	// Close handles calls of the method travel.v1.Trip.Close.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Close(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
 	// Remind handles calls of the method travel.v1.Trip.Remind.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Remind(context.Context, *travelv1.Order) error
 
 	// Get handles calls of the method travel.v1.Trip.Get.
@@ -82,48 +81,48 @@ type Trip interface {
 
 	// Book is a saga with two compensations.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Book(context.Context, *travelv1.Order) error
 
 	// Tour continues twice with a large request, and then has a large result.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Tour(context.Context, *travelv1.Order) error
 
 	// Plan awaits a Quote of each partner, and returns their sum.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Plan(context.Context, *travelv1.Order) (*travelv1.Offer, error)
 
 	// Quote handles calls of the method travel.v1.Trip.Quote.
 	//
-	// The method starts a process, which runs beside the actor, and returns its
-	// reply. If the call ends before, the process goes on, and a call with the
-	// same idempotency key waits for it again. Another process uses [cajun.Await].
-	// A handler cannot call it.
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
 	Quote(context.Context, *travelv1.Order) (*travelv1.Offer, error)
 
 	// Visa asks about the final error of a step.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Visa(context.Context, *travelv1.Order) error
 
 	// Insure has a step with options of its own.
 	//
-	// The method starts a process, which runs beside the actor. The call returns
-	// when the start is stored.
+	// The method starts a durable workflow, which runs alongside the actor. The
+	// call returns once the start is persisted.
 	Insure(context.Context, *travelv1.Order) error
 
 	// Ticket handles calls of the method travel.v1.Trip.Ticket.
 	//
-	// The call returns when the start of a process is stored. The start waits in a
-	// queue of the actor; see [cajun.QueueOf].
+	// The call returns once the start of a workflow is persisted. The start waits
+	// in a queue of the actor; see [cajun.QueueOf].
 	Ticket(context.Context, *travelv1.Order) error
 }
 
@@ -138,8 +137,8 @@ type TripHandlers interface {
 	Stops(context.Context, *travelv1.StopsRequest) (*travelv1.StopsResponse, error)
 }
 
-// TripProcesses has the processes of Trip actors of the Go type A. They run
-// beside the actor: see [cajun.Process].
+// TripProcesses has the workflows of Trip actors of the Go type A. They run
+// alongside the actor: see [cajun.Process].
 type TripProcesses[A any] interface {
 	Book(*cajun.Process[A], *travelv1.Order) error
 	Tour(*cajun.Process[A], *travelv1.Order) error
@@ -151,10 +150,10 @@ type TripProcesses[A any] interface {
 }
 
 // HostTrip returns the option for a node that hosts Trip actors. The runtime
-// calls spawn each time it loads an actor into memory. The value that spawn
-// returns must keep the pointer to the state: handlers change this message,
-// and the runtime stores it. If spawn returns an error, no handler runs, and
-// the next call runs spawn again.
+// calls spawn each time it activates an actor. The value that spawn returns
+// must keep the pointer to the state: handlers change this message, and the
+// runtime persists it. If spawn returns an error, no handler runs, and the
+// next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, travelv1cajun.HostTrip(newTrip, processes), ...)
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *travelv1.TripState) (A, error), processes TripProcesses[A]) cajun.Option {
@@ -176,9 +175,9 @@ func HostTrip[A TripHandlers](spawn func(*cajun.Self, *travelv1.TripState) (A, e
 	)
 }
 
-// TripPid is the address of one actor. Its methods call the actor on the node
-// that hosts it. After an error, [cajun.OutcomeOf] reports whether the call
-// may have been executed. To retry a call yourself, set a key with
+// TripPid is the typed client of one actor. Its methods call the actor on the
+// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
+// call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -272,15 +271,7 @@ func (p TripPid) Ticket(ctx context.Context, req *travelv1.Order) error {
 	return trip_Ticket.Send(ctx, p.Pid, req)
 }
 
-// ListTrips returns the Trip actors with a stored state, in the order of their
-// keys.
-//
-// Deprecated: use [TripsByKey] and its method All.
-func ListTrips(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[TripPid, error] {
-	return cajun.List(ctx, from, tripKind, NewTripPid, options...)
-}
-
-// TripsByKey finds the Trip actors with a stored state by their keys, and
+// TripsByKey finds the Trip actors with a persisted state by their keys, and
 // returns them in this order.
 //
 //	for trip, err := range travelv1cajun.TripsByKey(node).States(ctx) {

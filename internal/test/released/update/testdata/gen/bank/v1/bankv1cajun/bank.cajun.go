@@ -7,7 +7,6 @@ package bankv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -15,9 +14,9 @@ import (
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // AccountKind is the full name of the service Account.
 const AccountKind = "bank.v1.Account"
@@ -26,70 +25,70 @@ const AccountKind = "bank.v1.Account"
 //
 // Implement this interface and register the type with [HostAccount]. Call
 // actors with [AccountPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Account interface {
 	// Open puts the first money into the account and starts its interest timer.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Open(context.Context, *bankv1.OpenRequest) (*bankv1.OpenResponse, error)
 
 	// Transfer moves money from this account to another one.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Transfer(context.Context, *bankv1.TransferRequest) (*bankv1.TransferResponse, error)
 
 	// Withdraw takes money out. It fails if there is not enough.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Withdraw(context.Context, *bankv1.WithdrawRequest) (*bankv1.WithdrawResponse, error)
 
 	// Deposit puts money in. It fails if the account is not open.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	Deposit(context.Context, *bankv1.DepositRequest) (*bankv1.DepositResponse, error)
 
 	// AccrueInterest is called by the account's timer. It asks the treasury for
 	// the interest on the money in the account.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	AccrueInterest(context.Context, *bankv1.AccrueInterestRequest) error
 
 	// PayInterest takes interest out of the treasury and sends it to an account.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	PayInterest(context.Context, *bankv1.PayInterestRequest) error
 
 	// ReceiveInterest puts in the interest that the treasury has sent.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	ReceiveInterest(context.Context, *bankv1.ReceiveInterestRequest) error
 
 	// StopInterest removes the account's timer.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
 	// or the deadline passes. The handler may run several times, but only one run
-	// is stored.
+	// commits.
 	StopInterest(context.Context, *bankv1.StopInterestRequest) (*bankv1.StopInterestResponse, error)
 
 	// Statement returns the account's state.
@@ -101,10 +100,10 @@ type Account interface {
 }
 
 // HostAccount returns the option for a node that hosts Account actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, bankv1cajun.HostAccount(newAccount), ...)
 func HostAccount[A Account](spawn func(*cajun.Self, *bankv1.AccountState) (A, error)) cajun.Option {
@@ -121,9 +120,9 @@ func HostAccount[A Account](spawn func(*cajun.Self, *bankv1.AccountState) (A, er
 	)
 }
 
-// AccountPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// AccountPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -190,14 +189,6 @@ func (p AccountPid) Statement(ctx context.Context, req *bankv1.StatementRequest)
 	return account_Statement.Call(ctx, p.Pid, req)
 }
 
-// ListAccounts returns the Account actors with a stored state, in the order of
-// their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
-//
-//	for account, err := range bankv1cajun.ListAccounts(ctx, node) {
-func ListAccounts(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[AccountPid, error] {
-	return cajun.List(ctx, from, accountKind, NewAccountPid, options...)
-}
-
 // AccountsByCents finds Account actors by the field cents of their state, and
 // returns them in its order.
 //
@@ -206,7 +197,7 @@ func AccountsByCents(from cajun.Caller) cajun.StateQuery[AccountPid, int64, *ban
 	return cajun.NewStateQuery[int64, *bankv1.AccountState](from, accountKind, 0, NewAccountPid)
 }
 
-// AccountsByKey finds the Account actors with a stored state by their keys,
+// AccountsByKey finds the Account actors with a persisted state by their keys,
 // and returns them in this order.
 //
 //	for account, err := range bankv1cajun.AccountsByKey(node).States(ctx) {
@@ -264,8 +255,9 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "2:int", Fields: "cents"},
 		},
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   64,
+		PidMethods: accountPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     64,
 		Comments: map[string]string{
 			"bank.v1.Account":                       "Account holds the money of one customer.",
 			"bank.v1.Account.AccrueInterest":        "AccrueInterest is called by the account's timer. It asks the treasury for the interest on the money in the account.",
@@ -291,6 +283,16 @@ var (
 	account_Statement       = cajun.NewMethod[*bankv1.StatementRequest, *bankv1.StatementResponse](accountKind, "Statement", cajun.MethodOptions{NoSideEffects: true})
 )
 
+// accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of AccountPid.
+type accountPidMethods struct{}
+
+func (accountPidMethods) List() []any {
+	return []any{
+		AccountPid{}.Statement,
+	}
+}
+
 // MailboxKind is the full name of the service Mailbox.
 const MailboxKind = "bank.v1.Mailbox"
 
@@ -299,16 +301,16 @@ const MailboxKind = "bank.v1.Mailbox"
 //
 // Implement this interface and register the type with [HostMailbox]. Call
 // actors with [MailboxPid]. The runtime runs one call of an actor at a time.
-// If a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// If a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Mailbox interface {
 	// Notify adds an order that has moved money out of the account or into it.
 	//
-	// Delivery: one-way, exactly once. The call returns when the message is
-	// stored. A message from a handler is stored together with that handler's
-	// changes. The handler may run several times, but only one run is stored. If
-	// the handler fails, the runtime retries it for [cajun.RetryPeriod]. After
-	// that, the message becomes a dead letter; see [cajun.Node.DeadLetters].
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Notify(context.Context, *bankv1.NotifyRequest) error
 
 	// Inbox returns all notifications.
@@ -320,10 +322,10 @@ type Mailbox interface {
 }
 
 // HostMailbox returns the option for a node that hosts Mailbox actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, bankv1cajun.HostMailbox(newMailbox), ...)
 func HostMailbox[A Mailbox](spawn func(*cajun.Self, *bankv1.MailboxState) (A, error)) cajun.Option {
@@ -333,9 +335,9 @@ func HostMailbox[A Mailbox](spawn func(*cajun.Self, *bankv1.MailboxState) (A, er
 	)
 }
 
-// MailboxPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// MailboxPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -365,16 +367,8 @@ func (p MailboxPid) Inbox(ctx context.Context, req *bankv1.InboxRequest) (*bankv
 	return mailbox_Inbox.Call(ctx, p.Pid, req)
 }
 
-// ListMailboxes returns the Mailbox actors with a stored state, in the order
-// of their keys. Select a part with [cajun.KeyPrefix] and [cajun.KeyAfter].
-//
-//	for mailbox, err := range bankv1cajun.ListMailboxes(ctx, node) {
-func ListMailboxes(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[MailboxPid, error] {
-	return cajun.List(ctx, from, mailboxKind, NewMailboxPid, options...)
-}
-
-// MailboxesByKey finds the Mailbox actors with a stored state by their keys,
-// and returns them in this order.
+// MailboxesByKey finds the Mailbox actors with a persisted state by their
+// keys, and returns them in this order.
 //
 //	for mailbox, err := range bankv1cajun.MailboxesByKey(node).States(ctx) {
 func MailboxesByKey(from cajun.Caller) cajun.StateQuery[MailboxPid, string, *bankv1.MailboxState] {
@@ -398,10 +392,11 @@ func (UnimplementedMailbox) Inbox(context.Context, *bankv1.InboxRequest) (*bankv
 // as declared in bank/v1/bank.proto.
 var (
 	mailboxKind = &cajun.Kind{
-		Name:     MailboxKind,
-		Schema:   &bankv1.File_bank_v1_bank_proto,
-		Delivery: guarantee.ExactlyOnce,
-		Shards:   64,
+		Name:       MailboxKind,
+		Schema:     &bankv1.File_bank_v1_bank_proto,
+		PidMethods: mailboxPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
+		Shards:     64,
 		Comments: map[string]string{
 			"bank.v1.Mailbox":        "Mailbox stores the notifications for one customer. Its key is the key of the account.",
 			"bank.v1.Mailbox.Inbox":  "Inbox returns all notifications.",
@@ -411,3 +406,13 @@ var (
 	mailbox_Notify = cajun.NewOneWay[*bankv1.NotifyRequest](mailboxKind, "Notify", cajun.MethodOptions{})
 	mailbox_Inbox  = cajun.NewMethod[*bankv1.InboxRequest, *bankv1.InboxResponse](mailboxKind, "Inbox", cajun.MethodOptions{NoSideEffects: true})
 )
+
+// mailboxPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
+// of MailboxPid.
+type mailboxPidMethods struct{}
+
+func (mailboxPidMethods) List() []any {
+	return []any{
+		MailboxPid{}.Inbox,
+	}
+}

@@ -6,26 +6,25 @@ package walletv1cajun
 
 import (
 	"context"
-	"iter"
 
 	"github.com/cajun-go/cajun"
 	walletv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/wallet/v1"
 )
 
 // This constant does not compile if the generated code does not match the
-// runtime. Then update the module github.com/cajun-go/cajun and its plugin to
+// runtime. Then upgrade the module github.com/cajun-go/cajun and its plugin to
 // the same version.
-const _ = cajun.GeneratedV1
+const _ = cajun.GeneratedV3
 
 // WalletKind is the full name of the service Wallet.
 const WalletKind = "wallet.v1.Wallet"
 
-// Wallet is the actor kind wallet.v1.Wallet.
+// Wallet is the actor type wallet.v1.Wallet.
 //
 // Implement this interface and register the type with [HostWallet]. Call
 // actors with [WalletPid]. The runtime runs one call of an actor at a time. If
-// a method returns an error, the runtime undoes the changes of the actor's
-// state and returns the error to the caller.
+// a method returns an error, the runtime rolls back the actor's state and
+// returns the error to the caller.
 type Wallet interface {
 	// Deposit handles calls of the method wallet.v1.Wallet.Deposit.
 	//
@@ -43,10 +42,10 @@ type Wallet interface {
 }
 
 // HostWallet returns the option for a node that hosts Wallet actors. The
-// runtime calls spawn each time it loads an actor into memory. The value that
-// spawn returns must keep the pointer to the state: handlers change this
-// message, and the runtime stores it. If spawn returns an error, no handler
-// runs, and the next call runs spawn again.
+// runtime calls spawn each time it activates an actor. The value that spawn
+// returns must keep the pointer to the state: handlers change this message,
+// and the runtime persists it. If spawn returns an error, no handler runs, and
+// the next call runs spawn again.
 //
 //	node, err := cajun.Start(ctx, walletv1cajun.HostWallet(newWallet), ...)
 func HostWallet[A Wallet](spawn func(*cajun.Self, *walletv1.WalletState) (A, error)) cajun.Option {
@@ -56,9 +55,9 @@ func HostWallet[A Wallet](spawn func(*cajun.Self, *walletv1.WalletState) (A, err
 	)
 }
 
-// WalletPid is the address of one actor. Its methods call the actor on the
-// node that hosts it. After an error, [cajun.OutcomeOf] reports whether the
-// call may have been executed. To retry a call yourself, set a key with
+// WalletPid is the typed client of one actor. Its methods call the actor on
+// the node that hosts it. After an error, [cajun.OutcomeOf] reports whether
+// the call may have been executed. To retry a call yourself, set a key with
 // [cajun.WithIdempotencyKey] before the first attempt. Use [cajun.WithLevel]
 // to raise the delivery level of a call. A handler that ignores its context
 // can block callers on the same node; see [cajun.Pid].
@@ -87,16 +86,8 @@ func (p WalletPid) Tip(ctx context.Context, req *walletv1.Amount) (*walletv1.Rec
 	return wallet_Tip.Call(ctx, p.Pid, req)
 }
 
-// ListWallets returns the Wallet actors with a stored state, in the order of
-// their keys.
-//
-// Deprecated: use [WalletsByKey] and its method All.
-func ListWallets(ctx context.Context, from cajun.Caller, options ...cajun.ListOption) iter.Seq2[WalletPid, error] {
-	return cajun.List(ctx, from, walletKind, NewWalletPid, options...)
-}
-
-// WalletsByKey finds the Wallet actors with a stored state by their keys, and
-// returns them in this order.
+// WalletsByKey finds the Wallet actors with a persisted state by their keys,
+// and returns them in this order.
 //
 //	for wallet, err := range walletv1cajun.WalletsByKey(node).States(ctx) {
 func WalletsByKey(from cajun.Caller) cajun.StateQuery[WalletPid, string, *walletv1.WalletState] {
