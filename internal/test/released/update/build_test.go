@@ -30,10 +30,9 @@ const (
 	courier          = "internal/test/released/update/courier"
 )
 
-// sources are the folders that a release gets from this checkout. Their generated code is from earlier releases, so it compiles with
-// the newest one.
-var sources = []string{program, starter, renamer, alone, plain, notes, courier, "internal/test/released/update/testdata",
-	"internal/test/released/forum"}
+// sources are the folders that a release gets from this checkout. It keeps its own folders testdata, because generated code compiles
+// only with the Cajun of its generator.
+var sources = []string{program, starter, renamer, alone, plain, notes, courier, "internal/test/released/forum"}
 
 // builds has the binaries of one test run.
 var builds struct {
@@ -93,6 +92,9 @@ func build(checkout, source, pkg, binary string) error {
 			files[path] = ""
 		}
 		if err := filepath.WalkDir(filepath.Join(checkout, folder), func(path string, _ fs.DirEntry, err error) error {
+			if filepath.Base(path) == "testdata" {
+				return filepath.SkipDir
+			}
 			if strings.HasSuffix(path, ".go") {
 				files[source+strings.TrimPrefix(path, checkout)] = path
 			}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/update/program/game"
 	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
 	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
@@ -40,13 +39,9 @@ func matchesThroughUpdate(t *testing.T, old string) {
 		leaving.terminate()
 		m.awaitRewards()
 
-		if step == 2 {
-			pgtest.Until(t, "this version answers an input before its commit", func() bool { return !m.storesAtOnce() })
+		if step%3 == 2 {
+			pgtest.Until(t, "the nodes of each version answer an input before its commit", func() bool { return !m.storesAtOnce() })
 		}
-	}
-	isStoredAtOnce := m.storesAtOnce()
-	if released.Newest(t).Version == "v0.5.0" && !isStoredAtOnce {
-		t.Error("v0.5.0 has answered an input before its commit")
 	}
 
 	stop()

@@ -18,12 +18,8 @@ func TestOneWayCallsAtADrain(t *testing.T) {
 	beside(t, version, func(t *testing.T) {
 		old := compile(t, version, notes)
 		current := compile(t, present, notes)
-		for name, c := range map[string]struct {
-			sender, owner, next string
-			// mayLose is true if the owner is of a release that drops the calls in its mailboxes.
-			mayLose bool
-		}{
-			"update":                    {sender: current, owner: old, next: current, mayLose: true},
+		for name, c := range map[string]struct{ sender, owner, next string }{
+			"update":                    {sender: current, owner: old, next: current},
 			"rollback":                  {sender: current, owner: current, next: old},
 			"old sender":                {sender: old, owner: current, next: current},
 			"old sender and next owner": {sender: old, owner: current, next: old},
@@ -32,7 +28,7 @@ func TestOneWayCallsAtADrain(t *testing.T) {
 				ran := drainWithNotes(t, c.sender, c.owner, c.next)
 
 				isInOrder := slices.IsSorted(ran) && len(slices.Compact(slices.Clone(ran))) == len(ran)
-				isComplete := len(ran) == queuedNotes+1 || c.mayLose
+				isComplete := len(ran) == queuedNotes+1
 				if !isInOrder || !isComplete {
 					t.Errorf("of %d notes, these have run: %v", queuedNotes+1, ran)
 				}

@@ -66,15 +66,10 @@ func (s stores) launch(binary, name string, args ...string) *process {
 // refuse starts a program that must fail with a text.
 func (s stores) refuse(want, binary string, args ...string) {
 	s.t.Helper()
-	wantRefusal(s.t, want, binary, slices.Concat(args, s.args, []string{"-name", "refused"})...)
-}
-
-// wantRefusal runs a command that must fail with a text.
-func wantRefusal(t *testing.T, want, binary string, args ...string) {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
 	defer cancel()
-	if out, err := exec.CommandContext(ctx, binary, args...).CombinedOutput(); err == nil || ctx.Err() != nil || !strings.Contains(string(out), want) {
-		t.Errorf("the command has ended with %v, and should have failed with %q:\n%s", err, want, out)
+	out, err := exec.CommandContext(ctx, binary, slices.Concat(args, s.args, []string{"-name", "refused"})...).CombinedOutput()
+	if err == nil || ctx.Err() != nil || !strings.Contains(string(out), want) {
+		s.t.Errorf("the program has ended with %v, and should have failed with %q:\n%s", err, want, out)
 	}
 }

@@ -1,6 +1,6 @@
 //go:build slow && unix
 
-// Package update runs nodes of this version beside those of the newest release, and checks that older releases are refused. Each test
+// Package update runs nodes of this version beside those of the newest release, and checks that the one before is refused. Each test
 // has a subtest with the name of the release that it needs.
 package update
 
@@ -57,7 +57,7 @@ func (c *cluster) update(released, current string) {
 		nodes[next.node] = c.start(next.binary, fmt.Sprintf("node-%d-%d", next.node, step))
 		c.stop(old)
 		c.await(clients)
-		if c.db != nil && step >= 2 {
+		if c.db != nil {
 			c.checkCopies()
 		}
 	}
@@ -75,21 +75,11 @@ func (c *cluster) update(released, current string) {
 	}
 }
 
-// checkCopies checks that the views read exact tables, and that the copies of the release are gone.
+// checkCopies checks that the views read exact tables.
 func (c *cluster) checkCopies() {
 	c.t.Helper()
 	const views = "select count(*) from pg_views where schemaname = 'actors' and viewname !~ 'history'"
 	c.db.CompareCopies("cajun", c.db.Number(views))
-
-	// The column definition fails while a node replaces a view, so the query reads the dependencies.
-	const oldViews = views + ` and not exists (select from pg_rewrite r
-  join pg_depend d on d.classid = 'pg_rewrite'::regclass and d.objid = r.oid and d.refclassid = 'pg_class'::regclass
-  join pg_class source on source.oid = d.refobjid
-  join pg_class v on v.oid = r.ev_class
-  where v.relname = viewname and v.relnamespace = 'actors'::regnamespace and source.relname ~ '_chosen$')`
-	pgtest.Until(c.t, "no view and no copy of the release is left", func() bool {
-		return c.db.Number(oldViews)+c.db.Number("select count(*) from pg_tables where tablename ~ '^_cajun_'") == 0
-	})
 }
 
 // pause waits for d. It returns false if ctx ends first.

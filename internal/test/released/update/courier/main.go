@@ -1,4 +1,4 @@
-// Courier is a node of the test of process versions in the parent folder. The test compiles it with the newest release.
+// Courier is a node of the tests of workflows in the parent folder. They compile it with the newest release.
 package main
 
 import (
@@ -20,11 +20,13 @@ func main() {
 	name := flag.String("name", "", "name of the node")
 	postgres := flag.String("postgres", "", "connection string of PostgreSQL")
 	effects := flag.String("effects", "", "URL of the server that gets the effects of steps")
+	version := flag.Uint("version", 0, "version of new workflows")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
 
-	node, err := cajun.Start(ctx, cajunpg.With(*postgres), cajun.WithName(*name), errand.New(cajun.MethodOptions{}).Host(*effects, *name),
+	errands := errand.New(cajun.MethodOptions{Version: uint32(*version)})
+	node, err := cajun.Start(ctx, cajunpg.With(*postgres), cajun.WithName(*name), errands.Host(*effects),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))))
 	if err == nil {
 		fmt.Println("ready")

@@ -45,6 +45,8 @@ type report struct {
 	Slowest time.Duration
 	// Keys counts the idempotency keys. Tasks counts the dead letters, and as many processes have ended.
 	Keys, Tasks int
+	// Sagas counts the workflows with a child.
+	Sagas int
 	// Posts counts the posts of the forum, and Programs has the versions of Cajun that have stored them.
 	Posts    int64
 	Programs []string
@@ -81,7 +83,7 @@ func call(ctx context.Context, opts cajun.Option) error {
 	for i := range team {
 		key := fmt.Sprintf("%s-%d", node.ID(), i)
 		w := &worker{node: node, key: key, report: r, customer: &customer{clerks: newClerks(), node: node, key: key},
-			author: newAuthor(node, key), phases: make(chan *sync.WaitGroup, 1)}
+			author: newAuthor(node, key), traveller: &traveller{node: node, key: key}, phases: make(chan *sync.WaitGroup, 1)}
 		team[i] = w
 		all.Go(func() { w.prepare(ctx) })
 	}
@@ -117,14 +119,15 @@ func accountOf(node *cajun.Node, i int) bankv1cajun.AccountPid {
 	return bankv1cajun.NewAccountPid(node, fmt.Sprint("account-", i))
 }
 
-// worker calls a greeter, a clerk and boards that nobody else calls, and the accounts.
+// worker calls a greeter, a clerk, sagas and boards that nobody else calls, and the accounts.
 type worker struct {
-	node     *cajun.Node
-	key      string
-	report   *report
-	counts   [4]uint64
-	customer *customer
-	author   *author
+	node      *cajun.Node
+	key       string
+	report    *report
+	counts    [4]uint64
+	customer  *customer
+	author    *author
+	traveller *traveller
 	// phases gets a request for phaseRounds rounds, and rounds counts all of them.
 	phases chan *sync.WaitGroup
 	rounds int
@@ -157,6 +160,7 @@ func (w *worker) work(ctx, working context.Context) {
 			if phases++; phases > 1 { // the first pause lasts until a new node runs
 				w.check("pause", w.author.togglePause(ctx))
 			}
+			w.check("sagas", w.traveller.turnOver(ctx))
 			for range phaseRounds {
 				w.round(ctx)
 			}
@@ -167,11 +171,13 @@ func (w *worker) work(ctx, working context.Context) {
 		}
 	}
 	w.check("audit of the clerk", w.customer.audit(ctx))
+	w.check("audit of the sagas", w.traveller.audit(ctx))
 	w.check("audit of the forum", w.author.audit(ctx))
 	w.report.mu.Lock()
 	defer w.report.mu.Unlock()
 	w.report.Keys += w.customer.keys
 	w.report.Tasks += w.customer.tasks
+	w.report.Sagas += len(w.traveller.ending)
 	w.report.Posts += w.author.posts
 	w.report.Programs = slices.AppendSeq(w.report.Programs, maps.Keys(w.author.programs))
 }

@@ -1,4 +1,4 @@
-// Package errand has a kind whose processes get a version. It also compiles with a release that knows no versions.
+// Package errand has a kind whose processes report each step to a server.
 package errand
 
 import (
@@ -22,17 +22,16 @@ type (
 	process = cajun.Process[*Text]
 )
 
-// Errand describes the kind. Its processes all have the same code. Brief has few attempts, Job a queue, and Ask a reply.
+// Errand describes the kind. Its processes all have the same code. Job has a queue, and Ask a reply.
 type Errand struct {
-	Kind            *cajun.Kind
-	Run, Brief, Job *cajun.OneWay[*Text]
-	Ask, Signal     *cajun.Method[*Text, *Text]
+	Kind        *cajun.Kind
+	Run, Job    *cajun.OneWay[*Text]
+	Ask, Signal *cajun.Method[*Text, *Text]
 }
 
 // New returns the kind, with options for all its processes.
 func New(options cajun.MethodOptions) Errand {
-	brief, job, ask := options, options, options
-	brief.Retry.MaxAttempts = 2
+	job, ask := options, options
 	job.Queue = &cajun.QueueOptions{AtOnce: 1}
 	ask.Process = true
 
@@ -40,7 +39,6 @@ func New(options cajun.MethodOptions) Errand {
 	return Errand{
 		Kind:   kind,
 		Run:    cajun.NewOneWay[*Text](kind, "Run", options),
-		Brief:  cajun.NewOneWay[*Text](kind, "Brief", brief),
 		Job:    cajun.NewOneWay[*Text](kind, "Job", job),
 		Ask:    cajun.NewMethod[*Text, *Text](kind, "Ask", ask),
 		Signal: cajun.NewMethod[*Text, *Text](kind, "Signal", cajun.MethodOptions{}),
@@ -61,11 +59,11 @@ func (p Pid) Ask(ctx context.Context, req *Text) (*Text, error) {
 	return p.Errand.Ask.Call(ctx, p.Actor, req)
 }
 
-// Host hosts the kind on a node with a name. Each attempt of a step makes a request to the URL effects.
-func (e Errand) Host(effects, node string) cajun.Option {
-	c := code{e, effects, node}
+// Host hosts the kind. Each attempt of a step makes a request to the URL effects.
+func (e Errand) Host(effects string) cajun.Option {
+	c := code{e, effects}
 	return cajun.HostWithState(e.Kind, func(_ *cajun.Self, state *Text) (*Text, error) { return state, nil },
-		cajun.HandleProcess(e.Run, c.run), cajun.HandleProcess(e.Brief, c.run), cajun.HandleProcess(e.Job, c.run),
+		cajun.HandleProcess(e.Run, c.run), cajun.HandleProcess(e.Job, c.run),
 		cajun.HandleProcessWithReply(e.Ask, func(p *process, req *Text) (*Text, error) { return req, c.run(p, req) }),
 		cajun.Handle(e.Signal, func(state *Text, _ context.Context, req *Text) (*Text, error) {
 			state.Value = req.GetValue()
@@ -75,35 +73,46 @@ func (e Errand) Host(effects, node string) cajun.Option {
 
 type code struct {
 	Errand
-	effects, node string
+	effects string
 }
 
 func (c code) run(p *process, req *Text) error {
 	plan, _, _ := strings.Cut(req.GetValue(), " ")
-	p.Compensate(func(p *process) error { return c.step(p, plan, "undo") })
-	if err := c.step(p, plan, "first"); err != nil {
+	step := func(p *process, name string) error { return c.step(p, req, name) }
+	p.Compensate(func(p *process) error {
+		if plan == "saga" {
+			awaitSignal(p, "refund")
+		}
+		return step(p, "undo")
+	})
+
+	if err := step(p, "first"); err != nil {
 		return err
 	}
-	if err := c.follow(p, plan); err != nil {
+	if err := c.follow(p, req, plan); err != nil {
 		return err
 	}
-	if versionOf(p) >= 1 {
-		if err := c.step(p, plan, "added"); err != nil {
+	if p.Version() >= 1 {
+		if err := step(p, "added"); err != nil {
 			return err
 		}
 	}
-	return c.step(p, plan, "last")
+	return step(p, "last")
+}
+
+func awaitSignal(p *process, name string) {
+	cajun.Wait(p, name, cajun.NoLimit, func(state *Text) (bool, bool) { return true, state.GetValue() != "" })
 }
 
 // follow runs the steps that differ between plans.
-func (c code) follow(p *process, plan string) error {
+func (c code) follow(p *process, req *Text, plan string) error {
 	switch plan {
 	case "sleep":
 		p.Sleep("hour", time.Hour)
-	case "wait":
-		cajun.Wait(p, "signal", cajun.NoLimit, func(state *Text) (bool, bool) { return true, state.GetValue() != "" })
+	case "wait", "saga":
+		awaitSignal(p, "signal")
 	case "retry":
-		return c.step(p, plan, "flaky")
+		return c.step(p, req, "flaky")
 	case "await":
 		child := Pid{cajun.NewPid(p, c.Kind, p.Key()+"-child"), c.Errand}
 		_, err := cajun.Await(p, "child", child.Ask, wrapperspb.String("sleep"))
@@ -115,9 +124,11 @@ func (c code) follow(p *process, plan string) error {
 	return nil
 }
 
-func (c code) step(p *process, plan, name string) error {
+func (c code) step(p *process, req *Text, name string) error {
+	plan, padding, _ := strings.Cut(req.GetValue(), " ")
 	return p.Step(name, func(ctx context.Context, key string) error {
-		query := url.Values{"process": {p.Key() + " " + plan}, "step": {name}, "key": {key}, "node": {c.node}, "version": {fmt.Sprint(versionOf(p))}}
+		query := url.Values{"process": {p.Key() + " " + plan}, "step": {name}, "key": {key}, "version": {fmt.Sprint(p.Version())},
+			"padding": {fmt.Sprint(len(padding))}}
 		request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.effects+"?"+query.Encode(), nil)
 		if err != nil {
 			return err
@@ -133,12 +144,4 @@ func (c code) step(p *process, plan, name string) error {
 		}
 		return nil
 	})
-}
-
-// versionOf returns Process.Version, or 0 with a release that lacks that method.
-func versionOf(p any) int {
-	if p, ok := p.(interface{ Version() int }); ok {
-		return p.Version()
-	}
-	return 0
 }

@@ -1,11 +1,10 @@
-// Package game has the rooms of TestMatchesThroughUpdate. Their inputs and ticks have the option store_within, if Cajun knows it.
+// Package game has the rooms of TestMatchesThroughUpdate. Their inputs and ticks have the option store_within.
 package game
 
 import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"reflect"
 	"time"
 
 	"google.golang.org/protobuf/types/known/emptypb"
@@ -54,12 +53,7 @@ type Rooms struct {
 
 // New returns the rooms. Their store_within is longer than the test, so only a move or the end of a match stores an input.
 func New() Rooms {
-	behind := cajun.MethodOptions{Delivery: guarantee.AtMostOnce}
-	option := reflect.ValueOf(&behind).Elem().FieldByName("StoreWithin") // v0.5.0 has no such field
-	if option.IsValid() {
-		option.SetInt(int64(time.Minute))
-	}
-
+	behind := cajun.MethodOptions{Delivery: guarantee.AtMostOnce, StoreWithin: time.Minute}
 	kind := &cajun.Kind{Name: "game.v1.Room", Delivery: guarantee.ExactlyOnce, Shards: 16}
 	return Rooms{
 		kind:   kind,
