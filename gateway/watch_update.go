@@ -49,7 +49,7 @@ func (w *watch) sealLives(lives dispatch.Lives) string {
 	return string(w.cipher.Seal(nil, nil, []byte(lives), w.scope))
 }
 
-// livesField is the field of the request in a tag that has the lives, where gateways of v0.5.0 write and expect them. Protobuf
+// livesField is the field of the request in a tag that has the lives. Protobuf
 // reserves this number, so no request declares it.
 const livesField = 19_999
 

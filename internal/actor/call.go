@@ -125,7 +125,7 @@ type callExtras struct {
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
 	storedTask storedtask.Attempt
-	// unfinished is set if the call runs again after an update from release v0.1.0.
+	// unfinished is set if the call runs an unfinished turn again, see format1.go.
 	unfinished *unfinishedTurn
 
 	// transaction is set if the call belongs to the transaction of another actor.
@@ -159,8 +159,6 @@ type callExtras struct {
 	converts bool
 	// awaitedReply is set by the turn of a call that waits for a process, until its answer.
 	awaitedReply *awaitedReply
-	// mayBeStep is the result of node.mayHideStep at a kind with write-behind.
-	mayBeStep bool
 }
 
 // origin is what a turn runs for.

@@ -188,9 +188,6 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 		return fail
 	}
 	sys.checkDelivery(to.host, c)
-	if to.host.hasWriteBehind && sys.mayHideStep(from.Session(), r) {
-		c.extras().mayBeStep = true
-	}
 	if c.transaction != nil {
 		isComplete := sys.transactions.Complete(c.transaction, from.Session())
 		if !isComplete {

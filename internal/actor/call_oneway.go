@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/base/invariant"
-	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
@@ -18,7 +17,7 @@ import (
 // for the next owner (node_handover.go). A call is in one place at a time, so it never runs twice.
 //
 // The draining shard runs the call itself if a later call of its sender passes the drain, or if the call is stranded: there is no
-// next owner, or its sender would not wait for the forwarding.
+// next owner.
 
 // deliverOneWay is deliver for a one-way call. The node buffers the call if the shard does not admit it.
 func (s *Shard) deliverOneWay(key string, c *call) *rpc.Failure {
@@ -154,7 +153,7 @@ func (a *activation) takeBack(matches func(*call) bool) {
 }
 
 const (
-	// strandedTime is how long a draining shard runs stranded calls although it has a next owner. All other calls of the shard wait meanwhile.
+	// strandedTime is how long a draining shard goes on with stranded calls although it has got a next owner. All other calls of the shard wait meanwhile.
 	strandedTime = 3 * time.Second
 	// nextOwnerPause is the time between two looks for a next owner after that.
 	nextOwnerPause = 250 * time.Millisecond
@@ -163,16 +162,15 @@ const (
 // finishTurns is waitForTurns for a draining shard, which also runs its stranded calls. Their senders may go on, so it takes those that
 // arrive meanwhile only for lateTime.
 func (s *Shard) finishTurns(ctx context.Context) bool {
-	strandedEnd := time.Now().Add(strandedTime)
 	limit := time.AfterFunc(strandedTime, s.stopStranded)
 	defer limit.Stop()
 
-	s.takeBackStranded(strandedEnd)
+	s.takeBackStranded()
 	isIdle := s.waitForTurns(ctx)
 
 	end := time.Now().Add(lateTime)
 	for isIdle && time.Now().Before(end) {
-		hasWork := s.takeBackStranded(strandedEnd)
+		hasWork := s.takeBackStranded()
 		if !hasWork {
 			break
 		}
@@ -203,20 +201,13 @@ func (s *Shard) noteTurn(c *call) {
 	}
 }
 
-// takeBackStranded puts the buffered calls that cannot be forwarded into their mailboxes, and reports whether there are any. From end on, it
-// does so only if there is no next owner.
-func (s *Shard) takeBackStranded(end time.Time) bool {
-	if !s.node.handovers.isActive(s.id) {
+// takeBackStranded puts the buffered calls into their mailboxes if there is no next owner, and reports whether there are any.
+func (s *Shard) takeBackStranded() bool {
+	if !s.node.handovers.isActive(s.id) || s.hasNextOwner() {
 		return false
 	}
 
-	hasNextOwner := s.hasNextOwner()
-	if hasNextOwner && !time.Now().Before(end) {
-		return false
-	}
-	isStranded := func(c *call) bool { return !hasNextOwner || !s.node.keepsOrderIfForwarded(c) }
-
-	keys := s.node.handovers.keys(s, isStranded)
+	keys := s.node.handovers.keys(s)
 	for _, key := range keys {
 		a, fail := s.activation(key, true)
 		if fail != nil {
@@ -225,7 +216,7 @@ func (s *Shard) takeBackStranded(end time.Time) bool {
 
 		a.mu.Lock()
 		if a.phase != phaseRemoved { // otherwise the next round creates another one
-			a.takeBack(isStranded)
+			a.takeBack(func(*call) bool { return true })
 		}
 		a.mu.Unlock()
 	}
@@ -236,11 +227,4 @@ func (s *Shard) takeBackStranded(end time.Time) bool {
 func (s *Shard) hasNextOwner() bool {
 	candidates := placement.Candidates(s.id.Kind, s.node.View.Snapshot().All())
 	return slices.ContainsFunc(candidates, func(c placement.Candidate) bool { return c.Session != s.node.Session.ID() && !c.Draining })
-}
-
-// keepsOrderIfForwarded reports whether no later call of its sender can pass a forwarded call. Nodes before protocol 6 do not wait for
-// the handover.
-func (n *node) keepsOrderIfForwarded(c *call) bool {
-	sender := n.View.Find(rpc.NodeOfSender(c.CallID))
-	return sender == nil || sender.Protocol >= protocol.V6
 }

@@ -118,7 +118,7 @@ func (c *call) recall() (r rpc.Result, done bool) {
 	if verdict == guarantee.Full && c.stores != nil {
 		return rpc.Result{}, false // the calls whose replies fill the window may wait for this transaction
 	}
-	if verdict == guarantee.Full && c.CallID.Key == "" && rpc.GoesAhead(c.task.Kind) {
+	if verdict == guarantee.Full && rpc.GoesAhead(c.task.Kind) {
 		return rpc.Result{}, false // guarantee.MaxOpen bounds the replies before it
 	}
 
@@ -134,11 +134,6 @@ func (c *call) recall() (r rpc.Result, done bool) {
 		return rpc.Result{Fail: rpc.Refuse(connect.CodeFailedPrecondition,
 			"the reply to call %s is deleted, because its caller has received it or stopped waiting", c.CallID)}, true
 	case guarantee.Full:
-		if c.CallID.Key != "" {
-			return rpc.Result{Fail: rpc.Refuse(connect.CodeResourceExhausted,
-				"the actor has the maximum number of stored replies to calls with idempotency keys, and keeps each for %v: use "+
-					"more actors, or a state store with collections, which has no such limit", journal.KeyRetention)}, true
-		}
 		return rpc.Result{Fail: rpc.Refuse(connect.CodeResourceExhausted,
 			"the caller has more than %d EXACTLY_ONCE calls to this actor "+
 				"whose replies it has not acknowledged", guarantee.MaxOutstanding)}, true

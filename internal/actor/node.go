@@ -131,8 +131,6 @@ type node struct {
 	journal *journal.Journal // nil without a state store, and if the node hosts no actors
 	inbound rpc.Invoker      // nil without interceptors
 	paused  atomic.Bool      // see System.Pause
-	// hasGuard is true after guardCollections.
-	hasGuard atomic.Bool
 	// lowDelivery has the methods whose delivery guarantee this node has warned of.
 	lowDelivery warnedMethods
 

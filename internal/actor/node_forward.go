@@ -2,7 +2,6 @@ package actor
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/base/invariant"
@@ -37,10 +36,6 @@ func (hs *handovers) forward(h *handover) {
 		if len(calls) == 0 {
 			return
 		}
-
-		count := len(calls)
-		calls = slices.DeleteFunc(calls, func(c bufferedCall) bool { return !hs.node.keepsOrderIfForwarded(c.call) })
-		hs.noteDropped(count - len(calls))
 
 		unsent := hs.send(h, calls)
 		hs.noteDropped(len(unsent))

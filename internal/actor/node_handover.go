@@ -204,13 +204,13 @@ func (hs *handovers) take(s *Shard, key string, matches func(*call) bool) []buff
 	return hs.removeLocked(hs.ofLocked(s.id), key, func(c bufferedCall) bool { return c.epoch == s.epoch && matches(c.call) })
 }
 
-// keys returns the actors for which take would return calls.
-func (hs *handovers) keys(s *Shard, matches func(*call) bool) (keys []string) {
+// keys returns the actors that have buffered calls for the epoch of a shard.
+func (hs *handovers) keys(s *Shard) (keys []string) {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
 
 	for key, calls := range hs.ofLocked(s.id).byKey {
-		if slices.ContainsFunc(calls, func(c bufferedCall) bool { return c.epoch == s.epoch && matches(c.call) }) {
+		if slices.ContainsFunc(calls, func(c bufferedCall) bool { return c.epoch == s.epoch }) {
 			keys = append(keys, key)
 		}
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/task/agenda"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -147,15 +146,12 @@ func (a *activation) keepUp() {
 
 	d.participant.Lock()
 	lifetime := d.journal.Lifetime()
-	old := d.journal.ForgetPast(a.shard.node.Clock.Now(), storedtask.MaxSends)
 	d.participant.Unlock()
 
 	switch {
-	case lifetime == journal.Outdated && len(old) == 0:
+	case lifetime == journal.Outdated:
 		d.runJobs(feature.Lazy)
 		return // further steps may follow
-	case lifetime == journal.Outdated:
-		d.submit(journal.Write{Cause: journal.ByUpkeep, Changes: old})
 	case lifetime == journal.Removable:
 		hasDropped := d.dropBuiltIn()
 		if !hasDropped {

@@ -53,9 +53,6 @@ func (t *Turn) Broadcast(o *rpc.Call, to *Audience) *rpc.Failure {
 	}
 
 	return t.change("SendAll", func(e *effects) (fail *rpc.Failure) {
-		if !state.HasCollections(a.shard.node.State) {
-			return rpc.FailedPrecondition("nothing is sent, because SendAll needs a state store with collections: implement state.RowStore")
-		}
 		m.Audience = broadcast.ToKeys(to.Keys)
 		if to.Rows != nil {
 			m.Audience, fail = broadcast.ToRows(e.collections(), to.Rows.spec, to.Span, to.Prefix, to.Field)

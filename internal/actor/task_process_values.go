@@ -29,27 +29,8 @@ func (d *durable) newValue(owner uint64, data []byte) collection.Value {
 	return collection.NewValue(d.journal.Headers(), collection.ValueID{Process: owner, Number: d.activation.shard.outbox.Sequencer.Next()}, data)
 }
 
-// guardCollections prepares the store for the first value of this node.
-func (d *durable) guardCollections() *rpc.Failure {
-	s := d.activation.shard
-	if s.node.hasGuard.Load() {
-		return nil
-	}
-	s.node.workers.Yield(d.activation)
-	ctx, cancel := context.WithTimeout(s.ctx, s.node.CallTimeout)
-	defer cancel()
-	if err := collection.Guard(ctx, s.node.State); err != nil {
-		return rpc.Unavailable("%v", err)
-	}
-	s.node.hasGuard.Store(true)
-	return nil
-}
-
 // submitValue submits the pieces of a value.
 func (d *durable) submitValue(v collection.Value, data []byte) *rpc.Failure {
-	if fail := d.guardCollections(); fail != nil {
-		return fail
-	}
 	for _, piece := range v.Pieces(data) {
 		d.participant.Lock()
 		rows := collection.WithPiece(d.journal.OpenRows(), piece)
@@ -63,21 +44,16 @@ func (d *durable) submitValue(v collection.Value, data []byte) *rpc.Failure {
 
 // putValue stores a value for a turn, which runs again if that fails. A turn with calls or rows has begun its commit, so the value has to
 // fit into that one. e.mu is held.
-func (e *effects) putValue(t *Turn, v collection.Value, data []byte) (err error) {
+func (e *effects) putValue(t *Turn, v collection.Value, data []byte) error {
 	invariant.Held(&e.mu)
 
 	d := e.durable
-	var fail *rpc.Failure
 	hasBegunCommit := e.scope.Load() != nil || d.activation.lock != nil || e.rows.Changes() != nil
-	if !hasBegunCommit {
-		fail = d.submitValue(v, data)
-	} else {
-		fail = d.guardCollections()
-		if fail == nil {
-			return e.collections().PutValue(v, data)
-		}
+	if hasBegunCommit {
+		return e.collections().PutValue(v, data)
 	}
 
+	fail := d.submitValue(v, data)
 	if fail != nil {
 		t.retry(fail)
 	} else if e.rows != nil {
@@ -148,7 +124,7 @@ type largeRequest struct {
 func (c *call) takeLargeRequest(d *durable, m *statev1.Message, size int) largeRequest {
 	data := m.GetPayload()
 	if stored := c.storedTask.Request; stored != nil && stored.Is(data) {
-		m.Payload = process.ApartRequest(*stored)
+		m.Payload = stored.EncodeAsRequest()
 		return largeRequest{}
 	}
 
@@ -157,12 +133,12 @@ func (c *call) takeLargeRequest(d *durable, m *statev1.Message, size int) largeR
 		return largeRequest{}
 	}
 	isPlainStart := c.method.process != nil && !c.task.Kind.SetsTimer() && c.transaction == nil
-	if !isPlainStart || !state.HasCollections(d.activation.shard.node.State) {
+	if !isPlainStart {
 		return largeRequest{}
 	}
 
 	v := d.newValue(0, data)
-	m.Payload = process.ApartRequest(v)
+	m.Payload = v.EncodeAsRequest()
 	return largeRequest{v, data}
 }
 
@@ -236,7 +212,7 @@ func (e *effects) addAny(t *Turn, o *rpc.Call, m *statev1.Message) *rpc.Failure 
 	startsChild := t.call.origin == originProcess && m.GetHeaders()[process.AwaiterHeader] != ""
 	isLargeStart := startsChild && len(data) > 0 && proto.Size(m) > journal.MaxItem
 	switch {
-	case !isLargeStart || !state.HasCollections(n.State):
+	case !isLargeStart:
 		return e.add(t.call, o, m)
 	case len(data) > n.MaxMessage:
 		return rpc.RequestTooLarge(o.Method, len(data), n.MaxMessage)
@@ -246,7 +222,7 @@ func (e *effects) addAny(t *Turn, o *rpc.Call, m *statev1.Message) *rpc.Failure 
 	if err := e.putValue(t, v, data); err != nil {
 		return rpc.HandlerError(err)
 	}
-	m.Payload = process.ApartRequest(v)
+	m.Payload = v.EncodeAsRequest()
 	return e.add(t.call, o, m)
 }
 
@@ -269,6 +245,20 @@ func (s *Shard) withLargeReply(key string, r rpc.Result) rpc.Result {
 		return rpc.Failed(fail.WithOutcome(guarantee.MaybeExecuted))
 	}
 	return rpc.Result{Payload: data}
+}
+
+// takeStoredRequest gives the call of a stored task the request in its row, or the reference for loadRequest.
+func (c *call) takeStoredRequest(row *statev1.StoredTask) *rpc.Failure {
+	m := row.GetMessage()
+	if m.GetCancelledNanos() != 0 && c.method.process == nil { // a handler would ignore the cancellation
+		return rpc.Refuse(connect.CodeFailedPrecondition, "the stored start of %s was not executed, because it is cancelled, and the method is "+
+			"no workflow any more: discard it", c.method.spec.Path())
+	}
+	if v, isApart := journal.ValueOf(row); isApart {
+		c.storedTask.Request = new(v)
+		return nil
+	}
+	return c.decodeRequest(m.GetPayload())
 }
 
 // decodeRequest gives the call of a stored task its request.

@@ -110,13 +110,7 @@ func (d *durable) taskCall(o origin, task storedtask.Attempt, row *statev1.Store
 	var fail *rpc.Failure
 	c.method, fail = h.methodFor(h.spec.Name, m.GetMethod(), rpc.ShapeOneWay, link.TaskDeliver)
 	if fail == nil {
-		if v, isApart := journal.ValueOf(row); isApart {
-			c.storedTask.Request = new(v) // see loadRequest
-		} else if c.method.process != nil { // only a process can obey a cancellation, so a handler must fail at its guard
-			fail = c.decodeRequest(process.RequestOf(m))
-		} else {
-			fail = c.decodeRequest(m.GetPayload())
-		}
+		fail = c.takeStoredRequest(row)
 	}
 	if fail != nil {
 		c.method = h.taskMethod

@@ -144,7 +144,7 @@ func (s *Scope) nextCallID(o *rpc.Call, request []byte) string {
 	return hex.EncodeToString(hash[:16])
 }
 
-// EarlierResult returns the result of a call that had its effect before an update from release v0.1.0. Otherwise known is
+// EarlierResult returns the result of a call that an unfinished turn has made already, see format1.go. Otherwise known is
 // false, and the call must be made.
 func (s *Scope) EarlierResult(ctx context.Context, o *rpc.Call) (r rpc.Result, known bool) {
 	return s.owner.earlierResult(ctx, o)

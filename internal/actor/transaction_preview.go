@@ -16,7 +16,6 @@ import (
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -164,10 +163,7 @@ func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
 	}
 
 	previewed := &linkv1.ShownTask{Message: proto.CloneOf(m)}
-	if m.GetVersion() != 0 { // the stored form of its request has a guard
-		previewed.Message.Payload = process.RequestOf(previewed.Message)
-		previewed.Message.Version = 0
-	}
+	previewed.Message.Version = 0
 	if task.Kind == link.TaskSchedule && task.Due == 0 {
 		previewed.Message.DueNanos = 0
 		previewed.AfterNanos = int64(task.After)

@@ -5,7 +5,6 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/base/invariant"
-	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -23,18 +22,7 @@ import (
 //   - Before any other write: group.Participant.Stage, without exceptions.
 //
 // Two sorts of callers keep what they have seen, and the actor cannot tell that from the call. The steps of workflows raise their level
-// (Dispatcher.prepare), and the watches of logs decide after their handler (call.storeForLog). A node of v0.5.0 raises nothing, so each of
-// its calls counts as that of a step (node.mayHideStep).
-
-// mayHideStep reports whether a request may come from a step that has not raised it, and whose workflow stores the reply. A sender that
-// the view lacks may be of any version.
-func (n *node) mayHideStep(session string, r *link.Request) bool {
-	if r.OneWay || r.Stream {
-		return false
-	}
-	sender := n.View.Find(session)
-	return sender == nil || sender.Protocol < protocol.V6
-}
+// (Dispatcher.prepare), and the watches of logs decide after their handler (call.storeForLog).
 
 // mayWriteBehind reports whether the turn of the call is a write-behind turn, unless its handler has further effects.
 func (c *call) mayWriteBehind() bool {
@@ -48,7 +36,7 @@ func (c *call) mayWriteBehind() bool {
 // isPlain reports whether the call runs a handler for a caller that is no step, and is neither stored nor deduplicated.
 func (c *call) isPlain() bool {
 	runsHandler := c.origin == originCaller && c.task.Kind == link.TaskCall && c.stores == nil && c.unfinished == nil
-	return runsHandler && !c.isMessage && !c.isDeduplicated && !c.mayBeStep
+	return runsHandler && !c.isMessage && !c.isDeduplicated
 }
 
 // mayShowWriteBehind reports whether the call may see unstored write-behind turns, and may show them in its result.

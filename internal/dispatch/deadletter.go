@@ -14,7 +14,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
@@ -107,7 +106,7 @@ func (d *Dispatcher) decodeDeadLetter(kind, key string, row *statev1.StoredTask)
 	t := row.GetRetry()
 	l := DeadLetter{
 		Kind: kind, Key: key, ID: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: d.methodName(m.GetKind(), m.GetMethod()),
-		Request: process.RequestOf(m),
+		Request: m.GetPayload(),
 		Reason:  t.GetReason(), Attempts: int(t.GetAttempts()), MaybeExecuted: t.GetMaybe(),
 		Since: time.UnixMilli(row.GetSince()),
 	}
@@ -125,7 +124,7 @@ func (d *Dispatcher) readLargeRequest(ctx context.Context, of state.Actor, l *De
 	}
 	l.Request, err = v.Read(ctx, func(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 		q.Actor = of
-		return state.RowsOf(ctx, d.State, q)
+		return d.State.Rows(ctx, q)
 	})
 	if errors.Is(err, collection.ErrNoValue) { // for example, because the dead letter has just been discarded
 		l.Reason += " (its request is missing: " + err.Error() + ")"

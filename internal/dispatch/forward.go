@@ -9,7 +9,6 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
@@ -51,11 +50,6 @@ func (d *Dispatcher) servingOwner(ctx context.Context, shard state.Shard, m *mem
 	claim.Resend = firstResend
 	answer := peer.Call(ctx, d.Peers.Peer(m.Session), claim, nil).Fail
 	if answer == nil || answer.Redirect == nil || answer.Redirect.Owner != m.Session {
-		return actor.Owner{}
-	}
-
-	wouldDropCalls := answer.Redirect.Target != "" && m.Protocol < protocol.V6
-	if wouldDropCalls {
 		return actor.Owner{}
 	}
 	return actor.Owner{Session: m.Session, Epoch: answer.Redirect.Epoch}

@@ -10,7 +10,6 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/call/peer"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
@@ -154,10 +153,9 @@ func (s *sender) awaitHandover(shard state.Shard, earlier actor.Owner) actor.Own
 	}
 }
 
-// askAboutHandover returns the answer of an earlier owner. It returns nil without one, and if that node forwards nothing.
+// askAboutHandover returns the answer of an earlier owner. It returns nil without one.
 func (s *sender) askAboutHandover(ctx context.Context, shard state.Shard, earlier actor.Owner) *linkv1.HandoverAnswer {
-	m := s.View.Find(earlier.Session)
-	if m == nil || m.Protocol < protocol.V6 {
+	if s.View.Find(earlier.Session) == nil {
 		return nil
 	}
 

@@ -53,7 +53,7 @@ func livesIn(seen transaction.Seen) (s seenLives) {
 	if len(seen.Lives) == 0 {
 		return s
 	}
-	if seen.IsPolled || len(seen.Lives) < len(seen.Stamps) { // an index, a table or an older node has stored data
+	if seen.IsPolled || len(seen.Lives) < len(seen.Stamps) { // an index, a table or an actor without a life has stored data
 		s.source = linkv1.Life_SOURCE_STATE
 	}
 	s.byActor = make(map[uint64]*linkv1.Life, len(seen.Lives))

@@ -21,8 +21,6 @@ var (
 		Help: "Evaluations that have locked their actors, because writers had spoiled the evaluations before."}
 	watchPolls = telemetry.Metric{Name: "cajun.watch.polls", Unit: "{run}", Type: telemetry.Counter,
 		Help: "Evaluations that have begun after a time, and not after a change."}
-	watchFallbacks = telemetry.Metric{Name: "cajun.watch.fallbacks", Unit: "{run}", Type: telemetry.Counter,
-		Help: "Always 0. Nodes of v0.4.0 count the evaluations that they make as previews."}
 	watchReuses = telemetry.Metric{Name: "cajun.watch.reuses", Unit: "{call}", Type: telemetry.Counter,
 		Help: "Calls of watched handlers on this node that have got the reply of another evaluation."}
 )
@@ -55,7 +53,7 @@ func (c *watchCounts) add(eval actor.Evaluation, r actor.WatchResult) {
 func (d *Dispatcher) observeWatches() {
 	w := &d.watches
 	c := &d.watches.counts
-	all := []*telemetry.Metric{&watchReaders, &watchFeeds, &watchEvaluations, &watchLocks, &watchPolls, &watchFallbacks, &watchReuses}
+	all := []*telemetry.Metric{&watchReaders, &watchFeeds, &watchEvaluations, &watchLocks, &watchPolls, &watchReuses}
 	d.Metrics.Observe(all, func(yield func(telemetry.Sample)) {
 		count := func(m *telemetry.Metric, n *atomic.Uint64, attributes ...attribute.KeyValue) {
 			yield(telemetry.Sample{Metric: m, Value: float64(n.Load()), Attributes: attributes})
@@ -70,7 +68,6 @@ func (d *Dispatcher) observeWatches() {
 		count(&watchEvaluations, &c.failed, resultKey.String("failed"))
 		count(&watchLocks, &c.locks)
 		count(&watchPolls, &c.polls)
-		yield(telemetry.Sample{Metric: &watchFallbacks}) // its name is promised
 		count(&watchReuses, &c.reuses)
 	})
 }

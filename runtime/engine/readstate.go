@@ -29,5 +29,8 @@ func ReadState(ctx context.Context, c Config, read func(state.Store) error) (err
 	if store == nil {
 		return errors.New("the options have no state store: pass those of the program, such as cajunpg.With")
 	}
+	if err := state.CheckWrapper(store); err != nil {
+		return err
+	}
 	return read(store)
 }

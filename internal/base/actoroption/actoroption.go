@@ -4,7 +4,6 @@ package actoroption
 
 import (
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/types/descriptorpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
@@ -32,18 +31,4 @@ func Of(serviceOptions proto.Message) *cajunv1.Actor {
 // IsDurable reports whether the options of a service have (cajun.v1.durable_actor).
 func IsDurable(serviceOptions proto.Message) bool {
 	return proto.HasExtension(serviceOptions, cajunv1.E_DurableActor)
-}
-
-// Expand replaces each (cajun.v1.durable_actor) in a file by the (cajun.v1.actor) that means the same. Use it for descriptors that
-// leave the program: v0.5.0 knows only that option, and would miss the delivery guarantee and the option internal otherwise.
-func Expand(file *descriptorpb.FileDescriptorProto) {
-	for _, service := range file.GetService() {
-		if !IsDurable(service.GetOptions()) {
-			continue
-		}
-
-		actor := Of(service.GetOptions())
-		proto.ClearExtension(service.Options, cajunv1.E_DurableActor)
-		proto.SetExtension(service.Options, cajunv1.E_Actor, actor)
-	}
 }

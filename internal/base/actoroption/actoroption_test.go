@@ -39,13 +39,6 @@ func TestDefaults(t *testing.T) {
 			if !proto.Equal(options, before) {
 				t.Errorf("Of has changed the options to %v", options)
 			}
-
-			actoroption.Expand(&descriptorpb.FileDescriptorProto{Service: []*descriptorpb.ServiceDescriptorProto{{}, {Options: options}}})
-			want := new(descriptorpb.ServiceOptions)
-			proto.SetExtension(want, cajunv1.E_Actor, test.want)
-			if !proto.Equal(options, want) {
-				t.Errorf("Expand leaves %v, want %v", options, want)
-			}
 		})
 	}
 }

@@ -14,7 +14,7 @@ func StatusOf(s *adminv1.ProcessStep, p *adminv1.Process) adminv1.ProcessStep_St
 	case s.GetError() != "":
 		return adminv1.ProcessStep_STATUS_FAILED
 	case s.GetElapsed() && (s.GetEnded().AsTime().Before(s.GetDue().AsTime()) || s.GetType() == adminv1.ProcessStep_TYPE_SLEEP):
-		return adminv1.ProcessStep_STATUS_NOT_NEEDED // this is how release v0.4.0 stores a wait that has lost
+		return adminv1.ProcessStep_STATUS_NOT_NEEDED // the wait has lost, and ended before its time
 	case s.GetElapsed():
 		return adminv1.ProcessStep_STATUS_TIME_OVER
 	case s.GetEnded() != nil:

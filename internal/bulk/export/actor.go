@@ -84,8 +84,7 @@ func (r *actorReader) readCollection(ctx context.Context, h collection.Header) e
 		}
 		for _, row := range page.Rows {
 			if err == nil && h.IsBacklog() && !h.HasPieces() {
-				element := new(statev1.StoredTask)
-				_ = proto.Unmarshal(row.Value, element) // the writer reports that
+				element, _ := journal.DecodeTask(row.Value) // the writer reports that
 				err = r.checkValues(ctx, element)
 			}
 			span.From = state.KeySpan(row.Name).To
@@ -185,7 +184,7 @@ func (r *actorReader) checkValue(ctx context.Context, payload []byte) error {
 // readRows is a collection.Source.
 func (r *actorReader) readRows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 	q.Actor = r.ID
-	return state.RowsOf(ctx, r.from, q)
+	return r.from.Rows(ctx, q)
 }
 
 func (r *actorReader) readKeys(ctx context.Context) error {

@@ -173,7 +173,7 @@ func (e *exporter) actor(ctx context.Context, a Actor) error {
 
 func withAdvice(err error) error {
 	if errors.Is(err, errChanged) {
-		return fmt.Errorf("%w, and the state store is no state.MomentStore: stop the calls of the actor, and export again", err)
+		return fmt.Errorf("%w, and the state store cannot keep a moment, for example with a pool of one connection: stop the calls of the actor, and export again", err)
 	}
 	return err
 }

@@ -53,16 +53,13 @@ func (r *reading) Scan(ctx context.Context, shard state.Shard, after string, lim
 	return r.Store.Scan(ctx, shard, after, limit)
 }
 
-// AllowsRows implements state.Embeddable.
-func (r *reading) AllowsRows(state.Store) bool { return state.HasCollections(r.Store) }
-
-// Rows implements state.RowStore.
+// Rows implements state.Store.
 func (r *reading) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
 	r.reads.Add(1)
 	if r.moment != nil {
 		return r.moment.Rows(ctx, q)
 	}
-	return state.RowsOf(ctx, r.Store, q)
+	return r.Store.Rows(ctx, q)
 }
 
 // peek reads an actor. Its version is 0 if it is not stored.

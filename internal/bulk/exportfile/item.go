@@ -21,7 +21,7 @@ type Header struct {
 	// Selection is what was exported. Its kinds are the identities in the cluster of the export.
 	Selection *adminv1.Selection
 	Time      time.Time
-	// Cluster is the ID of the cluster that has made the export. Files of v0.5.0 have none.
+	// Cluster is the ID of the cluster that has made the export. Older files have none.
 	Cluster string
 	// HasHidden is true if the file has the fields with debug_redact. IsOneMoment is true if all its actors are as of one moment.
 	HasHidden, IsOneMoment bool

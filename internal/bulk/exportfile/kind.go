@@ -98,7 +98,7 @@ func (k Kind) service() *statev1.ServiceSchema {
 // Name returns the full name of the kind in the latest program.
 func (k Kind) Name() string { return cmp.Or(k.service().GetName(), k.Identity) }
 
-// markHidden gives a schema the marks that a node of v0.4.0 has left out.
+// markHidden gives a schema the marks that it may lack, because they are recorded for the whole kind.
 func (k Kind) markHidden(schema *statev1.StateSchema) {
 	for _, m := range schema.GetMessages() {
 		for _, f := range m.GetFields() {
@@ -117,7 +117,7 @@ func (k Kind) line() (*line, error) {
 	l := &line{Type: kindLine, Kind: k.Identity, Names: k.Names, Home: k.Home, Shards: k.Shards, Schemas: make(map[string][]json.RawMessage)}
 	for part, schemas := range k.Schemas {
 		for _, schema := range schemas {
-			// An import needs no options, and v0.5.0 would refuse their fields.
+			// An import needs no options.
 			text, err := protojson.MarshalOptions{UseProtoNames: true}.Marshal(declared.WithoutOptions(schema))
 			if err != nil {
 				return nil, err

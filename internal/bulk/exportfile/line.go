@@ -71,7 +71,7 @@ type line struct {
 	Value json.RawMessage `json:"value,omitempty"`
 	// Encoded replaces a value that JSON would change.
 	Encoded []byte `json:"base64,omitempty"`
-	// Request and Reply replace the payload in the value. IsGuarded is true if a zero byte comes before the request, or two with a version.
+	// Request and Reply replace the payload in the value. IsGuarded has no meaning, but older files have it.
 	Request   json.RawMessage `json:"request,omitempty"`
 	Reply     json.RawMessage `json:"reply,omitempty"`
 	IsGuarded bool            `json:"is_guarded,omitempty"`

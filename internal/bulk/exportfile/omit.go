@@ -34,7 +34,7 @@ func (r *Reader) omitMisread(plural, method string, why error) error {
 // omitRow is omit for a row of a collection that the target lacks.
 func (r *Reader) omitRow(collection string) error {
 	what := fmt.Sprintf("rows of %s, because %s has no such collection in the cluster", collection, r.actor.Identity)
-	if r.header.Cluster == "" { // v0.5.0 has left them out in each cluster, and its files import as before
+	if r.header.Cluster == "" { // the file may be from this cluster
 		r.note(&r.summary.Undeclared, what, "")
 		return nil
 	}

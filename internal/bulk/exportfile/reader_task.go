@@ -1,7 +1,6 @@
 package exportfile
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -43,6 +42,8 @@ func (r *Reader) task(l *line) (*statev1.StoredTask, error) {
 	if err := valueOf(l, t); err != nil {
 		return nil, err
 	}
+	journal.UpgradeTask(t)
+
 	isStep := l.Type == stepLine
 	isQueue := l.Type == "queue"
 	to := t.GetMessage().GetAudience()
@@ -221,7 +222,7 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 		r.note(&r.summary.Unserved, "work for "+name+", until a program has this method or alias", "")
 	}
 
-	request, isGuarded := bytes.CutPrefix(m.GetPayload(), guardOf(m))
+	request := m.GetPayload()
 	switch {
 	case to == nil && l.Request != nil && receiver.message(part) == nil:
 		return fmt.Errorf("the file and the cluster have no method %s", name)
@@ -237,10 +238,6 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 	if _, isApart := collection.ValueIn(m.GetPayload()); isApart {
 		return nil
 	}
-	if l.Request != nil {
-		request = nil
-		isGuarded = l.IsGuarded
-	}
 	request, decoded, err := convert(l.Request, request, receiver.message(part), to)
 	if r.as != nil && decoded == nil && !isEngines && r.as.isIn(request) {
 		r.note(&r.summary.Unchanged, "old keys in requests for "+name, "")
@@ -252,9 +249,6 @@ func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bo
 		request, err = r.renameInRequest(request, decoded, receiver)
 	}
 	m.Payload = request
-	if isGuarded {
-		m.Payload = append(guardOf(m), request...)
-	}
 	return err
 }
 

@@ -26,8 +26,8 @@ import (
 )
 
 // ErrUnknownHidden means that an export without hidden fields cannot tell which fields these are.
-var ErrUnknownHidden = errors.New("the store does not tell which fields have debug_redact, because only nodes before v0.5.0 have hosted " +
-	"the kind: export with --hidden, or start a newer node first")
+var ErrUnknownHidden = errors.New("the store does not tell which fields have debug_redact, because no node has recorded that for " +
+	"the kind: export with --hidden, or start a node of this version first")
 
 // Writer writes a file. Call Actor for each actor, then Collection and Row in the order of their numbers and keys, and then Task and Key
 // in the order of their rows. Errors about stored data wrap journal.ErrCorrupt. After an error, the Writer must not be used.

@@ -59,6 +59,7 @@ func (w *Writer) element(row state.Row) error {
 	if decode(row.Value, t) != nil || len(row.Name) != len(collection.BacklogKey(0)) {
 		return fmt.Errorf("%w: an element of a queue cannot be read", journal.ErrCorrupt)
 	}
+	journal.UpgradeTask(t)
 	l := &line{Type: backlogLine, Number: binary.BigEndian.Uint64([]byte(row.Name))}
 	if err := w.setTask(l, t); err != nil {
 		return err
@@ -116,25 +117,8 @@ func (w *Writer) setRequest(l *line, m *statev1.Message) (err error) {
 	if receiver != nil {
 		d = receiver.messages[declared.Requests(m.GetMethod())]
 	}
-	request, isGuarded := bytes.CutPrefix(m.GetPayload(), guardOf(m))
-	if _, isApart := collection.ValueIn(m.GetPayload()); isApart {
-		request = m.GetPayload()
-		isGuarded = false
-	}
-	l.Request, m.Payload, err = w.payload(l, d, request, "the request")
-	if isGuarded && l.Request == nil {
-		m.Payload = append(guardOf(m), m.GetPayload()...)
-	}
-	l.IsGuarded = isGuarded && l.Request != nil
+	l.Request, m.Payload, err = w.payload(l, d, m.GetPayload(), "the request")
 	return err
-}
-
-// guardOf returns the bytes before a guarded request. See guard.go in package process.
-func guardOf(m *statev1.Message) []byte {
-	if m.GetVersion() != 0 {
-		return []byte{0, 0}
-	}
-	return []byte{0}
 }
 
 // payload is value for a request or a reply. The engine stores some of these without reading them, so one that cannot be read is no damage.

@@ -46,8 +46,6 @@ type client struct {
 	service             Service
 	explain             func(error) error
 	stepRows, stepBytes int
-	// actorKeys is the most calls for one actor, or 0 without a limit.
-	actorKeys int
 	// now is the cluster's time at the begin of the check.
 	now int64
 	// calmUntil is the time in Unix nanoseconds before which no request begins, because the cluster is overloaded.

@@ -82,7 +82,7 @@ func (o Options) hash() string {
 	if o.Call != "" {
 		o.Table.SkipLines = nil // see head.Skipped
 	}
-	if o.Table.Null == "" && len(o.Table.Nulls) == 1 { // v0.5.0 has put the only --null there
+	if o.Table.Null == "" && len(o.Table.Nulls) == 1 { // an import continues only if its options have the same hash
 		o.Table.Null = o.Table.Nulls[0]
 		o.Table.Nulls = nil
 	}
@@ -165,7 +165,6 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 		return nil, m.explained(err)
 	}
 	m.stepRows, m.stepBytes, m.now = max(int(cluster.GetStepRows()), 1), int(cluster.GetStepBytes()), cluster.GetNowNanos()
-	m.actorKeys = int(cluster.GetActorKeys())
 	root, err := openRoot(o.Folder)
 	if err != nil {
 		return nil, err

@@ -464,7 +464,6 @@ func (t *table) show(p *planner, n int64, c Change, fields *tablefile.Fields, be
 // planCalls plans each line as a row whose value is the request. The sorter has kept their order.
 func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) error {
 	var last *planned
-	calls := 0 // of that actor
 	err := eachSorted(lines, func(name, value []byte) error {
 		line, fields, row := t.lineIn(value)
 		of := actorOf(name)
@@ -475,13 +474,7 @@ func (t *table) planCalls(ctx context.Context, lines *spool.Sorter, p *planner) 
 				}
 			}
 			last = &planned{actor: of, line: line, step: new(statev1.ImportStep)}
-			calls = 0
 			p.preview.Actors = p.preview.Actors + 1
-		}
-		calls++
-		if t.actorKeys > 0 && calls == t.actorKeys+1 {
-			p.preview.refuse(line, of, "in a store without collections, an actor takes only %d calls with idempotency keys in a day: "+
-				"divide the file, and import one part each day", t.actorKeys)
 		}
 		p.preview.Calls++
 		err := t.show(p, p.preview.Calls, Change{line, of.kind, of.key, "call", nil}, fields, nil, row.GetValue())

@@ -61,7 +61,7 @@ type Options struct {
 	Exact     bool
 	Unescape  bool
 	// Nulls has further texts like Null. This field and the next ones are left out of JSON if they are empty, because an import
-	// that an older release has begun has a hash of that JSON.
+	// that has begun has a hash of that JSON.
 	Nulls []string `json:",omitempty"`
 	Unix  string   `json:",omitempty"`
 	Whole bool     `json:",omitempty"`

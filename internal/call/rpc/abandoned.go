@@ -12,7 +12,7 @@ func Abandoned(format string, args ...any) *Failure {
 	return Refuse(connect.CodeDeadlineExceeded, format, args...).WithOutcome(guarantee.NotCommitted)
 }
 
-// AbandonedForGood is Abandoned for stored work that must not be retried. Senders of v0.5.0 take it for an ordinary failed attempt.
+// AbandonedForGood is Abandoned for stored work that must not be retried.
 func AbandonedForGood(text string) *Failure {
 	f := Abandoned("%s", text)
 	f.Final = true

@@ -82,9 +82,6 @@ func (k Kind) Drop(ctx context.Context, erased func(actors int)) error {
 	}
 	err = eachShard(ctx, shards, func(ctx context.Context, s state.Seal) error {
 		for after := ""; ; {
-			if err := k.Check(); err != nil { // a node of v0.4.0 ignores the mark
-				return errors.New(err.Error())
-			}
 			n, last, err := journal.Erase(ctx, k.State, s, after)
 			after = last
 			if err != nil || n == 0 {

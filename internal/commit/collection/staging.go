@@ -9,7 +9,7 @@ import (
 )
 
 // This file lets an import fill generations in many commits, and show them in one. A staged generation counts as dropped, so no reader
-// and no SQL view sees it, but the sweep leaves it alone. Releases before protocol 5 sweep it, and no longer count it as staged.
+// and no SQL view sees it, but the sweep leaves it alone.
 //
 // Rows that are no part of a collection, or that have to be merged with others, are packed: they wait in one more staged generation, in
 // the order of their arrival. Its header also counts the steps of the import, and has the time at which all staged rows are dropped.
@@ -74,7 +74,7 @@ func (hs Headers) countStaged() (n uint32) {
 	return n
 }
 
-// StagedSteps returns how many steps of an import the actor has. It returns 0 if an older release has begun to sweep them.
+// StagedSteps returns how many steps of an import the actor has. It returns 0 if some of them are gone.
 func (hs Headers) StagedSteps(run uint64) uint32 {
 	if h, _ := hs.Packed(); h.StagedBy == run && h.StagedGenerations == hs.countStaged() {
 		return h.StagedSteps

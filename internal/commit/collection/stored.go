@@ -17,7 +17,7 @@ func Read(ctx context.Context, store state.Store, h Header, q state.RowQuery) (p
 			q.Spans = spans[:n]
 			spans = spans[n:]
 		}
-		page, err = state.RowsOf(ctx, store, q)
+		page, err = store.Rows(ctx, q)
 		if err != nil {
 			return page, err
 		}

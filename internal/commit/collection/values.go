@@ -12,14 +12,14 @@ import (
 )
 
 // This file has the large values of processes. A value is stored in pieces, which never change. The row of its step or message has a Value
-// in its place. Their collection has the number of a backlog, so all releases copy it, and none takes it for data of the program.
+// in its place. Their collection has the number of a backlog, so nothing takes it for data of the program.
 
 const (
 	// ValuesNumber is the number of the collection.
 	ValuesNumber = firstBacklog
 	// pieceBytes is so small that a piece fits into a commit beside each state.
 	pieceBytes = 128 << 10
-	// referencePrefix begins an encoded Value. No message and no JSON begins so, and no release can decode it as a result.
+	// referencePrefix begins an encoded Value. No message and no JSON begins so.
 	referencePrefix = "\x00\x02"
 )
 
@@ -69,7 +69,10 @@ func (v Value) Encode() []byte {
 	return b
 }
 
-// ValueIn returns the reference that a row has in the place of a result or a request. The guard of a process may come before it.
+// EncodeAsRequest returns what a message has in the place of its request: a zero byte, and the result of Encode.
+func (v Value) EncodeAsRequest() []byte { return append([]byte{0}, v.Encode()...) }
+
+// ValueIn returns the reference that a row has in the place of a result or a request.
 func ValueIn(stored []byte) (v Value, ok bool) {
 	if len(stored) == 0 || stored[0] != 0 {
 		return v, false
@@ -93,8 +96,8 @@ func MoveValue(stored []byte, generation func() uint64) []byte {
 		return stored
 	}
 	v.Collection = generation()
-	guard := bytes.Index(stored, []byte(referencePrefix))
-	return append(slices.Clone(stored[:guard]), v.Encode()...)
+	start := bytes.Index(stored, []byte(referencePrefix))
+	return append(slices.Clone(stored[:start]), v.Encode()...)
 }
 
 // Is reports whether the reference is for these data.

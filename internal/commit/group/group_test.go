@@ -28,7 +28,7 @@ func TestActorsGoOn(t *testing.T) {
 		first := a.stage("1", b.becomes("1"))
 		b.Close()
 		synctest.Wait()
-		if len(w.store.arrived) > 0 {
+		if len(w.arrived) > 0 {
 			t.Error("the commit began before all its actors were closed")
 		}
 		a.Close()
@@ -101,7 +101,7 @@ func TestLockedReadIsCompared(t *testing.T) {
 		earlier.deliver()
 		root.Close()
 		synctest.Wait()
-		if len(w.store.arrived) > 0 {
+		if len(w.arrived) > 0 {
 			w.next("ab?").deliver()
 		}
 		w.wantResult(result, "outdated")
@@ -352,7 +352,7 @@ func TestFullCommit(t *testing.T) {
 		go func() {
 			for {
 				select {
-				case c := <-w.store.arrived:
+				case c := <-w.arrived:
 					if n := utf8.RuneCountInString(c.keys); n > most {
 						t.Errorf("a commit has %d actors, want at most %d", n, most)
 					}

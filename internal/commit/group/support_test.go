@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // clock is a journal.Clock that uses the local wall clock.
@@ -33,12 +34,6 @@ func (sessions) Over(string) bool   { return false }
 
 var fence = state.Fence{Epoch: 1, Session: "me"}
 
-// gate is a store whose commits wait for the test.
-type gate struct {
-	state.Store
-	arrived chan *write
-}
-
 // write is a commit that has arrived at the store.
 type write struct {
 	// keys has the sorted keys of the actors, with a question mark after those that are only checked. Commits that arrive at
@@ -48,8 +43,11 @@ type write struct {
 	apply   func() error
 }
 
-func (g *gate) Commit(ctx context.Context, commits []state.Commit) error {
-	w := &write{decided: make(chan func() error, 1), apply: func() error { return g.Store.Commit(ctx, commits) }}
+// gate lets the commits of a store wait for the test.
+type gate chan *write
+
+func (g gate) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+	w := &write{decided: make(chan func() error, 1), apply: func() error { return next(ctx, commits) }}
 	var keys []string
 	for _, c := range commits {
 		if c.Check {
@@ -59,7 +57,7 @@ func (g *gate) Commit(ctx context.Context, commits []state.Commit) error {
 	}
 	slices.Sort(keys)
 	w.keys = strings.Join(keys, "")
-	g.arrived <- w
+	g <- w
 	return (<-w.decided)()
 }
 
@@ -73,7 +71,8 @@ func (w *write) lose() { w.decided <- func() error { return errors.New("no answe
 type world struct {
 	t       *testing.T
 	journal *journal.Journal
-	store   *gate
+	store   state.Store
+	arrived gate
 	flushes sync.WaitGroup
 }
 
@@ -81,7 +80,8 @@ type world struct {
 func inWorld(t *testing.T, test func(w *world)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := &world{t: t, store: &gate{memstate.New(), make(chan *write, 1000)}}
+		w := &world{t: t, arrived: make(gate, 1000)}
+		w.store = statetest.Wrap(memstate.New(), statetest.Hooks{Commit: w.arrived.commit})
 		w.journal = journal.New(w.store, sessions{}, clock{}, slog.New(slog.DiscardHandler))
 		defer w.store.Close()
 		defer w.journal.Close()
@@ -104,7 +104,7 @@ func (w *world) seal(shard uint32, f state.Fence) {
 func (w *world) next(keys string) *write {
 	w.t.Helper()
 	select {
-	case c := <-w.store.arrived:
+	case c := <-w.arrived:
 		if c.keys != keys {
 			w.t.Errorf("the store gets a commit of %q, want %q", c.keys, keys)
 		}
@@ -120,8 +120,8 @@ func (w *world) idle() {
 	w.t.Helper()
 	time.Sleep(time.Second)
 	synctest.Wait()
-	if len(w.store.arrived) > 0 {
-		w.t.Errorf("the store gets an early commit of %q", (<-w.store.arrived).keys)
+	if len(w.arrived) > 0 {
+		w.t.Errorf("the store gets an early commit of %q", (<-w.arrived).keys)
 	}
 }
 

@@ -28,7 +28,7 @@ func upkeepDue(at int64, d time.Duration) int64 {
 // IsUpkeep reports whether an actor is due only because its lifetime ends, or that of its keys.
 func IsUpkeep(a state.Agenda) bool { return a.Due > AtOnce && a.Due%2 == 1 }
 
-// MayHavePaused reports whether an actor with this agenda may have a paused timer. Releases before protocol 3 had no such rule.
+// MayHavePaused reports whether an actor with this agenda may have a paused timer.
 func MayHavePaused(a state.Agenda) bool { return a.Due == AtOnce || a.Due%4 == 2 }
 
 // wakeBefore and wakeAfter return the due time at which an actor is woken next to a time in milliseconds.
@@ -130,10 +130,10 @@ func (a *Actor) ownAgenda(encoded []byte, used int64) state.Agenda {
 		}
 		if due := a.pastDue(); due != 0 && (agenda.Due == 0 || len(encoded) == 0) {
 			agenda.Due = max(agenda.Due, due) // an actor without a state stays until then
-		} else if due != 0 && a.hasArchive {
+		} else if due != 0 {
 			agenda.Due = min(agenda.Due, due)
 		}
-	} else if agenda.Due == 0 && a.hasArchive {
+	} else if agenda.Due == 0 {
 		agenda.Due = a.pastDue()
 	}
 	return a.withRowsAndKeys(agenda)
@@ -144,7 +144,7 @@ func (a *Actor) doubtAgenda() {
 	if a.withJobs(a.storedAgenda) != a.storedAgenda {
 		a.ReplaceAgenda()
 	}
-	if work := a.items.agenda(); (a.shard.TTL > 0 && work == (state.Agenda{})) || (a.HasPast() && (work.Due == 0 || a.hasArchive)) {
+	if work := a.items.agenda(); (a.shard.TTL > 0 && work == (state.Agenda{})) || a.HasPast() {
 		a.ReplaceAgenda()
 	}
 }

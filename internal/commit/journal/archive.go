@@ -5,30 +5,28 @@ import (
 	"fmt"
 	"iter"
 	"math"
-	"slices"
 	"sort"
 	"strings"
 
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/format1"
 )
 
 // This file keeps the rows out of memory that only operators need: dead letters that are given up, and ended processes. These rows are
-// the archive of an actor. They have the same names and values as in release v0.3.0, which loads all of them.
+// the archive of an actor.
 //
-// The record has a summary of the archive. An older release drops it with each commit, and so does findStored. So a summary is never
-// outdated, but it can be missing. A store that cannot read rows on demand has no archive: all its rows are in memory.
+// The record has a summary of the archive. A commit that does not know the summary drops it, as findStored does. So a summary is never
+// outdated, but it can be missing.
 
-// archivePage is the number of rows in one read of a long list, and countedPage that in a read of only their names.
-const archivePage, countedPage = 500, 10_000
+const (
+	// archivePage is the number of rows in one read of a long list, and countedPage that in a read of only their names.
+	archivePage, countedPage = 500, 10_000
+	// pastPage is the number of ended processes in one read. Their readers usually want only the latest ones.
+	pastPage = 101
+)
 
 // archive is what an actor knows about its rows that are not in memory.
 type archive struct {
-	// hasArchive is true if the store can read rows on demand.
-	hasArchive bool
 	// archived is the number of the dead letters in the archive.
 	archived int
 	// mayHaveProcesses is true if some of them may be processes, see process_dead.go.
@@ -40,9 +38,6 @@ type archive struct {
 	// that is FirstRows or higher.
 	pastSeen int
 }
-
-// HasArchive reports whether the actor can keep any number of dead letters and ended processes.
-func (a *Actor) HasArchive() bool { return a.shard.Journal.hasCollections }
 
 // isInArchive reports whether the row with this name may belong to the archive.
 func isInArchive(name string) bool {
@@ -131,9 +126,6 @@ func (it *items) summaryBytes(t Write) int {
 
 // loadArchive reads what the actor has to know of its dead letters, steps and ended processes. rows has the result of the load.
 func (a *Actor) loadArchive(ctx context.Context, record *statev1.ActorRecord, rows []state.Row) error {
-	if !a.HasArchive() {
-		return nil
-	}
 	if dead := rowsWith(rows, deadRow); len(dead) > 0 {
 		a.own().mayHaveProcesses = record.GetDeadWithProcesses() != nil
 		if err := a.loadDead(ctx, deadSummaryIn(record), dead); err != nil {
@@ -160,16 +152,6 @@ func (a *Actor) loadItems(rows []state.Row) error {
 func rowsWith(rows []state.Row, prefix string) []state.Row {
 	rows = rows[sort.Search(len(rows), func(i int) bool { return rows[i].Name >= prefix }):]
 	return rows[:sort.Search(len(rows), func(i int) bool { return !strings.HasPrefix(rows[i].Name, prefix) })]
-}
-
-// decodeTask returns the value of an item's row.
-func decodeTask(row state.Row) (*statev1.StoredTask, error) {
-	value, _, err := format1.Convert(row)
-	if err != nil {
-		return nil, err
-	}
-	task := new(statev1.StoredTask)
-	return task, proto.Unmarshal(value, task)
 }
 
 // decodeNumbered returns the value of a row whose name is a prefix and a number. The field Sequence has that number.
@@ -199,15 +181,7 @@ func sourceOf(store state.Store, a state.Actor) source {
 		ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 		defer cancel()
 		q.Actor = a
-		if state.HasCollections(store) {
-			return state.RowsOf(ctx, store, q)
-		}
-		all, err := state.Peek(ctx, store, a, new(state.Fence))
-		rows := slices.DeleteFunc(all.Rows, func(r state.Row) bool { return !q.Spans[0].Contains(r.Name) })
-		if q.Descending {
-			slices.Reverse(rows)
-		}
-		return state.RowPage{Rows: rows}, err
+		return store.Rows(ctx, q)
 	}
 }
 
@@ -290,7 +264,7 @@ func LastDeadLetter(ctx context.Context, store state.Store, a state.Actor) (uint
 // The field Sequence has the number. Some may be older than their time to keep. Any node can call it. An error ends the list.
 func ReadPast(ctx context.Context, store state.Store, a state.Actor, before uint64) iter.Seq2[*statev1.StoredTask, error] {
 	return func(yield func(*statev1.StoredTask, error) bool) {
-		q := state.RowQuery{Spans: []state.Span{{From: pastRow, To: numberedName(pastRow, before)}}, Limit: MaxPast + 1, Descending: true}
+		q := state.RowQuery{Spans: []state.Span{{From: pastRow, To: numberedName(pastRow, before)}}, Limit: pastPage, Descending: true}
 		for page, err := range sourceOf(store, a).pages(ctx, q) {
 			if err != nil {
 				yield(nil, err)

@@ -21,56 +21,47 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// archiveStore counts the rows that are read. It ends pages early, as a store may.
-type archiveStore struct {
-	*memstate.Store
-	read atomic.Int64
+// archiveFixture is a shard that keeps ended processes for a day. Its store counts the rows that are read, and ends pages early, as a
+// store may.
+type archiveFixture struct {
+	testing.TB
+	store state.Store
+	shard journal.Shard
+	read  atomic.Int64
 	// beforeRows may fail a read. It can be nil.
 	beforeRows func() error
 }
 
-func (*archiveStore) AllowsRows(state.Store) bool { return true }
-
-func (s *archiveStore) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
-	snapshot, err := s.Store.Load(ctx, a, f)
-	s.read.Add(int64(len(snapshot.Rows)))
-	return snapshot, err
-}
-
-func (s *archiveStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	if s.beforeRows != nil {
-		if err := s.beforeRows(); err != nil {
-			return state.RowPage{}, err
-		}
-	}
-	q.Limit = min(q.Limit, 50)
-	page, err := s.Store.Rows(ctx, q)
-	s.read.Add(int64(len(page.Rows)))
-	return page, err
-}
-
-// archiveFixture is a shard that keeps ended processes for a day.
-type archiveFixture struct {
-	testing.TB
-	store *archiveStore
-	shard journal.Shard
-}
-
-func newArchive(t testing.TB, wrap func(state.Store) state.Store) *archiveFixture {
-	f := &archiveFixture{TB: t, store: &archiveStore{Store: memstate.New()}}
-	j := journal.New(wrap(f.store), new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
+func newArchive(t testing.TB) *archiveFixture {
+	f := &archiveFixture{TB: t}
+	f.store = statetest.Wrap(memstate.New(), statetest.Hooks{Load: f.onLoad, Rows: f.onRows})
+	j := journal.New(f.store, new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
 	t.Cleanup(j.Close)
 	f.shard = journal.Shard{Journal: j, ID: shard, Fence: mine, KeepsPast: 24 * time.Hour}
 	f.must(f.store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: mine}})[0])
 	return f
 }
 
-func withRows(s state.Store) state.Store { return s }
+func (f *archiveFixture) onLoad(ctx context.Context, a state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+	snapshot, err := next(ctx, a, fence)
+	f.read.Add(int64(len(snapshot.Rows)))
+	return snapshot, err
+}
 
-// hidingRows is the adapter of a program that was written for release v0.3.0.
-func hidingRows(s state.Store) state.Store { return struct{ state.Store }{s} }
+func (f *archiveFixture) onRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
+	if f.beforeRows != nil {
+		if err := f.beforeRows(); err != nil {
+			return state.RowPage{}, err
+		}
+	}
+	q.Limit = min(q.Limit, 50)
+	page, err := next(ctx, q)
+	f.read.Add(int64(len(page.Rows)))
+	return page, err
+}
 
 func (f *archiveFixture) must(err error) {
 	f.Helper()
@@ -133,7 +124,7 @@ func heldLetter(sort int) *statev1.StoredTask {
 // TestArchiveOfDeadLetters compares an actor with a map, while turns are stored, prepared and undone, and while release v0.3.0 writes it.
 func TestArchiveOfDeadLetters(t *testing.T) {
 	t.Parallel()
-	f := newArchive(t, withRows)
+	f := newArchive(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	a := f.load("a")
 	isHeld := make(map[uint64]bool)
@@ -213,38 +204,20 @@ func everyHundredthHeld(n uint64) journal.Change {
 // TestLoadLeavesTheArchive counts the rows of a load, and checks that a failed read fails it.
 func TestLoadLeavesTheArchive(t *testing.T) {
 	t.Parallel()
-	f := newArchive(t, withRows)
+	f := newArchive(t)
 	a := f.load("a")
 	f.fill(a, 5000, everyHundredthHeld)
 	f.fill(a, 1000, func(n uint64) journal.Change { return journal.PutPast(n, endedAt(time.Now(), time.Now())) })
-	f.store.read.Store(0)
-	if c, read := f.load("a").Counts(), f.store.read.Load(); read > 2*journal.FirstRows+50 || c.Dead != 5000 || c.Archived != 4950 || c.Bytes > 2000 {
+	f.read.Store(0)
+	if c, read := f.load("a").Counts(), f.read.Load(); read > 2*journal.FirstRows+50 || c.Dead != 5000 || c.Archived != 4950 || c.Bytes > 2000 {
 		t.Errorf("the load has read %d rows, and the actor has %+v", read, c)
 	}
-	f.store.beforeRows = func() error { return errors.New("away") }
+	f.beforeRows = func() error { return errors.New("away") }
 	for range 2 {
 		if _, err := f.shard.Load(t.Context(), "a"); err == nil {
 			t.Error("the load has succeeded without the dead letters that are retried")
 		}
 		f.writeAsBefore("a")
-	}
-}
-
-// TestStoreWithoutArchive wraps a store with collections, and does not pass them on. Its actors need all their rows.
-func TestStoreWithoutArchive(t *testing.T) {
-	t.Parallel()
-	f := newArchive(t, hidingRows)
-	f.fill(f.load("a"), 500, everyHundredthHeld)
-	if c := f.load("a").Counts(); c.Dead != 500 || c.Archived != 0 || c.DeadInInbox != 500 || c.DeadInOutbox != 500 {
-		t.Errorf("the actor has %+v", c)
-	}
-	listed := 0
-	for _, err := range journal.ReadDeadLetters(t.Context(), hidingRows(f.store), state.Actor{Shard: shard, Key: "a"}, 100) {
-		f.must(err)
-		listed++
-	}
-	if listed != 400 {
-		t.Errorf("%d dead letters follow the first 100, want 400", listed)
 	}
 }
 
@@ -255,7 +228,7 @@ func TestReceiverStaysForDeadLetterBehindTheArchive(t *testing.T) {
 	for _, how := range []string{"with a summary", "without a summary", "sent again during the read", "discarded"} {
 		t.Run(how, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				f := newArchive(t, withRows)
+				f := newArchive(t)
 				sender := f.load("sender")
 				receiver := f.load("receiver")
 				letter := heldLetter(0)
@@ -271,7 +244,7 @@ func TestReceiverStaysForDeadLetterBehindTheArchive(t *testing.T) {
 				case "without a summary":
 					f.writeAsBefore("sender")
 				case "sent again during the read":
-					f.store.beforeRows = func() error { return change(journal.RemoveDead(301), journal.PutOutbox(301, letter)) }
+					f.beforeRows = func() error { return change(journal.RemoveDead(301), journal.PutOutbox(301, letter)) }
 				case "discarded":
 					f.must(change(journal.RemoveDead(301)))
 				}
@@ -308,7 +281,7 @@ func TestOldPastLeavesBehindLongProcesses(t *testing.T) {
 	for _, isOfBefore := range []bool{false, true} {
 		t.Run(fmt.Sprint("written by v0.3.0: ", isOfBefore), func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				f := newArchive(t, withRows)
+				f := newArchive(t)
 				began := time.Now()
 				a := f.load("a")
 				f.fill(a, 300, func(n uint64) journal.Change { return journal.PutPast(100+n, endedAt(began, began)) })
@@ -340,14 +313,14 @@ func TestOldPastLeavesBehindLongProcesses(t *testing.T) {
 func BenchmarkLoadWithDeadLetters(b *testing.B) {
 	for _, n := range []int{5000, 200_000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			f := newArchive(b, withRows)
+			f := newArchive(b)
 			f.fill(f.load("a"), n, everyHundredthHeld)
-			f.store.read.Store(0)
+			f.read.Store(0)
 			b.ReportAllocs()
 			for b.Loop() {
 				f.load("a")
 			}
-			b.ReportMetric(float64(f.store.read.Load())/float64(b.N), "rows/op")
+			b.ReportMetric(float64(f.read.Load())/float64(b.N), "rows/op")
 		})
 	}
 }

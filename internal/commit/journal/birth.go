@@ -11,7 +11,7 @@ import (
 // cannot do that.
 
 const (
-	// NoBirth is the birth of an actor without data. UnknownBirth is that of data which a release before protocol 5 has stored.
+	// NoBirth is the birth of an actor without data. UnknownBirth is that of data whose record has none.
 	NoBirth, UnknownBirth = 0, 1
 	// birthField is the number of ActorRecord.birth, and birthBytes its size.
 	birthField, birthBytes = 5, 5

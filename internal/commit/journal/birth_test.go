@@ -9,7 +9,7 @@ import (
 )
 
 func TestBirth(t *testing.T) {
-	f := newArchive(t, withRows)
+	f := newArchive(t)
 	data := journal.Delta{State: []byte("x")}
 	a := f.load("a")
 	known := map[uint32]bool{journal.NoBirth: true, journal.UnknownBirth: true}

@@ -19,8 +19,7 @@ import (
 // a hash of the sending actor. It also stands for all earlier broadcasts of this actor, because they arrive in order. The watermark
 // passes a broadcast when its row is removed, and then the receipt is forgotten.
 
-// broadcastSuffix ends the name of a broadcast's row, and of a shard as the caller of broadcasts. Releases before protocol 4 refuse to
-// load an actor with such a row, so they cannot misread it.
+// broadcastSuffix ends the name of a broadcast's row, and of a shard as the caller of broadcasts.
 const broadcastSuffix = "*"
 
 // IsBroadcast reports whether a message is for many actors.

@@ -29,8 +29,8 @@ const (
 	recordOverhead = 48
 )
 
-// recordsNodes reports whether the replies to nodes can be in the records of a store. An owner of release v0.4.0 leaves them there, however
-// large they become. So a commit must have room for that.
+// recordsNodes reports whether the replies to nodes can be in the records of a store. That takes a store whose commits have room for
+// replies of any size there. All nodes must agree on it, because the others never move a reply to a row.
 func recordsNodes(limits state.Limits) bool {
 	return limits.Bytes >= maxWithReserve+maxRecorded*MaxTurn
 }

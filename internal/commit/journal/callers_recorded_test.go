@@ -15,18 +15,17 @@ import (
 )
 
 // roomy claims the size of commits that PostgreSQL has.
-type roomy struct{ state.Store }
-
-func (s roomy) Limits() state.Limits {
-	l := s.Store.Limits()
-	l.Bytes = 4 << 20
-	return l
+func roomy(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Limits: func(l state.Limits) state.Limits {
+		l.Bytes = 4 << 20
+		return l
+	}})
 }
 
 func newRoomyFixture(t *testing.T) *fixture {
 	b := newFixture(t)
 	b.Close()
-	b.Journal = journal.New(roomy{b.store.Store()}, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
+	b.Journal = journal.New(roomy(b.store.Store()), b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
 	return b
 }
 

@@ -7,7 +7,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
 )
@@ -79,7 +78,7 @@ func (a *Actor) ReadRows(ctx context.Context, q state.RowQuery) (page state.RowP
 	q.Fence = a.shard.Fence
 	j.rowReads.Add(1)
 	err = j.read(ctx, q.Actor.Shard, func(ctx context.Context) (err error) {
-		page, err = state.RowsOf(ctx, j.store, q)
+		page, err = j.store.Rows(ctx, q)
 		return err
 	})
 	return page, err
@@ -182,10 +181,4 @@ func (a *Actor) encodeRows(s *stage, c *state.Commit) (err error) {
 	}
 	collection.Encode(s.rows, c)
 	return checkTogether(a.shard.Journal.store.Limits(), c.Actor, sizeOf([]state.Commit{*c}, 1), nil)
-}
-
-// errNoCollections is the error of a transaction whose parts of other nodes change collections that this node cannot store.
-func errNoCollections() error {
-	return &Error{Outcome: guarantee.NotCommitted, Err: fmt.Errorf("%w: the transaction changes collections, and the state store of "+
-		"the node that stores it has none: give all nodes the same store", state.ErrInvalid)}
 }

@@ -27,7 +27,7 @@ type Contents struct {
 	Queued uint64
 	// QueueMark is 0 if no element waits. Otherwise it changes when an element enters or leaves a front, or leaves a backlog.
 	QueueMark uint64
-	// IsUnfinished is true if release v0.1.0 has left a turn that must run again. It counts as a message.
+	// IsUnfinished is true if the actor has a turn that must run again, see format1.go. It counts as a message.
 	IsUnfinished bool
 	// IsDeletable is true if a deletion of the actor removes anything.
 	IsDeletable bool
@@ -95,7 +95,7 @@ func KeptReplies(ctx context.Context, store state.Store, a state.Actor, stored s
 		rows := rowsWith(stored.Rows, keyRow)
 		span := state.PrefixSpan(keyRow + keyName(method, ""))
 		read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
-		if len(rows) >= FirstRows && state.HasCollections(store) {
+		if len(rows) >= FirstRows {
 			read = sourceOf(store, a)
 		}
 		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{span}, Limit: archivePage}) {
@@ -169,7 +169,7 @@ func ReadTasks(ctx context.Context, store state.Store, a state.Actor, stored sta
 			rows := rowsWith(stored.Rows, string(sort))
 			span := state.PrefixSpan(string(sort))
 			read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
-			if len(rows) >= FirstRows && isInArchive(string(sort)) && state.HasCollections(store) {
+			if len(rows) >= FirstRows && isInArchive(string(sort)) {
 				read = sourceOf(store, a)
 			}
 			span.From = max(span.From, from)

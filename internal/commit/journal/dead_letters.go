@@ -102,7 +102,7 @@ func (a *Actor) loadDead(ctx context.Context, s *statev1.DeadSummary, first []st
 		if err == nil {
 			err = a.loadItems(rows)
 		}
-		a.own().archived += int(s.GetArchived()) // release v0.4.0 lists archived processes as resident
+		a.own().archived += int(s.GetArchived()) // the rows that the summary lists may have turned out to be archived, too
 		return err
 	}
 	if err := a.loadItems(first); err != nil || len(first) < FirstRows {
@@ -126,7 +126,7 @@ func peekItems(ctx context.Context, store state.Store, a state.Actor, fence *sta
 	ctx = WithFirstRows(ctx, store)
 	s, err = state.Peek(ctx, store, a, fence)
 	first := rowsWith(s.Rows, deadRow)
-	if err != nil || len(first) < FirstRows || !state.HasCollections(store) {
+	if err != nil || len(first) < FirstRows {
 		return s, true, err
 	}
 	record := new(statev1.ActorRecord)

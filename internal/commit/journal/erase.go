@@ -68,7 +68,7 @@ func eraseCollections(ctx context.Context, store state.Store, unchanged state.Co
 	for _, row := range rowsWith(rows, collection.HeaderRow) {
 		id, ok := collection.IDIn(row.Name)
 		for span := state.AllKeys(); ok && !span.IsEmpty(); c.Version++ {
-			page, err := state.RowsOf(ctx, store, state.RowQuery{Actor: c.Actor, Fence: c.Fence, Collection: id, Spans: []state.Span{span},
+			page, err := store.Rows(ctx, state.RowQuery{Actor: c.Actor, Fence: c.Fence, Collection: id, Spans: []state.Span{span},
 				Limit: erasedRows, KeysOnly: true})
 			if err != nil {
 				return 0, err

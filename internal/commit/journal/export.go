@@ -53,7 +53,7 @@ func (u Unowned) CheckRows() error {
 	for _, row := range u.Stored.Rows {
 		switch prefix := row.Name[:min(2, len(row.Name))]; {
 		case row.Name == unfinishedRow:
-			return fmt.Errorf("%w: release v0.1.0 has not finished a turn: let a node run it first", ErrCorrupt)
+			return fmt.Errorf("%w: the actor has an unfinished turn: let a node run it first", ErrCorrupt)
 		case !slices.Contains(known, prefix):
 			return fmt.Errorf("%w: the row %q cannot be read: %w", ErrCorrupt, prefix, errNewer)
 		case prefix == holdRow:
@@ -72,7 +72,7 @@ func (u Unowned) rows(ctx context.Context, prefix string) iter.Seq2[state.Row, e
 		read := source(func(context.Context, state.RowQuery) (state.RowPage, error) {
 			return state.RowPage{Rows: rowsWith(u.Stored.Rows, prefix)}, nil
 		})
-		if len(rowsWith(u.Stored.Rows, sort)) >= FirstRows && (isInArchive(sort) || sort == keyRow) && state.HasCollections(u.Store) {
+		if len(rowsWith(u.Stored.Rows, sort)) >= FirstRows && (isInArchive(sort) || sort == keyRow) {
 			read = sourceOf(u.Store, u.ID)
 		}
 		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{state.PrefixSpan(prefix)}, Limit: archivePage}) {

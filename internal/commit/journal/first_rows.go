@@ -11,11 +11,7 @@ import (
 const FirstRows = 128
 
 // WithFirstRows returns the context for each Load and Scan of actors. Without it, their cost would have no limit.
-// A store without collections must return all rows, also if it wraps one that could leave some out.
-func WithFirstRows(ctx context.Context, store state.Store) context.Context {
-	if !state.HasCollections(store) {
-		return ctx
-	}
+func WithFirstRows(ctx context.Context, _ state.Store) context.Context {
 	return state.WithFirstRows(ctx, &state.FirstRows{Limit: FirstRows, Prefixes: []string{
 		// The prefixes of the rows that are read on demand, in ascending order.
 		deadRow, pastRow, keyRow, stepRow,

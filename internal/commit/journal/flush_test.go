@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"testing"
@@ -180,30 +179,23 @@ func TestUnstorableTurnOfAnotherActor(t *testing.T) {
 	}
 }
 
-// keeping is a store that keeps the arguments of Commit, like one that applies them after its timeout.
-type keeping struct {
-	state.Store
-	sent [][]state.Commit
-}
-
-func (k *keeping) Commit(ctx context.Context, commits []state.Commit) error {
-	if k.sent = append(k.sent, commits); len(k.sent) == 1 {
-		return context.DeadlineExceeded
-	}
-	return k.Store.Commit(ctx, commits)
-}
-
 // TestLostWriteKeepsItsVersion checks that the repeat of a lost write does not change the first one. With the next
 // version, a late first write could take effect.
 func TestLostWriteKeepsItsVersion(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
-	k := &keeping{Store: b.real}
-	b.Journal = journal.New(k, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
+	var sent [][]state.Commit // a store that applies a commit after its timeout keeps it, too
+	b.use(statetest.Wrap(b.real, statetest.Hooks{Commit: func(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+		sent = append(sent, commits)
+		if len(sent) == 1 {
+			return context.DeadlineExceeded
+		}
+		return next(ctx, commits)
+	}}))
 	if err := b.load("a", mine).Commit(t.Context(), turn(1, "new")); err != nil {
 		t.Fatal(err)
 	}
-	if first, last := k.sent[0][0], k.sent[len(k.sent)-1][0]; first.Version != 0 || last.Version != 1 {
+	if first, last := sent[0][0], sent[len(sent)-1][0]; first.Version != 0 || last.Version != 1 {
 		t.Errorf("the first write has version %d and the last one %d, want 0 and 1", first.Version, last.Version)
 	}
 }

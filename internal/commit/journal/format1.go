@@ -71,8 +71,7 @@ func (c TurnCall) String() string { return fmt.Sprintf("%s#%d.%x", c.Caller, c.S
 var ErrUnfinished = errors.New("journal: the called actor has not ended the call")
 
 // ReplyToTurn returns the reply that an actor has stored for a call of an unfinished turn. It returns nil if the actor
-// has not handled the call. It reads the store, because the actor's owner may run a release that does not know such
-// replies.
+// has not handled the call. It reads the store, because no request between nodes asks for such replies.
 func (j *Journal) ReplyToTurn(ctx context.Context, to state.Actor, method string, c TurnCall) (*statev1.Reply, error) {
 	var fence state.Fence
 	snapshot, err := state.Peek(WithFirstRows(ctx, j.store), j.store, to, &fence)
@@ -88,10 +87,10 @@ func (j *Journal) ReplyToTurn(ctx context.Context, to state.Actor, method string
 			return reply, err
 		}
 	}
-	if !j.hasCollections || len(snapshot.Rows) < FirstRows {
+	if len(snapshot.Rows) < FirstRows {
 		return nil, nil
 	}
-	page, err := state.RowsOf(ctx, j.store, state.RowQuery{Actor: to, Collection: state.RecordRows, Limit: 1,
+	page, err := j.store.Rows(ctx, state.RowQuery{Actor: to, Collection: state.RecordRows, Limit: 1,
 		Spans: []state.Span{state.KeySpan(keyRow + keyName(method, c.String()))}})
 	if err != nil || len(page.Rows) == 0 {
 		return nil, err

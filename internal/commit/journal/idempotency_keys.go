@@ -18,10 +18,6 @@ const (
 	KeyRetention = 24 * time.Hour
 	// MaxCallKey is the maximum length of an idempotency key in bytes.
 	MaxCallKey = 256
-	// MaxKeys and MaxKeyBytes limit the number of idempotency keys that an actor remembers, and their approximate size
-	// with their replies, in a store without collections. There the actor loads all of them before its first turn.
-	MaxKeys     = 16 << 10
-	MaxKeyBytes = 16 << 20
 	// keyOverhead estimates the memory of a key besides its text.
 	keyOverhead = 128
 	// maxExpires is the expiry time with the longest encoding.
@@ -95,7 +91,7 @@ func (a *Actor) openKeys(stored *statev1.KeySweep) {
 	k := &a.own().keys
 	k.plan = sweepPlan{due: cmp.Or(stored.GetDueMillis(), sweepNow), firstExpiry: stored.GetFirstExpiry(), from: string(stored.GetFrom())}
 	k.mustSweep = stored != nil
-	if j.hasCollections && len(k.rows) >= FirstRows {
+	if len(k.rows) >= FirstRows {
 		a.leaveKeysToStore()
 	}
 	slices.SortFunc(k.aging, func(x, y aged) int { return cmp.Compare(x.expires, y.expires) })
@@ -115,11 +111,8 @@ func (a *Actor) lookKey(name string) (*statev1.Reply, guarantee.Verdict) {
 	}
 	a.discard(a.keys.expire(j.clock)...)
 	a.trimKeys()
-	switch {
-	case !isRead:
+	if !isRead {
 		return nil, Unread
-	case !j.hasCollections && (len(a.keys.rows) >= MaxKeys || a.keys.bytes >= MaxKeyBytes):
-		return nil, guarantee.Full
 	}
 	return nil, guarantee.New
 }

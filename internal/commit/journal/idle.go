@@ -26,7 +26,6 @@ func (a *Actor) own() *extras {
 	if a.extras == &a.shard.Journal.noExtras {
 		a.extras = new(extras)
 		a.keepsPast = a.shard.KeepsPast
-		a.hasArchive = a.shard.Journal.hasCollections
 	}
 	return a.extras
 }

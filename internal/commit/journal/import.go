@@ -49,8 +49,8 @@ func ReadImported(name string, value []byte) (r ImportedRow, err error) {
 			return r, err
 		}
 	}
-	r.task = new(statev1.StoredTask)
-	if err := proto.Unmarshal(value, r.task); err != nil {
+	r.task, err = DecodeTask(value)
+	if err != nil {
 		return r, err
 	}
 	switch m := r.task.GetMessage(); {
@@ -151,7 +151,7 @@ func (w *Write) importedKeys() []ImportedRow {
 func (a *Actor) addImport(s *stage, t *Write) {
 	if t.replaces {
 		x := a.own()
-		x.items = items{archive: archive{hasArchive: x.hasArchive}, processes: processes{keepsPast: x.keepsPast}}
+		x.items = items{processes: processes{keepsPast: x.keepsPast}}
 		x.keys, x.obsolete = keys{}, slices.DeleteFunc(x.obsolete, isKeyRow)
 		s.cleared = a.version > 0
 		s.replaced = a.version > 0

@@ -234,9 +234,8 @@ func TestUnknownOutcome(t *testing.T) {
 	})
 }
 
-// groups is a store that records the transactions that it gets, and delays them until gate is closed.
+// groups records the transactions that a store gets, and delays them until gate is closed.
 type groups struct {
-	state.Store
 	gate chan struct{}
 
 	mu   sync.Mutex
@@ -246,7 +245,11 @@ type groups struct {
 	err    error
 }
 
-func (g *groups) Commit(ctx context.Context, cs []state.Commit) error {
+func (g *groups) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: g.commit})
+}
+
+func (g *groups) commit(ctx context.Context, cs []state.Commit, next statetest.CommitFunc) error {
 	if g.gate != nil {
 		select {
 		case <-g.gate:
@@ -268,7 +271,7 @@ func (g *groups) Commit(ctx context.Context, cs []state.Commit) error {
 	for i := range cs {
 		cs[i].Statements = nil // the store in memory runs none
 	}
-	return g.Store.Commit(ctx, cs)
+	return next(ctx, cs)
 }
 
 // TestGroups queues many commits while the first ones are being written. They must share few transactions, and a
@@ -286,7 +289,8 @@ func TestGroups(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				store := &groups{Store: memstate.New(), gate: make(chan struct{}), poison: poisoned.Key, err: err}
+				commits := &groups{gate: make(chan struct{}), poison: poisoned.Key, err: err}
+				store := commits.wrap(memstate.New())
 				if err := errors.Join(store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: mine}})...); err != nil {
 					t.Fatal(err)
 				}
@@ -307,7 +311,7 @@ func TestGroups(t *testing.T) {
 					wg.Go(func() { results[i] = a.Commit(t.Context(), next) })
 				}
 				synctest.Wait()
-				close(store.gate)
+				close(commits.gate)
 				wg.Wait()
 				for i, got := range results {
 					e := new(journal.Error)
@@ -318,8 +322,8 @@ func TestGroups(t *testing.T) {
 						t.Errorf("the refused commit: %v", got)
 					}
 				}
-				if len(store.seen) > 20 {
-					t.Errorf("%d transactions for %d commits: %v", len(store.seen), n, store.seen)
+				if len(commits.seen) > 20 {
+					t.Errorf("%d transactions for %d commits: %v", len(commits.seen), n, commits.seen)
 				}
 			})
 		})
@@ -330,18 +334,19 @@ func TestGroups(t *testing.T) {
 func TestManyConflicts(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &groups{Store: memstate.New(), gate: make(chan struct{})}
+		commits := &groups{gate: make(chan struct{})}
+		store := memstate.New()
 		if err := errors.Join(store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: mine}})...); err != nil {
 			t.Fatal(err)
 		}
-		j := journal.New(store, new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
+		j := journal.New(commits.wrap(store), new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
 		defer j.Close()
 		const n = 60
 		var wg sync.WaitGroup
 		for i := range n {
 			id := state.Actor{Shard: shard, Key: fmt.Sprint("a", i)}
 			a, err := j.Load(t.Context(), id, mine, nil)
-			if err = errors.Join(err, store.Store.Commit(t.Context(), []state.Commit{{Actor: id, Fence: mine, Record: []byte("x")}})); err != nil {
+			if err = errors.Join(err, store.Commit(t.Context(), []state.Commit{{Actor: id, Fence: mine, Record: []byte("x")}})); err != nil {
 				t.Fatal(err)
 			}
 			wg.Go(func() {
@@ -351,9 +356,9 @@ func TestManyConflicts(t *testing.T) {
 			})
 			synctest.Wait()
 		}
-		close(store.gate)
+		close(commits.gate)
 		wg.Wait()
-		if sent := len(slices.Concat(store.seen...)); sent > 8*n {
+		if sent := len(slices.Concat(commits.seen...)); sent > 8*n {
 			t.Errorf("the store got %d commits for %d", sent, n)
 		}
 	})
@@ -363,7 +368,8 @@ func TestManyConflicts(t *testing.T) {
 func TestOtherShardsOfAGroup(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &groups{Store: memstate.New(), gate: make(chan struct{})}
+		commits := &groups{gate: make(chan struct{})}
+		store := commits.wrap(memstate.New())
 		other := state.Shard{Kind: shard.Kind, Number: 8}
 		for _, s := range []state.Seal{{Shard: shard, Fence: mine}, {Shard: other, Fence: mine}} {
 			if err := errors.Join(store.Seal(t.Context(), []state.Seal{s})...); err != nil {
@@ -384,10 +390,10 @@ func TestOtherShardsOfAGroup(t *testing.T) {
 			wg.Go(func() { results[i] = a.Commit(t.Context(), turn(1, "x")) })
 		}
 		synctest.Wait()
-		if err := errors.Join(store.Store.Seal(t.Context(), []state.Seal{{Shard: other, Fence: yours}})...); err != nil {
+		if err := errors.Join(store.Seal(t.Context(), []state.Seal{{Shard: other, Fence: yours}})...); err != nil {
 			t.Fatal(err)
 		}
-		close(store.gate)
+		close(commits.gate)
 		wg.Wait()
 		for i, err := range results {
 			e := new(journal.Error)
@@ -417,7 +423,8 @@ func TestFull(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
-		store := &groups{Store: b.real, poison: "refused", err: state.ErrFull}
+		commits := &groups{poison: "refused", err: state.ErrFull}
+		store := commits.wrap(b.real)
 		j := journal.New(store, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
 		defer j.Close()
 		for i, c := range []struct {

@@ -13,7 +13,7 @@ import (
 // This file lets a state.Pruner delete the expired idempotency keys of a whole shard. Its actors are not loaded, and store no plan.
 //
 // An actor in memory need not know about it, because it treats an expired key like an absent one. If the key is used again meanwhile,
-// its row has another value, and stays. A node with another store, or of release v0.4.0, plans a sweep when it loads such an actor.
+// its row has another value, and stays. A node with another store plans a sweep when it loads such an actor.
 
 // pruneTimeout limits a step. Its rows may be on a slow disk.
 const pruneTimeout = 30 * time.Second

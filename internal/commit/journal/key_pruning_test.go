@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // prune makes a pass, if one is due, and checks how many keys stay.
@@ -73,7 +74,7 @@ func TestKeysChangeTheirStore(t *testing.T) {
 		time.Sleep(7 * time.Hour)
 		b.sweep()
 		b.wantAgendas(0)
-		b.use(b.store.Store())
+		b.use(withoutPruning(b.real))
 		b.wantKey(b.sweep(), "later0", guarantee.Known)
 		b.wantAgendas(1)
 		time.Sleep(20 * time.Hour)
@@ -99,22 +100,15 @@ func TestTombstoneDoesNotWaitForPruning(t *testing.T) {
 	})
 }
 
-// countedPruner counts the calls of Prune.
-type countedPruner struct {
-	state.Store
-	calls int
-}
-
-func (*countedPruner) AllowsPruning(state.Store) bool { return true }
-
-func (c *countedPruner) Prune(ctx context.Context, p state.Pruning) (state.RowPosition, error) {
-	c.calls++
-	return state.PrunerOf(c.Store).Prune(ctx, p)
-}
-
 func TestPruningWaitsForExpiry(t *testing.T) {
 	withKeys(t, 1, "s", func(t *testing.T, b *fixture, _ *journal.Actor) {
-		store := &countedPruner{Store: b.real}
+		calls := 0
+		store := statetest.Wrap(b.real, statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {
+			if call.Method == statetest.Prune {
+				calls++
+			}
+			return nil
+		}})
 		p := new(journal.KeyPruning)
 		b.use(store)
 		time.Sleep(10 * time.Hour)
@@ -122,8 +116,8 @@ func TestPruningWaitsForExpiry(t *testing.T) {
 			b.prune(p, 1-hour/26)
 			time.Sleep(time.Hour)
 		}
-		if store.calls != 3 {
-			t.Errorf("%d passes, want the first one, one that deletes, and one that finds nothing", store.calls)
+		if calls != 3 {
+			t.Errorf("%d passes, want the first one, one that deletes, and one that finds nothing", calls)
 		}
 	})
 }
@@ -131,7 +125,7 @@ func TestPruningWaitsForExpiry(t *testing.T) {
 func TestWrappersDoNotPrune(t *testing.T) {
 	type embeds struct{ *memstate.Store }
 	one := memstate.New()
-	for i, s := range []state.Store{spread.New(one), embeds{one}, plainStore{one}, spread.New(one, embeds{one}), struct{ *spread.Store }{spread.New(one)}} {
+	for i, s := range []state.Store{spread.New(one), embeds{one}, withoutPruning(one), spread.New(one, embeds{one}), struct{ *spread.Store }{spread.New(one)}} {
 		if prunes := state.PrunerOf(s) != nil; prunes != (i == 0) {
 			t.Errorf("store %d prunes: %v", i, prunes)
 		}

@@ -74,7 +74,7 @@ func (a *Actor) LearnKeys(q state.RowQuery, page state.RowPage) (err error) {
 
 // trimKeys drops the stored keys from memory if there are too many.
 func (a *Actor) trimKeys() {
-	if (len(a.keys.rows) <= maxCachedKeys && a.keys.bytes <= maxCachedKeyBytes) || !a.shard.Journal.hasCollections {
+	if len(a.keys.rows) <= maxCachedKeys && a.keys.bytes <= maxCachedKeyBytes {
 		return
 	}
 	k := &a.own().keys

@@ -12,7 +12,7 @@ import (
 
 // This file deletes the rows of expired idempotency keys, if the store cannot do that. See key_pruning.go for the others.
 //
-// The rows are in the order of their names, and v0.3.0 must be able to read them, so nothing lists them by age. Instead, a sweep reads
+// The rows are in the order of their names, and nothing lists them by age. Instead, a sweep reads
 // all of them, some time after the first one has expired. Each step of it is a turn, which deletes rows and stores where the next step
 // begins. The agenda lists the next step, so it needs no call, and survives a crash.
 

@@ -17,20 +17,21 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// plainStore is a store without collections, although it wraps one that has them.
-type plainStore struct{ state.Store }
-
 // use gives the fixture a journal with another store.
 func (b *fixture) use(store state.Store) {
 	b.Close()
 	b.Journal = journal.New(store, b.sessions, wallClock{}, slog.New(slog.DiscardHandler))
 }
 
-// withKeys runs a test in fake time with an actor that has answered n keyed calls with this state.
+// withoutPruning returns a store that is no state.Pruner, so that actors sweep their keys.
+func withoutPruning(s state.Store) state.Store { return struct{ state.Store }{s} }
+
+// withKeys runs a test in fake time with an actor that has answered n keyed calls with this state. Its store does not prune.
 func withKeys(t *testing.T, n int, content string, f func(t *testing.T, b *fixture, a *journal.Actor)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
+		b.use(withoutPruning(b.store.Store()))
 		a := b.load("a", mine)
 		b.addKeys(a, "k", n, content)
 		f(t, b, b.load("a", mine))
@@ -154,7 +155,7 @@ func TestFewKeysNeedNoRead(t *testing.T) {
 }
 
 func TestKeysHaveNoLimit(t *testing.T) {
-	const n = journal.MaxKeys + 100
+	const n = 16<<10 + 100
 	withKeys(t, n, "x", func(t *testing.T, b *fixture, a *journal.Actor) {
 		if !a.HasUnreadKeys() || a.Remembered() != journal.FirstRows {
 			t.Errorf("the load has brought %d keys", a.Remembered())

@@ -108,6 +108,6 @@ const (
 	// Removable means that the actor has nothing but remembered calls, which nobody repeats. A repeat of a stored message
 	// is possible, so Remove may still refuse to remove the actor.
 	Removable
-	// Outdated means that records of ended processes are old. ForgetPast or ForgetArchived removes them.
+	// Outdated means that records of ended processes are old. ForgetArchived removes them.
 	Outdated
 )

@@ -16,15 +16,19 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// slowLoads needs four seconds for each load, and finds nothing.
+// slowLoads lets a store need four seconds for each load, and find nothing.
 type slowLoads struct {
-	state.Store
 	loads atomic.Int64
 }
 
-func (s *slowLoads) Load(ctx context.Context, _ state.Actor, _ state.Fence) (state.Snapshot, error) {
+func (s *slowLoads) store() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Load: s.load})
+}
+
+func (s *slowLoads) load(ctx context.Context, _ state.Actor, _ state.Fence, _ statetest.LoadFunc) (state.Snapshot, error) {
 	s.loads.Add(1)
 	sleep.For(ctx, 4*time.Second)
 	return state.Snapshot{}, ctx.Err()
@@ -33,9 +37,9 @@ func (s *slowLoads) Load(ctx context.Context, _ state.Actor, _ state.Fence) (sta
 // TestLoadsAreBounded checks that each partition gets a limited number of loads, and that the others wait without a timeout.
 func TestLoadsAreBounded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		busy := &slowLoads{Store: memstate.New()}
-		other := &slowLoads{Store: memstate.New()}
-		j := journal.New(spread.New(busy, other), new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
+		busy := new(slowLoads)
+		other := new(slowLoads)
+		j := journal.New(spread.New(busy.store(), other.store()), new(fakeSessions), wallClock{}, slog.New(slog.DiscardHandler))
 		defer j.Close()
 		var all sync.WaitGroup
 		load := func(ctx context.Context, shard uint32, want error) {

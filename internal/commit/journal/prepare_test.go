@@ -212,7 +212,8 @@ func TestRefusedTogether(t *testing.T) {
 func TestActorOncePerGroup(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := &groups{Store: memstate.New(), gate: make(chan struct{})}
+		commits := &groups{gate: make(chan struct{})}
+		store := commits.wrap(memstate.New())
 		if err := errors.Join(store.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: mine}})...); err != nil {
 			t.Fatal(err)
 		}
@@ -239,7 +240,7 @@ func TestActorOncePerGroup(t *testing.T) {
 			wg.Go(func() { results[i] = actors[i].Commit(t.Context(), turns[i]) })
 		}
 		synctest.Wait()
-		close(store.gate)
+		close(commits.gate)
 		wg.Wait()
 		for i := 0; i < 2*n; i += 2 {
 			if (results[i] == nil) == (results[i+1] == nil) {
@@ -249,14 +250,14 @@ func TestActorOncePerGroup(t *testing.T) {
 		if err := errors.Join(results[2*n:]...); err != nil {
 			t.Errorf("another turn failed too: %v", err)
 		}
-		for _, keys := range store.seen {
+		for _, keys := range commits.seen {
 			slices.Sort(keys)
 			if len(slices.Compact(slices.Clone(keys))) != len(keys) {
 				t.Errorf("an actor is twice in the group %v", keys)
 			}
 		}
-		if len(store.seen) > 2*n { // one for each refusal, and a few others
-			t.Errorf("%d transactions for %d turns", len(store.seen), len(actors))
+		if len(commits.seen) > 2*n { // one for each refusal, and a few others
+			t.Errorf("%d transactions for %d turns", len(commits.seen), len(actors))
 		}
 	})
 }

@@ -36,7 +36,7 @@ func (it *items) ArchiveProcesses() (changes []Change) {
 	if it.bytes > residentDeadBytes {
 		excess = it.stopped
 	}
-	if !it.hasArchive || excess <= 0 {
+	if excess <= 0 {
 		return nil
 	}
 	for _, number := range it.resident {

@@ -27,7 +27,7 @@ func (f *archiveFixture) rewrite(key string, change func(*statev1.ActorRecord)) 
 
 func TestArchiveOfProcesses(t *testing.T) {
 	const dead, steps = 1000, 3
-	f := newArchive(t, withRows)
+	f := newArchive(t)
 	a := f.load("a")
 	f.fill(a, dead, func(n uint64) journal.Change { return journal.PutDead(n, heldLetter(2)) })
 	f.fill(a, 1, func(uint64) journal.Change { return journal.PutProcess(dead+1, &statev1.StoredTask{StartedNanos: 1}) })
@@ -43,9 +43,9 @@ func TestArchiveOfProcesses(t *testing.T) {
 		f.must(a.Commit(t.Context(), journal.Delta{Changes: changes}))
 	}
 	want := a.Counts()
-	f.store.read.Store(0)
-	if got := f.load("a").Counts(); got != want || got.Archived != dead-journal.ResidentDeadProcesses || f.store.read.Load() > 600 {
-		t.Errorf("a load of %d rows has %+v, want %+v", f.store.read.Load(), got, want)
+	f.read.Store(0)
+	if got := f.load("a").Counts(); got != want || got.Archived != dead-journal.ResidentDeadProcesses || f.read.Load() > 600 {
+		t.Errorf("a load of %d rows has %+v, want %+v", f.read.Load(), got, want)
 	}
 
 	f.rewrite("a", func(r *statev1.ActorRecord) { // as release v0.4.0 does

@@ -2,8 +2,6 @@ package journal
 
 import (
 	"cmp"
-	"maps"
-	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/nanos"
@@ -11,11 +9,9 @@ import (
 )
 
 // This file keeps a record of each ended process for some time, because operators want to know what has happened. The records are in the
-// archive, see archive.go. Without one, the actor has the latest MaxPast in memory.
+// archive, see archive.go.
 
 const (
-	// MaxPast is the maximum number of ended processes that an actor without an archive keeps.
-	MaxPast = 100
 	// pastStep is the number of records that one step of the search for old ones reads, and removes at most.
 	pastStep = 64
 	// searchesPerKeep is how often an actor searches its archive at most within the time to keep.
@@ -62,25 +58,11 @@ func (a *Actor) loadPast(s *statev1.PastSummary, first []state.Row) error {
 }
 
 // HasPast reports whether the actor has records of ended processes.
-func (it *items) HasPast() bool { return len(it.past) > 0 || it.ends.last != 0 }
+func (it *items) HasPast() bool { return it.ends.last != 0 }
 
 // IsForgotten reports whether the record of an ended process is older than its time to keep.
 func (a *Actor) IsForgotten(row *statev1.StoredTask, now int64) bool {
 	return nanos.Add(endOf(row), a.shard.KeepsPast) <= now
-}
-
-// ForgetPast returns changes that remove old records in memory, at most so many, before another one is added.
-func (a *Actor) ForgetPast(now int64, most int) (changes []Change) {
-	a.assertLocked()
-	left := len(a.past)
-	for _, sequence := range slices.Sorted(maps.Keys(a.past)) {
-		if len(changes) == most || (left < MaxPast && !a.IsForgotten(a.past[sequence], now)) {
-			break
-		}
-		left--
-		changes = append(changes, Change{name: numberedName(pastRow, sequence)})
-	}
-	return changes
 }
 
 // PastSearchDue returns when the first record in the archive is old, or 0.
@@ -146,12 +128,9 @@ func (it *items) PastWake() int64 {
 }
 
 // pastDue returns the due time in the agenda at which the last record of an ended process is old, or 0.
-func (it *items) pastDue() (due int64) {
-	if it.ends.last != 0 {
-		return upkeepDue(it.ends.last, it.keepsPast)
+func (it *items) pastDue() int64 {
+	if it.ends.last == 0 {
+		return 0
 	}
-	for _, row := range it.past {
-		due = max(due, upkeepDue(endOf(row), it.keepsPast))
-	}
-	return due
+	return upkeepDue(it.ends.last, it.keepsPast)
 }

@@ -239,7 +239,7 @@ func TestLastTimes(t *testing.T) {
 			t.Errorf("the work is %v, %v", all, err)
 		}
 	}
-	if old := a.ForgetPast(4e18, 1); len(old) > 0 {
+	if _, isDue := a.PastSearch(4e18); isDue {
 		t.Error("the ended process is forgotten")
 	}
 }

@@ -44,62 +44,6 @@ func TestLookAndWatermark(t *testing.T) {
 	}
 }
 
-// TestKeysAreBounded checks that an actor in a store without collections refuses new idempotency keys when it remembers the maximum
-// number, until some expire. The same holds after the actor was loaded again.
-func TestKeysAreBounded(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		b := newFixture(t)
-		b.use(plainStore{b.real})
-		a := b.load("a", mine)
-		byKey := func(key string, reply []byte) journal.Delta {
-			return journal.Delta{State: []byte("x"), Call: guarantee.CallID{Key: key}, Method: "M", Reply: &statev1.Reply{Payload: reply}}
-		}
-		commit := func(turns ...journal.Delta) {
-			t.Helper()
-			for _, turn := range turns {
-				for !a.Add(turn) {
-					if err := a.Flush(t.Context()); err != nil {
-						t.Fatal(err)
-					}
-				}
-			}
-			if err := a.Flush(t.Context()); err != nil {
-				t.Fatal(err)
-			}
-		}
-		look := func(a *journal.Actor, key string) guarantee.Verdict {
-			_, v := a.Look(guarantee.CallID{Key: key}, "M", 0)
-			return v
-		}
-		for i := range journal.MaxKeys - 1 {
-			commit(byKey(fmt.Sprint("k", i), nil))
-		}
-		if v := look(a, "one"); v != guarantee.New {
-			t.Fatalf("before the limit: %v", v)
-		}
-		commit(byKey("last", nil))
-		for _, a := range []*journal.Actor{a, b.load("a", mine)} {
-			if v := look(a, "one more"); v != guarantee.Full {
-				t.Errorf("at the limit: %v", v)
-			}
-			if v := look(a, "k0"); v != guarantee.Known {
-				t.Errorf("a repeat at the limit: %v", v)
-			}
-		}
-		time.Sleep(journal.KeyRetention + time.Minute)
-		if v := look(a, "one more"); v != guarantee.New {
-			t.Errorf("a day later: %v", v)
-		}
-		for i := range journal.MaxKeyBytes >> 19 {
-			commit(byKey(fmt.Sprint("big", i), make([]byte, 512<<10)))
-		}
-		if v := look(a, "one more"); v != guarantee.Full {
-			t.Errorf("with large replies: %v", v)
-		}
-	})
-}
-
 func TestKeys(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {

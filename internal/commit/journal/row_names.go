@@ -12,23 +12,20 @@ const (
 	deadRow   = "d/" // + sequence: a dead letter
 	timerRow  = "t/" // + name
 
-	// Protocol 3 has added these.
 	processRow = "p/" // + sequence: a process that has started and not ended
 	stepRow    = "s/" // + sequence of the process + name: a step
 	pastRow    = "h/" // + sequence: a process that has ended
 
-	// Protocol 4 has added these.
 	queueRow = "q/" // + method
 	frontRow = "w/" // + sequence: an element in the front
 
-	// Protocol 5 has added this.
 	holdRow = "z/" // the hold of the actor
 )
 
 const (
 	callerRow     = "c/" // + session: the calls of one session
 	keyRow        = "k/" // + the result of keyName: one call with an idempotency key
-	unfinishedRow = "n/" // a turn that v0.1.0 has not finished
+	unfinishedRow = "n/" // a turn that must run again, see format1.go
 	// StateRow is the name of the row with a large state. The SQL views of package pgstate read it, too.
 	StateRow = "v/"
 )

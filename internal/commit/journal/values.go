@@ -3,14 +3,12 @@ package journal
 import (
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 )
 
 // This file notes which large values of processes may have no row that refers to them. values_search.go decides that. So it does not
-// matter which write or which release has removed such a row, or whether a crash has come before it was stored.
+// matter which write has removed such a row, or whether a crash has come before it was stored.
 //
 // The references in memory are counted. A value without one is in doubt, because a row of the archive or of a backlog may have one.
 
@@ -166,8 +164,7 @@ func (a *Actor) noteValues(before collection.Headers, c *collection.Changes) {
 
 // valueInRow is ValueOf for an encoded row.
 func valueInRow(encoded []byte) (collection.ValueID, bool) {
-	row := new(statev1.StoredTask)
-	_ = proto.Unmarshal(encoded, row) // a damaged row never runs
+	row, _ := DecodeTask(encoded) // a damaged row never runs
 	v, ok := ValueOf(row)
 	return v.ValueID, ok
 }

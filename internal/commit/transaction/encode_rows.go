@@ -7,7 +7,7 @@ import (
 )
 
 // versionWithRows takes the place of the actor's version in a part that changes collections. No store accepts it, so the part cannot
-// be stored without its rows. Nodes of v0.5.0 send and expect this form.
+// be stored without its rows.
 const versionWithRows = storerVersion - 1
 
 // encodeCollections adds the changes of collections to the message of a part.

@@ -9,7 +9,7 @@ import "encoding/binary"
 // later one exists, except for the calls that contain the later one. Calls from goroutines can overlap, but they count only if they
 // have no actor in common. So the same is true for all calls that reach one actor.
 //
-// The empty place is unknown. Nodes before protocol 4 send it, and all places below it are unknown, too.
+// The empty place is unknown, and so are all places below it.
 type Place string
 
 // RootPlace returns the place of the n-th outermost handler. Several turns of a root can share a transaction.

@@ -46,7 +46,7 @@ type Info struct {
 	Preview   Preview
 	// SkipsNumbers makes Append leave gaps, so that a preview sees which values derive from its numbers. Such an attempt is never stored.
 	SkipsNumbers bool
-	// Watch is nil unless the transaction is an evaluation of a watch. Nodes before protocol 4 must not get it.
+	// Watch is nil unless the transaction is an evaluation of a watch.
 	Watch *Watch
 }
 

@@ -1,5 +1,5 @@
 // Package archive works on what an actor has stored, but does not load: its dead letters that are given up, and its ended processes.
-// The record of the actor has a summary of them. The records of v0.3.0 lack it, so their first load counts the rows.
+// The record of the actor has a summary of them. Without it, a load counts the rows.
 //
 // Older dead processes are in the archive with their steps. So a load reads the first 128 steps, and then the rest of those that it
 // needs. A request that names such a process first brings it back into memory. Package journal has the rows.

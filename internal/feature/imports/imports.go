@@ -89,10 +89,6 @@ func (m Import) Stage(step *statev1.ImportStep, w *journal.Write) (Outcome, *rpc
 // stage returns the staging with the rows of a step. It returns nil after a failure, and if the actor lacks the earlier steps.
 func (m Import) stage(step *statev1.ImportStep) (*collection.Staging, *rpc.Failure) {
 	hs := m.Journal().Headers()
-	if m.Limits.CollectionRows == 0 && len(step.GetRows())+len(step.GetCollections()) > 0 {
-		return nil, rpc.FailedPrecondition("nothing was written, because the state store has no collections, so it only takes states: " +
-			"implement state.RowStore")
-	}
 	if len(hs)+len(step.GetRows())+len(step.GetCollections()) > 0 {
 		hs = m.Journal().OpenRows()
 	}

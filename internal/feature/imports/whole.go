@@ -147,8 +147,8 @@ func (m Import) stageRow(s *collection.Staging, row *statev1.ImportedRow, types 
 			s.NoteHistoryValues()
 		}
 	case spec == nil: // a backlog
-		task := new(statev1.StoredTask)
-		err = proto.Unmarshal(value, task)
+		var task *statev1.StoredTask
+		task, err = journal.DecodeTask(value)
 		if err == nil {
 			journal.MoveValues(task, values)
 			value, err = proto.Marshal(task)

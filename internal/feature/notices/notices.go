@@ -102,7 +102,7 @@ func sendSome(r storedtask.Rules, number uint64, row *statev1.StoredTask, replie
 			to := answers[0].GetAwaiter()
 			m := message(to.GetKind(), to.GetKey(), link.TaskAnswer, to, answers[0])
 			if v, isApart := collection.ValueIn(answers[0].GetPayload()); isApart {
-				m.Payload = process.ApartRequest(v)
+				m.Payload = v.EncodeAsRequest()
 			}
 			r.Send(&w, m)
 		}

@@ -17,8 +17,7 @@ import (
 
 // This file has the limits that a handler sets in place of those of the option.
 //
-// The row of a queue has them in a field of their own, and the upkeep works them into its rules. So the journal reads only the rules. A node
-// of v0.4.0 replaces the rules by its option, and keeps that field.
+// The row of a queue has them in a field of their own, and the upkeep works them into its rules. So the journal reads only the rules.
 
 // SetLimits returns the changes of a turn with the actor's own limits for the queue of the method, and the rules that follow from them.
 // After a failure, the changes are the same as before.

@@ -145,8 +145,8 @@ func (r tasks) refill(ctx context.Context, rows *collection.Turn, method string,
 		changes = append(changes, r.damaged(method, row, fmt.Errorf("the state store lacks %d of them", missing)))
 	}
 	for i, value := range values {
-		element := new(statev1.StoredTask)
-		if err := proto.Unmarshal(value, element); err != nil || element.GetMessage().GetMethod() != method {
+		element, err := journal.DecodeTask(value)
+		if err != nil || element.GetMessage().GetMethod() != method {
 			changes = append(changes, r.damaged(method, row, errors.Join(errors.New("one is damaged"), err)))
 			continue
 		}

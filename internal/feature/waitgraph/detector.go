@@ -169,7 +169,7 @@ func (d *Detector) ask(ctx context.Context, to rpc.ActorID, task link.TaskKind, 
 	return reply, fail.Err()
 }
 
-// report logs why a search has not come to its end. A node of v0.5.0 and an outage are no news.
+// report logs why a search has not come to its end. An outage is no news.
 func (d *Detector) report(err error) {
 	switch {
 	case errors.Is(err, errTooLarge):

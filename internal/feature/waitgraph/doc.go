@@ -14,5 +14,5 @@
 //  5. One write removes the victim, and stores the error for its awaiter. The processes that have begun go on.
 //
 // Nothing of a search is stored. An Await asks for its child at growing intervals, and the search is repeated each time. That finds the
-// deadlocks whose search was lost in a crash or a move, or has met a node of v0.5.0, which refuses the requests.
+// deadlocks whose search was lost in a crash or a move.
 package waitgraph

@@ -120,7 +120,7 @@ func (u *upkeep) atStart(ctx context.Context) error {
 }
 
 // endLeases removes a node that has run inside of the process of a server with this folder, and was killed. It cannot be alive, because
-// this server has the lock. It ends the endless leases. With all, it also ends the others, which nodes of release v0.4.0 have,
+// this server has the lock. It ends the endless leases. With all, it also ends the others, which an older folder may have,
 // and which each start of etcd renews.
 func (u *upkeep) endLeases(ctx context.Context, all bool) error {
 	list, err := u.server.LeaseLeases(ctx, new(pb.LeaseLeasesRequest))

@@ -13,11 +13,12 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // slowStore answers each read of agendas two seconds after it has read them.
 type slowStore struct {
-	state.Store
+	inner     state.Store
 	listFails bool
 
 	mu                   sync.Mutex
@@ -35,23 +36,27 @@ func (s *slowStore) wait(ctx context.Context) error {
 	return ctx.Err()
 }
 
-func (s *slowStore) Agenda(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Entry, error) {
-	page, err := s.Store.Agenda(ctx, shard, after, limit)
+func (s *slowStore) store() state.Store {
+	return statetest.Wrap(s.inner, statetest.Hooks{Agenda: s.agenda, AgendaShards: s.agendaShards})
+}
+
+func (s *slowStore) agenda(ctx context.Context, shard state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
+	page, err := next(ctx, shard, after, limit)
 	return page, errors.Join(err, s.wait(ctx))
 }
 
-func (s *slowStore) AgendaShards(ctx context.Context, kind string, from uint32, limit int) ([]uint32, error) {
+func (s *slowStore) agendaShards(ctx context.Context, kind string, from uint32, limit int, next statetest.AgendaShardsFunc) ([]uint32, error) {
 	if s.listFails {
 		return nil, errors.New("one database is down")
 	}
-	page, err := s.Store.AgendaShards(ctx, kind, from, limit)
+	page, err := next(ctx, kind, from, limit)
 	return page, errors.Join(err, s.wait(ctx))
 }
 
 func (s *slowStore) addTimer(t *testing.T, number uint32) {
 	shard := state.Shard{Kind: "k", Number: number}
 	fence := state.Fence{Epoch: 1, Session: "s"}
-	err := errors.Join(s.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: fence}})[0], s.Commit(t.Context(),
+	err := errors.Join(s.inner.Seal(t.Context(), []state.Seal{{Shard: shard, Fence: fence}})[0], s.inner.Commit(t.Context(),
 		[]state.Commit{{Actor: state.Actor{Shard: shard, Key: "a"}, Fence: fence, Agenda: &state.Agenda{Due: 1}}}))
 	if err != nil {
 		t.Fatal(err)
@@ -72,12 +77,12 @@ func TestTakeOverOfManyShards(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				store := &slowStore{Store: memstate.New(), listFails: test.listFails}
+				store := &slowStore{inner: memstate.New(), listFails: test.listFails}
 				for n := test.every - 1; n < shards; n += test.every {
 					store.addTimer(t, n)
 				}
 				var all sync.WaitGroup
-				r := agenda.NewReader(t.Context(), store, all.Go)
+				r := agenda.NewReader(t.Context(), store.store(), all.Go)
 				for n := range uint32(shards) {
 					all.Go(func() {
 						var page []state.Entry
@@ -102,11 +107,11 @@ func TestTakeOverOfManyShards(t *testing.T) {
 // TestListIsNotOlderThanItsShard takes a shard over while an earlier list is on its way. The earlier owner has stored a timer since.
 func TestListIsNotOlderThanItsShard(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		store := &slowStore{Store: memstate.New()}
+		store := &slowStore{inner: memstate.New()}
 		var all sync.WaitGroup
 		defer all.Wait()
 		start := make(chan struct{})
-		r := agenda.NewReader(t.Context(), store, func(f func()) { all.Go(func() { <-start; f() }) })
+		r := agenda.NewReader(t.Context(), store.store(), func(f func()) { all.Go(func() { <-start; f() }) })
 		for _, n := range []uint32{1, 9} {
 			all.Go(func() { r.IsEmpty(t.Context(), state.Shard{Kind: "k", Number: n}) })
 		}

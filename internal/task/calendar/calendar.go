@@ -53,7 +53,7 @@ func parse(cron, zone string, load func(zone string) (*time.Location, error)) (*
 	return build(cron, fields, zone, load)
 }
 
-// Restore reads the result of String, also that of earlier releases.
+// Restore reads the result of String.
 func Restore(text string) (*Calendar, error) {
 	end := strings.LastIndexByte(text, ' ')
 	if end < 0 {

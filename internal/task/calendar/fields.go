@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// This file reads the five fields. It also writes them in the form that is stored, which nodes of protocol 3 must read with the
-// same meaning. These nodes know no ?, no long names, no range that passes the end, and no step above the largest value.
+// This file reads the five fields. It also writes them in the form that is stored. That form has
+// no ?, no long names, no range that passes the end, and no step above the largest value.
 // All other text stays as it is, because a timer keeps its due times only if it is set with the same text again.
 
 // field describes one of the five fields of an expression.

@@ -9,16 +9,14 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // This file stores large results and requests apart from their rows, so that they take no memory of the actor, and reads them for a run.
 
 const (
-	// MaxValue is the maximum size of a result or a request in bytes, if the store has collections.
+	// MaxValue is the maximum size of a result or a request in bytes.
 	MaxValue = 4 << 20
-	// Results above minApart are also stored apart if their actor has no room, or if it has crowdedBytes of items and their process is
-	// guarded anyway. So a process that v0.4.0 can finish gets no guard.
+	// Results above minApart are also stored apart if their actor has no room, or has crowdedBytes of items.
 	minApart, crowdedBytes = 1 << 10, 16 << 20
 	// A full actor still takes steps up to maxSmallStep, such as references, until its items have maxWithReserve.
 	maxSmallStep, maxWithReserve = 2 << 10, 40 << 20
@@ -26,25 +24,17 @@ const (
 	maxMisses = 6
 )
 
-// ApartRequest returns the payload of a message whose request is stored apart. It is guarded.
-func ApartRequest(v collection.Value) []byte { return append([]byte{guardByte}, v.Encode()...) }
-
-// checkValue returns why a value cannot be stored, or nil. Up to inline bytes, each store takes it.
-func (s *Processes) checkValue(value []byte, inline, most int) error {
-	switch {
-	case len(value) <= inline:
-		return nil
-	case !s.HasCollections:
-		return fmt.Errorf("has %d bytes, at most %d are stored in a state store without collections", len(value), inline)
-	case len(value) > most:
-		return fmt.Errorf("has %d bytes, at most %d are stored", len(value), max(inline, most))
+// checkSize returns an error if a value has more than most bytes.
+func checkSize(value []byte, most int) error {
+	if len(value) > most {
+		return fmt.Errorf("has %d bytes, at most %d are stored", len(value), most)
 	}
 	return nil
 }
 
 // CheckResult returns the mistake of a step whose result is too large, or nil.
-func (s *Processes) CheckResult(name string, value []byte) error {
-	if err := s.checkValue(value, MaxResult, MaxValue); err != nil {
+func CheckResult(name string, value []byte) error {
+	if err := checkSize(value, MaxValue); err != nil {
 		return Mistake("the result of the step %q %w: return where the data are", name, err)
 	}
 	return nil
@@ -52,7 +42,8 @@ func (s *Processes) CheckResult(name string, value []byte) error {
 
 // checkReply returns the mistake of a process whose reply is too large, or nil. The message to a parent also has the awaiter.
 func (s *Processes) checkReply(reply []byte) error {
-	if err := s.checkValue(reply, maxReply, min(MaxValue, s.MaxMessage)-(MaxResult-maxReply)); err != nil {
+	mostApart := min(MaxValue, s.MaxMessage) - (MaxResult - maxReply)
+	if err := checkSize(reply, max(maxReply, mostApart)); err != nil {
 		return Mistake("the reply of the process cannot be stored: it %w", err)
 	}
 	return nil
@@ -64,21 +55,20 @@ type Space interface {
 	Bytes() int
 }
 
-// NeedsApart reports whether a result is stored apart. Its step would have this size with it. row is that of its process, or nil.
-func (s *Processes) NeedsApart(a Space, row *statev1.StoredTask, result []byte, size int) bool {
-	return s.HasCollections && len(result) > minApart &&
-		(len(result) > MaxResult || a.Room(size) != nil || (IsGuarded(row) && a.Bytes() >= crowdedBytes))
+// NeedsApart reports whether a result is stored apart. Its step would have this size with it.
+func NeedsApart(a Space, result []byte, size int) bool {
+	return len(result) > minApart && (len(result) > MaxResult || a.Room(size) != nil || a.Bytes() >= crowdedBytes)
 }
 
 // FitsReserve reports whether an actor without room, whose items have so many bytes, still takes a step of this size.
-func (s *Processes) FitsReserve(bytes, size int) bool {
-	return s.HasCollections && size <= maxSmallStep && bytes+size <= maxWithReserve
+func FitsReserve(bytes, size int) bool {
+	return size <= maxSmallStep && bytes+size <= maxWithReserve
 }
 
 // roomFor returns an error if the actor has no room for a step, after other ones of the turn with so many bytes.
 func (p *Process) roomFor(a Actor, others int, s *statev1.Step) error {
 	size := proto.Size(s)
-	if err := a.Room(others + size); err != nil && !p.FitsReserve(a.Bytes()+others, size) {
+	if err := a.Room(others + size); err != nil && !FitsReserve(a.Bytes()+others, size) {
 		return err
 	}
 	return nil
@@ -88,9 +78,8 @@ func (p *Process) roomFor(a Actor, others int, s *statev1.Step) error {
 func isLarge(s *statev1.Step) bool { return len(s.GetValue()) > MaxResult }
 
 // putApart replaces the result in a new row of a step by a reference, if it is too large for the actor. It reports whether it has done so.
-// The commit of the row must then guard the process.
-func (p *Process) putApart(a Actor, row *statev1.StoredTask, name string, s *statev1.Step) (bool, error) {
-	if !p.NeedsApart(a, row, s.GetValue(), proto.Size(s)) {
+func (p *Process) putApart(a Actor, name string, s *statev1.Step) (bool, error) {
+	if !NeedsApart(a, s.GetValue(), proto.Size(s)) {
 		return false, nil
 	}
 	v, err := a.PutValue(p.Number, s.GetValue())
@@ -110,8 +99,8 @@ func (p *Process) putApart(a Actor, row *statev1.StoredTask, name string, s *sta
 // putWaitApart is putApart for a wait that the turn of another call ends. Only a late turn can write before its commit.
 func (p *Process) putWaitApart(a Actor, name string, ended *statev1.Step, e *Ends) {
 	if e.PutsValues && len(e.Changes) < e.Room {
-		isApart, err := p.putApart(a, nil, name, ended)
-		e.needsGuard, e.Err = e.needsGuard || isApart, cmp.Or(e.Err, err)
+		_, err := p.putApart(a, name, ended)
+		e.Err = cmp.Or(e.Err, err)
 	}
 }
 
@@ -122,7 +111,7 @@ func (r *Run) storedEnding(a Actor, to *statev1.Awaiter) (e Ending, err error) {
 	switch {
 	case e.next != nil && len(e.next.request) > maxReply:
 		v, err = a.PutValue(r.Process.Number, e.next.request)
-		e.next = &continuation{ApartRequest(v)}
+		e.next = &continuation{v.EncodeAsRequest()}
 	case len(e.reply) <= maxReply || to == nil:
 	case to.GetCallKey() != "":
 		v, err = a.PutValue(a.OwnerOfReply(), e.reply)
@@ -135,21 +124,9 @@ func (r *Run) storedEnding(a Actor, to *statev1.Awaiter) (e Ending, err error) {
 	return e, err
 }
 
-// WakeFor is Wake for a process whose step gets a result. It also guards the process if that is stored apart.
-func WakeFor(s *statev1.Step, number uint64, row *statev1.StoredTask, now int64) []journal.Change {
-	if _, isApart := collection.ValueIn(s.GetValue()); !isApart || row == nil {
-		return Wake(number, row, now)
-	}
-	row = Guarded(row)
-	if changes := Wake(number, row, now); changes != nil {
-		return changes
-	}
-	return []journal.Change{journal.PutProcess(number, row)}
-}
-
 // request returns the encoded request of the process. An error is the reason why the run must end.
 func (r *Run) request() ([]byte, error) {
-	stored := RequestOf(r.Row.GetMessage())
+	stored := r.Row.GetMessage().GetPayload()
 	v, isApart := collection.ValueIn(stored)
 	if !isApart {
 		return stored, nil

@@ -45,7 +45,7 @@ func newPastValues(method *Method, row *statev1.StoredTask, kept []*statev1.Step
 		}
 	}
 
-	values := &statev1.PastValues{Request: v.request(RequestOf(row.GetMessage()))}
+	values := &statev1.PastValues{Request: v.request(row.GetMessage().GetPayload())}
 	for _, past := range slices.Backward(kept) {
 		s := steps[past.GetName()]
 		if len(s.GetValue()) == 0 || HasBranches(s.GetKind()) || s.GetIsCancelled() {

@@ -67,8 +67,6 @@ type Actor interface {
 	IsPaused(method string) bool
 	// Yield says that the turn is about to wait.
 	Yield()
-	// ForgetPast returns changes that remove old records of ended processes.
-	ForgetPast() []journal.Change
 	// Room returns an error if the actor has no room for another result with this size.
 	Room(size int) error
 	// Bytes returns the size of the items that the actor has in memory.

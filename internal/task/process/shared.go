@@ -135,14 +135,6 @@ func (a *sharedActor) PutValue(uint64, []byte) (collection.Value, error) {
 	return collection.Value{}, errNeedsOwnTurn
 }
 
-// ForgetPast implements Actor. It leaves the records to later ends, because each run would remove the same ones.
-func (a *sharedActor) ForgetPast() []journal.Change {
-	if len(a.changes) > 0 {
-		return nil
-	}
-	return a.Actor.ForgetPast()
-}
-
 // Store implements Actor. It takes all changes, or none.
 func (a *sharedActor) Store(changes ...journal.Change) error {
 	bytes := a.bytes
@@ -158,11 +150,9 @@ func (a *sharedActor) Store(changes ...journal.Change) error {
 	return nil
 }
 
-// rowsOfEnd returns about how many rows the end of a run changes in a shared turn, or 0 if it needs a turn of its own. Without an archive,
-// each end has to count the records that the earlier ones have left.
+// rowsOfEnd returns about how many rows the end of a run changes in a shared turn, or 0 if it needs a turn of its own.
 func (r *Run) rowsOfEnd(end error) int {
-	countsRecords := r.Process.KeepsPast > 0 && !r.Process.HasCollections
-	if end != ErrDone || r.Ending.Continues() || countsRecords {
+	if end != ErrDone || r.Ending.Continues() {
 		return 0
 	}
 	return rowsOfEnded(r.Row)

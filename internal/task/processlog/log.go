@@ -9,7 +9,6 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/task/process"
 )
 
 // Log is a process with its steps.
@@ -38,7 +37,7 @@ func (l Log) Whole(ctx context.Context) (_ Log, err error) {
 	whole := l
 	whole.ReadValue = nil
 	whole.Row = proto.CloneOf(l.Row)
-	whole.Row.Message.Payload, err = read(process.RequestOf(l.Row.GetMessage()))
+	whole.Row.Message.Payload, err = read(l.Row.GetMessage().GetPayload())
 	if err != nil {
 		return Log{}, err
 	}

@@ -25,8 +25,8 @@ func perhapsRenamed(stored, field string) *refusal {
 		`otherwise keep the old field beside it`, stored, field, stored)
 }
 
-// checkJSON returns an error if v, which was read from b, has lost a whole value of b. It must decide as v0.4.0 does, because
-// Encode learns from it what that version reads. So only JSON with escaped HTML passes without a look at its fields.
+// checkJSON returns an error if v, which was read from b, has lost a whole value of b. Encode learns from it what
+// other nodes read, so its decisions must not change. Only JSON with escaped HTML passes without a look at its fields.
 func checkJSON(b []byte, v reflect.Value) error {
 	again, err := marshalEscaped(v)
 	if err != nil || bytes.Equal(again, b) {

@@ -14,7 +14,7 @@ import (
 )
 
 // The bytes of a message do not name its type, and another message with the same wire types reads them without an error. So a step
-// stores the message types of its result beside the bytes, where earlier releases ignore them.
+// stores the message types of its result beside the bytes.
 
 // maxMessages bounds the messages that are stored for a result, and maxParts the parts of its Go type that are searched for them.
 // The outermost ones come first.

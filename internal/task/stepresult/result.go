@@ -118,7 +118,7 @@ func marshalJSON(v reflect.Value) (b []byte, err error) {
 	return bytes.TrimSuffix(out.Bytes(), []byte("\n")), err
 }
 
-// marshalEscaped returns the JSON that v0.4.0 writes.
+// marshalEscaped returns JSON in which <, > and & are escaped.
 func marshalEscaped(v reflect.Value) (b []byte, err error) {
 	defer recoverAsError(&err)
 	return json.Marshal(v.Interface())

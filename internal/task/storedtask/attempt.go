@@ -3,8 +3,6 @@ package storedtask
 import (
 	"cmp"
 
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -110,16 +108,15 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		}
 		return []journal.Change{journal.PutInbox(task.Inbox, next)}
 	}
-	hasRoom = j.HasArchive() || (hasRoom && r.RoomFor(proto.Size(tick)) == nil)
 	putTimer := func(row *statev1.StoredTask) journal.Change {
 		if fail.PausesTimer {
 			timer.Pause(row)
 		}
 		return journal.PutTimer(task.Timer, row)
 	}
-	if fate == attempt.GiveUp && (task.Next == timer.Unknown || !hasRoom) {
+	if fate == attempt.GiveUp && task.Next == timer.Unknown {
 		fate = attempt.Retry
-		t.RetryNanos = r.now() + int64(attempt.RetryPolicy(m).MaxBackoff) // until there is room for a dead letter
+		t.RetryNanos = r.now() + int64(attempt.RetryPolicy(m).MaxBackoff) // until the time of the next tick is known
 		if fail.Crashed {
 			t.RetryNanos = max(t.RetryNanos, r.now()+int64(attempt.RetryPeriod))
 		}

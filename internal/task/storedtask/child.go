@@ -250,7 +250,7 @@ func (r Rules) NeedsApart(a *statev1.Answer) bool {
 	const endBytes = 32 // for the time of the end, and the tags
 	to := a.GetAwaiter()
 	size := proto.Size(r.Journal.Step(to.GetProcess(), to.GetStep())) + len(a.GetPayload()) + endBytes
-	return r.Processes.NeedsApart(space{r}, r.Journal.Process(to.GetProcess()), a.GetPayload(), size)
+	return process.NeedsApart(space{r}, a.GetPayload(), size)
 }
 
 // TakeAnswer adds the answer of a child to a write, if its parent still waits for it.
@@ -298,13 +298,13 @@ func (r Rules) storeAnswer(w *journal.Write, a *statev1.Answer, step *statev1.St
 		step.DueNanos = now - now%pause + 2*pause // so that many steps share a run
 	} else {
 		step.Value, step.Failure, step.EndedNanos = a.GetPayload(), a.GetFailure(), max(now, step.GetChild().GetStartedNanos()+1)
-		if fail := r.RoomFor(proto.Size(step)); fail != nil && !r.Processes.FitsReserve(r.Journal.Counts().Bytes, proto.Size(step)) {
+		if fail := r.RoomFor(proto.Size(step)); fail != nil && !process.FitsReserve(r.Journal.Counts().Bytes, proto.Size(step)) {
 			step.Value, step.Failure = nil, &statev1.Failure{Code: uint32(fail.Code), Message: "the child has ended, but its reply is lost: " + fail.Message}
 		}
 		step.IsCancelled = step.GetIsCancelled() && step.GetFailure() != nil // a reply may need a compensation
 	}
 	w.Change(journal.PutStep(to.GetProcess(), to.GetStep(), &statev1.StoredTask{Step: step}))
-	w.Change(process.WakeFor(step, to.GetProcess(), r.Journal.Process(to.GetProcess()), now)...)
+	w.Change(process.Wake(to.GetProcess(), r.Journal.Process(to.GetProcess()), now)...)
 	w.OnStored(func() { r.Processes.NoteAnswer(to, step) })
 }
 

@@ -332,7 +332,7 @@ func (a *actorCheck) checkStoredRows(ctx context.Context, p *patch.Patch, spec *
 	}
 	for len(spans) > 0 {
 		asked := spans[:min(len(spans), state.MaxSpans)]
-		page, err := state.RowsOf(ctx, a.node.State, state.RowQuery{Actor: a.id, Collection: h.ID, Spans: asked, Limit: len(asked)})
+		page, err := a.node.State.Rows(ctx, state.RowQuery{Actor: a.id, Collection: h.ID, Spans: asked, Limit: len(asked)})
 		if err != nil {
 			return err
 		}

@@ -18,7 +18,6 @@ import (
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/base/actoroption"
 	"github.com/cajun-go/cajun/internal/base/protofile"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/bulk/export"
@@ -190,9 +189,6 @@ func (s *Service) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 	reply := &adminv1.PrepareImportResponse{ClusterId: cluster, NowNanos: s.node.Actors.Time.Now(),
 		StepRows:  uint32(max(min(maxStepRows, limits.CollectionRows/2, message/4/rowOverhead), 1)),
 		StepBytes: uint32(min(maxStepBytes, limits.Bytes/4, message/2))}
-	if !state.HasCollections(s.node.State) {
-		reply.ActorKeys = journal.MaxKeys
-	}
 	for _, name := range r.GetKinds() {
 		k, err := s.kind(ctx, name)
 		if err != nil {
@@ -260,9 +256,7 @@ func (k *kind) files() ([]byte, error) {
 		}
 		seen[f.Path()] = true
 
-		described := protodesc.ToFileDescriptorProto(f)
-		actoroption.Expand(described)
-		set.File = append(set.File, described)
+		set.File = append(set.File, protodesc.ToFileDescriptorProto(f))
 	}
 	return proto.MarshalOptions{Deterministic: true}.Marshal(set)
 }

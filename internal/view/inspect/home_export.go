@@ -27,7 +27,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature/history"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/view/table"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/stateschema"
@@ -151,8 +150,8 @@ func (p *homePage) exportRows(ctx context.Context, a *homeActor, h collection.He
 					return err
 				}
 			case h.IsBacklog():
-				element := journal.Task{Sort: journal.Queued, StoredTask: new(statev1.StoredTask)}
-				element.Damage = proto.Unmarshal(row.Value, element.StoredTask)
+				element := journal.Task{Sort: journal.Queued}
+				element.StoredTask, element.Damage = journal.DecodeTask(row.Value)
 				line = p.taskLine(ctx, a.id, element)
 			case spec == nil:
 				line.Error = fmt.Sprintf("the actor has rows in the collection with the number %d, which its node does not know", h.Number())
@@ -225,7 +224,7 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 	if t.Damage != nil || err != nil {
 		return homeclient.Line{Type: line.Type, Error: "its row is damaged"}
 	}
-	if m := t.GetMessage(); len(process.RequestOf(m)) > 0 {
+	if m := t.GetMessage(); len(m.GetPayload()) > 0 {
 		p.addRequest(ctx, &line, of, m)
 	}
 	return line
@@ -255,7 +254,7 @@ func (l *Local) addRequest(ctx context.Context, line *homeclient.Line, of state.
 		line.Error = "no node that can be asked now has the method, so the type of the request is unknown"
 		return
 	}
-	line.Request = toJSON(line, dynamicpb.NewMessage(request), process.RequestOf(m), types)
+	line.Request = toJSON(line, dynamicpb.NewMessage(request), m.GetPayload(), types)
 }
 
 var errNoJSON = errors.New("it has a value that JSON cannot show")

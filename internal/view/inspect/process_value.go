@@ -12,7 +12,6 @@ import (
 	"github.com/cajun-go/cajun/internal/base/homeclient"
 	"github.com/cajun-go/cajun/internal/base/processview"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -32,7 +31,7 @@ func (v *processValues) request(ctx context.Context, of state.Actor, m *statev1.
 	}
 	var line homeclient.Line
 	v.addRequest(ctx, &line, of, m)
-	return shownValue(line.Request, len(process.RequestOf(m)))
+	return shownValue(line.Request, len(m.GetPayload()))
 }
 
 // result returns the result of a step, or nil if it has none. s may be nil.

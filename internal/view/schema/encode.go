@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protodesc"
@@ -15,8 +14,6 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/base/actoroption"
 	"github.com/cajun-go/cajun/internal/base/protofile"
 )
 
@@ -33,9 +30,7 @@ const (
 func describeFile(file protoreflect.FileDescriptor, comments map[string]string) ([]byte, error) {
 	set := new(descriptorpb.FileDescriptorSet)
 	for _, f := range protofile.WithImports(file) {
-		described := protodesc.ToFileDescriptorProto(f)
-		actoroption.Expand(described)
-		set.File = append(set.File, described)
+		set.File = append(set.File, protodesc.ToFileDescriptorProto(f))
 	}
 	options := proto.MarshalOptions{Deterministic: true}
 	plain, err := options.Marshal(set)
@@ -43,21 +38,6 @@ func describeFile(file protoreflect.FileDescriptor, comments map[string]string) 
 		return nil, err
 	}
 	return options.MarshalAppend(plain, &statev1.SchemaComments{Comments: comments})
-}
-
-// removeFormerMethods removes the copies of methods that nodes of v0.5.0 publish under each alias. The generator refuses a method that
-// is its own alias.
-func removeFormerMethods(file *descriptorpb.FileDescriptorProto) {
-	for _, service := range file.GetService() {
-		service.Method = slices.DeleteFunc(service.Method, func(m *descriptorpb.MethodDescriptorProto) bool {
-			return slices.Contains(aliasesOf(m), m.GetName())
-		})
-	}
-}
-
-func aliasesOf(m *descriptorpb.MethodDescriptorProto) []string {
-	options, _ := proto.GetExtension(m.GetOptions(), cajunv1.E_Method).(*cajunv1.Method)
-	return options.GetAliases()
 }
 
 func compress(plain []byte) ([]byte, error) {
@@ -107,7 +87,6 @@ func decode(value []byte) (d decoded, err error) {
 	if len(set.GetFile()) == 0 {
 		return d, errors.New("it contains no file")
 	}
-	removeFormerMethods(set.File[len(set.File)-1])
 	registry, err := protodesc.FileOptions{AllowUnresolvable: true}.NewFiles(set)
 	if err != nil {
 		return d, err

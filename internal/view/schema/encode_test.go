@@ -3,12 +3,7 @@ package schema
 import (
 	"bytes"
 	"compress/gzip"
-	"errors"
 	"testing"
-
-	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protodesc"
-	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
@@ -37,41 +32,6 @@ func TestSchemaContainsImports(t *testing.T) {
 	service := main.Services().ByName("Counter")
 	if kind, ok := rpc.DescribeKind(service, "other.Name"); !ok || kind.Name != "other.Name" || kind.Shards != 64 {
 		t.Errorf("DescribeKind returned %+v, %v", kind, ok)
-	}
-}
-
-// TestFormerMethodsAreRemoved reads a schema as nodes of v0.5.0 publish it, with a copy of each method for each of its aliases.
-func TestFormerMethodsAreRemoved(t *testing.T) {
-	file := probev1.File_probe_v1_probe_proto
-	plain, err := describeFile(file, nil)
-	set := new(descriptorpb.FileDescriptorSet)
-	if err = errors.Join(err, proto.Unmarshal(plain, set)); err != nil {
-		t.Fatal(err)
-	}
-	main := set.File[len(set.File)-1]
-	want := proto.CloneOf(main)
-
-	for _, service := range main.GetService() {
-		for _, m := range service.GetMethod() {
-			for _, alias := range aliasesOf(m) {
-				former := proto.CloneOf(m)
-				former.Name = &alias
-				service.Method = append(service.Method, former)
-			}
-		}
-	}
-	if proto.Equal(main, want) {
-		t.Fatal("no method of the file has an alias")
-	}
-
-	plain, err = proto.Marshal(set)
-	if err != nil {
-		t.Fatal(err)
-	}
-	value, _ := compress(plain)
-	d, err := decode(value)
-	if err != nil || !proto.Equal(protodesc.ToFileDescriptorProto(d.main), want) {
-		t.Errorf("this version reads another file: %v", err)
 	}
 }
 

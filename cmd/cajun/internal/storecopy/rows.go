@@ -20,10 +20,7 @@ const pageRows = 2000
 
 // withFirstRows returns a context whose scans return only the first rows of large actors. The names of all rows of the framework
 // begin with a small letter.
-func withFirstRows(ctx context.Context, s state.Store) context.Context {
-	if !state.HasCollections(s) {
-		return ctx
-	}
+func withFirstRows(ctx context.Context) context.Context {
 	return state.WithFirstRows(ctx, &state.FirstRows{Prefixes: strings.Split("abcdefghijklmnopqrstuvwxyz", ""), Limit: scannedRows})
 }
 
@@ -48,13 +45,13 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 		return do(state.RecordRows, rows)
 	}
 	var err error
-	if len(a.Rows) < scannedRows || !state.HasCollections(s) {
+	if len(a.Rows) < scannedRows {
 		err = beside(state.RecordRows, a.Rows)
 	} else {
 		err = eachPageOf(ctx, s, a, collection.Header{ID: state.RecordRows}, beside)
 	}
 	if err == nil && len(headers) > 0 {
-		err = collection.CheckStore(ctx, s)
+		err = state.Check(ctx, s)
 		if err != nil {
 			return fmt.Errorf("an actor has collections, and %w", err)
 		}

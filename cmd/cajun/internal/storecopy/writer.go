@@ -43,7 +43,7 @@ func (w *writer) begin(a state.Actor, version uint64) {
 func (w *writer) put(ctx context.Context, id uint64, rows []state.Row) error {
 	more := size{rows: 1}
 	if id != state.RecordRows {
-		if err := collection.CheckStore(ctx, w.to); err != nil {
+		if err := state.Check(ctx, w.to); err != nil {
 			return fmt.Errorf("an actor has collections, and in the target %w", err)
 		}
 		more = size{collectionRows: 1}

@@ -66,7 +66,7 @@ func (s *step) conclude(value []byte, err error) bool {
 	case err != nil:
 		return s.concludeError(err)
 	case len(value) > process.MaxResult:
-		return s.succeeded(s.run.Process.CheckResult(s.Name, value)) && s.store(value, nil)
+		return s.succeeded(process.CheckResult(s.Name, value)) && s.store(value, nil)
 	}
 	return s.hold(value) || s.store(value, nil)
 }

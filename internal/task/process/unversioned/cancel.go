@@ -165,9 +165,6 @@ func (g *group) compensate(b *Branch) bool {
 	if len(all) == 0 {
 		return false
 	}
-	if !shield.isPast {
-		r.NeedsNewNodes()
-	}
 	g.start(shield, func(process.Branch) error {
 		b.awaitAttempts()
 		shield.runCompensations(all)
@@ -352,7 +349,7 @@ func (s *step) cut() error {
 	delete(r.Plans, s.Name)
 	delete(r.active, s)
 	if s.hasLost && s.Kind != statev1.Step_KIND_CALL && s.Row.GetDueNanos() != 0 && s.Row.GetEndedNanos() == 0 {
-		row := proto.CloneOf(s.Row) // or a node of v0.4.0 would look for its condition
+		row := proto.CloneOf(s.Row)
 		row.EndedNanos = r.NextTime()
 		row.Elapsed = true
 		row.IsCancelled = true
@@ -397,7 +394,7 @@ func (s *step) decide(result *Branch, replayed []uint32) bool {
 	s.setWorking(true)
 	r.Mu.Unlock()
 	var row *statev1.Step
-	err := s.storeGuards()
+	err := s.storeFailure()
 	if err == nil {
 		row, err = r.storeStep(s.Name, func() *statev1.Step {
 			row := s.Ended(strconv.AppendUint(nil, uint64(result.index), 10), nil)

@@ -1,4 +1,4 @@
-// Package unversioned is the engine for processes without a version, which are all those of v0.5.0 and before.
+// Package unversioned is the engine for processes without a version.
 //
 // It is frozen. Their rows do not store that a step has begun, in which order goroutines got their results, or with which code a process has
 // begun. The engine infers that from times, call sites, goroutine profiles and repeated runs, so no further rule can make it exact. Stored

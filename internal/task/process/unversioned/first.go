@@ -133,9 +133,6 @@ func (s *step) noteChoice(all []*Branch, chosen *Branch) (replayed []uint32) {
 		if b != chosen && !b.isSilent {
 			replayed = append(replayed, b.index)
 		}
-		if b != chosen && len(b.compensations) > 0 {
-			r.NeedsNewNodes()
-		}
 	}
 	r.queue = slices.DeleteFunc(r.queue, func(other *step) bool {
 		isWithin := slices.ContainsFunc(all, other.isWithin)

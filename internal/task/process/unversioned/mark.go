@@ -15,7 +15,7 @@ const markPrefix = "is new: "
 
 // isNewSide reports whether a step is the answer true of IsNew. Code that has not asked for it is older than the process, and would
 // run the other side, too. So it blocks unknown steps like any stored step, until the code has reached a later one of its goroutine.
-// An answer of release v0.4.0 has no strand, so nothing would tell when it is passed.
+// For an answer without a strand, nothing would tell when it is passed.
 func isNewSide(s *statev1.Step) bool {
 	return s.GetKind() == statev1.Step_KIND_MARK && !isOldSide(s) && s.GetStrand() != 0
 }

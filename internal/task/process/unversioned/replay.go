@@ -15,7 +15,7 @@ import (
 // A result returns to its goroutine when the code has reached all steps that began before this result existed. So a select and
 // a channel see the results in their first order. A step without a result goes on when the code has reached all stored steps.
 
-// The strands of the method's goroutine, and of the functions of steps. Steps of release v0.3.0 have the strand 0.
+// The strands of the method's goroutine, and of the functions of steps. A stored step may have the strand 0, which is unknown.
 const codeStrand, stepStrand = 1, 2
 
 // replay is how far a run has come among the stored steps.

@@ -35,8 +35,6 @@ type run struct {
 	lessons
 	// root is the branch of the method.
 	root *Branch
-	// isGuarded is true if the guard is stored.
-	isGuarded atomic.Bool
 	// isFailureStored is true if Message.has_failed is stored.
 	isFailureStored atomic.Bool
 	// undoesMethod is true if the next step of an undo has to store Message.has_begun_undo. isUndoStored is true if that is stored.
@@ -139,7 +137,6 @@ func (e *engine) NewDriver(base *process.Run, steps map[string]*statev1.Step) pr
 	}
 	r.isFailureStored.Store(r.Row.GetMessage().GetHasFailed())
 	r.isUndoStored.Store(r.Row.GetMessage().GetHasBegunUndo())
-	r.isGuarded.Store(process.IsGuarded(r.Row))
 	return r
 }
 
@@ -155,7 +152,6 @@ func (r *run) Next(end error) *process.Run {
 	next.hasFixedOrder = taught.hasFixedOrder || r.hasFixedOrder
 	next.known = r.knownOf(next.steps)
 	next.crashed = r.crashed
-	next.isGuarded.Store(r.isGuarded.Load())
 	next.isFailureStored.Store(r.isFailureStored.Load())
 	next.isUndoStored.Store(r.isUndoStored.Load())
 	next.hasRested = r.hasRested || r.Over == process.ErrWaits

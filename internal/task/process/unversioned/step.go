@@ -245,7 +245,7 @@ func (s *step) start() bool {
 		s.Row.Compensations = uint32(len(s.compensations))
 		s.Row.DistinctErrors = r.Process.DistinctErrors()
 		s.markDeferred()
-		s.Row.KnowsCauses = r.HasCauses
+		s.Row.KnowsCauses = true
 		if !r.inner[s.id] {
 			s.Row.Shield = s.shieldName()
 		}
@@ -266,7 +266,7 @@ func (s *step) start() bool {
 	r.IsAsleep = false
 	s.setWorking(true)
 	r.Mu.Unlock()
-	isStored := s.succeeded(s.storeGuards()) && ((!announces && !saves && !wakes) || s.succeeded(r.Commit(r.AwakeChanges)))
+	isStored := s.succeeded(s.storeFailure()) && ((!announces && !saves && !wakes) || s.succeeded(r.Commit(r.AwakeChanges)))
 	if isStored && isFirst {
 		return s.succeeded(r.yieldToPause())
 	}

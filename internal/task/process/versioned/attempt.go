@@ -69,7 +69,7 @@ func (d *driver) apply(o outcome) error {
 		s.setRow(o.row)
 	case s.IsLost(): // its outcome does not count, so it cannot fail the run
 	case o.err == nil && s.Kind == statev1.Step_KIND_STEP:
-		if err := d.Process.CheckResult(s.Name, o.value); err != nil {
+		if err := process.CheckResult(s.Name, o.value); err != nil {
 			return err
 		}
 		d.setResult(s, s.Ended(o.value, nil), false)

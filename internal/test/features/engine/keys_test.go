@@ -143,7 +143,7 @@ func copyKey(t testing.TB, store state.Store, kind, key string, n int) {
 // is killed meanwhile.
 func TestManyKeys(t *testing.T) {
 	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
-		n := rounds(journal.MaxKeys+1, 1_000_000)
+		n := rounds(16<<10+1, 1_000_000)
 		w.seed(n)
 		for i := range int64(50) {
 			w.add(fmt.Sprint("old-", i*int64(n)/50), 1)

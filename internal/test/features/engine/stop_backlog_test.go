@@ -39,31 +39,6 @@ func TestLastHostRunsOneWayCallsAfterTheirDeadline(t *testing.T) {
 	})
 }
 
-func TestBacklogOfAnOlderSenderDelaysAMoveBriefly(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		s := newSeries(t, 2, 200*time.Millisecond)
-		playProtocol5(t, s.Client())
-		s.note(t.Context(), s.Client(), 300)
-		during(100 * time.Millisecond)
-		drained := s.drain(0, time.Minute)
-		during(200 * time.Millisecond)
-
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
-		defer cancel()
-		_, err := roomyCall.Call(ctx, cajun.NewPid(s.Node(1), roomyEchoes, s.key), &probev1.EchoRequest{})
-		if err != nil {
-			t.Error(err)
-		}
-		s.wantDrained(drained)
-
-		want := fmt.Sprintf("calls=%d", s.sent-len(s.runs()))
-		if len(s.log.lines("one-way calls were dropped", want)) != 1 {
-			t.Errorf("want one warning with %s: %q", want, s.log.lines("one-way"))
-		}
-	})
-}
-
 func TestBacklogOfTheLastHostGoesToANewHost(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {

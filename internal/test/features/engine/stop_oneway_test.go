@@ -14,12 +14,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/base/protocol"
-	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // roomyEchoes is the kind Echo with the default size of a mailbox.
@@ -148,15 +145,6 @@ func (s *series) wantAll() []seriesRun {
 		s.t.Errorf("warnings: %q", warnings)
 	}
 	return s.ran
-}
-
-// playProtocol5 lets the other nodes take a node for one of v0.5.0.
-func playProtocol5(t *testing.T, node *cajun.Node) {
-	session := engine.PartsOf(node.Runtime()).Actors().Session.Get()
-	if err := session.Update(t.Context(), func(m *member.Member) { m.Protocol = protocol.V5 }); err != nil {
-		t.Fatal(err)
-	}
-	during(time.Second)
 }
 
 func inBubbles[T any](t *testing.T, cases map[string]T, f func(*testing.T, T)) {
@@ -362,29 +350,5 @@ func TestOneWayCallsStayAfterAFailedDrain(t *testing.T) {
 		during(6 * time.Second)
 		s.note(t.Context(), s.Client(), 1)
 		s.wantAll()
-	})
-}
-
-func TestOneWayCallsWithOlderNodes(t *testing.T) {
-	inBubbles(t, map[string]bool{"sender": true, "next owner": false}, func(t *testing.T, isSender bool) {
-		s := newSeries(t, 2, 200*time.Millisecond)
-		older := s.Node(1)
-		if isSender {
-			older = s.Client()
-		}
-		playProtocol5(t, older)
-
-		s.note(t.Context(), s.Client(), 10)
-		during(100 * time.Millisecond)
-		drained := s.drain(0, 30*time.Second)
-		during(50 * time.Millisecond)
-		s.note(t.Context(), s.Client(), 3)
-		s.wantDrained(drained)
-
-		// An older sender would not wait for forwarded calls.
-		ran := s.wantAll()
-		if hasMoved := ran[len(ran)-1].epoch > ran[0].epoch; hasMoved == isSender {
-			t.Errorf("the last call has run at the next owner: %v", hasMoved)
-		}
 	})
 }

@@ -7,12 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	defaultsv1 "github.com/cajun-go/cajun/internal/test/support/gen/defaults/v1"
@@ -112,20 +110,13 @@ func TestDurableActorIsRenewed(t *testing.T) {
 	})
 }
 
-// TestDurableActorIsPublishedAsActor reads the schema as a gateway does. One of v0.5.0 knows only (cajun.v1.actor).
-func TestDurableActorIsPublishedAsActor(t *testing.T) {
+// TestGatewayKnowsDefaultsOfDurableActor reads the schema as a gateway does.
+func TestGatewayKnowsDefaultsOfDurableActor(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		client := cajuntest.Start(t, 1, new(wallets).host()).Client()
 		kind, err := client.Kind(t.Context(), defaultsv1cajun.WalletKind)
 		if err != nil {
 			t.Fatal(err)
-		}
-
-		want := &cajunv1.Actor{State: "defaults.v1.Coins", Shards: 8, Delivery: cajunv1.Delivery_DELIVERY_EXACTLY_ONCE,
-			Undo: cajunv1.Undo_UNDO_RENEW}
-		got := proto.GetExtension(kind.Descriptor().Options(), cajunv1.E_Actor).(*cajunv1.Actor)
-		if !proto.Equal(got, want) {
-			t.Errorf("the published option is %v, want %v", got, want)
 		}
 
 		for name, want := range map[string]guarantee.Level{"Add": cajun.ExactlyOnce, "Guess": cajun.AtMostOnce} {

@@ -20,12 +20,10 @@ func TestCausesThatAnOldNodeHasPassed(t *testing.T) {
 		"another step began earlier": {&statev1.Step{BeganNanos: 19, EndedNanos: 30}, true},
 	} {
 		row := &statev1.StoredTask{Message: new(statev1.Message)}
-		for _, row := range []*statev1.StoredTask{row, Guarded(row)} {
-			p := &Process{Processes: New(Config{Context: context.Background(), Method: func(string) *Method { return nil }})}
-			r := p.newRun(row, map[string]*statev1.Step{"a": failed, "b": tt.other})
-			if errors.Is(r.ErrorOf("a", failed), io.EOF) != tt.want {
-				t.Errorf("%s: errors.Is is %t", name, !tt.want)
-			}
+		p := &Process{Processes: New(Config{Context: context.Background(), Method: func(string) *Method { return nil }})}
+		r := p.newRun(row, map[string]*statev1.Step{"a": failed, "b": tt.other})
+		if errors.Is(r.ErrorOf("a", failed), io.EOF) != tt.want {
+			t.Errorf("%s: errors.Is is %t", name, !tt.want)
 		}
 	}
 }

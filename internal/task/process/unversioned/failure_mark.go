@@ -3,25 +3,27 @@ package unversioned
 import (
 	"context"
 
+	"google.golang.org/protobuf/proto"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
 )
 
-// This file stores what other nodes and other code must know before a step works.
+// This file stores what other code must know before a step works.
 
-// storeGuards is called before a step works. It stores the guard against old nodes, and Message.has_failed against new code that would go on
+// storeFailure is called before a step works. It stores Message.has_failed against new code that would go on
 // with half of the steps undone. Message.has_begun_undo is against new code that would end without the rest of them.
 // An error is the reason why the run must end.
-func (s *step) storeGuards() error {
+func (s *step) storeFailure() error {
 	r := s.run
 	hasFailed := !r.isFailureStored.Load() && s.undoesProcess()
 	beginsUndo := r.undoesMethod.Load() && !r.isUndoStored.Load() && s.undoesProcess()
-	if (!hasFailed && !beginsUndo && (!r.NeedsGuard.Load() || r.isGuarded.Load())) || r.Search != nil {
+	if (!hasFailed && !beginsUndo) || r.Search != nil {
 		return nil
 	}
 	err := r.Commit(func(_ context.Context, _ process.Actor, row *statev1.StoredTask) ([]journal.Change, error) {
-		row = process.Guarded(row)
+		row = proto.CloneOf(row)
 		row.Message.HasFailed = row.Message.HasFailed || hasFailed
 		row.Message.HasBegunUndo = row.Message.HasBegunUndo || beginsUndo
 		return []journal.Change{journal.PutProcess(r.Process.Number, row)}, nil
@@ -32,7 +34,6 @@ func (s *step) storeGuards() error {
 	if beginsUndo && err == nil {
 		r.isUndoStored.Store(true)
 	}
-	r.isGuarded.Store(err == nil)
 	return err
 }
 
