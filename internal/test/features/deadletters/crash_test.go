@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // wantGivenUp checks that the work with the name "poison" is the only dead letter after this number of crashes.
@@ -253,11 +254,14 @@ func TestPoisonThatCallsWaitFor(t *testing.T) {
 
 // counting counts the commits that store a task, and those among them with a mark.
 type counting struct {
-	state.Store
 	commits, marks atomic.Int64
 }
 
-func (s *counting) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *counting) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
+
+func (s *counting) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		if strings.HasPrefix(c.Actor.Shard.Kind, "crash.") {
 			s.commits.Add(1)
@@ -269,7 +273,7 @@ func (s *counting) Commit(ctx context.Context, commits []state.Commit) error {
 			}
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 func TestHealthyWorkPaysNoCommit(t *testing.T) {
@@ -278,10 +282,8 @@ func TestHealthyWorkPaysNoCommit(t *testing.T) {
 
 // testHealthyWorkPaysNoCommit counts the commits from the begin of a run to its end.
 func testHealthyWorkPaysNoCommit(t *testing.T, sort string) {
-	memory := memstate.New()
-	t.Cleanup(func() { memory.Close() })
-	store := &counting{Store: memory}
-	w := newWorld(t, 1, 0, cajun.WithState(store))
+	store := new(counting)
+	w := newWorld(t, 1, 0, cajun.WithState(store.open()))
 	w.work = func(ctx context.Context, _ string) error { return take(ctx, 5*time.Second) }
 	commits := func(name string, disturb func()) int64 {
 		w.begin(sort, name, name, 0)

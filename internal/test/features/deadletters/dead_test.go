@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -17,11 +16,11 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 type number = wrapperspb.Int64Value
@@ -81,42 +80,41 @@ type post struct {
 
 // losingStore counts the rows of loads, and can lose every third read of an owner.
 type losingStore struct {
-	*memstate.Store
 	loses      atomic.Bool
 	reads      atomic.Int64
 	mu         sync.Mutex
 	largestGot int
 }
 
-func (*losingStore) AllowsRows(state.Store) bool { return true }
+func (s *losingStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Load: s.load, Rows: s.readRows})
+}
 
-func (s *losingStore) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
-	snapshot, err := s.Store.Load(ctx, a, f)
+func (s *losingStore) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+	snapshot, err := next(ctx, a, f)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.largestGot = max(s.largestGot, len(snapshot.Rows))
 	return snapshot, err
 }
 
-func (s *losingStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *losingStore) readRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if q.Fence != (state.Fence{}) && s.loses.Load() && s.reads.Add(1)%3 == 0 {
 		return state.RowPage{}, errors.New("the read is lost")
 	}
-	return s.Store.Rows(ctx, q)
+	return next(ctx, q)
 }
 
 // startPost returns a cluster whose handlers fail.
-func startPost(t *testing.T, to string, wrap func(state.Store) state.Store) *post {
-	p := &post{t: t, to: to, store: &losingStore{Store: memstate.New()}}
+func startPost(t *testing.T, to string) *post {
+	p := &post{t: t, to: to, store: new(losingStore)}
 	p.refuses.Store(true)
 	spawn := func(self *cajun.Self, s *number) (*office, error) { return &office{p, self, s}, nil }
-	p.Cluster = cajuntest.Start(t, 2, cajun.WithState(wrap(p.store)), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+	p.Cluster = cajuntest.Start(t, 2, cajun.WithState(p.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 		cajun.HostWithState(offices, spawn, cajun.Handle(send, (*office).Send), cajun.HandleOneWay(receive, (*office).Receive),
 			cajun.Handle(sum, (*office).Sum), cajun.Handle(shut, (*office).Shut)))
 	return p
 }
-
-func withRows(s state.Store) state.Store { return s }
 
 func (p *post) pid(key string) cajun.Pid { return cajun.NewPid(p.Client(), offices, key) }
 
@@ -182,7 +180,7 @@ func TestManyDeadLetters(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
-				p := startPost(t, to, withRows)
+				p := startPost(t, to)
 				n := 5000
 				if thorough.On() && !bubble.RaceDetector && to == "a" {
 					n = 100_000
@@ -227,7 +225,7 @@ func TestOperatorsWithManyDeadLetters(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		const n = 1100
-		p := startPost(t, "a", withRows)
+		p := startPost(t, "a")
 		p.must(p.fail(n))
 		admin := p.Client().Runtime().Admin()
 		shown, err := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: offices.Name, Key: "a"})
@@ -302,7 +300,7 @@ func TestOperatorsWithManyDeadLetters(t *testing.T) {
 func TestDeadLetterOfAnActorOutsideOfMemory(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		p := startPost(t, "b", withRows)
+		p := startPost(t, "b")
 		p.isSlow.Store(true)
 		_, err := send.Call(t.Context(), p.pid("a"), new(number))
 		p.must(err)
@@ -312,21 +310,5 @@ func TestDeadLetterOfAnActorOutsideOfMemory(t *testing.T) {
 			<-time.After(700 * time.Millisecond)
 		}
 		p.wantDead(perSend)
-	})
-}
-
-// TestDeadLettersWithoutArchive checks that they fill the inbox if the store cannot read rows on demand.
-func TestDeadLettersWithoutArchive(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		p := startPost(t, "a", func(s state.Store) state.Store { return struct{ state.Store }{s} })
-		if err := p.fail(2 * storedtask.MaxInbox); err == nil || !strings.Contains(err.Error(), "has 1024 messages") {
-			t.Fatalf("got %v, want the limit of messages", err)
-		}
-		p.killOwner()
-		p.refuses.Store(false)
-		_, err := p.Client().Runtime().Admin().ResendDeadLetters(t.Context(), new(adminv1.ResendDeadLettersRequest))
-		p.must(err)
-		p.wantSum(1000 * 1001 / 2)
 	})
 }

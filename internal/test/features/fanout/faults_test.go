@@ -28,22 +28,26 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // receiptStore is the store behind the faults.
 type receiptStore struct {
-	*memstate.Store
 	mu sync.Mutex
 	// hasReceipts has the actors whose records have receipts. isDropped is true if a later record has had none.
 	hasReceipts map[state.Actor]bool
 	isDropped   bool
 }
 
-// Commit stores commits, and looks at their records. A node that searches for the result of a commit writes a record, too.
-func (s *receiptStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *receiptStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
+
+// commit stores commits, and looks at their records. A node that searches for the result of a commit writes a record, too.
+func (s *receiptStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	err := s.Store.Commit(ctx, commits)
+	err := next(ctx, commits)
 	for _, c := range commits {
 		if record := new(statev1.ActorRecord); err == nil && !c.Check && c.Actor.Shard.Kind == crowdv1cajun.FanKind && proto.Unmarshal(c.Record, record) == nil {
 			s.isDropped = s.isDropped || (s.hasReceipts[c.Actor] && len(record.GetCallers()) == 0)
@@ -52,8 +56,6 @@ func (s *receiptStore) Commit(ctx context.Context, commits []state.Commit) error
 	}
 	return err
 }
-
-func (s *receiptStore) AllowsRows(outer state.Store) bool { return outer == s }
 
 // crashLog is the log of nodes. It notes whether a third crash has hit one message.
 type crashLog struct{ hasThird atomic.Bool }
@@ -77,12 +79,12 @@ func TestFaults(t *testing.T) {
 func singThroughFaults(t *testing.T, number uint64) {
 	const stages, fans, songs, perStage = 12, 10, 10, 1000 // some stages share a shard, and not all shards fit into a record
 	random := rand.New(rand.NewPCG(number, 1))
-	store := &receiptStore{Store: memstate.New(), hasReceipts: make(map[state.Actor]bool)}
+	store := &receiptStore{hasReceipts: make(map[state.Actor]bool)}
 	stores := faults.NewStores(seed.New(number, 2))
 	stores.SetPace(1500*time.Microsecond, 0)
 	t.Cleanup(stores.Wait)
 	var crashes crashLog
-	c := start(t, 3, cajun.WithState(stores.Connect().State(store)), cajun.WithLogger(slog.New(slog.NewTextHandler(&crashes, nil))))
+	c := start(t, 3, cajun.WithState(stores.Connect().State(store.open())), cajun.WithLogger(slog.New(slog.NewTextHandler(&crashes, nil))))
 	var failed sync.Map
 	c.whenHeard(func(ctx context.Context, f *fan, song int64) error {
 		// Only the last fan fails, because an ordinary message passes a failed one.

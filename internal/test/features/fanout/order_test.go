@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // The functions in this file make handlers of stages. Each stage notes digits in its state, so that a number shows their order.
@@ -259,24 +260,25 @@ func TestOrderBehindFullQueue(t *testing.T) {
 
 // roomlessStore loses the commits of the room while isBroken is true.
 type roomlessStore struct {
-	*memstate.Store
 	isBroken atomic.Bool
 }
 
-func (s *roomlessStore) AllowsRows(outer state.Store) bool { return outer == s }
+func (s *roomlessStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
 
-func (s *roomlessStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *roomlessStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if s.isBroken.Load() && commits[0].Actor.Key == "room" {
 		return errors.New("the commit is lost")
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestLateMember kills the sender before the end of its SendAll is stored. The next owner finds a new member.
 func TestLateMember(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		store := &roomlessStore{Store: memstate.New()}
-		c := start(t, 2, cajun.WithState(store))
+		store := new(roomlessStore)
+		c := start(t, 2, cajun.WithState(store.open()))
 		c.run("room", steps(join("ann"), post(rest(100), note(1))))
 		pass(20 * time.Millisecond)
 		c.run("room", steps(join("bob"), tell("bob", note(2))))

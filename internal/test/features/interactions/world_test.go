@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 type (
@@ -56,7 +57,7 @@ func run(t *testing.T, name string, nodes int, f func(*world), opts ...cajun.Opt
 	}
 	bubble.Test(t, func(t *testing.T) {
 		t.Cleanup(func() { time.Sleep(time.Minute) }) // the store may still sleep
-		w := &world{t: t, ctx: t.Context(), store: &store{Store: memstate.New()}, scripts: []handler{nil},
+		w := &world{t: t, ctx: t.Context(), store: new(store), scripts: []handler{nil},
 			onActivate: map[string]handler{}, onPassivate: map[string]handler{}, onUndo: map[string]handler{}}
 		newCell := func(self *cajun.Self, s *seamsv1.State) (*cell, error) {
 			c := &cell{Self: self, state: s, w: w, items: seamsv1cajun.NewCellCollections(self)}
@@ -65,7 +66,7 @@ func run(t *testing.T, name string, nodes int, f func(*world), opts ...cajun.Opt
 			}
 			return c, nil
 		}
-		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{w}),
+		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store.open()), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{w}),
 			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }, processes{w}),
 			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))), cajun.Options(opts...))
 		if nodes > 1 { // all shards get their owners first, because a later move would run hooks
@@ -301,26 +302,28 @@ func (ps processes) Flow(p *cajun.Process[*cell], s script) error {
 
 // store takes 2 ms for a commit, and refuses all statements, and the states with the word "invalid".
 type store struct {
-	state.Store
 	// failedReads is the number of the next reads of rows that fail, and fullCommits that of the commits without room.
 	failedReads, fullCommits atomic.Int64
 }
 
-func (s *store) Limits() state.Limits {
-	l := s.Store.Limits()
+func (s *store) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit, Rows: s.readRows, Limits: s.limits})
+}
+
+func (s *store) limits(l state.Limits) state.Limits {
 	l.Statements = 256
 	l.SharesStatements = true
 	return l
 }
 
-func (s *store) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *store) readRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if s.failedReads.Add(-1) >= 0 {
 		return state.RowPage{}, errPlanned
 	}
-	return state.RowsOf(ctx, s.Store, q)
+	return next(ctx, q)
 }
 
-func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *store) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	time.Sleep(2 * time.Millisecond)
 	if s.fullCommits.Add(-1) >= 0 {
 		return state.ErrFull
@@ -333,5 +336,5 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 			return &state.StatementError{Actor: c.Actor, Transaction: c.Statements[0].Transaction, Code: "23514", Constraint: "rule", Err: errPlanned}
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestResultsFollowChanges watches from the owner, from another node and from a client.
@@ -120,22 +121,23 @@ func TestOneMoment(t *testing.T) {
 
 // fullStore refuses its commits after some time, while it is full.
 type fullStore struct {
-	*memstate.Store
 	isFull atomic.Bool
 }
 
-func (s *fullStore) AllowsRows(state.Store) bool { return true }
+func (s *fullStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
 
-func (s *fullStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *fullStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if s.isFull.Load() {
 		<-time.After(100 * time.Millisecond)
 		return state.ErrFull
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 func TestOnlyStoredState(t *testing.T) {
-	store := &fullStore{Store: memstate.New()}
+	store := new(fullStore)
 	inWorld(t, func(t *testing.T, w *world) {
 		direct := w.watch(t.Context(), w.room("b").Get, new(text))
 		nested := w.watch(t.Context(), w.room("a").Get, w.with(joining("b")))
@@ -149,7 +151,7 @@ func TestOnlyStoredState(t *testing.T) {
 		w.write("b", "stored")
 		direct.gets("", "stored")
 		nested.gets("", "stored")
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.open()))
 }
 
 // TestWriters changes an actor in each possible way.

@@ -16,30 +16,23 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/processcheck"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// readOnly is a store that fails a test when it is changed.
-type readOnly struct {
-	state.Store
-	t *testing.T
-}
-
-func (readOnly) AllowsRows(state.Store) bool { return true }
-
-func (s readOnly) Bind(context.Context, string) error { s.t.Error("Bind is called"); return nil }
-
-func (s readOnly) Seal(context.Context, []state.Seal) []error {
-	s.t.Error("Seal is called")
-	return nil
-}
-
-func (s readOnly) Commit(context.Context, []state.Commit) error {
-	s.t.Error("Commit is called")
-	return nil
+// readOnly returns a store that fails a test when it is changed.
+func readOnly(t *testing.T, store state.Store) state.Store {
+	return statetest.Wrap(store, statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {
+		switch call.Method {
+		case statetest.Bind, statetest.Seal, statetest.Commit, statetest.Prune:
+			t.Errorf("%s is called", call.Method)
+			return state.ErrInvalid
+		}
+		return nil
+	}})
 }
 
 func (w *world) check(program cajun.Option) (processcheck.Report, error) {
-	return processcheck.Run(w.t.Context(), processcheck.Stored(), cajun.WithState(readOnly{w.store, w.t}), program)
+	return processcheck.Run(w.t.Context(), processcheck.Stored(), cajun.WithState(readOnly(w.t, w.store)), program)
 }
 
 func TestCheckOfAStore(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // each returns n branches.
@@ -228,7 +229,7 @@ func TestWaitsAfterContinue(t *testing.T) {
 				return err
 			}
 			return p.Continue(number(seen + 1))
-		}, mode, cajun.WithState(&slowRemovals{Store: memstate.New()}))
+		}, mode, cajun.WithState(slowRemovals()))
 		time.Sleep(5 * time.Second)
 		if _, err := signal.Call(t.Context(), pid, new(wrappedBool)); err != nil {
 			t.Fatal(err)
@@ -239,12 +240,12 @@ func TestWaitsAfterContinue(t *testing.T) {
 	})
 }
 
-// slowRemovals takes a second for the commits that remove steps.
-type slowRemovals struct{ state.Store }
-
-func (s *slowRemovals) Commit(ctx context.Context, commits []state.Commit) error {
-	if len(commits[0].DeletePrefixes) > 0 {
-		time.Sleep(time.Second)
-	}
-	return s.Store.Commit(ctx, commits)
+// slowRemovals returns a store that takes a second for the commits that remove steps.
+func slowRemovals() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {
+		if len(call.Commits) > 0 && len(call.Commits[0].DeletePrefixes) > 0 {
+			time.Sleep(time.Second)
+		}
+		return nil
+	}})
 }

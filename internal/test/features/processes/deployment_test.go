@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestStoredValuesOfAnotherType has a release that would read the numbers of requests and replies as zero. No start refuses it,
@@ -80,13 +81,14 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 
 // sources keeps the field site of the latest stored step.
 type sources struct {
-	*memstate.Store
 	latest atomic.Uint32
 }
 
-func (*sources) AllowsRows(state.Store) bool { return true }
+func (s *sources) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
 
-func (s *sources) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *sources) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		for _, row := range c.Put {
 			if task := new(statev1.StoredTask); strings.HasPrefix(row.Name, "s/") && proto.Unmarshal(row.Value, task) == nil {
@@ -94,7 +96,7 @@ func (s *sources) Commit(ctx context.Context, commits []state.Commit) error {
 			}
 		}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 func sleepInSecondLine(p *process, _ *wrapperspb.Int64Value) error {
@@ -105,9 +107,8 @@ func sleepInSecondLine(p *process, _ *wrapperspb.Int64Value) error {
 // TestStepHasNoAddress checks what a stored step knows of its place in the code, because another build has to find the same.
 func TestStepHasNoAddress(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		store := &sources{Store: memstate.New()}
-		t.Cleanup(func() { store.Close() })
-		c, pid := start(t, sleepInSecondLine, cajun.WithState(store))
+		store := new(sources)
+		c, pid := start(t, sleepInSecondLine, cajun.WithState(store.open()))
 		sleeps(t, c, pid)
 		want := fnv.New32a()
 		fmt.Fprintln(want, "github.com/cajun-go/cajun/internal/test/features/processes.sleepInSecondLine", 1)

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // deletable is an order that DecideRefund deletes.
@@ -40,8 +41,7 @@ func runOrder(t *testing.T, ends *endings, f orderCode, after func(shopv1cajun.O
 		records := memstate.New()
 		defer records.Close()
 		defer meta.Close()
-		ends.Store = records
-		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(ends), cajun.WithTransport(memlink.NewNetwork().Transport()),
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(ends.wrap(records)), cajun.WithTransport(memlink.NewNetwork().Transport()),
 			shopv1cajun.HostOrder(func(self *cajun.Self, _ *shopv1.OrderState) (*deletable, error) { return &deletable{self: self}, nil }, f))
 		if err != nil {
 			t.Fatal(err)
@@ -101,12 +101,15 @@ func TestNoStepAfterDeletion(t *testing.T) {
 
 // endings notes the steps that a commit stores beside the removal of all steps.
 type endings struct {
-	state.Store
 	left []string
 	seen bool
 }
 
-func (e *endings) Commit(ctx context.Context, commits []state.Commit) error {
+func (e *endings) wrap(inner state.Store) state.Store {
+	return statetest.Wrap(inner, statetest.Hooks{Commit: e.commit})
+}
+
+func (e *endings) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		for _, row := range c.Put {
 			if len(c.DeletePrefixes) > 0 && strings.HasPrefix(row.Name, "s/") {
@@ -115,7 +118,7 @@ func (e *endings) Commit(ctx context.Context, commits []state.Commit) error {
 		}
 		e.seen = e.seen || len(c.DeletePrefixes) > 0
 	}
-	return e.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestSleepAtTheEnd checks that nothing remains of a process whose last step is a sleep.

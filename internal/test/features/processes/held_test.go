@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // commitTime is how long a commit of a countingStore takes.
@@ -24,14 +25,17 @@ const commitTime = time.Millisecond
 
 // countingStore counts the stored commits of orders, and those among them that end a process.
 type countingStore struct {
-	state.Store
 	commits, ends atomic.Int64
 	last          atomic.Pointer[state.Commit]
 }
 
-func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *countingStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
+
+func (s *countingStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	time.Sleep(commitTime)
-	err := s.Store.Commit(ctx, commits)
+	err := next(ctx, commits)
 	for _, c := range commits {
 		if err == nil && c.Actor.Shard.Kind == orders.Name {
 			s.commits.Add(1)
@@ -45,8 +49,7 @@ func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) erro
 // startCounted starts a process on one node that runs it as in production.
 func startCounted(t *testing.T, store *countingStore, f func(*process) error) (*cajuntest.Cluster, cajun.Pid) {
 	t.Helper()
-	store.Store = memstate.New()
-	return startOne(t, f, cajun.WithProcessReplay(false), cajun.WithState(store))
+	return startOne(t, f, cajun.WithProcessReplay(false), cajun.WithState(store.open()))
 }
 
 func TestThreeStepsNeedFourCommits(t *testing.T) {

@@ -102,19 +102,13 @@ func TestShown(t *testing.T) {
 	})
 }
 
-// TestLongHistory runs many processes of one actor. Only a store that cannot read rows on demand limits the number of their records.
-// They leave the store in time, whatever else the actor has.
+// TestLongHistory runs many processes of one actor. Their records leave the store in time, whatever else the actor has.
 func TestLongHistory(t *testing.T) {
 	const n = 250
-	for _, with := range []string{"nothing", "a waiting process", "a dead letter", "a deletion", "a store without rows"} {
+	for _, with := range []string{"nothing", "a waiting process", "a dead letter", "a deletion"} {
 		t.Run(with, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				store := state.Store(memstate.New())
-				want := n
-				if with == "a store without rows" {
-					store = struct{ state.Store }{store}
-					want = 100
-				}
+				store := memstate.New()
 				c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 					switch {
 					case r.GetValue() == n-1:
@@ -133,11 +127,11 @@ func TestLongHistory(t *testing.T) {
 				if with == "a waiting process" || with == "a dead letter" {
 					begin(t, pid, n)
 				}
-				until(t, "all records are listed", func() bool { return listedPast(t, c) == want })
+				until(t, "all records are listed", func() bool { return listedPast(t, c) == n })
 				c.Advance(6 * day)
 				c.Kill(c.Owner(pid))
-				if got := listedPast(t, c); got != want {
-					t.Errorf("%d records are left after 6 days, want %d", got, want)
+				if got := listedPast(t, c); got != n {
+					t.Errorf("%d records are left after 6 days, want %d", got, n)
 				}
 				if with != "a deletion" {
 					c.Advance(2 * day)

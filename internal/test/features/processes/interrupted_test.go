@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file has runs that end in the middle of a step, because an import holds their actor, or their node crashes.
@@ -119,16 +120,19 @@ func TestCancelAfterHoldInFirstStep(t *testing.T) {
 
 // failsOnce is a store whose commits take 2 ms. It refuses the first one with the step "charge" after isArmed is set.
 type failsOnce struct {
-	*memstate.Store
 	isArmed atomic.Bool
 }
 
-func (s *failsOnce) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *failsOnce) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
+
+func (s *failsOnce) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	time.Sleep(2 * time.Millisecond)
 	if strings.Contains(fmt.Sprint(commits), "charge") && s.isArmed.Swap(false) {
 		return &state.ConflictError{Actor: commits[0].Actor}
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 func TestDeploymentAfterHold(t *testing.T) {
@@ -137,7 +141,7 @@ func TestDeploymentAfterHold(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				answered := make(chan struct{}, 2)
-				store := &failsOnce{Store: memstate.New()}
+				store := new(failsOnce)
 				var isDeployed atomic.Bool
 				c, pid := startOne(t, func(p *process) error {
 					if isDeployed.Load() && p.IsNew("provider") {
@@ -147,7 +151,7 @@ func TestDeploymentAfterHold(t *testing.T) {
 					answered <- struct{}{}
 					time.Sleep(5 * time.Millisecond)
 					return errors.Join(err, d.step(p, "deliver", 0))
-				}, cajun.WithProcessReplay(false), cajun.WithState(store))
+				}, cajun.WithProcessReplay(false), cajun.WithState(store.open()))
 				d.want(t, time.Second, "charge")
 				if moment == "held result" {
 					<-answered
@@ -168,7 +172,7 @@ func TestStepBeginsDuringHold(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		goesOn := make(chan struct{})
-		store := &failsOnce{Store: memstate.New()}
+		store := new(failsOnce)
 		var isDeployed atomic.Bool
 		c, pid := startOne(t, func(p *process) error {
 			<-goesOn
@@ -176,7 +180,7 @@ func TestStepBeginsDuringHold(t *testing.T) {
 				return d.step(p, "other charge", 0)
 			}
 			return d.charge(p)
-		}, cajun.WithProcessReplay(false), cajun.WithState(store))
+		}, cajun.WithProcessReplay(false), cajun.WithState(store.open()))
 		time.Sleep(100 * time.Millisecond)
 		store.isArmed.Store(true)
 		time.AfterFunc(time.Millisecond, func() { close(goesOn) })
@@ -303,10 +307,10 @@ func TestFirstStepWithRateStoresNoBegin(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				store := &sources{Store: memstate.New()}
+				store := new(sources)
 				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 10, Per: time.Second}})
-				c := cajuntest.Start(t, 1, cajun.WithState(store), cajun.WithProcessReplay(false),
+				c := cajuntest.Start(t, 1, cajun.WithState(store.open()), cajun.WithProcessReplay(false),
 					cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 						defer func() { _, _ = recover(), d.charge(p) }()
 						if panics {

@@ -47,13 +47,13 @@ func TestRemovalWithArchive(t *testing.T) {
 		crash(l.Cluster)
 		l.call(release, true)
 		l.rest()
-		if lists.Swap(0) != 2 || lookups.Load() > 10 || l.store.CollectionRows() != n {
-			t.Errorf("a load has made %d lookups, and left %d values", lookups.Load(), l.store.CollectionRows())
+		if lists.Swap(0) != 2 || lookups.Load() > 10 || l.store.memory.CollectionRows() != n {
+			t.Errorf("a load has made %d lookups, and left %d values", lookups.Load(), l.store.memory.CollectionRows())
 		}
 		l.must(l.Client().Discard(t.Context(), letters[0]))
 		l.rest()
-		if lists.Swap(0) != 0 || l.store.CollectionRows() != n-1 {
-			t.Errorf("Discard has listed the values, or left %d", l.store.CollectionRows())
+		if lists.Swap(0) != 0 || l.store.memory.CollectionRows() != n-1 {
+			t.Errorf("Discard has listed the values, or left %d", l.store.memory.CollectionRows())
 		}
 		l.call(shred, true)
 		l.wantEnds(0)
@@ -116,8 +116,8 @@ func TestRemovalWithBacklog(t *testing.T) {
 				}
 				l.call(release, true)
 				l.rest()
-				if l.store.CollectionRows() != 9 {
-					t.Errorf("the store has %d rows while the request is needed", l.store.CollectionRows())
+				if l.store.memory.CollectionRows() != 9 {
+					t.Errorf("the store has %d rows while the request is needed", l.store.memory.CollectionRows())
 				}
 				isOver.Store(true)
 				l.wantEnds(n)
@@ -142,8 +142,8 @@ func TestRemovalAfterDiscard(t *testing.T) {
 		l.call(release, true) // the search after this load ends before Discard
 		l.rest()
 		l.store.onRows.Store(nil)
-		if l.store.CollectionRows() != 9 {
-			t.Fatalf("the dead letter has %d pieces", l.store.CollectionRows())
+		if l.store.memory.CollectionRows() != 9 {
+			t.Fatalf("the dead letter has %d pieces", l.store.memory.CollectionRows())
 		}
 		l.must(l.Client().Discard(t.Context(), l.letter()))
 		l.wantEnds(0)

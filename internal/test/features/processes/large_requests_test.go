@@ -65,7 +65,7 @@ func TestLargeRequestsInBacklog(t *testing.T) {
 		if err := translate.Send(ctx, l.pid, request(1)); err == nil || l.store.pieces.Load() != 45 {
 			t.Errorf("the full queue has %d pieces: %v", l.store.pieces.Load(), err)
 		}
-		if pieces := int(l.store.pieces.Load()); l.store.CollectionRows() == pieces {
+		if pieces := int(l.store.pieces.Load()); l.store.memory.CollectionRows() == pieces {
 			t.Fatal("the queue has no backlog")
 		}
 		crash(l.Cluster)
@@ -90,7 +90,7 @@ func TestContinueWithLargeRequest(t *testing.T) {
 		}, mode)
 		l.must(index.Send(t.Context(), l.pid, content(0, mib)))
 		sleeps(t, l.Cluster, l.pid)
-		until(t, "only the values of the last round", func() bool { return l.store.CollectionRows() == 18 })
+		until(t, "only the values of the last round", func() bool { return l.store.memory.CollectionRows() == 18 })
 		l.wantApart(2 << 10)
 		l.call(release, true)
 		l.wantEnds(1)
@@ -147,7 +147,7 @@ func TestLargeAwait(t *testing.T) {
 				}, mode)
 				l.store.failingReads.Store(2)
 				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-				until(t, "only the reply of the parent", func() bool { return l.store.pieces.Load() >= 96 && l.store.CollectionRows() == 32 })
+				until(t, "only the reply of the parent", func() bool { return l.store.pieces.Load() >= 96 && l.store.memory.CollectionRows() == 32 })
 				sleeps(t, l.Cluster, l.pid)
 				l.wantApart(4 << 10)
 				crash(l.Cluster)

@@ -16,7 +16,6 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // This file has large results of steps, and the limits of all large values.
@@ -226,7 +225,7 @@ func TestKillWithinValue(t *testing.T) {
 					l.must(index.Send(t.Context(), l.pid, content(1, size.request)))
 				}
 				sleeps(t, l.Cluster, l.pid)
-				until(t, "only the whole value", func() bool { return l.store.CollectionRows() == 25 })
+				until(t, "only the whole value", func() bool { return l.store.memory.CollectionRows() == 25 })
 				l.call(release, true)
 				l.wantEnds(1)
 			})
@@ -266,7 +265,7 @@ func TestValuesOfDeadLetters(t *testing.T) {
 		for _, i := range []int{1, n - 2} {
 			l.must(l.Client().Discard(t.Context(), letters[i]))
 		}
-		until(t, "the values of the others", func() bool { return len(l.ends) == 2 && l.store.CollectionRows() == 2*(n-4) })
+		until(t, "the values of the others", func() bool { return len(l.ends) == 2 && l.store.memory.CollectionRows() == 2*(n-4) })
 		if fetched.Load() != n {
 			t.Errorf("%d steps have run", fetched.Load())
 		}
@@ -278,35 +277,19 @@ func TestValuesOfDeadLetters(t *testing.T) {
 // TestValueLimits exceeds each limit. The error names it at once, and nothing is stored apart.
 func TestValueLimits(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	for name, c := range map[string]struct {
-		hasCollections bool
-		f              func(*process) error
-		want           string
-	}{
-		"result":                     {true, func(p *process) error { return fetch(p, "x", content(0, 4*mib)) }, "at most 4194304"},
-		"result without collections": {false, func(p *process) error { return fetch(p, "x", content(0, mib)) }, "at most 113664"},
-		"actor without collections": {false, func(p *process) (err error) {
-			for i := 0; err == nil; i++ {
-				err = fetch(p, fmt.Sprint(i), content(0, 100_000))
-			}
-			return err
-		}, `the result of the step "33`},
-		"Continue":                     {true, func(p *process) error { return p.Continue(content(0, 4*mib)) }, "at most 4194304"},
-		"Continue without collections": {false, func(p *process) error { return p.Continue(content(0, mib)) }, "at most 109568"},
+	for name, f := range map[string]func(*process) error{
+		"result":   func(p *process) error { return fetch(p, "x", content(0, 4*mib)) },
+		"Continue": func(p *process) error { return p.Continue(content(0, 4*mib)) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				l := startLibraryOn(t, &valueStore{Store: memstate.New(), hasCollections: c.hasCollections}, func(p *process, _ *blob) error { return c.f(p) },
-					cajun.WithProcessReplay(false))
+				l := startLibrary(t, func(p *process, _ *blob) error { return f(p) }, cajun.WithProcessReplay(false))
 				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-				if letter := l.letter(); letter.Attempts != 1 || !strings.Contains(letter.Reason, c.want) {
+				if letter := l.letter(); letter.Attempts != 1 || !strings.Contains(letter.Reason, "at most 4194304") {
 					t.Errorf("%d attempts: %s", letter.Attempts, letter.Reason)
 				}
-				method := index
-				if c.hasCollections {
-					method = note // it is no process
-				}
-				if err := method.Send(t.Context(), l.pid, content(0, mib)); err == nil || !strings.Contains(err.Error(), "at most 114688") || l.store.pieces.Load() > 0 {
+				err := note.Send(t.Context(), l.pid, content(0, mib)) // it is no process
+				if err == nil || !strings.Contains(err.Error(), "at most 114688") || l.store.pieces.Load() > 0 {
 					t.Errorf("%d pieces: %v", l.store.pieces.Load(), err)
 				}
 			})

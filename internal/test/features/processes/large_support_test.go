@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file has the kind and the store for the tests of large values.
@@ -56,7 +57,7 @@ func (p documentPid) Measure(ctx context.Context, r *blob) (*blob, error) {
 
 // valueStore watches and disturbs the writes and reads of large values.
 type valueStore struct {
-	*memstate.Store
+	memory *memstate.Store
 	// pieces counts the stored ones, and reads the reads of their contents. The next failingReads of these fail.
 	pieces, reads, failingReads atomic.Int64
 	// While isCut is true, commits fail as soon as a piece is stored. cut counts them.
@@ -68,14 +69,14 @@ type valueStore struct {
 	failingWrites atomic.Int64
 	// onRows sees each read first, and may change it.
 	onRows atomic.Pointer[func(*state.RowQuery) error]
-	// hasCollections is false for a store without them.
-	hasCollections bool
 }
 
-func (s *valueStore) AllowsRows(state.Store) bool { return s.hasCollections }
+func (s *valueStore) open() state.Store {
+	return statetest.Wrap(s.memory, statetest.Hooks{Commit: s.commit, Rows: s.readRows})
+}
 
-func (s *valueStore) Commit(ctx context.Context, commits []state.Commit) error {
-	if s.isCut.Load() && s.CollectionRows() > 0 {
+func (s *valueStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+	if s.isCut.Load() && s.memory.CollectionRows() > 0 {
 		s.cut.Add(1)
 		return errors.New("the store is away")
 	}
@@ -92,10 +93,10 @@ func (s *valueStore) Commit(ctx context.Context, commits []state.Commit) error {
 		return errors.New("the store is away")
 	}
 	s.pieces.Add(int64(pieces))
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
-func (s *valueStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *valueStore) readRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if f := s.onRows.Load(); f != nil {
 		if err := (*f)(&q); err != nil {
 			return state.RowPage{}, err
@@ -108,7 +109,7 @@ func (s *valueStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage,
 			return state.RowPage{}, errors.New("the store is away")
 		}
 	}
-	return s.Store.Rows(ctx, q)
+	return next(ctx, q)
 }
 
 // library is a cluster with one node, and one document.
@@ -122,11 +123,7 @@ type library struct {
 }
 
 func startLibrary(t *testing.T, f func(*process, *blob) error, opts ...cajun.Option) *library {
-	return startLibraryOn(t, &valueStore{Store: memstate.New(), hasCollections: true}, f, opts...)
-}
-
-func startLibraryOn(t *testing.T, store *valueStore, f func(*process, *blob) error, opts ...cajun.Option) *library {
-	l := &library{T: t, store: store, ends: make(chan error, 100)}
+	l := &library{T: t, store: &valueStore{memory: memstate.New()}, ends: make(chan error, 100)}
 	run := func(p *process, r *blob) error {
 		err := f(p, r)
 		if err == nil {
@@ -136,11 +133,9 @@ func startLibraryOn(t *testing.T, store *valueStore, f func(*process, *blob) err
 	}
 	handlers := []cajun.Handler[*order]{cajun.HandleProcess(index, run), cajun.Handle(release, (*order).Approve), cajun.Handle(shred, (*order).Remove),
 		cajun.HandleOneWay(note, func(*order, context.Context, *blob) error { return nil }),
-		cajun.HandleProcessWithReply(measure, func(p *process, r *blob) (*blob, error) { return replyTo(r), run(p, r) })}
-	if store.hasCollections {
-		handlers = append(handlers, cajun.HandleProcess(translate, run))
-	}
-	l.Cluster = cajuntest.Start(t, 1, cajun.WithState(store), cajun.Options(opts...), cajun.HostWithState(documents, newOrder, handlers...))
+		cajun.HandleProcessWithReply(measure, func(p *process, r *blob) (*blob, error) { return replyTo(r), run(p, r) }),
+		cajun.HandleProcess(translate, run)}
+	l.Cluster = cajuntest.Start(t, 1, cajun.WithState(l.store.open()), cajun.Options(opts...), cajun.HostWithState(documents, newOrder, handlers...))
 	l.pid = cajun.NewPid(l.Client(), documents, "a")
 	return l
 }
@@ -174,7 +169,7 @@ func (l *library) letter() cajun.DeadLetter {
 
 // stored returns the rows beside the record of the document.
 func (l *library) stored() []state.Row {
-	all, err := l.store.Scan(l.Context(), state.Shard{Kind: documents.Name}, "", 1)
+	all, err := l.store.memory.Scan(l.Context(), state.Shard{Kind: documents.Name}, "", 1)
 	l.must(err)
 	if len(all) == 0 {
 		return nil
@@ -193,7 +188,7 @@ func (l *library) wantEnds(n int) {
 		headers, err := collection.HeadersIn(l.stored(), nil)
 		l.must(err)
 		_, exists := headers.Live(collection.ValuesNumber)
-		return l.store.CollectionRows() == 0 && !exists && !headers.HaveGaps()
+		return l.store.memory.CollectionRows() == 0 && !exists && !headers.HaveGaps()
 	})
 }
 
@@ -204,8 +199,8 @@ func (l *library) wantApart(most int) {
 	for _, row := range l.stored() {
 		size += len(row.Value)
 	}
-	if cached := gauge(l.T, l.Node(0), "cajun_rows_cache"); size > most || cached > 64<<10 || l.store.CollectionRows() == 0 {
-		l.Errorf("the actor has %d bytes, the cache %v, and the store has %d pieces", size, cached, l.store.CollectionRows())
+	if cached := gauge(l.T, l.Node(0), "cajun_rows_cache"); size > most || cached > 64<<10 || l.store.memory.CollectionRows() == 0 {
+		l.Errorf("the actor has %d bytes, the cache %v, and the store has %d pieces", size, cached, l.store.memory.CollectionRows())
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file checks the gaps between many results of goroutines. Thousands of gaps take seconds. To need fewer, the code of some tests sleeps
@@ -138,11 +139,14 @@ func TestRivalBehindManyResults(t *testing.T) {
 	})
 }
 
-type tardyStore struct{ state.Store }
-
-func (s tardyStore) Commit(ctx context.Context, commits []state.Commit) error {
-	spend(ctx, 500*time.Millisecond)
-	return s.Store.Commit(ctx, commits)
+// tardyStore returns a store that takes half a second for a commit.
+func tardyStore() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Before: func(ctx context.Context, call statetest.Call) error {
+		if call.Method == statetest.Commit {
+			spend(ctx, 500*time.Millisecond)
+		}
+		return nil
+	}})
 }
 
 // TestSleepEndsDuringCommit has a time limit that ends after a step, and before its result is stored.
@@ -165,7 +169,7 @@ func TestSleepEndsDuringCommit(t *testing.T) {
 					return err
 				}
 				return y.pay(p, order)
-			}, func() cajun.Option { return cajun.WithState(tardyStore{memstate.New()}) })
+			}, func() cajun.Option { return cajun.WithState(tardyStore()) })
 		})
 	}
 }

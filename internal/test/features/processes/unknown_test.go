@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // play runs the code that a text describes. Its words are steps. A first letter gives the sort: ~ is a sleep of a day, ? a step with
@@ -147,19 +148,15 @@ func TestDeployments(t *testing.T) {
 		if !strings.ContainsAny(c.old, "|/") { // that release does not tell goroutines apart
 			t.Run(name+", stored by v0.3.0", func(t *testing.T) {
 				fakeTime(t, func(t *testing.T) {
-					records := memstate.New()
-					t.Cleanup(func() { records.Close() })
-					test(t, cajun.WithState(format3{records}))
+					test(t, cajun.WithState(statetest.Wrap(memstate.New(), statetest.Hooks{Commit: commitInFormat3})))
 				})
 			})
 		}
 	}
 }
 
-// format3 stores steps as release v0.3.0 does: without their goroutines, and without those that have only failed.
-type format3 struct{ state.Store }
-
-func (f format3) Commit(ctx context.Context, commits []state.Commit) error {
+// commitInFormat3 stores steps as release v0.3.0 does: without their goroutines, and without those that have only failed.
+func commitInFormat3(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	commits = slices.Clone(commits)
 	for i, c := range commits {
 		commits[i].Put = nil
@@ -175,7 +172,7 @@ func (f format3) Commit(ctx context.Context, commits []state.Commit) error {
 			commits[i].Put = append(commits[i].Put, row)
 		}
 	}
-	return f.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // TestReplacedStepWasRunning replaces a step behind IsNew while it runs. It may have had its effect, so the process is an old one.

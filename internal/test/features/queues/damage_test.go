@@ -53,7 +53,7 @@ func TestDamagedBacklog(t *testing.T) {
 				if got := s.status(s.method(0)); got.Length != 0 || got.Blocked {
 					s.t.Fatalf("the status: %+v", got)
 				}
-			}, cajun.WithState(store))
+			}, cajun.WithState(store.open()))
 		})
 	}
 }

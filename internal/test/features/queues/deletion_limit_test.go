@@ -18,19 +18,21 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // inflated returns the name of each row beside a record 5,000 times, if it has a prefix.
 type inflated struct {
-	*memstate.Store
 	prefix journal.TaskSort
 	reads  atomic.Int32
 }
 
-func (*inflated) AllowsRows(state.Store) bool { return true }
+func (s *inflated) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Rows: s.readRows})
+}
 
-func (s *inflated) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	page, err := s.Store.Rows(ctx, q)
+func (s *inflated) readRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
+	page, err := next(ctx, q)
 	if q.KeysOnly && q.Collection == state.RecordRows && q.Spans[0].From == string(s.prefix) {
 		s.reads.Add(1)
 		page.Rows = slices.Repeat(page.Rows, 5000)
@@ -54,7 +56,7 @@ func deleteWorker(ctx context.Context, a *queues.Worker) error { return a.Delete
 // TestDeletionOfManyEndedProcesses is refused, also on the next owner, until their records have left.
 func TestDeletionOfManyEndedProcesses(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	store := &inflated{Store: memstate.New(), prefix: journal.EndedProcess}
+	store := &inflated{prefix: journal.EndedProcess}
 	inWorld(t, func(w world) {
 		w.send(w.worker.Wide, 1)
 		w.Advance(time.Second)
@@ -71,7 +73,7 @@ func TestDeletionOfManyEndedProcesses(t *testing.T) {
 		w.Advance(time.Hour)
 		w.check(w.handle("w", deleteWorker))
 		w.wantDone()
-	}, cajun.WithState(store), cajun.WithProcessHistory(10*time.Minute))
+	}, cajun.WithState(store.open()), cajun.WithProcessHistory(10*time.Minute))
 }
 
 // TestDeletionOfManyDeadProcesses counts the steps of the dead letters in the archive.
@@ -86,5 +88,5 @@ func TestDeletionOfManyDeadProcesses(t *testing.T) {
 			w.check(w.client.Discard(w.t.Context(), letter))
 		}
 		w.check(w.handle("w", deleteWorker))
-	}, cajun.WithState(&inflated{Store: memstate.New(), prefix: journal.Step}))
+	}, cajun.WithState((&inflated{prefix: journal.Step}).open()))
 }

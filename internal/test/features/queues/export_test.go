@@ -19,23 +19,25 @@ import (
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // beforeBacklog calls a function before the next read of a backlog by somebody who does not own the actor.
 type beforeBacklog struct {
-	*memstate.Store
 	next atomic.Pointer[func()]
 }
 
-func (*beforeBacklog) AllowsRows(state.Store) bool { return true }
+func (s *beforeBacklog) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Rows: s.readRows})
+}
 
-func (s *beforeBacklog) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
+func (s *beforeBacklog) readRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
 	if q.Fence == (state.Fence{}) && q.Collection != state.RecordRows {
 		if f := s.next.Swap(nil); f != nil {
 			(*f)()
 		}
 	}
-	return s.Store.Rows(ctx, q)
+	return next(ctx, q)
 }
 
 // tenant is a home whose actors have paused queues.
@@ -53,9 +55,9 @@ func inTenant(t *testing.T, jobs map[string]int64, test func(tenant)) {
 		kind := &cajun.Kind{Name: "queues.v1.Tenant", Home: "tenant", Shards: 4, Delivery: guarantee.ExactlyOnce}
 		strict := cajun.NewOneWay[*queuesv1.Job](kind, "Strict", cajun.MethodOptions{Queue: &cajun.QueueOptions{StrictOrder: true}})
 		p := new(queues.Program)
-		store := &beforeBacklog{Store: memstate.New()}
+		store := new(beforeBacklog)
 		host := cajun.HostWithState(kind, p.NewWorker, cajun.HandleOneWay(strict, (*queues.Worker).Strict))
-		w := world{t: t, Program: p, Cluster: cajuntest.Start(t, 2, host, cajun.WithState(store))}
+		w := world{t: t, Program: p, Cluster: cajuntest.Start(t, 2, host, cajun.WithState(store.open()))}
 		w.client = w.Client()
 		queue := func(key string) method {
 			return queues.Sender{Method: strict, Pid: cajun.NewPid(w.client, kind, key)}.Send

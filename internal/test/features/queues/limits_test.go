@@ -177,7 +177,7 @@ func TestLimitsKeepAnActorWithoutState(t *testing.T) {
 		if len(store.names(w.t)) > 0 {
 			w.t.Fatalf("the store still has %q", store.names(w.t))
 		}
-	}, cajun.WithState(store))
+	}, cajun.WithState(store.open()))
 }
 
 // limit sets the limits of the first method.

@@ -16,21 +16,23 @@ import (
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file has the faults of TestModel.
 
 // jobStore is the store behind the faults.
 type jobStore struct {
-	*memstate.Store
 	// stored has the numbers of the jobs that the store has got in a front, in a backlog or as a process.
 	stored sync.Map
 }
 
-func (s *jobStore) AllowsRows(state.Store) bool { return true }
+func (s *jobStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
 
-func (s *jobStore) Commit(ctx context.Context, commits []state.Commit) error {
-	if err := s.Store.Commit(ctx, commits); err != nil {
+func (s *jobStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
+	if err := next(ctx, commits); err != nil {
 		return err
 	}
 	note := func(row state.Row) {

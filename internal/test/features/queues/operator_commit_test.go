@@ -16,6 +16,7 @@ import (
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file tests what jobs do while the request of an operator is being committed.
@@ -24,18 +25,19 @@ const commitTime = 100 * time.Millisecond
 
 // slowStore takes commitTime for each commit, and can refuse it after that.
 type slowStore struct {
-	*memstate.Store
 	isFull atomic.Bool
 }
 
-func (s *slowStore) AllowsRows(state.Store) bool { return true }
+func (s *slowStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
 
-func (s *slowStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *slowStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	time.Sleep(commitTime)
 	if s.isFull.Load() {
 		return state.ErrFull
 	}
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
 // slowQueue is one queue on a node with a slowStore.
@@ -53,7 +55,7 @@ type slowQueue struct {
 
 // newSlowQueue starts the node. Job 1 returns firstErr, and the others succeed.
 func newSlowQueue(t *testing.T, r rules, firstErr error) *slowQueue {
-	q := &slowQueue{t: t, store: &slowStore{Store: memstate.New()}}
+	q := &slowQueue{t: t, store: new(slowStore)}
 	p := newProgram(func(_ context.Context, job *queuesv1.Job) error {
 		q.mu.Lock()
 		defer q.mu.Unlock()
@@ -64,7 +66,7 @@ func newSlowQueue(t *testing.T, r rules, firstErr error) *slowQueue {
 		return nil
 	}, nil, r)
 
-	q.node = cajuntest.Start(t, 1, p.host, cajun.WithState(q.store), cajun.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
+	q.node = cajuntest.Start(t, 1, p.host, cajun.WithState(q.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
 	q.kind = p.kind.Name
 	q.add = p.to(q.node, 0)
 	q.Queue = cajun.QueueOf(q.add)

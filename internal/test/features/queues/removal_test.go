@@ -32,7 +32,7 @@ func TestActorWithoutStateLeavesTheStore(t *testing.T) {
 				if got, want := len(w.Runs("Pass")), map[string]int{"run": 140, "clear": 4}[end]; got != want {
 					w.t.Fatalf("%d runs, want %d", got, want)
 				}
-			}, cajun.WithState(store))
+			}, cajun.WithState(store.open()))
 		})
 	}
 }

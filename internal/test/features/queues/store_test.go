@@ -23,33 +23,35 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
-	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/etcdstate"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/pgstate"
 	"github.com/cajun-go/cajun/state/spread"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
 
 // watchedStore notes what is stored, and lets a test change what is read.
 type watchedStore struct {
-	*memstate.Store
-	mu sync.Mutex
+	memory *memstate.Store
+	mu     sync.Mutex
 	// actors has the actors with a queue, and backlogs the IDs of their collections.
 	actors   map[state.Actor]bool
 	backlogs map[uint64]bool
 	damage   func([]state.Row) []state.Row
 }
 
-func newWatchedStore() *watchedStore {
-	return &watchedStore{Store: memstate.New(), actors: make(map[state.Actor]bool), backlogs: make(map[uint64]bool)}
+func (s *watchedStore) open() state.Store {
+	return statetest.Wrap(s.memory, statetest.Hooks{Commit: s.commit, Rows: s.readRows})
 }
 
-func (s *watchedStore) AllowsRows(state.Store) bool { return true }
+func newWatchedStore() *watchedStore {
+	return &watchedStore{memory: memstate.New(), actors: make(map[state.Actor]bool), backlogs: make(map[uint64]bool)}
+}
 
-func (s *watchedStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *watchedStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.mu.Lock()
 	for _, c := range commits {
 		for _, change := range c.Collections {
@@ -58,11 +60,11 @@ func (s *watchedStore) Commit(ctx context.Context, commits []state.Commit) error
 		}
 	}
 	s.mu.Unlock()
-	return s.Store.Commit(ctx, commits)
+	return next(ctx, commits)
 }
 
-func (s *watchedStore) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, error) {
-	page, err := s.Store.Rows(ctx, q)
+func (s *watchedStore) readRows(ctx context.Context, q state.RowQuery, next statetest.RowsFunc) (state.RowPage, error) {
+	page, err := next(ctx, q)
 	if s.damage != nil && (collection.Header{ID: q.Collection}).IsBacklog() {
 		page.Rows = s.damage(slices.Clone(page.Rows))
 	}
@@ -76,7 +78,7 @@ func (s *watchedStore) names(t *testing.T) (names []string) {
 	defer s.mu.Unlock()
 	for a := range s.actors {
 		for _, id := range append(slices.Sorted(maps.Keys(s.backlogs)), state.RecordRows) {
-			page, err := s.Store.Rows(t.Context(), state.RowQuery{Actor: a, Collection: id, Spans: []state.Span{state.AllKeys()}, Limit: 1000})
+			page, err := s.memory.Rows(t.Context(), state.RowQuery{Actor: a, Collection: id, Spans: []state.Span{state.AllKeys()}, Limit: 1000})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -114,19 +116,7 @@ func TestStoredNames(t *testing.T) {
 		if front := slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, "w/") || len(name) != 10 }); len(front) != 65 {
 			s.t.Errorf("the front has the rows %q", front)
 		}
-	}, cajun.WithState(store))
-}
-
-func TestStoreWithoutCollectionsIsRefused(t *testing.T) {
-	meta := memmeta.New()
-	defer meta.Close()
-	node, err := cajun.Start(t.Context(), new(queues.Program).Host(), cajun.WithMetadata(meta), cajun.WithState(struct{ state.Store }{memstate.New()}))
-	if err == nil {
-		node.Close()
-	}
-	if err == nil || !strings.Contains(err.Error(), "has queues, which are collections") {
-		t.Fatalf("Start returns %v", err)
-	}
+	}, cajun.WithState(store.open()))
 }
 
 // TestRealStores works off backlogs of small and of large elements in each store, with a kill in the middle.

@@ -27,8 +27,6 @@ const commitTime = 10 * time.Millisecond
 
 // rowStore knows which rows it has, and lets commits fail.
 type rowStore struct {
-	*memstate.Store
-
 	mu      sync.Mutex
 	rows    map[string]bool
 	commits int
@@ -36,9 +34,11 @@ type rowStore struct {
 	fault func(number int, c state.Commit) (isStored bool, _ error)
 }
 
-func (*rowStore) AllowsRows(state.Store) bool { return true }
+func (s *rowStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
 
-func (s *rowStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *rowStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	time.Sleep(commitTime)
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -51,7 +51,7 @@ func (s *rowStore) Commit(ctx context.Context, commits []state.Commit) error {
 			return fault
 		}
 	}
-	if err := s.Store.Commit(ctx, commits); err != nil {
+	if err := next(ctx, commits); err != nil {
 		return err
 	}
 
@@ -102,8 +102,7 @@ type factory struct {
 // inFactory runs a test whose jobs have this code. Their method has a queue, unless atOnce is 0.
 func inFactory(t *testing.T, atOnce int, job func(f *factory, p *process, n int) error, test func(f *factory)) {
 	bubble.Test(t, func(t *testing.T) {
-		f := &factory{t: t, store: &rowStore{Store: memstate.New(), rows: make(map[string]bool)}, attempts: make(map[string]int)}
-		t.Cleanup(func() { f.store.Close() })
+		f := &factory{t: t, store: &rowStore{rows: make(map[string]bool)}, attempts: make(map[string]int)}
 		options := cajun.MethodOptions{Version: 1, OldestVersion: 1}
 		if atOnce > 0 {
 			options.Queue = &cajun.QueueOptions{AtOnce: atOnce}
@@ -113,7 +112,7 @@ func inFactory(t *testing.T, atOnce int, job func(f *factory, p *process, n int)
 				n, _ := strconv.Atoi(req.GetValue())
 				return job(f, p, n)
 			}))
-		f.Cluster = cajuntest.Start(t, 0, cajun.WithState(f.store), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+		f.Cluster = cajuntest.Start(t, 0, cajun.WithState(f.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 			cajun.WithProcessReplay(false))
 		f.Add(f.program)
 		test(f)

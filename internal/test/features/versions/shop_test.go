@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file has a kind whose methods are declared by hand, because each test deploys its own versions of them.
@@ -89,7 +90,6 @@ func (p orderPid) Signal(ctx context.Context, req *text) (*structpb.Struct, erro
 
 // countingStore counts commits, and lets each one take some time.
 type countingStore struct {
-	*memstate.Store
 	commits, delay atomic.Int64
 
 	// rows has the names of all rows that it has stored.
@@ -97,12 +97,14 @@ type countingStore struct {
 	rows []string
 }
 
-func (*countingStore) AllowsRows(state.Store) bool { return true }
+func (s *countingStore) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
+}
 
-func (s *countingStore) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *countingStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.commits.Add(1)
 	time.Sleep(time.Duration(s.delay.Load()))
-	if err := s.Store.Commit(ctx, commits); err != nil {
+	if err := next(ctx, commits); err != nil {
 		return err
 	}
 
@@ -145,9 +147,8 @@ func inPlainShop(t *testing.T, f func(s *shop)) {
 
 func inShopWith(t *testing.T, f func(s *shop), options ...cajun.Option) {
 	bubble.Test(t, func(t *testing.T) {
-		store := &countingStore{Store: memstate.New()}
-		t.Cleanup(func() { store.Close() })
-		c := cajuntest.Start(t, 0, cajun.WithState(store), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...))
+		store := new(countingStore)
+		c := cajuntest.Start(t, 0, cajun.WithState(store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...))
 		s := &shop{Cluster: c, t: t, store: store, node: -1}
 		s.options.Retry.MaxBackoff = 2 * time.Second
 		f(s)

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const kind = "rooms.v1.Room"
@@ -38,8 +39,6 @@ type fault func(ctx context.Context, commit func() error) error
 
 // store notes what the commits of rooms contain, and lets a test disturb them.
 type store struct {
-	*memstate.Store
-
 	mu    sync.Mutex
 	fault fault
 	// scores has the scores that the commits of each room have stored, in their order.
@@ -47,37 +46,36 @@ type store struct {
 	transactions int
 }
 
-func (s *store) AllowsRows(state.Store) bool { return true }
+func (s *store) open() state.Store {
+	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit, Limits: s.limits})
+}
 
-func (s *store) AllowsBulkReads(state.Store) bool { return true }
-
-// Limits allows SQL statements, which the store accepts without an effect.
-func (s *store) Limits() state.Limits {
-	limits := s.Store.Limits()
+// limits allows SQL statements, which the store accepts without an effect.
+func (s *store) limits(limits state.Limits) state.Limits {
 	limits.Statements = 16
 	return limits
 }
 
-func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *store) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.mu.Lock()
 	f := s.fault
 	s.mu.Unlock()
 
-	commit := func() error { return s.commit(commits) }
+	commit := func() error { return s.apply(commits, next) }
 	if f != nil {
 		return f(ctx, commit)
 	}
 	return commit()
 }
 
-func (s *store) commit(commits []state.Commit) error {
+func (s *store) apply(commits []state.Commit, next statetest.CommitFunc) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	commits = slices.Clone(commits)
 	for i := range commits {
 		commits[i].Statements = nil
 	}
-	if err := s.Store.Commit(context.Background(), commits); err != nil {
+	if err := next(context.Background(), commits); err != nil {
 		return err
 	}
 
@@ -147,7 +145,7 @@ type world struct {
 func inWorld(t *testing.T, nodes int, test func(*world), opts ...cajun.Option) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := &world{T: t, store: &store{Store: memstate.New(), scores: make(map[string][]int64)}, scripts: make(map[string]script)}
+		w := &world{T: t, store: &store{scores: make(map[string][]int64)}, scripts: make(map[string]script)}
 		spawn := func(self *cajun.Self, s *roomsv1.RoomState) (*room, error) {
 			return &room{w: w, self: self, state: s, rows: roomsv1cajun.NewRoomCollections(self)}, nil
 		}
@@ -156,7 +154,7 @@ func inWorld(t *testing.T, nodes int, test func(*world), opts ...cajun.Option) {
 			return nil
 		})
 		logger := slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))
-		w.cluster = cajuntest.Start(t, nodes, roomsv1cajun.HostRoom(spawn, w), cajun.WithState(w.store), cajun.WithLogger(logger), runsOnce,
+		w.cluster = cajuntest.Start(t, nodes, roomsv1cajun.HostRoom(spawn, w), cajun.WithState(w.store.open()), cajun.WithLogger(logger), runsOnce,
 			cajun.Options(opts...))
 		for i := range 8 { // until the client knows the owners of the shards, its calls can take time
 			w.wantScore("warm-up "+strconv.Itoa(i), 0)

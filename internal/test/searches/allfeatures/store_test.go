@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // A store is the state store behind the faults. It notes which runs each commit stores. So the checks know what has happened to
@@ -22,7 +23,6 @@ import (
 //
 // A cell has its latest run in its state, and that run knows the one before. A run that leaves no state adds a proof to its commit.
 type store struct {
-	*memstate.Store
 	w *world
 	// guards can refuse commits, and observers see those that are stored. Both run with the locked trace.
 	guards    []func([]state.Commit) error
@@ -33,6 +33,23 @@ type store struct {
 	// emptied has the moment at which the state of a run was replaced by none.
 	emptied map[*run]moment
 }
+
+func (s *store) open() state.Store {
+	var inner state.Store = memstate.New()
+	if !s.isLikePostgres() {
+		inner = unpruned{inner}
+	}
+	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit, Limits: s.limits})
+}
+
+// isLikePostgres is true in half of the histories. Their store prunes idempotency keys, and takes large commits.
+func (s *store) isLikePostgres() bool { return s.w.seed%2 == 1 }
+
+// unpruned hides that a store is a state.Pruner, which etcd is not.
+type unpruned struct{ state.Store }
+
+func (unpruned) AllowsRows(state.Store) bool      { return true }
+func (unpruned) AllowsBulkReads(state.Store) bool { return true }
 
 const (
 	proofPrefix = "proof of run "
@@ -59,15 +76,9 @@ func numberAfter(text, prefix string) (number int64) {
 	return number
 }
 
-func (s *store) AllowsRows(state.Store) bool { return true }
-
-// AllowsPruning lets half of the histories treat idempotency keys as PostgreSQL does.
-func (s *store) AllowsPruning(state.Store) bool { return s.w.seed%2 == 1 }
-
-// Limits allows statements, as PostgreSQL does.
-func (s *store) Limits() state.Limits {
-	l := s.Store.Limits()
-	if s.w.seed%2 == 1 {
+// limits allows statements, as PostgreSQL does.
+func (s *store) limits(l state.Limits) state.Limits {
+	if s.isLikePostgres() {
 		l.Bytes = 4 << 20 // as in PostgreSQL, so the replies to nodes are in the records
 	}
 	l.Statements = 256
@@ -75,7 +86,7 @@ func (s *store) Limits() state.Limits {
 	return l
 }
 
-func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
+func (s *store) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	s.w.mu.Lock()
 	defer s.w.mu.Unlock()
 	var plain, checks []state.Commit
@@ -85,12 +96,12 @@ func (s *store) Commit(ctx context.Context, commits []state.Commit) error {
 	}
 	for _, guard := range s.guards {
 		if err := guard(commits); err != nil {
-			err = cmp.Or(s.Store.Commit(ctx, checks), err) // a database compares the versions first
+			err = cmp.Or(next(ctx, checks), err) // a database compares the versions first
 			s.w.note("commit refused:", err)
 			return err
 		}
 	}
-	if err := s.Store.Commit(ctx, plain); err != nil {
+	if err := next(ctx, plain); err != nil {
 		s.w.note("commit refused:", err)
 		return err
 	}

@@ -22,7 +22,6 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/metadata/memmeta"
-	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // A world is the cluster of one history, with all that is known about it.
@@ -84,7 +83,7 @@ func newWorld(number uint64, choose func(name string, isDrawn bool) bool) *world
 		commit: faults.Pick(r, 400*time.Microsecond, 2*time.Millisecond, 8*time.Millisecond),
 		delay:  faults.Pick(r, 0, 100*time.Microsecond, time.Millisecond)}
 	w.start, w.pause = time.Now(), w.commit*faults.Pick[time.Duration](r, 1, 10, 50)
-	w.store = &store{Store: memstate.New(), w: w, states: map[string]*promisesv1.CellState{}, changes: map[string][]*run{},
+	w.store = &store{w: w, states: map[string]*promisesv1.CellState{}, changes: map[string][]*run{},
 		emptied: map[*run]moment{}}
 	for i := range 3 + r.IntN(5) {
 		w.cells = append(w.cells, fmt.Sprintf("%c/cell%d", 'a'+r.IntN(4), i))
@@ -183,7 +182,7 @@ func (w *world) startNodes(t *testing.T) {
 		w.stores.Wait()
 		metadata.Close()
 	})
-	w.cluster = cajuntest.Start(t, 0, cajun.WithState(connection.State(w.store)), cajun.WithMetadata(connection.Metadata(metadata)),
+	w.cluster = cajuntest.Start(t, 0, cajun.WithState(connection.State(w.store.open())), cajun.WithMetadata(connection.Metadata(metadata)),
 		cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	for i := range w.nodes {
 		log := slog.New(slog.NewTextHandler(logWriter{w}, &slog.HandlerOptions{Level: slog.LevelWarn}))
