@@ -146,7 +146,7 @@ func checkStates(cmd *cobra.Command, connect operate.Connector, dir string, clus
 			return c, err
 		}
 		defer client.Close()
-		running, err := readCluster(cmd.Context(), client, doctor.KindNames(cmd.Context(), dir))
+		running, err := readCluster(cmd.Context(), client)
 		if err != nil {
 			return c, err
 		}

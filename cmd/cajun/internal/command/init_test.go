@@ -97,7 +97,7 @@ func TestInitWithEtcd(t *testing.T) {
 	if out, err := f.Try("go run ."); err == nil || !strings.Contains(out, "cajun state copy --from data") {
 		t.Errorf("before the copy: %v, %s", err, out)
 	}
-	f.Run(`cajun state copy --from data --to "etcd://$ETCD_ENDPOINTS"`)
+	f.Run(`cajun state copy --from data --to "etcd://$ETCD_ENDPOINTS" --yes`)
 	if got, want := f.Run("go run ."), "apples: 5\npears: 3\napples: 6\n"; got != want {
 		t.Errorf("after the copy, the program prints\n%s\nwant\n%s", got, want)
 	}

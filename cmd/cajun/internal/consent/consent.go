@@ -43,18 +43,6 @@ func Ask(cmd *cobra.Command, question Question) error {
 	})
 }
 
-// AskWithoutException is Ask for a new form of a command that scripts may run without --yes. This form needs the flag.
-func AskWithoutException(cmd *cobra.Command, question Question) error {
-	if !IsGiven(cmd) && !human.IsTerminal(cmd.InOrStdin()) {
-		return errNoTerminal()
-	}
-	return Ask(cmd, question)
-}
-
-func errNoTerminal() error {
-	return errors.New("nothing was changed, because there is no terminal to ask for confirmation: add --yes")
-}
-
 // AskUntilCancelled is Ask for a command that has to clean up after Ctrl-C, at the question or later. A read that is cancelled ends only
 // with the process.
 func AskUntilCancelled(cmd *cobra.Command, question Question) error {
@@ -76,10 +64,7 @@ func ask(cmd *cobra.Command, question Question, await func(read func() string) (
 	}
 	in := cmd.InOrStdin()
 	if !human.IsTerminal(in) {
-		if ranUnasked(cmd) {
-			return nil
-		}
-		return errNoTerminal()
+		return errors.New("nothing was changed, because there is no terminal to ask for confirmation: add --yes")
 	}
 	text, err := question()
 	if err != nil {
@@ -98,15 +83,4 @@ func ask(cmd *cobra.Command, question Question, await func(read func() string) (
 		return nil
 	}
 	return errors.New("nothing was changed")
-}
-
-// ranUnasked reports whether a command had no flag --yes in v0.3. Scripts of that time run it without a terminal and without
-// the flag, and must keep working. The list never grows.
-func ranUnasked(cmd *cobra.Command) bool {
-	switch strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ") {
-	case "passivate", "refresh", "dead resend", "approvals refuse", "processes retry", "processes skip",
-		"timers pause", "timers resume", "timers skip", "timers run", "state check", "state copy":
-		return true
-	}
-	return false
 }

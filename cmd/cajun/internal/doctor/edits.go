@@ -47,11 +47,11 @@ func editsOf(k projectKind, before *EarlierKind) []difference {
 	if before.Names[0] != k.Names[0] {
 		d.add(difference{change: "is the new name of " + before.Names[0], part: declared.State})
 	}
-	if before.Shards != 0 && before.Shards != k.shards {
+	if before.Shards != k.shards {
 		d.add(difference{change: fmt.Sprintf("changes shards from %d to %d", before.Shards, k.shards), verdict: refused,
 			do: "restore the number, because it decides where an actor is stored"})
 	}
-	if before.Shards != 0 && before.Home != k.home {
+	if before.Home != k.home {
 		d.add(difference{change: fmt.Sprintf("changes home from %q to %q", before.Home, k.home), verdict: refused,
 			do: "restore the option, or move the data with cajun state copy --home first: see docs/homes.md"})
 	}
@@ -62,7 +62,7 @@ func editsOf(k projectKind, before *EarlierKind) []difference {
 	}
 
 	if services := before.Lineage.Services(); services == nil {
-		d.add(difference{change: "is compared without its methods and options, because no node of v0.5.0 has hosted it", verdict: risky,
+		d.add(difference{change: "is compared without its methods and options, because no node has recorded them", verdict: risky,
 			do: "compare these with --against and the revision that runs"})
 	} else {
 		d.latest = services[len(services)-1]

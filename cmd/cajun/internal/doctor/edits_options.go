@@ -298,7 +298,7 @@ func (d *differ) compareOptions() {
 		d.addOptionEdits("", d.at(nil), d.now.Options, d.latest.Options, d.judgeKindOption)
 	} else {
 		d.add(difference{change: "is compared without most of its options, because the latest program has not recorded them", verdict: risky,
-			effect: "nodes before v0.6.0 record none, so an edit such as a removed option internal is missing here",
+			effect: "an edit such as a removed option internal is missing here",
 			do:     "compare these with --against and the revision that runs"})
 	}
 

@@ -39,15 +39,6 @@ func readPresent(ctx context.Context, dir string) (*schemas.Set, error) {
 	return set, set.Err()
 }
 
-// declaredKinds returns all kinds of the project in a folder. It returns an error if it cannot read one of them.
-func declaredKinds(ctx context.Context, dir string) ([]projectKind, error) {
-	set, err := readPresent(ctx, dir)
-	if err != nil {
-		return nil, err
-	}
-	return kindsIn(set)
-}
-
 // kindsIn returns the actors in the files of a set that compile.
 func kindsIn(set *schemas.Set) (kinds []projectKind, err error) {
 	for _, file := range set.WithActors() {

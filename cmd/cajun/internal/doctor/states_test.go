@@ -230,3 +230,12 @@ func TestPlanOfSQLTableOfCollection(t *testing.T) {
 		}
 	}
 }
+
+// declaredKinds returns all kinds of the project in a folder.
+func declaredKinds(ctx context.Context, dir string) ([]projectKind, error) {
+	set, err := readPresent(ctx, dir)
+	if err != nil {
+		return nil, err
+	}
+	return kindsIn(set)
+}

@@ -111,7 +111,7 @@ func TestApprovals(t *testing.T) {
 		{"approvals approve -y " + second, 1, "the changes are different now", 499},
 		{"approvals approve -y " + second, 0, "499 → 497", 497},
 		{"__complete approvals refuse 2", 0, third, 497},
-		{"approvals refuse --reason no " + third, 0, "refused by Olga", 497},
+		{"approvals refuse -y --reason no " + third, 0, "refused by Olga", 497},
 		{"approvals", 0, "No call waits", 497},
 		{"approvals --all", 0, "refused by Olga", 497},
 		{"approvals x", 1, "there is no approval", 497},

@@ -53,8 +53,6 @@ func watchCall(s *session, r *adminv1.CallActorRequest) error {
 			return err
 		case ctx.Err() != nil:
 			return ctx.Err()
-		case !w.hasBegun && remote.IsUnknownService(lost):
-			return errors.New("this node cannot run live queries, because it is older than v0.4.0: call a newer node, or leave out --watch")
 		case !w.hasBegun, errors.Is(explained, remote.ErrNotPermitted), connect.CodeOf(lost) == connect.CodeInvalidArgument,
 			connect.CodeOf(lost) == connect.CodeResourceExhausted && w.failures == 0: // a reply is too large
 			return explained

@@ -211,6 +211,4 @@ func TestWatchRefusals(t *testing.T) {
 		begin(t, line).endsWith(1, want)
 	}
 	begin(t, "call -w -y Room/go Get {}").endsWith(2, "watch")
-	startLab(t, nil) // it serves only the services of v0.3.0
-	begin(t, "call -w Account/alice Get").endsWith(1, "older than v0.4.0")
 }

@@ -120,7 +120,7 @@ func (storeless) ListDeadLetters(context.Context, *adminv1.ListDeadLettersReques
 	return nil, connect.Errorf(connect.CodeUnavailable, "connection refused")
 }
 
-// TestManyAlike has actors that wait for the store, and others on nodes of v0.3, which do not tell what they wait for.
+// TestManyAlike has actors that wait for the store, and others that do not tell what they wait for.
 func TestManyAlike(t *testing.T) {
 	busy := new(adminv1.ListActorsResponse)
 	for i := range 300 {

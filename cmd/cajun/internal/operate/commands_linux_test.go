@@ -127,8 +127,6 @@ func input(t *testing.T, text string) {
 
 // TestEveryChangeAsks runs all commands, also future ones. Each one either changes nothing, or asks and takes --yes.
 func TestEveryChangeAsks(t *testing.T) {
-	unaskedInV03 := []string{"passivate", "refresh", "dead resend", "approvals refuse", "processes retry", "processes skip",
-		"timers pause", "timers resume", "timers skip", "timers run", "state check", "state copy"}
 	for cmd, line := range commandLines(command.NewRoot()) {
 		name := strings.TrimPrefix(cmd.CommandPath(), "cajun ")
 		t.Run(name, func(t *testing.T) {
@@ -143,7 +141,7 @@ func TestEveryChangeAsks(t *testing.T) {
 				return
 			}
 			input(t, "y\n")
-			for flag, want := range map[string]bool{"": slices.Contains(unaskedInV03, name), " --yes": true} {
+			for flag, want := range map[string]bool{"": false, " --yes": true} {
 				before := api.changes.Load()
 				_, _, stderr := cajun(t, line+flag)
 				ran := api.changes.Load() > before || strings.Contains(stderr, "postgres://") // the commands of state find no store

@@ -90,7 +90,7 @@ func listDead(s *session, which *adminv1.DeadLetterSelection, most limit) (*admi
 	return list, err
 }
 
-// deadCount returns the number of the dead letters of an actor. A node of release v0.3.0 lists all, and does not count them.
+// deadCount returns the number of the dead letters of an actor. The node reads the list after the count, so it can be longer.
 func deadCount(a *adminv1.GetActorResponse) uint64 {
 	return max(a.GetDeadLetterCount(), uint64(len(a.GetDeadLetters())))
 }

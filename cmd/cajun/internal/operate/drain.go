@@ -35,7 +35,7 @@ moves, and do not fail. The command returns as soon as the drain has started.`,
 			if reply.GetWasDraining() {
 				now = "is already handing off its actors, and then stops"
 			}
-			if s.output != asJSON && reply.OtherHosts != nil && reply.GetOtherHosts() == 0 {
+			if s.output != asJSON && reply.GetOtherHosts() == 0 {
 				s.warn("warning: no other node can take the actors, so their calls fail until one joins")
 			}
 			return s.print(reply, "Node %s %s. Watch it with cajun status -w.\n", node, now)

@@ -12,7 +12,6 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/consent"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
-	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 )
@@ -53,11 +52,8 @@ of its hosts declares are deleted.`,
 func confirmDrop(s *session, r *adminv1.DropKindRequest) error {
 	// A count can take minutes. The node ends it if its store is silent.
 	plan, err := s.PlanDrop(s.ctx, &adminv1.PlanDropRequest{Kind: r.GetKind(), Undeclared: r.GetUndeclared()})
-	err = s.Explain(err)
-	if remote.IsUnknownService(err) {
-		return fmt.Errorf("%w; only nodes since v0.5.0 can drop a kind", err)
-	} else if err != nil {
-		return err
+	if err != nil {
+		return s.Explain(err)
 	}
 	kind := human.Clean(r.GetKind())
 	question := "Delete %s with all this, and with its views and names?"

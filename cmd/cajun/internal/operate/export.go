@@ -142,7 +142,7 @@ func (e *exporting) fromCluster(s *session, name string, out io.Writer) error {
 	}
 	stream, err := s.Export(s.ctx, &adminv1.ExportRequest{Selection: of, WithHidden: e.withHidden})
 	if err != nil {
-		return explainOlder(s.Explain(err))
+		return s.Explain(err)
 	}
 	defer stream.Close()
 	const endMark, endBytes = "\n{\"type\":\"end\"", 128
@@ -152,7 +152,7 @@ func (e *exporting) fromCluster(s *session, name string, out io.Writer) error {
 			return nil
 		}
 		if err != nil {
-			return explainOlder(s.Explain(err))
+			return s.Explain(err)
 		}
 		if _, err := out.Write(part.GetData()); err != nil {
 			return err

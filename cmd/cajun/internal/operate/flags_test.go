@@ -75,7 +75,7 @@ func TestFlagsOfTheConnection(t *testing.T) {
 func TestRefreshAgain(t *testing.T) {
 	api := &refreshing{Service: adminfake.New(), began: time.Now()}
 	start(t, api)
-	if code, stdout, stderr := cajun(t, "refresh Account --again"); code != 0 || !api.started || !strings.Contains(stdout, "begins") {
+	if code, stdout, stderr := cajun(t, "refresh -y Account --again"); code != 0 || !api.started || !strings.Contains(stdout, "begins") {
 		t.Errorf("exit code %d, another refresh: %v\n%s\n%s", code, api.started, stdout, stderr)
 	}
 }
@@ -133,7 +133,7 @@ func (d *deciding) DecideApproval(_ context.Context, r *adminv1.DecideApprovalRe
 func TestReason(t *testing.T) {
 	api := &deciding{Service: adminfake.New()}
 	start(t, api)
-	if code, _, stderr := cajun(t, "approvals refuse 7 --yes --reason expensive"); code != 0 || api.reason != "expensive" {
+	if code, _, stderr := cajun(t, "approvals refuse -y 7 --yes --reason expensive"); code != 0 || api.reason != "expensive" {
 		t.Errorf("exit code %d, and the node gets the reason %q\n%s", code, api.reason, stderr)
 	}
 }

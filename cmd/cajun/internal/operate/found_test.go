@@ -147,10 +147,10 @@ func TestJoinedRefresh(t *testing.T) {
 		stdout string
 		stderr string
 	}{
-		{"refresh Account --wait", 2 * time.Hour, true, "Refreshed 7 actors", "the node shop-0 has started since then"},
-		{"refresh Account --wait", time.Minute, false, "Refreshed 7 actors", ""},
-		{"refresh Account", 2 * time.Hour, false, "is already running", "Begin another refresh with --again."},
-		{"refresh Account", time.Minute, false, "is already running", ""},
+		{"refresh -y Account --wait", 2 * time.Hour, true, "Refreshed 7 actors", "the node shop-0 has started since then"},
+		{"refresh -y Account --wait", time.Minute, false, "Refreshed 7 actors", ""},
+		{"refresh -y Account", 2 * time.Hour, false, "is already running", "Begin another refresh with --again."},
+		{"refresh -y Account", time.Minute, false, "is already running", ""},
 	} {
 		api := &refreshing{Service: adminfake.New(), began: time.Now().Add(-tt.before)}
 		start(t, api)

@@ -13,7 +13,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
-	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
@@ -117,8 +116,6 @@ func TestMistakesAroundImportsAreNamed(t *testing.T) {
 	}
 	c.want(0, "export tenant/acme --hidden --file "+file+"-copy")
 	c.want(0, "import "+file+"-copy --hidden --as tenant/copy --preview", "!call_id")
-	start(t, adminfake.New()) // a node of v0.4.0
-	c.want(1, "import Account "+file, "update all nodes first", "!nothing was.*nothing was")
 }
 
 func TestDueTimersOfAHomeAreSkipped(t *testing.T) {

@@ -39,7 +39,7 @@ Requires the Bulk permission. The command is safe to run again.`,
 			}
 			reply, err := operator.EraseHistory(s.ctx, bulkCalls{s.Client}, kind, key, fields)
 			if err != nil {
-				return explainOlder(err)
+				return err
 			}
 			if len(reply.GetStillSet()) > 0 {
 				defer s.warn("warning: the state or the rows of the actor may still have values of %s. If you change them, erase the history "+

@@ -123,7 +123,7 @@ func (f *importFlags) options(s *session, args []string) (o importer.Options, er
 			s.warn("%s: %d", p.Phase, p.Done)
 		}
 	}
-	o.Explain = func(err error) error { return s.Explain(explainOlder(err)) }
+	o.Explain = s.Explain
 	return o, nil
 }
 

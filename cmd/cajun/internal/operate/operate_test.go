@@ -2,6 +2,7 @@ package operate_test
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
@@ -20,6 +21,24 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 )
 
+// noQueues is the service of a cluster without queues.
+type noQueues struct {
+	adminv1connect.UnimplementedQueueServiceHandler
+}
+
+func (noQueues) ListQueues(context.Context, *adminv1.ListQueuesRequest) (*adminv1.ListQueuesResponse, error) {
+	return new(adminv1.ListQueuesResponse), nil
+}
+
+// noHolds is the service of a cluster without held actors.
+type noHolds struct {
+	adminv1connect.UnimplementedBulkServiceHandler
+}
+
+func (noHolds) ListHeld(context.Context, *adminv1.ListHeldRequest) (*adminv1.ListHeldResponse, error) {
+	return new(adminv1.ListHeldResponse), nil
+}
+
 // start serves the API and sets CAJUN_ADDR.
 func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ...connect.ServerInterceptor) {
 	t.Helper()
@@ -34,6 +53,8 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	}
 	if queues, ok := api.(adminv1connect.QueueServiceHandler); ok {
 		adminv1connect.RegisterQueueServiceHandler(server, queues)
+	} else {
+		adminv1connect.RegisterQueueServiceHandler(server, noQueues{})
 	}
 	if processes, ok := api.(adminv1connect.ProcessServiceHandler); ok {
 		adminv1connect.RegisterProcessServiceHandler(server, processes)
@@ -46,6 +67,8 @@ func start(t *testing.T, api adminv1connect.AdminServiceHandler, interceptors ..
 	}
 	if bulk, ok := api.(adminv1connect.BulkServiceHandler); ok {
 		adminv1connect.RegisterBulkServiceHandler(server, bulk)
+	} else {
+		adminv1connect.RegisterBulkServiceHandler(server, noHolds{})
 	}
 	connecthttp.Mount(mux, server)
 	console := httptest.NewServer(mux)
@@ -79,7 +102,6 @@ func TestTables(t *testing.T) {
 		{"actors Account --where cents>100 --columns key,cents,owner -o csv", 0, "key,cents,owner\nacc-001,120,", ""},
 		{"actors --where cents>100", 1, "", "needs an actor type"},
 		{"actors Account --columns * --node shop-1", 1, "", "remove --node"},
-		{"actors Account --exact -o csv", 1, "", "too old for --exact"},
 		{"status -o csv", 1, "", "only cajun actors and cajun show write csv"},
 		{"actors -L 0", 1, "", "--limit must be at least 1"},
 		{"actors Auction", 0, "", "No actor matches."},
@@ -92,18 +114,18 @@ func TestTables(t *testing.T) {
 		{"dead Account/acc-0 --method Other", 0, "", "There are no dead letters."},
 		{"timers", 0, "SendStatement", ""},
 		{"timers Account/acc-0", 0, "bank.v1.Account/acc-0   statement", ""},
-		{"timers pause Account statement", 2, "", "write KIND/KEY"},
-		{"timers pause Account/acc-0", 2, "", "name one actor and its timer"},
+		{"timers pause -y Account statement", 2, "", "write KIND/KEY"},
+		{"timers pause -y Account/acc-0", 2, "", "name one actor and its timer"},
 		{"__complete timers run Account/acc-001 sta", 0, "statement\tSendStatement\n", "Completion ended"},
 		{"__complete processes cancel Account/acc-001 Ful", 0, "Fulfil\twaiting\n", "Completion ended"},
 		{"processes Account/acc-0", 0, "refund decision", ""},
 		{"__complete timers run Account/acc-00", 0, "Account/acc-009\n", "Completion ended"},
-		{"refresh Account --wait", 0, "Refreshed 120,000 actors of bank.v1.Account, and stored 118,200", ""},
-		{"refresh Person", 1, "", "its types are bank.v1.Account, shop.v1.Auction"},
+		{"refresh -y Account --wait", 0, "Refreshed 120,000 actors of bank.v1.Account, and stored 118,200", ""},
+		{"refresh -y Person", 1, "", "its types are bank.v1.Account, shop.v1.Auction"},
 		{"events -n 2", 0, "bank.v1.Account: shard 5 moved from shop-0 to shop-2", ""},
 		{"events -n 2000", 1, "", "--last can be at most 1000"},
 		{"state move", 2, "", "unknown command"},
-		{"state copy --from a --to b --home Invoice", 2, "", "write KIND=OPTION"},
+		{"state copy -y --from a --to b --home Invoice", 2, "", "write KIND=OPTION"},
 		{"status -o yaml", 2, "", "use table or json"},
 		{"status -a ftp://x", 1, "", "write host:port"},
 		{"status -a 127.0.0.1:1", 1, "", "nothing listens at 127.0.0.1:1"},
@@ -125,7 +147,7 @@ func TestChanges(t *testing.T) {
 		output  string
 		changes []string
 	}{
-		{"passivate Account/acc-1", 0, "will be passivated", []string{"passivate bank.v1.Account/acc-1"}},
+		{"passivate -y Account/acc-1", 0, "will be passivated", []string{"passivate bank.v1.Account/acc-1"}},
 		{"delete Account/acc-1", 1, "add --yes", nil},
 		{"delete Account/acc-1 --yes", 0, "bank.v1.Account/acc-1 is deleted", []string{"delete bank.v1.Account/acc-1"}},
 		{"delete Account/acc-1 --yes", 0, "there was nothing to delete", []string{"delete bank.v1.Account/acc-1"}},
@@ -138,34 +160,34 @@ func TestChanges(t *testing.T) {
 		{"reset-schema Account", 1, "add --yes", nil},
 		{"reset-schema Account --yes", 0, "The next node that starts", []string{"reset-schema bank.v1.Account"}},
 		{"reset-schema Auction --yes", 0, "No program has declared", []string{"reset-schema shop.v1.Auction"}},
-		{"dead resend", 2, "select everything with --all", nil},
-		{"dead resend Account --all", 2, "leave out Account", nil},
-		{"dead resend Account --id 7", 2, "write KIND/KEY beside --id", nil},
-		{"dead resend Account/acc-0 --id 8", 1, "bank.v1.Account/acc-0 has no dead letter 8", nil},
-		{"dead resend Account/acc-0 --id 7", 0, "Resent 1 dead letter.", []string{"resend bank.v1.Account/acc-0/7"}},
+		{"dead resend -y", 2, "select everything with --all", nil},
+		{"dead resend -y Account --all", 2, "leave out Account", nil},
+		{"dead resend -y Account --id 7", 2, "write KIND/KEY beside --id", nil},
+		{"dead resend -y Account/acc-0 --id 8", 1, "bank.v1.Account/acc-0 has no dead letter 8", nil},
+		{"dead resend -y Account/acc-0 --id 7", 0, "Resent 1 dead letter.", []string{"resend bank.v1.Account/acc-0/7"}},
 		{"dead discard Account", 1, "add --yes", nil},
 		{"dead discard Account --method Transfer --yes", 0, "Discarded 0 dead letters.", nil},
 		{"dead discard Account --method Other --yes", 1, `no node hosts an actor type with the method "Other"`, nil},
-		{"dead resend Account --method refund", 1, "write Refund", nil},
-		{"dead resend --all --method Refnud -o json", 1, `the method "Refnud"`, nil},
+		{"dead resend -y Account --method refund", 1, "write Refund", nil},
+		{"dead resend -y --all --method Refnud -o json", 1, `the method "Refnud"`, nil},
 		{"dead Account/acc-0 --method Refnud", 0, `warning: nothing matches, and no node hosts an actor type with the method "Refnud"`, nil},
 		{"dead discard --all --yes -o json", 0, `"discarded": 2`,
 			[]string{"discard bank.v1.Account/acc-1/8", "discard bank.v1.Account/acc-2/9"}},
 		{"dead", 0, "There are no dead letters.", nil},
-		{"timers pause Account/acc-1 statement", 0, "The timer statement of bank.v1.Account/acc-1 is paused.",
+		{"timers pause -y Account/acc-1 statement", 0, "The timer statement of bank.v1.Account/acc-1 is paused.",
 			[]string{"pause bank.v1.Account/acc-1/statement"}},
 		{"show Account/acc-1", 0, "paused, in 8h", nil},
-		{"timers continue Account/acc-1 statement", 0, "is resumed.", []string{"resume bank.v1.Account/acc-1/statement"}},
-		{"timers skip Account/acc-1 interest", 0, "has skipped", []string{"skip bank.v1.Account/acc-1/interest"}},
-		{"timers run Account/acc-1 interest -o json", 0, `"found": true`, []string{"run bank.v1.Account/acc-1/interest"}},
-		{"timers run Account/acc-1 other", 1, "has no timer other", nil},
+		{"timers continue -y Account/acc-1 statement", 0, "is resumed.", []string{"resume bank.v1.Account/acc-1/statement"}},
+		{"timers skip -y Account/acc-1 interest", 0, "has skipped", []string{"skip bank.v1.Account/acc-1/interest"}},
+		{"timers run -y Account/acc-1 interest -o json", 0, `"found": true`, []string{"run bank.v1.Account/acc-1/interest"}},
+		{"timers run -y Account/acc-1 other", 1, "has no timer other", nil},
 		{"processes cancel Account/acc-1 Fulfil", 1, "add --yes", nil},
 		{"processes cancel Account/acc-1 Fulfil --yes", 0, "ran, because --compensate was not set.", []string{"cancel bank.v1.Account/acc-1/4"}},
 		{"processes cancel Account/acc-1 6 --yes -o json", 0, `"found": true`, []string{"cancel bank.v1.Account/acc-1/6"}},
-		{"processes retry Account/acc-1 Remind", 0, "The workflow Remind of bank.v1.Account/acc-1 runs again.", []string{"retry bank.v1.Account/acc-1/5"}},
-		{"processes skip Account/acc-1 Fulfil", 0, "has skipped its wait", []string{"skip_wait bank.v1.Account/acc-1/4"}},
+		{"processes retry -y Account/acc-1 Remind", 0, "The workflow Remind of bank.v1.Account/acc-1 runs again.", []string{"retry bank.v1.Account/acc-1/5"}},
+		{"processes skip -y Account/acc-1 Fulfil", 0, "has skipped its wait", []string{"skip_wait bank.v1.Account/acc-1/4"}},
 		{"processes allow Account/acc-1 Remind --yes", 0, "runs the new steps", []string{"allow_steps bank.v1.Account/acc-1/5"}},
-		{"processes skip Account/acc-1 Other", 1, "has no open workflow Other", nil},
+		{"processes skip -y Account/acc-1 Other", 1, "has no open workflow Other", nil},
 	} {
 		before := len(api.Changes())
 		code, stdout, stderr := cajun(t, tt.line)

@@ -46,7 +46,7 @@ dropped step still waits for a child, or if the workflow goes on before you conf
 			step := args[2]
 			plan, err := remote.Call(s.ctx, s.Client, s.PlanRewind, &adminv1.PlanRewindRequest{Kind: kind, Key: key, Number: number, Step: step})
 			if err != nil {
-				return explainOlder(err)
+				return err
 			}
 			if err := printRewind(s, plan); err != nil {
 				return err

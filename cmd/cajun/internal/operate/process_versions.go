@@ -188,7 +188,7 @@ func moveProcesses(s *session, request *adminv1.MoveProcessesRequest, most limit
 			return fmt.Errorf("%s moved before this error, and it is safe to repeat the command: %w", plural(all.GetMoved(), "workflow", "workflows"), err)
 		}
 		if err != nil {
-			return explainOlder(err)
+			return err
 		}
 
 		all.Moved += page.GetMoved()

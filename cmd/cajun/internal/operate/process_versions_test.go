@@ -12,7 +12,6 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/console"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/testserver"
 )
@@ -127,12 +126,4 @@ func TestStoppedWorkflowIsReported(t *testing.T) {
 	deploy("rest")
 	c.Advance(2 * time.Minute)
 	c.want(0, "waiting", "!has stopped")
-}
-
-// The fake console lacks these methods, like one of v0.5.0.
-func TestMoveAndRewindOnAnOlderNode(t *testing.T) {
-	start(t, adminfake.New())
-	c := queueCluster{t: t}
-	c.want(1, "processes move Account Fulfil --yes", "nothing was changed", "update all nodes")
-	c.want(1, "processes rewind Account/acc-001 Fulfil charge --yes", "nothing was changed", "update all nodes")
 }

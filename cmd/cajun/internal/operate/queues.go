@@ -64,9 +64,7 @@ func printQueues(s *session, name, method string, most limit) error {
 		return printQueuesOf(s, kind, key, method, most)
 	}
 	list, err := remote.Call(s.ctx, s.Client, s.ListQueues, &adminv1.ListQueuesRequest{Kind: kind, Method: method, Limit: uint32(most)})
-	if remote.IsUnknownService(err) {
-		return fmt.Errorf("%w; only nodes since v0.4.0 have queues", err)
-	} else if err != nil {
+	if err != nil {
 		return err
 	}
 	for _, node := range list.GetMissing() {

@@ -23,12 +23,9 @@ type urgentQueues struct {
 	err error
 }
 
-// readQueues returns the most urgent queues. The console of an older release knows none.
+// readQueues returns the most urgent queues.
 func readQueues(s *session) urgentQueues {
 	list, err := remote.Call(s.ctx, s.Client, s.ListQueues, &adminv1.ListQueuesRequest{Limit: maxPage})
-	if remote.IsUnknownService(err) {
-		err = nil
-	}
 	return urgentQueues{list, err}
 }
 

@@ -63,14 +63,6 @@ func (c bulkCalls) EraseHistory(ctx context.Context, r *adminv1.EraseHistoryRequ
 	return remote.Change(ctx, c.Client, c.Client.EraseHistory, r)
 }
 
-// explainOlder explains the error of a node that lacks a method of the API.
-func explainOlder(err error) error {
-	if remote.IsUnknownService(err) {
-		return errors.New("nothing was changed, because the node runs a release without this command: update all nodes first")
-	}
-	return err
-}
-
 // selection returns the home, the kind or the actor that an argument names.
 func (s *session) selection(text string) (*adminv1.Selection, error) {
 	cluster, err := s.cluster()
@@ -89,7 +81,7 @@ func releaseHeld(s *session, text string) error {
 	var due operator.Due
 	for a, err := range operator.Held(s.ctx, bulkCalls{s.Client}, of) {
 		if err != nil {
-			return explainOlder(err)
+			return err
 		}
 		all.add(a)
 		for _, w := range a.GetDue() {
@@ -226,7 +218,7 @@ func findHeld(s *session, cluster *adminv1.GetClusterResponse) (all []finding, i
 	groups := make(map[group]*heldWork)
 	for a, err := range operator.Held(ctx, bulkCalls{s.Client}, nil) {
 		if err != nil {
-			isPartial = !remote.IsUnknownService(err) && connect.CodeOf(err) != connect.CodeFailedPrecondition
+			isPartial = connect.CodeOf(err) != connect.CodeFailedPrecondition
 			break
 		}
 		home, _, _ := strings.Cut(a.GetKey(), "/")

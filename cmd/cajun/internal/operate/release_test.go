@@ -91,10 +91,4 @@ func TestReleaseAndErase(t *testing.T) {
 			t.Errorf("%s: exit code %d\n%s\n%s", tt.line, code, stdout, stderr)
 		}
 	}
-	start(t, adminfake.New()) // a node of v0.4.0
-	for _, line := range []string{"release Account --yes", "history erase Account/7 --field owner --yes"} {
-		if code, _, stderr := cajun(t, line); code != 1 || !strings.Contains(stderr, "update all nodes first") {
-			t.Errorf("%s: exit code %d\n%s", line, code, stderr)
-		}
-	}
 }

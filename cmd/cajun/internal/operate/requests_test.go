@@ -68,7 +68,7 @@ func TestUser(t *testing.T) {
 	}))
 	defer console.Close()
 	t.Setenv("CAJUN_USER", "olga")
-	if code, _, stderr := cajun(t, "passivate Account/acc-1 --addr "+console.Listener.Addr().String()); code != 0 {
+	if code, _, stderr := cajun(t, "passivate -y Account/acc-1 --addr "+console.Listener.Addr().String()); code != 0 {
 		t.Errorf("exit code %d\n%s", code, stderr)
 	}
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/protocol"
 )
 
 func newStatus(g *globals) *cobra.Command {
@@ -42,7 +41,7 @@ func printStatus(s *session) error {
 		"ADDRESS")
 	for _, m := range c.GetMembers() {
 		load := m.GetLoad()
-		row := []string{m.GetName(), stateName(m), role(m), "?", "?", "?", "?", "?", "?", release(m), m.GetAddress()}
+		row := []string{m.GetName(), stateName(m), role(m), "?", "?", "?", "?", "?", "?", m.GetVersion(), m.GetAddress()}
 		if load != nil {
 			copy(row[3:], []string{age(load.GetStarted()), fmt.Sprint(load.GetShards()), count(load.GetActors()),
 				count(load.GetRunning()), count(load.GetQueued()), humanize.IBytes(load.GetHeapBytes())})
@@ -118,13 +117,4 @@ func role(m *adminv1.Member) string {
 		return "client"
 	}
 	return ""
-}
-
-// release returns the version of Cajun on a member. A node since v0.4.0 tells the true version of each member. An older node
-// passes on what the members publish, which is the same for all older releases.
-func release(m *adminv1.Member) string {
-	if strings.HasPrefix(m.GetVersion(), protocol.Unnamed) {
-		return "0.3.0 or older"
-	}
-	return m.GetVersion()
 }

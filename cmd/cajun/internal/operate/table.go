@@ -61,10 +61,6 @@ func (f *tableFlags) print(s *session, actors *adminv1.ListActorsRequest, most l
 	switch {
 	case err != nil:
 		return err
-	case reply.GetTotal() > 0 && len(reply.GetRows()) == 0 && reply.GetCsv() == "": // nodes of v0.5.0 remove the rows
-		return fmt.Errorf("%w: a table needs the permission Data", remote.ErrNotPermitted)
-	case f.isExact && !reply.GetIsExact():
-		return errors.New("the node is too old for --exact: upgrade Cajun in its program, or use -o json")
 	case wantsAll && reply.GetTotal() > allRows: // a script would not notice that rows are missing
 		return fmt.Errorf("%d actors fit, and CSV has at most %d: add --where or --limit, or use SQL", reply.GetTotal(), allRows)
 	case reply.GetTotal() > uint64(request.GetLimit()):

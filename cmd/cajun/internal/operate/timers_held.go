@@ -61,7 +61,7 @@ func skipDue(s *session, of *adminv1.Selection, text, name string) error {
 		return skipNothing(s, of, text)
 	}
 
-	err := consent.AskWithoutException(s.cmd, consent.Text("Leave out the overdue calls of %s of %s, such as %s of %s? Timers that call once are removed.",
+	err := consent.Ask(s.cmd, consent.Text("Leave out the overdue calls of %s of %s, such as %s of %s? Timers that call once are removed.",
 		plural(due, "timer", "timers"), text, first.GetName(), actorName(first.GetKind(), first.GetKey())))
 	if err != nil {
 		return err
@@ -89,7 +89,7 @@ func skipDue(s *session, of *adminv1.Selection, text, name string) error {
 func skipNothing(s *session, of *adminv1.Selection, text string) error {
 	for _, err := range operator.Held(s.ctx, bulkCalls{s.Client}, of) {
 		if err != nil {
-			return explainOlder(err)
+			return err
 		}
 		return printSkipped(s, 0, text)
 	}
@@ -114,7 +114,7 @@ func dueTimers(s *session, of *adminv1.Selection, name string) iter.Seq2[*adminv
 				actor, err = s.actor(held.GetKind(), held.GetKey())
 			}
 			if err != nil {
-				yield(nil, explainOlder(err))
+				yield(nil, err)
 				return
 			}
 

@@ -166,7 +166,7 @@ func TestKindNames(t *testing.T) {
 		"Order": "Order", "v1.order": "b.v1.Order", "a.v1.Cart": "a.v1.Cart", "cart": "use one of a.v1.Cart, b.v1.Cart",
 		"art": "has no actor type art",
 	} {
-		if _, stdout, stderr := cajun(t, "passivate "+text+"/x"); !strings.Contains(stdout+stderr, want) {
+		if _, stdout, stderr := cajun(t, "passivate -y "+text+"/x"); !strings.Contains(stdout+stderr, want) {
 			t.Errorf("%s: %s%s", text, stdout, stderr)
 		}
 	}

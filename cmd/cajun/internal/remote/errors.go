@@ -86,14 +86,6 @@ func (c *Client) Explain(err error) error {
 	return c.explainCode(err)
 }
 
-// IsUnknownService reports whether an error can come from the console of an older release, which lacks a service.
-func IsUnknownService(err error) bool {
-	if foreign, ok := errors.AsType[*foreignError](err); ok {
-		return foreign.status == http.StatusNotFound || foreign.status == http.StatusMethodNotAllowed
-	}
-	return err != nil && connect.CodeOf(err) == connect.CodeUnimplemented
-}
-
 // isOpen reports whether a request with this error may have reached the node.
 func isOpen(err error) bool {
 	var op *net.OpError

@@ -131,7 +131,7 @@ func TestErrors(t *testing.T) {
 		"proxy: 401": {answer(http.StatusUnauthorized, ""), "set a token in CAJUN_TOKEN", true},
 		"proxy: 502": {answer(http.StatusBadGateway, ""), "a proxy at", false},
 		"denied":     {answer(http.StatusForbidden, `{"code":"permission_denied","message":"no"}`), "(no)", true},
-		"old node":   {answer(http.StatusNotImplemented, `{"code":"unimplemented"}`), "(unimplemented): it is not", false},
+		"no method":  {answer(http.StatusNotImplemented, `{"code":"unimplemented"}`), "(unimplemented): it is not", false},
 		"not found":  {answer(http.StatusNotFound, `{"code":"not_found","message":"\u001bc"}`), `\u001bc`, false},
 		"restart":    {answer(http.StatusServiceUnavailable, `{"code":"unavailable","message":"x"}`), "now: x", false},
 		"hangs up":   {hangUp, "closed the connection", false},

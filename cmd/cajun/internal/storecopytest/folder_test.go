@@ -50,7 +50,7 @@ func TestFolder(t *testing.T) {
 	}
 	folder := cajunlocal.With("data")
 	database := cajun.Options(cajunlocal.RequireCopied("data"), cajunpg.With(postgres))
-	toDatabase := []string{"state", "copy", "--from", "data", "--to", postgres}
+	toDatabase := []string{"state", "copy", "--yes", "--from", "data", "--to", postgres}
 
 	stop := c.start(folder, 1)
 	fails(t, "another program uses the folder data", toDatabase...)
@@ -61,9 +61,9 @@ func TestFolder(t *testing.T) {
 	refused(folder, "was copied to another store")
 	c.run(database, 2)
 
-	succeeds("state", "copy", "--from", postgres, "--to", "./back")
+	succeeds("state", "copy", "--yes", "--from", postgres, "--to", "./back")
 	c.run(cajunlocal.With("back"), 3)
-	fails(t, "not empty", "state", "copy", "--from", "back", "--to", "data")
+	fails(t, "not empty", "state", "copy", "--yes", "--from", "back", "--to", "data")
 	c.run(cajunlocal.With("back"), 4) // a copy that has failed does not mark its source
 
 	if err := os.Remove("data/copied"); err != nil {
@@ -79,8 +79,8 @@ func TestMistakeMakesNoFolder(t *testing.T) {
 	t.Chdir(t.TempDir())
 	fails(t, "the data directory of an embedded store", "state", "check", "./dta")
 	fails(t, "the data directory of an embedded store", "state", "check", ".")
-	fails(t, "environment variable", "state", "copy", "--from", source, "--to", "")
-	fails(t, "./ for a new data directory", "state", "copy", "--from", source, "--to", "postgres:/app:secret@db")
+	fails(t, "environment variable", "state", "copy", "--yes", "--from", source, "--to", "")
+	fails(t, "./ for a new data directory", "state", "copy", "--yes", "--from", source, "--to", "postgres:/app:secret@db")
 	if entries, err := os.ReadDir("."); err != nil || len(entries) > 0 {
 		t.Errorf("the commands have left %v, %v", entries, err)
 	}

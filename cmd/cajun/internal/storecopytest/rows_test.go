@@ -16,7 +16,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
-	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -43,34 +42,18 @@ func (c *counters) chat(store cajun.Option, runs int64) {
 	}
 }
 
-// TestGuard checks what makes the copy of v0.3.0 fail: it decodes the records of all kinds outside of "cajun.state.".
-func TestGuard(t *testing.T) {
-	c := newCounters(t, "")
-	store := memstate.New()
-	stores := cajun.Options(cajun.WithMetadata(memmeta.New()), cajun.WithState(store))
-	unreadable := func() (n int) {
-		fences, err := store.Fences(t.Context(), state.Shard{}, 10_000)
-		for i := 0; i < len(fences) && err == nil; i++ {
-			var all []state.Stored
-			all, err = store.Scan(t.Context(), fences[i].Shard, "", 100)
-			for _, a := range all {
-				if !strings.HasPrefix(fences[i].Shard.Kind, "cajun.state.") && proto.Unmarshal(a.Record, new(statev1.ActorRecord)) != nil {
-					n++
-				}
-			}
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		return n
-	}
-	c.run(stores, 1)
-	if unreadable() != 0 {
-		t.Error("a program without collections has written the guard")
-	}
-	c.chat(stores, 1)
-	if unreadable() != 1 {
-		t.Error("a program with collections has not written the guard")
+// TestGuardIsCopied has the record that releases up to v0.6.0 have written beside collections. It is no valid record of an actor.
+func TestGuardIsCopied(t *testing.T) {
+	from := memstate.New()
+	to := memstate.New()
+	guard := state.Actor{Shard: state.Shard{Kind: collection.GuardKind}, Key: "guard"}
+	fence := state.Fence{Epoch: 1, Session: "guard"}
+	from.Seal(t.Context(), []state.Seal{{Shard: guard.Shard, Fence: fence}})
+	commit(t, from, state.Commit{Actor: guard, Fence: fence, Record: []byte{0xff}})
+
+	read, err := storecopy.State(t.Context(), from, to, nil)
+	if err != nil || read != sumOf(t, to) {
+		t.Errorf("the copy has read %+v, and written %+v: %v", read, sumOf(t, to), err)
 	}
 }
 

@@ -101,7 +101,7 @@ function whileShown(task, every) {
 }
 
 // useCommits calls changed after the commits of an actor, at most twice a second. It does not load the actor. After an error,
-// such as that of an older node, it only tries again later, because the page also reads the actor at intervals.
+// it only tries again later, because the page also reads the actor at intervals.
 export function useCommits(kind, key, changed) {
   useEffect(() => {
     let known
