@@ -4,7 +4,7 @@ go 1.26.0
 
 replace github.com/cajun-go/cajun => ../../../
 
-require github.com/cajun-go/cajun v0.0.0-20261224015826-a5b0225ee840
+require github.com/cajun-go/cajun v0.0.0-20270105165144-23ee64e69cd9
 
 require github.com/rabbitmq/amqp091-go v1.17.0
 
