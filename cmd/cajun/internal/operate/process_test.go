@@ -28,6 +28,7 @@ import (
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 type (
@@ -70,32 +71,31 @@ func (sagas) Work(p *work, _ *auditv1.Request) error {
 
 // loadCounter counts how often actors are read.
 type loadCounter struct {
-	*memstate.Store
 	loads atomic.Int64
 	// isDamaged makes one actor unreadable.
 	isDamaged atomic.Bool
 }
 
-func (s *loadCounter) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
+func (s *loadCounter) load(ctx context.Context, a state.Actor, f state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
 	if strings.HasPrefix(a.Key, "plain") {
 		s.loads.Add(1)
 	}
 	if a.Key == "waiting-damaged" && s.isDamaged.Load() {
 		return state.Snapshot{}, errors.New("bad block")
 	}
-	return s.Store.Load(ctx, a, f)
+	return next(ctx, a, f)
 }
-
-func (*loadCounter) AllowsRows(state.Store) bool { return true }
 
 // processCluster has two hosts. The second one has the console.
 type processCluster struct {
 	queueCluster
-	store *loadCounter
+	store state.Store
+	reads *loadCounter
 }
 
 func startProcesses(t *testing.T, keys ...string) processCluster {
-	store := &loadCounter{Store: memstate.New()}
+	reads := new(loadCounter)
+	store := statetest.Wrap(memstate.New(), statetest.Hooks{Load: reads.load})
 	address := testserver.FreeAddress(t)
 	c := cajuntest.Start(t, 1, actors.WithState(store), actors.WithProcessReplay(false), new(homeadmin.Program).Host(),
 		auditv1cajun.HostAccount(func(*actors.Self, *auditv1.AccountState) (account, error) { return account{}, nil }, sagas{}))
@@ -111,7 +111,7 @@ func startProcesses(t *testing.T, keys ...string) processCluster {
 		}
 	}
 	c.Advance(2 * time.Minute)
-	return processCluster{queueCluster{t: t, Cluster: c}, store}
+	return processCluster{queueCluster{t: t, Cluster: c}, store, reads}
 }
 
 // restart replaces both nodes, so that no actor is in memory.
@@ -138,10 +138,10 @@ func TestProcessesOfAKind(t *testing.T) {
 			t.Errorf("processes Account%s lists %d, want %d", flags, got, want)
 		}
 	}
-	c.store.loads.Store(0)
+	c.reads.loads.Store(0)
 	c.want(0, "processes Account", `failing-1 Work \d+ \S+ ago mail 1 failed attempt, next in 5\S+ mail: 503 Busy`, `waiting-2 Work \d+ \S+ ago rest waiting`)
 	c.want(0, "waiting", "failing-1 .*503 Busy", "!There is more")
-	if n := c.store.loads.Load(); n > 0 {
+	if n := c.reads.loads.Load(); n > 0 {
 		t.Errorf("%d actors without processes were read", n)
 	}
 	c.want(0, "show Account/failing-1 -o json", `"inMemory": false`)
@@ -186,7 +186,7 @@ func TestListSkipsUnreadableActor(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	c := startProcesses(t, "waiting-1", "waiting-2", "waiting-damaged", "waiting-3")
 	c.restart()
-	c.store.isDamaged.Store(true)
+	c.reads.isDamaged.Store(true)
 	c.want(0, "processes Account", "waiting-1 ", "waiting-2 ", "waiting-3 ", "cannot be read: 1.*waiting-damaged: .*bad block")
 	c.want(0, "processes Account --token none", "cannot be read: 1", "!damaged", "!bad block")
 }

@@ -2,7 +2,6 @@ package storecopy
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -49,12 +48,6 @@ func eachPage(ctx context.Context, s state.Store, a actor, do func(id uint64, ro
 		err = beside(state.RecordRows, a.Rows)
 	} else {
 		err = eachPageOf(ctx, s, a, collection.Header{ID: state.RecordRows}, beside)
-	}
-	if err == nil && len(headers) > 0 {
-		err = state.Check(ctx, s)
-		if err != nil {
-			return fmt.Errorf("an actor has collections, and %w", err)
-		}
 	}
 	for i := 0; i < len(headers) && err == nil; i++ {
 		if h := headers[i]; len(h.Gaps) == 0 || (!h.IsStaged() && !slices.Contains(kept, h.ID)) {

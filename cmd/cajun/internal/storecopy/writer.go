@@ -2,7 +2,6 @@ package storecopy
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/state"
@@ -43,9 +42,6 @@ func (w *writer) begin(a state.Actor, version uint64) {
 func (w *writer) put(ctx context.Context, id uint64, rows []state.Row) error {
 	more := size{rows: 1}
 	if id != state.RecordRows {
-		if err := state.Check(ctx, w.to); err != nil {
-			return fmt.Errorf("an actor has collections, and in the target %w", err)
-		}
 		more = size{collectionRows: 1}
 	}
 	for _, row := range rows {

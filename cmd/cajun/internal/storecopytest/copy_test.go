@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const actorsPerShard = 700
@@ -129,18 +130,17 @@ func TestSumNoticesDifferences(t *testing.T) {
 	}
 }
 
-// takenOver is a store whose shard gets a new owner while it is read.
-type takenOver struct{ state.Store }
-
-func (s takenOver) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	s.Seal(ctx, []state.Seal{{Shard: shard, Fence: state.Fence{Epoch: 99, Session: "new"}}})
-	return s.Store.Scan(ctx, shard, after, limit)
-}
-
+// TestRunningCluster gives each shard a new owner while it is read.
 func TestRunningCluster(t *testing.T) {
 	from := memstate.New()
 	fill(t, from)
-	if _, err := storecopy.State(t.Context(), takenOver{from}, memstate.New(), nil); err == nil {
+	takenOver := statetest.Wrap(from, statetest.Hooks{
+		Scan: func(ctx context.Context, shard state.Shard, after string, limit int, next statetest.ScanFunc) ([]state.Stored, error) {
+			from.Seal(ctx, []state.Seal{{Shard: shard, Fence: state.Fence{Epoch: 99, Session: "new"}}})
+			return next(ctx, shard, after, limit)
+		},
+	})
+	if _, err := storecopy.State(t.Context(), takenOver, memstate.New(), nil); err == nil {
 		t.Error("a copy of a running cluster succeeds")
 	}
 }

@@ -4,6 +4,7 @@ package storecopytest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"strings"
@@ -15,9 +16,11 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // chat starts a node with collections, and appends 300 messages to a room that has had the given number of runs.
@@ -46,7 +49,7 @@ func (c *counters) chat(store cajun.Option, runs int64) {
 func TestGuardIsCopied(t *testing.T) {
 	from := memstate.New()
 	to := memstate.New()
-	guard := state.Actor{Shard: state.Shard{Kind: collection.GuardKind}, Key: "guard"}
+	guard := state.Actor{Shard: state.Shard{Kind: journal.GuardKind}, Key: "guard"}
 	fence := state.Fence{Epoch: 1, Session: "guard"}
 	from.Seal(t.Context(), []state.Seal{{Shard: guard.Shard, Fence: fence}})
 	commit(t, from, state.Commit{Actor: guard, Fence: fence, Record: []byte{0xff}})
@@ -84,13 +87,9 @@ func fillLarge(t *testing.T) (s *memstate.Store, version uint64) {
 	return s, version + 1
 }
 
-// shortScans fails if a scan returns a large actor whole.
-type shortScans struct{ *memstate.Store }
-
-func (shortScans) AllowsRows(state.Store) bool { return true }
-
-func (s shortScans) Scan(ctx context.Context, shard state.Shard, after string, limit int) ([]state.Stored, error) {
-	all, err := s.Store.Scan(ctx, shard, after, limit)
+// shortScan fails if a scan returns a large actor whole.
+func shortScan(ctx context.Context, shard state.Shard, after string, limit int, next statetest.ScanFunc) ([]state.Stored, error) {
+	all, err := next(ctx, shard, after, limit)
 	if len(all) > 0 && len(all[0].Rows) > 1000 {
 		return nil, fmt.Errorf("a scan has returned %d rows of one actor", len(all[0].Rows))
 	}
@@ -100,7 +99,7 @@ func (s shortScans) Scan(ctx context.Context, shard state.Shard, after string, l
 func TestLargeActor(t *testing.T) {
 	from, version := fillLarge(t)
 	to := memstate.New()
-	read, err := storecopy.State(t.Context(), shortScans{from}, to, nil)
+	read, err := storecopy.State(t.Context(), statetest.Wrap(from, statetest.Hooks{Scan: shortScan}), to, nil)
 	if err != nil || read.Rows != 5001+4000 || read != sumOf(t, to) || to.CollectionRows() != 4000 {
 		t.Fatalf("the copy has read %+v, and written %d rows of collections: %v", read, to.CollectionRows(), err)
 	}
@@ -115,6 +114,12 @@ func TestLargeActor(t *testing.T) {
 	}
 }
 
+// unpruned is a store that is no state.Pruner, like etcd.
+type unpruned struct{ state.Store }
+
+func (unpruned) AllowsRows(state.Store) bool      { return true }
+func (unpruned) AllowsBulkReads(state.Store) bool { return true }
+
 // TestKeysGetTheirSweep copies an idempotency key to a store that deletes it, and to one in which its actor has to do that.
 func TestKeysGetTheirSweep(t *testing.T) {
 	from := memstate.New()
@@ -122,7 +127,7 @@ func TestKeysGetTheirSweep(t *testing.T) {
 		t.Fatal(err)
 	}
 	commit(t, from, state.Commit{Actor: large, Fence: largeFence, Put: []state.Row{{Name: "k/Add\x00one"}}})
-	for want, to := range []state.Store{memstate.New(), struct{ state.Store }{memstate.New()}} {
+	for want, to := range []state.Store{memstate.New(), unpruned{memstate.New()}} {
 		if read, err := storecopy.State(t.Context(), from, to, nil); err != nil || read != sumOf(t, to) {
 			t.Fatalf("the copy has read %+v: %v", read, err)
 		}
@@ -132,12 +137,34 @@ func TestKeysGetTheirSweep(t *testing.T) {
 	}
 }
 
-func TestStoreWithoutCollections(t *testing.T) {
-	type without struct{ state.Store }
-	from, _ := fillLarge(t)
-	for _, stores := range [][2]state.Store{{without{from}, memstate.New()}, {from, without{memstate.New()}}} {
-		if _, err := storecopy.State(t.Context(), stores[0], stores[1], nil); err == nil || !strings.Contains(err.Error(), "has collections") {
-			t.Errorf("got %v, want a refusal", err)
+// TestStoreWithoutRowsIsRefused has a store like PostgreSQL for a role without rights on the tables of rows.
+func TestStoreWithoutRowsIsRefused(t *testing.T) {
+	denied := errors.New("permission denied")
+	withoutRows := func(s state.Store) state.Store {
+		return statetest.Wrap(s, statetest.Hooks{
+			Limits: func(l state.Limits) state.Limits {
+				l.CollectionRows = 0
+				return l
+			},
+			Rows: func(context.Context, state.RowQuery, statetest.RowsFunc) (state.RowPage, error) {
+				return state.RowPage{}, denied
+			},
+		})
+	}
+	from := memstate.New()
+	fill(t, from)
+	to := memstate.New()
+
+	for side, stores := range map[string][2]state.Store{"source": {withoutRows(from), to}, "target": {from, withoutRows(to)}} {
+		_, err := storecopy.State(t.Context(), stores[0], stores[1], nil)
+		if !errors.Is(err, denied) || !strings.Contains(err.Error(), side) {
+			t.Errorf("got %v, want a refusal of the %s", err, side)
 		}
+	}
+	if written := sumOf(t, to); written != sumOf(t, memstate.New()) {
+		t.Errorf("the target has %+v", written)
+	}
+	if _, err := storecopy.Of(t.Context(), withoutRows(from), nil); !errors.Is(err, denied) {
+		t.Errorf("the check returns %v", err)
 	}
 }

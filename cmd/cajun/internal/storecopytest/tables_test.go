@@ -12,18 +12,15 @@ import (
 	"github.com/cajun-go/cajun/metadata/pgmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// copying gives each kind the option sql_copy.
-type copying struct{ *pgstate.Store }
-
-func (copying) AllowsRows(state.Store) bool { return true }
-
-func (c copying) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
+// withCopies gives each kind the option sql_copy.
+func withCopies(ctx context.Context, tables []state.Table, log *slog.Logger, next statetest.ViewFunc) {
 	for i := range tables {
 		tables[i].HasCopy = true
 	}
-	c.Store.View(ctx, tables, log)
+	next(ctx, tables, log)
 }
 
 // TestClusterWithSQLTable moves a kind with sql_copy to another database, where the node builds its table again.
@@ -41,7 +38,8 @@ func TestClusterWithSQLTable(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer store.Close()
-		defer c.start(cajun.Options(cajun.WithMetadata(meta), cajun.WithState(copying{store})), runs)()
+		copying := statetest.Wrap(store, statetest.Hooks{View: withCopies})
+		defer c.start(cajun.Options(cajun.WithMetadata(meta), cajun.WithState(copying)), runs)()
 		pgtest.Connect(t, database).CompareCopies("cajun", 1)
 	}
 	run(from, 1)
