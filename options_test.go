@@ -31,7 +31,7 @@ func TestConstantsMatchEngine(t *testing.T) {
 		"MaxProcesses":           {MaxProcesses, storedtask.MaxProcesses},
 		"MaxSends":               {MaxSends, storedtask.MaxSends},
 		"MaxStepName":            {MaxStepName, process.MaxName},
-		"MaxStepResult":          {MaxStepResult, process.MaxResult},
+		"MaxStepResult":          {MaxStepResult, process.MaxValue},
 		"MaxSteps":               {MaxSteps, process.MaxStored},
 		"MaxTimerName":           {MaxTimerName, dispatch.MaxTimerName},
 		"MaxTimers":              {MaxTimers, storedtask.MaxTimers},
