@@ -16,7 +16,7 @@ import (
 // This file removes a kind from the cluster. A mark keeps new hosts away meanwhile. Its writer reads the members afterwards, and a new
 // member reads the marks after it has joined (see Confirm). So one of the two sees the other one.
 
-// markSuffix follows the key of a kind in the key of its mark. Earlier releases ignore that key.
+// markSuffix follows the key of a kind in the key of its mark.
 const markSuffix = "/dropped"
 
 // askTimeout bounds the question of WhyUnknown.

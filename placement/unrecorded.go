@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// recordDelay is the minimum time after which a node also searches for shards without records, if an older node has not
+// recordDelay is the minimum time after which a node also searches for shards without records, if a longer running node has not
 // left. A random delay of up to the same length is added, so that the nodes do not search at the same time.
 const recordDelay = 5 * time.Minute
 

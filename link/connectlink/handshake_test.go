@@ -19,7 +19,6 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 )
@@ -48,7 +47,7 @@ func TestBadPeersAreRefused(t *testing.T) {
 		"hello again":   {[][]byte{hello, hello}, connect.CodeInvalidArgument, "second Hello"},
 		"version":       {[][]byte{with(func(h *linkv1.Hello) { h.Version = 99 })}, connect.CodeFailedPrecondition, "version 99"},
 		"protocol":      {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 99 })}, connect.CodeFailedPrecondition, "(protocol 99)"},
-		"no protocol":   {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 0 })}, connect.CodeFailedPrecondition, "runs v0.2.0"},
+		"no protocol":   {[][]byte{with(func(h *linkv1.Hello) { h.Protocol = 0 })}, connect.CodeFailedPrecondition, "runs an unknown version"},
 		"cluster":       {[][]byte{with(func(h *linkv1.Hello) { h.Cluster = "x" })}, connect.CodeNotFound, `cluster "x"`},
 		"session":       {[][]byte{with(func(h *linkv1.Hello) { h.To = "old" })}, connect.CodeNotFound, `looks for "old"`},
 		"nobody":        {[][]byte{with(func(h *linkv1.Hello) { h.From = "" })}, connect.CodeInvalidArgument, "no session"},
@@ -79,24 +78,6 @@ func TestBadPeersAreRefused(t *testing.T) {
 		if id == 66 || id == 67 {
 			t.Errorf("frame %d of a bad peer was delivered", id)
 		}
-	}
-}
-
-// TestProtocol1IsRefused opens a stream like nodes of protocol 1, which use one HTTP/2 call for both directions.
-func TestProtocol1IsRefused(t *testing.T) {
-	node := openNode(t, "node", nil)
-	protocols := new(http.Protocols)
-	protocols.SetUnencryptedHTTP2(true)
-	client := &http.Client{Transport: &http.Transport{Protocols: protocols}}
-	defer client.CloseIdleConnections()
-	wire, err := connecthttp.NewTransport(client, "http://"+node.Address(), connectOptions(1000)...).NewClientStream(t.Context(), exchangeSpec())
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = wire.Send(helloBatch(t, &linkv1.Hello{Version: link.Version, Protocol: ownProtocol, Cluster: "c", From: "stranger", To: "node"}))
-	err = wire.Receive(new(firstBatch))
-	if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stranger runs v0.1.0, node v"+protocol.Release+": stop all nodes") {
-		t.Errorf("the node says %v", err)
 	}
 }
 

@@ -80,9 +80,6 @@ func (b firstBatch) hello() (*linkv1.Hello, error) {
 		hello.MaxMessage = link.DefaultMaxMessage
 	}
 	hello.MaxMessage = min(hello.MaxMessage, maxMaxMessage)
-	if hello.Protocol == 0 {
-		hello.Protocol = uint32(protocol.V2) // V1 has no token, and other calls
-	}
 	return hello, nil
 }
 

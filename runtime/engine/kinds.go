@@ -14,9 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/drop"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
-	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // This file registers the kinds of a node, and finds out under which names their data is stored.
@@ -114,70 +112,16 @@ func (n *Parts) dropping(identity string) drop.Kind {
 	return drop.Kind{Identity: identity, Metadata: n.config.Metadata, Space: n.space, State: n.config.State, View: n.view}
 }
 
-// earlierPrograms returns the services of earlier programs for the hosted kinds. Nodes of v0.4.0 have recorded no methods. So a lineage without
-// any begins with the schema that these nodes have published for gateways, which stays for an hour after their stop.
+// earlierPrograms returns the services of earlier programs for the hosted kinds.
 func (n *Parts) earlierPrograms(ctx context.Context, identities []string) (map[string]declared.Lineage, error) {
-	store := n.config.State
-	if store == nil {
+	if n.config.State == nil {
 		return nil, nil
 	}
-	load := func() (map[string]declared.Lineage, error) {
-		services, err := declared.LoadServices(ctx, store, identities)
-		return declared.ByKind(services), err
-	}
-	known, err := load()
-	isUnrecorded := func(identity string) bool { return known[identity][declared.Service] == nil }
-	if err != nil || !slices.ContainsFunc(identities, isUnrecorded) {
-		return known, err
-	}
-	published, err := schema.Published(ctx, n.config.Metadata, n.space)
+	services, err := declared.LoadServices(ctx, n.config.State, identities)
 	if err != nil {
 		return nil, err
 	}
-	adopted := make(map[string][]*statev1.StateSchema)
-	for i, identity := range identities {
-		h := make(declared.Lineage)
-		if isUnrecorded(identity) {
-			for _, k := range n.predecessors(identity, actor.Declare(n.config.Hosts[i].Host), published) {
-				h.Add(k)
-			}
-		}
-		for part, schemas := range h {
-			if part == declared.Service || part.Method() != "" {
-				adopted[part.Name(identity)] = schemas
-			}
-		}
-	}
-	if len(adopted) == 0 {
-		return known, nil
-	}
-	if err := stateschema.Adopt(ctx, store, adopted); err != nil {
-		return nil, err
-	}
-	return load()
-}
-
-// predecessors returns the published declarations with which a kind may have been hosted, the oldest one first. A schema is a whole file, so other
-// programs can have published the kind, too. If one agrees with this program, only that one counts, because the others may be outdated.
-func (n *Parts) predecessors(identity string, own *declared.Kind, published []schema.PublishedKind) (found []*declared.Kind) {
-	var ofHosts, ofOthers []string
-	for m := range n.view.Snapshot().All() {
-		if m.Hosts(identity) {
-			ofHosts = append(ofHosts, m.Schemas[identity])
-		}
-		ofOthers = slices.AppendSeq(ofOthers, maps.Values(m.Schemas))
-	}
-	for _, p := range slices.Backward(published) {
-		isCandidate := slices.Contains(ofHosts, p.Schema) || (ofHosts == nil && !slices.Contains(ofOthers, p.Schema))
-		if !isCandidate || (!slices.Contains(p.Names, identity) && !slices.Contains(p.Names, own.Names[0])) {
-			continue
-		}
-		if own.CanFollow(p.Kind) {
-			return []*declared.Kind{p.Kind}
-		}
-		found = slices.Insert(found, 0, p.Kind)
-	}
-	return found
+	return n.adoptPublished(ctx, identities, declared.ByKind(services))
 }
 
 // warnOfNamesakes warns if a new kind looks like an earlier one in another package.

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -24,20 +23,10 @@ func (n *Parts) followMembers(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	older := protocol.V1 // the protocol of members whose records do not tell it
-	check := func(m *member.Member) error {
-		return protocol.Check(m.Name, cmp.Or(m.Protocol, older), "this one", protocol.Own)
-	}
-	if firstMismatch(n.view.Snapshot(), check) == nil {
-		return nil
-	}
-	// Clusters of V1 have no time.
-	if _, found, err := c.Metadata.Get(ctx, n.space.Time()); err != nil {
-		return err
-	} else if found {
-		older = protocol.V2
-	}
-	return n.awaitMembers(ctx, check)
+	// Unlike CheckProtocol, this also refuses a member whose record cannot be read.
+	return n.awaitMembers(ctx, func(m *member.Member) error {
+		return protocol.Check(m.Name, m.Protocol, "this one", protocol.Own)
+	})
 }
 
 // awaitMembers returns the error of check for a member, unless that member ends as soon as a killed node would.
@@ -86,7 +75,7 @@ func (n *Parts) expelOutdated() {
 }
 
 // isOutdated reports whether a member is too old to work with this node. A member that is too new ends its own start.
-// One with an unknown protocol stays, because it is a client, or its record cannot be read.
+// One with an unknown protocol stays, because its record cannot be read.
 func isOutdated(m *member.Member) bool { return m.Protocol < protocol.Own && m.CheckProtocol() != nil }
 
 // expel revokes the lease of a member. It tries again until the member is gone, or this node stops.

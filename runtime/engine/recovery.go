@@ -101,7 +101,7 @@ func (n *Parts) warnOfEmptyState(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the cluster's time cannot be read: %w", err)
 	}
-	kinds, err := n.config.Metadata.List(ctx, n.space.Kinds()) // a cluster of v0.1.0 has no time
+	kinds, err := n.config.Metadata.List(ctx, n.space.Kinds()) // a cluster can have kinds and no time, see isFormat1
 	if err != nil {
 		return fmt.Errorf("the cluster's kinds cannot be read: %w", err)
 	}

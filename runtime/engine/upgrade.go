@@ -4,13 +4,21 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"maps"
 	"slices"
 	"sync/atomic"
 	"time"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/stateschema"
 )
+
+// This file converts what earlier releases have left in the stores, when a node starts. Package journal converts the rows of actors.
 
 // upgradeReport is the time between two log lines about the conversion of stored data.
 const upgradeReport = 10 * time.Second
@@ -54,4 +62,62 @@ func isFormat1(ctx context.Context, c *Config, space metadata.Space) (bool, erro
 	return slices.ContainsFunc(shards.Entries, func(e metadata.Entry) bool {
 		return !found || e.Created < first.Created
 	}), err
+}
+
+// adoptPublished completes the known services of earlier programs. Nodes of v0.4.0 have recorded no methods. So a lineage without any
+// begins with the schema that these nodes have published for gateways, which stays for an hour after their stop.
+func (n *Parts) adoptPublished(ctx context.Context, identities []string, known map[string]declared.Lineage) (map[string]declared.Lineage, error) {
+	isUnrecorded := func(identity string) bool { return known[identity][declared.Service] == nil }
+	if !slices.ContainsFunc(identities, isUnrecorded) {
+		return known, nil
+	}
+	published, err := schema.Published(ctx, n.config.Metadata, n.space)
+	if err != nil {
+		return nil, err
+	}
+	adopted := make(map[string][]*statev1.StateSchema)
+	for i, identity := range identities {
+		h := make(declared.Lineage)
+		if isUnrecorded(identity) {
+			for _, k := range n.predecessors(identity, actor.Declare(n.config.Hosts[i].Host), published) {
+				h.Add(k)
+			}
+		}
+		for part, schemas := range h {
+			if part == declared.Service || part.Method() != "" {
+				adopted[part.Name(identity)] = schemas
+			}
+		}
+	}
+	if len(adopted) == 0 {
+		return known, nil
+	}
+	if err := stateschema.Adopt(ctx, n.config.State, adopted); err != nil {
+		return nil, err
+	}
+	services, err := declared.LoadServices(ctx, n.config.State, identities)
+	return declared.ByKind(services), err
+}
+
+// predecessors returns the published declarations with which a kind may have been hosted, the oldest one first. A schema is a whole file, so other
+// programs can have published the kind, too. If one agrees with this program, only that one counts, because the others may be outdated.
+func (n *Parts) predecessors(identity string, own *declared.Kind, published []schema.PublishedKind) (found []*declared.Kind) {
+	var ofHosts, ofOthers []string
+	for m := range n.view.Snapshot().All() {
+		if m.Hosts(identity) {
+			ofHosts = append(ofHosts, m.Schemas[identity])
+		}
+		ofOthers = slices.AppendSeq(ofOthers, maps.Values(m.Schemas))
+	}
+	for _, p := range slices.Backward(published) {
+		isCandidate := slices.Contains(ofHosts, p.Schema) || (ofHosts == nil && !slices.Contains(ofOthers, p.Schema))
+		if !isCandidate || (!slices.Contains(p.Names, identity) && !slices.Contains(p.Names, own.Names[0])) {
+			continue
+		}
+		if own.CanFollow(p.Kind) {
+			return []*declared.Kind{p.Kind}
+		}
+		found = slices.Insert(found, 0, p.Kind)
+	}
+	return found
 }

@@ -116,7 +116,7 @@ func (k keyspace) agendaShard(kind, key string) (uint32, error) {
 	case err != nil:
 		return 0, fmt.Errorf("state: the key of an agenda in etcd is damaged: %q", key)
 	case len(number) < shardDigits:
-		return 0, fmt.Errorf("state: release v0.1.0 has written the agenda %q: a node that starts converts it, see "+
+		return 0, fmt.Errorf("state: the agenda %q has an old format: a node that starts converts it, see "+
 			"state.Upgrader", key)
 	}
 	return uint32(n), nil

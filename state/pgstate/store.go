@@ -140,7 +140,7 @@ func (s *Store) Upgrade(ctx context.Context, converted func(actors int)) error {
 	}
 	defer leave()
 	if err := (format1Data{s}).upgrade(ctx, converted); err != nil {
-		return fmt.Errorf("state: the rows of release v0.1.0 cannot be converted: %w", err)
+		return fmt.Errorf("state: rows of an old format cannot be converted: %w", err)
 	}
 	return nil
 }

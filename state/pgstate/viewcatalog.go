@@ -47,10 +47,7 @@ type relation struct {
 
 func (r relation) String() string { return view.Quote(r.Schema) + "." + view.Quote(r.Name) }
 
-// isOld reports whether a view is from release v0.3.0.
-func (r relation) isOld() bool { return r.origin.Numbers == nil }
-
-// object is a function, a private view for a copy, or the copy of a release up to v0.4.0.
+// object is a function, a private view for a copy, or an old copy in the schema of the views.
 type object struct {
 	// Sort is "routine", "view" or "table". SQL is the name for statements.
 	Sort, Name, SQL   string
@@ -187,7 +184,7 @@ func (c *catalog) leftovers() (statements []string) {
 	if c.lacksComment {
 		statements = append(statements, "comment on schema "+view.Quote(c.Schema)+" is "+view.Literal(schemaComment(c.Store)))
 	}
-	used := []string{"v1"} // the functions that all views of release v0.3.0 share
+	used := []string{oldViewsID}
 	for _, r := range c.relations {
 		used = append(used, r.origin.ID)
 		switch m := c.marks[r.origin.Kind]; {

@@ -32,7 +32,7 @@ type storedCopy struct {
 	Table, Schema string
 	// IsIntact is false if somebody has changed the table, its triggers or its functions.
 	IsIntact bool
-	// IsCurrent is false if a node of release v0.5.0 has written the functions, or if one of the view.CopyOf.StatementTriggers is missing.
+	// IsCurrent is false if the functions are outdated, or if one of the view.CopyOf.StatementTriggers is missing.
 	// Such a copy is still exact.
 	IsCurrent bool
 	// Wishes grows while a node with the option runs.
@@ -52,8 +52,7 @@ const fingerprint = `(select md5(concat((pg_identify_object('pg_class'::regclass
     and proname between ('_copy_' || l.id)::name and ('_copy_' || l.id || 'z')::name order by 1)))
 from {schema}._copy_table(l.id) own (oid))`
 
-// isCurrent is storedCopy.IsCurrent for the copy l. Nodes of release v0.5.0 accept the present functions. They only write theirs when they
-// change a copy for another reason, so the releases do not undo each other's work again and again.
+// isCurrent is storedCopy.IsCurrent for the copy l.
 const isCurrent = `to_regproc('{schema}._copy_' || l.id || '_decode') is not null
   and exists (select from pg_proc where oid = to_regproc('{schema}._copy_on_actor_rows') and strpos(prosrc, 'has_statement_triggers') > 0)
   and (l.number <> 0 or 3 = (select count(*) from pg_trigger where tgrelid = to_regclass('{schema}.actor_rows')

@@ -9,8 +9,8 @@ import (
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
 
-// mark is what the nodes remember about the views of a kind or of a collection. It is in the table meta, as JSON. Nodes of release v0.3.0 read and
-// write its first fields in the comment of a view.
+// mark is what the nodes remember about the views of a kind or of a collection. It is in the table meta, as JSON. The comment of a view repeats
+// its first fields.
 type mark struct {
 	// Kind is the result of view.Identity.
 	Kind string `json:"kind"`
@@ -27,7 +27,7 @@ type mark struct {
 	Used   string   `json:"used,omitempty"`
 	Names  []string `json:"names,omitempty"`
 	Schema string   `json:"schema,omitempty"`
-	// KnowsCopies is false if a node of release v0.4.0 has written the mark. Its views cannot read the table of sql_copy.
+	// KnowsCopies is false if the views cannot read the table of sql_copy.
 	KnowsCopies bool `json:"copies,omitempty"`
 }
 
@@ -50,8 +50,7 @@ func (m mark) String() string {
 	return string(text)
 }
 
-// comment returns the comment of a view. It tells nodes of release v0.3.0 which programs are outdated, and which functions
-// they must not drop.
+// comment returns the comment of a view. It tells which programs are outdated if the mark is lost.
 func (m mark) comment() string {
 	return mark{Kind: m.Kind, Definitions: withNewest(m.Definitions, m.Used), Shown: m.Shown}.String()
 }
@@ -98,13 +97,7 @@ func (c *catalog) plan(t state.Table, isStart bool) *viewChange {
 	showsSame := len(without(own.Shown, m.Shown))+len(without(m.Shown, own.Shown)) == 0
 	isStale := c.isBroken(t)
 	isNew := !slices.Contains(m.Definitions, program)
-	if len(own.Hidden)+len(view.Removed(t)) > 0 && view.HidesInChanges(own.Shown, own.Names) && !view.HidesInChanges(m.Shown, m.Names) {
-		// A node of release v0.4.0 has made the view. It leaves that of a newer program alone.
-		m.Definitions = withNewest(m.Definitions, program)
-		isStale = true
-		isStart = true
-	}
-	if t.HasCopy && !m.KnowsCopies && (isStart || showsSame) { // the same for a view that reads no table
+	if m.needsUpgrade(t, own, isStart || showsSame) {
 		m.Definitions = withNewest(m.Definitions, program)
 		isStale = true
 		isStart = true
@@ -149,8 +142,8 @@ func (c *catalog) change(t state.Table, m mark, d view.Definition, isNew bool) *
 	return &viewChange{mark: m, definition: d, isNew: isNew}
 }
 
-// markOf returns the mark of a kind. isOld is true if a node of release v0.3.0 has written one of its views. The mark then has
-// what that node has noted.
+// markOf returns the mark of a kind. isOld is true if relation.isOld holds for one of its views. The mark then has
+// what the comment of that view says.
 func (c *catalog) markOf(kind string) (m mark, isOld bool) {
 	m = c.marks[kind]
 	for _, r := range c.viewsOf(kind) {

@@ -64,7 +64,7 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 }
 
 // planRemoved is plan for a result of removed. The node cannot tell whether its program is newer than the one that has made the
-// view, so it only hides more. It then counts as the newest program, so that nodes of release v0.4.0 leave the view alone.
+// view, so it only hides more. It then counts as the newest program.
 func (c *catalog) planRemoved(t state.Table, isStart bool) *viewChange {
 	m, _ := c.markOf(view.Identity(t))
 	hides := view.HidesInChanges(m.Shown, m.Names)

@@ -5,7 +5,6 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/jackc/pgx/v5"
@@ -216,17 +215,11 @@ func (r *replacement) keptName(v relation) string {
 	}
 }
 
-// columns returns the columns of a view with the numbers of their fields. For release v0.3.0, these are in the comment.
+// columns returns the columns of a view with the numbers of their fields.
 func (r *replacement) columns(v relation, names, types, collations []string) (columns []view.Column) {
 	numbers := v.origin.Numbers
 	if v.isOld() {
-		numbers = []int{0}
-		for _, field := range parseMark(v.Comment).Shown {
-			if number, err := strconv.Atoi(strings.TrimPrefix(field, string(r.table.State.Name())+":")); err == nil {
-				numbers = append(numbers, number)
-			}
-		}
-		numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
+		numbers = v.oldNumbers(r.table)
 	}
 	for i, name := range names {
 		columns = append(columns, view.Column{Name: name, Type: types[i], Collation: collations[i]})

@@ -18,7 +18,7 @@ import (
 const rowsSuffix = "/rows"
 
 // RowsOf returns the name that the collections of a kind have in Remember and Load, in the place of its identity. Their schemas are
-// apart from those of the state, because nodes of release v0.3.0 would replace them.
+// apart from those of the state.
 func RowsOf(kind string) string { return kind + rowsSuffix }
 
 func isRows(name string) bool { return strings.HasSuffix(name, rowsSuffix) }

@@ -10,26 +10,17 @@ import (
 // Release is the version of this Cajun. .ci/release reads this line.
 const Release = "0.7.0"
 
-// Unnamed is the version that nodes of all releases until v0.3.0 publish.
-const Unnamed = "0.1.0"
-
-// String returns the version of Cajun that has introduced a protocol, such as v0.2.0.
+// String returns the version of Cajun that has introduced a protocol, such as v0.6.0.
 func (v Version) String() string {
 	switch {
 	case v == 0:
 		return "an unknown version"
+	case v <= Unnumbered:
+		return "v0.2.0 or older"
 	case v > Own:
 		return fmt.Sprintf("a version after v%s (protocol %d)", Release, uint32(v))
 	}
-	return [...]string{V1: "v0.1.0", V2: "v0.2.0", V3: "v0.3.0", V4: "v0.4.0", V5: "v0.5.0", V6: "v0.6.0", V7: "v0.7.0"}[v]
-}
-
-// ReleaseOf returns the true version of a node that runs protocol v and publishes a version. It keeps the commit, if there is one.
-func ReleaseOf(v Version, published string) string {
-	if commit, ok := strings.CutPrefix(published, Unnamed); ok && v != 0 && v <= Own {
-		return strings.TrimPrefix(v.String(), "v") + commit
-	}
-	return published
+	return fmt.Sprintf("v0.%d.0", uint32(v))
 }
 
 // commitLength is the length of the commit at the end of a module version without a tag.

@@ -16,22 +16,3 @@ func TestBuildVersion(t *testing.T) {
 		}
 	}
 }
-
-func TestReleaseOf(t *testing.T) {
-	for _, test := range []struct {
-		protocol        Version
-		published, want string
-	}{
-		{V1, "0.1.0", "0.1.0"},
-		{V2, "0.1.0", "0.2.0"},
-		{V3, "0.1.0-0123456789ab", "0.3.0-0123456789ab"},
-		{V4, "0.4.1", "0.4.1"},
-		{Own + 1, "9.0.0", "9.0.0"},
-		{0, "0.1.0", "0.1.0"},
-		{0, "", ""},
-	} {
-		if got := ReleaseOf(test.protocol, test.published); got != test.want {
-			t.Errorf("%+v: %q", test, got)
-		}
-	}
-}

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"math"
 	"unicode/utf8"
 
@@ -68,9 +69,7 @@ func (d *decoder) decode(session string, e metadata.Entry) (*Member, error) {
 		for _, p := range d.parts {
 			*p.to, text = text[:p.n], text[p.n:]
 		}
-		if m.Protocol == 0 {
-			m.Protocol = m.olderProtocol()
-		}
+		m.Protocol = cmp.Or(m.Protocol, protocol.Unnumbered)
 		return m, nil
 	}
 	decoded, err := Decode(session, e)

@@ -5,6 +5,7 @@
 package member
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -36,8 +37,7 @@ type Member struct {
 	// Features contains the sorted features of the actors that the node stores, see package coverage. The key is the
 	// identity of the kind. Kinds without stored state are missing.
 	Features map[string][]string
-	// Services says how the node declares its kinds, see declared.Published. The key is the identity of the kind. Nodes before
-	// protocol 5 have none.
+	// Services says how the node declares its kinds, see declared.Published. The key is the identity of the kind.
 	Services map[string]*statev1.ServiceSchema
 	// Internal contains the sorted full names of services and methods that gateways do not serve. The kinds of this
 	// node declare them.
@@ -93,10 +93,7 @@ func (m *Member) Knows(kind, method string) bool {
 	return found
 }
 
-// Release returns the version of Cajun on the node, also for releases that publish a wrong one.
-func (m *Member) Release() string { return protocol.ReleaseOf(m.Protocol, m.Version) }
-
-// CheckProtocol returns an error if the node cannot work with this version. The protocol may be unknown.
+// CheckProtocol returns an error if the node cannot work with this version. The protocol is unknown if the record cannot be read.
 func (m *Member) CheckProtocol() error {
 	if m.Protocol == 0 {
 		return nil
@@ -141,19 +138,6 @@ func (m Member) Encode() ([]byte, error) {
 		return nil, fmt.Errorf("member: cannot store the record of session %q: %w", m.Session, err)
 	}
 	return proto.MarshalOptions{Deterministic: true}.Marshal(rec)
-}
-
-// olderProtocol returns the protocol of a node whose record does not contain it, or 0 if that is unknown. V1 knows none
-// of the fields below. V2 sets Process on Linux, and Schemas for nearly all kinds. So only clients and nodes without
-// kinds on other systems are unknown.
-func (m *Member) olderProtocol() protocol.Version {
-	switch {
-	case m.Process != "" || m.Joining || len(m.Schemas) > 0 || len(m.Features) > 0 || len(m.Internal) > 0:
-		return protocol.V2
-	case len(m.Kinds) > 0:
-		return protocol.V1
-	}
-	return 0
 }
 
 // Decode reads the record of a session from its entry. It refuses values that no version writes, but ignores fields
@@ -213,9 +197,7 @@ func Decode(session string, e metadata.Entry) (Member, error) {
 			m.Features[k.GetIdentity()] = k.GetFeatures()
 		}
 	}
-	if m.Protocol == 0 {
-		m.Protocol = m.olderProtocol()
-	}
+	m.Protocol = cmp.Or(m.Protocol, protocol.Unnumbered)
 	return m, nil
 }
 

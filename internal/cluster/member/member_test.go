@@ -69,7 +69,7 @@ func TestDecodeRefuses(t *testing.T) {
 	}
 }
 
-// TestProtocolOfOlderRecords checks the protocols of records that do not contain one. Nodes of v0.1.0 and v0.2.0 have
+// TestProtocolOfOlderRecords checks that a record without a protocol is refused. Nodes of v0.1.0 and v0.2.0 have
 // written these bytes.
 func TestProtocolOfOlderRecords(t *testing.T) {
 	const (
@@ -77,19 +77,16 @@ func TestProtocolOfOlderRecords(t *testing.T) {
 		up      = "2\x050.1.08\x01A\x00\x00\x00\x00\x00\x00\xf0?" // the version, the phase and the weight
 		process = "ZBc5f44851-5393-47e7-86b1-5adf91513cd8/pid:[4026531836]/21166/277782"
 	)
-	for _, test := range []struct {
-		name, record string
-		want         protocol.Version
-	}{
-		{"host of v0.1.0", "\n\x01s\x12\x04old1\x1a\x0f127.0.0.1:42989*/" + greeter + up, protocol.V1},
-		{"client of v0.1.0", "\n\x01s\x12\x06caller" + up + "H\x01", 0},
+	for _, test := range []struct{ name, record string }{
+		{"host of v0.1.0", "\n\x01s\x12\x04old1\x1a\x0f127.0.0.1:42989*/" + greeter + up},
+		{"client of v0.1.0", "\n\x01s\x12\x06caller" + up + "H\x01"},
 		{"host of v0.2.0", "\n\x01s\x12\x02a5\x1a\x0f127.0.0.1:41591\"\x0f127.0.0.1:46471*\x83\x01" + greeter +
-			"\x1a 74170e75af615cc557c8d9f88bd60a65\"\aindex/*\"'schema/2f9ff6fb3263f42efd44a72a99b305bb" + up + process, protocol.V2},
-		{"client of v0.2.0", "\n\x01s\x12\ba5client" + up + "H\x01" + process, protocol.V2},
+			"\x1a 74170e75af615cc557c8d9f88bd60a65\"\aindex/*\"'schema/2f9ff6fb3263f42efd44a72a99b305bb" + up + process},
+		{"client of v0.2.0", "\n\x01s\x12\ba5client" + up + "H\x01" + process},
 	} {
 		m, err := Decode("s", metadata.Entry{Value: []byte(test.record)})
-		if err != nil || m.Protocol != test.want {
-			t.Errorf("%s: protocol %d, %v, want %d", test.name, m.Protocol, err, test.want)
+		if err != nil || m.CheckProtocol() == nil {
+			t.Errorf("%s: protocol %d is accepted, or the record is not read: %v", test.name, m.Protocol, err)
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/protocol"
 )
 
 // Snapshot contains the members at one revision. It is immutable.
@@ -58,15 +57,6 @@ func (s *Snapshot) Youngest() iter.Seq[*Member] {
 			}
 		}
 	}
-}
-
-// Protocol returns the lowest protocol of all members. Package protocol explains what may depend on it.
-func (s *Snapshot) Protocol() protocol.Version {
-	lowest := protocol.Own
-	for m := range s.members.all() {
-		lowest = min(lowest, m.Protocol)
-	}
-	return lowest
 }
 
 // Revision returns the revision of the store up to which the snapshot is complete.

@@ -141,8 +141,7 @@ func TestViewKeepsADamagedMember(t *testing.T) {
 	})
 }
 
-// TestViewOfOtherProtocols checks the lowest protocol of the members, and that nodes host nothing if they cannot work with
-// this one.
+// TestViewOfOtherProtocols checks that nodes host nothing if they cannot work with this one.
 func TestViewOfOtherProtocols(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		store := newFaultyStore(t)
@@ -150,17 +149,16 @@ func TestViewOfOtherProtocols(t *testing.T) {
 		other := join(t, store, func(c *Config) { c.Member.Kinds = map[string][]string{"k": nil} })
 		v := newView(t, store)
 		for _, test := range []struct {
-			runs, lowest protocol.Version
-			hosts        bool
-		}{{protocol.Own, protocol.Own, true}, {protocol.Own - 1, protocol.Own - 1, true}, {protocol.Own + 1, protocol.Own, true},
-			{protocol.Own - 2, protocol.Own - 2, false}, {protocol.Own + 2, protocol.Own, false}} {
+			runs  protocol.Version
+			hosts bool
+		}{{protocol.Own, true}, {protocol.Own - 1, true}, {protocol.Own + 1, true}, {protocol.Own - 2, false}, {protocol.Own + 2, false}} {
 			if err := other.Update(t.Context(), func(m *Member) { m.Protocol = test.runs }); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
 			m, _ := v.Get(other.ID())
-			if got := v.Snapshot().Protocol(); got != test.lowest || m.Hosts("k") != test.hosts || m.Protocol != test.runs {
-				t.Errorf("with protocol %d: the lowest is %d, and the member is %+v", test.runs, got, m)
+			if m.Hosts("k") != test.hosts || m.Protocol != test.runs {
+				t.Errorf("with protocol %d: the member is %+v", test.runs, m)
 			}
 		}
 	})

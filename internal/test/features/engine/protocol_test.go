@@ -35,22 +35,17 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 	kinds := []*statev1.HostedKind{{Identity: "shop.v1.Cart", Methods: []string{"Add"}}}
 	for name, test := range map[string]struct {
 		member *statev1.Member
-		timed  bool // the metadata store has the cluster's time
 		want   string
 	}{
-		"host of 1":             {&statev1.Member{Kinds: kinds, Phase: up}, true, "node other runs v0.1.0, this one v0.6.0: stop all nodes first"},
-		"client of 1":           {&statev1.Member{ClientOnly: true, Phase: up}, false, "node other runs v0.1.0, this one v0.6.0"},
-		"client of 1 or 2":      {&statev1.Member{ClientOnly: true, Phase: up}, true, "node other runs v0.2.0, this one v0.6.0"},
-		"host of 2":             {&statev1.Member{Kinds: kinds, Phase: up, Process: "p"}, true, "node other runs v0.2.0, this one v0.6.0"},
-		"client of 2":           {&statev1.Member{ClientOnly: true, Phase: up, Process: "p"}, false, "node other runs v0.2.0, this one v0.6.0"},
-		"host of 3":             {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, true, "node other runs v0.3.0, this one v0.6.0"},
-		"client of 3":           {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 3}, true, "node other runs v0.3.0, this one v0.6.0"},
-		"host of 4":             {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 4}, true, "node other runs v0.4.0, this one v0.6.0"},
-		"client of 4":           {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 4}, true, "node other runs v0.4.0, this one v0.6.0"},
-		"version before":        {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 5}, true, ""},
-		"next version":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 7}, true, ""},
-		"version after that":    {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 8}, true, "(protocol 8), this one v0.6.0"},
-		"with an unknown phase": {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 8}, true, "(protocol 8), this one v0.6.0"},
+		"host without a number":   {&statev1.Member{Kinds: kinds, Phase: up}, "node other runs v0.2.0 or older, this one v0.7.0: stop all nodes first"},
+		"client without a number": {&statev1.Member{ClientOnly: true, Phase: up}, "node other runs v0.2.0 or older, this one v0.7.0"},
+		"host of 3":               {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, "node other runs v0.3.0, this one v0.7.0"},
+		"host of 5":               {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 5}, "node other runs v0.5.0, this one v0.7.0"},
+		"client of 5":             {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 5}, "node other runs v0.5.0, this one v0.7.0"},
+		"version before":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 6}, ""},
+		"next version":            {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 8}, ""},
+		"version after that":      {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 9}, "(protocol 9), this one v0.7.0"},
+		"with an unknown phase":   {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 9}, "(protocol 9), this one v0.7.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -73,9 +68,6 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 					t.Fatal(err)
 				}
 				writes := []metadata.Op{metadata.Put(space.Member("s"), value, lease.ID)}
-				if test.timed {
-					writes = append(writes, metadata.Put(space.Time(), nil, 0))
-				}
 				if _, err := meta.Commit(t.Context(), metadata.Txn{Then: writes}); err != nil {
 					t.Fatal(err)
 				}
@@ -110,7 +102,7 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 	}
 }
 
-// TestOlderNodeJoinsDuringStart lets a node of v0.4.0 join after the starting node has looked at the members. The older one has seen
+// TestOlderNodeJoinsDuringStart lets a node of v0.5.0 join after the starting node has looked at the members. The older one has seen
 // no reason to stop, so this one must.
 func TestOlderNodeJoinsDuringStart(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
@@ -119,7 +111,7 @@ func TestOlderNodeJoinsDuringStart(t *testing.T) {
 		defer meta.Close()
 		defer records.Close()
 		join := func(ctx context.Context, _ string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {
-			_, err := joinWithProtocol(ctx, meta, 4)
+			_, err := joinWithProtocol(ctx, meta, 5)
 			return nil, records, nil, err
 		}
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(join),
@@ -127,7 +119,7 @@ func TestOlderNodeJoinsDuringStart(t *testing.T) {
 		if err == nil {
 			node.Close()
 		}
-		if err == nil || !strings.Contains(err.Error(), "node other runs v0.4.0, this one v0.6.0") {
+		if err == nil || !strings.Contains(err.Error(), "node other runs v0.5.0, this one v0.7.0") {
 			t.Errorf("the start returns %v", err)
 		}
 	})
@@ -168,17 +160,17 @@ func TestOutdatedNodeIsExpelled(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer node.Close()
-		for protocol := uint32(2); protocol <= 8; protocol++ {
+		for protocol := uint32(2); protocol <= 9; protocol++ {
 			key, err := joinWithProtocol(t.Context(), meta, protocol)
 			<-time.After(time.Second)
-			if _, stays, err2 := meta.Get(t.Context(), key); err != nil || err2 != nil || stays != (protocol >= 5) {
+			if _, stays, err2 := meta.Get(t.Context(), key); err != nil || err2 != nil || stays != (protocol >= 6) {
 				t.Errorf("the node with protocol %d is a member: %t (%v, %v)", protocol, stays, err, err2)
 			}
 		}
 	})
 }
 
-// TestListOfDeadLettersIsRefused sends the request that only nodes of v0.3.0 have sent. It must not pass for an empty list.
+// TestListOfDeadLettersIsRefused sends a request that only stands for a read of the store. It must not pass for an empty list.
 func TestListOfDeadLettersIsRefused(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		node := cajuntest.Start(t, 1, hostArchives()).Node(0)

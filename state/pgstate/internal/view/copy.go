@@ -13,7 +13,7 @@ import (
 )
 
 // A copy is the table of the option sql_copy. Triggers on the store's tables write it, so nodes of all releases keep it exact. It has
-// decoders of its own, with names that no older release drops. Its table is only altered, so it keeps what administrators have added.
+// decoders of its own. Its table is only altered, so it keeps what administrators have added.
 //
 // A commit never fails for a copy. Rows that it cannot write go to a backlog, and the nodes write them later. A new or altered copy
 // gets a pass over all rows. The views read the private view Chosen. That reads the table while it is exact, and else the view Decoded.
@@ -121,7 +121,7 @@ func (o CopyOf) Triggers(store string) (all []Trigger) {
 }
 
 // StatementTriggers returns the triggers that write many large states in one subtransaction. The copies are also exact without them. Their
-// names lack CopyPrefix, because nodes of release v0.5.0 would take them for damage.
+// names lack CopyPrefix, so they are no part of a copy's fingerprint.
 func (o CopyOf) StatementTriggers(store string) (all []Trigger) {
 	if o.Number != 0 {
 		return nil

@@ -205,8 +205,8 @@ begin
     and tgname in ('_copies_insert', '_copies_update', '_copies_delete'));
 end $f$;
 
--- on_actor_rows writes one state, unless on_states is sure to do that. So is_exact depends only on the nine triggers that release v0.5.0
--- knows, too. An old snapshot may not show a disabled trigger. A statement that names a partition causes a pass, if that is watched.
+-- on_actor_rows writes one state, unless on_states is sure to do that. So is_exact depends only on the nine triggers in the fingerprint.
+-- An old snapshot may not show a disabled trigger. A statement that names a partition causes a pass, if that is watched.
 create or replace function {c}on_actor_rows() returns trigger language plpgsql {entry} as $f$
 declare r record := coalesce(new, old);
 begin

@@ -57,8 +57,7 @@ func (d Definition) converted(c Column, to string) string {
 // query returns a query that Recognize reads. A column that nobody sees has the ID and the numbers of the fields. So the view
 // itself tells what it is, whatever happens to its name and its comment.
 //
-// That column is in a subquery with one row. Nodes of release v0.4.0 know a view by the end of this subquery, and check that it
-// depends on a table of the store.
+// That column is in a subquery with one row. The subquery also makes the view depend on a table of the store.
 func (d Definition) query(sort string, columns []Column) string {
 	var list, numbers []string
 	for _, c := range columns {
@@ -74,7 +73,7 @@ from (%s) t) v,
 type Origin struct {
 	// Kind is the result of Identity, and ID that of the Definition.
 	Kind, ID string
-	// Numbers has Column.Number for each column. It is nil for a view of release v0.3.0.
+	// Numbers has Column.Number for each column. It is nil if the query does not tell them.
 	Numbers []int
 	// IsKept is true for the result of KeptQuery.
 	IsKept bool

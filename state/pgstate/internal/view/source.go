@@ -21,8 +21,7 @@ import (
 // ownSource stands for the source in the query of a view.
 const ownSource = "{source}"
 
-// Source returns the name of the source of a Definition. Definition.Names lacks it, because nodes of release v0.4.0 would not find
-// it, and would replace the view.
+// Source returns the name of the source of a Definition. Definition.Names lacks it, because it is no function.
 func Source(id string) string { return Prefix + id + "_source" }
 
 // IsSource reports whether a name is a result of Source.
