@@ -1,4 +1,4 @@
-// Package released lists the releases. The packages in its folder test their stored data and their nodes.
+// Package released lists the releases. The packages in its folder test their stored data and their nodes, and its tests their examples.
 package released
 
 import (

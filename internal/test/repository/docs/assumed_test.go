@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/released"
 )
 
 // This file has what the Go blocks of the pages need beside their own text.
@@ -13,7 +15,7 @@ import (
 // testdata/assumed/rows.txt.
 func assumed(t *testing.T) map[string]string {
 	t.Helper()
-	files, err := filepath.Glob(filepath.Join("testdata", "assumed", "*.txt"))
+	files, err := filepath.Glob(filepath.Join(released.Manual(t), "internal", "test", "repository", "docs", "testdata", "assumed", "*.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/released"
 )
 
 // block is a fenced block of a document.
@@ -19,7 +21,7 @@ type block struct {
 // read returns a document from the folder docs.
 func read(t *testing.T, name string) string {
 	t.Helper()
-	content, err := os.ReadFile(filepath.Join("..", "..", "..", "..", "docs", name))
+	content, err := os.ReadFile(filepath.Join(released.Manual(t), "docs", name))
 	if err != nil {
 		t.Fatal(err)
 	}

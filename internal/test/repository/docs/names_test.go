@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/released"
 )
 
 // exported returns the exported names of a package, and the methods and fields of its types as
@@ -85,12 +87,13 @@ func add(names map[string]bool, spec ast.Spec) {
 // `gateway.WithTLS` or `Node.Drain`.
 func TestNames(t *testing.T) {
 	root := filepath.Join("..", "..", "..", "..")
-	pages, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
+	manual := released.Manual(t)
+	pages, err := filepath.Glob(filepath.Join(manual, "docs", "*.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, page := range recipes(t) {
-		pages = append(pages, filepath.Join(root, "docs", page))
+		pages = append(pages, filepath.Join(manual, "docs", page))
 	}
 	packages := map[string]map[string]bool{}
 	for identifier, path := range imports {
@@ -100,7 +103,7 @@ func TestNames(t *testing.T) {
 	}
 	found := 0
 	name := regexp.MustCompile("`(\\w+)\\.([A-Z]\\w*(?:\\.[A-Z]\\w*)?)")
-	for _, page := range append(pages, filepath.Join(root, "README.md"), filepath.Join(root, "CHANGELOG.md"), filepath.Join(root, "SECURITY.md")) {
+	for _, page := range append(pages, filepath.Join(manual, "README.md"), filepath.Join(root, "CHANGELOG.md"), filepath.Join(root, "SECURITY.md")) {
 		content, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)

@@ -6,12 +6,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/released"
 )
 
 // recipes returns the names of the pages in docs/recipes, for read.
 func recipes(t *testing.T) []string {
 	t.Helper()
-	pages, err := fs.Glob(os.DirFS(filepath.Join("..", "..", "..", "..", "docs")), "recipes/*.md")
+	pages, err := fs.Glob(os.DirFS(filepath.Join(released.Manual(t), "docs")), "recipes/*.md")
 	if err != nil || len(pages) == 0 {
 		t.Fatal("there are no recipes", err)
 	}

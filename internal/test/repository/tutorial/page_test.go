@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/released"
 )
 
 // block is a fenced block of a page.
@@ -34,7 +36,7 @@ func (b block) file() string {
 
 func read(t *testing.T, page string) string {
 	t.Helper()
-	content, err := os.ReadFile(filepath.Join("..", "..", "..", "..", "docs", page))
+	content, err := os.ReadFile(filepath.Join(released.Manual(t), "docs", page))
 	if err != nil {
 		t.Fatal(err)
 	}
