@@ -34,7 +34,9 @@ func TestVersionsAgree(t *testing.T) {
 			t.Errorf("docs/compatibility.md has no row %q", row)
 		}
 		number, err := strconv.ParseUint(r.Protocol, 10, 32)
-		if name := protocol.Version(number).String(); err != nil || (r.Protocol != last && name != r.Version) {
+		name := protocol.Version(number).String()
+		givesName := r.Protocol != last && protocol.Version(number) >= protocol.Unnumbered
+		if err != nil || (givesName && strings.TrimSuffix(name, " or older") != r.Version) {
 			t.Errorf("%s has introduced protocol %s, whose name is %s: %v", r.Version, r.Protocol, name, err)
 		}
 		last = r.Protocol

@@ -13,6 +13,8 @@ type copying struct{ *pgstate.Store }
 
 func (copying) AllowsRows(state.Store) bool { return true }
 
+func (copying) AllowsBulkReads(state.Store) bool { return true }
+
 func (copying) AllowsPruning(state.Store) bool { return true }
 
 func (c copying) View(ctx context.Context, tables []state.Table, log *slog.Logger) {
