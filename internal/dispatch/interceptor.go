@@ -15,9 +15,11 @@ import (
 
 // interception is what the outbound interceptors have done with a call.
 type interception struct {
-	// limit and isUntimed are the deadline of the call and Client.Untimed before any interceptor has changed them.
-	limit     time.Time
-	isUntimed bool
+	// These describe the call before any interceptor has changed it. limit is its deadline, and isUntimed its Client.Untimed.
+	callerCtx   context.Context
+	requestType protoreflect.MessageType
+	limit       time.Time
+	isUntimed   bool
 	// passedOn is true if the interceptors have passed the call on.
 	passedOn bool
 	// returned is the failure of their latest call of next, or nil. They have got it as returnedErr.
@@ -28,14 +30,17 @@ type interception struct {
 // intercept makes a call through the node's outbound interceptors. It adds an outcome to errors of the interceptors. If they
 // return the error of the call itself, own is the failure behind it.
 func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Message, own *rpc.Failure, err error) {
+	o.callerCtx = ctx
+	o.requestType = o.Request.ProtoReflect().Type()
+	o.limit = o.Deadline
+	o.isUntimed = o.Client.Untimed
+
 	if o.OwnDeadline {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithDeadline(ctx, o.Deadline) // the context of withDeadline ends only for code that calls Done
 		defer cancel()
 	}
 	o.OwnDeadline = false
-	o.limit = o.Deadline
-	o.isUntimed = o.Client.Untimed
 
 	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
 		Peer: d.Session.ID(), Values: o.Headers, Origin: o}
@@ -105,7 +110,8 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 // takeChanges checks the request and the headers that the interceptors pass on, and gives them to the call. prepared are the headers that
 // the interceptors have got.
 func (o *outgoing) takeChanges(ctx context.Context, prepared map[string]string, req proto.Message) *rpc.Failure {
-	if !hasType(req, o.Method.Request()) {
+	// A dynamic call may have a generated request, which is not of the type that its method describes.
+	if !hasType(req, o.requestType) && !hasType(req, o.Method.Request()) {
 		return rpc.Refuse(connect.CodeInternal,
 			"an outbound interceptor passed on no request of %s: pass on a message of the same type", o.Method.Path())
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 )
 
 // around returns an interceptor that runs f for the calls of the cell "b".
@@ -35,6 +36,19 @@ func TestHandlerUnschedulesThroughInterceptor(t *testing.T) {
 		w.do("a", func(ctx context.Context, c *cell) error { return cajun.Unschedule(ctx, c.cell("a"), "later") })
 		time.Sleep(time.Minute)
 		w.want("a", 0, "")
+	}, cajun.WithOutbound(passOn))
+}
+
+// TestDynamicCallPassesInterceptor gives a generated request to a method that the caller knows only from its descriptor.
+func TestDynamicCallPassesInterceptor(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		kind, err := w.Client().Kind(w.ctx, seamsv1cajun.CellKind)
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		method, _ := kind.Method("Do")
+		w.check(errOf(method.Call(w.ctx, w.Client(), "a", w.script(add(1)))))
+		w.want("a", 1, "")
 	}, cajun.WithOutbound(passOn))
 }
 
