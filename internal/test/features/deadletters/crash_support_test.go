@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 type text = wrapperspb.StringValue
@@ -88,7 +89,7 @@ func newWorld(t *testing.T, far, maxAttempts int, opts ...cajun.Option) *world {
 	o.Timeout = 0
 	w.handle = cajun.NewOneWay[*text](w.workers, "Handle", o)
 	w.ask = cajun.NewMethod[*text, *text](w.workers, "Ask", cajun.MethodOptions{})
-	w.Cluster = cajuntest.Start(t, 0, cajun.WithProcessReplay(false), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...))
+	w.Cluster = neutral.Start(t, 0, cajun.WithProcessReplay(false), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...))
 	hosts := []cajun.Option{cajun.Options(w.hostWorkers(), w.hostSenders(w.near))}
 	for i := range far {
 		w.far = append(w.far, kind(fmt.Sprint("Far", i)))

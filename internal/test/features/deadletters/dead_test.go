@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -110,7 +111,7 @@ func startPost(t *testing.T, to string) *post {
 	p := &post{t: t, to: to, store: new(losingStore)}
 	p.refuses.Store(true)
 	spawn := func(self *cajun.Self, s *number) (*office, error) { return &office{p, self, s}, nil }
-	p.Cluster = cajuntest.Start(t, 2, cajun.WithState(p.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+	p.Cluster = neutral.Start(t, 2, cajun.WithState(p.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 		cajun.HostWithState(offices, spawn, cajun.Handle(send, (*office).Send), cajun.HandleOneWay(receive, (*office).Receive),
 			cajun.Handle(sum, (*office).Sum), cajun.Handle(shut, (*office).Shut)))
 	return p
@@ -128,7 +129,7 @@ func (p *post) must(err error) {
 // fail makes n dead letters with the numbers from 1.
 func (p *post) fail(n int) error {
 	for i := 0; i < n; i += perSend {
-		if _, err := send.Call(p.t.Context(), p.pid("a"), wrapperspb.Int64(int64(i))); err != nil {
+		if _, err := send.Call(neutral.Context(p.t), p.pid("a"), wrapperspb.Int64(int64(i))); err != nil {
 			return err
 		}
 		p.wantDead(i + perSend)
@@ -159,7 +160,7 @@ func (p *post) wantDead(want int) {
 func (p *post) wantSum(want int) {
 	p.t.Helper()
 	p.await("sum", want, func() int {
-		r, err := sum.Call(p.t.Context(), p.pid(p.to), new(number))
+		r, err := sum.Call(neutral.Context(p.t), p.pid(p.to), new(number))
 		p.must(err)
 		return int(r.GetValue())
 	})

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
 
@@ -107,7 +108,7 @@ func (f *fan) Get(context.Context, *emptypb.Empty) (*crowdv1.FanState, error) { 
 
 func start(t *testing.T, nodes int, options ...cajun.Option) *crowd {
 	c := &crowd{t: t}
-	c.Cluster = cajuntest.Start(t, nodes, cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...),
+	c.Cluster = neutral.Start(t, nodes, cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...),
 		crowdv1cajun.HostStage(func(self *cajun.Self, s *crowdv1.StageState) (*stage, error) {
 			return &stage{crowdv1cajun.NewStageCollections(self), self, s, c}, nil
 		}),
@@ -136,7 +137,7 @@ func (c *crowd) request(f function) *crowdv1.RunRequest {
 
 // try runs f in a turn of a stage.
 func (c *crowd) try(key string, f function) error {
-	_, err := crowdv1cajun.NewStagePid(c.Client(), key).Run(c.t.Context(), c.request(f))
+	_, err := crowdv1cajun.NewStagePid(c.Client(), key).Run(neutral.Context(c.t), c.request(f))
 	return err
 }
 
@@ -165,7 +166,7 @@ func (c *crowd) sell(key string, n int) {
 
 func (c *crowd) heard(key string) []int64 {
 	c.t.Helper()
-	s, err := crowdv1cajun.NewFanPid(c.Client(), key).Get(cajun.WithLevel(c.t.Context(), cajun.AtLeastOnce), new(emptypb.Empty))
+	s, err := crowdv1cajun.NewFanPid(c.Client(), key).Get(cajun.WithLevel(neutral.Context(c.t), cajun.AtLeastOnce), new(emptypb.Empty))
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -189,7 +190,7 @@ func (c *crowd) wantAll(n int, songs ...int64) {
 
 func (c *crowd) deadLetters(kind string) (all []cajun.DeadLetter) {
 	c.t.Helper()
-	for letter, err := range c.Node(0).DeadLetters(c.t.Context(), kind) {
+	for letter, err := range c.Node(0).DeadLetters(neutral.Context(c.t), kind) {
 		if err != nil {
 			c.t.Fatal(err)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -135,6 +136,7 @@ func TestOrderBehindAnotherCaller(t *testing.T) {
 }
 
 func TestDrainWaitsForPausedCall(t *testing.T) {
+	neutral.Except(t, neutral.Deadline) // the rerun finds no host for its own call, and has to time out before the drain does
 	run(t, "", 1, func(w *world) {
 		w.onPassivate["cart"] = tell("log", note("left"))
 		w.do("cart", put("x"))

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -66,7 +67,7 @@ func run(t *testing.T, name string, nodes int, f func(*world), opts ...cajun.Opt
 			}
 			return c, nil
 		}
-		w.Cluster = cajuntest.Start(t, nodes, cajun.WithState(w.store.open()), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{w}),
+		w.Cluster = neutral.Start(t, nodes, cajun.WithState(w.store.open()), cajun.WithRowCache(1), seamsv1cajun.HostCell(newCell, processes{w}),
 			seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, state: new(seamsv1.State), w: w}, nil }, processes{w}),
 			cajun.WithLogger(slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))), cajun.Options(opts...))
 		if nodes > 1 { // all shards get their owners first, because a later move would run hooks
@@ -187,7 +188,7 @@ func (w *world) try(ctx context.Context, key string, steps ...handler) error {
 
 func (w *world) do(key string, steps ...handler) {
 	w.t.Helper()
-	w.check(w.try(w.ctx, key, steps...))
+	w.check(w.try(neutral.Context(w.t), key, steps...))
 }
 
 func (w *world) wantError(err error, text string) {
@@ -199,7 +200,7 @@ func (w *world) wantError(err error, text string) {
 
 func (w *world) want(key string, value int64, notes string) {
 	w.t.Helper()
-	got, err := w.cell(key).Get(w.ctx, new(seamsv1.Script))
+	got, err := w.cell(key).Get(neutral.Context(w.t), new(seamsv1.Script))
 	w.check(err)
 	if got.GetValue() != value || got.GetNotes() != notes {
 		w.t.Errorf("%s has %d and %q, want %d and %q", key, got.GetValue(), got.GetNotes(), value, notes)

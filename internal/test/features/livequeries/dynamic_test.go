@@ -12,10 +12,12 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestDynamicWatch follows a log by names: with generated types, with dynamic ones, and without types.
 func TestDynamicWatch(t *testing.T) {
+	neutral.Except(t, neutral.Outbound) // interceptors need decoded messages, so there is no encoded form
 	inWorld(t, func(t *testing.T, w *world) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()

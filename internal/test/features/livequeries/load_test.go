@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -108,6 +109,7 @@ func TestWatchesLeaveRoomInTheMailbox(t *testing.T) {
 
 // TestLocksAfterSpoiledRuns has a handler during which one of its actors always changes.
 func TestLocksAfterSpoiledRuns(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, func(t *testing.T, w *world) {
 		r := w.watch(t.Context(), w.room("sum").Get, w.with(func(ctx context.Context, r *room, _ *text) (*text, error) {
 			defer func() { <-time.After(20 * time.Millisecond) }()
@@ -199,6 +201,7 @@ func TestManyActors(t *testing.T) {
 
 // TestNestedRepliesAreReused has 1,000 users who each watch a sum over the same ten actors.
 func TestNestedRepliesAreReused(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	thorough.Slow(t, "its simulation is long")
 	inWorld(t, func(t *testing.T, w *world) {
 		const users = 1000
@@ -296,6 +299,7 @@ func TestWatchedActorsLeaveUnderPressure(t *testing.T) {
 
 // TestReadersWithoutGoroutines follows a log without its generated types, with many readers in one goroutine.
 func TestReadersWithoutGoroutines(t *testing.T) {
+	neutral.Except(t, neutral.Outbound) // a node with outbound interceptors shares no evaluations
 	inWorld(t, func(t *testing.T, w *world) {
 		kind := &rpc.Kind{Name: livev1cajun.RoomKind}
 		encoded := rpc.TypeOf[*emptypb.Empty]()

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -25,6 +26,7 @@ import (
 
 // TestResultsFollowChanges watches from the owner, from another node and from a client.
 func TestResultsFollowChanges(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, func(t *testing.T, w *world) {
 		w.write("a", "1")
 		owner := w.Owner(w.room("a"))
@@ -244,6 +246,7 @@ func TestFieldsAndActorsWithoutState(t *testing.T) {
 }
 
 func TestQueriesArePolled(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, func(t *testing.T, w *world) {
 		count := w.with(func(ctx context.Context, r *room, _ *text) (*text, error) {
 			n, err := livev1cajun.RoomsByNumber(r.self).From(1).Count(ctx)
@@ -350,6 +353,7 @@ func (w wrapper) Get(ctx context.Context, req *text) (*text, error) {
 }
 
 func TestRefusals(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, func(t *testing.T, w *world) {
 		a := w.room("a")
 		closure := func(ctx context.Context, req *text) (*text, error) {
@@ -430,6 +434,7 @@ func TestLogs(t *testing.T) {
 }
 
 func TestEqualWatchesShareRuns(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics|neutral.Outbound) // a node with outbound interceptors shares no evaluations
 	inWorld(t, func(t *testing.T, w *world) {
 		req := w.with(joining("b")) // the principal would pass on, and nobody asks for it
 		var readers []*reader
@@ -519,6 +524,7 @@ func TestOutboundInterceptorsShareNothing(t *testing.T) {
 
 // TestHandlerRevokes also checks that the readers share again when the handler does not ask any more.
 func TestHandlerRevokes(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics|neutral.Outbound) // a node with outbound interceptors shares no evaluations
 	inWorld(t, func(t *testing.T, w *world) {
 		req := w.with(func(ctx context.Context, r *room, _ *text) (*text, error) {
 			if banned, _ := r.other("banned").Get(ctx, new(text)); banned.GetText() != "" && banned.GetText() == cajun.Principal(ctx) {

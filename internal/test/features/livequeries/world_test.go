@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 type text = livev1.Text
@@ -53,7 +54,7 @@ func inWorld(t *testing.T, test func(*testing.T, *world), opts ...cajun.Option) 
 func newWorld(t *testing.T, opts ...cajun.Option) *world {
 	w := &world{t: t}
 	ids := new(atomic.Uint64)
-	w.Cluster = cajuntest.Start(t, 3, quiet(), cajun.Options(opts...),
+	w.Cluster = neutral.Start(t, 3, quiet(), cajun.Options(opts...),
 		livev1cajun.HostAccount(func(self *cajun.Self, s *livev1.AccountState) (*account, error) { return &account{self, s, ids}, nil }),
 		livev1cajun.HostDraft(func(*cajun.Self) (*draft, error) { return new(draft), nil }),
 		livev1cajun.HostRoom(func(self *cajun.Self, s *livev1.RoomState) (*room, error) {
@@ -87,20 +88,14 @@ func (w *world) write(key, value string) { w.t.Helper(); w.run(key, &text{Text: 
 
 func (w *world) run(key string, req *text) {
 	w.t.Helper()
-	if _, err := w.room(key).Write(w.t.Context(), req); err != nil {
+	if _, err := w.room(key).Write(neutral.Context(w.t), req); err != nil {
 		w.t.Error(err)
 	}
 }
 
 // metric returns the sum of the series of the client and all nodes that begin with a name.
 func (w *world) metric(name string) (sum float64) {
-	var all strings.Builder
-	for _, n := range []*cajun.Node{w.client, w.Node(0), w.Node(1), w.Node(2)} {
-		if err := n.WriteMetrics(&all); err != nil {
-			w.t.Fatal(err)
-		}
-	}
-	for line := range strings.Lines(all.String()) {
+	for line := range strings.Lines(neutral.Metrics(w.t, w.client, w.Node(0), w.Node(1), w.Node(2))) {
 		if strings.HasPrefix(line, name) {
 			value, _ := strconv.ParseFloat(strings.TrimSpace(line[strings.LastIndex(line, " "):]), 64)
 			sum += value

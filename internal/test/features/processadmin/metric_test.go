@@ -8,15 +8,13 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 func (w *world) wantStoppedMetric(want int) {
 	w.t.Helper()
-	var text strings.Builder
-	w.must(w.Node(w.node).WriteMetrics(&text))
-
 	series := fmt.Sprintf("\ncajun_processes_stopped{cajun_kind=%q} ", orders.Name)
-	_, rest, _ := strings.Cut(text.String(), series)
+	_, rest, _ := strings.Cut(neutral.Metrics(w.t, w.Node(w.node)), series)
 	got, _, _ := strings.Cut(rest, "\n")
 	if got != fmt.Sprint(want) {
 		w.t.Errorf("the metric counts %q stopped workflows, want %d", got, want)
@@ -24,6 +22,7 @@ func (w *world) wantStoppedMetric(want int) {
 }
 
 func TestMetricCountsStoppedWorkflows(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, func(t *testing.T, w *world) {
 		program := func(step string) cajun.Option {
 			return host(1, func(p *process) error {
@@ -57,6 +56,7 @@ func TestMetricCountsStoppedWorkflows(t *testing.T) {
 
 // A fix that needs no deployment ends the stop on the same node.
 func TestMetricForgetsCancelledWorkflow(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, func(t *testing.T, w *world) {
 		program := func(sleep string) cajun.Option {
 			return host(1, func(p *process) error {

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -98,7 +99,7 @@ func inWorld(t *testing.T, test func(*testing.T, *world)) {
 	bubble.Test(t, func(t *testing.T) {
 		store := memstate.New()
 		t.Cleanup(func() { store.Close() })
-		test(t, &world{Cluster: cajuntest.Start(t, 0, cajun.WithState(store)), t: t, store: store, node: -1, keys: make(map[string][]string)})
+		test(t, &world{Cluster: neutral.Start(t, 0, cajun.WithState(store)), t: t, store: store, node: -1, keys: make(map[string][]string)})
 	})
 }
 
@@ -124,7 +125,7 @@ func (w *world) api() adminv1connect.ProcessServiceHandler {
 func (w *world) start(keys ...string) {
 	w.t.Helper()
 	for _, key := range keys {
-		w.must(fulfil.Send(w.t.Context(), w.pid(key), &request{Owner: "Ada", Pin: "secret pin"}))
+		w.must(fulfil.Send(neutral.Context(w.t), w.pid(key), &request{Owner: "Ada", Pin: "secret pin"}))
 	}
 	time.Sleep(time.Second)
 }
@@ -184,7 +185,7 @@ func turn(p *process, name string) error {
 
 func (w *world) wantTurns(key, want string) {
 	w.t.Helper()
-	got, err := read.Call(w.t.Context(), w.pid(key), new(request))
+	got, err := read.Call(neutral.Context(w.t), w.pid(key), new(request))
 	w.must(err)
 	if got.GetOwner() != want {
 		w.t.Errorf("the turns are %q, want %q", got.GetOwner(), want)
@@ -194,7 +195,7 @@ func (w *world) wantTurns(key, want string) {
 // latest returns the latest process Fulfil of an actor.
 func (w *world) latest(key string) (found *adminv1.Process) {
 	w.t.Helper()
-	actor, err := w.Node(w.node).Runtime().Admin().GetActor(w.t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: key})
+	actor, err := w.Node(w.node).Runtime().Admin().GetActor(neutral.Context(w.t), &adminv1.GetActorRequest{Kind: orders.Name, Key: key})
 	w.must(err)
 	for _, p := range actor.GetProcesses() {
 		if p.GetMethod() == "Fulfil" {
@@ -217,7 +218,7 @@ func (w *world) wantProcess(key, want string, reason ...string) {
 
 func (w *world) change(key string, to adminv1.ProcessChange) error {
 	request := &adminv1.ChangeProcessRequest{Kind: orders.Name, Key: key, Id: w.latest(key).GetId(), Change: to}
-	_, err := w.Node(w.node).Runtime().Admin().ChangeProcess(w.t.Context(), request)
+	_, err := w.Node(w.node).Runtime().Admin().ChangeProcess(neutral.Context(w.t), request)
 	return err
 }
 

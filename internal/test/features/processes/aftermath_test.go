@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file tests what follows a cancellation or a compensation.
@@ -20,7 +20,7 @@ func TestCancellationAwaitsDeafStep(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
-				c := cajuntest.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
+				c := neutral.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
 					if n.GetValue() == 2 {
 						return d.step(p, "next", 0)
 					}

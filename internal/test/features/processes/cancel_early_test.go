@@ -13,7 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file cancels processes whose code has not begun. Their compensations may take back what a handler has done.
@@ -33,7 +33,7 @@ func (d *diary) bookRequest(p *process, n *wrappedInt) error {
 func TestCancelInTurnOfStart(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
-		c := cajuntest.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+		c := neutral.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 			cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
 				own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
 				return n, errors.Join(own.Fulfil(ctx, number(1)), cajun.Cancel(ctx, own.Fulfil), own.Fulfil(ctx, number(2)))
@@ -52,7 +52,7 @@ func TestCancelOfRetriedStart(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				var isOpen atomic.Bool
 				d := new(diary)
-				c := cajuntest.Start(t, 1, host(d.bookRequest), cajun.WithInbound(func(next cajun.Invoker) cajun.Invoker {
+				c := neutral.Start(t, 1, host(d.bookRequest), cajun.WithInbound(func(next cajun.Invoker) cajun.Invoker {
 					return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 						if _, starts := req.(*wrappedInt); starts && !isOpen.Load() {
 							return nil, errBusy
@@ -104,7 +104,7 @@ func TestCancelOnWayToQueue(t *testing.T) {
 				spawn := func(self *cajun.Self, _ *text) (*eager, error) {
 					return &eager{jobPid{cajun.NewPid(self, kind, "a"), run}, start}, nil
 				}
-				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, spawn,
+				c := neutral.Start(t, 1, cajun.HostWithState(kind, spawn,
 					cajun.HandleProcess(run, func(p *cajun.Process[*eager], _ *text) error {
 						note := func(p *cajun.Process[*eager], name string) error {
 							return p.Step(name, func(_ context.Context, key string) error { d.write(name, key); return nil })
@@ -129,7 +129,7 @@ func TestDeleteBeforeCancelledLine(t *testing.T) {
 		t.Run(fmt.Sprint(deleters), func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
-				c := cajuntest.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
+				c := neutral.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
 					if n.GetValue() < deleters {
 						p.Compensate(deleteOrder)
 					}
@@ -170,7 +170,7 @@ func TestUnscheduleAfterCancel(t *testing.T) {
 		t.Run(fmt.Sprint(before), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				c := cajuntest.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+				c := neutral.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 					cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
 						own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
 						return n, errors.Join(cajun.Cancel(ctx, own.Fulfil), cajun.Unschedule(ctx, own, "t"))
@@ -205,7 +205,7 @@ func TestCancelBehindSendAll(t *testing.T) {
 		t.Run(start, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				c := cajuntest.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+				c := neutral.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 					cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (_ *wrappedInt, err error) {
 						own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
 						if n.GetValue() != onlyCancel {

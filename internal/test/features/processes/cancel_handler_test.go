@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -35,7 +35,7 @@ func loadCancelled(ctx context.Context, a state.Actor, fence state.Fence, next s
 func TestHandlerDoesNotRunCancelledStart(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		store := statetest.Wrap(memstate.New(), statetest.Hooks{Load: loadCancelled})
-		c := cajuntest.Start(t, 0, cajun.WithState(store))
+		c := neutral.Start(t, 0, cajun.WithState(store))
 		hostWith := func(handle func() error) cajun.Option {
 			return cajun.HostWithState(orders, newOrder, cajun.HandleOneWay(fulfil, func(*order, context.Context, *wrappedInt) error { return handle() }))
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file cancels in the handler of a message, while starts wait behind that message.
@@ -27,7 +27,7 @@ const (
 func startRevoking(t *testing.T, d *diary, send func(context.Context, orderPid) error) orderPid {
 	own := func(o *order) orderPid { return orderPid{cajun.NewPid(o.self, orders, o.self.Key())} }
 	hasFailed := false
-	c := cajuntest.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+	c := neutral.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 		cajun.HandleOneWay(revoke, func(o *order, ctx context.Context, n *wrappedInt) (err error) {
 			if n.GetValue() != revokeAtOnce && !hasFailed {
 				hasFailed = true

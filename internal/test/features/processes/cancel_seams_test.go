@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file has cancellations that meet dead letters, queues and Continue.
@@ -299,7 +300,7 @@ func TestDeleteDuringCompensation(t *testing.T) {
 func TestCancelDuringContinue(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
-		c := cajuntest.Start(t, 1, mode, cajun.HostWithState(orders, newOrder,
+		c := neutral.Start(t, 1, mode, cajun.HostWithState(orders, newOrder,
 			cajun.HandleProcess(fulfil, func(p *process, n *wrappedInt) error {
 				p.Sleep("round", time.Second)
 				return cmp.Or(d.book(p, "flight", 10*time.Second), p.Continue(n))

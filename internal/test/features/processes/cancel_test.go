@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -439,7 +440,7 @@ func TestCancelsStarts(t *testing.T) {
 				kind := &cajun.Kind{Name: "shop.v1.Job", Delivery: guarantee.ExactlyOnce}
 				run := cajun.NewOneWay[*text](kind, "Run", cajun.MethodOptions{Queue: map[string]*cajun.QueueOptions{"large": {AtOnce: 16}}[way]})
 				stop := cajun.NewMethod[*text, *text](kind, "Stop", cajun.MethodOptions{})
-				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder,
+				c := neutral.Start(t, 1, cajun.HostWithState(kind, newOrder,
 					cajun.HandleProcess(run, func(p *process, _ *text) error { return d.step(p, "work", time.Minute) }),
 					cajun.Handle(stop, func(o *order, ctx context.Context, r *text) (*text, error) {
 						own := jobPid{cajun.NewPid(o.self, kind, "a"), run}

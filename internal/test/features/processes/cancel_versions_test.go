@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -314,6 +315,7 @@ func TestIsNewAtTopOfLoser(t *testing.T) {
 
 // TestIsNewBeforeRefusedStep deploys between two compensations. The first one belongs to a step that the cancellation has kept from beginning.
 func TestIsNewBeforeRefusedStep(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	for name, place := range placesOfCode() {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestCauseIsFoundStepsLater asks about an error for the first time in a run that has not stored it.
 func TestCauseIsFoundStepsLater(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		c, pid := startOne(t, func(p *process) error {
 			err := failWith(p, "charge", errDeclined)

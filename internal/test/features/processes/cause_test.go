@@ -14,6 +14,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 var (
@@ -74,6 +75,7 @@ func matches(err error) string {
 }
 
 func TestCausesMatchInAllRuns(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	var many []error
 	for i := range 2000 {
 		many = append(many, fmt.Errorf("item %d: %w", i, errDeclined))

@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestBriefState sets what a wait is for, and takes it back at once. The wait must see it, wherever its process is.
@@ -88,6 +89,7 @@ func TestLongestWaits(t *testing.T) {
 
 // TestLateAnswer answers after the time of a wait, while its process cannot run.
 func TestLateAnswer(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		c, pid := start(t, waitsForApproval)
 		sleeps(t, c, pid)

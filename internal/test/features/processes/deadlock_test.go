@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // Buyers and sellers have the same processes. The key of a seller begins with "s".
@@ -84,7 +85,7 @@ func newMarket(t *testing.T, opts ...cajun.Option) *market {
 		}
 		opts = append(opts, cajun.HostWithState(k.kind, newOrder, handlers...))
 	}
-	m.Cluster = cajuntest.Start(t, 3, opts...)
+	m.Cluster = neutral.Start(t, 3, opts...)
 	return m
 }
 
@@ -490,6 +491,7 @@ func TestDeadlockErrorIsStored(t *testing.T) {
 
 // TestLongWaitsLeaveMemory has a cycle that is no deadlock, so each search finds nothing. Only the questions of the Awaits load the actors again.
 func TestLongWaitsLeaveMemory(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		m := newMarket(t)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second) // a caller that waits would keep the actor in memory

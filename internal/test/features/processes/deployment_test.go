@@ -13,9 +13,9 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/stateschema"
@@ -25,12 +25,13 @@ import (
 // TestStoredValuesOfAnotherType has a release that would read the numbers of requests and replies as zero. No start refuses it,
 // because the store does not know the earlier declarations, as after an update from v0.4.0.
 func TestStoredValuesOfAnotherType(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 		fulfil2 := cajun.NewOneWay[*wrapperspb.DoubleValue](kind, "Fulfil", cajun.MethodOptions{})
 		approve2 := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.DoubleValue](kind, "Approve", cajun.MethodOptions{})
 		store := memstate.New()
-		c := cajuntest.Start(t, 0, cajun.WithState(store))
+		c := neutral.Start(t, 0, cajun.WithState(store))
 		s := newServices()
 		stop := func(node int) {
 			c.Kill(node)
@@ -106,6 +107,7 @@ func sleepInSecondLine(p *process, _ *wrapperspb.Int64Value) error {
 
 // TestStepHasNoAddress checks what a stored step knows of its place in the code, because another build has to find the same.
 func TestStepHasNoAddress(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		store := new(sources)
 		c, pid := start(t, sleepInSecondLine, cajun.WithState(store.open()))

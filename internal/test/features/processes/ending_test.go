@@ -11,6 +11,7 @@ import (
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
@@ -42,7 +43,8 @@ func runOrder(t *testing.T, ends *endings, f orderCode, after func(shopv1cajun.O
 		defer records.Close()
 		defer meta.Close()
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(ends.wrap(records)), cajun.WithTransport(memlink.NewNetwork().Transport()),
-			shopv1cajun.HostOrder(func(self *cajun.Self, _ *shopv1.OrderState) (*deletable, error) { return &deletable{self: self}, nil }, f))
+			shopv1cajun.HostOrder(func(self *cajun.Self, _ *shopv1.OrderState) (*deletable, error) { return &deletable{self: self}, nil }, f),
+			neutral.Options(t))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,12 +10,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // TestCrashWhileFirstChooses kills the node after one branch has returned and the other has begun to sleep, but before First has seen that.
 func TestCrashWhileFirstChooses(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		sleeps := make(chan struct{})

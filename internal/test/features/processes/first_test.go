@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -89,7 +89,7 @@ func TestStopInARunThatGoesOn(t *testing.T) {
 				return o.Approve(ctx, r)
 			}
 		}
-		c := cajuntest.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.Handle(approve, slowly(100*time.Millisecond)),
+		c := neutral.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.Handle(approve, slowly(100*time.Millisecond)),
 			cajun.Handle(signal, slowly(5*time.Second)), cajun.HandleProcess(fulfil, func(p *process, _ *wrapperspb.Int64Value) error {
 				return together(func() error { return s.slow(p, "model", 20*time.Second) }, func() error {
 					_, err := cajun.First(p, "pay", func(p *process) error { return s.failing(p, "charge", 1, 10*time.Second) }, stopped)

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // starter starts a process in each home. With isRated, its queue has one run per second.
@@ -30,7 +30,7 @@ func holdSteps(t *testing.T, timeout time.Duration, long func(context.Context, *
 		return f.(func(*process) error)(p)
 	}
 	answer := replying(func(p *process, _ int64) (int64, error) { return 0, busy(p, "answer", 0) })
-	c := cajuntest.Start(t, 1, cajun.WithProcessReplay(false), cajun.HostWithState(kind, newOrder, cajun.HandleProcess(plain, run),
+	c := neutral.Start(t, 1, cajun.WithProcessReplay(false), cajun.HostWithState(kind, newOrder, cajun.HandleProcess(plain, run),
 		cajun.HandleProcess(rated, run), cajun.HandleProcessWithReply(reply, answer.run)))
 	start = func(isRated bool, f func(*process) error) {
 		method := plain

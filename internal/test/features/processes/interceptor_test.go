@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // around is the body of an interceptor.
@@ -46,7 +46,7 @@ func inBothEngines(t *testing.T, option cajun.Option, test func(t *testing.T, pa
 					handlers = []cajun.Handler[*order]{cajun.HandleVersionedProcessWithReply(versionedPlan, replying(ask).run),
 						cajun.HandleVersionedProcessWithReply(versionedResearch, child.run)}
 				}
-				c := cajuntest.Start(t, 2, option, cajun.HostWithState(agents, newOrder, handlers...))
+				c := neutral.Start(t, 2, option, cajun.HostWithState(agents, newOrder, handlers...))
 				test(t, agent(c.Client(), "parent"), &starts)
 			})
 		})
@@ -115,6 +115,7 @@ func TestAwaitSeesHiddenError(t *testing.T) {
 
 // TestHandlerCancelsThroughInterceptor cancels in a handler, where the request is stored and so has no reply.
 func TestHandlerCancelsThroughInterceptor(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {

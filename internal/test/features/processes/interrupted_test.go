@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -215,7 +216,7 @@ func TestUnscheduleLeavesAnInterruptedProcess(t *testing.T) {
 		t.Run(by, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				c := cajuntest.Start(t, 1, host(func(p *process, _ *wrappedInt) error {
+				c := neutral.Start(t, 1, host(func(p *process, _ *wrappedInt) error {
 					if err := d.charge(p); err != nil {
 						return err
 					}
@@ -272,7 +273,7 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 				d := new(diary)
 				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &test.queue})
-				c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+				c := neutral.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 					if err := d.charge(p); err != nil {
 						return err
 					}
@@ -310,7 +311,7 @@ func TestFirstStepWithRateStoresNoBegin(t *testing.T) {
 				store := new(sources)
 				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 10, Per: time.Second}})
-				c := cajuntest.Start(t, 1, cajun.WithState(store.open()), cajun.WithProcessReplay(false),
+				c := neutral.Start(t, 1, cajun.WithState(store.open()), cajun.WithProcessReplay(false),
 					cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 						defer func() { _, _ = recover(), d.charge(p) }()
 						if panics {
@@ -357,7 +358,7 @@ func TestCompensationAfterHoldWaitsForStep(t *testing.T) {
 func TestMoveAfterHoldWaitsForStep(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		var diaries [16]diary
-		c := cajuntest.Start(t, 1, host(func(p *process, n *wrappedInt) error {
+		c := neutral.Start(t, 1, host(func(p *process, n *wrappedInt) error {
 			diaries[n.GetValue()].undo(p, "refund")
 			return diaries[n.GetValue()].stubborn(p.With(cajun.StepOptions{Timeout: time.Hour}), 20*time.Minute)
 		}))

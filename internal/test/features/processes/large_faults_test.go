@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file has large values in a store that is slow, or fails.
@@ -69,6 +70,7 @@ func TestOwnResultIsNotRead(t *testing.T) {
 
 // TestFailedValueOfShortChange cannot store the result of a wait at first. The next call must not take the change back meanwhile.
 func TestFailedValueOfShortChange(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		want := content(1, mib)
 		l := startLibrary(t, func(p *process, _ *blob) error {
@@ -89,6 +91,7 @@ func TestFailedValueOfShortChange(t *testing.T) {
 
 // TestSearchBehindReads has a change that the next call takes back, while the search for the condition needs long for its reads.
 func TestSearchBehindReads(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	change := func(l *library) {
 		l.call(release, true)
 		l.call(release, false)

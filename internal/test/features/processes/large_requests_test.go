@@ -10,12 +10,14 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // This file has large requests and replies.
 
 func TestLargeRequests(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	want := content(0, 4*mib-5)
 	for name, send := range map[string]func(*library) error{
 		"one-way": func(l *library) error { return index.Send(l.Context(), l.pid, want) },
@@ -76,6 +78,7 @@ func TestLargeRequestsInBacklog(t *testing.T) {
 
 // TestContinueWithLargeRequest also checks that the values of earlier rounds leave the store.
 func TestContinueWithLargeRequest(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		l := startLibrary(t, func(p *process, r *blob) error {
 			round := int(r.GetValue()[0])
@@ -99,6 +102,7 @@ func TestContinueWithLargeRequest(t *testing.T) {
 
 // TestLargeReply lets a caller get the reply again after a crash, for as long as its key is stored.
 func TestLargeReply(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		l := startLibrary(t, func(p *process, _ *blob) error { return setEnd(p, true) })
 		request := content(4, 1)
@@ -128,6 +132,7 @@ func TestLargeReply(t *testing.T) {
 
 // TestLargeAwait has a child with a large request and a large reply, in another actor and in that of its parent.
 func TestLargeAwait(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	thorough.Slow(t, "it takes a second or more")
 	for _, key := range []string{"a", "b"} {
 		t.Run(key, func(t *testing.T) {

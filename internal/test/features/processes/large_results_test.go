@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -22,6 +23,7 @@ import (
 
 // TestLargeResults has each sort of step. A search for the condition reads the result before it, and so does the run after a crash.
 func TestLargeResults(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	want := content(1, 4*mib-5)
 	for name, step := range map[string]func(*process) (*blob, error){
 		"step": func(p *process) (*blob, error) {
@@ -77,6 +79,7 @@ func (l *library) wantShown(request, result int) {
 
 // TestLargeResultOfShortChange ends a wait with a change that the next call takes back.
 func TestLargeResultOfShortChange(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		want := content(1, 2*mib)
 		l := startLibrary(t, func(p *process, _ *blob) error {
@@ -115,6 +118,7 @@ func TestLargeResultBesideCall(t *testing.T) {
 
 // TestManyResults has more results than an actor can have in memory. The small ones stay in their rows until the actor is crowded.
 func TestManyResults(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		const lastInRow = 160
 		var early atomic.Int64
@@ -174,6 +178,7 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 
 // TestSlowReadIsNoWait lets the code read for long, while a goroutine waits. The run must not end as if it were idle.
 func TestSlowReadIsNoWait(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		var hasGoneOn atomic.Bool
 		var runs atomic.Int64
@@ -202,6 +207,7 @@ func TestSlowReadIsNoWait(t *testing.T) {
 
 // TestKillWithinValue kills the node when the store has the first pieces of a value.
 func TestKillWithinValue(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	for name, size := range map[string]struct{ request, result int }{"result": {1, 3 * mib}, "request": {3 * mib, 1}} {
 		t.Run(name, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -135,7 +136,7 @@ func startLibrary(t *testing.T, f func(*process, *blob) error, opts ...cajun.Opt
 		cajun.HandleOneWay(note, func(*order, context.Context, *blob) error { return nil }),
 		cajun.HandleProcessWithReply(measure, func(p *process, r *blob) (*blob, error) { return replyTo(r), run(p, r) }),
 		cajun.HandleProcess(translate, run)}
-	l.Cluster = cajuntest.Start(t, 1, cajun.WithState(l.store.open()), cajun.Options(opts...), cajun.HostWithState(documents, newOrder, handlers...))
+	l.Cluster = neutral.Start(t, 1, cajun.WithState(l.store.open()), cajun.Options(opts...), cajun.HostWithState(documents, newOrder, handlers...))
 	l.pid = cajun.NewPid(l.Client(), documents, "a")
 	return l
 }

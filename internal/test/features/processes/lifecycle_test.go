@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -61,7 +61,7 @@ func TestTimerHasOneWaitingStart(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		var mu sync.Mutex
 		var started []time.Time
-		c := cajuntest.Start(t, 1, host(func(p *process, r *wrapperspb.Int64Value) error {
+		c := neutral.Start(t, 1, host(func(p *process, r *wrapperspb.Int64Value) error {
 			mu.Lock()
 			if n := len(started); n == 0 || !started[n-1].Equal(p.Started()) {
 				started = append(started, p.Started())
@@ -182,12 +182,13 @@ func TestDeadProcess(t *testing.T) {
 
 // TestDelete deletes an actor while one of its processes works, and another one waits.
 func TestDelete(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		other := cajun.NewOneWay[*wrapperspb.Int64Value](orders, "Other", cajun.MethodOptions{})
 		works := make(chan bool)
 		deleted := make(chan bool)
 		var late sync.Map
-		c := cajuntest.Start(t, 2, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, waitsForApproval),
+		c := neutral.Start(t, 2, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, waitsForApproval),
 			cajun.Handle(status, (*order).Status), cajun.Handle(remove, (*order).Remove),
 			cajun.HandleProcess(other, func(p *process, _ *wrapperspb.Int64Value) error {
 				_ = p.Step("work", func(context.Context, string) error { close(works); <-deleted; return nil })
@@ -286,12 +287,13 @@ func TestDrain(t *testing.T) {
 // TestNewVersions changes the code while a process waits. New steps behind the wait run, and stored ones do not. A node without the method
 // leaves the process alone.
 func TestNewVersions(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		s := newServices()
 		step := func(p *process, name string) {
 			_ = p.Step(name, func(_ context.Context, key string) error { s.call(name, key); return nil })
 		}
-		c := cajuntest.Start(t, 0)
+		c := neutral.Start(t, 0)
 		old := c.Add(host(func(p *process, _ *wrapperspb.Int64Value) error {
 			step(p, "charge")
 			cajun.Wait(p, "approval", 30*day, approved)

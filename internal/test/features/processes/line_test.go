@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -147,6 +148,7 @@ func cancelBetweenCrashes(t *testing.T, f func(*process) error, mode cajun.Optio
 
 // TestRemovedStepInEndedBranches has goroutines that wait in vain for a stored step. They must keep their order, and not wait in each round.
 func TestRemovedStepInEndedBranches(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		s := newServices()
 		isDeployed := new(atomic.Bool)

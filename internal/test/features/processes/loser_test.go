@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -223,6 +224,7 @@ func TestLateResultInCancelledAll(t *testing.T) {
 
 // TestIsNewInEarlierLosers deploys a new step before a wait that has lost in two rounds.
 func TestIsNewInEarlierLosers(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		isDeployed := new(atomic.Bool)

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -232,7 +233,7 @@ func testModel(t *testing.T, number uint64) {
 	})
 	f := &fleet{program: program{seed: number, chance: seed.New(number, 1<<32), model: newModel(), version: new(atomic.Int64)},
 		machines: [3]int{1, 2, 3}, faults: make(map[string]int),
-		Cluster: cajuntest.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store.Store()))}
+		Cluster: neutral.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store.Store()))}
 	for range 1 + len(f.machines) {
 		f.Add(host(f.program.run))
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // movingHomes is a cluster with processes in two kinds of several homes. Their steps follow each other without a gap.
@@ -40,7 +41,7 @@ const homeCount = 6
 func startHomes(t *testing.T, nodes int, mode cajun.Option) *movingHomes {
 	h := &movingHomes{t: t}
 	h.kinds = [2]movingKind{h.newKind("moves.v1.A"), h.newKind("moves.v1.B")}
-	h.Cluster = cajuntest.Start(t, nodes, h.kinds[0].host, h.kinds[1].host, mode)
+	h.Cluster = neutral.Start(t, nodes, h.kinds[0].host, h.kinds[1].host, mode)
 	return h
 }
 

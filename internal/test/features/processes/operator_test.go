@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -106,7 +107,7 @@ func TestRetryNow(t *testing.T) {
 		s := newServices()
 		kind := cajun.Kind{Name: orders.Name, Delivery: orders.Delivery}
 		slow := cajun.NewOneWay[*wrapperspb.Int64Value](&kind, "Fulfil", cajun.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: day, MaxBackoff: day}})
-		c := cajuntest.Start(t, 2, cajun.HostWithState(&kind, newOrder, cajun.Handle(status, (*order).Status),
+		c := neutral.Start(t, 2, cajun.HostWithState(&kind, newOrder, cajun.Handle(status, (*order).Status),
 			cajun.HandleProcess(slow, func(p *process, _ *wrapperspb.Int64Value) error {
 				if err := p.Step("charge", func(_ context.Context, key string) error {
 					if s.call("charge", key) == 1 {

@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file tests that an attempt which is due begins, although its run never comes to rest.
@@ -25,7 +25,7 @@ func TestAttemptsOfABusyActor(t *testing.T) {
 		run := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", cajun.MethodOptions{})
 		tell := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Tell", cajun.MethodOptions{})
 		work := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.BoolValue](kind, "Work", cajun.MethodOptions{})
-		c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
+		c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
 			cajun.Handle(work, func(o *order, ctx context.Context, r *wrapperspb.BoolValue) (*wrapperspb.BoolValue, error) {
 				time.Sleep(20 * time.Millisecond)
 				return r, errors.Join(tell.Send(ctx, cajun.NewPid(o.self, kind, "18"), wrapperspb.Int64(1)), o.set("n", o.number("n")+1))

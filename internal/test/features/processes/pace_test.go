@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -33,6 +34,7 @@ func TestManyResultsKeepOrder(t *testing.T) {
 
 // TestSearchBehindManyResults has a brief state, whose search needs more than its two seconds because of the gaps between results.
 func TestSearchBehindManyResults(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		c, pid := startOne(t, func(p *process) error {
 			spend(t.Context(), 1950*time.Millisecond)

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file has deployments and crashes after which a process could repeat an effect, or lose the steps behind it.
@@ -72,7 +73,7 @@ func TestContinueBeforeStoredSteps(t *testing.T) {
 				s := newServices()
 				var rounds atomic.Int64
 				rounds.Store(6)
-				c := cajuntest.Start(t, 1, mode, host(func(p *process, first *wrappedInt) error {
+				c := neutral.Start(t, 1, mode, host(func(p *process, first *wrappedInt) error {
 					if first.GetValue() > 0 {
 						return s.note(p, "next round")
 					}
@@ -185,7 +186,7 @@ func TestUnscheduleAfterCrashAndMove(t *testing.T) {
 				s := newServices()
 				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", queuesOfMethods()[name])
-				c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+				c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 					return errors.Join(s.lengthy(p, "charge"), s.note(p, "deliver"))
 				})))
 				pid := sender{cajun.NewPid(c.Client(), kind, "17"), method}
@@ -227,7 +228,7 @@ func TestCancelBehindResentProcess(t *testing.T) {
 					p.Compensate(func(p *process) error { return s.note(p, "refund") })
 					return 0, s.lengthy(p, "charge")
 				})
-				c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcessWithReply(method, book.run)))
+				c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcessWithReply(method, book.run)))
 				pid := requester{cajun.NewPid(c.Client(), kind, "17"), method}
 				later(t.Context(), pid.Book, 1)()
 				later(t.Context(), pid.Book, 2)

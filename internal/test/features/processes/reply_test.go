@@ -16,6 +16,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -56,7 +57,7 @@ func (f replying) run(p *process, n *wrappedInt) (*wrappedInt, error) {
 
 // startAgents starts a cluster. Plan runs parent, and the other processes run child.
 func startAgents(t *testing.T, parent, child replying, opts ...cajun.Option) *cajuntest.Cluster {
-	return cajuntest.Start(t, 3, cajun.Options(opts...), cajun.HostWithState(agents, newOrder, cajun.HandleProcessWithReply(plan, parent.run),
+	return neutral.Start(t, 3, cajun.Options(opts...), cajun.HostWithState(agents, newOrder, cajun.HandleProcessWithReply(plan, parent.run),
 		cajun.HandleProcessWithReply(research, child.run), cajun.HandleProcessWithReply(shared, child.run), cajun.Handle(dismiss, (*order).Remove),
 		cajun.Handle(hurry, func(o *order, ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
 			return agent(o.self, "other").Research(ctx, n)

@@ -17,6 +17,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 var errBusy = errors.New("429")
@@ -123,7 +124,7 @@ func startWith(t *testing.T, options cajun.MethodOptions, f func(*process) error
 	t.Helper()
 	kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 	method := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", options)
-	c := cajuntest.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
+	c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
 		cajun.HandleProcess(method, func(p *process, _ *wrapperspb.Int64Value) error { return f(p) })))
 	if err := method.Send(t.Context(), cajun.NewPid(c.Client(), kind, "17"), wrapperspb.Int64(1)); err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestSelectThatReturns has a select that returns in some later runs. The process must not end halfway.
@@ -60,6 +61,7 @@ func TestSelectBetweenReadyChannels(t *testing.T) {
 
 // TestResultsKeepTheirOrder collects results as they arrive. Later runs must get them in the same order.
 func TestResultsKeepTheirOrder(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		var orders sync.Map
 		c, pid := startOne(t, func(p *process) error {
@@ -94,6 +96,7 @@ func TestResultsKeepTheirOrder(t *testing.T) {
 
 // TestSelect waits for an answer and a deadline with select. The deadline passes during the step of the answer, or later.
 func TestSelect(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for _, crashes := range []bool{false, true} {
 			s := newServices()
@@ -139,6 +142,7 @@ func TestSelect(t *testing.T) {
 
 // TestSelectThatDiffers has a select between two channels that are both ready.
 func TestSelectThatDiffers(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		var isLater atomic.Bool

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestParallelSteps has steps in several goroutines, one of which fails at first. The functions that the process has
@@ -141,7 +141,7 @@ func TestStepTimeout(t *testing.T) {
 		kind := &cajun.Kind{Name: "shop.v1.Quick", Delivery: orders.Delivery}
 		quick := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Quick", cajun.MethodOptions{Timeout: 50 * time.Millisecond})
 		ended := make(chan error, 10)
-		c := cajuntest.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(quick,
+		c := neutral.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(quick,
 			func(p *process, _ *wrapperspb.Int64Value) error {
 				return p.Step("x", func(ctx context.Context, _ string) error {
 					<-ctx.Done()

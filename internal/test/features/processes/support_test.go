@@ -21,6 +21,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -113,7 +114,7 @@ func fakeTime(t *testing.T, test func(*testing.T)) {
 // start starts a cluster, and a process of order 17.
 func start(t *testing.T, f code, opts ...cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
 	t.Helper()
-	c := cajuntest.Start(t, 3, host(f), cajun.Options(opts...))
+	c := neutral.Start(t, 3, host(f), cajun.Options(opts...))
 	pid := cajun.NewPid(c.Client(), orders, "17")
 	begin(t, pid, 4200)
 	return c, pid
@@ -121,7 +122,7 @@ func start(t *testing.T, f code, opts ...cajun.Option) (*cajuntest.Cluster, caju
 
 func begin(t *testing.T, pid cajun.Pid, n int64) {
 	t.Helper()
-	if err := fulfil.Send(t.Context(), pid, wrapperspb.Int64(n)); err != nil {
+	if err := fulfil.Send(neutral.Context(t), pid, wrapperspb.Int64(n)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -133,7 +134,7 @@ func setEnd(p *process, value any) error {
 
 func stateOf(t *testing.T, pid cajun.Pid) *structpb.Struct {
 	t.Helper()
-	s, err := status.Call(t.Context(), pid, new(wrapperspb.BoolValue))
+	s, err := status.Call(neutral.Context(t), pid, new(wrapperspb.BoolValue))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -194,7 +195,7 @@ func (s *services) called() string {
 func letter(t *testing.T, c *cajuntest.Cluster) (found cajun.DeadLetter) {
 	t.Helper()
 	until(t, "a dead letter", func() bool {
-		for l, err := range c.Client().DeadLetters(t.Context(), orders.Name) {
+		for l, err := range c.Client().DeadLetters(neutral.Context(t), orders.Name) {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -209,11 +210,7 @@ func letter(t *testing.T, c *cajuntest.Cluster) (found cajun.DeadLetter) {
 // gauge returns the sum of the metrics of a node whose lines contain all texts.
 func gauge(t *testing.T, n *cajun.Node, texts ...string) (sum float64) {
 	t.Helper()
-	var out strings.Builder
-	if err := n.WriteMetrics(&out); err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(out.String()) {
+	for line := range strings.Lines(neutral.Metrics(t, n)) {
 		if strings.HasPrefix(line, "#") || slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(line, s) }) {
 			continue
 		}
@@ -250,7 +247,7 @@ func failure(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
 // failureIn is failure for an actor of any kind.
 func failureIn(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string) string {
 	t.Helper()
-	r, _ := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: kind.Name, Key: key})
+	r, _ := c.Client().Runtime().Admin().GetActor(neutral.Context(t), &adminv1.GetActorRequest{Kind: kind.Name, Key: key})
 	for _, p := range r.GetProcesses() { // none while its owner is away
 		if p.GetError() != "" {
 			return p.GetError()
@@ -262,7 +259,7 @@ func failureIn(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string)
 // startOne starts a cluster with one node, and a process of order 17.
 func startOne(t *testing.T, f func(*process) error, opts ...cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
 	t.Helper()
-	c := cajuntest.Start(t, 1, host(func(p *process, _ *wrapperspb.Int64Value) error { return f(p) }), cajun.Options(opts...))
+	c := neutral.Start(t, 1, host(func(p *process, _ *wrapperspb.Int64Value) error { return f(p) }), cajun.Options(opts...))
 	pid := cajun.NewPid(c.Client(), orders, "17")
 	begin(t, pid, 1)
 	return c, pid
@@ -286,7 +283,7 @@ func crash(c *cajuntest.Cluster) {
 
 func answer(t *testing.T, pid cajun.Pid, yes bool) {
 	t.Helper()
-	if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(yes)); err != nil {
+	if _, err := approve.Call(neutral.Context(t), pid, wrapperspb.Bool(yes)); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/randomprocess"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -249,7 +250,7 @@ func playForest(t *testing.T, n uint64, version int) {
 	f.ledger = randomprocess.New(randomprocess.Settings{Keys: []string{"a", "b", "c"}[r.IntN(3):], HasMoreKeys: true, SeesFaults: true, Note: f.note,
 		Unit: faults.Pick(r, time.Millisecond, 10*time.Millisecond, 100*time.Millisecond)})
 	t.Cleanup(func() { time.Sleep(time.Minute); stores.Wait() }) // stopped nodes do not wait for steps that ignore their context
-	f.cluster = cajuntest.Start(t, faults.Pick(r, 1, 1, 2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
+	f.cluster = neutral.Start(t, faults.Pick(r, 1, 1, 2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
 		cajun.WithState(stores.Connect().State(memstate.New())), startingWith(version),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(f, &slog.HandlerOptions{Level: slog.LevelWarn}))))
 	f.cluster.Client()

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -236,6 +237,7 @@ func TestManySleepsBeforeStep(t *testing.T) {
 
 // TestChangedBranches swaps or removes branches of First after it has chosen one.
 func TestChangedBranches(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for want, changed := range map[string][]string{"is in branch 1 now": {"a", "~w"}, "not there any more": {"~w"}} {
 			var code atomic.Value
@@ -261,6 +263,7 @@ func TestChangedBranches(t *testing.T) {
 
 // TestChangedLosers changes branches that have lost in their first wait. None of their steps may run, or stop the process.
 func TestChangedLosers(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for _, changed := range [][]string{{"a", "~w"}, {"a", "~w", "~v"}, {"a", "~renamed", "new ~w"}, {"a", "v", "~w", "added"}} {
 			var code atomic.Value
@@ -409,6 +412,7 @@ func TestOtherOrderIsNoDeployment(t *testing.T) {
 
 // TestBranchAddedBeforeOtherBranches adds a goroutine to a group that has ended. The process is in the next group.
 func TestBranchAddedBeforeOtherBranches(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		var deployed atomic.Bool
 		s := newServices()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -29,7 +30,7 @@ func TestPause(t *testing.T) {
 				cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, r *wrapperspb.Int64Value) error {
 					defer p.Step("after the wait", func(context.Context, string) error { ran <- true; return nil })
 					return waitsForApproval(p, r)
-				}), cajun.Options(opts...))
+				}), cajun.Options(opts...), neutral.Options(t))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -15,7 +15,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -29,6 +29,7 @@ func waitsForApproval(p *process, _ *wrapperspb.Int64Value) error {
 // TestWaitSeesTransactions changes the state of an actor in the transaction of another one. The process must notice that,
 // while it runs, and also after its actor has left memory.
 func TestWaitSeesTransactions(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		for _, rests := range []bool{false, true} {
 			c, pid := start(t, waitsForApproval)
@@ -56,6 +57,7 @@ func TestWaitSeesTransactions(t *testing.T) {
 // TestWakeUpSurvivesKill kills the owner as soon as it has answered the call for which the process waits. The next owner
 // must continue, although nobody calls the actor.
 func TestWakeUpSurvivesKill(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
 		for range thorough.Rounds(3, 30) {
 			c, pid := start(t, waitsForApproval)
@@ -76,12 +78,13 @@ func TestWakeUpSurvivesKill(t *testing.T) {
 //
 //	CAJUN_TESTS=all CAJUN_ROUNDS=50 go test ./internal/test/features/processes -run NeedNoMemory -v -timeout 1h
 func TestWaitingProcessesNeedNoMemory(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	thorough.Slow(t, "it waits for seconds of real time")
 	n := thorough.Rounds(500, 2000)
 	kind := &cajun.Kind{Name: "shop.v1.Order", Delivery: orders.Delivery, IdleTimeout: 500 * time.Millisecond}
 	begin := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", cajun.MethodOptions{})
 	var runs, ended atomic.Int64
-	c := cajuntest.Start(t, 2, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(begin,
+	c := neutral.Start(t, 2, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(begin,
 		func(p *process, _ *wrapperspb.Int64Value) error {
 			runs.Add(1)
 			_, answered := cajun.Wait(p, "approval", 30*day, approved)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestReplayIsNoRest has a wait that looks again while another branch goes through its stored steps. If that counted as a rest, each run
@@ -28,7 +28,7 @@ func TestReplayIsNoRest(t *testing.T) {
 			})
 			return n, err
 		})
-		c := cajuntest.Start(t, 1, mode, cajun.HostWithState(groves, newOrder, cajun.HandleProcessWithReply(groveTwig, code.run),
+		c := neutral.Start(t, 1, mode, cajun.HostWithState(groves, newOrder, cajun.HandleProcessWithReply(groveTwig, code.run),
 			cajun.Handle(groveSignal, (*order).Signal)), startingWith(0))
 		pid := grove(c.Client(), "a")
 		result := later(t.Context(), pid.Twig, 1)

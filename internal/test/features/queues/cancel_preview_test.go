@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
@@ -15,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 func TestPreviewOfCancel(t *testing.T) {
@@ -71,7 +71,7 @@ func TestPreviewOfCancelWithKey(t *testing.T) {
 		var unused struct {
 			promisesv1cajun.CellProcesses[*canceller]
 		}
-		node := cajuntest.Start(t, 1, promisesv1cajun.HostCell(spawn, unused)).Node(0)
+		node := neutral.Start(t, 1, promisesv1cajun.HostCell(spawn, unused)).Node(0)
 		api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
 		for _, caller := range []string{"a", "other"} {
 			shown, err := api.CallActor(t.Context(), &adminv1.CallActorRequest{Kind: promisesv1cajun.CellKind, Key: caller, Method: "Do", RequestJson: "{}"})

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -36,7 +36,7 @@ func atSite(t *testing.T, f func(s *site), opts ...cajun.Option) {
 }
 
 func newSite(t *testing.T, opts ...cajun.Option) *site {
-	return &site{world: world{t: t, Cluster: cajuntest.Start(t, 0, opts...)}, node: -1, errs: make(map[int64]error)}
+	return &site{world: world{t: t, Cluster: neutral.Start(t, 0, opts...)}, node: -1, errs: make(map[int64]error)}
 }
 
 // deploy replaces the node by one whose methods have these rules.

@@ -12,11 +12,11 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -57,7 +57,7 @@ func inTenant(t *testing.T, jobs map[string]int64, test func(tenant)) {
 		p := new(queues.Program)
 		store := new(beforeBacklog)
 		host := cajun.HostWithState(kind, p.NewWorker, cajun.HandleOneWay(strict, (*queues.Worker).Strict))
-		w := world{t: t, Program: p, Cluster: cajuntest.Start(t, 2, host, cajun.WithState(store.open()))}
+		w := world{t: t, Program: p, Cluster: neutral.Start(t, 2, host, cajun.WithState(store.open()))}
 		w.client = w.Client()
 		queue := func(key string) method {
 			return queues.Sender{Method: strict, Pid: cajun.NewPid(w.client, kind, key)}.Send

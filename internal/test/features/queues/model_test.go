@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -123,7 +124,7 @@ func newModel(t *testing.T, number uint64) *model {
 	m := &model{t: t, elements: []*element{nil}, store: new(jobStore), stores: faults.NewStores(seed.New(number, 1<<32))}
 	m.program = newProgram(m.run, m.handle, randomRules(r, number%2 == 0, false), randomRules(r, number/2%2 == 0, r.IntN(4) > 0))
 	t.Cleanup(m.stores.Wait)
-	m.cluster = cajuntest.Start(t, modelNodes, m.host, cajun.WithState(m.stores.Connect().State(m.store.open())),
+	m.cluster = neutral.Start(t, modelNodes, m.host, cajun.WithState(m.stores.Connect().State(m.store.open())),
 		cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.WithProcessReplay(false))
 	m.client = m.cluster.Client()
 	m.injector = &faults.Injector{Cluster: m.cluster, Nodes: modelNodes, Stores: m.stores}

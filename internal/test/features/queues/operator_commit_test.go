@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -66,7 +66,7 @@ func newSlowQueue(t *testing.T, r rules, firstErr error) *slowQueue {
 		return nil
 	}, nil, r)
 
-	q.node = cajuntest.Start(t, 1, p.host, cajun.WithState(q.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
+	q.node = neutral.Start(t, 1, p.host, cajun.WithState(q.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
 	q.kind = p.kind.Name
 	q.add = p.to(q.node, 0)
 	q.Queue = cajun.QueueOf(q.add)

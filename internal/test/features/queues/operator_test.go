@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,7 +12,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	"github.com/cajun-go/cajun/guarantee"
@@ -23,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -121,7 +120,7 @@ func TestQueuesOfHome(t *testing.T) {
 		kind := &cajun.Kind{Name: "queues.v1.Tenant", Home: "tenant", Shards: 4, Delivery: guarantee.ExactlyOnce}
 		strict := cajun.NewOneWay[*queuesv1.Job](kind, "Strict", cajun.MethodOptions{Queue: &cajun.QueueOptions{StrictOrder: true}})
 		p := new(queues.Program)
-		w := world{t: t, Program: p, Cluster: cajuntest.Start(t, 2, cajun.HostWithState(kind, p.NewWorker, cajun.HandleOneWay(strict, (*queues.Worker).Strict)))}
+		w := world{t: t, Program: p, Cluster: neutral.Start(t, 2, cajun.HostWithState(kind, p.NewWorker, cajun.HandleOneWay(strict, (*queues.Worker).Strict)))}
 		w.client = w.Client()
 		to := func(key string) method {
 			return func(ctx context.Context, j *queuesv1.Job) error {
@@ -168,6 +167,7 @@ func TestQueuesOfHome(t *testing.T) {
 
 // TestUrgentQueues lists and counts more queues than a reply has, also after a crash of their node.
 func TestUrgentQueues(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, func(w world) {
 		w.failing(cajun.Final(errAway), 1)
 		for key := 'z'; key >= 'a'; key-- {
@@ -190,10 +190,9 @@ func TestUrgentQueues(t *testing.T) {
 				totals[1].GetAge().AsDuration().Truncate(time.Hour) != 26*time.Hour {
 				w.t.Fatalf("the list is %v", list)
 			}
-			var metrics strings.Builder
-			w.check(errors.Join(w.Node(0).WriteMetrics(&metrics), w.Node(1).WriteMetrics(&metrics)))
+			metrics := neutral.Metrics(w.t, w.Node(0), w.Node(1))
 			sums := make(map[string]float64)
-			for _, m := range regexp.MustCompile(`(?m)^cajun_queue_(\w+)\{.*Worker/Strict".* (\S+)$`).FindAllStringSubmatch(metrics.String(), -1) {
+			for _, m := range regexp.MustCompile(`(?m)^cajun_queue_(\w+)\{.*Worker/Strict".* (\S+)$`).FindAllStringSubmatch(metrics, -1) {
 				value, err := strconv.ParseFloat(m[2], 64)
 				w.check(err)
 				if m[1] == "oldest_seconds" {

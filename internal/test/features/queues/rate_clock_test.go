@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // A node that joins is behind the cluster's time until the next synchronization. An external service measures the rate with its own
@@ -69,7 +70,7 @@ func TestRateHoldsOnNodeThatIsBehind(t *testing.T) {
 func onNodeBehindBy(t *testing.T, lag time.Duration) (_ world, owner int) {
 	t.Helper()
 	p := new(queues.Program)
-	c := cajuntest.Start(t, 1, p.Host())
+	c := neutral.Start(t, 1, p.Host())
 	client := c.Client()
 	time.Sleep(lag)
 	owner = c.Add()

@@ -15,11 +15,11 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
@@ -155,7 +155,7 @@ func TestRealStores(t *testing.T) {
 			store := open(t)
 			p := new(queues.Program)
 			t.Cleanup(func() { store.Close() })
-			c := cajuntest.Start(t, 2, p.Host(), cajun.WithState(store))
+			c := neutral.Start(t, 2, p.Host(), cajun.WithState(store))
 			workOffWithKill(world{t, c, p, c.Client(), queuesv1cajun.NewWorkerPid(c.Client(), "w")})
 		})
 	}

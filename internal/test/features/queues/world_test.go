@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 const day = 24 * time.Hour
@@ -38,7 +39,7 @@ func inWorld(t *testing.T, f func(w world), opts ...cajun.Option) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		p := new(queues.Program)
-		c := cajuntest.Start(t, 2, p.Host(), cajun.Options(opts...))
+		c := neutral.Start(t, 2, p.Host(), cajun.Options(opts...))
 		client := c.Client()
 		f(world{t, c, p, client, queuesv1cajun.NewWorkerPid(client, "w")})
 	})
@@ -65,14 +66,14 @@ func (w world) check(err error) {
 func (w world) send(to method, numbers ...int64) {
 	w.t.Helper()
 	for _, n := range numbers {
-		w.check(to(w.t.Context(), job(n)))
+		w.check(to(neutral.Context(w.t), job(n)))
 	}
 }
 
 // handle runs code as a handler of the worker with a key.
 func (w world) handle(key string, code func(ctx context.Context, a *queues.Worker) error) error {
 	w.Change(func(c *queues.Code) { c.Handler = code })
-	_, err := queuesv1cajun.NewWorkerPid(w.client, key).Run(w.t.Context(), job(0))
+	_, err := queuesv1cajun.NewWorkerPid(w.client, key).Run(neutral.Context(w.t), job(0))
 	return err
 }
 
@@ -90,7 +91,7 @@ func (w world) failing(err error, numbers ...int64) {
 
 func (w world) done() []int64 {
 	w.t.Helper()
-	done, err := w.worker.Get(w.t.Context(), new(emptypb.Empty))
+	done, err := w.worker.Get(neutral.Context(w.t), new(emptypb.Empty))
 	w.check(err)
 	return done.GetNumbers()
 }
@@ -111,25 +112,28 @@ func (w world) wantDoneInAnyOrder(numbers ...int64) {
 
 func (w world) status(of method) cajun.QueueStatus {
 	w.t.Helper()
-	s, err := cajun.QueueOf(of).Status(w.t.Context())
+	s, err := cajun.QueueOf(of).Status(neutral.Context(w.t))
 	w.check(err)
 	return s
 }
 
-func (w world) pause(of method)  { w.t.Helper(); w.check(cajun.QueueOf(of).Pause(w.t.Context())) }
-func (w world) resume(of method) { w.t.Helper(); w.check(cajun.QueueOf(of).Resume(w.t.Context())) }
+func (w world) pause(of method) { w.t.Helper(); w.check(cajun.QueueOf(of).Pause(neutral.Context(w.t))) }
+func (w world) resume(of method) {
+	w.t.Helper()
+	w.check(cajun.QueueOf(of).Resume(neutral.Context(w.t)))
+}
 
 // operate makes a change that has to find something.
 func (w world) operate(change func(context.Context) (bool, error)) {
 	w.t.Helper()
-	if found, err := change(w.t.Context()); err != nil || !found {
+	if found, err := change(neutral.Context(w.t)); err != nil || !found {
 		w.t.Fatalf("the change of the queue: found %v, error %v", found, err)
 	}
 }
 
 func (w world) deadLetters() (all []cajun.DeadLetter) {
 	w.t.Helper()
-	for letter, err := range w.Node(w.Owner(w.worker)).DeadLetters(w.t.Context(), queuesv1cajun.WorkerKind) {
+	for letter, err := range w.Node(w.Owner(w.worker)).DeadLetters(neutral.Context(w.t), queuesv1cajun.WorkerKind) {
 		w.check(err)
 		all = append(all, letter)
 	}

@@ -11,11 +11,11 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 func TestScheduleDropsNoCall(t *testing.T) {
@@ -100,7 +100,7 @@ func TestSendAllDropsNoCall(t *testing.T) {
 		l := &dryrun.Lab{Scripts: map[string]dryrun.Script{"send": func(ctx context.Context, _ *dryrun.Account, _ string) error {
 			return cajun.SendAll(ctx, ownPid.TellTwice, new(labv1.Script), cajun.Keys{"b"})
 		}}}
-		c := cajuntest.Start(t, 1, l.Host())
+		c := neutral.Start(t, 1, l.Host())
 		_, err := labv1cajun.NewAccountPid(c.Node(0), "a").Run(t.Context(), &labv1.Script{Name: "send"})
 		if err == nil || !strings.Contains(err.Error(), "nothing is sent") {
 			t.Errorf("got %v, want a refusal", err)

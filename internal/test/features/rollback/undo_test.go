@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 type (
@@ -92,7 +93,7 @@ func openKind[T any, A actor[T]](t testing.TB, k *cajun.Kind, nodes int, constru
 	}, cajun.Handle(s.do, do), cajun.Handle(s.once, do), cajun.Handle(s.sneak, do),
 		cajun.HandleOneWay(s.tell, func(a A, ctx context.Context, r *text) error { _, err := do(a, ctx, r); return err }),
 		cajun.HandleStream(s.watch, func(a A, ctx context.Context, r *text) (events, error) { return a.base().watch(ctx, r), nil }))
-	s.Cluster = cajuntest.Start(t, nodes, cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...), host)
+	s.Cluster = neutral.Start(t, nodes, cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...), host)
 	return s
 }
 
@@ -190,7 +191,7 @@ func (s *shop) call(ctx context.Context, key, words string) error {
 // expect makes a call, and compares its reply. The reply "refused" stands for any error.
 func (s *shop) expect(key, words, want string) {
 	s.t.Helper()
-	reply, err := s.do.Call(s.t.Context(), s.pid(key), wrapperspb.String(words))
+	reply, err := s.do.Call(neutral.Context(s.t), s.pid(key), wrapperspb.String(words))
 	if (err != nil) != (want == "refused") || (err == nil && reply.GetValue() != want) {
 		s.t.Fatalf("%s answers %q with %q and %v, want %q", key, words, reply.GetValue(), err, want)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -112,7 +113,7 @@ func inFactory(t *testing.T, atOnce int, job func(f *factory, p *process, n int)
 				n, _ := strconv.Atoi(req.GetValue())
 				return job(f, p, n)
 			}))
-		f.Cluster = cajuntest.Start(t, 0, cajun.WithState(f.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+		f.Cluster = neutral.Start(t, 0, cajun.WithState(f.store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 			cajun.WithProcessReplay(false))
 		f.Add(f.program)
 		test(f)

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
@@ -19,6 +20,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -148,21 +150,32 @@ func TestDeadlockIsBroken(t *testing.T) {
 			})
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			inShop(t, func(s *shop) {
-				s.quote = func(p *process, _ *text) (*text, error) {
-					if p.Key() == "c" {
-						return nil, ask(p)
-					}
-					return cajun.Await(p, "on", orderOf(p, "c").Quote, new(text))
+		test := func(s *shop) {
+			s.quote = func(p *process, _ *text) (*text, error) {
+				if p.Key() == "c" {
+					return nil, ask(p)
 				}
-				s.run(func(p *process) error {
-					_, err := cajun.Await(p, "quote", orderOf(p, "b").Quote, new(text))
-					return s.step(p, fmt.Sprint("deadlock ", strings.Contains(fmt.Sprint(err), "it is in a deadlock")), 0)
-				})
-				s.wantEnded(8*time.Minute, "deadlock true")
+				return cajun.Await(p, "on", orderOf(p, "c").Quote, new(text))
+			}
+			s.run(func(p *process) error {
+				_, err := cajun.Await(p, "quote", orderOf(p, "b").Quote, new(text))
+				return s.step(p, fmt.Sprint("deadlock ", strings.Contains(fmt.Sprint(err), "it is in a deadlock")), 0)
 			})
+			s.wantEnded(8*time.Minute, "deadlock true")
+		}
+		t.Run(name, func(t *testing.T) {
+			inShop(t, test)
+			t.Run("intercepted", func(t *testing.T) { inShopWith(t, test, cajun.WithOutbound(withOwnContext)) })
 		})
+	}
+}
+
+// withOwnContext is an interceptor that ends the context of each call after it.
+func withOwnContext(next cajun.Invoker) cajun.Invoker {
+	return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		return next(ctx, call, req)
 	}
 }
 
@@ -191,7 +204,7 @@ func TestHoldsAreBounded(t *testing.T) {
 		}
 		kind := &cajun.Kind{Name: "shop.v1.Busy", Home: "tenant", Shards: 256, Delivery: guarantee.ExactlyOnce}
 		work := cajun.NewOneWay[*text](kind, "Work", cajun.MethodOptions{Version: 1, OldestVersion: 1, Timeout: time.Hour})
-		c := cajuntest.Start(t, 1, cajun.WithProcessReplay(false), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+		c := neutral.Start(t, 1, cajun.WithProcessReplay(false), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 			cajun.HostWithState(kind, newOrder, cajun.HandleVersionedProcess(work, func(p *process, _ *text) error {
 				return cajun.All(p, "all", 0, loop("a", 0, 170*time.Second), loop("b", 85*time.Second, 170*time.Second), loop("c", 0, 10*time.Second))
 			})))

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // The command "cajun call" and approvals show a preview before they start a workflow.
@@ -25,7 +25,7 @@ func TestPreviewShowsTheStart(t *testing.T) {
 			t.Error("a preview has run the workflow")
 			return nil
 		}
-		c := cajuntest.Start(t, 1, cajun.HostWithState(desks, spawn, cajun.HandleProcess(work, code)))
+		c := neutral.Start(t, 1, cajun.HostWithState(desks, spawn, cajun.HandleProcess(work, code)))
 
 		effect, err := cajun.Preview(t.Context(), c.Client(), "start", func(ctx context.Context) error {
 			return work.Send(ctx, cajun.NewPid(c.Client(), desks, "acme/a"), &officev1.AddRequest{N: 42})

@@ -18,6 +18,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -148,7 +149,7 @@ func inPlainShop(t *testing.T, f func(s *shop)) {
 func inShopWith(t *testing.T, f func(s *shop), options ...cajun.Option) {
 	bubble.Test(t, func(t *testing.T) {
 		store := new(countingStore)
-		c := cajuntest.Start(t, 0, cajun.WithState(store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...))
+		c := neutral.Start(t, 0, cajun.WithState(store.open()), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(options...))
 		s := &shop{Cluster: c, t: t, store: store, node: -1}
 		s.options.Retry.MaxBackoff = 2 * time.Second
 		f(s)
@@ -200,18 +201,18 @@ func (s *shop) order() orderPid { return orderOf(s.Client(), "a") }
 
 func (s *shop) start(request string) {
 	s.t.Helper()
-	s.must(s.order().Fulfil(s.t.Context(), wrapperspb.String(request)))
+	s.must(s.order().Fulfil(neutral.Context(s.t), wrapperspb.String(request)))
 }
 
 func (s *shop) cancel() {
 	s.t.Helper()
-	s.must(cajun.Cancel(s.t.Context(), s.order().Fulfil))
+	s.must(cajun.Cancel(neutral.Context(s.t), s.order().Fulfil))
 }
 
 // signal calls Signal, and returns the counters.
 func (s *shop) signal(name string) *order {
 	s.t.Helper()
-	state, err := s.order().Signal(s.t.Context(), wrapperspb.String(name))
+	state, err := s.order().Signal(neutral.Context(s.t), wrapperspb.String(name))
 	s.must(err)
 	return &order{state: state}
 }
@@ -266,7 +267,7 @@ func parallel(p *process, n int, f func(p *process, name string) error) error {
 // processes returns those of the order that have not ended.
 func (s *shop) processes() (open []*adminv1.Process) {
 	s.t.Helper()
-	reply, err := s.Client().Runtime().Admin().GetActor(s.t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "a"})
+	reply, err := s.Client().Runtime().Admin().GetActor(neutral.Context(s.t), &adminv1.GetActorRequest{Kind: orders.Name, Key: "a"})
 	s.must(err)
 	for _, p := range reply.GetProcesses() {
 		if p.GetEnded() == nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
@@ -218,6 +219,7 @@ func (h *heap) Read() memory.Reading {
 }
 
 func TestEvictionLosesNothing(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	h := new(heap)
 	inWorld(t, 1, func(w *world) {
 		w.leaveUnstored("a", 1)

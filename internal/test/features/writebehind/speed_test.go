@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -27,6 +28,7 @@ func (w *world) startTicks(key string) {
 }
 
 func TestChangeIsStoredWithinItsTime(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, 1, func(w *world) {
 		w.leaveUnstored("a", 1)
 		w.call(w.room("a").Input, &move{Points: 2}) // its shorter time counts for both turns
@@ -96,6 +98,7 @@ func TestActorsShareTransactions(t *testing.T) {
 
 // TestAbsentStoreStallsNothing also lets writes time out, and keeps ordinary commits of other actors waiting.
 func TestAbsentStoreStallsNothing(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	inWorld(t, 1, func(w *world) {
 		a := w.room("a")
 		w.startTicks("a")

@@ -20,6 +20,7 @@ import (
 	roomsv1 "github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1/roomsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -154,7 +155,7 @@ func inWorld(t *testing.T, nodes int, test func(*world), opts ...cajun.Option) {
 			return nil
 		})
 		logger := slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelWarn}))
-		w.cluster = cajuntest.Start(t, nodes, roomsv1cajun.HostRoom(spawn, w), cajun.WithState(w.store.open()), cajun.WithLogger(logger), runsOnce,
+		w.cluster = neutral.Start(t, nodes, roomsv1cajun.HostRoom(spawn, w), cajun.WithState(w.store.open()), cajun.WithLogger(logger), runsOnce,
 			cajun.Options(opts...))
 		for i := range 8 { // until the client knows the owners of the shards, its calls can take time
 			w.wantScore("warm-up "+strconv.Itoa(i), 0)
@@ -198,7 +199,7 @@ func (w *world) start(key string, play func(*cajun.Process[*room]) error) {
 	w.mu.Lock()
 	w.play = play
 	w.mu.Unlock()
-	w.must(w.room(key).Play(w.Context(), &move{}))
+	w.must(w.room(key).Play(neutral.Context(w.T), &move{}))
 	pass(100 * time.Millisecond)
 }
 
@@ -223,7 +224,7 @@ func (w *world) must(err error) {
 // call calls a method, and returns the score in its reply.
 func (w *world) call(method func(context.Context, *move) (*score, error), m *move) int64 {
 	w.Helper()
-	reply, err := method(w.Context(), m)
+	reply, err := method(neutral.Context(w.T), m)
 	w.must(err)
 	return reply.GetScore()
 }
@@ -260,9 +261,7 @@ func (w *world) killOwner(key string) {
 // metric returns the sum of a metric's series on the first node.
 func (w *world) metric(name string) (sum float64) {
 	w.Helper()
-	var text strings.Builder
-	w.must(w.cluster.Node(0).WriteMetrics(&text))
-	for line := range strings.Lines(text.String()) {
+	for line := range strings.Lines(neutral.Metrics(w.T, w.cluster.Node(0))) {
 		if strings.HasPrefix(line, name+"{") {
 			value, err := strconv.ParseFloat(strings.TrimSpace(line[strings.LastIndexByte(line, ' '):]), 64)
 			w.must(err)

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/base/sessionid"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/randomprocess"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
@@ -41,6 +42,8 @@ type world struct {
 	provesBySQL          bool
 	// ttl is that of the cells, or 0.
 	ttl time.Duration
+	// neutral has the options that must change nothing: first those of all nodes and clients, then further ones of each machine.
+	neutral []neutral.Set
 
 	cluster *cajuntest.Cluster
 	stores  *faults.Stores
@@ -99,8 +102,8 @@ func newWorld(number uint64, choose func(name string, isDrawn bool) bool) *world
 }
 
 func (w *world) String() string {
-	return fmt.Sprintf("seed %d: %d nodes, %d clients, commits of %v, delays of %v, %v", w.seed, w.nodes, w.clients, w.commit, w.delay,
-		slices.Sorted(maps.Keys(w.has)))
+	return fmt.Sprintf("seed %d: %d nodes, %d clients, commits of %v, delays of %v, %v, neutral options %v", w.seed, w.nodes, w.clients,
+		w.commit, w.delay, slices.Sorted(maps.Keys(w.has)), w.neutral)
 }
 
 // isCalm reports whether the history has no faults.
@@ -142,13 +145,19 @@ func (w *world) play(t *testing.T) {
 	w.newFolder = t.TempDir
 	w.startNodes(t)
 	ctx, stop := context.WithCancel(t.Context())
+	limited, cancel := w.neutral[0].Context(ctx)
+	defer cancel()
 	var readers sync.WaitGroup
 	defer readers.Wait()
 	defer stop()
 	for i, read := range w.readers {
-		readers.Go(func() { read(ctx, w.newClient(w.clients+i)) })
+		readers.Go(func() { read(limited, w.newClient(w.clients+i)) })
 	}
-	w.load(ctx)
+	if w.isCalm() && !w.has["hangs"] {
+		w.load(limited)
+	} else {
+		w.load(ctx) // only the default timeout ends a call that is lost, or whose handler hangs
+	}
 	for _, await := range w.endings {
 		await(ctx)
 	}
@@ -182,15 +191,30 @@ func (w *world) startNodes(t *testing.T) {
 		w.stores.Wait()
 		metadata.Close()
 	})
+
+	random := seed.New(w.seed, 2)
+	w.drawNeutral(t, random)
 	w.cluster = cajuntest.Start(t, 0, cajun.WithState(connection.State(w.store.open())), cajun.WithMetadata(connection.Metadata(metadata)),
-		cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		cajun.WithLogger(slog.New(slog.DiscardHandler)), w.neutral[0].Options(random))
 	for i := range w.nodes {
 		log := slog.New(slog.NewTextHandler(logWriter{w}, &slog.HandlerOptions{Level: slog.LevelWarn}))
-		w.cluster.Add(w.hosts(i), cajun.Options(w.options...), cajun.WithLogger(log), cajun.WithLoggedKeys())
+		w.cluster.Add(w.hosts(i), cajun.Options(w.options...), cajun.WithLogger(log), cajun.WithLoggedKeys(), w.neutral[1+i].Options(random))
 	}
 	w.cluster.Client()
 	w.cluster.Faults(link.Faults{Seed: w.seed, Delay: w.delay})
 	w.stores.SetPace(w.commit, w.commit/8)
+}
+
+// drawNeutral draws the options that must change nothing. In half of the histories the machines differ, as during a deployment.
+func (w *world) drawNeutral(t *testing.T, r seed.Random) {
+	w.neutral = make([]neutral.Set, 1+w.nodes)
+	w.neutral[0] = neutral.Draw(t, r)
+	if r.IntN(2) == 0 {
+		return
+	}
+	for i := range w.nodes {
+		w.neutral[1+i] = neutral.Draw(t, r)
+	}
 }
 
 // logWriter puts the warnings of nodes into the timeline.

@@ -80,6 +80,22 @@ func Except(t testing.TB, options Set) {
 	t.Cleanup(func() { exceptions.Delete(name) })
 }
 
+// Metrics returns the metrics of nodes as text. It fails a test that could draw NoMetrics, where each check for 0 would pass.
+func Metrics(t testing.TB, nodes ...*cajun.Node) string {
+	t.Helper()
+	if exceptionsOf(t.Name())&NoMetrics == 0 {
+		t.Fatal("the test reads metrics: begin it with neutral.Except(t, neutral.NoMetrics)")
+	}
+
+	var text strings.Builder
+	for _, n := range nodes {
+		if err := n.WriteMetrics(&text); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return text.String()
+}
+
 // exceptions has the arguments of Except by the names of the running tests, and draws has a *draw for each testing.TB. So the
 // helpers between a test and its cluster need not pass them on.
 var exceptions, draws sync.Map
@@ -109,6 +125,9 @@ func drawOf(t testing.TB) *draw {
 
 	random := seed.For(t)
 	set := Draw(t, random) &^ exceptionsOf(t.Name())
+	if _, isBenchmark := t.(*testing.B); isBenchmark {
+		set = 0 // the options do change what a call costs
+	}
 	ctx, cancel := set.Context(t.Context())
 	first, _ := draws.LoadOrStore(t, &draw{set, random, ctx})
 	t.Cleanup(func() {
